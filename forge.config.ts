@@ -8,17 +8,29 @@ import { externalPackages } from './scripts/entries.ts'
 
 const root = import.meta.dirname
 
-const PackageNames = z.record(z.string(), z.string()).optional()
-const Manifest = z.object({ dependencies: PackageNames, optionalDependencies: PackageNames })
+const DependencyMap = z.record(z.string(), z.string()).optional()
+const Manifest = z.object({ dependencies: DependencyMap, optionalDependencies: DependencyMap })
 
-/** The files of the packaged app: the bundles, package.json, and packages that are not bundled. */
-function isKept(file: string): boolean {
+/**
+ * True if the file belongs in the packaged app, which contains the bundles, package.json, and packages that are not
+ * bundled.
+ */
+function isPackagedFile(file: string): boolean {
   if (file === '') return true
-  const kept = ['/dist', '/package.json', '/CHANGELOG.md', '/LICENSE', '/resources/icons', '/node_modules']
-  if (!kept.some((name) => file === name || file.startsWith(`${name}/`) || name.startsWith(`${file}/`)))
+  const packagedPaths = [
+    '/dist',
+    '/package.json',
+    '/CHANGELOG.md',
+    '/LICENSE',
+    '/resources/icons',
+    '/node_modules',
+  ]
+  if (
+    !packagedPaths.some((name) => file === name || file.startsWith(`${name}/`) || name.startsWith(`${file}/`))
+  )
     return false
   if (!file.startsWith('/node_modules/')) return !file.endsWith('.map') && !file.startsWith('/dist/types')
-  return nativePackages().some(
+  return listUnbundledPackages().some(
     (name) =>
       file === `/node_modules/${name}` ||
       file.startsWith(`/node_modules/${name}/`) ||
@@ -26,20 +38,23 @@ function isKept(file: string): boolean {
   )
 }
 
-/** Packages that are not bundled, with their dependencies and native binaries. Electron is the runtime. */
-function nativePackages(): string[] {
-  const found = new Set<string>()
+/**
+ * Returns the packages that are not bundled, including their dependencies and native binaries. `electron` is excluded,
+ * because it is the runtime.
+ */
+function listUnbundledPackages(): string[] {
+  const packageNames = new Set<string>()
   const add = (name: string) => {
     const file = path.join(root, 'node_modules', name, 'package.json')
-    if (found.has(name) || !fs.existsSync(file)) return // binaries for other platforms are not installed
-    found.add(name)
+    if (packageNames.has(name) || !fs.existsSync(file)) return // Skip packages for other platforms, which are not installed.
+    packageNames.add(name)
     const { dependencies = {}, optionalDependencies = {} } = Manifest.parse(
       JSON.parse(fs.readFileSync(file, 'utf8')),
     )
-    for (const other of Object.keys({ ...dependencies, ...optionalDependencies })) add(other)
+    for (const dependency of Object.keys({ ...dependencies, ...optionalDependencies })) add(dependency)
   }
   for (const name of externalPackages) if (name !== 'electron') add(name)
-  return [...found]
+  return [...packageNames]
 }
 
 const config: ForgeConfig = {
@@ -47,9 +62,9 @@ const config: ForgeConfig = {
     name: 'Loupe',
     executableName: 'loupe',
     asar: { unpack: '**/{*.node,*.so,*.so.*,*.dylib,*.dll}' },
-    ignore: (file: string) => !isKept(file),
+    ignore: (file: string) => !isPackagedFile(file),
     prune: false,
-    // A folder with Electron's zip file, for machines without access to its download server.
+    // On machines that cannot download Electron, set ELECTRON_ZIP_DIR to a folder that contains its zip file.
     ...(process.env['ELECTRON_ZIP_DIR'] ? { electronZipDir: process.env['ELECTRON_ZIP_DIR'] } : {}),
   },
   rebuildConfig: { onlyModules: [] },

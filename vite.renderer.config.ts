@@ -1,7 +1,7 @@
 /**
- * Builds the page to `dist/renderer`. Paths are relative, so that the same files work with `file:` and over HTTP. Only
- * the needed modules of Monaco are imported (see `ui/code-editor`), without its eighty other languages.
- * `renderer/testing/preview.html` is available in development only.
+ * Builds the UI to `dist/renderer`. Paths are relative, so that the same files work with `file:` and over HTTP. The UI
+ * imports only the Monaco modules that it needs (see `ui/code-editor`), so the bundle excludes about eighty unused
+ * languages. `renderer/testing/preview.html` is available in development only.
  */
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
@@ -12,7 +12,8 @@ export default defineConfig({
   cacheDir: '../node_modules/.vite-renderer',
   plugins: [react()],
   worker: { format: 'es' },
-  // Monaco and Recharts are loaded by dynamic imports. Listed here, they are prepared at start and not on first use.
+  // Monaco and Recharts are loaded by dynamic imports. Listing their entry points makes Vite pre-bundle them at startup
+  // instead of on first use.
   optimizeDeps: {
     entries: [
       'index.html',

@@ -5,7 +5,7 @@ import { CHROMIUM_FLAGS, findChromium } from './scripts/test-tools.ts'
 
 const { path: executablePath } = findChromium()
 
-/** Component tests (`*.test.tsx`): widgets of the page in a real browser. */
+/** Component tests (`*.test.tsx`), which render UI components in a real browser. */
 export default defineConfig({
   plugins: [react()],
   cacheDir: 'node_modules/.vite-components',

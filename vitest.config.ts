@@ -1,8 +1,8 @@
 import os from 'node:os'
 import { configDefaults, defineConfig } from 'vitest/config'
-import { PATIENCE_MS, TEST_LIMIT_MS } from './broker/testing/time-limits.ts'
+import { TEST_LIMIT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
-/** Tests that replace a module or measure the memory of their thread. Each of them runs in a new thread. */
+/** Tests that mock a module or measure the memory of their thread. Each of them runs in a new thread. */
 const ISOLATED_TESTS = [
   'broker/wire/compression/portable-decoders.test.ts',
   'broker/node/fetch-memory.test.ts',
@@ -12,20 +12,20 @@ export default defineConfig({
   test: {
     environment: 'node',
     pool: 'threads',
-    // More files than cores: some tests wait for timers, and leave their core to others.
+    // Use more workers than cores, because a core is idle while a test waits for a timer.
     maxWorkers: os.availableParallelism() + 1,
     testTimeout: TEST_LIMIT_MS,
     hookTimeout: TEST_LIMIT_MS,
-    expect: { poll: { timeout: PATIENCE_MS } },
+    expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
     projects: [
       {
         extends: true,
         test: {
           name: 'unit',
           include: ['{contract,broker,electron,scripts,renderer,resources}/**/*.test.ts'],
-          // Tests of services with a real cluster run with those of Kafka clients: see vitest.wire.config.ts.
+          // Integration tests need a real cluster, so they run with vitest.wire.config.ts instead.
           exclude: [...configDefaults.exclude, '**/*.integration.test.ts', ...ISOLATED_TESTS],
-          // Imports have no side effects, so a thread loads each module only once.
+          // Importing a module has no side effects, so test files can share a thread and load each module only once.
           isolate: false,
         },
       },

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config'
-import { PATIENCE_MS, scaledMs, TEST_LIMIT_MS } from './broker/testing/time-limits.ts'
+import { scaledMs, TEST_LIMIT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
-/** Tests with Kafka clients and a real cluster, one file after another. */
+/** Configures the tests that use Kafka clients and a real cluster. The test files run sequentially. */
 export default defineConfig({
   test: {
     include: ['e2e/wire/**/*.test.ts', '{broker,electron}/**/*.integration.test.ts'],
@@ -9,6 +9,6 @@ export default defineConfig({
     fileParallelism: false,
     testTimeout: scaledMs(240_000),
     hookTimeout: TEST_LIMIT_MS,
-    expect: { poll: { timeout: PATIENCE_MS } },
+    expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
   },
 })

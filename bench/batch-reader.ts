@@ -1,6 +1,6 @@
 /**
- * Child process of the consume benchmark: reads one partition completely with Loupe's client, 8 MiB per
- * fetch.
+ * Child process of the consume benchmark: reads one partition up to its high watermark with Loupe's client, at most 8
+ * MiB per fetch.
  */
 import { KafkaClient, systemRuntime } from '#broker'
 import { splitBatches } from '#broker/wire/record-batch'
@@ -17,7 +17,7 @@ const { brokers } = await client.metadata()
 const broker = brokers[0]?.brokerId ?? -1
 let fetchOffset = 0
 for (let highWatermark = 1; fetchOffset < highWatermark; ) {
-  const [row] = await client.fetchBatches({
+  const [partitionData] = await client.fetchBatches({
     broker,
     partitions: [{ topic, partition: 0, fetchOffset, maxBytes: 8 * MIB }],
     maxBytes: 8 * MIB,
@@ -25,9 +25,9 @@ for (let highWatermark = 1; fetchOffset < highWatermark; ) {
     maxWaitMs: 500,
     isolation: 'readUncommitted',
   })
-  if (row === undefined) break
-  if (row.error !== null) throw row.error
-  highWatermark = row.highWatermark
-  fetchOffset = (splitBatches(row.records, 'tolerant').at(-1)?.lastOffset ?? highWatermark) + 1
+  if (partitionData === undefined) break
+  if (partitionData.error !== null) throw partitionData.error
+  highWatermark = partitionData.highWatermark
+  fetchOffset = (splitBatches(partitionData.records, 'tolerant').at(-1)?.lastOffset ?? highWatermark) + 1
 }
 await client.close()

@@ -1,4 +1,7 @@
-/** Measures the CPU time that a broker spends on metrics, and compares its percentiles with those of a client. */
+/**
+ * Measures the CPU time that a broker spends on metrics, and compares the latency percentiles that the broker reports
+ * with those that a client measures.
+ */
 
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
@@ -18,16 +21,18 @@ import { Database } from '../electron/store/database.ts'
 import { runProcess, writeRecordFile } from './kcat-load.ts'
 import type { Metric } from './metric.ts'
 
-const METRICS_CODE = /broker\/metrics\/|request-timing|replica-metrics|mbeans|perf\/observe/
+const METRICS_SOURCE_PATTERN = /broker\/metrics\/|request-timing|replica-metrics|mbeans|perf\/observe/
 const SAMPLE_COUNT = 36
-/** How long each load runs: once to warm up V8, and once more while it is profiled. */
-const LOAD_MS = 8_000
-const LOADS = [
+/**
+ * The duration of one run of a workload. Each workload runs twice: first to warm up V8, and then under the profiler.
+ */
+const WORKLOAD_DURATION_MS = 8_000
+const WORKLOADS = [
   { name: 'one record per request', count: 40_000, settings: ['-X', 'batch.num.messages=1'] },
   { name: 'default batches', count: 200_000, settings: [] },
 ]
 /** Limits the disk space that the benchmark uses. */
-const RETENTION = {
+const RETENTION_CONFIGS = {
   'log.segment.bytes': '100000000',
   'log.retention.bytes': '100000000',
   'log.retention.check.interval.ms': '1000',
@@ -38,25 +43,25 @@ const RETENTION = {
 export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
-  const cluster = await startCluster({ brokers: 1, combined: true, configs: RETENTION })
+  const cluster = await startCluster({ brokers: 1, combined: true, configs: RETENTION_CONFIGS })
   try {
     const metrics = [
       ...(await comparePercentiles(cluster)),
       ...(await compareSampledPercentiles(cluster)),
-      await measureSampling(cluster, folder),
+      await measureCollectorCpu(cluster, folder),
     ]
-    for (const { name, count, settings } of LOADS) {
+    for (const { name, count, settings } of WORKLOADS) {
       const { file } = writeRecordFile(folder, 1_000, count)
-      const load = async () => {
-        const endMs = performance.now() + LOAD_MS
+      const generateLoad = async () => {
+        const endMs = performance.now() + WORKLOAD_DURATION_MS
         while (performance.now() < endMs)
           await runProcess('kcat', ['-P', '-b', cluster.bootstrap, '-t', 'load', ...settings], file)
       }
-      await load()
+      await generateLoad()
       metrics.push({
         metric: `metrics in the CPU profile of a broker, ${name}`,
         unit: '%',
-        value: metricsCpuPercent(await profileWorker(load)),
+        value: metricsCpuPercent(await profileWorker(generateLoad)),
         budget: 1,
       })
     }
@@ -67,7 +72,10 @@ export async function run(): Promise<readonly Metric[] | null> {
   }
 }
 
-/** Uses a slow disk, so that broker latency dominates the client's own overhead. */
+/**
+ * Compares the Produce latency percentiles that the broker reports with those that the client measures. Uses a slow
+ * disk, so that broker latency dominates the client's own overhead.
+ */
 async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Promise<Metric[]> {
   const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'bench', runtime: systemRuntime })
   await client.admin.createTopics([{ name: 'load', partitionCount: 1, replicationFactor: 1 }])
@@ -85,8 +93,8 @@ async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Pr
 }
 
 /**
- * Sends about 300 long polls per second with random wait times. At this rate, the broker times only a sample of the
- * requests.
+ * Sends about 300 long polls per second with random wait times. At this rate, the broker measures the latency of only a
+ * sample of the requests.
  */
 async function compareSampledPercentiles({ bootstrap, supervisor }: RunningCluster): Promise<Metric[]> {
   const durationsMs: number[] = []
@@ -121,22 +129,28 @@ async function percentileRatios(
     `${brokers[0]?.metricsUrl}/jolokia/read/kafka.network:type=RequestMetrics,name=TotalTimeMs,request=${api}`,
   )
   const { value }: { readonly value: Record<string, number> } = Object(await response.json())
-  const sorted = durationsMs.toSorted((a, b) => a - b)
+  const sortedDurationsMs = durationsMs.toSorted((a, b) => a - b)
   const ratio = (attribute: string, expected = Number.NaN): Metric => ({
     metric: `${api} time, ${attribute}, broker ÷ client`,
     unit: '×',
     value: Number(value[attribute]) / expected,
   })
   return [
-    ratio('Count', sorted.length),
-    ...[50, 95, 99].map((rank) =>
-      ratio(`${rank}thPercentile`, sorted[Math.ceil((rank * sorted.length) / 100) - 1]),
+    ratio('Count', sortedDurationsMs.length),
+    ...[50, 95, 99].map((percentile) =>
+      ratio(
+        `${percentile}thPercentile`,
+        sortedDurationsMs[Math.ceil((percentile * sortedDurationsMs.length) / 100) - 1],
+      ),
     ),
   ]
 }
 
-/** Measures the combined CPU time that the app and the node use per second, when sampling every 10 seconds. */
-async function measureSampling(
+/**
+ * Measures the combined CPU time that the app and one node use per second when the app collects the node's metrics
+ * every 10 seconds.
+ */
+async function measureCollectorCpu(
   { bootstrap, supervisor }: RunningCluster,
   dataDirectory: string,
 ): Promise<Metric> {
@@ -151,13 +165,13 @@ async function measureSampling(
     connections: { profiles: () => [], connectedIds: () => [], client: () => client, nameOf: String },
     localNodes: () => supervisor.nodes,
   })
-  let before = process.cpuUsage()
+  let cpuUsageBefore = process.cpuUsage()
   for (let index = -SAMPLE_COUNT; index < SAMPLE_COUNT; index += 1) {
-    if (index === 0) before = process.cpuUsage()
+    if (index === 0) cpuUsageBefore = process.cpuUsage()
     clock.advance(10_000)
     await collector.sample(LOCAL_CONNECTION_ID)
   }
-  const { user, system } = process.cpuUsage(before)
+  const { user, system } = process.cpuUsage(cpuUsageBefore)
   await collector.dispose()
   await database.close()
   await client.close()
@@ -202,7 +216,7 @@ function metricsCpuPercent({ nodes }: Profiler.Profile): number {
   let metricsCount = 0
   for (const { id, callFrame, hitCount = 0, children = [] } of nodes) {
     if (callFrame.functionName !== '(idle)') busyCount += hitCount
-    if (!metricsNodeIds.has(id) && !METRICS_CODE.test(callFrame.url)) continue
+    if (!metricsNodeIds.has(id) && !METRICS_SOURCE_PATTERN.test(callFrame.url)) continue
     metricsCount += hitCount
     for (const child of children) metricsNodeIds.add(child)
   }

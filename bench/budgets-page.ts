@@ -1,12 +1,12 @@
 /** Writes the results of a benchmark to the section with the same title in `docs/reference/budgets.md`. */
 import type { Metric } from './metric.ts'
 
-/** The benchmarks that have a section on the page, and how each is measured. */
+/** The benchmarks that have a section in `budgets.md`, and the conditions under which each one is measured. */
 const SECTIONS = {
   ui: {
     title: 'Page with a large cluster',
     conditions:
-      'The cluster, the app and Chromium ran on the same machine. The times to filter and search are measured in the page. The other times include the delay of the test driver, which was not measured.',
+      'The cluster, the app and Chromium ran on the same machine. Filter and search times are measured inside the browser. All other times include the unknown overhead of the test driver.',
   },
   scan: {
     title: 'Search through records of 1 KiB',
@@ -21,12 +21,15 @@ export function isBudgetsSection(name: string): name is BudgetsSection {
   return name in SECTIONS
 }
 
-/** For these units, higher is better: the budget is a minimum. */
-const RATE_UNITS: ReadonlySet<Metric['unit']> = new Set(['records/s', 'frames/s', '×'])
+/** For these units, the budget is a minimum. */
+const HIGHER_IS_BETTER_UNITS: ReadonlySet<Metric['unit']> = new Set(['records/s', 'frames/s', '×'])
 
 const PAGE_TITLE = '# Speed of the app'
 
-/** Returns the page with the new results of one benchmark. The other sections do not change. */
+/**
+ * Returns the Markdown of `budgets.md` with the section of one benchmark replaced by new results. The other sections do
+ * not change.
+ */
 export function updateBudgetsPage(
   page: string,
   section: BudgetsSection,
@@ -39,21 +42,21 @@ Measured on ${run.date} with \`npm run bench -- ${section} --record\`, on ${run.
 
 | Measurement | Result | Budget | Met |
 |---|---|---|---|
-${run.metrics.map(rowOf).join('\n')}
+${run.metrics.map(renderRow).join('\n')}
 `
-  const [, ...current] = page.split(/^(?=## )/m)
+  const [, ...existingSections] = page.split(/^(?=## )/m)
   const existingSection = (name: BudgetsSection) =>
-    current.find((text) => text.startsWith(`## ${SECTIONS[name].title}\n`))?.trimEnd()
-  const sections = (Object.keys(SECTIONS) as BudgetsSection[]) // the keys of the constant above
+    existingSections.find((text) => text.startsWith(`## ${SECTIONS[name].title}\n`))?.trimEnd()
+  const sections = (Object.keys(SECTIONS) as BudgetsSection[]) // The cast is safe, because `SECTIONS` is a constant.
     .flatMap((name) => (name === section ? newSection.trimEnd() : (existingSection(name) ?? [])))
   return `${[PAGE_TITLE, ...sections].join('\n\n')}\n`
 }
 
-function rowOf({ metric, unit, value, budget }: Metric): string {
+function renderRow({ metric, unit, value, budget }: Metric): string {
   if (budget === undefined) return `| ${metric} | ${format(value)} ${unit} | | |`
-  const isRate = RATE_UNITS.has(unit)
-  const isMet = isRate ? value >= budget : value <= budget
-  const limit = `${isRate ? 'at least' : 'at most'} ${format(budget)} ${unit}`
+  const isHigherBetter = HIGHER_IS_BETTER_UNITS.has(unit)
+  const isMet = isHigherBetter ? value >= budget : value <= budget
+  const limit = `${isHigherBetter ? 'at least' : 'at most'} ${format(budget)} ${unit}`
   return `| ${metric} | ${format(value)} ${unit} | ${limit} | ${isMet ? 'yes' : '**no**'} |`
 }
 

@@ -1,4 +1,7 @@
-/** Compaction of one log on a real disk: 1,000,000 records of 100 B with 10,000 distinct keys. */
+/**
+ * Measures the compaction of one log on a real disk. The log contains 1,000,000 records of 100 B with 10,000 distinct
+ * keys.
+ */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -29,8 +32,8 @@ export async function run(): Promise<readonly Metric[]> {
     const cleanupPolicy = { isDelete: false, isCompact: true }
     const config = { ...DEFAULT_LOG_CONFIG, cleanupPolicy, segmentBytes: SEGMENT_BYTES }
     const log = manager.open({ topic: 'bench', partition: 0, topicId: 'AAAAAAAAAAAAAAAAAAAAAA', config })
-    for (let first = 0; first < RECORD_COUNT; first += RECORDS_PER_BATCH) {
-      log.appendAsLeader(batchFrom(first), { leaderEpoch: 0, origin: 'client' })
+    for (let firstRecordIndex = 0; firstRecordIndex < RECORD_COUNT; firstRecordIndex += RECORDS_PER_BATCH) {
+      log.appendAsLeader(createBatch(firstRecordIndex), { leaderEpoch: 0, origin: 'client' })
     }
     log.advanceHighWatermark(log.logEndOffset)
     await log.flush()
@@ -61,9 +64,9 @@ export async function run(): Promise<readonly Metric[]> {
   }
 }
 
-function batchFrom(first: number): Buffer {
+function createBatch(firstRecordIndex: number): Buffer {
   const records = Array.from({ length: RECORDS_PER_BATCH }, (_, index) => {
-    const key = Buffer.from(`key-${((first + index) * 7_919) % KEY_COUNT}`)
+    const key = Buffer.from(`key-${((firstRecordIndex + index) * 7_919) % KEY_COUNT}`)
     return { timestampMs: 1_700_000_000_000, key, value: Buffer.alloc(RECORD_BYTES - key.length, 'v') }
   })
   return encodeBatch({ records })

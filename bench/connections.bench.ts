@@ -1,15 +1,15 @@
 /**
- * Measures how long a server takes to accept 500 clients that connect at the same time. Each turn of the server's event loop
- * takes 20 ms, as on a broker under load. The delay is simulated, so that the result does not depend on the speed of
- * this machine.
+ * Measures how long a server takes to accept 500 clients that connect at the same time. Each iteration of the server's
+ * event loop takes 20 ms, as on a broker under load. The delay is simulated, so that the result does not depend on the
+ * speed of this machine.
  */
 import { Worker } from 'node:worker_threads'
 import { systemRuntime } from '#broker'
 import type { Metric } from './metric.ts'
 
 const CLIENT_COUNT = 500
-const TURN_MS = 20
-const RUNS = 3
+const LOOP_ITERATION_MS = 20
+const RUN_COUNT = 3
 
 /** Connects all clients, and reports the time until every client has received a byte. */
 const CLIENTS_SCRIPT = `
@@ -31,29 +31,30 @@ export async function run(): Promise<readonly Metric[]> {
     host: '127.0.0.1',
     port: 0,
     onConnection: (connection) => {
-      connection.handle({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
+      connection.setHandler({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
       connection.write([Buffer.from('x')])
     },
   })
-  let isOver = false
+  let isFinished = false
   const blockEventLoop = () => {
-    const endsAt = performance.now() + TURN_MS
+    const endsAt = performance.now() + LOOP_ITERATION_MS
     while (performance.now() < endsAt);
-    if (!isOver) setImmediate(blockEventLoop)
+    if (!isFinished) setImmediate(blockEventLoop)
   }
   blockEventLoop()
-  const waitsMs: number[] = []
-  for (let index = 0; index < RUNS; index += 1) waitsMs.push(await longestWait(listener.port))
-  isOver = true
+  const acceptTimesMs: number[] = []
+  for (let index = 0; index < RUN_COUNT; index += 1)
+    acceptTimesMs.push(await measureAcceptTimeMs(listener.port))
+  isFinished = true
   await listener.close()
-  const [, value = Number.NaN] = waitsMs.toSorted((a, b) => a - b)
-  const metric = `time to accept ${CLIENT_COUNT} connections with ${TURN_MS} ms event loop delay (median of ${RUNS})`
+  const [, value = Number.NaN] = acceptTimesMs.toSorted((a, b) => a - b)
+  const metric = `time to accept ${CLIENT_COUNT} connections with ${LOOP_ITERATION_MS} ms event loop delay (median of ${RUN_COUNT})`
   return [{ metric, unit: 'ms', value }]
 }
 
-async function longestWait(port: number): Promise<number> {
-  const clients = new Worker(CLIENTS_SCRIPT, { eval: true, workerData: { port, count: CLIENT_COUNT } })
-  const waitMs = await new Promise<number>((resolve) => clients.once('message', resolve))
-  await clients.terminate()
-  return waitMs
+async function measureAcceptTimeMs(port: number): Promise<number> {
+  const clientsWorker = new Worker(CLIENTS_SCRIPT, { eval: true, workerData: { port, count: CLIENT_COUNT } })
+  const acceptTimeMs = await new Promise<number>((resolve) => clientsWorker.once('message', resolve))
+  await clientsWorker.terminate()
+  return acceptTimeMs
 }

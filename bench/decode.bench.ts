@@ -13,8 +13,8 @@ import { createSchemaCache } from '../electron/services/schema-decoders.ts'
 import { type Metric, median } from './metric.ts'
 
 const RECORD_BYTES = 1_024
-const DECODED_RECORDS = 50_000
-const SCANNED_RECORDS = 200_000
+const DECODED_RECORD_COUNT = 50_000
+const SCANNED_RECORD_COUNT = 200_000
 const SCAN_ROUNDS = 5
 const TOPIC = 'orders'
 
@@ -55,22 +55,22 @@ const FORMATS: readonly (readonly [string, SchemaText])[] = [
 ]
 
 export async function run(): Promise<readonly Metric[]> {
-  const decoded = FORMATS.flatMap(([name, schema]) => {
-    const seconds = decodeSeconds(schema)
+  const decodeMetrics = FORMATS.flatMap(([name, schema]) => {
+    const seconds = measureDecodeSeconds(schema)
     return [
-      { metric: `Decode ${name}, 1 KiB`, unit: 'records/s', value: DECODED_RECORDS / seconds },
+      { metric: `Decode ${name}, 1 KiB`, unit: 'records/s', value: DECODED_RECORD_COUNT / seconds },
       {
         metric: `Decode ${name}, CPU time for 1,000 records of 1 KiB`,
         unit: 'ms',
-        value: (seconds * 1_000_000) / DECODED_RECORDS,
+        value: (seconds * 1_000_000) / DECODED_RECORD_COUNT,
       },
     ] as const
   })
-  return [...decoded, ...(await measureScans())]
+  return [...decodeMetrics, ...(await measureScans())]
 }
 
 /** Returns a payload of about 1 KiB. */
-function payloadOf(schema: SchemaText, id: number): Buffer {
+function encodePayload(schema: SchemaText, id: number): Buffer {
   const codec = openSchemaCodec(schema)
   const lines: object[] = []
   for (;;) {
@@ -80,21 +80,24 @@ function payloadOf(schema: SchemaText, id: number): Buffer {
   }
 }
 
-/** Returns the CPU time of this thread, which other load on the machine affects less than wall-clock time. */
-function decodeSeconds(schema: SchemaText): number {
+/**
+ * Returns the CPU time that this thread needs to decode the records. CPU time depends less on other load on the machine
+ * than wall-clock time does.
+ */
+function measureDecodeSeconds(schema: SchemaText): number {
   const codec = openSchemaCodec(schema)
-  const payload = payloadOf(schema, 1)
+  const payload = encodePayload(schema, 1)
   const decodeAll = () => {
-    for (let index = 0; index < DECODED_RECORDS; index += 1) codec.decode(payload)
+    for (let index = 0; index < DECODED_RECORD_COUNT; index += 1) codec.decode(payload)
   }
   decodeAll() // warms up the JIT compiler
-  const before = process.threadCpuUsage()
+  const cpuUsageBefore = process.threadCpuUsage()
   decodeAll()
-  const { user, system } = process.threadCpuUsage(before)
+  const { user, system } = process.threadCpuUsage(cpuUsageBefore)
   return (user + system) / 1_000_000
 }
 
-/** Searches a topic with Avro records. */
+/** Measures the speed of searches in a topic that contains Avro records. */
 async function measureScans(): Promise<readonly Metric[]> {
   const cluster = await startCluster({ brokers: 1, schemaRegistry: true })
   const client = new KafkaClient({
@@ -109,13 +112,13 @@ async function measureScans(): Promise<readonly Metric[]> {
       method: 'POST',
       body: JSON.stringify({ schema: AVRO_SCHEMA.text }),
     })
-    const value = withSchemaFrame(1, payloadOf(AVRO_SCHEMA, 1))
+    const value = withSchemaFrame(1, encodePayload(AVRO_SCHEMA, 1))
     const producer = client.producer({ lingerMs: 20 })
-    for (let sent = 0; sent < SCANNED_RECORDS; sent += 10_000) {
-      const batch = Array.from({ length: 10_000 }, (_, index) =>
+    for (let sentCount = 0; sentCount < SCANNED_RECORD_COUNT; sentCount += 10_000) {
+      const pendingSends = Array.from({ length: 10_000 }, (_, index) =>
         producer.send({ topic: TOPIC, partition: index % 4, key: null, value }),
       )
-      await Promise.all(batch)
+      await Promise.all(pendingSends)
     }
     await producer.close()
     const schemas = createSchemaCache(systemRuntime.clock)({ schemaRegistry: { url, authorization: null } })
@@ -123,7 +126,9 @@ async function measureScans(): Promise<readonly Metric[]> {
     for (const [name, filter] of SEARCHES) {
       const rates: number[] = []
       while (rates.length < SCAN_ROUNDS)
-        rates.push(await scanRate({ client, schemas, input: { ...SCAN, filters: [filter] } }))
+        rates.push(
+          await measureScanRate({ client, schemas, input: { ...BASE_SCAN_INPUT, filters: [filter] } }),
+        )
       metrics.push({
         metric: `Search Avro records of 1 KiB: ${name}`,
         unit: 'records/s',
@@ -138,19 +143,22 @@ async function measureScans(): Promise<readonly Metric[]> {
   }
 }
 
-/** Returns the number of records per second of CPU time of this thread, without the broker. */
-async function scanRate(options: Pick<ScanOptions, 'client' | 'schemas' | 'input'>): Promise<number> {
+/**
+ * Returns the number of scanned records per CPU second. Only the CPU time of this thread counts, not that of the
+ * broker.
+ */
+async function measureScanRate(options: Pick<ScanOptions, 'client' | 'schemas' | 'input'>): Promise<number> {
   const { signal } = new AbortController()
-  const before = process.threadCpuUsage()
-  let scanned = 0
+  const cpuUsageBefore = process.threadCpuUsage()
+  let scannedCount = 0
   for await (const event of scan({ ...systemRuntime, ...options, signal }))
-    if (event.type === 'progress') scanned = event.scannedRecords
-  if (scanned !== SCANNED_RECORDS) throw new TypeError('the scan did not read all records')
-  const { user, system } = process.threadCpuUsage(before)
-  return (scanned * 1_000_000) / (user + system)
+    if (event.type === 'progress') scannedCount = event.scannedRecords
+  if (scannedCount !== SCANNED_RECORD_COUNT) throw new TypeError('the scan did not read all records')
+  const { user, system } = process.threadCpuUsage(cpuUsageBefore)
+  return (scannedCount * 1_000_000) / (user + system)
 }
 
-/** No record matches, so all records are read. */
+/** The search filters to measure. They match no record, so each search reads the whole topic. */
 const SEARCHES: readonly (readonly [string, RecordFilter])[] = [
   [
     'a field',
@@ -165,7 +173,7 @@ const SEARCHES: readonly (readonly [string, RecordFilter])[] = [
   ['a text', searchFilter('nowhere')],
 ]
 
-const SCAN: ScanInput = {
+const BASE_SCAN_INPUT: ScanInput = {
   connectionId: LOCAL_CONNECTION_ID,
   topic: TOPIC,
   from: { type: 'earliest' },

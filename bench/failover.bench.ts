@@ -1,6 +1,6 @@
 /**
- * Failover times with the fast profile: from killing the controller to the first metadata change, and from killing a
- * leader to the next acknowledged record of a running producer.
+ * Measures two failover times with the `fast` profile: from killing the active controller to the next successful
+ * metadata change, and from killing a partition leader to the next acknowledged record.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -9,7 +9,7 @@ import { KafkaClient, systemRuntime } from '../broker/index.ts'
 import { openLocalCluster } from '../broker/start-cluster.ts'
 import { type Metric, median } from './metric.ts'
 
-const RUNS = 7
+const RUN_COUNT = 7
 const POLL_INTERVAL_MS = 10
 const CREATE_TOPIC_TIMEOUT_MS = 30_000
 const PAUSE_AFTER_RESTART_MS = 4_000
@@ -28,24 +28,25 @@ export async function run(): Promise<readonly Metric[]> {
     logLevel: 'error',
   })
   await cluster.start()
-  const controllerMs: number[] = []
-  const leaderMs: number[] = []
+  const controllerFailoversMs: number[] = []
+  const leaderFailoversMs: number[] = []
   try {
-    const client = clientOf(cluster.bootstrapServers.split(','))
+    const client = createClient(cluster.bootstrapServers.split(','))
     await client.admin.createTopics([{ name: 'failover', partitionCount: 1, replicationFactor: 3 }])
-    for (let index = 0; index < RUNS; index += 1) {
+    for (let index = 0; index < RUN_COUNT; index += 1) {
       const { leaderId } = await client.admin.describeQuorum()
-      controllerMs.push(
+      controllerFailoversMs.push(
         await measureMs(async () => {
           await cluster.act(leaderId, 'kill')
-          await waitUntil(() => createTopic(client, `after-${index}`))
+          await waitUntil(() => tryCreateTopic(client, `after-${index}`))
         }),
       )
       await cluster.act(leaderId, 'start')
       await pause(PAUSE_AFTER_RESTART_MS)
     }
     await client.close()
-    for (let index = 0; index < RUNS; index += 1) leaderMs.push(await killLeader(cluster))
+    for (let index = 0; index < RUN_COUNT; index += 1)
+      leaderFailoversMs.push(await measureLeaderFailoverMs(cluster))
   } finally {
     await cluster.dispose()
   }
@@ -53,51 +54,54 @@ export async function run(): Promise<readonly Metric[]> {
     {
       metric: 'controller killed, time to the next created topic (median of 7)',
       unit: 'ms',
-      value: median(controllerMs),
+      value: median(controllerFailoversMs),
     },
     {
       metric: 'controller killed, time to the next created topic (longest of 7)',
       unit: 'ms',
-      value: Math.max(...controllerMs),
+      value: Math.max(...controllerFailoversMs),
     },
     {
       metric: 'leader killed, time to the next acknowledged record (median of 7)',
       unit: 'ms',
-      value: median(leaderMs),
+      value: median(leaderFailoversMs),
     },
     {
       metric: 'leader killed, time to the next acknowledged record (longest of 7)',
       unit: 'ms',
-      value: Math.max(...leaderMs),
+      value: Math.max(...leaderFailoversMs),
     },
   ]
 }
 
-/** Kills the leader, and measures the time to the next acknowledged record of a running producer. */
-async function killLeader(cluster: ReturnType<typeof openLocalCluster>): Promise<number> {
-  const client = clientOf(cluster.bootstrapServers.split(','))
+/**
+ * Kills the partition leader, and returns the time until an already connected producer receives its next
+ * acknowledgement.
+ */
+async function measureLeaderFailoverMs(cluster: ReturnType<typeof openLocalCluster>): Promise<number> {
+  const client = createClient(cluster.bootstrapServers.split(','))
   const producer = client.producer({ lingerMs: 0 })
   const send = () => producer.send({ topic: 'failover', partition: 0, key: null, value: Buffer.from('x') })
   await send()
   const { topics } = await client.metadata({ topics: ['failover'], fresh: true })
-  const leader = topics.get('failover')?.partitions[0]?.leaderId ?? 1
-  const tookMs = await measureMs(async () => {
-    await cluster.act(leader, 'kill')
+  const leaderId = topics.get('failover')?.partitions[0]?.leaderId ?? 1
+  const elapsedMs = await measureMs(async () => {
+    await cluster.act(leaderId, 'kill')
     await send()
   })
   await producer.close()
   await client.close()
-  await cluster.act(leader, 'start')
+  await cluster.act(leaderId, 'start')
   await pause(PAUSE_AFTER_RESTART_MS)
-  return tookMs
+  return elapsedMs
 }
 
-const clientOf = (bootstrapServers: readonly string[]) =>
+const createClient = (bootstrapServers: readonly string[]) =>
   new KafkaClient({ bootstrapServers, clientId: 'bench', runtime: systemRuntime })
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms))
 
-async function createTopic(client: KafkaClient, name: string): Promise<boolean> {
+async function tryCreateTopic(client: KafkaClient, name: string): Promise<boolean> {
   const [result] = await client.admin
     .createTopics([{ name, partitionCount: 1, replicationFactor: 1 }], { timeoutMs: CREATE_TOPIC_TIMEOUT_MS })
     .catch(() => [])

@@ -1,4 +1,4 @@
-/** Fills a database with 300 series, with a simulated clock. */
+/** Fills a database with generated samples of 300 metric series for a period in the past. */
 import { silentLogger } from '#broker/base/logger'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { METRICS_SCHEMA, MetricStore } from '../electron/services/metrics/metric-store.ts'
@@ -7,7 +7,10 @@ import { Database } from '../electron/store/database.ts'
 const SERIES_COUNT = 300
 const DAY_S = 86_400
 
-/** A third of the series have random values. The others are constant, as in an idle cluster. */
+/**
+ * Writes one sample every `stepS` seconds for the last `dayCount` days. A third of the series have random values. The
+ * others are constant, as in an idle cluster.
+ */
 export async function fillMetrics(
   dataDirectory: string,
   { dayCount, stepS }: { readonly dayCount: number; readonly stepS: number },
@@ -21,7 +24,7 @@ export async function fillMetrics(
     await database.run(`INSERT INTO metric_samples
       SELECT ${startS} + range // ${SERIES_COUNT} * ${stepS}, ${stepS}, range % ${SERIES_COUNT},
         if(range % 3 = 0, hash(range) % 100000000 / 1000, 1) FROM range(${(DAY_S / stepS) * SERIES_COUNT})`)
-    await new MetricStore(database).tidy((startS + DAY_S - 3_600) * 1_000) // the last hour has no summaries yet
+    await new MetricStore(database).cleanUp((startS + DAY_S - 3_600) * 1_000) // summarizes all samples except those of the last hour
   }
   await database.close()
 }

@@ -1,6 +1,7 @@
 /**
- * Measures the history of consumer groups: the size of a month of samples, the time to read the history of a group, and
- * the CPU time of sampling a cluster. There are 200 groups with 1,000 partitions in total. The clock is simulated.
+ * Benchmarks the lag history of consumer groups. It measures the disk space that a month of samples needs, the time to
+ * read a group's history, and the CPU time of sampling a cluster. There are 200 groups with 1,000 partitions in total.
+ * The clock is simulated.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -11,13 +12,13 @@ import { silentLogger } from '#broker/base/logger'
 import { ConnectionId } from '#contract/values'
 import { createHistoryService } from '../electron/services/history/history-service.ts'
 import { HISTORY_SCHEMA, HistoryStore } from '../electron/services/history/history-store.ts'
-import { type OffsetsSnapshot, readSnapshot } from '../electron/services/history/read-snapshot.ts'
+import { type OffsetsSnapshot, readOffsetsSnapshot } from '../electron/services/history/read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../electron/services/history/sampler.ts'
 import { samplesBetween } from '../electron/services/history/snapshot-samples.ts'
 import { Database } from '../electron/store/database.ts'
 import type { Metric } from './metric.ts'
 
-const CONNECTION = ConnectionId.parse('bench')
+const CONNECTION_ID = ConnectionId.parse('bench')
 const GROUP_COUNT = 200
 const PARTITIONS_PER_GROUP = 5
 const TOPIC_COUNT = 100
@@ -28,8 +29,8 @@ const DAY_S = 24 * HOUR_S
 const DAY_COUNT = 30
 /** Number of recent days whose samples are kept at full resolution. */
 const DETAILED_DAY_COUNT = 7
-const SUMMARY_S = 60
-const SAMPLE_S = SAMPLE_INTERVAL_MS / 1_000
+const SUMMARY_INTERVAL_S = 60
+const SAMPLE_INTERVAL_S = SAMPLE_INTERVAL_MS / 1_000
 const READ_COUNT = 15
 const SNAPSHOT_COUNT = 20
 const IDLE_MS = 10_000
@@ -38,8 +39,8 @@ export async function run(): Promise<readonly Metric[]> {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const database = new Database({ dataDirectory, logger: silentLogger, schema: HISTORY_SCHEMA })
   try {
-    const sampling = await measureSampling(new HistoryStore(database))
-    return [...(await measureMonth(database, dataDirectory)), sampling]
+    const samplingMetric = await measureSampling(new HistoryStore(database))
+    return [...(await measureMonth(database, dataDirectory)), samplingMetric]
   } finally {
     await database.close()
     fs.rmSync(dataDirectory, { recursive: true, force: true })
@@ -48,10 +49,10 @@ export async function run(): Promise<readonly Metric[]> {
 
 const groupIdAt = (index: number) => `group-${index}`
 
-/** The partitions that a group reads. */
-function partitionsOf(group: number) {
+/** Returns the partitions that a group consumes. */
+function assignedPartitions(groupIndex: number) {
   return Array.from({ length: PARTITIONS_PER_GROUP }, (_, index) => {
-    const partitionIndex = group * PARTITIONS_PER_GROUP + index
+    const partitionIndex = groupIndex * PARTITIONS_PER_GROUP + index
     return {
       topic: `topic-${partitionIndex % TOPIC_COUNT}`,
       partition: Math.floor(partitionIndex / TOPIC_COUNT) % PARTITIONS_PER_TOPIC,
@@ -60,10 +61,10 @@ function partitionsOf(group: number) {
 }
 
 function snapshotAt(timeMs: number): OffsetsSnapshot {
-  const groups = Array.from({ length: GROUP_COUNT }, (_, group) => ({
-    groupId: groupIdAt(group),
-    members: [{ clientId: `client-${group}`, host: '127.0.0.1' }],
-    partitions: partitionsOf(group).map((partition) => ({ ...partition, lagRecords: 400 })),
+  const groups = Array.from({ length: GROUP_COUNT }, (_, groupIndex) => ({
+    groupId: groupIdAt(groupIndex),
+    members: [{ clientId: `client-${groupIndex}`, host: '127.0.0.1' }],
+    partitions: assignedPartitions(groupIndex).map((partition) => ({ ...partition, lagRecords: 400 })),
   }))
   const endOffsets = new Map(
     groups.flatMap(({ partitions }) =>
@@ -73,20 +74,20 @@ function snapshotAt(timeMs: number): OffsetsSnapshot {
   return { timeMs, endOffsets, groups }
 }
 
-/** Stores a month of samples and reads the last hour of several groups. */
+/** Stores a month of samples. Measures the database size, and the time to read the last hour of a group's history. */
 async function measureMonth(database: Database, dataDirectory: string): Promise<readonly Metric[]> {
   const store = new HistoryStore(database)
   const firstMs = START_S * 1_000
   const samples = samplesBetween(snapshotAt(firstMs - SAMPLE_INTERVAL_MS), snapshotAt(firstMs))
-  await store.add(CONNECTION, { timeMs: firstMs, seconds: SAMPLE_S, samples })
+  await store.add(CONNECTION_ID, { timeMs: firstMs, seconds: SAMPLE_INTERVAL_S, samples })
   const detailedFromS = START_S + (DAY_COUNT - DETAILED_DAY_COUNT) * DAY_S
   for (let day = 0; day < DAY_COUNT; day++) {
     const fromS = START_S + day * DAY_S
-    await insertDay(database, fromS, fromS < detailedFromS ? SUMMARY_S : SAMPLE_S)
+    await insertDay(database, fromS, fromS < detailedFromS ? SUMMARY_INTERVAL_S : SAMPLE_INTERVAL_S)
   }
   await database.run(`INSERT INTO history_summarized VALUES (${detailedFromS})`)
   // Summarizes the oldest hour that is not summarized yet.
-  await store.tidy((START_S + DAY_COUNT * DAY_S + HOUR_S) * 1_000)
+  await store.applyRetention((START_S + DAY_COUNT * DAY_S + HOUR_S) * 1_000)
   const nowMs = (START_S + DAY_COUNT * DAY_S) * 1_000
   const service = createHistoryService({
     store,
@@ -98,7 +99,7 @@ async function measureMonth(database: Database, dataDirectory: string): Promise<
     const startedAtMs = performance.now()
     const { points, stats } = await service.group(
       {
-        connectionId: CONNECTION,
+        connectionId: CONNECTION_ID,
         groupId: groupIdAt(index * 13),
         partition: null,
         fromMs: nowMs - HOUR_S * 1_000,
@@ -116,9 +117,9 @@ async function measureMonth(database: Database, dataDirectory: string): Promise<
   const sizeBytes = fs
     .readdirSync(dataDirectory)
     .reduce((sum, name) => sum + fs.statSync(path.join(dataDirectory, name)).size, 0)
-  const load = `${GROUP_COUNT} groups, ${GROUP_COUNT * PARTITIONS_PER_GROUP} partitions`
+  const loadDescription = `${GROUP_COUNT} groups, ${GROUP_COUNT * PARTITIONS_PER_GROUP} partitions`
   return [
-    { metric: `a month of samples of ${load}`, unit: 'MB', value: sizeBytes / 1e6 },
+    { metric: `a month of samples of ${loadDescription}`, unit: 'MB', value: sizeBytes / 1e6 },
     {
       metric: 'history of a group in the last hour, slowest read',
       unit: 'ms',
@@ -136,20 +137,20 @@ async function insertDay(database: Database, fromS: number, intervalS: number): 
     ['history_totals', 'part < 0'],
     ['history_partitions', 'part >= 0'],
   ] as const) {
-    // Sorting a whole day would exceed the memory limit of the database.
+    // Insert one hour at a time, because sorting a whole day would exceed the memory limit of the database.
     for (let hourS = fromS; hourS < fromS + DAY_S; hourS += HOUR_S) {
       await database.run(
         `INSERT INTO ${table} SELECT time, ${intervalS}, id, (hash(time + id) % 900)::BIGINT,
            ${80 * intervalS} + (hash(time * 3 + id) % 400)::BIGINT, ${80 * intervalS} + (hash(time * 7 + id) % 400)::BIGINT
          FROM range(${hourS}, ${hourS + HOUR_S}, ${intervalS}) AS times(time),
-           (SELECT id FROM history_series WHERE connection = '${CONNECTION}' AND ${condition})
+           (SELECT id FROM history_series WHERE connection = '${CONNECTION_ID}' AND ${condition})
          ORDER BY time, id`,
       )
     }
   }
 }
 
-/** Measures the CPU time of the brokers and of the sampler. */
+/** Measures the combined CPU time that the brokers and the sampler use for sampling. */
 async function measureSampling(store: HistoryStore): Promise<Metric> {
   const cluster = await startCluster({ brokers: 3 })
   const client = new KafkaClient({
@@ -163,36 +164,36 @@ async function measureSampling(store: HistoryStore): Promise<Metric> {
     replicationFactor: 1,
   }))
   await client.admin.createTopics(topics)
-  for (let group = 0; group < GROUP_COUNT; group++) {
-    const offsets = partitionsOf(group).map((partition) => ({ ...partition, offset: 0 }))
-    await client.admin.alterGroupOffsets(groupIdAt(group), offsets)
+  for (let groupIndex = 0; groupIndex < GROUP_COUNT; groupIndex++) {
+    const offsets = assignedPartitions(groupIndex).map((partition) => ({ ...partition, offset: 0 }))
+    await client.admin.alterGroupOffsets(groupIdAt(groupIndex), offsets)
   }
   const connectionId = ConnectionId.parse('sampled')
   const signal = new AbortController().signal
   const sample = async (previous: OffsetsSnapshot | null) => {
-    const current = await readSnapshot(client, { nowMs: () => Date.now(), signal })
+    const current = await readOffsetsSnapshot(client, { nowMs: () => Date.now(), signal })
     if (current.groups.length !== GROUP_COUNT) throw new TypeError('groups are missing in the sample')
     await store.add(connectionId, {
       timeMs: current.timeMs,
-      seconds: SAMPLE_S,
+      seconds: SAMPLE_INTERVAL_S,
       samples: samplesBetween(previous, current),
     })
     return current
   }
-  let last = await sample(null)
-  const beforeIdle = process.cpuUsage()
+  let lastSnapshot = await sample(null)
+  const cpuUsageBeforeIdle = process.cpuUsage()
   await new Promise<void>((resolve) => void setTimeout(resolve, IDLE_MS))
-  const idleCpuFraction = cpuMsSince(beforeIdle) / IDLE_MS
+  const idleCpuFraction = cpuMsSince(cpuUsageBeforeIdle) / IDLE_MS
   const previousUsage = process.cpuUsage()
   const startedAtMs = performance.now()
-  for (let index = 0; index < SNAPSHOT_COUNT; index++) last = await sample(last)
+  for (let index = 0; index < SNAPSHOT_COUNT; index++) lastSnapshot = await sample(lastSnapshot)
   const cpuMs = cpuMsSince(previousUsage) - idleCpuFraction * (performance.now() - startedAtMs)
   await client.close()
   await cluster.stop()
   return {
-    metric: `sampling ${GROUP_COUNT} groups on 3 brokers every ${SAMPLE_S} s`,
+    metric: `sampling ${GROUP_COUNT} groups on 3 brokers every ${SAMPLE_INTERVAL_S} s`,
     unit: 'CPU-ms/s',
-    value: cpuMs / SNAPSHOT_COUNT / SAMPLE_S,
+    value: cpuMs / SNAPSHOT_COUNT / SAMPLE_INTERVAL_S,
   }
 }
 

@@ -3,13 +3,13 @@ import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 
-/** Pause between runs, so that garbage collection for one run does not count for the next. */
+/** Pause between runs, so that garbage collection for one run does not affect the next run. */
 const PAUSE_MS = 300
 
-/** Settings for high throughput. */
-export const PRODUCE_SETTINGS = ['-X', 'queue.buffering.max.messages=1000000', '-X', 'linger.ms=5']
+/** kcat arguments for high producer throughput. */
+export const KCAT_PRODUCE_ARGS = ['-X', 'queue.buffering.max.messages=1000000', '-X', 'linger.ms=5']
 
-/** Duration of a run, and CPU time of this process. */
+/** The duration of a run, and the CPU time that this process used during the run. */
 export interface Measurement {
   readonly seconds: number
   readonly cpuMs: number
@@ -17,17 +17,17 @@ export interface Measurement {
 }
 
 export interface RecordFile {
-  readonly size: number
+  readonly recordSizeBytes: number
   readonly count: number
-  /** The file contains one record per line. */
+  /** The path of the file, which contains one record per line. */
   readonly file: string
 }
 
-/** Writes the records to a file. */
-export function writeRecordFile(folder: string, size: number, count: number): RecordFile {
-  const file = path.join(folder, `${size}-${count}.txt`)
-  fs.writeFileSync(file, `${'x'.repeat(size - 1)}\n`.repeat(count))
-  return { size, count, file }
+/** Writes a file with `count` lines of equal size. kcat produces each line as one record. */
+export function writeRecordFile(folder: string, recordSizeBytes: number, count: number): RecordFile {
+  const file = path.join(folder, `${recordSizeBytes}-${count}.txt`)
+  fs.writeFileSync(file, `${'x'.repeat(recordSizeBytes - 1)}\n`.repeat(count))
+  return { recordSizeBytes, count, file }
 }
 
 /** Runs the task three times. Returns the measurement with the median CPU time. */
@@ -43,13 +43,13 @@ export async function measureMedianRun(task: (run: 0 | 1 | 2) => Promise<void>):
     runs.push({ seconds, cpuMs: (user + system) / 1_000, kernelMs: system / 1_000 })
   }
   const [, medianRun] = runs.toSorted((left, right) => left.cpuMs - right.cpuMs)
-  if (medianRun === undefined) throw new TypeError('three runs have a median')
+  if (medianRun === undefined) throw new TypeError('the median run is missing')
   return medianRun
 }
 
 const pause = (durationMs: number) => new Promise<void>((resolve) => void setTimeout(resolve, durationMs))
 
-/** Runs a command and waits until it ends. Rejects if the command fails. */
+/** Runs a command and waits until it exits. Rejects if the command fails. */
 export function runProcess(
   command: string,
   args: readonly string[],
@@ -61,7 +61,7 @@ export function runProcess(
     child.on('close', (code) => {
       if (typeof input === 'number') fs.closeSync(input)
       if (code === 0) resolve()
-      else reject(new TypeError(`${command} ended with code ${code}`))
+      else reject(new TypeError(`${command} exited with code ${code}`))
     })
   })
 }

@@ -8,11 +8,16 @@ import type { Metric } from './metric.ts'
 const PARTITION_COUNT = 10_000
 const TOPIC_LAYOUTS = ['one', 'many'] as const
 /** The number of topics over which each layout spreads the partitions. */
-const TOPIC_COUNT = { one: 1, many: 1_000 } as const
+const TOPIC_COUNT_BY_LAYOUT = { one: 1, many: 1_000 } as const
 const REPLICATION_FACTOR = 1
-/** A short delay, so that the broker deletes the files during the measurement. */
+/**
+ * The value of `log.segment.delete.delay.ms`. It is short, so that the broker deletes the files during the measurement.
+ */
 const DELETE_DELAY_MS = 1_000
-/** How long the measurement continues after the request, while the broker creates or deletes the files. */
+/**
+ * How long the measurement continues after the CreateTopics or DeleteTopics response, while the broker creates or
+ * deletes the files.
+ */
 const SETTLE_MS = 15_000
 
 export async function run(): Promise<readonly Metric[]> {
@@ -27,36 +32,38 @@ export async function run(): Promise<readonly Metric[]> {
       runtime: systemRuntime,
     })
   const client = openClient()
-  const otherClient = openClient()
+  const adminClient = openClient()
   await client.admin.createTopics([
     { name: 'busy', partitionCount: 1, replicationFactor: REPLICATION_FACTOR },
   ])
   const metrics: Metric[] = []
   for (const layout of TOPIC_LAYOUTS) {
-    const count = TOPIC_COUNT[layout]
-    const names = Array.from({ length: count }, (_, index) => `${layout}-${index}`)
+    const topicCount = TOPIC_COUNT_BY_LAYOUT[layout]
+    const names = Array.from({ length: topicCount }, (_, index) => `${layout}-${index}`)
     const topics = names.map((name) => ({
       name,
-      partitionCount: PARTITION_COUNT / count,
+      partitionCount: PARTITION_COUNT / topicCount,
       replicationFactor: REPLICATION_FACTOR,
     }))
     const measureDuring = (operation: string, change: () => Promise<unknown>) =>
       longestProduceLatencyMs(client, change).then((value) =>
         metrics.push({
-          metric: `longest produce latency while 10,000 partitions of ${count} topics are ${operation}`,
+          metric: `longest produce latency while 10,000 partitions of ${topicCount} topics are ${operation}`,
           unit: 'ms',
           value,
         }),
       )
-    await measureDuring('created', () => otherClient.admin.createTopics(topics, { timeoutMs: 120_000 }))
-    await measureDuring('deleted', () => otherClient.admin.deleteTopics(names, { timeoutMs: 120_000 }))
+    await measureDuring('created', () => adminClient.admin.createTopics(topics, { timeoutMs: 120_000 }))
+    await measureDuring('deleted', () => adminClient.admin.deleteTopics(names, { timeoutMs: 120_000 }))
   }
-  await Promise.all([client.close(), otherClient.close()])
+  await Promise.all([client.close(), adminClient.close()])
   await cluster.stop()
   return metrics
 }
 
-/** Sends records one by one during `change` and for `SETTLE_MS` after it. Returns the longest latency, ms. */
+/**
+ * Sends records one by one during `change` and for `SETTLE_MS` after it. Returns the longest latency in milliseconds.
+ */
 async function longestProduceLatencyMs(client: KafkaClient, change: () => Promise<unknown>): Promise<number> {
   const producer = client.producer({ lingerMs: 0 })
   const send = () => producer.send({ topic: 'busy', key: null, value: Buffer.from('x') })

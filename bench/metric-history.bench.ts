@@ -1,4 +1,4 @@
-/** Measures the Metrics page with 24 hours of data for 300 series. */
+/** Measures the load time, frame rate and memory use of the Metrics page with 24 hours of data for 300 series. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
@@ -18,20 +18,20 @@ export async function run(): Promise<readonly Metric[] | null> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   try {
     await fillMetrics(folder, { dayCount: 1, stepS: 1 })
-    return await openApp(folder, executablePath)
+    return await startAppAndMeasure(folder, executablePath)
   } finally {
     fs.rmSync(folder, { recursive: true, force: true })
   }
 }
 
-async function openApp(dataDirectory: string, executablePath: string): Promise<Metric[]> {
+async function startAppAndMeasure(dataDirectory: string, executablePath: string): Promise<Metric[]> {
   const browser = await chromium.launch({ executablePath, args: [...CHROMIUM_FLAGS] })
   const app = spawn(
     process.execPath,
     ['dist/main/headless.js', '--headless', '--no-demo', '--data-dir', dataDirectory],
     { cwd: path.resolve(import.meta.dirname, '..'), stdio: ['ignore', 'pipe', 'inherit'] },
   )
-  const exited = once(app, 'exit')
+  const whenExited = once(app, 'exit')
   try {
     const page = await browser.newPage()
     for await (const chunk of app.stdout.iterator({ destroyOnReturn: false })) {
@@ -44,7 +44,7 @@ async function openApp(dataDirectory: string, executablePath: string): Promise<M
   } finally {
     await browser.close()
     app.kill('SIGTERM')
-    await exited
+    await whenExited
   }
 }
 
@@ -57,7 +57,7 @@ async function measurePage(page: Page): Promise<Metric[]> {
   await page.getByRole('tablist', { name: 'Dashboards' }).getByRole('tab', { name: 'Topics' }).click()
   await page.locator('.recharts-area').nth(23).waitFor({ state: 'attached', timeout: 120_000 })
   const loadMs = performance.now() - startedAtMs
-  const lineCount = await page.evaluate<number>(`document.querySelectorAll('.recharts-area').length +
+  const seriesCount = await page.evaluate<number>(`document.querySelectorAll('.recharts-area').length +
     [...document.querySelectorAll('.background-lines')].reduce((sum, path) => sum + path.getAttribute('d').split('M').length - 1, 0)`)
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
@@ -71,16 +71,22 @@ async function measurePage(page: Page): Promise<Metric[]> {
     return performance.now() - startMs
   })()`)
   const { metrics } = await session.send('Performance.getMetrics')
-  const read = (wanted: string) => Number(metrics.find(({ name }) => name === wanted)?.value)
+  const readPerformanceMetric = (metricName: string) =>
+    Number(metrics.find(({ name }) => name === metricName)?.value)
   return [
     { metric: '300 series of 24 h at 1 s: open the dashboard', unit: 'ms', value: loadMs },
-    { metric: 'lines on the page', unit: 'lines', value: lineCount },
+    { metric: 'lines on the page', unit: 'lines', value: seriesCount },
     { metric: 'move the crosshair', unit: 'frames/s', value: (1_000 * FRAME_COUNT) / elapsedMs, budget: 50 },
     {
       metric: 'CPU time of the page per frame',
       unit: 'ms',
-      value: (1_000 * read('TaskDuration')) / FRAME_COUNT,
+      value: (1_000 * readPerformanceMetric('TaskDuration')) / FRAME_COUNT,
     },
-    { metric: 'JavaScript heap of the page', unit: 'MB', value: read('JSHeapTotalSize') / 1e6, budget: 200 },
+    {
+      metric: 'JavaScript heap of the page',
+      unit: 'MB',
+      value: readPerformanceMetric('JSHeapTotalSize') / 1e6,
+      budget: 200,
+    },
   ]
 }

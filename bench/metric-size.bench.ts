@@ -1,4 +1,4 @@
-/** Measures the size of the database after a month of metrics. */
+/** Measures the size of the database when it contains a month of metric samples. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'

@@ -1,4 +1,4 @@
-/** One measurement. CPU time is more repeatable than wall time on a shared machine. */
+/** One result of a benchmark. Prefer CPU time to wall-clock time, because it varies less on a shared machine. */
 export interface Metric {
   readonly metric: string
   readonly unit:
@@ -19,7 +19,10 @@ export interface Metric {
   readonly budget?: number
 }
 
-/** Returns the middle value, or NaN for an empty list. Use an odd number of values. */
+/**
+ * Returns the middle value, or NaN for an empty list. For an even number of values, returns the higher of the two
+ * middle values.
+ */
 export function median(values: readonly number[]): number {
   return values.toSorted((left, right) => left - right)[Math.floor(values.length / 2)] ?? Number.NaN
 }

@@ -1,4 +1,7 @@
-/** `npm start -- --headless` with warm caches: time until the address is printed, and until the first page is usable. */
+/**
+ * Measures the startup of `npm start -- --headless` with warm caches: the time until the address is printed, and the
+ * time until the first page is usable.
+ */
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
@@ -7,9 +10,9 @@ import { chromium } from 'playwright'
 import { findChromium } from '../scripts/test-tools.ts'
 import { type Metric, median } from './metric.ts'
 
-const RUNS = 5
+const RUN_COUNT = 5
 const root = path.resolve(import.meta.dirname, '..')
-const FLAGS = [
+const BROWSER_FLAGS = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-background-networking',
@@ -17,12 +20,12 @@ const FLAGS = [
 ]
 
 export async function run(): Promise<readonly Metric[] | null> {
-  const tool = findChromium()
-  if (tool.path === null) return null
-  const browser = await chromium.launch({ executablePath: tool.path, args: FLAGS })
-  const readyMs: number[] = []
-  const usableMs: number[] = []
-  for (let index = 0; index < RUNS; index += 1) {
+  const chromiumLookup = findChromium()
+  if (chromiumLookup.path === null) return null
+  const browser = await chromium.launch({ executablePath: chromiumLookup.path, args: BROWSER_FLAGS })
+  const readyTimesMs: number[] = []
+  const usableTimesMs: number[] = []
+  for (let index = 0; index < RUN_COUNT; index += 1) {
     const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
     const startedAt = performance.now()
     const child = spawn(
@@ -36,11 +39,11 @@ export async function run(): Promise<readonly Metric[] | null> {
         if (address !== undefined) resolve(address)
       }),
     )
-    readyMs.push(performance.now() - startedAt)
+    readyTimesMs.push(performance.now() - startedAt)
     const page = await browser.newPage()
     await page.goto(url)
     await page.getByRole('link', { name: 'Topics', exact: true }).first().waitFor()
-    usableMs.push(performance.now() - startedAt)
+    usableTimesMs.push(performance.now() - startedAt)
     await page.close()
     const whenExited = new Promise((resolve) => child.once('exit', resolve))
     child.kill('SIGTERM')
@@ -52,12 +55,12 @@ export async function run(): Promise<readonly Metric[] | null> {
     {
       metric: 'npm start --headless with warm caches: time until the address is printed (median of 5)',
       unit: 'ms',
-      value: median(readyMs),
+      value: median(readyTimesMs),
     },
     {
       metric: 'npm start --headless with warm caches: time until the first page is usable (median of 5)',
       unit: 'ms',
-      value: median(usableMs),
+      value: median(usableTimesMs),
     },
   ]
 }

@@ -11,19 +11,22 @@ import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { Metric } from './metric.ts'
 
 /**
- * A client can use a whole window's quota in one burst. So the measurement starts between two bursts and covers whole
- * windows.
+ * The length of the broker's quota window. A client can use a whole window's quota in one burst, so the measurement
+ * starts between two bursts and covers whole windows.
  */
 const WINDOW_MS = 11_000
 const WARM_UP_MS = 1.5 * WINDOW_MS
-const MEASURED_MS = 12 * WINDOW_MS
+const MEASUREMENT_MS = 12 * WINDOW_MS
 const RETRY_DELAY_MS = 50
 const VALUE = Buffer.alloc(100_000)
 const TOPIC = { name: 'load', partitionCount: 1, replicationFactor: 1 }
 
-/** 1 % of a second, the unit of request_percentage. */
-const PERCENT_MS = 10
-/** A small request that keeps the broker busy, because it must compress the records with the codec of the topic. */
+/** One unit of the `request_percentage` quota is 10 ms of request processing time per second. */
+const MS_PER_PERCENT = 10
+/**
+ * A small batch that is expensive for the broker, because the broker must recompress the records with the codec of the
+ * topic.
+ */
 const EXPENSIVE_BATCH = encodeBatch({
   compression: 'gzip',
   records: Array.from({ length: 4_000 }, () => ({
@@ -34,67 +37,71 @@ const EXPENSIVE_BATCH = encodeBatch({
   })),
 })
 
-interface Clients {
+interface WorkloadContext {
   readonly client: KafkaClient
   readonly producer: Producer
   readonly bootstrap: string
   readonly metricsUrl: string
 }
 
-interface Load {
-  readonly key: string
-  readonly perSecond: number
-  /** The compression.type of the topic. */
+interface Workload {
+  readonly quotaKey: string
+  readonly quotaPerSecond: number
+  /** The `compression.type` of the topic. */
   readonly codec?: string
   /** Performs one operation, and returns its cost in the unit of the quota. */
-  readonly step: (clients: Clients) => Promise<number>
+  readonly step: (context: WorkloadContext) => Promise<number>
 }
 
-const LOADS: readonly Load[] = [
-  { key: 'producer_byte_rate', perSecond: 1_000_000, step: produce },
-  { key: 'consumer_byte_rate', perSecond: 1_000_000, step: consume },
-  { key: 'request_percentage', perSecond: 5, step: keepBusy, codec: 'zstd' },
-  { key: 'controller_mutation_rate', perSecond: 4, step: createAndDelete },
-  { key: 'connection_creation_rate', perSecond: 5, step: connect },
+const WORKLOADS: readonly Workload[] = [
+  { quotaKey: 'producer_byte_rate', quotaPerSecond: 1_000_000, step: produce },
+  { quotaKey: 'consumer_byte_rate', quotaPerSecond: 1_000_000, step: consume },
+  { quotaKey: 'request_percentage', quotaPerSecond: 5, step: sendExpensiveRequest, codec: 'zstd' },
+  { quotaKey: 'controller_mutation_rate', quotaPerSecond: 4, step: createAndDelete },
+  { quotaKey: 'connection_creation_rate', quotaPerSecond: 5, step: connect },
 ]
 
 export function run(): Promise<readonly Metric[]> {
-  return Promise.all(LOADS.map(measure))
+  return Promise.all(WORKLOADS.map(measure))
 }
 
-async function measure({ key, perSecond, step, codec = 'producer' }: Load): Promise<Metric> {
+async function measure({ quotaKey, quotaPerSecond, step, codec = 'producer' }: Workload): Promise<Metric> {
   const cluster = await startCluster({ brokers: 1, combined: true })
   const client = new KafkaClient({
     bootstrapServers: [cluster.bootstrap],
     clientId: 'bench',
     runtime: systemRuntime,
   })
-  const clients = {
+  const context = {
     client,
     producer: client.producer(),
     bootstrap: cluster.bootstrap,
     metricsUrl: cluster.supervisor.brokers[0]?.metricsUrl ?? '',
   }
-  const rateDuring = async (durationMs: number) => {
+  const measureRate = async (durationMs: number) => {
     const startMs = performance.now()
-    let used = 0
+    let totalCost = 0
     while (performance.now() - startMs < durationMs) {
-      const amount = await step(clients)
-      if (amount === 0) await sleep(RETRY_DELAY_MS)
-      used += amount
+      const cost = await step(context)
+      if (cost === 0) await sleep(RETRY_DELAY_MS)
+      totalCost += cost
     }
-    return (used * 1_000) / (performance.now() - startMs)
+    return (totalCost * 1_000) / (performance.now() - startMs)
   }
   try {
     await client.admin.createTopics([{ ...TOPIC, configs: new Map([['compression.type', codec]]) }])
-    await produce(clients)
-    const entityType = key === 'connection_creation_rate' ? 'ip' : 'user'
-    await client.admin.alterQuota({ entity: [{ entityType, entityName: null }], key, value: perSecond })
-    await rateDuring(WARM_UP_MS)
+    await produce(context)
+    const entityType = quotaKey === 'connection_creation_rate' ? 'ip' : 'user'
+    await client.admin.alterQuota({
+      entity: [{ entityType, entityName: null }],
+      key: quotaKey,
+      value: quotaPerSecond,
+    })
+    await measureRate(WARM_UP_MS)
     return {
-      metric: `rate relative to ${key}`,
+      metric: `rate relative to ${quotaKey}`,
       unit: '×',
-      value: (await rateDuring(MEASURED_MS)) / perSecond,
+      value: (await measureRate(MEASUREMENT_MS)) / quotaPerSecond,
     }
   } finally {
     await client.close()
@@ -102,12 +109,12 @@ async function measure({ key, perSecond, step, codec = 'producer' }: Load): Prom
   }
 }
 
-async function produce({ producer }: Clients): Promise<number> {
+async function produce({ producer }: WorkloadContext): Promise<number> {
   await producer.send({ topic: TOPIC.name, key: null, value: VALUE })
   return VALUE.length
 }
 
-async function consume({ client }: Clients): Promise<number> {
+async function consume({ client }: WorkloadContext): Promise<number> {
   const topicId = (await client.metadata({ topics: [TOPIC.name] })).topics.get(TOPIC.name)?.topicId ?? ''
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: VALUE.length }]
   const { responses } = await client.send(
@@ -118,23 +125,23 @@ async function consume({ client }: Clients): Promise<number> {
   return responses[0]?.partitions[0]?.records?.length ?? 0
 }
 
-async function keepBusy({ client, metricsUrl }: Clients): Promise<number> {
+async function sendExpensiveRequest({ client, metricsUrl }: WorkloadContext): Promise<number> {
   const topicId = (await client.metadata({ topics: [TOPIC.name] })).topics.get(TOPIC.name)?.topicId ?? ''
   const topicData = [{ topicId, partitionData: [{ index: 0, records: EXPENSIVE_BATCH }] }]
-  const beforeMs = await produceTimeMs(metricsUrl)
+  const beforeMs = await readTotalProduceTimeMs(metricsUrl)
   await client.send(
     produceApi,
     { transactionalId: null, acks: 1, timeoutMs: WINDOW_MS, topicData },
     { broker: 'any' },
   )
-  return ((await produceTimeMs(metricsUrl)) - beforeMs) / PERCENT_MS
+  return ((await readTotalProduceTimeMs(metricsUrl)) - beforeMs) / MS_PER_PERCENT
 }
 
 /**
- * The total time for which the broker has processed Produce requests. This metric is independent of the broker's quota
- * accounting.
+ * Returns the total time that the broker has spent processing Produce requests. This metric is independent of the
+ * broker's quota accounting.
  */
-async function produceTimeMs(metricsUrl: string): Promise<number> {
+async function readTotalProduceTimeMs(metricsUrl: string): Promise<number> {
   const response = await globalThis.fetch(
     `${metricsUrl}/jolokia/read/kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Produce`,
   )
@@ -144,18 +151,18 @@ async function produceTimeMs(metricsUrl: string): Promise<number> {
   return value.Count * value.Mean
 }
 
-async function createAndDelete({ client: { admin } }: Clients): Promise<number> {
-  const created = await admin.createTopics([{ ...TOPIC, name: 'temporary' }])
-  const deleted = await admin.deleteTopics(['temporary'])
-  return [...created, ...deleted].filter(({ error }) => error === null).length
+async function createAndDelete({ client: { admin } }: WorkloadContext): Promise<number> {
+  const createResults = await admin.createTopics([{ ...TOPIC, name: 'temporary' }])
+  const deleteResults = await admin.deleteTopics(['temporary'])
+  return [...createResults, ...deleteResults].filter(({ error }) => error === null).length
 }
 
-async function connect({ bootstrap }: Clients): Promise<number> {
+async function connect({ bootstrap }: WorkloadContext): Promise<number> {
   const options = { ...parseAddress(bootstrap), clientId: 'bench', connectTimeoutMs: WINDOW_MS }
   const connection = await ClientConnection.open(systemRuntime, options)
-  const sent = connection.send(apiVersions, {}, { version: 0, timeoutMs: WINDOW_MS })
-  // Above the quota, the broker closes the connection.
-  return sent
+  const pendingResponse = connection.send(apiVersions, {}, { version: 0, timeoutMs: WINDOW_MS })
+  // If the quota is exceeded, the broker closes the connection, and the attempt does not count.
+  return pendingResponse
     .then(
       () => 1,
       () => 0,

@@ -1,14 +1,14 @@
 /**
- * Three brokers in this process, three replicas, acks=all: librdkafka (kcat) produces 1 KiB records to three
- * partitions. This process runs all brokers and the controller, so the CPU time of this process is the total
- * of all nodes.
+ * Measures produce throughput with three brokers, replication factor 3 and `acks=all`. librdkafka (kcat) produces 1 KiB
+ * records to three partitions. This process runs all brokers and the controller, so its CPU time is the total for all
+ * nodes.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { KafkaClient, startCluster, systemRuntime } from '#broker'
-import { measureMedianRun, PRODUCE_SETTINGS, runProcess, writeRecordFile } from './kcat-load.ts'
+import { KCAT_PRODUCE_ARGS, measureMedianRun, runProcess, writeRecordFile } from './kcat-load.ts'
 import type { Metric } from './metric.ts'
 
 const MB = 1_000_000
@@ -19,8 +19,8 @@ const TOPICS = ['load-0', 'load-1', 'load-2'] as const
 /** Returns null if kcat is not installed. */
 export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
-  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
-  const load = writeRecordFile(scratch, RECORD_BYTES, RECORD_COUNT)
+  const tempFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  const load = writeRecordFile(tempFolder, RECORD_BYTES, RECORD_COUNT)
   const cluster = await startCluster({ brokers: 3 })
   const client = new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
@@ -30,7 +30,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   const produce = (topic: string) =>
     runProcess(
       'kcat',
-      ['-P', '-X', 'acks=all', ...PRODUCE_SETTINGS, '-b', cluster.bootstrap, '-t', topic],
+      ['-P', '-X', 'acks=all', ...KCAT_PRODUCE_ARGS, '-b', cluster.bootstrap, '-t', topic],
       load.file,
     )
   for (const name of ['warm', ...TOPICS])
@@ -39,7 +39,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   const { seconds, cpuMs, kernelMs } = await measureMedianRun((index) => produce(TOPICS[index]))
   await client.close()
   await cluster.stop()
-  fs.rmSync(scratch, { recursive: true, force: true })
+  fs.rmSync(tempFolder, { recursive: true, force: true })
   const megabytes = (RECORD_BYTES * RECORD_COUNT) / MB
   const name = 'produce 1024 B, 3 replicas, acks=all, librdkafka'
   return [

@@ -1,33 +1,39 @@
 /**
- * Reproducible test data for a large cluster: many topics and groups, a long topic, a huge value, and extreme numbers.
+ * Reproducible test data for a large cluster: many topics and groups, a topic with millions of records, a huge record
+ * value, and extreme numbers.
  */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { KafkaClient, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
-import { PRODUCE_SETTINGS, runProcess } from './kcat-load.ts'
+import { KCAT_PRODUCE_ARGS, runProcess } from './kcat-load.ts'
 
 export const TOPIC_COUNT = 10_000
 export const GROUP_COUNT = 10_000
-export const LONG_TOPIC = 'scale.orders'
-export const LONG_TOPIC_RECORDS = 5_000_000
+export const ORDERS_TOPIC = 'scale.orders'
+export const ORDERS_RECORD_COUNT = 5_000_000
 export const LARGE_VALUE_TOPIC = 'scale.large-value'
 export const EXTREMES_TOPIC = 'scale.extremes'
 
 const SEED = 1
-const LONG_TOPIC_PARTITIONS = 6
+const ORDERS_PARTITION_COUNT = 6
 const LARGE_VALUE_BYTES = 20_000_000
-/** Topics per CreateTopics request, and groups that commit at the same time. */
+/** The number of topics per CreateTopics request. */
 const TOPICS_PER_REQUEST = 1_000
-const PARALLEL_COMMITS = 50
+const CONCURRENT_OFFSET_COMMITS = 50
 /** kcat produces the same input file several times, so that the file stays small. */
 const LINES_PER_FILE = 500_000
 
-/** A JavaScript number cannot represent 2^53 + 1. */
-const EXTREMES = ['9007199254740993', '-9007199254740993', '9223372036854775807', '-9223372036854775808']
+/** Integers at the limits of int64, and ±(2^53 + 1), which a JavaScript number cannot represent exactly. */
+const EXTREME_INTEGERS = [
+  '9007199254740993',
+  '-9007199254740993',
+  '9223372036854775807',
+  '-9223372036854775808',
+]
 
-/** Fills the cluster. Needs kcat. */
+/** Creates the topics, groups and records of the fixture. Requires kcat. */
 export async function fillCluster(bootstrap: string): Promise<void> {
   const client = new KafkaClient({
     bootstrapServers: [bootstrap],
@@ -49,7 +55,7 @@ const topicName = (index: number) => `scale.team-${index % 40}.topic-${index}`
 async function createTopics(client: KafkaClient): Promise<void> {
   const singlePartition = { partitionCount: 1, replicationFactor: 1 }
   await client.admin.createTopics([
-    { ...singlePartition, name: LONG_TOPIC, partitionCount: LONG_TOPIC_PARTITIONS },
+    { ...singlePartition, name: ORDERS_TOPIC, partitionCount: ORDERS_PARTITION_COUNT },
     {
       ...singlePartition,
       name: LARGE_VALUE_TOPIC,
@@ -68,8 +74,8 @@ async function createTopics(client: KafkaClient): Promise<void> {
 }
 
 async function commitOffsets(client: KafkaClient): Promise<void> {
-  for (let start = 0; start < GROUP_COUNT; start += PARALLEL_COMMITS) {
-    const indexes = Array.from({ length: PARALLEL_COMMITS }, (_, index) => start + index)
+  for (let start = 0; start < GROUP_COUNT; start += CONCURRENT_OFFSET_COMMITS) {
+    const indexes = Array.from({ length: CONCURRENT_OFFSET_COMMITS }, (_, index) => start + index)
     await Promise.all(
       indexes.map((index) =>
         client.admin.alterGroupOffsets(`scale-group-${index}`, [
@@ -89,8 +95,8 @@ async function produceOrders(bootstrap: string): Promise<void> {
     return `${customer}|{"orderId":${index},"customer":"${customer}","totalCents":${random.below(90_000)},"currency":"EUR"}\n`
   })
   fs.writeFileSync(file, lines.join(''))
-  const args = ['-P', '-K', '|', '-z', 'lz4', ...PRODUCE_SETTINGS, '-b', bootstrap, '-t', LONG_TOPIC]
-  for (let count = 0; count < LONG_TOPIC_RECORDS; count += LINES_PER_FILE) {
+  const args = ['-P', '-K', '|', '-z', 'lz4', ...KCAT_PRODUCE_ARGS, '-b', bootstrap, '-t', ORDERS_TOPIC]
+  for (let count = 0; count < ORDERS_RECORD_COUNT; count += LINES_PER_FILE) {
     await runProcess('kcat', args, file)
   }
   fs.rmSync(folder, { recursive: true, force: true })
@@ -109,7 +115,7 @@ async function produceLargeAndExtremeValues(client: KafkaClient): Promise<void> 
     key: null,
     value: Buffer.from(`{"items":[${items.join()}]}`),
   })
-  for (const value of EXTREMES) {
+  for (const value of EXTREME_INTEGERS) {
     await producer.send({ topic: EXTREMES_TOPIC, key: null, value: Buffer.from(`{"value":${value}}`) })
   }
   await producer.close()

@@ -1,6 +1,7 @@
 /**
  * Measures how fast the message browser searches a topic. For comparison, the same client fetches the same batches
- * without decoding them. Both run in a worker thread with the heap settings of the message reader, as in the app.
+ * without decoding them. The search and the fetch both run in a worker thread with the heap settings of the message
+ * reader, as in the app.
  */
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -16,7 +17,7 @@ import { BatchRecords } from '#broker/wire/record-batch-records'
 import { type ScanEvent, type ScanInput, searchFilter } from '#contract/messages'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { scan } from '../electron/services/messages/scan.ts'
-import { PRODUCE_SETTINGS, runProcess } from './kcat-load.ts'
+import { KCAT_PRODUCE_ARGS, runProcess } from './kcat-load.ts'
 import { type Metric, median } from './metric.ts'
 
 const MIB = 1_048_576
@@ -26,11 +27,11 @@ const PARTITION_COUNT = 4
 const ROUNDS = 7
 const COMPRESSIONS = ['none', 'lz4'] as const
 
-interface Comparison {
+interface WorkerInput {
   readonly bootstrap: string
   readonly topic: string
   /** The label for this data set in metric names, such as "uncompressed". */
-  readonly records: string
+  readonly datasetLabel: string
 }
 
 parentPort?.postMessage(await compareSearches(workerData))
@@ -38,21 +39,21 @@ parentPort?.postMessage(await compareSearches(workerData))
 /** Returns null if kcat is not installed. */
 export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
-  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  const tempFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const cluster = await startCluster({ brokers: 1 })
   const client = connect(cluster.bootstrap)
-  const file = writeOrders(scratch)
+  const file = writeOrders(tempFolder)
   const metrics: Metric[] = []
   for (const compression of COMPRESSIONS) {
     const topic = `scanned-${compression}`
     await client.admin.createTopics([{ name: topic, partitionCount: PARTITION_COUNT, replicationFactor: 1 }])
-    const produce = ['-P', ...PRODUCE_SETTINGS, '-z', compression, '-b', cluster.bootstrap, '-t', topic]
-    await runProcess('kcat', produce, file)
-    const records = compression === 'none' ? 'uncompressed' : compression
+    const produceArgs = ['-P', ...KCAT_PRODUCE_ARGS, '-z', compression, '-b', cluster.bootstrap, '-t', topic]
+    await runProcess('kcat', produceArgs, file)
+    const datasetLabel = compression === 'none' ? 'uncompressed' : compression
     const worker = withReaderHeap(() =>
       launchThread(new URL(import.meta.url), {
         name: 'scan benchmark',
-        workerData: { bootstrap: cluster.bootstrap, topic, records } satisfies Comparison,
+        workerData: { bootstrap: cluster.bootstrap, topic, datasetLabel } satisfies WorkerInput,
       }),
     )
     const [results]: Metric[][] = await once(worker, 'message')
@@ -61,7 +62,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   }
   await client.close()
   await cluster.stop()
-  fs.rmSync(scratch, { recursive: true, force: true })
+  fs.rmSync(tempFolder, { recursive: true, force: true })
   return metrics
 }
 
@@ -74,10 +75,11 @@ function connect(bootstrap: string): KafkaClient {
 }
 
 /**
- * Runs the tasks alternately and compares their median times. Wall-clock time is reliable only on an idle machine. The
- * CPU time of this thread depends less on the load, and does not include the broker.
+ * Runs the fetches and the searches in turn for several rounds, and compares their median times. Wall-clock time is
+ * reliable only on an idle machine. The CPU time of this thread depends less on the machine's load, and does not
+ * include the broker.
  */
-async function compareSearches({ bootstrap, topic, records }: Comparison): Promise<Metric[]> {
+async function compareSearches({ bootstrap, topic, datasetLabel }: WorkerInput): Promise<Metric[]> {
   const client = connect(bootstrap)
   const tasks = {
     fetch: () => fetchAll(client, topic, () => {}),
@@ -88,28 +90,28 @@ async function compareSearches({ bootstrap, topic, records }: Comparison): Promi
     search: () => scanAll(client, topic, { filters: [searchFilter('not there')], predicate: '' }),
     condition: () => scanAll(client, topic, { filters: [], predicate: 'value.customer === "absent"' }),
   }
-  const { seconds, cpuSeconds } = await medianTimes(tasks)
+  const { seconds, cpuSeconds } = await measureMedianTimes(tasks)
   return [
-    { metric: `Fetch, ${records}`, unit: 'records/s', value: RECORD_COUNT / seconds.fetch },
-    { metric: `Text search, ${records}`, unit: 'records/s', value: RECORD_COUNT / seconds.search },
+    { metric: `Fetch, ${datasetLabel}`, unit: 'records/s', value: RECORD_COUNT / seconds.fetch },
+    { metric: `Text search, ${datasetLabel}`, unit: 'records/s', value: RECORD_COUNT / seconds.search },
     {
-      metric: `Text search, ${records}: speed relative to the fetch`,
+      metric: `Text search, ${datasetLabel}: speed relative to the fetch`,
       unit: '×',
       value: seconds.fetch / seconds.search,
       budget: 0.8,
     },
     {
-      metric: `Text search, ${records}: speed relative to a fetch that decompresses the records`,
+      metric: `Text search, ${datasetLabel}: speed relative to a fetch that decompresses the records`,
       unit: '×',
       value: seconds.decompression / seconds.search,
     },
     {
-      metric: `Text search, ${records}: CPU time relative to the fetch`,
+      metric: `Text search, ${datasetLabel}: CPU time relative to the fetch`,
       unit: '×',
       value: cpuSeconds.search / cpuSeconds.fetch,
     },
     {
-      metric: `JavaScript condition, ${records}`,
+      metric: `JavaScript condition, ${datasetLabel}`,
       unit: 'records/s',
       value: RECORD_COUNT / seconds.condition,
       budget: 100_000,
@@ -117,10 +119,10 @@ async function compareSearches({ bootstrap, topic, records }: Comparison): Promi
   ]
 }
 
-async function medianTimes<Name extends string>(
+async function measureMedianTimes<Name extends string>(
   tasks: Readonly<Record<Name, () => Promise<void>>>,
 ): Promise<Record<'seconds' | 'cpuSeconds', Record<Name, number>>> {
-  const names = Object.keys(tasks) as Name[] // the keys of `tasks`
+  const names = Object.keys(tasks) as Name[] // The cast is safe, because `tasks` has only these keys.
   const runs: { name: Name; seconds: number; cpuSeconds: number }[] = []
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const name of names) {
@@ -135,22 +137,25 @@ async function medianTimes<Name extends string>(
       })
     }
   }
-  const mediansOf = (time: 'seconds' | 'cpuSeconds') => {
+  const medianByTask = (timeField: 'seconds' | 'cpuSeconds') => {
     const entries = names.map((name) => {
-      const times = runs.filter((taskRun) => taskRun.name === name).map((taskRun) => taskRun[time])
+      const times = runs.filter((taskRun) => taskRun.name === name).map((taskRun) => taskRun[timeField])
       return [name, median(times)]
     })
-    return Object.fromEntries(entries) as Record<Name, number> // one entry for each name
+    return Object.fromEntries(entries) as Record<Name, number> // The cast is safe, because each name has an entry.
   }
-  return { seconds: mediansOf('seconds'), cpuSeconds: mediansOf('cpuSeconds') }
+  return { seconds: medianByTask('seconds'), cpuSeconds: medianByTask('cpuSeconds') }
 }
 
-/** Creates JSON records that can be compressed to about half of their size. */
+/** Writes a file with one JSON record per line, and returns its path. The records compress to about half their size. */
 function writeOrders(folder: string): string {
   const random = new SeededRandom(1)
-  const word = () => random.below(2 ** 30).toString(36)
+  const randomWord = () => random.below(2 ** 30).toString(36)
   const lines = Array.from({ length: RECORD_COUNT }, (_, index) => {
-    const lineItems = Array.from({ length: 24 }, () => `{"sku":"${word()}","quantity":${random.below(9)}}`)
+    const lineItems = Array.from(
+      { length: 24 },
+      () => `{"sku":"${randomWord()}","quantity":${random.below(9)}}`,
+    )
     const order = `{"orderId":${index},"customer":"c-${random.below(9_999)}","items":[${lineItems.join()}],"note":"`
     return `${order}${'-'.repeat(Math.max(0, RECORD_BYTES - order.length - 3))}"}\n`
   })
@@ -161,11 +166,11 @@ function writeOrders(folder: string): string {
 
 async function fetchAll(client: KafkaClient, topic: string, visit: (records: Buffer) => void): Promise<void> {
   const { topics } = await client.metadata({ topics: [topic] })
-  const next = new Map(topics.get(topic)?.partitions.map(({ partition }) => [partition, 0]))
-  while (next.size > 0) {
-    const rows = await client.fetchBatches({
+  const nextOffsets = new Map(topics.get(topic)?.partitions.map(({ partition }) => [partition, 0]))
+  while (nextOffsets.size > 0) {
+    const fetchedPartitions = await client.fetchBatches({
       broker: topics.get(topic)?.partitions[0]?.leaderId ?? -1,
-      partitions: [...next].map(([partition, fetchOffset]) => ({
+      partitions: [...nextOffsets].map(([partition, fetchOffset]) => ({
         topic,
         partition,
         fetchOffset,
@@ -176,11 +181,11 @@ async function fetchAll(client: KafkaClient, topic: string, visit: (records: Buf
       maxWaitMs: 100,
       isolation: 'readCommitted',
     })
-    for (const { partition, records, highWatermark } of rows) {
+    for (const { partition, records, highWatermark } of fetchedPartitions) {
       visit(records)
-      const end = (splitBatches(records, 'tolerant').at(-1)?.lastOffset ?? -1) + 1
-      if (end >= highWatermark) next.delete(partition)
-      else if (end > 0) next.set(partition, end)
+      const nextOffset = (splitBatches(records, 'tolerant').at(-1)?.lastOffset ?? -1) + 1
+      if (nextOffset >= highWatermark) nextOffsets.delete(partition)
+      else if (nextOffset > 0) nextOffsets.set(partition, nextOffset)
     }
   }
 }

@@ -1,4 +1,4 @@
-"""Loads a topic into DuckDB with confluent-kafka and pyarrow, and runs a query. `sql.bench.ts` compares Loupe with it.
+"""Loads a topic into DuckDB with confluent-kafka and pyarrow, and runs a query. `sql.bench.ts` compares Loupe with this script.
 
 Needs `pip install confluent-kafka pyarrow duckdb`. The times exclude the start of Python and the imports.
 """
@@ -24,11 +24,11 @@ partitions = consumer.list_topics(topic, timeout=30).topics[topic].partitions
 start, start_cpu = time.perf_counter(), time.process_time()
 consumer.assign([TopicPartition(topic, partition, OFFSET_BEGINNING) for partition in partitions])
 tables = []
-left = int(count)
-while left > 0:
-    records = consumer.consume(min(left, BATCH_RECORDS), timeout=30)
+remaining_count = int(count)
+while remaining_count > 0:
+    records = consumer.consume(min(remaining_count, BATCH_RECORDS), timeout=30)
     tables.append(pyarrow.json.read_json(io.BytesIO(b"\n".join([record.value() for record in records]))))
-    left -= len(records)
+    remaining_count -= len(records)
 duckdb.register(topic, pyarrow.concat_tables(tables, promote_options="permissive"))
 rows = duckdb.sql(query).fetchall()
 print(json.dumps({"ms": (time.perf_counter() - start) * 1000, "cpuMs": (time.process_time() - start_cpu) * 1000, "rowCount": len(rows)}))

@@ -10,14 +10,14 @@ import { DuckDBInstance } from '@duckdb/node-api'
 import { z } from 'zod'
 import { startCluster } from '#broker'
 import { assert } from '#broker/base/assert'
-import { CALL, openSqlFixture, type SqlFixture } from '../electron/testing/sql-fixture.ts'
+import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../electron/testing/sql-fixture.ts'
 import { type Metric, median } from './metric.ts'
 
-const WIDE_RECORDS = 100_000
-const SMALL_RECORDS = 5_000_000
-const BATCH_RECORDS = 5_000
-const GROUPS = 1_000
-/** Short measurements are repeated this many times, and report the median. */
+const LARGE_RECORD_COUNT = 100_000
+const SMALL_RECORD_COUNT = 5_000_000
+const RECORDS_PER_BATCH = 5_000
+const DISTINCT_KEY_COUNT = 1_000
+/** Short measurements are repeated this many times, and the median is reported. */
 const ROUNDS = 5
 const LOAD_ROUNDS = 11
 const PYTHON_TIMEOUT_MS = 120_000
@@ -29,11 +29,11 @@ export async function run(): Promise<readonly Metric[]> {
   const cluster = await startCluster({ brokers: 1, isolation: 'process' })
   const app = await openSqlFixture(cluster)
   try {
-    await app.run('SELECT 1') // starts the thread
+    await app.run('SELECT 1') // Starts the SQL engine thread.
     return [
-      ...(await groupBy(app, cluster.bootstrap)),
-      ...(await load(app, cluster.bootstrap)),
-      await cancel(app),
+      ...(await measureGroupBy(app, cluster.bootstrap)),
+      ...(await measureLoad(app, cluster.bootstrap)),
+      await measureCancellation(app),
     ]
   } finally {
     await app.close()
@@ -43,13 +43,13 @@ export async function run(): Promise<readonly Metric[]> {
 
 async function measure(task: () => Promise<unknown>) {
   const startMs = performance.now()
-  const cpu = process.cpuUsage()
+  const cpuUsageBefore = process.cpuUsage()
   await task()
-  const { user, system } = process.cpuUsage(cpu)
+  const { user, system } = process.cpuUsage(cpuUsageBefore)
   return { ms: performance.now() - startMs, cpuMs: (user + system) / 1_000 }
 }
 
-async function medianOf(task: () => Promise<Times>, rounds = ROUNDS): Promise<Times> {
+async function runAndTakeMedian(task: () => Promise<Times>, rounds = ROUNDS): Promise<Times> {
   const runs: Times[] = []
   while (runs.length < rounds) runs.push(await task())
   return medianTimes(runs)
@@ -59,28 +59,35 @@ function medianTimes(runs: readonly Times[]): Times {
   return { ms: median(runs.map(({ ms }) => ms)), cpuMs: median(runs.map(({ cpuMs }) => cpuMs)) }
 }
 
-/** `args` are the arguments of `sql-python.py`. */
+/**
+ * Runs the same query with `sql-python.py`, which receives `args`, and compares the times. Returns no metrics if a
+ * Python package is missing.
+ */
 async function compareWithPython(
   name: string,
-  loupe: Times,
+  loupeTimes: Times,
   { args, rounds }: { args: string[]; rounds: number },
 ): Promise<Metric[]> {
   if (spawnSync('python3', ['-c', 'import confluent_kafka, duckdb, pyarrow']).status !== 0) {
     process.stdout.write(`  SKIPPED: ${name} with Python needs confluent-kafka, pyarrow and duckdb\n`)
     return []
   }
-  const python = await medianOf(async () => {
+  const pythonTimes = await runAndTakeMedian(async () => {
     const script = path.join(import.meta.dirname, 'sql-python.py')
     const { stdout } = await promisify(execFile)('python3', [script, ...args], { timeout: PYTHON_TIMEOUT_MS })
-    return Times.extend({ rowCount: z.literal(GROUPS) }).parse(JSON.parse(stdout))
+    return Times.extend({ rowCount: z.literal(DISTINCT_KEY_COUNT) }).parse(JSON.parse(stdout))
   }, rounds)
   return [
-    { metric: `${name}, speed relative to Python`, unit: '×', value: python.ms / loupe.ms },
-    { metric: `${name}, speed relative to Python by CPU time`, unit: '×', value: python.cpuMs / loupe.cpuMs },
+    { metric: `${name}, speed relative to Python`, unit: '×', value: pythonTimes.ms / loupeTimes.ms },
+    {
+      metric: `${name}, speed relative to Python by CPU time`,
+      unit: '×',
+      value: pythonTimes.cpuMs / loupeTimes.cpuMs,
+    },
   ]
 }
 
-function order(id: number): string {
+function createOrderJson(id: number): string {
   const lines = Array.from({ length: 8 }, (_, line) => ({
     sku: `sku-${(id * 31 + line) % 9_973}`,
     label: `A product of the shop with the number ${id + line}`,
@@ -89,7 +96,7 @@ function order(id: number): string {
   }))
   const head = JSON.stringify({
     id,
-    customer: `c-${id % GROUPS}`,
+    customer: `c-${id % DISTINCT_KEY_COUNT}`,
     placedAt: new Date(id * 1_000).toISOString(),
     lines,
     note: '',
@@ -97,11 +104,13 @@ function order(id: number): string {
   return `${head.slice(0, -2).padEnd(1_022, 'x')}"}`
 }
 
-async function load(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
+async function measureLoad(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
   const file = path.join(app.dataDirectory, 'orders.ndjson')
   await app.createTopic('orders', 4)
-  for (let at = 0; at < WIDE_RECORDS; at += BATCH_RECORDS) {
-    const values = Array.from({ length: BATCH_RECORDS }, (_, index) => order(at + index))
+  for (let producedCount = 0; producedCount < LARGE_RECORD_COUNT; producedCount += RECORDS_PER_BATCH) {
+    const values = Array.from({ length: RECORDS_PER_BATCH }, (_, index) =>
+      createOrderJson(producedCount + index),
+    )
     fs.appendFileSync(file, `${values.join('\n')}\n`)
     await app.produce('orders', values)
   }
@@ -114,58 +123,59 @@ async function load(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
     return times
   }
   const query = 'SELECT customer, sum(id) FROM orders GROUP BY 1'
-  // The runs alternate, so that a change in the speed of the machine affects both.
-  const fileRuns: Times[] = []
-  const loaded = await medianOf(async () => {
-    fileRuns.push(await loadFile())
-    await app.services.sql.deleteSnapshots({}, CALL)
+  // Alternate between the DuckDB baseline and Loupe, so that a change in the machine's speed affects both equally.
+  const baselineRuns: Times[] = []
+  const loadTimes = await runAndTakeMedian(async () => {
+    baselineRuns.push(await loadFile())
+    await app.services.sql.deleteSnapshots({}, CALL_CONTEXT)
     return measure(() => app.run(query))
   }, LOAD_ROUNDS)
-  const duckDbBaseline = medianTimes(fileRuns)
-  const cached = await medianOf(() => measure(() => app.run(query, { scope: 'snapshot' })))
+  const duckDbBaseline = medianTimes(baselineRuns)
+  const snapshotTimes = await runAndTakeMedian(() => measure(() => app.run(query, { scope: 'snapshot' })))
   return [
-    { metric: 'load of 1 KiB JSON', unit: 'records/s', value: (WIDE_RECORDS * 1_000) / loaded.ms },
+    { metric: 'load of 1 KiB JSON', unit: 'records/s', value: (LARGE_RECORD_COUNT * 1_000) / loadTimes.ms },
     {
       metric: 'load, speed relative to DuckDB with NDJSON',
       unit: '×',
-      value: duckDbBaseline.ms / loaded.ms,
+      value: duckDbBaseline.ms / loadTimes.ms,
       budget: 0.5,
     },
-    { metric: 'load, the same by CPU time', unit: '×', value: duckDbBaseline.cpuMs / loaded.cpuMs },
-    ...(await compareWithPython('load', loaded, {
-      args: [bootstrap, 'orders', String(WIDE_RECORDS), query],
+    { metric: 'load, the same by CPU time', unit: '×', value: duckDbBaseline.cpuMs / loadTimes.cpuMs },
+    ...(await compareWithPython('load', loadTimes, {
+      args: [bootstrap, 'orders', String(LARGE_RECORD_COUNT), query],
       rounds: ROUNDS,
     })),
-    { metric: 'query on a snapshot', unit: 'ms', value: cached.ms, budget: 200 },
-    { metric: 'query on a snapshot, CPU time', unit: 'ms', value: cached.cpuMs },
+    { metric: 'query on a snapshot', unit: 'ms', value: snapshotTimes.ms, budget: 200 },
+    { metric: 'query on a snapshot, CPU time', unit: 'ms', value: snapshotTimes.cpuMs },
   ]
 }
 
-async function groupBy(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
+async function measureGroupBy(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
   await app.createTopic('clicks', 4)
-  const batch = Array.from({ length: BATCH_RECORDS }, (_, index) => ({
-    value: Buffer.from(`{"page":"p-${index % GROUPS}","ms":${index}}`),
+  const batch = Array.from({ length: RECORDS_PER_BATCH }, (_, index) => ({
+    value: Buffer.from(`{"page":"p-${index % DISTINCT_KEY_COUNT}","ms":${index}}`),
   }))
-  for (let at = 0; at < SMALL_RECORDS; at += BATCH_RECORDS) await app.produce('clicks', batch)
-  const text = 'SELECT page, count(*), avg(ms) FROM clicks GROUP BY 1'
+  for (let producedCount = 0; producedCount < SMALL_RECORD_COUNT; producedCount += RECORDS_PER_BATCH)
+    await app.produce('clicks', batch)
+  const statement = 'SELECT page, count(*), avg(ms) FROM clicks GROUP BY 1'
   const query = async (scope: 'all' | 'snapshot') => {
-    const { rows } = await app.run(text, { scope })
+    const { rows } = await app.run(statement, { scope })
     assert(
-      rows.reduce((sum, row) => sum + Number(row[1]), 0) === SMALL_RECORDS,
+      rows.reduce((sum, row) => sum + Number(row[1]), 0) === SMALL_RECORD_COUNT,
       'the query counts all records',
     )
   }
-  const first = await measure(() => query('all'))
-  const cached = await medianOf(() => measure(() => query('snapshot')))
+  const firstRunTimes = await measure(() => query('all'))
+  const snapshotTimes = await runAndTakeMedian(() => measure(() => query('snapshot')))
   return [
-    { metric: 'GROUP BY over 5,000,000 records', unit: 'ms', value: first.ms },
-    { metric: 'GROUP BY, CPU time', unit: 'ms', value: first.cpuMs },
-    ...(await compareWithPython('GROUP BY', first, {
-      args: [bootstrap, 'clicks', String(SMALL_RECORDS), text],
+    { metric: 'GROUP BY over 5,000,000 records', unit: 'ms', value: firstRunTimes.ms },
+    { metric: 'GROUP BY, CPU time', unit: 'ms', value: firstRunTimes.cpuMs },
+    ...(await compareWithPython('GROUP BY', firstRunTimes, {
+      args: [bootstrap, 'clicks', String(SMALL_RECORD_COUNT), statement],
       rounds: 1,
     })),
-    { metric: 'GROUP BY on the snapshot', unit: 'ms', value: cached.ms },
-    { metric: 'GROUP BY on the snapshot, CPU time', unit: 'ms', value: cached.cpuMs },
+    { metric: 'GROUP BY on the snapshot', unit: 'ms', value: snapshotTimes.ms },
+    { metric: 'GROUP BY on the snapshot, CPU time', unit: 'ms', value: snapshotTimes.cpuMs },
     {
       metric: 'peak memory of the process',
       unit: 'MB',
@@ -176,7 +186,7 @@ async function groupBy(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
 }
 
 /** Measures cancellation by timing the next statement, which cannot start until the cancelled one has stopped. */
-async function cancel(app: SqlFixture): Promise<Metric> {
+async function measureCancellation(app: SqlFixture): Promise<Metric> {
   await Promise.allSettled([
     app.run('SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b', {
       signal: AbortSignal.timeout(1_000),

@@ -1,6 +1,6 @@
 /**
  * Measures the UI in Chromium with a large cluster: 10,000 topics and groups, a topic of 5,000,000 records, and a value
- * of 20 MB. With `--record` the results also go to `docs/reference/budgets.md`.
+ * of 20 MB. With `--record`, the results are also written to `docs/reference/budgets.md`.
  */
 
 import { spawn } from 'node:child_process'
@@ -9,46 +9,46 @@ import os from 'node:os'
 import path from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright'
 import { KafkaClient, systemRuntime } from '#broker'
-import { bootstrapOf } from '../e2e/screens/local-cluster.ts'
-import { registerSchema, registryUrlOf, writeSubjects } from '../e2e/screens/schema-registry.ts'
-import { goToAddress, waitForLocalCluster } from '../e2e/screens/shell.ts'
+import { readBrokerAddress } from '../e2e/screens/local-cluster.ts'
+import { readRegistryUrl, registerSchema, writeSubjects } from '../e2e/screens/schema-registry.ts'
+import { goToRoute, waitForLocalCluster } from '../e2e/screens/shell.ts'
 import { CHROMIUM_FLAGS, findChromium, findKcat } from '../scripts/test-tools.ts'
 import { type Metric, median } from './metric.ts'
-import { fillCluster, LARGE_VALUE_TOPIC, LONG_TOPIC, LONG_TOPIC_RECORDS } from './scale-fixture.ts'
+import { fillCluster, LARGE_VALUE_TOPIC, ORDERS_RECORD_COUNT, ORDERS_TOPIC } from './scale-fixture.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
-const WAIT_MS = 60_000
+const TIMEOUT_MS = 60_000
 const SCROLL_STEPS = 120
 const LIVE_RECORDS_PER_SECOND = 50_000
 const LIVE_SECONDS = 10
-const SUBJECTS = 5_000
+const SUBJECT_COUNT = 5_000
 const TICK_MS = 10
 /** Time for the requests of the previous measurement to finish. */
 const SETTLE_MS = 1_000
 
 /** Returns null if Chromium or kcat is not installed. */
 export async function run(): Promise<readonly Metric[] | null> {
-  const tool = findChromium()
-  if (tool.path === null || findKcat().path === null) return null
+  const chromiumLookup = findChromium()
+  if (chromiumLookup.path === null || findKcat().path === null) return null
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const flags = ['--headless', '--no-demo', '--brokers', '1', '--data-dir', dataDirectory]
-  const host = spawn(process.execPath, ['scripts/bootstrap.mjs', 'start', ...flags], {
+  const appProcess = spawn(process.execPath, ['scripts/bootstrap.mjs', 'start', ...flags], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   const url = await new Promise<string>((resolve) =>
-    host.stdout.on('data', (chunk) => {
+    appProcess.stdout.on('data', (chunk) => {
       const [, address] = /Loupe is ready at (\S+)/.exec(String(chunk)) ?? []
       if (address !== undefined) resolve(address)
     }),
   )
-  const browser = await chromium.launch({ executablePath: tool.path, args: [...CHROMIUM_FLAGS] })
+  const browser = await chromium.launch({ executablePath: chromiumLookup.path, args: [...CHROMIUM_FLAGS] })
   try {
     return await measurePages(browser, url)
   } finally {
     await browser.close()
-    const whenExited = new Promise((resolve) => host.once('exit', resolve))
-    host.kill('SIGTERM')
+    const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
+    appProcess.kill('SIGTERM')
     await whenExited
     fs.rmSync(dataDirectory, { recursive: true, force: true })
   }
@@ -56,46 +56,49 @@ export async function run(): Promise<readonly Metric[] | null> {
 
 async function measurePages(browser: Browser, url: string): Promise<readonly Metric[]> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
-  page.setDefaultTimeout(WAIT_MS)
+  page.setDefaultTimeout(TIMEOUT_MS)
   await page.goto(url)
   await waitForLocalCluster(page)
-  const bootstrap = await bootstrapOf(page)
-  const subjects = await measureSubjects(page, bootstrap)
+  const bootstrap = await readBrokerAddress(page)
+  const subjectsMetric = await measureSubjects(page, bootstrap)
   await fillCluster(bootstrap)
   return [
-    subjects,
+    subjectsMetric,
     ...(await measureLists(page)),
     ...(await measurePalette(page)),
     ...(await measureRecords(page)),
     ...(await measureLargeValue(page)),
-    ...(await measureLive(page, bootstrap)),
+    ...(await measureLiveTail(page, bootstrap)),
   ]
 }
 
 async function measureSubjects(page: Page, bootstrap: string): Promise<Metric> {
-  const registry = await registryUrlOf(page)
-  const schemaOf = (index: number) => ({
+  const registryUrl = await readRegistryUrl(page)
+  const createSchemaRequest = (index: number) => ({
     schema: JSON.stringify({ type: 'record', name: `Event${index}`, fields: [{ name: 'id', type: 'long' }] }),
   })
-  await registerSchema(registry, 'first', schemaOf(0)) // creates the registry's topic
+  await registerSchema(registryUrl, 'first', createSchemaRequest(0)) // creates the registry's topic
   await writeSubjects(
     bootstrap,
     new Map(
-      Array.from({ length: SUBJECTS - 2 }, (_, index) => [`events-${index}-value`, schemaOf(index + 1)]),
+      Array.from({ length: SUBJECT_COUNT - 2 }, (_, index) => [
+        `events-${index}-value`,
+        createSchemaRequest(index + 1),
+      ]),
     ),
   )
-  await registerSchema(registry, 'last', schemaOf(0)) // waits until the registry has read all subjects
+  await registerSchema(registryUrl, 'last', createSchemaRequest(0)) // waits until the registry has read all subjects
   const value = await measureOpening(page, 'schemas', 'Schemas')
   return { metric: 'List of 5,000 subjects: first rows', unit: 'ms', value, budget: 1_000 }
 }
 
 async function measureLists(page: Page): Promise<readonly Metric[]> {
   const metrics: Metric[] = []
-  for (const [name, address, text] of [
+  for (const [name, routePath, text] of [
     ['Topics', 'topics', 'topic-9876'],
     ['Consumer groups', 'groups', 'scale-group-9876'],
   ] as const) {
-    const listMs = await measureOpening(page, address, name)
+    const listMs = await measureOpening(page, routePath, name)
     const framesPerSecond = await scrollGrid(page)
     await page.keyboard.press('/')
     const filterMs = await measureTyping(page, text, 'grid')
@@ -118,7 +121,10 @@ async function measureLists(page: Page): Promise<readonly Metric[]> {
   return metrics
 }
 
-/** The first search competes with the reload of all lists, which starts when the palette opens. */
+/**
+ * Measures the search in the command palette. The first search is slower, because the palette reloads all its lists
+ * when it opens.
+ */
 async function measurePalette(page: Page): Promise<readonly Metric[]> {
   await page.keyboard.press('Control+k')
   const input = page.getByRole('combobox', { name: 'Go to anything' })
@@ -138,8 +144,8 @@ async function measurePalette(page: Page): Promise<readonly Metric[]> {
 
 async function measureRecords(page: Page): Promise<readonly Metric[]> {
   await page.waitForTimeout(SETTLE_MS)
-  const openMs = await measureOpening(page, `topics/${LONG_TOPIC}`, `Records of ${LONG_TOPIC}`)
-  const scroll = await scrollGrid(page)
+  const openMs = await measureOpening(page, `topics/${ORDERS_TOPIC}`, `Records of ${ORDERS_TOPIC}`)
+  const scrollFramesPerSecond = await scrollGrid(page)
   await page.keyboard.press('/')
   await page.keyboard.insertText('not in any record')
   const searchMs = await measureMs(async () => {
@@ -148,24 +154,24 @@ async function measureRecords(page: Page): Promise<readonly Metric[]> {
   })
   return [
     { metric: 'Topic of 5,000,000 records: first rows', unit: 'ms', value: openMs, budget: 300 },
-    { metric: 'Records: scroll', unit: 'frames/s', value: scroll, budget: 55 },
+    { metric: 'Records: scroll', unit: 'frames/s', value: scrollFramesPerSecond, budget: 55 },
     {
       metric: 'Text search through 5,000,000 records of about 90 B',
       unit: 'records/s',
-      value: LONG_TOPIC_RECORDS / (searchMs / 1_000),
+      value: ORDERS_RECORD_COUNT / (searchMs / 1_000),
       budget: 200_000,
     },
   ]
 }
 
 async function measureLargeValue(page: Page): Promise<readonly Metric[]> {
-  await goToAddress(page, `#/c/local/topics/${LARGE_VALUE_TOPIC}`)
+  await goToRoute(page, `#/c/local/topics/${LARGE_VALUE_TOPIC}`)
   const row = page
     .getByRole('grid', { name: `Records of ${LARGE_VALUE_TOPIC}` })
     .getByRole('row')
     .nth(1)
   await row.waitFor()
-  const frames = await watchFrames(page)
+  const readFrameStats = await watchFrames(page)
   const openMs = await measureMs(async () => {
     await row.click()
     await page.waitForFunction(() => document.querySelector('.payload-line')?.textContent.includes('sku-0'))
@@ -173,15 +179,15 @@ async function measureLargeValue(page: Page): Promise<readonly Metric[]> {
   // The edit button is enabled only after the whole value has loaded.
   await page.locator('button[aria-disabled="false"]', { hasText: 'Edit as new' }).waitFor()
   await page.waitForTimeout(1_000)
-  const { longestMs } = await frames()
+  const { longestMs } = await readFrameStats()
   return [
     { metric: 'Value of 20 MB: time until it is visible', unit: 'ms', value: openMs, budget: 500 },
     { metric: 'Value of 20 MB: longest pause of the page', unit: 'ms', value: longestMs, budget: 100 },
   ]
 }
 
-async function measureLive(page: Page, bootstrap: string): Promise<readonly Metric[]> {
-  await goToAddress(page, `#/c/local/topics/${LONG_TOPIC}`)
+async function measureLiveTail(page: Page, bootstrap: string): Promise<readonly Metric[]> {
+  await goToRoute(page, `#/c/local/topics/${ORDERS_TOPIC}`)
   await page.getByRole('button', { name: 'Live', exact: true }).click()
   const client = new KafkaClient({
     bootstrapServers: [bootstrap],
@@ -190,19 +196,19 @@ async function measureLive(page: Page, bootstrap: string): Promise<readonly Metr
   })
   const producer = client.producer({ acks: 1, isIdempotent: false })
   const value = Buffer.from('{"orderId":1,"customer":"c-live","totalCents":100,"currency":"EUR"}')
-  const frames = await watchFrames(page)
+  const readFrameStats = await watchFrames(page)
   const startedAt = performance.now()
   const sends: Promise<unknown>[] = []
   let sentCount = 0
   for (let elapsedMs = 0; elapsedMs < LIVE_SECONDS * 1_000; elapsedMs = performance.now() - startedAt) {
     const dueCount = (elapsedMs / 1_000) * LIVE_RECORDS_PER_SECOND
     for (; sentCount < dueCount; sentCount += 1)
-      sends.push(producer.send({ topic: LONG_TOPIC, key: null, value }))
+      sends.push(producer.send({ topic: ORDERS_TOPIC, key: null, value }))
     await new Promise((resolve) => setTimeout(resolve, TICK_MS))
   }
   await Promise.all(sends)
-  const { perSecond } = await frames()
-  const heapBytes = await heapAfterCollection(page)
+  const { perSecond } = await readFrameStats()
+  const heapBytes = await measureHeapBytesAfterGc(page)
   await producer.close()
   await client.close()
   return [
@@ -216,17 +222,17 @@ async function measureLive(page: Page, bootstrap: string): Promise<readonly Metr
   ]
 }
 
-async function heapAfterCollection(page: Page): Promise<number> {
+async function measureHeapBytesAfterGc(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page)
   await session.send('HeapProfiler.collectGarbage')
   const { usedSize } = await session.send('Runtime.getHeapUsage')
   return usedSize
 }
 
-/** Opens a page of the local cluster. Returns the time until the frame in which its grid has rows. */
-function measureOpening(page: Page, address: string, gridName: string): Promise<number> {
+/** Opens a page of the local cluster. Returns the time until the first frame in which the page's grid shows rows. */
+function measureOpening(page: Page, routePath: string, gridName: string): Promise<number> {
   return measureMs(async () => {
-    await goToAddress(page, `#/c/local/${address}`)
+    await goToRoute(page, `#/c/local/${routePath}`)
     await page.waitForFunction(
       (name) => document.querySelector(`[role="grid"][aria-label="${name}"] [aria-rowindex="11"]`) !== null,
       gridName,
@@ -241,18 +247,18 @@ async function measureMs(task: () => Promise<void>): Promise<number> {
 }
 
 /**
- * Types a text. Returns the time from the input event to the frame in which the list contains the text, without the
- * delay of the test driver.
+ * Types `text` into the focused field. Returns the time from the input event to the first frame in which the list shows
+ * the text. The time is measured in the browser, so it excludes the overhead of the test driver.
  */
 async function measureTyping(page: Page, text: string, role: 'grid' | 'listbox'): Promise<number> {
   const measurement = await page.evaluateHandle(
-    ([searched, listRole]) => {
+    ([searchText, listRole]) => {
       const result = { shownMs: 0 }
       const onInput = () => {
         const startedAt = performance.now()
         const check = (): void => {
           const list = document.querySelector(`[role="${listRole}"]`)
-          if (list?.textContent.includes(searched) === true) result.shownMs = performance.now() - startedAt
+          if (list?.textContent.includes(searchText) === true) result.shownMs = performance.now() - startedAt
           else requestAnimationFrame(check)
         }
         requestAnimationFrame(check)
@@ -269,25 +275,25 @@ async function measureTyping(page: Page, text: string, role: 'grid' | 'listbox')
 /** Scrolls the grid with the wheel, and returns the frames per second. */
 async function scrollGrid(page: Page): Promise<number> {
   await page.getByRole('grid').first().hover()
-  const frames = await watchFrames(page)
+  const readFrameStats = await watchFrames(page)
   for (let step = 0; step < SCROLL_STEPS; step += 1) await page.mouse.wheel(0, 240)
-  const { perSecond } = await frames()
+  const { perSecond } = await readFrameStats()
   return perSecond
 }
 
-/** Counts frames until the returned function is called. */
+/** Starts to count frames. The returned function reports the frame rate and the longest gap between two frames. */
 async function watchFrames(
   page: Page,
 ): Promise<() => Promise<{ readonly perSecond: number; readonly longestMs: number }>> {
   await page.evaluate(() => {
     const state = { startedAt: performance.now(), lastAt: performance.now(), count: 0, longestMs: 0 }
-    const next = (now: number) => {
+    const onFrame = (now: number) => {
       state.longestMs = Math.max(state.longestMs, now - state.lastAt)
       state.lastAt = now
       state.count += 1
-      requestAnimationFrame(next)
+      requestAnimationFrame(onFrame)
     }
-    requestAnimationFrame(next)
+    requestAnimationFrame(onFrame)
     Object.assign(globalThis, { frameState: state })
   })
   return () =>

@@ -1,12 +1,12 @@
 /**
- * Connects Loupe's own clients to a local cluster: the supervisor, the schema registry and the demo. They use the same
- * listener as the brokers. See docs/internals/security.md.
+ * Connects Loupe's own clients (the supervisor, the schema registry and the demo) to a local cluster. They use the
+ * inter-broker listener. See docs/internals/security.md.
  */
 import type { KafkaClientOptions } from './client/index.ts'
 import type { LocalCluster } from './cluster/local-cluster.ts'
 import type { NodeSecurity } from './cluster/node-security.ts'
 import { type ClientAccess, securedNetwork } from './net/secured-network.ts'
-import { nodeAccessTo } from './node/node-credentials.ts'
+import { nodeAccessFor } from './node/node-credentials.ts'
 import { tcpNetwork } from './node/node-network.ts'
 import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
@@ -28,11 +28,11 @@ export function internalCredentials(options: {
   readonly security: NodeSecurity | null
   readonly configs: Readonly<Record<string, string>>
 }): ClientAccess | null {
-  return nodeAccessTo('interBroker', { ...options, configs: new Map(Object.entries(options.configs)) })
+  return nodeAccessFor('interBroker', { ...options, configs: new Map(Object.entries(options.configs)) })
 }
 
-/** Returns the runtime for a Kafka client. With null, the client uses neither TLS nor SASL. */
-export function runtimeWith(access: ClientAccess | null): KafkaClientOptions['runtime'] {
+/** Returns the runtime for a Kafka client. If `access` is null, the client uses neither TLS nor SASL. */
+export function createClientRuntime(access: ClientAccess | null): KafkaClientOptions['runtime'] {
   const runtime = { clock: systemClock, random: systemRandom, network: tcpNetwork }
   return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
 }

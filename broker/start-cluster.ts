@@ -16,7 +16,7 @@ import type { PortMove } from './cluster/local-cluster-options.ts'
 import type { Isolation } from './cluster/node-host.ts'
 import type { ClientSettings, SecurityProtocol } from './cluster/node-security.ts'
 import { RACK_AWARE_SELECTOR } from './config/broker-settings.ts'
-import { internalCredentials, runtimeWith } from './internal-access.ts'
+import { createClientRuntime, internalCredentials } from './internal-access.ts'
 import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
 import { type ListenerLayout, listenerLayoutOf } from './node/listener-layout.ts'
 import { newUuid } from './node/new-uuid.ts'
@@ -27,7 +27,7 @@ import {
   checkEphemeral,
   checkSecurity,
   checkStartOptions,
-  configTexts,
+  stringifyConfigs,
 } from './start-options.ts'
 import { type RunningRegistry, registrySettingsOf, startRegistry } from './start-registry.ts'
 import { PROFILE_CONFIGS, type TimerProfile } from './timer-profiles.ts'
@@ -37,13 +37,13 @@ export interface StartClusterOptions {
   /** Number of brokers, 1 to 9. Default: 3. */
   readonly brokers?: number
   /**
-   * Number of controllers, 1 to 5. With 3 controllers, one can fail. Default: 1, or the number stored in
-   * `dataDir`.
+   * Number of controllers, 1 to 5. With 3 controllers, the cluster tolerates the failure of one controller. Default: 1,
+   * or the number stored in `dataDir`.
    */
   readonly controllers?: number
   /**
-   * True to use the first brokers as controllers instead of separate nodes. Default: false, or the value
-   * stored in `dataDir`.
+   * True to run the controllers on the first brokers (KRaft combined mode) instead of on separate nodes. Default:
+   * false, or the value stored in `dataDir`.
    */
   readonly combined?: boolean
   /** Port of broker 1. The other brokers use the next ports. Default: 0, which selects free ports. */
@@ -51,20 +51,20 @@ export interface StartClusterOptions {
   /** Data directory. Default: a new temporary directory. */
   readonly dataDir?: string
   /**
-   * True to delete the data at the end. Default: true if `dataDir` is missing. Rejected if `dataDir` already
-   * contains a cluster.
+   * True to delete the data when the cluster stops. Default: true if `dataDir` is not set. The value `true` is rejected
+   * if `dataDir` already contains a cluster.
    */
   readonly ephemeral?: boolean
   /** Where each node runs: in a thread of this process (default) or in its own process. */
   readonly isolation?: Isolation
   /**
-   * Log directories per broker, 1 to 8. Default: 1. If one directory fails, the broker still serves the
-   * others.
+   * Log directories per broker, 1 to 8. Default: 1. If one directory fails, the broker still serves the partitions in
+   * the other directories.
    */
   readonly logDirs?: number
   /**
-   * With `fast`, the cluster replaces a failed broker in about two seconds. With `kafka` (default), it uses
-   * Kafka's timeouts.
+   * Selects the timeouts. With `fast`, leadership moves away from a failed broker in about two seconds. With `kafka`
+   * (default), the cluster uses Kafka's default timeouts.
    */
   readonly profile?: TimerProfile
   /** The Kafka release that clients see, `2.8` to `4.3`. Default: the newest. */
@@ -84,8 +84,8 @@ export interface StartClusterOptions {
    */
   readonly security?: ClusterProtocol
   /**
-   * Additional listeners. Only with `security`. The configs `inter.broker.listener.name` and `controller.listener.names` can
-   * name them.
+   * Additional listeners. This option requires `security`. The configs `inter.broker.listener.name` and
+   * `controller.listener.names` can refer to these listeners.
    */
   readonly listeners?: readonly AdditionalListener[]
 }
@@ -107,14 +107,14 @@ export interface RunningCluster {
   readonly clusterId: string
   /** The settings for clients of a secured cluster; undefined without security. */
   readonly client: ClientSettings | undefined
-  /** `host:port` of all brokers for each additional listener, by its name. */
+  /** `host:port` of all brokers for each additional listener, keyed by listener name. */
   readonly listeners: Readonly<Record<string, string>>
-  /** The URL of the schema registry; undefined without one. */
+  /** The URL of the schema registry, or undefined if no registry was started. */
   readonly schemaRegistry: string | undefined
-  /** Milliseconds from the start until all brokers served requests. */
+  /** Startup time in milliseconds, until all brokers were ready to serve requests. */
   readonly readyMs: number
   /**
-   * Manages the nodes. It reports the state and the logs, runs actions on individual nodes, and adds and removes
+   * Manages the nodes. It reports their state and log output, runs actions on individual nodes, and adds and removes
    * brokers.
    */
   readonly supervisor: LocalCluster
@@ -122,32 +122,33 @@ export interface RunningCluster {
   stop(): Promise<void>
 }
 
-/** Kafka's names of the protocols. */
+/** Maps each value of the `security` option to Kafka's name for that security protocol. */
 const PROTOCOLS = { ssl: 'SSL', sasl_plaintext: 'SASL_PLAINTEXT', sasl_ssl: 'SASL_SSL' } as const
 
 /** Replication factor of internal topics if there are enough brokers, as in Kafka. */
-const INTERNAL_REPLICAS = 3
+const INTERNAL_REPLICATION_FACTOR = 3
 
-/** Default configs of a small local cluster that are different from Kafka's defaults. */
+/** Returns the configs that override Kafka's defaults in a small local cluster. */
 function localClusterConfigs(brokerCount: number): Readonly<Record<string, string>> {
-  const internalReplicas = String(Math.min(INTERNAL_REPLICAS, brokerCount))
+  const internalReplicationFactor = String(Math.min(INTERNAL_REPLICATION_FACTOR, brokerCount))
   return {
-    'offsets.topic.replication.factor': internalReplicas,
-    'transaction.state.log.replication.factor': internalReplicas,
+    'offsets.topic.replication.factor': internalReplicationFactor,
+    'transaction.state.log.replication.factor': internalReplicationFactor,
     'transaction.state.log.min.isr': String(Math.min(2, brokerCount)),
-    'share.coordinator.state.topic.replication.factor': internalReplicas,
+    'share.coordinator.state.topic.replication.factor': internalReplicationFactor,
     'share.coordinator.state.topic.min.isr': String(Math.min(2, brokerCount)),
     'share.coordinator.state.topic.segment.bytes': '4194304',
     // Small segments, so that compaction removes old records early.
     'offsets.topic.segment.bytes': '4194304',
-    // Kafka waits three seconds for more members. A local cluster does not need this delay.
+    // By default, Kafka delays the first rebalance of a group by three seconds to wait for more members. A local
+    // cluster does not need this delay.
     'group.initial.rebalance.delay.ms': '0',
   }
 }
 
 /**
- * If the brokers have racks, consumers read from the closest replica. In Kafka, the operator must configure
- * this.
+ * Configs that are added if the brokers have racks, so that consumers read from the closest replica. In Kafka, the
+ * operator must set these configs explicitly.
  */
 const RACK_CONFIGS = { 'replica.selector.class': RACK_AWARE_SELECTOR }
 
@@ -181,7 +182,7 @@ export function openLocalCluster(options: {
   /** How clients connect. Default: without authentication and encryption. */
   readonly security?: ClusterProtocol | undefined
   readonly listeners?: readonly AdditionalListener[] | undefined
-  /** Keeps the generated passwords. Default: files in the data directory that only the owner can read. */
+  /** Stores the generated passwords. Default: files in the data directory that only the owner can read. */
   readonly passwordStore?: PasswordStore | undefined
   readonly logLevel?: LogLevel
 }): LocalCluster {
@@ -212,12 +213,15 @@ export function openLocalCluster(options: {
     logLevel: options.logLevel ?? 'info',
     clock: systemClock,
     newClusterId: () => newUuid(systemRandom),
-    removalSteps: (bootstrapServers) => removalStepsWith(bootstrapServers, cluster),
+    removalSteps: (bootstrapServers) => createRemovalSteps(bootstrapServers, cluster),
   })
   return cluster
 }
 
-/** Returns null for a cluster without security. Opens no file. @throws KafkaError INVALID_REQUEST, INVALID_CONFIG. */
+/**
+ * Validates the security options and returns the listener layout, or null for a cluster without security. Does not
+ * access the disk. @throws KafkaError INVALID_REQUEST, INVALID_CONFIG.
+ */
 export function planListeners(
   options: Pick<Parameters<typeof openLocalCluster>[0], 'security' | 'listeners' | 'configs'>,
 ): ListenerLayout | null {
@@ -236,14 +240,14 @@ export function planListeners(
 }
 
 /**
- * Returns the steps of a broker removal that use the Kafka protocol. They send requests to the remaining
- * brokers.
+ * Returns the functions that check, drain and unregister a broker that is being removed. They send Kafka requests to
+ * the remaining brokers.
  */
-function removalStepsWith(bootstrapServers: readonly string[], { options }: LocalCluster): RemovalSteps {
+function createRemovalSteps(bootstrapServers: readonly string[], { options }: LocalCluster): RemovalSteps {
   const client = new KafkaClient({
     bootstrapServers,
     clientId: 'loupe-supervisor',
-    runtime: runtimeWith(internalCredentials(options)),
+    runtime: createClientRuntime(internalCredentials(options)),
   })
   return {
     check: (broker) => checkDrain(client.admin, broker),
@@ -254,15 +258,15 @@ function removalStepsWith(bootstrapServers: readonly string[], { options }: Loca
 }
 
 /**
- * Starts a cluster. Resolves when all brokers serve requests. Rejects with `KafkaError` for invalid options
- * and configs, with `DataDirectoryError` or with `NodeStartError`. After an error, no node is running, and
- * new directories are deleted.
+ * Starts a cluster. Resolves when all brokers serve requests. Rejects with `KafkaError` (for invalid options or
+ * configs), `DataDirectoryError` or `NodeStartError`. After an error, no node is running, and newly created directories
+ * are deleted.
  */
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
   checkStartOptions(options)
   checkEphemeral(options)
-  const configs = configTexts(options.configs ?? {})
-  planListeners({ ...options, configs }) // fails before a directory is created
+  const configs = stringifyConfigs(options.configs ?? {})
+  planListeners({ ...options, configs }) // reports invalid listeners before any directory is created
   const dataDir = options.dataDir ?? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-cluster-'))
   const supervisor = openLocalCluster({
     brokers: options.brokers ?? 3,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { checkStartOptions, configTexts } from './start-options.ts'
+import { checkStartOptions, stringifyConfigs } from './start-options.ts'
 import { KafkaError } from './wire/kafka-error.ts'
 
 function validationError(options: unknown): readonly [string, string] {
@@ -51,8 +51,8 @@ describe('the options of startCluster', () => {
     [[], 'not a list'],
     [{ broker: 1 }, 'Unknown option "broker"'],
   ])('rejects %j', (options, message) => {
-    const [code, actualMessage] = validationError(options)
-    expect(code).toBe('INVALID_REQUEST')
+    const [errorName, actualMessage] = validationError(options)
+    expect(errorName).toBe('INVALID_REQUEST')
     expect(actualMessage).toContain(message)
   })
 
@@ -71,15 +71,15 @@ describe('the options of startCluster', () => {
     [{ 'retention.ms': '1' }, 'retention.ms'],
     [{ listeners: 'PLAINTEXT://:1' }, 'listeners'],
     [{ 'log.dirs': '/data' }, 'log.dirs'],
-  ])('rejects the configs %j and returns the name of the invalid config', (configs, message) => {
-    const [code, actualMessage] = validationError({ configs })
-    expect(code).toBe('INVALID_CONFIG')
+  ])('rejects the configs %j with an error that names the invalid config', (configs, message) => {
+    const [errorName, actualMessage] = validationError({ configs })
+    expect(errorName).toBe('INVALID_CONFIG')
     expect(actualMessage).toContain(message)
   })
 
-  it('converts numbers and booleans to text', () => {
+  it('converts number and boolean config values to strings', () => {
     expect(
-      configTexts({ 'num.partitions': 3, 'auto.create.topics.enable': false, 'log.retention.ms': '1' }),
+      stringifyConfigs({ 'num.partitions': 3, 'auto.create.topics.enable': false, 'log.retention.ms': '1' }),
     ).toEqual({
       'num.partitions': '3',
       'auto.create.topics.enable': 'false',

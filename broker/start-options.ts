@@ -1,6 +1,6 @@
 /**
- * Validates the options of `startCluster` before the cluster opens any file. Callers in plain JavaScript can
- * pass invalid values. An unknown config is an error.
+ * Validates the options of `startCluster` before the cluster opens any file. The types are checked at run time, because
+ * callers in plain JavaScript can pass any value. An unknown config is an error.
  */
 import path from 'node:path'
 import { KAFKA_RELEASES, NEWEST_RELEASE, parseRelease } from './base/kafka-releases.ts'
@@ -46,7 +46,10 @@ const LOG_LEVELS: readonly unknown[] = ['debug', 'info', 'warn', 'error']
 
 const MAX_PORT = 65_535
 
-/** Configs that other options determine. The caller cannot set them, because they would have no effect. */
+/**
+ * Broker configs whose values are derived from other options. The cluster rejects these configs, because it would
+ * overwrite their values.
+ */
 const CONFIGS_FROM_OPTIONS: ReadonlySet<string> = new Set([
   'node.id',
   'broker.id',
@@ -61,42 +64,42 @@ const CONFIGS_FROM_OPTIONS: ReadonlySet<string> = new Set([
 ])
 
 /**
- * @throws KafkaError INVALID_REQUEST for an option, INVALID_CONFIG for a config. The message contains the
- * name of the option or config.
+ * @throws KafkaError INVALID_REQUEST for an invalid option, INVALID_CONFIG for an invalid config. The message contains
+ * the name of the option or config.
  */
 export function checkStartOptions(options: unknown): void {
-  if (!isRecord(options)) {
-    throw invalidOption(
+  if (!isObject(options)) {
+    throw invalidOptionError(
       `The options must be an object, for example { brokers: 1 }, not ${describeValue(options)}`,
     )
   }
   for (const name of Object.keys(options)) {
     if (!OPTION_NAMES.has(name)) {
-      throw invalidOption(`Unknown option "${name}". The options are ${[...OPTION_NAMES].join(', ')}`)
+      throw invalidOptionError(`Unknown option "${name}". The options are ${[...OPTION_NAMES].join(', ')}`)
     }
   }
-  checkNodes(options)
+  checkNodeOptions(options)
   const { dataDir = '.', ephemeral = false, configs = {}, logLevel = 'warn', racks = [] } = options
   if (typeof dataDir !== 'string' || dataDir === '')
-    throw invalidOption('dataDir must be the path of a folder')
-  if (typeof ephemeral !== 'boolean') throw invalidOption('ephemeral must be true or false')
+    throw invalidOptionError('dataDir must be the path of a folder')
+  if (typeof ephemeral !== 'boolean') throw invalidOptionError('ephemeral must be true or false')
   const { schemaRegistry = false } = options
-  if (typeof schemaRegistry !== 'boolean') throw invalidOption('schemaRegistry must be true or false')
+  if (typeof schemaRegistry !== 'boolean') throw invalidOptionError('schemaRegistry must be true or false')
   const { isolation = 'thread', profile = 'kafka' } = options
   checkChoice(logLevel, 'logLevel', LOG_LEVELS)
   checkChoice(isolation, 'isolation', ISOLATIONS)
   checkChoice(profile, 'profile', TIMER_PROFILES)
   const { kafkaVersion = NEWEST_RELEASE } = options
   if (typeof kafkaVersion !== 'string' || parseRelease(kafkaVersion) === null) {
-    throw invalidOption(
+    throw invalidOptionError(
       `kafkaVersion must be one of ${KAFKA_RELEASES.join(', ')}, not ${describeValue(kafkaVersion)}`,
     )
   }
   const { otlp } = options
   if (otlp !== undefined && !(typeof otlp === 'string' && /^https?:/.test(otlp) && URL.canParse(otlp)))
-    throw invalidOption(`otlp must be an HTTP address, not ${describeValue(otlp)}`)
+    throw invalidOptionError(`otlp must be an HTTP address, not ${describeValue(otlp)}`)
   if (!Array.isArray(racks) || !racks.every((rack) => typeof rack === 'string' && rack !== '')) {
-    throw invalidOption(
+    throw invalidOptionError(
       `racks must be a list of names, for example ['a', 'b', 'c'], not ${describeValue(racks)}`,
     )
   }
@@ -110,21 +113,21 @@ export function checkSecurity({
   brokers = 1,
 }: Readonly<Record<string, unknown>>): void {
   if (security !== undefined) checkChoice(security, 'security', CLUSTER_PROTOCOLS)
-  if (!Array.isArray(listeners)) throw invalidOption('listeners must be a list')
-  if (listeners.length > 0 && security === undefined) throw invalidOption('listeners requires security')
-  const names = new Set<unknown>([String(security).toUpperCase()])
+  if (!Array.isArray(listeners)) throw invalidOptionError('listeners must be a list')
+  if (listeners.length > 0 && security === undefined) throw invalidOptionError('listeners requires security')
+  const usedListenerNames = new Set<unknown>([String(security).toUpperCase()])
   for (const listener of listeners) {
-    const { name, protocol, port = 0 } = isRecord(listener) ? listener : {}
-    if (typeof name !== 'string' || !/^[A-Z][A-Z0-9_]*$/.test(name) || names.has(name)) {
-      throw invalidOption(
+    const { name, protocol, port = 0 } = isObject(listener) ? listener : {}
+    if (typeof name !== 'string' || !/^[A-Z][A-Z0-9_]*$/.test(name) || usedListenerNames.has(name)) {
+      throw invalidOptionError(
         `Each listener needs its own name in capital letters, for example EXTERNAL, not ${describeValue(name)}`,
       )
     }
     if (name === INTERNAL_LISTENER)
-      throw invalidOption(
+      throw invalidOptionError(
         `The listener ${name} is built in: set its protocol with security.inter.broker.protocol`,
       )
-    names.add(name)
+    usedListenerNames.add(name)
     checkChoice(protocol, `protocol of listener ${name}`, SECURITY_PROTOCOLS)
     checkWholeNumber(port, { name: `port of listener ${name}`, min: 0, max: MAX_PORT + 1 - Number(brokers) })
   }
@@ -136,20 +139,22 @@ export function checkSecurity({
  */
 export function checkEphemeral(options: { readonly dataDir?: string; readonly ephemeral?: boolean }): void {
   if (options.dataDir === undefined || options.ephemeral !== true) return
-  const found = DataDirectory.existingFiles(options.dataDir)
-  if (found.length === 0) return
-  throw invalidOption(
-    `ephemeral would delete the existing cluster in ${path.resolve(options.dataDir)} (${found.join(', ')}): omit ephemeral to keep it, or choose an empty dataDir`,
+  const existingFiles = DataDirectory.existingFiles(options.dataDir)
+  if (existingFiles.length === 0) return
+  throw invalidOptionError(
+    `ephemeral would delete the existing cluster in ${path.resolve(options.dataDir)} (${existingFiles.join(', ')}): omit ephemeral to keep it, or choose an empty dataDir`,
   )
 }
 
 /** Converts config values to text. @throws KafkaError INVALID_CONFIG. */
-export function configTexts(configs: Readonly<Record<string, unknown>>): Readonly<Record<string, string>> {
+export function stringifyConfigs(
+  configs: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(configs).map(([name, value]) => {
-      const text = configText(value)
+      const text = stringifyConfigValue(value)
       if (text !== null) return [name, text]
-      throw invalidConfig(
+      throw invalidConfigError(
         `The value of configuration ${name} must be a string, a number, true or false, not ${describeValue(value)}`,
       )
     }),
@@ -157,47 +162,51 @@ export function configTexts(configs: Readonly<Record<string, unknown>>): Readonl
 }
 
 /** Converts a config value to text. Returns null if the value is not valid. */
-function configText(value: unknown): string | null {
+function stringifyConfigValue(value: unknown): string | null {
   if (typeof value === 'string') return value
   return typeof value === 'boolean' || Number.isFinite(value) ? String(value) : null
 }
 
-function checkNodes(options: Readonly<Record<string, unknown>>): void {
+function checkNodeOptions(options: Readonly<Record<string, unknown>>): void {
   const { brokers = 1, port = 0, controllers = 1, combined = false, logDirs = 1 } = options
   checkWholeNumber(logDirs, { name: 'logDirs', min: 1, max: MAX_LOG_DIRECTORIES })
   checkWholeNumber(controllers, { name: 'controllers', min: 1, max: MAX_CONTROLLERS })
   checkWholeNumber(brokers, { name: 'brokers', min: 1, max: MAX_BROKERS })
   checkWholeNumber(port, { name: 'port', min: 0, max: MAX_PORT + 1 - Number(brokers) })
-  if (typeof combined !== 'boolean') throw invalidOption('combined must be true or false')
+  if (typeof combined !== 'boolean') throw invalidOptionError('combined must be true or false')
   if (combined && Number(controllers) > Number(brokers)) {
-    throw invalidOption(`With combined, controllers can be at most ${String(brokers)}, the number of brokers`)
+    throw invalidOptionError(
+      `With combined, controllers can be at most ${String(brokers)}, the number of brokers`,
+    )
   }
 }
 
 /** Checks the names and values of static broker configs. @throws KafkaError INVALID_CONFIG. */
 export function checkConfigs(configs: unknown): void {
-  if (!isRecord(configs)) {
-    throw invalidOption(`configs must be an object of broker configs by name, not ${describeValue(configs)}`)
+  if (!isObject(configs)) {
+    throw invalidOptionError(
+      `configs must be an object of broker configs by name, not ${describeValue(configs)}`,
+    )
   }
   for (const name of Object.keys(configs)) {
     if (CONFIGS_FROM_OPTIONS.has(name)) {
-      throw invalidConfig(`${name} cannot be set, because other options of the cluster determine it`)
+      throw invalidConfigError(`${name} cannot be set, because other options of the cluster determine it`)
     }
   }
-  // Unknown names come first, because they are the most probable mistakes.
+  // Report unknown names before invalid values, because a wrong name is the most likely mistake.
   const unknownNames = Object.keys(configs).filter((name) => !brokerConfigs.has(name))
   const values =
     unknownNames.length > 0
       ? unknownNames.map((name) => [name, ''] as const)
-      : Object.entries(configTexts(configs))
+      : Object.entries(stringifyConfigs(configs))
   const problems = findStaticConfigProblems(new Map(values))
-  if (problems.length > 0) throw invalidConfig(problems.join('; '))
+  if (problems.length > 0) throw invalidConfigError(problems.join('; '))
 }
 
 function checkChoice(value: unknown, name: string, choices: readonly unknown[]): void {
   if (choices.includes(value)) return
   const choicesText = choices.length === 2 ? choices.join(' or ') : `one of ${choices.join(', ')}`
-  throw invalidOption(`${name} must be ${choicesText}, not ${describeValue(value)}`)
+  throw invalidOptionError(`${name} must be ${choicesText}, not ${describeValue(value)}`)
 }
 
 function checkWholeNumber(
@@ -205,11 +214,13 @@ function checkWholeNumber(
   { name, min, max }: { readonly name: string; readonly min: number; readonly max: number },
 ): void {
   if (Number.isInteger(value) && Number(value) >= min && Number(value) <= max) return
-  throw invalidOption(`${name} must be a whole number from ${min} to ${max}, not ${describeValue(value)}`)
+  throw invalidOptionError(
+    `${name} must be a whole number from ${min} to ${max}, not ${describeValue(value)}`,
+  )
 }
 
 /** Returns true for objects that are not arrays. */
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
@@ -220,10 +231,10 @@ function describeValue(value: unknown): string {
   return typeof value === 'string' ? `"${value}"` : String(value)
 }
 
-function invalidOption(message: string): KafkaError {
+function invalidOptionError(message: string): KafkaError {
   return new KafkaError('INVALID_REQUEST', message)
 }
 
-function invalidConfig(message: string): KafkaError {
+function invalidConfigError(message: string): KafkaError {
   return new KafkaError('INVALID_CONFIG', message)
 }

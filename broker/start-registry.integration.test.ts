@@ -13,7 +13,7 @@ beforeAll(async () => {
 afterAll(() => cluster.stop())
 
 /** Starts a registry whose thread can be terminated without a clean stop. */
-async function startKillable(): Promise<{ readonly worker: Worker; readonly url: string }> {
+async function startKillableRegistry(): Promise<{ readonly worker: Worker; readonly url: string }> {
   const { port1, port2 } = new MessageChannel()
   const data = { bootstrapServers: cluster.bootstrap.split(','), credentials: null, port: 0 }
   const workerData = { data, port: port2 }
@@ -38,42 +38,45 @@ async function register(url: string, name: string): Promise<number | null> {
 }
 
 const ROUNDS = 3
-const PARALLEL = 4
-/** The registry is killed after this number of responses, while other requests are running. */
+const CLIENT_COUNT = 4
+/**
+ * The registry is killed after this number of responses, while other requests are in flight. There is one number for
+ * each round.
+ */
 const RESPONSES_BEFORE_KILL = [1, 7, 12] as const
 
 describe('a registry that is killed while it registers schemas', () => {
-  it('loses no id and uses no id twice', async () => {
-    const acknowledged = new Map<string, number>()
+  it('keeps every acknowledged schema id and assigns no id twice', async () => {
+    const acknowledgedIds = new Map<string, number>()
     for (let round = 0; round < ROUNDS; round += 1) {
-      const { worker, url } = await startKillable()
-      let responses = 0
+      const { worker, url } = await startKillableRegistry()
+      let responseCount = 0
       let isRunning = true
-      const client = async (number: number) => {
+      const runClient = async (clientIndex: number) => {
         for (let index = 0; isRunning; index += 1) {
-          const name = `r${round}_${number}_${index}`
+          const name = `r${round}_${clientIndex}_${index}`
           const id = await register(url, name)
           if (id === null) return
-          acknowledged.set(name, id)
-          responses += 1
-          if (responses !== RESPONSES_BEFORE_KILL[round]) continue
+          acknowledgedIds.set(name, id)
+          responseCount += 1
+          if (responseCount !== RESPONSES_BEFORE_KILL[round]) continue
           isRunning = false
           await worker.terminate()
         }
       }
-      await Promise.all(Array.from({ length: PARALLEL }, (_, number) => client(number)))
-      expect(responses).toBeGreaterThanOrEqual(RESPONSES_BEFORE_KILL[round] ?? 0)
+      await Promise.all(Array.from({ length: CLIENT_COUNT }, (_, clientIndex) => runClient(clientIndex)))
+      expect(responseCount).toBeGreaterThanOrEqual(RESPONSES_BEFORE_KILL[round] ?? 0)
     }
     const registry = await startRegistry({ bootstrapServers: cluster.bootstrap.split(','), port: 0 })
-    acknowledged.set('last', (await register(registry.url, 'last')) ?? 0)
+    acknowledgedIds.set('last', (await register(registry.url, 'last')) ?? 0)
     const schemas = (await (await fetch(`${registry.url}/schemas`)).json()) as readonly {
       readonly subject: string
       readonly id: number
     }[]
-    const stored = new Map(schemas.map(({ subject, id }) => [subject, id]))
-    for (const [name, id] of acknowledged) expect([name, stored.get(name)]).toEqual([name, id])
-    // The ids form one sequence across restarts, including schemas whose response was lost.
-    expect([...stored.values()].toSorted((a, b) => a - b)).toEqual(schemas.map((_, index) => index + 1))
+    const storedIds = new Map(schemas.map(({ subject, id }) => [subject, id]))
+    for (const [name, id] of acknowledgedIds) expect([name, storedIds.get(name)]).toEqual([name, id])
+    // The ids have no gaps across restarts. This includes the ids of schemas whose registration response was lost.
+    expect([...storedIds.values()].toSorted((a, b) => a - b)).toEqual(schemas.map((_, index) => index + 1))
     await registry.stop()
   })
 })

@@ -1,4 +1,4 @@
-/** Starts the schema registry of a cluster in its own thread. */
+/** Starts a cluster's schema registry in a separate worker thread. */
 import { once } from 'node:events'
 import type { LocalCluster } from './cluster/local-cluster.ts'
 import { clientListenersOf, usesSasl, usesTls } from './cluster/node-security.ts'
@@ -11,7 +11,7 @@ import type { RegistryWorkerData } from './node/registry-worker.ts'
 export interface RunningRegistry {
   /** For example `http://127.0.0.1:8081`. */
   readonly url: string
-  /** The URL, with the credentials of `admin` on a secured cluster. */
+  /** The URL and, on a secured cluster, the credentials of the `admin` user. */
   readonly endpoint: HttpEndpoint
   stop(): Promise<void>
 }
@@ -35,8 +35,8 @@ export function registrySettingsOf(cluster: LocalCluster): Omit<RegistryWorkerDa
 }
 
 /**
- * Resolves when the registry accepts requests. Port 0 selects a free port; null selects 8081, or the next free port. Rejects with
- * the system's error if the port is in use.
+ * Starts the registry and resolves when it accepts requests. If `port` is 0, any free port is used. If `port` is null,
+ * 8081 or the next free port is used. Rejects with the system's error if the port is in use.
  */
 export async function startRegistry(
   data: Omit<RegistryWorkerData, 'credentials'> & Partial<RegistryWorkerData>,
@@ -55,5 +55,9 @@ function endpointOf(port: number, security: RegistryWorkerData['security']): Htt
   const url = `${security?.hasTls ? 'https' : 'http'}://127.0.0.1:${port}`
   if (security === undefined) return { url, authorization: null }
   const { username, password, authority } = security.admin
-  return { url, authorization: basicAuthorization(username, password), tls: { trusted: authority } }
+  return {
+    url,
+    authorization: basicAuthorization(username, password),
+    tls: { trustedCertificates: authority },
+  }
 }

@@ -1,8 +1,8 @@
 /** Timeouts and intervals of a local cluster, by profile. */
 
 /**
- * With `kafka`, the cluster uses Kafka's default timeouts. With `fast`, it replaces a failed broker in about
- * two seconds.
+ * With `kafka`, the cluster uses Kafka's default timeouts. With `fast`, partition leadership moves away from a failed
+ * broker in about two seconds.
  */
 export type TimerProfile = 'kafka' | 'fast'
 

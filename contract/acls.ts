@@ -35,7 +35,7 @@ export type AclOperation = z.infer<typeof AclOperation>
 export const CLUSTER_RESOURCE = 'kafka-cluster'
 
 /** The wildcard for the resource name or host of an ACL. */
-export const ANY_NAME = '*'
+export const ACL_WILDCARD = '*'
 
 const ResourceName = z.string().min(1).max(1_024)
 const Principal = z
@@ -44,13 +44,13 @@ const Principal = z
   .regex(/^[^:]+:./, 'A principal has a type and a name, for example User:billing.')
 const Host = z.string().min(1).max(255)
 
-/** One ACL: it allows or denies an operation to a principal. */
+/** An ACL, which allows or denies a principal one operation on a resource. */
 export const Acl = z.object({
   principal: Principal,
-  /** An address, or `*` for all hosts. */
+  /** The IP address of the client, or `*` for all hosts. */
   host: Host,
   permission: z.enum(['ALLOW', 'DENY']),
-  /** `ALL` stands for all operations. */
+  /** `ALL` matches every operation. */
   operation: z.enum(['ALL', ...AclOperation.options]),
   resourceType: AclResourceType,
   /** `PREFIXED` applies to all resources whose names start with `resourceName`. */
@@ -62,7 +62,7 @@ export type Acl = z.infer<typeof Acl>
 
 /** The ACLs of a cluster, or the reason why they cannot be listed. */
 export const AclListing = z.discriminatedUnion('state', [
-  /** The cluster does not check permissions: every client may do everything. */
+  /** The cluster has no authorizer, so it allows every operation. */
   z.object({ state: z.literal('no-authorizer') }),
   /** The connection's user lacks the Describe permission on the cluster. */
   z.object({ state: z.literal('denied') }),
@@ -70,9 +70,9 @@ export const AclListing = z.discriminatedUnion('state', [
     state: z.literal('listed'),
     /** Sorted by principal, resource and operation. */
     acls: z.array(Acl),
-    /** Number of ACLs with an operation or resource type that Loupe does not know. `acls` does not contain them. */
+    /** Number of ACLs that are omitted from `acls` because Loupe does not support their operation or resource type. */
     unknownCount: z.number().int(),
-    /** Principals that may do everything; null if the cluster does not report them. */
+    /** Principals that bypass all ACL checks (`super.users`); null if the cluster does not report them. */
     superUsers: z.array(z.string()).nullable(),
     /** `allow.everyone.if.no.acl.found`; null if the cluster does not report it. */
     allowsWithoutAcl: z.boolean().nullable(),
@@ -83,21 +83,22 @@ export type AclListing = z.infer<typeof AclListing>
 /** A successful ACL listing. */
 export type ListedAcls = Extract<AclListing, { state: 'listed' }>
 
-/** Asks whether a principal may perform an operation on a resource. */
-export const AccessQuestion = z.object({
+/** The input of an authorization check: may this principal perform this operation on this resource? */
+export const AccessCheckRequest = z.object({
   principal: Principal,
   host: Host,
   operation: AclOperation,
   resourceType: AclResourceType,
   resourceName: ResourceName,
 })
-export type AccessQuestion = z.infer<typeof AccessQuestion>
+export type AccessCheckRequest = z.infer<typeof AccessCheckRequest>
 
 /**
- * The authorization result and its steps, in Kafka's order: super users, Deny ACLs, Allow ACLs, and the default for
- * resources without ACLs. All steps are evaluated, even after one has decided the result.
+ * The result of an authorization check and of each of its steps. The steps are in Kafka's order: super users, Deny
+ * ACLs, Allow ACLs, and the default for resources without ACLs. All steps are evaluated, even after one has decided the
+ * result.
  */
-export const AccessAnswer = z.object({
+export const AccessCheckResult = z.object({
   isAllowed: z.boolean(),
   decidedBy: z.enum(['super-user', 'deny', 'allow', 'default']),
   /** Null if the cluster does not report its super users. */
@@ -106,41 +107,47 @@ export const AccessAnswer = z.object({
   denying: Acl.nullable(),
   /** An ACL that allows the operation, or null. */
   allowing: Acl.nullable(),
-  /** True if any ACL applies to the resource. An operation that no ACL allows is then denied. */
+  /** True if any ACL applies to the resource. In that case, an operation is denied unless an ACL allows it. */
   hasAcls: z.boolean(),
   /** `allow.everyone.if.no.acl.found`; null if the cluster does not report it. */
   allowsWithoutAcl: z.boolean().nullable(),
 })
-export type AccessAnswer = z.infer<typeof AccessAnswer>
+export type AccessCheckResult = z.infer<typeof AccessCheckResult>
 
-/** The decision for one operation. Operations that are only denied by default have no `Grant`. */
+/**
+ * The authorization decision for one operation. There is no `Grant` for an operation that is denied only because no ACL
+ * allows it.
+ */
 export const Grant = z.object({
   operation: AclOperation,
   isAllowed: z.boolean(),
-  /** The ACL that decides. Null if the resource has no ACLs and everybody may use it. */
+  /** The ACL that allows or denies the operation. Null if the resource has no ACLs and is open to all principals. */
   acl: Acl.nullable(),
 })
 export type Grant = z.infer<typeof Grant>
 
-/** Maximum number of cells (principals × resources) in one request. */
+/** Maximum number of cells (principals × resources) in one request for a permission matrix. */
 export const MAX_MATRIX_CELLS = 2_400
 
-/** Asks what several principals may do with several resources. */
-export const MatrixQuestion = z
+/** A request for a permission matrix: the operations that each principal may perform on each resource. */
+export const MatrixRequest = z
   .object({
     resourceType: AclResourceType,
     names: z.array(ResourceName),
     principals: z.array(z.string().max(1_024)),
-    /** With `*`, the answer also includes the operations that are allowed only from some hosts. */
+    /** If the host is `*`, the result also includes the operations that are allowed only from some hosts. */
     host: Host,
   })
   .refine(
     ({ names, principals }) => names.length * principals.length <= MAX_MATRIX_CELLS,
     'Too many principals and resources.',
   )
-export type MatrixQuestion = z.infer<typeof MatrixQuestion>
+export type MatrixRequest = z.infer<typeof MatrixRequest>
 
-/** What one principal may do. The row has one cell for each requested resource. The cells of a super user are empty. */
+/**
+ * The permissions of one principal. The row has one cell for each requested resource. For a super user, the cells
+ * contain no grants.
+ */
 export const MatrixRow = z.object({
   principal: z.string(),
   isSuperUser: z.boolean(),
@@ -148,8 +155,10 @@ export const MatrixRow = z.object({
 })
 export type MatrixRow = z.infer<typeof MatrixRow>
 
-/** The operations that Kafka checks for each type of resource. Source: AclEntry. */
-export const OPERATIONS: Readonly<Record<AclResourceType, readonly [AclOperation, ...AclOperation[]]>> = {
+/** The operations that Kafka checks for each type of resource. The table is taken from Kafka's `AclEntry` class. */
+export const OPERATIONS_BY_RESOURCE_TYPE: Readonly<
+  Record<AclResourceType, readonly [AclOperation, ...AclOperation[]]>
+> = {
   TOPIC: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
   GROUP: ['READ', 'DELETE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
   CLUSTER: [
@@ -176,20 +185,20 @@ export const acls = {
   }),
   matrix: query({
     doc: 'Computes the permitted operations for each principal and resource. Fails with `unsupported` if the ACLs cannot be listed.',
-    input: z.object({ connectionId: ConnectionId, question: MatrixQuestion }),
+    input: z.object({ connectionId: ConnectionId, question: MatrixRequest }),
     output: z.array(MatrixRow),
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
-  ask: query({
+  checkAccess: query({
     doc: 'Checks whether the current ACLs allow a principal to perform an operation. Fails with `unsupported` if the ACLs cannot be listed.',
-    input: z.object({ connectionId: ConnectionId, question: AccessQuestion }),
-    output: AccessAnswer,
+    input: z.object({ connectionId: ConnectionId, question: AccessCheckRequest }),
+    output: AccessCheckResult,
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
 } as const
 
-/** Returns the name of an operation or type as in Kafka's tools, for example `DescribeConfigs`. */
-export function kafkaName(value: Acl['operation'] | Acl['permission']): string {
+/** Returns the name of an operation or permission type as Kafka's CLI tools spell it, for example `DescribeConfigs`. */
+export function toKafkaCliName(value: Acl['operation'] | Acl['permission']): string {
   return value
     .split('_')
     .map((word) => word.charAt(0) + word.slice(1).toLowerCase())
@@ -205,12 +214,12 @@ const RESOURCE_NOUNS: Readonly<Record<AclResourceType, string>> = {
   USER: 'user',
 }
 
-/** Returns the type of a resource as a word, for example `transactional id`. */
+/** Returns the display name of a resource type, for example `transactional id`. */
 export function resourceNoun(type: AclResourceType): string {
   return RESOURCE_NOUNS[type]
 }
 
-/** Returns the resources of an ACL, for example `topic orders.eu`, `topics orders*` or `all topics`. */
+/** Describes the resources that an ACL applies to, for example `topic orders.eu`, `topics orders*` or `all topics`. */
 export function resourceText({
   resourceType,
   resourceName,
@@ -219,7 +228,7 @@ export function resourceText({
   const noun = resourceNoun(resourceType)
   if (resourceType === 'CLUSTER') return noun
   if (pattern === 'PREFIXED') return `${noun}s ${resourceName}*`
-  return resourceName === ANY_NAME ? `all ${noun}s` : `${noun} ${resourceName}`
+  return resourceName === ACL_WILDCARD ? `all ${noun}s` : `${noun} ${resourceName}`
 }
 
 /** Returns a key that uniquely identifies an ACL. */
@@ -238,32 +247,32 @@ export const RESOURCE_FLAGS: Readonly<Record<Acl['resourceType'], string>> = {
   USER: '--user-principal',
 }
 
-/** Returns the tool and its arguments, without the bootstrap servers. */
+/** Returns the `kafka-acls.sh` command that adds or removes the ACL, without `--bootstrap-server`. */
 export function aclCommand(action: '--add' | '--remove', acl: Acl): readonly string[] {
   const { principal, host, permission, operation, resourceType, pattern, resourceName } = acl
   const prefix = permission === 'ALLOW' ? '--allow' : '--deny'
   return [
     'kafka-acls.sh',
     action,
-    ...(action === '--remove' ? ['--force'] : []), // otherwise, the tool asks for a confirmation
+    ...(action === '--remove' ? ['--force'] : []), // without `--force`, the tool prompts for confirmation
     `${prefix}-principal`,
     principal,
-    ...(host === ANY_NAME ? [] : [`${prefix}-host`, host]),
+    ...(host === ACL_WILDCARD ? [] : [`${prefix}-host`, host]),
     '--operation',
-    kafkaName(operation),
+    toKafkaCliName(operation),
     RESOURCE_FLAGS[resourceType],
     ...(resourceType === 'CLUSTER' ? [] : [resourceName]),
     ...(pattern === 'PREFIXED' ? ['--resource-pattern-type', 'prefixed'] : []),
   ]
 }
 
-/** Returns the ACL as a sentence without its principal, for example `Read on topics orders*, from any host`. */
+/** Describes an ACL without its principal and permission type, for example `Read on topics orders*, from any host`. */
 export function aclText(acl: Acl): string {
-  const host = acl.host === ANY_NAME ? 'any host' : acl.host
-  return `${kafkaName(acl.operation)} on ${resourceText(acl)}, from ${host}`
+  const host = acl.host === ACL_WILDCARD ? 'any host' : acl.host
+  return `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}, from ${host}`
 }
 
-/** The principals of all ACLs, and the super users. */
-export function principalsOf({ acls, superUsers }: ListedAcls): readonly string[] {
+/** Returns the sorted list of all principals that appear in an ACL or are super users. */
+export function listPrincipals({ acls, superUsers }: ListedAcls): readonly string[] {
   return [...new Set([...acls.map(({ principal }) => principal), ...(superUsers ?? [])])].sort()
 }

@@ -7,7 +7,7 @@ import { ConnectionId, TimestampMs } from './values.ts'
 /** Maximum number of entries in one result. */
 export const MAX_ACTIVITY_ENTRIES = 500
 
-/** One line of the log. */
+/** One entry of the activity log. */
 export const ActivityEntry = z.object({
   id: z.number().int(),
   timeMs: TimestampMs,
@@ -16,7 +16,7 @@ export const ActivityEntry = z.object({
   /** For example `Delete topic`. */
   action: z.string(),
   objectName: z.string(),
-  /** The values before and after the change; null when there is none or it is unknown. */
+  /** The values before and after the change. Each is null if the value does not exist or is unknown. */
   before: z.string().nullable(),
   after: z.string().nullable(),
   /** Null when the change succeeded. */
@@ -25,21 +25,21 @@ export const ActivityEntry = z.object({
   command: z.string().nullable(),
   /** The change that restores the previous value; null when this entry cannot be undone. */
   undo: ClusterChange.nullable(),
-  /** The entry that undid this change, or null. */
+  /** The entry that undid this change; null if the change was not undone. */
   undoneBy: z.object({ id: z.number().int(), timeMs: TimestampMs }).nullable(),
 })
 export type ActivityEntry = z.infer<typeof ActivityEntry>
 
-/** Selects entries of the log. */
+/** A filter for the entries of the activity log. */
 export const ActivityFilter = z.object({
-  /** Null for all connections. */
+  /** The connection whose entries are included, or null to include all connections. */
   connectionId: ConnectionId.nullable(),
   /**
    * Selects entries that contain all of these words in the object, action, values, command or error. Ignores case.
    */
   search: z.string().max(1_000),
   show: z.enum(['all', 'changes', 'jobs', 'failed']),
-  /** Null for the whole log. */
+  /** The earliest time to include, or null to include all entries. */
   sinceMs: TimestampMs.nullable(),
 })
 export type ActivityFilter = z.infer<typeof ActivityFilter>
@@ -53,7 +53,7 @@ export const activity = {
       entries: z.array(ActivityEntry),
       /** Total number of entries that match. */
       matchCount: z.number().int(),
-      /** Number of matching entries that failed. Does not depend on `show`. */
+      /** Number of failed changes and jobs that match the filter, ignoring the filter's `show` field. */
       failedCount: z.number().int(),
     }),
     errors: ['unsupported'],

@@ -5,13 +5,13 @@ import { mutation, query, stream } from './define.ts'
 import { Quorum } from './quorum.ts'
 import { BrokerId, Confirmation, ConnectionId, SizeBytes } from './values.ts'
 
-/** A broker and its replicas. */
+/** A broker and statistics about its replicas. */
 export const Broker = z.object({
   id: BrokerId,
   host: z.string(),
   port: z.number().int(),
   rack: z.string().nullable(),
-  /** True for a combined node that is the active controller. */
+  /** True if the node also has the controller role and is the active controller. */
   isController: z.boolean(),
   isFenced: z.boolean(),
   partitionCount: z.number().int(),
@@ -28,7 +28,7 @@ export const Broker = z.object({
 })
 export type Broker = z.infer<typeof Broker>
 
-/** A cluster's brokers, and counts over all topics. */
+/** The brokers of a cluster, and its total topic and partition counts. */
 export const ClusterSummary = z.object({
   clusterId: z.string().nullable(),
   /**
@@ -66,9 +66,9 @@ export const ConfigEntry = z.object({
   /** Kafka's type name, for example LONG; empty when the broker is too old to report it. */
   type: z.string(),
   documentation: z.string(),
-  /** All values of this config, from the most specific source to the default. */
+  /** The value of this config at each source that sets it, in order of precedence. The default is last. */
   synonyms: z.array(z.object({ name: z.string(), value: z.string().nullable(), source: ConfigSource })),
-  /** The value without an override; null when unknown. */
+  /** The value that applies if the config is not overridden; null when unknown. */
   defaultValue: z.string().nullable(),
 })
 export type ConfigEntry = z.infer<typeof ConfigEntry>
@@ -76,13 +76,13 @@ export type ConfigEntry = z.infer<typeof ConfigEntry>
 /** The `brokers` service: brokers, replica placement and the metadata quorum. */
 export const brokers = {
   summary: query({
-    doc: 'Cluster id, controller and every broker by id, with replica counts and disk sizes.',
+    doc: 'Returns the cluster id, the controller and the brokers, sorted by id. Includes the replica counts and disk sizes of each broker.',
     input: z.object({ connectionId: ConnectionId }),
     output: ClusterSummary,
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
   configs: query({
-    doc: 'All configs of one broker, by name.',
+    doc: 'All configs of one broker, sorted by name.',
     input: z.object({ connectionId: ConnectionId, brokerId: BrokerId }),
     output: z.array(ConfigEntry),
     errors: ['not-connected', 'timeout', 'broker-error', 'not-found'],
@@ -94,13 +94,13 @@ export const brokers = {
     errors: ['not-found'],
   }),
   events: stream({
-    doc: 'Changes in the cluster: first the stored events, oldest first, then each new event.',
+    doc: 'Cluster events, such as leader changes: first the stored events, oldest first, then each new event.',
     input: z.object({ connectionId: ConnectionId }),
     item: ClusterEvent,
     errors: ['not-found'],
   }),
   quorum: query({
-    doc: 'Leader, voters and observers of the metadata quorum with their lag, and the feature levels.',
+    doc: 'Returns the feature levels and the state of the metadata quorum: its leader, voters and observers, and their lag.',
     input: z.object({ connectionId: ConnectionId }),
     output: Quorum,
     errors: ['not-connected', 'timeout', 'broker-error', 'unsupported'],

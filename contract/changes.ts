@@ -1,6 +1,6 @@
 /**
- * Changes to a cluster. The user stages changes in a plan, reviews the plan and applies it, or applies a change
- * directly.
+ * Changes to a cluster. The user can apply a change directly, or stage several changes in a plan, review the plan and
+ * then apply it.
  */
 import { z } from 'zod'
 import { Acl } from './acls.ts'
@@ -13,10 +13,10 @@ import { Confirmation, ConnectionId } from './values.ts'
 /** Maximum number of changes in a plan, and in one call. */
 export const MAX_CHANGES = 500
 
-/** Maximum number of versions of a subject that one change restores. */
+/** Maximum number of schema versions in one `restoreSchema` change. */
 export const MAX_RESTORED_VERSIONS = 1_000
 
-/** One change to one object. */
+/** A change to one object of a cluster, such as a topic, a subject or an ACL. */
 export const ClusterChange = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('topicConfig'),
@@ -55,7 +55,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
     type: z.literal('schemaCompatibility'),
     /** Null changes the default of the registry. */
     subject: SubjectName.nullable(),
-    /** Null removes the level, so that the default applies. */
+    /** Null removes the compatibility level, so that the default applies. */
     level: CompatibilityLevel.nullable(),
   }),
   z.object({
@@ -82,14 +82,14 @@ export const ClusterChange = z.discriminatedUnion('type', [
     /** Never stored in the plan or the activity log. While the change is staged, the service keeps it in memory. */
     password: z.string().min(1).max(1_000).optional(),
   }),
-  /** Removes all passwords of a user. */
+  /** Deletes the user's SCRAM credentials for all mechanisms. */
   z.object({ type: z.literal('deleteUser'), user: UserName }),
 ])
 export type ClusterChange = z.infer<typeof ClusterChange>
 
 /** Describes what a change would do, based on the current state of the cluster. */
 export const ChangePreview = z.object({
-  /** Identifies the changed value: a plan has one change for each target. */
+  /** A key that identifies the changed object and property. A plan contains at most one change for each target. */
   target: z.string(),
   /** For example `Change config`. */
   action: z.string(),
@@ -123,13 +123,13 @@ const Changes = z.array(ClusterChange).min(1).max(MAX_CHANGES)
 /** The `changes` service. */
 export const changes = {
   plan: stream({
-    doc: 'The staged changes of a connection, oldest first. Sent again after each change of the plan.',
+    doc: 'The staged changes of a connection, oldest first. Sent again whenever the plan is modified.',
     input: z.object({ connectionId: ConnectionId }),
     item: z.array(ClusterChange),
     errors: [],
   }),
   stage: mutation({
-    doc: 'Adds changes to the plan. A change replaces the staged change with the same target.',
+    doc: 'Adds changes to the plan. A new change replaces a staged change that modifies the same property of the same object.',
     input: z.object({ connectionId: ConnectionId, changes: Changes }),
     output: z.object({}),
     errors: ['invalid-input', 'read-only'],
@@ -155,8 +155,8 @@ export const changes = {
           z.object({
             change: ClusterChange,
             /**
-             * The value that the user saw. If the cluster has a different value, the change fails. Undefined skips
-             * this check.
+             * The current value as it was shown to the user. If the cluster has a different value, the change fails.
+             * Undefined skips this check.
              */
             expectedBefore: z.string().nullable().optional(),
           }),
@@ -178,8 +178,11 @@ export function objectNameOf(change: ClusterChange): string | null {
   return 'topic' in change ? change.topic : change.subject
 }
 
-/** True if the change deletes an object permanently. The user types a name to confirm it. */
-export function isDeletion(change: ClusterChange): boolean {
+/**
+ * True if the change deletes an object permanently. To confirm such a change, the user must type the text that
+ * `confirmationNameOf` returns.
+ */
+export function isPermanentDeletion(change: ClusterChange): boolean {
   return (
     change.type === 'deleteTopic' ||
     change.type === 'deleteUser' ||
@@ -188,12 +191,12 @@ export function isDeletion(change: ClusterChange): boolean {
 }
 
 /**
- * Returns the text that the user types to confirm changes. For one deletion this is the name of the topic or subject,
- * for several deletions their number, for example `3 topics`. For other changes it is the name of the object, or the
- * name of the connection if several objects change.
+ * Returns the text that the user types to confirm changes. For one deletion, this is the name of the deleted object.
+ * For several deletions, it is their count, for example `3 topics`. If there is no deletion, it is the name of the
+ * object, or the name of the connection if several objects change.
  */
 export function confirmationNameOf(changes: readonly ClusterChange[], connectionName: string): string {
-  const deletions = changes.filter(isDeletion)
+  const deletions = changes.filter(isPermanentDeletion)
   if (deletions.length > 1) {
     const isOnlyTopics = deletions.every(({ type }) => type === 'deleteTopic')
     return `${deletions.length} ${isOnlyTopics ? 'topics' : 'deletions'}`

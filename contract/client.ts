@@ -1,5 +1,8 @@
-/** The RPC client for the back end: typed calls, streams with flow control, and cancellation, over any transport. */
-import type { Client, Contract, Entry } from './define.ts'
+/**
+ * The RPC client for the back end. It works over any transport and supports typed calls, streams with flow control, and
+ * cancellation.
+ */
+import type { Client, Contract, MethodDefinition } from './define.ts'
 import { HostMessage, STREAM_CREDIT, type Transport } from './envelope.ts'
 import { AppError, type WireError } from './errors.ts'
 
@@ -20,7 +23,7 @@ export interface ClientHandle<C extends Contract> {
 }
 
 /**
- * Creates a client for `contract` over `transport`. Every call rejects with an `AppError`. When the
+ * Creates a client for `contract` over `transport`. A failed call always rejects with an `AppError`. When the
  * transport closes, open calls and streams fail with `disconnected`.
  */
 export function createClient<C extends Contract>(contract: C, transport: Transport): ClientHandle<C> {
@@ -29,34 +32,34 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
   let nextId = 1
   let isClosed = false
 
-  transport.onMessage((raw) => {
-    const parsed = HostMessage.safeParse(raw)
-    if (parsed.success) dispatch(calls, parsed.data)
+  transport.onMessage((rawMessage) => {
+    const parseResult = HostMessage.safeParse(rawMessage)
+    if (parseResult.success) dispatch(calls, parseResult.data)
   })
   transport.onClose(() => {
     isClosed = true
-    const pending = [...calls.values()]
+    const pendingCalls = [...calls.values()]
     calls.clear()
-    for (const call of pending) call.onError(disconnectedError())
+    for (const call of pendingCalls) call.onError(disconnectedError())
     for (const listener of closeListeners) listener()
   })
 
-  const start = (pending: PendingCall): number => {
+  const registerCall = (call: PendingCall): number => {
     const id = nextId++
-    calls.set(id, pending)
+    calls.set(id, call)
     return id
   }
-  const context: ClientState = { transport, calls, start, isClosed: () => isClosed }
+  const clientState: ClientState = { transport, calls, registerCall, isClosed: () => isClosed }
   const client: Record<string, Record<string, unknown>> = {}
   for (const [area, entries] of Object.entries(contract)) {
     const methods: Record<string, unknown> = {}
     for (const [method, entry] of Object.entries(entries)) {
-      methods[method] = createMethod(context, { area, method, entry })
+      methods[method] = createMethod(clientState, { area, method, entry })
     }
     client[area] = methods
   }
   return {
-    client: client as Client<C>, // the loop above creates one function for each method of the contract
+    client: client as Client<C>, // the cast is safe, because the loop above creates one function for each method of the contract
     isClosed: () => isClosed,
     onClose: (listener) => void closeListeners.push(listener),
     close: () => transport.close(),
@@ -66,22 +69,22 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
 interface ClientState {
   readonly transport: Transport
   readonly calls: Map<number, PendingCall>
-  readonly start: (pending: PendingCall) => number
+  readonly registerCall: (call: PendingCall) => number
   readonly isClosed: () => boolean
 }
 
-interface Target {
+interface MethodDescriptor {
   readonly area: string
   readonly method: string
-  readonly entry: Entry
+  readonly entry: MethodDefinition
 }
 
-function createMethod(clientState: ClientState, target: Target): unknown {
-  return target.entry.kind === 'stream'
+function createMethod(clientState: ClientState, descriptor: MethodDescriptor): unknown {
+  return descriptor.entry.kind === 'stream'
     ? (input: unknown, options: { signal?: AbortSignal } = {}) =>
-        openStream(clientState, target, { input, ...options })
+        openStream(clientState, descriptor, { input, ...options })
     : (input: unknown, options: { signal?: AbortSignal } = {}) =>
-        callOnce(clientState, target, { input, ...options })
+        callMethod(clientState, descriptor, { input, ...options })
 }
 
 interface CallArguments {
@@ -89,7 +92,11 @@ interface CallArguments {
   readonly signal?: AbortSignal
 }
 
-function callOnce(clientState: ClientState, target: Target, args: CallArguments): Promise<unknown> {
+function callMethod(
+  clientState: ClientState,
+  descriptor: MethodDescriptor,
+  args: CallArguments,
+): Promise<unknown> {
   const { transport, calls } = clientState
   return new Promise((resolve, reject) => {
     if (clientState.isClosed()) return reject(disconnectedError())
@@ -104,35 +111,36 @@ function callOnce(clientState: ClientState, target: Target, args: CallArguments)
       args.signal?.removeEventListener('abort', onAbort)
       action()
     }
-    const id = clientState.start({
+    const id = clientState.registerCall({
       onResult: (output) => settle(() => resolve(output)),
       onItem: () => {},
       onEnd: () => settle(() => resolve(undefined)),
       onError: (error) => settle(() => reject(error)),
     })
     args.signal?.addEventListener('abort', onAbort, { once: true })
-    transport.send({ type: 'call', id, area: target.area, method: target.method, input: args.input })
+    transport.send({ type: 'call', id, area: descriptor.area, method: descriptor.method, input: args.input })
   })
 }
 
 async function* openStream(
   clientState: ClientState,
-  target: Target,
+  descriptor: MethodDescriptor,
   args: CallArguments,
 ): AsyncGenerator<unknown> {
   const { transport, calls } = clientState
   if (clientState.isClosed()) throw disconnectedError()
   if (args.signal?.aborted) throw cancelledError()
-  const credit = (target.entry.kind === 'stream' ? target.entry.maxUnread : undefined) ?? STREAM_CREDIT
-  const buffer: unknown[] = []
+  const credit =
+    (descriptor.entry.kind === 'stream' ? descriptor.entry.maxUnread : undefined) ?? STREAM_CREDIT
+  const unreadItems: unknown[] = []
   let failure: AppError | null = null
   let isDone = false
   let wake: () => void = () => {}
   const notify = () => wake()
-  const id = clientState.start({
+  const id = clientState.registerCall({
     onResult: () => {},
     onItem: (item) => {
-      buffer.push(item)
+      unreadItems.push(item)
       notify()
     },
     onEnd: () => {
@@ -148,23 +156,23 @@ async function* openStream(
   const onAbort = () => {
     failure = cancelledError()
     isDone = true
-    buffer.length = 0
+    unreadItems.length = 0
     notify()
   }
   args.signal?.addEventListener('abort', onAbort, { once: true })
   transport.send({
     type: 'open',
     id,
-    area: target.area,
-    method: target.method,
+    area: descriptor.area,
+    method: descriptor.method,
     input: args.input,
     credit,
   })
   try {
     let consumedCount = 0
     while (true) {
-      while (buffer.length > 0) {
-        yield buffer.shift()
+      while (unreadItems.length > 0) {
+        yield unreadItems.shift()
         consumedCount += 1
         if (consumedCount >= credit / 2 && !isDone) {
           transport.send({ type: 'credit', id, credit: consumedCount })

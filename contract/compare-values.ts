@@ -1,8 +1,11 @@
-/** Compares values for filters. Numbers of any size are compared without rounding, all other values as text. */
+/**
+ * Compares values for filters. Two numbers are compared numerically, without rounding. All other values are compared as
+ * text.
+ */
 
-const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/
+const JSON_NUMBER_PATTERN = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/
 
-/** Number of digits that a JavaScript number stores without rounding. */
+/** Maximum number of digits that a JavaScript number stores without rounding. */
 const SAFE_DIGITS = 15
 
 /** Numbers with a larger exponent are compared as JavaScript numbers, with rounding. */
@@ -10,18 +13,20 @@ const MAX_EXPONENT = 400
 
 /** Returns a negative number, 0 or a positive number, as `Array.sort` expects. */
 export function compareValues(left: string, right: string): number {
-  if (!NUMBER.test(left) || !NUMBER.test(right)) return order(left, right)
-  if (left.length <= SAFE_DIGITS && right.length <= SAFE_DIGITS) return order(Number(left), Number(right))
+  if (!JSON_NUMBER_PATTERN.test(left) || !JSON_NUMBER_PATTERN.test(right))
+    return comparePrimitives(left, right)
+  if (left.length <= SAFE_DIGITS && right.length <= SAFE_DIGITS)
+    return comparePrimitives(Number(left), Number(right))
   const [a, b] = [parseDecimal(left), parseDecimal(right)]
   if (Math.abs(a.exponent) > MAX_EXPONENT || Math.abs(b.exponent) > MAX_EXPONENT) {
-    return order(Number(left), Number(right))
+    return comparePrimitives(Number(left), Number(right))
   }
-  const scale = Math.min(a.exponent, b.exponent)
-  const scaleDigits = (value: Decimal) => value.digits * 10n ** BigInt(value.exponent - scale)
-  return order(scaleDigits(a), scaleDigits(b))
+  const minExponent = Math.min(a.exponent, b.exponent)
+  const scaleDigits = (value: Decimal) => value.digits * 10n ** BigInt(value.exponent - minExponent)
+  return comparePrimitives(scaleDigits(a), scaleDigits(b))
 }
 
-function order<T extends string | number | bigint>(left: T, right: T): number {
+function comparePrimitives<T extends string | number | bigint>(left: T, right: T): number {
   return left < right ? -1 : left > right ? 1 : 0
 }
 

@@ -4,23 +4,24 @@ import { mutation, query, stream } from './define.ts'
 import { BrokerId, ConnectionId, TimestampMs } from './values.ts'
 
 /**
- * The environment of a cluster. The app marks production clusters with a coloured frame and protects them against
- * unintended changes by default.
+ * The environment of a cluster. The app shows a coloured frame for a production cluster, and enables its write
+ * protection by default.
  */
 export const Environment = z.enum(['development', 'staging', 'production'])
 export type Environment = z.infer<typeof Environment>
 
 /**
- * The protection of a cluster against unintended changes: none, a confirmation, typing the name of the object, or
- * read-only.
+ * The write protection mode of a connection, which prevents unintended changes. `open` allows all changes, `ask`
+ * requires a confirmation, `typed` requires the user to type the name of the object, and `readOnly` rejects all
+ * changes.
  */
 export const GuardMode = z.enum(['open', 'ask', 'typed', 'readOnly'])
 export type GuardMode = z.infer<typeof GuardMode>
 
-/** One of nine colours of the palette, 0 to 8. */
+/** The index of a colour in the connection colour palette, from 0 to 8. */
 export const ColorIndex = z.number().int().min(0).max(8)
 
-const BOOTSTRAP_SERVER = /^(\[[0-9a-fA-F:.]+\]|[^\s,:[\]]+):(\d+)$/
+const HOST_PORT_PATTERN = /^(\[[0-9a-fA-F:.]+\]|[^\s,:[\]]+):(\d+)$/
 
 const MAX_PORT = 65_535
 
@@ -28,24 +29,24 @@ const MAX_PORT = 65_535
 export const BootstrapServers = z
   .string()
   .trim()
-  .min(1, 'At least one bootstrap server, for example broker.example.org:9092.')
+  .min(1, 'Enter at least one bootstrap server, for example broker.example.org:9092.')
   .max(4_096)
   .superRefine((text, context) => {
-    const [message] = text.split(',').flatMap((server) => serverProblem(server) ?? [])
+    const [message] = text.split(',').flatMap((server) => validateServerAddress(server) ?? [])
     if (message !== undefined) context.addIssue({ code: 'custom', message })
   })
 
 /** Returns the validation error for a `host:port`, or null. */
-function serverProblem(server: string): string | null {
-  const port = BOOTSTRAP_SERVER.exec(server.trim())?.[2]
+function validateServerAddress(server: string): string | null {
+  const port = HOST_PORT_PATTERN.exec(server.trim())?.[2]
   if (port === undefined) return 'Enter the bootstrap servers as host:port, separated by commas.'
   const isInRange = Number(port) >= 1 && Number(port) <= MAX_PORT
   return isInRange ? null : `The port must be a number from 1 to ${MAX_PORT}, not ${port.slice(0, 20)}.`
 }
 
 /**
- * The URL of a schema registry with the REST API of Confluent. A path `/contexts/NAME` selects a context, for example
- * `https://registry.example.org/contexts/.staging`.
+ * The URL of a schema registry that implements Confluent's REST API. A path `/contexts/NAME` selects a context, for
+ * example `https://registry.example.org/contexts/.staging`.
  */
 export const RegistryUrl = z
   .string()
@@ -53,7 +54,7 @@ export const RegistryUrl = z
   .max(2_048)
   .regex(/^https?:\/\/[^\s/]+/i, 'The URL of a schema registry must start with http:// or https://.')
 
-/** How a client connects to the brokers, as Kafka's `security.protocol`. */
+/** The values of Kafka's `security.protocol` client config. */
 export const SecurityProtocol = z.enum(['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'])
 export type SecurityProtocol = z.infer<typeof SecurityProtocol>
 
@@ -68,7 +69,7 @@ export const SaslMechanism = z.enum([
 ])
 export type SaslMechanism = z.infer<typeof SaslMechanism>
 
-/** The labels of the user name and the password for each mechanism. */
+/** The UI labels of the user name and password fields for each SASL mechanism. */
 export const LOGIN_LABELS: Readonly<
   Record<Exclude<SaslMechanism, 'GSSAPI'>, readonly [user: string, password: string]>
 > = {
@@ -79,19 +80,19 @@ export const LOGIN_LABELS: Readonly<
   AWS_MSK_IAM: ['Access key ID', 'Secret access key'],
 }
 
-/** Maximum number of characters of certificates in PEM format. */
+/** Maximum length of PEM text, in characters. */
 const MAX_PEM_CHARACTERS = 200_000
 
 /** `host:port`, as in `BootstrapServers`. */
-const ServerAddress = z.string().max(300).regex(BOOTSTRAP_SERVER, 'Enter the address as host:port.')
+const ServerAddress = z.string().max(300).regex(HOST_PORT_PATTERN, 'Enter the address as host:port.')
 
 /** Maximum number of overrides for advertised addresses. */
-const MAX_ADDRESSES = 1_000
+const MAX_ADDRESS_OVERRIDES = 1_000
 
-/** The security and network settings of a connection. `ConnectionSecrets` has the passwords. */
+/** The security and network settings of a connection. The passwords are stored separately, in `ConnectionSecrets`. */
 export const ConnectionSecurity = z.object({
   protocol: SecurityProtocol,
-  /** Only with SASL. */
+  /** Used only if the protocol is `SASL_PLAINTEXT` or `SASL_SSL`. */
   mechanism: SaslMechanism,
   /** The user name, the client id for OAUTHBEARER, or the access key id for AWS_MSK_IAM. */
   username: z.string().max(1_000),
@@ -110,20 +111,20 @@ export const ConnectionSecurity = z.object({
     .optional(),
   /** The region for AWS_MSK_IAM, for example `eu-central-1`. */
   region: z.string().max(100),
-  /** For GSSAPI: the first part of the Kerberos principal of the brokers. Default: `kafka`. */
+  /** For GSSAPI: the Kerberos service name of the brokers (`sasl.kerberos.service.name`). Default: `kafka`. */
   serviceName: z.string().max(100).optional(),
   /**
-   * The trusted certificates: the path of a PEM, PKCS #12 or JKS file on the machine of the app, or text in PEM format.
-   * Empty to trust the public CAs.
+   * The trusted certificates: the path of a PEM, PKCS #12 or JKS file on the machine where Loupe runs, or text in PEM
+   * format. If this field is empty, the client trusts the public CAs.
    */
   trustStore: z.string().max(MAX_PEM_CHARACTERS),
-  /** The path of a file with the key and the certificate of the client; empty without a client certificate. */
+  /** The path of the file that contains the client's key and certificate. Empty if no client certificate is used. */
   keyStore: z.string().max(4_096),
-  /** The path of the private key in PEM format, if `keyStore` contains only the certificate. */
+  /** The path of the private key in PEM format. Needed only if `keyStore` contains just the certificate. */
   keyFile: z.string().max(4_096).optional(),
   /** False disables host name verification. */
   checksHostName: z.boolean(),
-  /** For example `socks5://proxy:1080`, `http://user@proxy:3128` or `ssh://user@bastion`; empty without a proxy. */
+  /** For example `socks5://proxy:1080`, `http://user@proxy:3128` or `ssh://user@bastion`. Empty if no proxy is used. */
   proxy: z.union([
     z.literal(''),
     z
@@ -137,13 +138,13 @@ export const ConnectionSecurity = z.object({
   /** Maps an advertised address to the address to connect to instead, for example the local end of a tunnel. */
   addresses: z
     .record(ServerAddress, ServerAddress)
-    .refine((addresses) => Object.keys(addresses).length <= MAX_ADDRESSES, 'Too many addresses.'),
-  /** The user name for the schema registry. Without it, the password is sent as a bearer token. */
+    .refine((addresses) => Object.keys(addresses).length <= MAX_ADDRESS_OVERRIDES, 'Too many addresses.'),
+  /** The user name for the schema registry. Without a user name, the registry password is sent as a bearer token. */
   registryUsername: z.string().max(1_000),
 })
 export type ConnectionSecurity = z.infer<typeof ConnectionSecurity>
 
-/** A connection without TLS and SASL. */
+/** The security settings of a connection that uses neither TLS nor SASL. */
 export const NO_CONNECTION_SECURITY: ConnectionSecurity = {
   protocol: 'PLAINTEXT',
   mechanism: 'PLAIN',
@@ -174,7 +175,7 @@ export const ConnectionSecrets = z.object({
   keyStorePassword: Secret,
   /** The password of the private key, if it differs from the key store password. */
   keyPassword: Secret,
-  /** The private key and the certificate of the client in PEM format, instead of a key store. */
+  /** The client's private key and certificate in PEM format. This is an alternative to a key store. */
   clientKey: Secret,
   proxyPassword: Secret,
   registryPassword: Secret,
@@ -194,27 +195,31 @@ export const ConnectionProfile = z.object({
   color: ColorIndex,
   environment: Environment,
   guard: GuardMode,
-  /** Null without a schema registry. */
+  /** Null if the connection has no schema registry. */
   schemaRegistry: RegistryUrl.nullable().default(null),
   security: ConnectionSecurity.default(NO_CONNECTION_SECURITY),
   /** The names of the saved secrets. */
   savedSecrets: z.array(SecretName).default([]),
-  /** The folder with the client settings of the local cluster, while it is secured. */
+  /**
+   * The folder that contains the client config files for the local cluster. Set only while the local cluster has
+   * security enabled.
+   */
   securityFolder: z.string().optional(),
 })
 export type ConnectionProfile = z.infer<typeof ConnectionProfile>
 
 /**
- * Returns the folder in which the CLI commands in the UI expect `client.properties` and `kcat.conf`; undefined without
- * TLS and SASL. For a remote cluster, the user provides these files in the current folder.
+ * Returns the folder that contains `client.properties` and `kcat.conf`, for use in the CLI commands that the UI shows.
+ * Returns undefined if the connection uses neither TLS nor SASL. For a remote cluster, returns `.`, because the user
+ * must create these files in the working directory.
  */
 export function securityFolderOf(profile: ConnectionProfile | null | undefined): string | undefined {
   return profile && profile.security.protocol !== 'PLAINTEXT' ? '.' : profile?.securityFolder
 }
 
-/** A new connection, or new values of a saved one. */
+/** The input for creating a connection or updating a saved connection. */
 export const ConnectionInput = z.object({
-  /** Missing for a new connection. */
+  /** Omitted for a new connection. */
   id: ConnectionId.optional(),
   name: z.string().trim().min(1, 'A connection needs a name.').max(80),
   bootstrapServers: BootstrapServers,
@@ -227,7 +232,7 @@ export const ConnectionInput = z.object({
 })
 export type ConnectionInput = z.infer<typeof ConnectionInput>
 
-/** Whether a cluster is reachable, and its brokers. */
+/** The state of a connection: whether the cluster is reachable, and how many of its brokers are running. */
 export const ConnectionState = z.object({
   id: ConnectionId,
   state: z.enum(['idle', 'connecting', 'connected', 'failed']),
@@ -263,14 +268,17 @@ export const TestStep = z.object({
   ]),
   /** The tested address, for example `broker.example.org:9092`. */
   target: z.string(),
-  /** `warning`: the connection works, but some features are unavailable. */
+  /** `warning` means that the connection works, but some features are unavailable. */
   outcome: z.enum(['ok', 'warning', 'failed']),
   durationMs: z.number(),
   /** The result, or the error and a suggestion. */
   detail: z.string(),
-  /** If the advertised address is unreachable, another address that reaches the same broker. Null otherwise. */
+  /** An alternative address that reaches the same broker. Set only if the advertised address is unreachable. */
   suggestedAddress: z.string().nullable().default(null),
-  /** For an advertised address: the broker, and how many of the visible partitions it leads. Null otherwise. */
+  /**
+   * The tested broker, and how many of the partitions that the user can describe it leads. Set only for the
+   * `advertised` step.
+   */
   broker: z
     .object({ id: z.number().int(), leaderCount: z.number().int(), partitionCount: z.number().int() })
     .nullable()
@@ -278,7 +286,7 @@ export const TestStep = z.object({
 })
 export type TestStep = z.infer<typeof TestStep>
 
-/** Why a broker does not respond. */
+/** The results of the connectivity checks for one broker. They show why the broker does not respond. */
 export const BrokerDiagnosis = z.object({
   /** Null for a bootstrap server that is not a known broker. */
   brokerId: BrokerId.nullable(),
@@ -297,7 +305,10 @@ export const ImportedConnection = z.object({
   /** The name after the import. */
   name: z.string(),
   bootstrapServers: z.string(),
-  /** If a saved connection has the same name: `skipped` if its settings are the same, `renamed` if they differ. */
+  /**
+   * If a saved connection has the same name, the imported connection is `skipped` when their settings are equal and
+   * `renamed` when they differ.
+   */
   outcome: z.enum(['added', 'renamed', 'skipped']),
 })
 export type ImportedConnection = z.infer<typeof ImportedConnection>
@@ -335,7 +346,7 @@ export const connections = {
     errors: ['invalid-input'],
   }),
   import: mutation({
-    doc: 'Adds the connections of an exported file. Never changes a saved connection. A preview saves nothing.',
+    doc: 'Adds the connections of an exported file. Never changes a saved connection. If `isPreview` is true, nothing is saved.',
     input: z.object({
       text: z.string().max(MAX_IMPORT_CHARACTERS),
       passphrase: z.string().max(1_000),
@@ -345,7 +356,7 @@ export const connections = {
     errors: ['invalid-input'],
   }),
   test: stream({
-    doc: 'Tests a connection step by step, without saving it. Each item is the result of one step. With an id, omitted secrets are taken from the saved connection.',
+    doc: 'Tests a connection step by step, without saving it. Each item is the result of one step. If `id` is set, omitted secrets are taken from the saved connection with that id.',
     input: z.object({
       id: ConnectionId.optional(),
       bootstrapServers: BootstrapServers,
@@ -357,19 +368,19 @@ export const connections = {
     errors: ['invalid-input'],
   }),
   diagnose: stream({
-    doc: 'Checks each broker of a connection. All brokers are checked in parallel. Each item has all brokers, and is sent again after each step.',
+    doc: 'Checks the connectivity to all brokers of a connection, in parallel. After each step, the stream sends the current results for all brokers.',
     input: z.object({ connectionId: ConnectionId }),
     item: z.array(BrokerDiagnosis),
     errors: ['not-found', 'not-connected'],
   }),
   retry: mutation({
-    doc: 'Checks the connection immediately, before the next regular check, and returns its new state.',
+    doc: 'Checks the connection immediately, without waiting for the next periodic check, and returns its new state.',
     input: z.object({ connectionId: ConnectionId }),
     output: ConnectionState,
     errors: ['not-found', 'not-connected'],
   }),
   watch: stream({
-    doc: 'The state of each connection: first all states, then each changed state.',
+    doc: 'Sends the current state of every connection, and then the new state whenever a connection changes.',
     input: z.object({}),
     item: ConnectionState,
     errors: [],

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { contract } from './index.ts'
 
-const entries = Object.entries(contract).flatMap(([area, methods]) =>
-  Object.entries(methods).map(([method, entry]) => ({ name: `${area}.${method}`, entry })),
+const contractMethods = Object.entries(contract).flatMap(([area, methods]) =>
+  Object.entries(methods).map(([method, definition]) => ({ name: `${area}.${method}`, definition })),
 )
 
 describe('contract', () => {
-  it.each(entries)('documents $name with a complete sentence', ({ entry }) => {
-    expect(entry.doc).toMatch(/^[A-Z].+\.$/)
+  it.each(contractMethods)('documents $name with a complete sentence', ({ definition }) => {
+    expect(definition.doc).toMatch(/^[A-Z].+\.$/)
   })
 
-  it.each(entries)('lists each error of $name once', ({ entry }) => {
-    expect(new Set(entry.errors).size).toBe(entry.errors.length)
+  it.each(contractMethods)('lists each error of $name once', ({ definition }) => {
+    expect(new Set(definition.errors).size).toBe(definition.errors.length)
   })
 })

@@ -1,14 +1,14 @@
 /**
  * The building blocks of a contract. A contract describes an RPC API: queries, mutations and streams with zod schemas,
- * grouped into one `Area` per service. The client's types, the services' types and the run-time checks are derived from
- * it.
+ * grouped into one `Area` per service. The client type, the service types and the run-time validation are all derived
+ * from the contract.
  */
 import type { z } from 'zod'
 import type { AppErrorCode } from './errors.ts'
 
 type Schema = z.ZodType
 
-/** Reads data. Safe to repeat. */
+/** A method that reads data. It is safe to retry. */
 export interface Query<I extends Schema = Schema, O extends Schema = Schema> {
   readonly kind: 'query'
   readonly doc: string
@@ -17,7 +17,7 @@ export interface Query<I extends Schema = Schema, O extends Schema = Schema> {
   readonly errors: readonly AppErrorCode[]
 }
 
-/** Changes data. The transport never retries it. */
+/** A method that changes data. The transport never retries it. */
 export interface Mutation<I extends Schema = Schema, O extends Schema = Schema> {
   readonly kind: 'mutation'
   readonly doc: string
@@ -27,8 +27,8 @@ export interface Mutation<I extends Schema = Schema, O extends Schema = Schema> 
 }
 
 /**
- * Sends items until it ends, fails or is cancelled. The client limits the number of unread items: the service sends
- * an item only when it has credit.
+ * A method that sends items until it ends, fails or is cancelled. Streams use credit-based flow control to limit the
+ * number of unread items: the client grants credits, and the service uses one credit for each item that it sends.
  */
 export interface Stream<I extends Schema = Schema, O extends Schema = Schema> {
   readonly kind: 'stream'
@@ -37,16 +37,16 @@ export interface Stream<I extends Schema = Schema, O extends Schema = Schema> {
   readonly item: O
   readonly errors: readonly AppErrorCode[]
   /**
-   * Maximum number of unread items; `STREAM_CREDIT` by default. With 1, the service sends an item only after the caller
-   * has read the previous item.
+   * Maximum number of unread items; `STREAM_CREDIT` by default. With a limit of 1, the service sends an item only after
+   * the caller has read the previous item.
    */
   readonly maxUnread?: number
 }
 
 /** One method of a service. */
-export type Entry = Query | Mutation | Stream
+export type MethodDefinition = Query | Mutation | Stream
 /** The methods of one service, by name. */
-export type Area = Readonly<Record<string, Entry>>
+export type Area = Readonly<Record<string, MethodDefinition>>
 /** The service definitions, by name. */
 export type Contract = Readonly<Record<string, Area>>
 
@@ -69,7 +69,7 @@ export function stream<I extends Schema, O extends Schema>(spec: Omit<Stream<I, 
 
 /** The context of a call on the service side. */
 export interface CallContext {
-  /** Aborted when the caller cancels or its transport closes. */
+  /** Aborted when the caller cancels the call, or when the caller's transport closes. */
   readonly signal: AbortSignal
 }
 

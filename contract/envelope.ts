@@ -1,13 +1,13 @@
 /**
- * The RPC message types between the UI and the back end, and the transport that carries them. The Electron host and the
- * HTTP host use the same messages; `electron/host/conformance.test.ts` tests both.
+ * The RPC messages that the UI and the back end exchange, and the transport that carries them. The Electron host and
+ * the HTTP host use the same messages; `electron/host/conformance.test.ts` tests both.
  */
 import { z } from 'zod'
 import { WireError } from './errors.ts'
 
 const CallId = z.number().int().min(0)
 
-/** From the UI to the back end. */
+/** A message from the UI to the back end. */
 export const ClientMessage = z.discriminatedUnion('type', [
   /** Start a query or mutation. */
   z.object({ type: z.literal('call'), id: CallId, area: z.string(), method: z.string(), input: z.unknown() }),
@@ -20,14 +20,14 @@ export const ClientMessage = z.discriminatedUnion('type', [
     input: z.unknown(),
     credit: z.number().int().min(1).max(10_000),
   }),
-  /** Allow `credit` more items. */
+  /** Allow the service to send `credit` more items of a stream. */
   z.object({ type: z.literal('credit'), id: CallId, credit: z.number().int().min(1).max(10_000) }),
   /** Stop a call or a stream. */
   z.object({ type: z.literal('cancel'), id: CallId }),
 ])
 export type ClientMessage = z.infer<typeof ClientMessage>
 
-/** From the back end to the UI. */
+/** A message from the back end to the UI. */
 export const HostMessage = z.discriminatedUnion('type', [
   z.object({ type: z.literal('result'), id: CallId, output: z.unknown() }),
   z.object({ type: z.literal('item'), id: CallId, item: z.unknown() }),
@@ -45,7 +45,7 @@ export interface Transport {
   close(): void
 }
 
-/** Initial credit of a stream, and the maximum number of unread items in a client. */
+/** The default number of items that a service can send on a stream before it must wait for the client to read them. */
 export const STREAM_CREDIT = 64
 
 /** Maximum number of open calls and streams per transport. Further calls are rejected. */

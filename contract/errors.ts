@@ -1,6 +1,6 @@
 /**
- * Errors that services send to the UI. Every other error becomes `internal` with a correlation id; its stack is written
- * to the log only.
+ * Errors that services send to the UI. Any error that is not an `AppError` is sent with the code `internal` and a
+ * correlation id. Its stack trace is only written to the log.
  */
 import { z } from 'zod'
 
@@ -14,21 +14,21 @@ export const AppErrorCode = z.enum([
   /** No broker of the connection is reachable. */
   'not-connected',
   'timeout',
-  /** A broker returned an error; `detail.kafkaError` has its name. */
+  /** A broker returned an error; `detail.kafkaError` contains the name of the error code. */
   'broker-error',
   /** The connection is read-only. */
   'read-only',
-  /** The connection requires a confirmation, and the confirmation is missing or wrong. */
+  /** The connection's write protection requires a confirmation, and the confirmation is missing or wrong. */
   'confirmation-required',
   /**
    * The local cluster cannot perform the action in its current state (already running, port in use, directory
    * locked).
    */
   'cluster-error',
-  /** Not available on this host, for example a native dialog in a browser. */
+  /** The feature is not available in this environment. For example, native dialogs are not available in a browser. */
   'unsupported',
   'cancelled',
-  /** The connection to the host is closed. */
+  /** The connection between the UI and the back end is closed. */
   'disconnected',
   'internal',
 ])
@@ -45,7 +45,9 @@ export type WireError = z.infer<typeof WireError>
 /** Details of an error, for example Kafka's error name. */
 export type ErrorDetail = NonNullable<WireError['detail']>
 
-/** The error that services throw and clients catch. The message gives the problem, its effect and a suggestion. */
+/**
+ * The error that services throw and clients catch. The message states the problem and its effect, and suggests a fix.
+ */
 export class AppError extends Error {
   readonly code: AppErrorCode
   readonly isRetriable: boolean

@@ -1,4 +1,4 @@
-/** Consumer groups and share groups: the list, the members, offsets and lag of one group, and deletion. */
+/** The API to list, describe and delete consumer groups and share groups. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { BrokerId, Confirmation, ConnectionId, GroupId, Int64, Offset, PartitionIndex } from './values.ts'
@@ -6,7 +6,7 @@ import { BrokerId, Confirmation, ConnectionId, GroupId, Int64, Offset, Partition
 /** Maximum number of groups in one request for summaries. */
 export const MAX_SUMMARY_GROUPS = 200
 
-/** A group in the list. */
+/** An entry in the list of groups. */
 export const GroupListing = z.object({
   groupId: GroupId,
   /** Kafka's state name, for example Stable or Empty; `Unknown` when the broker is too old to report it. */
@@ -23,7 +23,8 @@ export const GroupSummary = z.object({
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
   /**
-   * Sum of all known lags. Null when the group has no committed offsets, or when a share group has no start offsets.
+   * Total lag of the partitions whose lag is known. Null when the group has no committed offsets, or when a share group
+   * has no start offsets.
    */
   lagRecords: z.number().int().nullable(),
   /** True when the lag of some partitions is unknown. `lagRecords` is then a lower bound. */
@@ -43,7 +44,7 @@ export const GroupMember = z.object({
   host: z.string(),
   assignments: Assignments,
   /**
-   * Additional data of members in groups of the consumer protocol (KIP-848) and in share groups. Null in classic
+   * Additional member data for groups that use the `consumer` protocol (KIP-848) and for share groups. Null for classic
    * groups.
    */
   modern: z
@@ -51,8 +52,8 @@ export const GroupMember = z.object({
       /** -2 for a static member that has left temporarily. */
       memberEpoch: z.number().int(),
       /**
-       * The target assignment; `assignments` is the current assignment. In share groups, the two assignments are
-       * equal.
+       * The target assignment; `assignments` is the current assignment. In a share group, the target always equals the
+       * current assignment.
        */
       target: Assignments,
       /** True when the member still uses the classic protocol while the group migrates to the consumer protocol. */
@@ -69,22 +70,22 @@ export const GroupPartition = z.object({
   topic: z.string(),
   partition: PartitionIndex,
   /**
-   * Null without a committed offset. In a share group this is the start offset: all records before it are
-   * acknowledged. Null when the share group has not read this partition yet.
+   * The committed offset, or null if there is none. For a share group, this is the share-partition start offset: all
+   * records before it are acknowledged. The start offset is null until the share group reads this partition.
    */
   committedOffset: Int64.nullable(),
-  /** Log start offset. */
+  /** The log start offset, also for a share group. */
   startOffset: Offset.nullable(),
   endOffset: Offset.nullable(),
   /**
-   * End offset minus committed offset. In a share group this is the number of records that are not acknowledged, as
-   * reported by the broker; null before Kafka 4.2.
+   * End offset minus committed offset. For a share group, this is the number of unacknowledged records that the broker
+   * reports. Brokers before Kafka 4.2 do not report it, so it is null.
    */
   lagRecords: z.number().int().nullable(),
   metadata: z.string(),
   /**
-   * Members that read this partition. A share group can have several members for one partition, other groups have at
-   * most one.
+   * The members that this partition is assigned to. A share group can assign a partition to several members. Other
+   * group types assign it to at most one.
    */
   memberIds: z.array(z.string()),
   error: z.string().nullable(),
@@ -111,12 +112,12 @@ export const GroupDetail = z.object({
 })
 export type GroupDetail = z.infer<typeof GroupDetail>
 
-const OneGroup = { connectionId: ConnectionId, groupId: GroupId }
+const GroupIdentityFields = { connectionId: ConnectionId, groupId: GroupId }
 
 /** The `groups` service: consumer groups and share groups. */
 export const groups = {
   list: query({
-    doc: 'The groups of all coordinators, by id. `unreachable` lists brokers whose groups might be missing: brokers that did not respond, and brokers that are down while their __consumer_offsets partitions have no new leader.',
+    doc: 'The groups of all coordinators, sorted by id. `unreachable` lists the brokers whose groups might be missing. Such a broker either did not respond, or is down and its `__consumer_offsets` partitions have no new leader yet.',
     input: z.object({ connectionId: ConnectionId }),
     output: z.object({ groups: z.array(GroupListing), unreachable: z.array(BrokerId) }),
     errors: ['not-connected', 'timeout', 'broker-error'],
@@ -129,19 +130,19 @@ export const groups = {
   }),
   get: query({
     doc: 'One group with its members, committed offsets (for a share group: start offsets) and lag.',
-    input: z.object(OneGroup),
+    input: z.object(GroupIdentityFields),
     output: GroupDetail,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   watch: stream({
     doc: 'Sends the result of `get` every `intervalMs`.',
-    input: z.object({ ...OneGroup, intervalMs: z.number().int().min(500).max(60_000) }),
+    input: z.object({ ...GroupIdentityFields, intervalMs: z.number().int().min(500).max(60_000) }),
     item: GroupDetail,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   delete: mutation({
     doc: 'Deletes a group and its committed offsets, or a share group and its state. Kafka rejects this while the group has members.',
-    input: z.object({ ...OneGroup, confirmation: Confirmation }),
+    input: z.object({ ...GroupIdentityFields, confirmation: Confirmation }),
     output: z.object({}),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),

@@ -1,6 +1,6 @@
 /**
  * The history of consumer groups and topics. Loupe samples connected clusters in the background and stores the samples
- * in its database: all samples for 7 days, and one sample per minute for 90 days.
+ * in its database. The database retains all samples for 7 days, and one sample per minute for 90 days.
  */
 import { z } from 'zod'
 import { query } from './define.ts'
@@ -12,29 +12,29 @@ export const MAX_HISTORY_POINTS = 1_000
 /** Maximum number of topics in one request. */
 export const MAX_HISTORY_TOPICS = 500
 
-/** Maximum number of member spans in one response. */
+/** Maximum number of `MemberSpan` entries in one response. */
 export const MAX_MEMBER_SPANS = 1_000
 
-const Range = {
+const TimeRangeFields = {
   connectionId: ConnectionId,
   fromMs: TimestampMs,
   toMs: TimestampMs,
-  /** The range is divided into this number of points. */
+  /** Number of points to return for the time range from `fromMs` to `toMs`. */
   pointCount: z.number().int().min(2).max(MAX_HISTORY_POINTS),
 }
 
-/** The state of a group at one time. All values are null where no samples exist. */
-export const GroupPoint = z.object({
+/** The lag and rates of a group at one point in time. The values are null if there are no samples for that time. */
+export const GroupHistoryPoint = z.object({
   timeMs: TimestampMs,
   lagRecords: z.number().nullable(),
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
 })
-export type GroupPoint = z.infer<typeof GroupPoint>
+export type GroupHistoryPoint = z.infer<typeof GroupHistoryPoint>
 
 /**
- * A period in which the members of a group were the same. If there is a gap between two spans, Loupe took no samples in
- * this time.
+ * A period in which the membership of a group did not change. A gap between two spans means that Loupe took no samples
+ * during the gap.
  */
 export const MemberSpan = z.object({
   fromMs: TimestampMs,
@@ -44,25 +44,25 @@ export const MemberSpan = z.object({
 })
 export type MemberSpan = z.infer<typeof MemberSpan>
 
-/** The age of the oldest unread record, estimated from the samples. */
+/** The lag as a duration: the age of the oldest unconsumed record, estimated from the samples. */
 export const LagAge = z.object({
   seconds: z.number(),
-  /** True if the record is older than the samples. `seconds` is then a lower bound. */
+  /** True if the record is older than the oldest sample. `seconds` is then a lower bound. */
   isMinimum: z.boolean(),
 })
 export type LagAge = z.infer<typeof LagAge>
 
-/** The current lag and rates of a group, from its last samples. */
+/** The current lag and rates of a group, computed from its latest samples. */
 export const GroupStats = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
   lagRecords: z.number().nullable(),
-  /** Age of the oldest unread record in the partition with the largest lag; null when unknown. */
+  /** Age of the oldest unconsumed record in the partition with the largest lag; null when unknown. */
   behind: LagAge.nullable(),
   readPerSecond: z.number().nullable(),
   writtenPerSecond: z.number().nullable(),
-  /** Time until the lag is zero at the current rates; null when the lag does not fall. */
+  /** Time until the lag is zero at the current rates; null when the lag is not decreasing. */
   zeroInSeconds: z.number().nullable(),
   sampledAtMs: TimestampMs,
 })
@@ -85,13 +85,13 @@ export const history = {
   group: query({
     doc: 'Lag and rates of a group, or of one of its partitions, over time.',
     input: z.object({
-      ...Range,
+      ...TimeRangeFields,
       groupId: GroupId,
       partition: z.object({ topic: z.string(), partition: PartitionIndex }).nullable(),
     }),
     output: z.object({
-      points: z.array(GroupPoint),
-      /** The age of the oldest unread record in each partition. Partitions with an unknown lag are omitted. */
+      points: z.array(GroupHistoryPoint),
+      /** The age of the oldest unconsumed record in each partition. Partitions with an unknown lag are omitted. */
       behind: z.array(LagAge.extend({ topic: z.string(), partition: PartitionIndex })),
       /** Null until the group has a sample. */
       stats: GroupStats.nullable(),
@@ -105,8 +105,8 @@ export const history = {
     errors: ['unsupported'],
   }),
   cluster: query({
-    doc: 'Records produced and consumed per second, and the lag of all groups.',
-    input: z.object(Range),
+    doc: 'Records produced and consumed per second, and the total lag of all groups.',
+    input: z.object(TimeRangeFields),
     output: z.array(
       z.object({
         timeMs: TimestampMs,
@@ -119,7 +119,7 @@ export const history = {
   }),
   topics: query({
     doc: 'Records produced per second in each requested topic, in the requested order. A point without samples is null.',
-    input: z.object({ ...Range, topics: z.array(z.string()).max(MAX_HISTORY_TOPICS) }),
+    input: z.object({ ...TimeRangeFields, topics: z.array(z.string()).max(MAX_HISTORY_TOPICS) }),
     output: z.array(z.array(z.number().nullable())),
     errors: ['unsupported'],
   }),

@@ -1,4 +1,7 @@
-/** Jobs: long tasks such as scans and exports, which run in the back end and continue when the window closes. */
+/**
+ * A job is a long-running task, such as a scan or an export. Jobs run in the back end and continue when the window
+ * closes.
+ */
 import { z } from 'zod'
 import { mutation, stream } from './define.ts'
 import { ConnectionId, TimestampMs } from './values.ts'
@@ -15,20 +18,20 @@ export const JobProgress = z.object({
 })
 export type JobProgress = z.infer<typeof JobProgress>
 
-/** A running or ended job. */
+/** A job that is running or has finished. */
 export const Job = z.object({
   id: z.string(),
   connectionId: ConnectionId,
-  /** Starts with a verb: `Export orders to orders.csv`. */
+  /** The title starts with a verb, for example `Export orders to orders.csv`. */
   title: z.string(),
   state: z.enum(['running', 'done', 'failed', 'stopped']),
-  /** Whether `pause` has an effect. */
+  /** True if the job supports the `jobs.pause` method. */
   canPause: z.boolean(),
   isPaused: z.boolean(),
   startedAtMs: TimestampMs,
   endedAtMs: TimestampMs.nullable(),
   progress: JobProgress.nullable(),
-  /** The result or the error as a sentence; null while the job runs. */
+  /** A sentence that describes the result or the error; null while the job runs. */
   result: z.string().nullable(),
 })
 export type Job = z.infer<typeof Job>
@@ -36,25 +39,25 @@ export type Job = z.infer<typeof Job>
 /** The `jobs` service. */
 export const jobs = {
   watch: stream({
-    doc: 'All running jobs and the last 50 ended jobs, oldest first. Sent again after each change.',
+    doc: 'All running jobs and the last 50 finished jobs, oldest first. Sent again after each change.',
     input: z.object({}),
     item: z.array(Job),
     errors: [],
   }),
   cancel: mutation({
-    doc: 'Stops a running job. Its partial results are kept. Has no effect on an ended job.',
+    doc: 'Stops a running job. Its partial results are kept. Has no effect on a finished job.',
     input: z.object({ id: z.string() }),
     output: z.object({}),
     errors: ['not-found'],
   }),
   pause: mutation({
-    doc: 'Pauses or resumes a running job. Has no effect on an ended job.',
+    doc: 'Pauses or resumes a running job. Has no effect on a finished job.',
     input: z.object({ id: z.string(), isPaused: z.boolean() }),
     output: z.object({}),
     errors: ['not-found', 'unsupported'],
   }),
   dismiss: mutation({
-    doc: 'Removes an ended job from the list. Its entry in the activity log is kept.',
+    doc: 'Removes a finished job from the list. Its entry in the activity log is kept.',
     input: z.object({ id: z.string() }),
     output: z.object({}),
     errors: ['not-found', 'invalid-input'],

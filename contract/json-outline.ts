@@ -6,7 +6,7 @@
 
 export type JsonType = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null'
 
-/** A value in the text: [start, end). */
+/** The type and position of a value in JSON text. `start` is inclusive and `end` is exclusive. */
 export interface JsonSpan {
   readonly type: JsonType
   readonly start: number
@@ -19,7 +19,7 @@ export interface JsonChild extends JsonSpan {
 }
 
 export interface JsonChildren {
-  /** The first children, up to the requested number. */
+  /** The first `limit` children. */
   readonly children: readonly JsonChild[]
   /** Total number of children. */
   readonly count: number
@@ -37,7 +37,7 @@ const SPACE = 0x20
 
 /** Returns the span of the top-level value. */
 export function jsonRoot(text: string): JsonSpan {
-  const start = skipSpace(text, 0)
+  const start = skipWhitespace(text, 0)
   return { type: typeAt(text, start), start, end: endOfValue(text, start) }
 }
 
@@ -46,35 +46,40 @@ export function jsonChildren(text: string, parent: JsonSpan, limit: number): Jso
   const children: JsonChild[] = []
   const isObject = parent.type === 'object'
   let count = 0
-  for (let at = skipSpace(text, parent.start + 1); at < parent.end - 1; at = skipSpace(text, at)) {
-    const keyStart = at
+  for (
+    let position = skipWhitespace(text, parent.start + 1);
+    position < parent.end - 1;
+    position = skipWhitespace(text, position)
+  ) {
+    const keyStart = position
     if (isObject) {
-      if (text.charCodeAt(at) !== QUOTE) break
-      at = endOfString(text, at)
-      const keyEnd = at
-      at = skipSpace(text, skipSpace(text, at) + 1) // after the colon
-      const end = endOfValue(text, at)
-      if (end === at) break
+      if (text.charCodeAt(position) !== QUOTE) break
+      position = endOfString(text, position)
+      const keyEnd = position
+      position = skipWhitespace(text, skipWhitespace(text, position) + 1) // after the colon
+      const end = endOfValue(text, position)
+      if (end === position) break
       if (count < limit) {
         const name = readString(text.slice(keyStart, keyEnd))
-        children.push({ name, type: typeAt(text, at), start: at, end })
+        children.push({ name, type: typeAt(text, position), start: position, end })
       }
-      at = end
+      position = end
     } else {
-      const end = endOfValue(text, at)
-      if (end === at) break
-      if (count < limit) children.push({ name: String(count), type: typeAt(text, at), start: at, end })
-      at = end
+      const end = endOfValue(text, position)
+      if (end === position) break
+      if (count < limit)
+        children.push({ name: String(count), type: typeAt(text, position), start: position, end })
+      position = end
     }
     count += 1
-    at = skipSpace(text, at)
-    if (text.charCodeAt(at) === COMMA) at += 1
+    position = skipWhitespace(text, position)
+    if (text.charCodeAt(position) === COMMA) position += 1
   }
   return { children, count }
 }
 
-function typeAt(text: string, at: number): JsonType {
-  switch (text.charCodeAt(at)) {
+function typeAt(text: string, position: number): JsonType {
+  switch (text.charCodeAt(position)) {
     case OPEN_OBJECT:
       return 'object'
     case OPEN_ARRAY:
@@ -91,78 +96,85 @@ function typeAt(text: string, at: number): JsonType {
   }
 }
 
-function skipSpace(text: string, from: number): number {
-  let at = from
-  while (at < text.length && text.charCodeAt(at) <= SPACE) at += 1
-  return at
+function skipWhitespace(text: string, from: number): number {
+  let position = from
+  while (position < text.length && text.charCodeAt(position) <= SPACE) position += 1
+  return position
 }
 
 function endOfValue(text: string, start: number): number {
-  const first = text.charCodeAt(start)
-  if (first === QUOTE) return endOfString(text, start)
-  if (first === OPEN_OBJECT || first === OPEN_ARRAY) return endOfContainer(text, start)
-  let at = start
-  while (at < text.length && !endsScalar(text.charCodeAt(at))) at += 1
-  return at
+  const firstCharCode = text.charCodeAt(start)
+  if (firstCharCode === QUOTE) return endOfString(text, start)
+  if (firstCharCode === OPEN_OBJECT || firstCharCode === OPEN_ARRAY) return endOfContainer(text, start)
+  let position = start
+  while (position < text.length && !isScalarDelimiter(text.charCodeAt(position))) position += 1
+  return position
 }
 
-function endsScalar(code: number): boolean {
+function isScalarDelimiter(code: number): boolean {
   return code <= SPACE || code === COMMA || code === CLOSE_OBJECT || code === CLOSE_ARRAY || code === COLON
 }
 
 function endOfContainer(text: string, start: number): number {
   let depth = 0
-  for (let at = start; at < text.length; at += 1) {
-    const code = text.charCodeAt(at)
-    if (code === QUOTE) at = endOfString(text, at) - 1
+  for (let position = start; position < text.length; position += 1) {
+    const code = text.charCodeAt(position)
+    if (code === QUOTE) position = endOfString(text, position) - 1
     else if (code === OPEN_OBJECT || code === OPEN_ARRAY) depth += 1
     else if (code === CLOSE_OBJECT || code === CLOSE_ARRAY) {
       depth -= 1
-      if (depth === 0) return at + 1
+      if (depth === 0) return position + 1
     }
   }
   return text.length
 }
 
-/** Offset after the closing quote. */
+/** Returns the position after the closing quote of the string that begins at `start`. */
 function endOfString(text: string, start: number): number {
-  for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
-    let backslashes = 0
-    while (text.charCodeAt(at - 1 - backslashes) === BACKSLASH) backslashes += 1
-    if (backslashes % 2 === 0) return at + 1
+  for (
+    let position = text.indexOf('"', start + 1);
+    position >= 0;
+    position = text.indexOf('"', position + 1)
+  ) {
+    let backslashCount = 0
+    while (text.charCodeAt(position - 1 - backslashCount) === BACKSLASH) backslashCount += 1
+    if (backslashCount % 2 === 0) return position + 1
   }
   return text.length
 }
 
 /**
- * Returns the value at a path of keys and indexes, such as `['items', '0', 'sku']`; null when the path does not
- * exist. If a key is repeated, its last value is used, as in JSON.parse.
+ * Returns the span of the value at a path of keys and indexes, such as `['items', '0', 'sku']`; null when the path does
+ * not exist. If a key is repeated, its last value is used, as in JSON.parse.
  */
-export function jsonAt(text: string, path: readonly string[]): JsonSpan | null {
+export function findJsonValue(text: string, path: readonly string[]): JsonSpan | null {
   let span = jsonRoot(text)
   for (const name of path) {
     if (span.type !== 'object' && span.type !== 'array') return null
     const { children } = jsonChildren(text, span, Number.POSITIVE_INFINITY)
-    const child = children.findLast((one) => one.name === name)
+    const child = children.findLast((candidate) => candidate.name === name)
     if (child === undefined) return null
     span = child
   }
   return span
 }
 
-/** Returns the innermost value at a character position and its path; null outside of all children. */
+/**
+ * Returns the path and the span of the innermost value at a character position. Returns null if the position is not
+ * inside a child of the root value.
+ */
 export function jsonPathAt(
   text: string,
-  at: number,
+  position: number,
 ): { readonly path: readonly string[]; readonly span: JsonSpan } | null {
   const path: string[] = []
   let span = jsonRoot(text)
   for (;;) {
     if (span.type !== 'object' && span.type !== 'array') break
     const { children } = jsonChildren(text, span, Number.POSITIVE_INFINITY)
-    // The child at this position; a key counts as part of its value.
-    const child = children.find(({ end }) => at < end)
-    if (child === undefined || at <= span.start) break
+    // Find the child at this position. A position inside a key selects the value of that key.
+    const child = children.find(({ end }) => position < end)
+    if (child === undefined || position <= span.start) break
     path.push(child.name)
     span = child
   }
@@ -170,7 +182,7 @@ export function jsonPathAt(
 }
 
 /** Returns the text of a scalar value: a string without quotes and escapes, any other value unchanged. */
-export function jsonText(text: string, { type, start, end }: JsonSpan): string {
+export function jsonScalarText(text: string, { type, start, end }: JsonSpan): string {
   const source = text.slice(start, end)
   return type === 'string' ? readString(source) : source
 }

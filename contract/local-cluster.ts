@@ -9,13 +9,16 @@ import { BrokerId, SizeBytes, TimestampMs } from './values.ts'
 /** Maximum number of brokers of the local cluster. */
 export const MAX_LOCAL_BROKERS = 9
 
-/** Maximum added disk latency, in ms for each write. */
+/** Maximum simulated disk latency per write, in milliseconds. */
 export const MAX_DISK_LATENCY_MS = 10_000
 
-/** Maximum duration of a freeze. */
+/** Maximum time for which the `freeze` method can suspend a node. */
 export const MAX_FREEZE_SECONDS = 600
 
-/** `frozen`: the thread is suspended. Its connections stay open, but it does not respond. */
+/**
+ * The state of a node. In the state `frozen`, the node's thread is suspended: its connections stay open, but it does
+ * not respond.
+ */
 export const NodeState = z.enum(['stopped', 'starting', 'running', 'frozen', 'stopping', 'failed'])
 export type NodeState = z.infer<typeof NodeState>
 
@@ -32,15 +35,15 @@ export const LocalNode = z.object({
   /** 0 before the first start. */
   port: z.number().int(),
   dataDirectory: z.string(),
-  /** Time of the last change of state. */
+  /** The time at which the node entered its current state. */
   sinceMs: TimestampMs,
   /** Reason for the failure. */
   error: z.string().nullable(),
-  /** Duration of the last start; null before the first start. */
+  /** How long the node's last startup took; null before the first startup. */
   startDurationMs: z.number().nullable(),
   diskBytes: SizeBytes,
   heapBytes: SizeBytes,
-  /** Number of replicas on this node, and number of partitions that it leads. */
+  /** Number of partitions that have a replica on this node. */
   partitionCount: z.number().int(),
   leaderCount: z.number().int(),
   connectionCount: z.number().int(),
@@ -52,12 +55,12 @@ export const LocalNode = z.object({
   busyRatio: z.number(),
   /** Nodes that this node cannot reach because of a simulated network partition. */
   cutFrom: z.array(BrokerId),
-  /** Added latency of each write and flush; 0 for none. */
+  /** Simulated latency that is added to each write and flush, or 0. */
   diskLatencyMs: z.number().int(),
 })
 export type LocalNode = z.infer<typeof LocalNode>
 
-/** The longest time range that the `traffic` query accepts. Older counts are not kept. */
+/** The longest time range that the `traffic` query accepts. Older record counts are discarded. */
 export const MAX_TRAFFIC_RANGE_MS = 30 * 60_000
 
 /** State of the demo data generator. */
@@ -69,15 +72,17 @@ export const DemoState = z.object({
 })
 export type DemoState = z.infer<typeof DemoState>
 
-/** A rolling restart. The next broker restarts only when every partition is in sync. */
+/** The state of a rolling restart. The next broker restarts only when no partition is under-replicated. */
 export const RollingRestart = z.object({
   state: z.enum(['running', 'done', 'cancelled', 'failed']),
-  /** The broker that is being restarted, or the last one once the rolling restart has ended. */
+  /**
+   * The broker that is being restarted. After the rolling restart has ended, this is the broker that was handled last.
+   */
   nodeId: BrokerId,
   step: z.enum(['waiting', 'restarting']),
   doneCount: z.number().int(),
   brokerCount: z.number().int(),
-  /** Number of partitions with replicas that were not in sync at the last check. */
+  /** Number of under-replicated partitions at the last check. */
   outOfSyncCount: z.number().int(),
   startedAtMs: TimestampMs,
   endedAtMs: TimestampMs.nullable(),
@@ -86,11 +91,17 @@ export const RollingRestart = z.object({
 })
 export type RollingRestart = z.infer<typeof RollingRestart>
 
-/** The removal of a broker: its replicas move to other brokers, then it stops and is unregistered. */
+/**
+ * The state of a broker removal. The replicas are moved to other brokers, and then the broker is stopped and
+ * unregistered.
+ */
 export const BrokerRemoval = z.object({
   nodeId: BrokerId,
   state: z.enum(['moving', 'stopping', 'done', 'cancelled', 'failed']),
-  /** Number of replicas at the start of the removal, and number of replicas that are now in sync on other brokers. */
+  /**
+   * Number of replicas on the broker when the removal started. `movedCount` of them are already in sync on other
+   * brokers.
+   */
   replicaCount: z.number().int(),
   movedCount: z.number().int(),
   startedAtMs: TimestampMs,
@@ -111,34 +122,34 @@ export const LocalClusterStatus = z.object({
   securityFolder: z.string().nullable(),
   dataDirectory: z.string(),
   isEphemeral: z.boolean(),
-  /** Number of brokers; before the first start, the configured number. */
+  /** Number of brokers. Before the first start, this is the configured number. */
   brokerCount: z.number().int(),
   nodes: z.array(LocalNode),
-  /** Leader of the metadata quorum, read at most one second ago; null while unknown. */
+  /** Leader of the metadata quorum. The value is at most one second old; null while unknown. */
   quorumLeaderId: BrokerId.nullable(),
-  /** Duration of the last start of the whole cluster; null before the first start. */
+  /** How long the last startup of the whole cluster took; null before the first startup. */
   readyMs: z.number().nullable(),
   /** Resident memory of the process that runs all nodes. */
   processMemoryBytes: SizeBytes,
   diskFreeBytes: SizeBytes,
   error: z.string().nullable(),
   demo: DemoState,
-  /** The current or latest rolling restart; null before the first. */
+  /** The current or latest rolling restart; null if there has been none. */
   rollingRestart: RollingRestart.nullable(),
-  /** The current or latest removal of a broker; null before the first. */
+  /** The current or latest broker removal; null if there has been none. */
   removal: BrokerRemoval.nullable(),
-  /** Groups of nodes that cannot reach each other; empty without a simulated network partition. */
+  /** Groups of nodes that cannot reach each other; empty if no network partition is being simulated. */
   isolatedNodeGroups: z.array(z.array(BrokerId)),
 })
 export type LocalClusterStatus = z.infer<typeof LocalClusterStatus>
 
-/** Records that the local cluster has received. */
+/** The number of records that the local cluster received in each interval of a time range. */
 export const Traffic = z.object({
   /** Length of one interval. */
   stepMs: z.number().int(),
-  /** Number of records in each interval. Null where no node has counted records. */
+  /** Number of records in each interval. An entry is null if no node collected counts for that interval. */
   recordCounts: z.array(z.number().nullable()),
-  /** Counts of delayed, lost and pending demo records in this range. Null without demo data. */
+  /** Counts of delayed, lost and pending demo records in the requested time range. Null if there is no demo data. */
   demo: z
     .object({
       delayedCount: z.number().int(),
@@ -164,7 +175,7 @@ export type LogLine = z.infer<typeof LogLine>
 export const NodeAction = z.enum(['start', 'stop', 'kill', 'restart', 'unfreeze'])
 export type NodeAction = z.infer<typeof NodeAction>
 
-/** The `localCluster` service: start, stop, failures and logs of the local cluster. */
+/** The `localCluster` service: starts and stops the local cluster, simulates failures and streams the logs. */
 export const localCluster = {
   status: query({
     doc: 'The current state of the cluster and of each node.',
@@ -203,13 +214,13 @@ export const localCluster = {
     errors: ['cluster-error', 'not-found'],
   }),
   rollingRestart: mutation({
-    doc: 'Restarts the brokers one by one. Each restart waits until all partitions are in sync. The status has the progress.',
+    doc: 'Restarts the brokers one by one. Each restart waits until no partition is under-replicated. The cluster status reports the progress.',
     input: z.object({}),
     output: LocalClusterStatus,
     errors: ['cluster-error'],
   }),
   cancelRollingRestart: mutation({
-    doc: 'Ends the rolling restart after the current broker.',
+    doc: 'Cancels the rolling restart after the current broker has restarted.',
     input: z.object({}),
     output: LocalClusterStatus,
     errors: [],
@@ -221,7 +232,7 @@ export const localCluster = {
     errors: ['cluster-error'],
   }),
   removeBroker: mutation({
-    doc: 'Moves all replicas of a broker to the other brokers, then stops and unregisters the broker. The status has the progress.',
+    doc: 'Moves all replicas of a broker to the other brokers, then stops and unregisters the broker. The cluster status reports the progress.',
     input: z.object({ nodeId: BrokerId }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
@@ -233,7 +244,7 @@ export const localCluster = {
     errors: [],
   }),
   cutOff: mutation({
-    doc: 'Simulates a network partition between groups of nodes. Replaces the previous simulation; an empty list ends it.',
+    doc: 'Simulates a network partition between groups of nodes. Replaces the previous simulation; an empty list removes the network partition.',
     input: z.object({ groups: z.array(z.array(BrokerId)) }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
@@ -257,7 +268,7 @@ export const localCluster = {
     errors: ['cluster-error'],
   }),
   adminPassword: query({
-    doc: 'The generated password of the user admin, for the clipboard. The page must not show or keep it.',
+    doc: 'Returns the generated password of the `admin` user, so that the UI can copy it to the clipboard. The UI must not display or store the password.',
     input: z.object({}),
     output: z.object({ password: z.string() }),
     errors: ['cluster-error'],
@@ -269,7 +280,7 @@ export const localCluster = {
     errors: ['cluster-error'],
   }),
   traffic: query({
-    doc: 'The number of records that the cluster received in short intervals, for example during a failure.',
+    doc: 'Splits a time range into short intervals and returns the number of records that the cluster received in each interval. The UI uses it to show how a failure affects throughput.',
     input: z.object({ fromMs: TimestampMs, toMs: TimestampMs }),
     output: Traffic,
     errors: [],

@@ -6,14 +6,19 @@ import { ProtoSchema } from './proto-schema.ts'
 import { SchemaType } from './schemas.ts'
 import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, SizeBytes } from './values.ts'
 
-/** Maximum number of characters of a key or value in a row of the grid. The full payload is loaded on demand. */
+/**
+ * Maximum number of characters of a key or value in a row of the message grid. The full payload is loaded on demand.
+ */
 export const PREVIEW_CHARACTERS = 2_048
 
-/** `get` truncates values that are larger than this. */
-export const MAX_WHOLE_VALUE_BYTES = 524_288
+/** The `messages.get` query truncates record values that are larger than this size. */
+export const MAX_UNTRUNCATED_VALUE_BYTES = 524_288
 
-/** Size of one part of a large value: small enough that the UI stays responsive. Divisible by 3 for base64. */
-export const VALUE_PART_BYTES = 196_608
+/**
+ * Size of the chunks in which a large value is streamed. It is small enough that the UI stays responsive, and divisible
+ * by 3 so that base64-encoded chunks can be concatenated.
+ */
+export const VALUE_CHUNK_BYTES = 196_608
 
 /** Maximum number of records that one scan returns. */
 export const MAX_SCAN_RECORDS = 100_000
@@ -26,8 +31,8 @@ export const PayloadKind = z.enum(['null', 'empty', 'json', 'text', 'binary'])
 export type PayloadKind = z.infer<typeof PayloadKind>
 
 /**
- * How the bytes of a key or value are decoded. `auto` detects JSON, text and binary data. Numbers have the format of
- * the serializers of the Java client. A `uuid` has 16 bytes.
+ * How the bytes of a key or value are decoded. `auto` detects JSON, text and binary data. Numbers are encoded as in the
+ * Java client's serializers. A `uuid` has 16 bytes.
  */
 export const PayloadFormat = z
   .enum(['auto', 'text', 'hex', 'int16', 'int32', 'int64', 'float32', 'float64', 'uuid'])
@@ -39,7 +44,7 @@ export type PayloadFormats = z.infer<typeof PayloadFormats>
 
 export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
 
-/** The workspace key that stores the `PayloadFormats` of a topic. */
+/** Returns the key under which the `workspace` service stores the `PayloadFormats` of a topic. */
 export function formatsKey(connectionId: string, topic: string): string {
   return `formats.${connectionId}.${topic}`
 }
@@ -51,11 +56,13 @@ export type SchemaKey = z.infer<typeof SchemaKey>
 /** The schema of a payload. */
 export const PayloadSchema = z.object({
   key: SchemaKey,
-  /** True if the id is in a header of the record, and not at the start of the payload. */
+  /** True if the schema id is in a header of the record, and not at the start of the payload. */
   isInHeader: z.boolean(),
   /** Null if the schema could not be loaded. */
   type: SchemaType.nullable(),
-  /** A subject and version that use this schema. Prefers the topic's own subject. */
+  /**
+   * A subject and version that use this schema. If there are several subjects, the topic's own subject is preferred.
+   */
   subject: z.string().nullable(),
   version: z.number().int().nullable(),
   /** The full name of the Protobuf message. */
@@ -64,20 +71,20 @@ export const PayloadSchema = z.object({
 export type PayloadSchema = z.infer<typeof PayloadSchema>
 
 /**
- * The beginning of a payload, for a row of the grid. JSON is the producer's text: numbers are not parsed, so no digit
- * is lost.
+ * The beginning of a payload, as shown in a row of the message grid. JSON is kept as the producer wrote it. Numbers are
+ * not parsed, so they lose no precision.
  */
 export const PayloadPreview = z.object({
   kind: PayloadKind,
   sizeBytes: SizeBytes,
-  /** At most `PREVIEW_CHARACTERS`. Binary payloads are shown as lower-case hex pairs. */
+  /** At most `PREVIEW_CHARACTERS` characters. Binary payloads are shown as lower-case hex pairs. */
   text: z.string(),
   isTruncated: z.boolean(),
   /** The text around the first match of a search, if the match lies beyond the end of `text`. */
   excerpt: z.string().optional(),
-  /** For payloads with a schema. `text` is the JSON text of the decoded payload. */
+  /** Set only if the payload has a schema. `text` is then the decoded payload as JSON. */
   schemaKey: SchemaKey.optional(),
-  /** The reason why a payload with a schema could not be decoded. `text` then has its bytes. */
+  /** The reason why a payload with a schema could not be decoded. `text` then shows the raw bytes. */
   undecodedReason: z.string().optional(),
 })
 export type PayloadPreview = z.infer<typeof PayloadPreview>
@@ -90,9 +97,12 @@ export const Payload = z.object({
   text: z.string().nullable(),
   /** All bytes; null when the payload is null. */
   base64: z.string().nullable(),
-  /** The error of the decoder if the payload could not be decoded and is therefore shown as binary. */
+  /** The reason why the payload could not be decoded, or null. A payload that cannot be decoded is shown as binary. */
   undecodedReason: z.string().nullable(),
-  /** For payloads with a schema. `text` is the JSON text of the decoded payload; `base64` has the original bytes. */
+  /**
+   * Set only if the payload has a schema. `text` is then the decoded payload as JSON, and `base64` contains the
+   * original bytes.
+   */
   schema: PayloadSchema.optional(),
   /** The `.proto` files with which `text` was decoded. */
   protoSchema: ProtoSchema.optional(),
@@ -101,7 +111,7 @@ export const Payload = z.object({
 })
 export type Payload = z.infer<typeof Payload>
 
-/** A record in a row of the grid. */
+/** A record as shown in a row of the message grid. */
 export const RecordPreview = z.object({
   /** Distinguishes a topic from a deleted topic with the same name. Null when the cluster has no topic ids. */
   topicId: z.string().nullable(),
@@ -114,7 +124,7 @@ export const RecordPreview = z.object({
   headerCount: z.number().int(),
   /**
    * True for a record of an aborted transaction. A scan with the isolation `readUncommitted` returns these records. A
-   * live tail cannot recognise them.
+   * live tail cannot detect that a record’s transaction was aborted.
    */
   isAborted: z.boolean().optional(),
   /** Uncompressed size of key, value and headers. */
@@ -148,7 +158,7 @@ export const FilterTarget = z.discriminatedUnion('type', [
   z.object({ type: z.literal('key') }),
   z.object({ type: z.literal('value') }),
   z.object({ type: z.literal('header'), name: z.string().max(4_096) }),
-  /** A field of a JSON value: keys and array indexes. */
+  /** A field of a JSON value. `path` lists the object keys and array indexes that lead to the field. */
   z.object({ type: z.literal('field'), path: z.array(z.string().max(4_096)).min(1).max(100) }),
   z.object({ type: z.enum(['partition', 'offset', 'time']) }),
 ])
@@ -166,13 +176,14 @@ export const FilterOperator = z.enum([
 ])
 export type FilterOperator = z.infer<typeof FilterOperator>
 
-/** One condition. A record matches when it satisfies all conditions. */
+/** A filter condition. A record matches a list of filters if it satisfies all of them. */
 export const RecordFilter = z.object({
   target: FilterTarget,
   operator: FilterOperator,
   /**
-   * If this value and the value in the record are numbers, they are compared as numbers, without rounding; otherwise
-   * as text. For `time`, Unix milliseconds. For `matches`, a regular expression.
+   * The value to compare with. If both this value and the record's value are numbers, they are compared as numbers,
+   * without rounding. Otherwise they are compared as text. For the target `time`, the value is in Unix milliseconds.
+   * For the operator `matches`, it is a regular expression.
    */
   value: z.string().max(10_000),
   /** Selects the records that do not satisfy the condition. */
@@ -186,7 +197,7 @@ export function searchFilter(value: string, isCaseSensitive = false): RecordFilt
   return { target: { type: 'any' }, operator: 'contains', value, isNegated: false, isCaseSensitive }
 }
 
-/** The start of the range of a scan. */
+/** The position at which a scan starts. */
 export const SeekPosition = z.discriminatedUnion('type', [
   z.object({ type: z.literal('earliest') }),
   z.object({ type: z.literal('offset'), offset: Offset.min(0) }),
@@ -199,14 +210,14 @@ export const SeekPosition = z.discriminatedUnion('type', [
   }),
   /** The committed offsets of a consumer group. Partitions without a committed offset are read from their start. */
   z.object({ type: z.literal('group'), groupId: GroupId }),
-  /** The latest records, then each new record, until the scan is cancelled. */
+  /** A live tail: reads the latest records and then each new record, until the scan is cancelled. */
   z.object({ type: z.literal('live') }),
 ])
 export type SeekPosition = z.infer<typeof SeekPosition>
 
-/** The position where a scan ends if it does not reach its limit first; exclusive. */
+/** The exclusive end position of a scan. The scan ends earlier if it reaches its record limit. */
 export const ScanEnd = z.discriminatedUnion('type', [
-  /** The end of the log when the scan starts. */
+  /** The end offset that the partition has when the scan starts. */
   z.object({ type: z.literal('latest') }),
   z.object({ type: z.literal('offset'), offset: Offset.min(0) }),
   z.object({
@@ -231,25 +242,29 @@ export const ScanInput = z.object({
   to: ScanEnd,
   /** Whether the oldest or the newest records are read and returned first. Not used for a live tail. */
   order: z.enum(['oldest', 'newest']),
-  /** Empty means all. */
+  /** An empty list selects all partitions. */
   partitions: z.array(PartitionIndex).max(10_000),
-  /** Reads only these ranges. To continue an earlier scan, pass its `rest` here and do not change the other fields. */
+  /**
+   * Reads only these ranges. To continue an earlier scan, pass its remaining ranges (`rest`) here and do not change the
+   * other fields.
+   */
   ranges: z.array(ScanRange).max(10_000).optional(),
-  /** Maximum number of records over all partitions. Not used for a live tail. */
+  /** Maximum number of matching records to return, in total for all partitions. Not used for a live tail. */
   limit: z.number().int().min(1).max(MAX_SCAN_RECORDS),
   /**
-   * The maximum number of records to read. The scan starts with the oldest or newest records, see `order`. The
-   * limit is divided among the partitions in proportion to their size. Null reads the whole range.
+   * Maximum number of records to read, whether they match or not. `order` determines whether the oldest or the newest
+   * records are read. The limit is divided among the partitions in proportion to their size. Null reads the whole
+   * range.
    */
   readLimit: z.number().int().min(1).nullable(),
   filters: z.array(RecordFilter).max(32),
   /**
-   * A JavaScript condition. It can use only `key`, `value`, `headers`, `partition`, `offset` and `timestamp`, and has
-   * a time limit. An empty condition selects all records.
+   * A condition written as a JavaScript expression. It can use only the variables `key`, `value`, `headers`,
+   * `partition`, `offset` and `timestamp`, and its execution time is limited. An empty condition selects all records.
    */
   predicate: z.string().max(20_000),
   isolation: z.enum(['readCommitted', 'readUncommitted']),
-  /** How keys and values are decoded, for the rows and for the conditions; `AUTOMATIC_FORMATS` by default. */
+  /** How keys and values are decoded for display and for filtering. The default is `AUTOMATIC_FORMATS`. */
   formats: PayloadFormats.optional(),
 })
 export type ScanInput = z.infer<typeof ScanInput>
@@ -272,18 +287,21 @@ export const PartitionProgress = z.object({
    */
   fromOffset: Offset,
   toOffset: Offset,
-  /** `fromOffset` plus the number of offsets read. In an oldest-first scan, this is the next offset to read. */
+  /**
+   * `fromOffset` plus the number of offsets that the scan has read. In an oldest-first scan, this is the next offset to
+   * read.
+   */
   position: Offset,
   error: z.string().nullable(),
   /**
-   * Skipped batches that the scan has passed; null if there are none. Batches in the remaining ranges (`rest`) are not
-   * included, because the next scan reads them again.
+   * The batches that the scan has skipped so far; null if there are none. Batches in the remaining ranges (`rest`) are
+   * not included, because the next scan reads them again.
    */
   skipped: SkippedBatches.nullable(),
 })
 export type PartitionProgress = z.infer<typeof PartitionProgress>
 
-/** An item of the stream `scan`. */
+/** An event of the `scan` stream. */
 export const ScanEvent = z.discriminatedUnion('type', [
   /**
    * Up to 1,000 rows, in display order. Records of different partitions are sorted by timestamp in the `order` of the
@@ -295,22 +313,26 @@ export const ScanEvent = z.discriminatedUnion('type', [
     partitions: z.array(PartitionProgress),
     scannedRecords: z.number().int(),
     matchedRecords: z.number().int(),
-    /** Number of `scannedRecords` in `rest`. A scan that continues this scan reads them again. */
+    /**
+     * Number of scanned records that lie in the remaining ranges (`rest`). If the scan is continued, these records are
+     * read again.
+     */
     restScannedRecords: z.number().int(),
     scannedBytes: SizeBytes,
     elapsedMs: z.number(),
-    /** The ranges whose records were not returned yet. They are needed to continue a stopped scan. */
+    /** The ranges whose records were not returned yet. To continue a stopped scan, pass them as `ScanInput.ranges`. */
     rest: z.array(ScanRange),
   }),
   /**
-   * `end`: the scan has read the whole range of every readable partition. `limit`: the scan reached a limit first.
-   * `rest` has the ranges that were not read, including the ranges of failed partitions.
+   * The scan has finished. `reason` is `end` if the scan has read the whole range of every readable partition, or
+   * `limit` if it reached a limit first. `rest` contains the ranges that were not read, including the ranges of failed
+   * partitions.
    */
   z.object({ type: z.literal('done'), reason: z.enum(['end', 'limit']), rest: z.array(ScanRange) }),
 ])
 export type ScanEvent = z.infer<typeof ScanEvent>
 
-/** The range of a scan, without its conditions. */
+/** The fields of `ScanInput` that select the range of records. Filters are not included. */
 export const RangeInput = ScanInput.pick({
   connectionId: true,
   topic: true,
@@ -324,7 +346,9 @@ export type RangeInput = z.infer<typeof RangeInput>
 /** Maximum number of bars of a histogram. */
 export const MAX_HISTOGRAM_BUCKETS = 200
 
-/** The number of records over time. It is estimated from the offsets at certain timestamps; no records are read. */
+/**
+ * The number of records over time. It is estimated from offset lookups by timestamp (ListOffsets); no records are read.
+ */
 export const Histogram = z.object({
   /** Start of the first bar and end of the last bar, in Unix milliseconds. Equal when the range is empty. */
   fromMs: z.number(),
@@ -338,7 +362,7 @@ export const Histogram = z.object({
 })
 export type Histogram = z.infer<typeof Histogram>
 
-/** Maximum number of sample keys for detecting the partitioner of a topic. */
+/** Maximum number of sample keys that are used to detect which partitioner the topic's producers use. */
 export const MAX_KEY_SAMPLES = 100
 
 /** The hash function that selects the partition of a key: `murmur2` in Java clients, `crc32` in librdkafka. */
@@ -349,7 +373,7 @@ export type KeyPartitioner = z.infer<typeof KeyPartitioner>
 export const ExportFormat = z.enum(['ndjson', 'json', 'csv', 'parquet'])
 export type ExportFormat = z.infer<typeof ExportFormat>
 
-/** Records to write to a file. */
+/** A request to export records to a file. */
 export const ExportInput = z.object({
   /** All matching records in the range are exported: `limit` and `readLimit` are ignored. */
   scan: ScanInput,
@@ -370,10 +394,10 @@ const RecordInput = z.object({
 })
 
 /** One chunk of a value. Concatenate the `text` or `base64` of all chunks to get the whole payload. */
-export const ValuePart = Payload.pick({ kind: true, text: true, undecodedReason: true }).extend({
+export const ValueChunk = Payload.pick({ kind: true, text: true, undecodedReason: true }).extend({
   base64: z.string(),
 })
-export type ValuePart = z.infer<typeof ValuePart>
+export type ValueChunk = z.infer<typeof ValueChunk>
 
 /** The `messages` service: reading records. */
 export const messages = {
@@ -390,15 +414,15 @@ export const messages = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
   }),
   partitionOfKey: query({
-    doc: 'The partition to which producers write the records with a key; null when it is unknown.',
+    doc: 'Returns the partition that producers select for the given key, or null if it is unknown.',
     input: z.object({
       connectionId: ConnectionId,
       topic: z.string(),
       /** The key as text. Its UTF-8 bytes select the partition. */
       key: z.string().max(10_000),
-      /** Null detects the partitioner from the samples. */
+      /** If null, the partitioner is detected from `samples`. */
       partitioner: KeyPartitioner.nullable(),
-      /** Keys of the topic and their partitions. */
+      /** Sample keys from the topic, and the partitions in which they were found. */
       samples: z.array(z.object({ key: z.string(), partition: PartitionIndex })).max(MAX_KEY_SAMPLES),
     }),
     output: z.object({ partition: PartitionIndex.nullable(), partitioner: KeyPartitioner.nullable() }),
@@ -417,9 +441,9 @@ export const messages = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   readValue: stream({
-    doc: 'The whole value of a record, in parts.',
+    doc: 'Streams the complete value of a record in chunks.',
     input: RecordInput,
-    item: ValuePart,
+    item: ValueChunk,
     maxUnread: 2,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),

@@ -1,17 +1,17 @@
 /** The metrics that Loupe samples. The ids are stored in the database, so they must not change. */
 
-/** `count` has no unit. */
+/** The unit of a metric. `count` means a plain number without a unit. */
 export type MetricUnit = 'count' | 'records' | 'records/s' | '/s' | 'bytes' | 'bytes/s' | 'ms' | '%'
 
 /** An attribute of one MBean, or of all MBeans that match a pattern. */
 export interface MBeanSource {
   readonly mbean: string
-  /** A part of composite data is written as `HeapMemoryUsage.used`. */
+  /** The attribute name. Use a dot to select a field of a composite attribute, for example `HeapMemoryUsage.used`. */
   readonly attribute: string
-  /** The property of the MBean that distinguishes the series of one node, for example `topic`. */
+  /** The key property in the MBean name that distinguishes the series of one node, for example `topic`. */
   readonly itemKey?: string
   readonly ignoredItem?: string
-  /** Loupe stores a counter as a rate per second. */
+  /** True if the attribute is a cumulative counter. Loupe stores its rate per second. */
   readonly isCounter?: boolean
   readonly scale?: number
 }
@@ -22,26 +22,29 @@ export interface MetricDefinition {
   readonly unit: MetricUnit
   /** How to aggregate several series. */
   readonly combine: 'sum' | 'max' | 'min'
-  /** Undefined for a metric from the admin API. */
+  /** The MBean attribute to read. Undefined if the metric comes from the admin API. */
   readonly source?: MBeanSource
-  /** For a metric from the admin API: the closest equivalent in jmx_exporter or kafka_exporter, and its item label. */
+  /**
+   * Set only for metrics that come from the admin API. `name` is the closest equivalent metric in jmx_exporter or
+   * kafka_exporter, and `itemKey` is the Prometheus label that distinguishes its series.
+   */
   readonly prometheus?: { readonly name: string; readonly itemKey?: string; readonly isCounter?: boolean }
 }
 
-const TOPICS = 'kafka.server:type=BrokerTopicMetrics,name='
-const REPLICAS = 'kafka.server:type=ReplicaManager,name='
-const REQUESTS = 'kafka.network:type=RequestMetrics,request=*,name='
-const CONTROLLER = 'kafka.controller:type=KafkaController,name='
-const RAFT = 'kafka.server:type=raft-metrics'
-const SOCKETS = 'kafka.server:type=socket-server-metrics,listener=*,networkProcessor=*'
-const COORDINATOR = 'kafka.server:type=group-coordinator-metrics'
-const VERIFICATION = 'kafka.server:type=AddPartitionsToTxnManager,name=Verification'
-const COLLECTORS = 'java.lang:type=GarbageCollector,name=*'
+const TOPIC_METRICS = 'kafka.server:type=BrokerTopicMetrics,name='
+const REPLICA_MANAGER = 'kafka.server:type=ReplicaManager,name='
+const REQUEST_METRICS = 'kafka.network:type=RequestMetrics,request=*,name='
+const CONTROLLER_METRICS = 'kafka.controller:type=KafkaController,name='
+const RAFT_METRICS = 'kafka.server:type=raft-metrics'
+const SOCKET_METRICS = 'kafka.server:type=socket-server-metrics,listener=*,networkProcessor=*'
+const COORDINATOR_METRICS = 'kafka.server:type=group-coordinator-metrics'
+const VERIFICATION_METRICS = 'kafka.server:type=AddPartitionsToTxnManager,name=Verification'
+const GARBAGE_COLLECTORS = 'java.lang:type=GarbageCollector,name=*'
 
-type Origin = Pick<MetricDefinition, 'source' | 'prometheus'>
+type MetricOrigin = Pick<MetricDefinition, 'source' | 'prometheus'>
 const metricFactory =
   (combine: MetricDefinition['combine']) =>
-  (title: string, unit: MetricUnit, origin: Origin = {}): MetricDefinition => ({
+  (title: string, unit: MetricUnit, origin: MetricOrigin = {}): MetricDefinition => ({
     title,
     unit,
     combine,
@@ -50,16 +53,19 @@ const metricFactory =
 const sum = metricFactory('sum')
 const max = metricFactory('max')
 const min = metricFactory('min')
-const gauge = (mbean: string, more: Partial<MBeanSource> = {}): Origin => ({
-  source: { mbean, attribute: 'Value', ...more },
+const gauge = (mbean: string, options: Partial<MBeanSource> = {}): MetricOrigin => ({
+  source: { mbean, attribute: 'Value', ...options },
 })
-const counter = (mbean: string, more: Partial<MBeanSource> = {}) =>
-  gauge(mbean, { attribute: 'Count', isCounter: true, ...more })
+const counter = (mbean: string, options: Partial<MBeanSource> = {}) =>
+  gauge(mbean, { attribute: 'Count', isCounter: true, ...options })
 const p99 = (mbean: string) => gauge(mbean, { attribute: '99thPercentile' })
-const requestTime = (name: string, digits = 99) =>
-  gauge(`${REQUESTS}${name}TimeMs`, { attribute: `${digits}thPercentile`, itemKey: 'request' })
-const admin = (name: string, more: { itemKey?: string; isCounter?: boolean } = {}): Origin => ({
-  prometheus: { name, ...more },
+const requestTime = (name: string, percentile = 99) =>
+  gauge(`${REQUEST_METRICS}${name}TimeMs`, { attribute: `${percentile}thPercentile`, itemKey: 'request' })
+const fromAdminApi = (
+  name: string,
+  options: { itemKey?: string; isCounter?: boolean } = {},
+): MetricOrigin => ({
+  prometheus: { name, ...options },
 })
 
 /** All built-in metrics by id. */
@@ -67,44 +73,52 @@ export const METRICS = {
   under_replicated_partitions: sum(
     'Under-replicated partitions',
     'count',
-    admin('kafka_server_replicamanager_underreplicatedpartitions'),
+    fromAdminApi('kafka_server_replicamanager_underreplicatedpartitions'),
   ),
   offline_partitions: max(
     'Offline partitions',
     'count',
-    admin('kafka_controller_kafkacontroller_offlinepartitionscount'),
+    fromAdminApi('kafka_controller_kafkacontroller_offlinepartitionscount'),
   ),
   misplaced_leaders: max(
     'Partitions without their preferred leader',
     'count',
-    admin('kafka_controller_kafkacontroller_preferredreplicaimbalancecount'),
+    fromAdminApi('kafka_controller_kafkacontroller_preferredreplicaimbalancecount'),
   ),
-  brokers: max('Brokers online', 'count', admin('kafka_controller_kafkacontroller_activebrokercount')),
-  partitions: max('Partitions', 'count', admin('kafka_controller_kafkacontroller_globalpartitioncount')),
-  leaders: sum('Leaders', 'count', admin('kafka_server_replicamanager_leadercount')),
-  replicas: sum('Replicas', 'count', admin('kafka_server_replicamanager_partitioncount')),
+  brokers: max('Brokers online', 'count', fromAdminApi('kafka_controller_kafkacontroller_activebrokercount')),
+  partitions: max(
+    'Partitions',
+    'count',
+    fromAdminApi('kafka_controller_kafkacontroller_globalpartitioncount'),
+  ),
+  leaders: sum('Leaders', 'count', fromAdminApi('kafka_server_replicamanager_leadercount')),
+  replicas: sum('Replicas', 'count', fromAdminApi('kafka_server_replicamanager_partitioncount')),
   leader_skew: max('Leader skew', '%'),
-  broker_size: sum('Size of the logs', 'bytes', admin('kafka_log_log_size')),
+  broker_size: sum('Size of the logs', 'bytes', fromAdminApi('kafka_log_log_size')),
   disk_used: max('Disk used', '%'),
-  topic_size: sum('Topic size', 'bytes', admin('kafka_log_log_size', { itemKey: 'topic' })),
+  topic_size: sum('Topic size', 'bytes', fromAdminApi('kafka_log_log_size', { itemKey: 'topic' })),
   topic_records_in: sum(
     'Records produced',
     'records/s',
-    admin('kafka_server_brokertopicmetrics_messagesin_total', { itemKey: 'topic', isCounter: true }),
+    fromAdminApi('kafka_server_brokertopicmetrics_messagesin_total', { itemKey: 'topic', isCounter: true }),
   ),
-  group_lag: sum('Consumer lag', 'records', admin('kafka_consumergroup_lag', { itemKey: 'consumergroup' })),
+  group_lag: sum(
+    'Consumer lag',
+    'records',
+    fromAdminApi('kafka_consumergroup_lag', { itemKey: 'consumergroup' }),
+  ),
   group_records_out: sum(
     'Records consumed',
     'records/s',
-    admin('kafka_consumergroup_current_offset', { itemKey: 'consumergroup', isCounter: true }),
+    fromAdminApi('kafka_consumergroup_current_offset', { itemKey: 'consumergroup', isCounter: true }),
   ),
   group_members: sum(
     'Group members',
     'count',
-    admin('kafka_consumergroup_members', { itemKey: 'consumergroup' }),
+    fromAdminApi('kafka_consumergroup_members', { itemKey: 'consumergroup' }),
   ),
   group_states: sum('Groups by state', 'count'),
-  // The counter measures idle time in nanoseconds.
+  // The counter measures idle time in nanoseconds. The scale converts nanoseconds per second to a percentage.
   handler_idle: min(
     'Request handler idle',
     '%',
@@ -115,26 +129,38 @@ export const METRICS = {
     '%',
     gauge('kafka.network:type=SocketServer,name=NetworkProcessorAvgIdlePercent', { scale: 100 }),
   ),
-  bytes_in: sum('Bytes in', 'bytes/s', counter(`${TOPICS}BytesInPerSec`)),
-  bytes_out: sum('Bytes out', 'bytes/s', counter(`${TOPICS}BytesOutPerSec`)),
+  bytes_in: sum('Bytes in', 'bytes/s', counter(`${TOPIC_METRICS}BytesInPerSec`)),
+  bytes_out: sum('Bytes out', 'bytes/s', counter(`${TOPIC_METRICS}BytesOutPerSec`)),
   topic_bytes_in: sum(
     'Bytes in by topic',
     'bytes/s',
-    counter(`${TOPICS}BytesInPerSec,topic=*`, { itemKey: 'topic' }),
+    counter(`${TOPIC_METRICS}BytesInPerSec,topic=*`, { itemKey: 'topic' }),
   ),
   topic_bytes_out: sum(
     'Bytes out by topic',
     'bytes/s',
-    counter(`${TOPICS}BytesOutPerSec,topic=*`, { itemKey: 'topic' }),
+    counter(`${TOPIC_METRICS}BytesOutPerSec,topic=*`, { itemKey: 'topic' }),
   ),
-  replication_bytes_in: sum('Replication traffic', 'bytes/s', counter(`${TOPICS}ReplicationBytesInPerSec`)),
-  connections: sum('Connections', 'count', gauge(SOCKETS, { attribute: 'connection-count' })),
-  failed_logins: sum('Failed logins', '/s', counter(SOCKETS, { attribute: 'failed-authentication-total' })),
-  requests: sum('Requests', '/s', counter(`${REQUESTS}RequestsPerSec,version=*`, { itemKey: 'request' })),
+  replication_bytes_in: sum(
+    'Replication traffic',
+    'bytes/s',
+    counter(`${TOPIC_METRICS}ReplicationBytesInPerSec`),
+  ),
+  connections: sum('Connections', 'count', gauge(SOCKET_METRICS, { attribute: 'connection-count' })),
+  failed_logins: sum(
+    'Failed logins',
+    '/s',
+    counter(SOCKET_METRICS, { attribute: 'failed-authentication-total' }),
+  ),
+  requests: sum(
+    'Requests',
+    '/s',
+    counter(`${REQUEST_METRICS}RequestsPerSec,version=*`, { itemKey: 'request' }),
+  ),
   request_errors: sum(
     'Errors in responses',
     '/s',
-    counter(`${REQUESTS}ErrorsPerSec,error=*`, { itemKey: 'error', ignoredItem: 'NONE' }),
+    counter(`${REQUEST_METRICS}ErrorsPerSec,error=*`, { itemKey: 'error', ignoredItem: 'NONE' }),
   ),
   request_time_p50: max('Request time, p50', 'ms', requestTime('Total', 50)),
   request_time_p95: max('Request time, p95', 'ms', requestTime('Total', 95)),
@@ -156,24 +182,36 @@ export const METRICS = {
       itemKey: 'delayedOperation',
     }),
   ),
-  under_min_isr: sum('Partitions below min ISR', 'count', gauge(`${REPLICAS}UnderMinIsrPartitionCount`)),
-  isr_shrinks: sum('ISR shrinks', '/s', counter(`${REPLICAS}IsrShrinksPerSec`)),
-  isr_expands: sum('ISR expansions', '/s', counter(`${REPLICAS}IsrExpandsPerSec`)),
+  under_min_isr: sum(
+    'Partitions below min ISR',
+    'count',
+    gauge(`${REPLICA_MANAGER}UnderMinIsrPartitionCount`),
+  ),
+  isr_shrinks: sum('ISR shrinks', '/s', counter(`${REPLICA_MANAGER}IsrShrinksPerSec`)),
+  isr_expands: sum('ISR expansions', '/s', counter(`${REPLICA_MANAGER}IsrExpandsPerSec`)),
   replica_lag: max(
     'Largest replica lag',
     'records',
     gauge('kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica'),
   ),
-  offset_commits: sum('Offset commits', '/s', counter(COORDINATOR, { attribute: 'offset-commit-count' })),
-  active_controllers: sum('Active controllers', 'count', gauge(`${CONTROLLER}ActiveControllerCount`)),
-  fenced_brokers: max('Fenced brokers', 'count', gauge(`${CONTROLLER}FencedBrokerCount`)),
+  offset_commits: sum(
+    'Offset commits',
+    '/s',
+    counter(COORDINATOR_METRICS, { attribute: 'offset-commit-count' }),
+  ),
+  active_controllers: sum('Active controllers', 'count', gauge(`${CONTROLLER_METRICS}ActiveControllerCount`)),
+  fenced_brokers: max('Fenced brokers', 'count', gauge(`${CONTROLLER_METRICS}FencedBrokerCount`)),
   controller_queue_time: max(
     'Controller queue time, p99',
     'ms',
     p99('kafka.controller:type=ControllerEventManager,name=EventQueueTimeMs'),
   ),
-  quorum_epoch: max('Quorum epoch', 'count', gauge(RAFT, { attribute: 'current-epoch' })),
-  quorum_commit_time: max('Metadata commit time', 'ms', gauge(RAFT, { attribute: 'commit-latency-avg' })),
+  quorum_epoch: max('Quorum epoch', 'count', gauge(RAFT_METRICS, { attribute: 'current-epoch' })),
+  quorum_commit_time: max(
+    'Metadata commit time',
+    'ms',
+    gauge(RAFT_METRICS, { attribute: 'commit-latency-avg' }),
+  ),
   metadata_lag: max(
     'Metadata lag',
     'ms',
@@ -182,11 +220,11 @@ export const METRICS = {
   late_transactions: sum(
     'Partitions with late transactions',
     'count',
-    gauge(`${REPLICAS}PartitionsWithLateTransactionsCount`),
+    gauge(`${REPLICA_MANAGER}PartitionsWithLateTransactionsCount`),
   ),
-  producer_ids: sum('Producer ids', 'count', gauge(`${REPLICAS}ProducerIdCount`)),
-  verification_time: max('Verification time, p99', 'ms', p99(`${VERIFICATION}TimeMs`)),
-  verification_failures: sum('Failed verifications', '/s', counter(`${VERIFICATION}FailureRate`)),
+  producer_ids: sum('Producer ids', 'count', gauge(`${REPLICA_MANAGER}ProducerIdCount`)),
+  verification_time: max('Verification time, p99', 'ms', p99(`${VERIFICATION_METRICS}TimeMs`)),
+  verification_failures: sum('Failed verifications', '/s', counter(`${VERIFICATION_METRICS}FailureRate`)),
   heap_used: max('Heap used', 'bytes', gauge('java.lang:type=Memory', { attribute: 'HeapMemoryUsage.used' })),
   non_heap_used: max(
     'Memory outside the heap',
@@ -196,7 +234,7 @@ export const METRICS = {
   gc_time: max(
     'Time in garbage collection',
     '%',
-    counter(COLLECTORS, { attribute: 'CollectionTime', scale: 0.1 }),
+    counter(GARBAGE_COLLECTORS, { attribute: 'CollectionTime', scale: 0.1 }),
   ),
   event_loop_delay: max('Event loop delay, p99', 'ms', p99('loupe:type=EventLoop,name=DelayMs')),
   flush_time: max(
@@ -209,22 +247,25 @@ export const METRICS = {
 /** The id of a built-in metric. */
 export type MetricId = keyof typeof METRICS
 
-const BY_ID: ReadonlyMap<string, MetricDefinition> = new Map(Object.entries(METRICS))
+const METRICS_BY_ID: ReadonlyMap<string, MetricDefinition> = new Map(Object.entries(METRICS))
 
-/** Returns the metric id of any attribute of an MBean. */
+/** Returns the metric id for an MBean attribute. The attribute does not have to be in `METRICS`. */
 export function attributeMetricId({ mbean, attribute }: MBeanSource): string {
   return `${mbean}#${attribute}`
 }
 
-/** Returns the definition of a built-in metric or of an attribute. Null for an unknown id. */
+/**
+ * Returns the definition of a built-in metric, or creates a definition for an id from `attributeMetricId`. Returns null
+ * for an unknown id.
+ */
 export function metricDefinitionOf(id: string): MetricDefinition | null {
   const [, mbean, attribute] = /^([^:]+:.+)#([^#]+)$/.exec(id) ?? []
-  if (mbean === undefined || attribute === undefined) return BY_ID.get(id) ?? null
+  if (mbean === undefined || attribute === undefined) return METRICS_BY_ID.get(id) ?? null
   const [, name = mbean] = /[:,]name=([^,]+)/.exec(mbean) ?? /[:,]type=([^,]+)/.exec(mbean) ?? []
   return max(`${name} ${attribute}`, 'count', gauge(mbean, { attribute }))
 }
 
-/** Combines the values of several series. `values` is not empty. */
+/** Combines the values of several series. `values` must not be empty. */
 export function combineValues(
   { combine }: Pick<MetricDefinition, 'combine'>,
   values: readonly number[],

@@ -7,7 +7,7 @@ import { ConnectionId, TimestampMs } from './values.ts'
 /** Time between two samples. */
 export const METRICS_INTERVAL_MS = 10_000
 
-/** Maximum number of names in a search for MBeans. */
+/** Maximum number of MBean names that a search returns. */
 export const MAX_MBEAN_NAMES = 20_000
 
 /** The id of a metric in the catalog (`METRICS`) or of an MBean attribute (`attributeMetricId`). */
@@ -23,10 +23,13 @@ export const WebAddress = z
 
 const NodeName = z.string().min(1).max(200)
 
-/** Selects series of a metric. An item is a topic, a group, an API or an error, depending on the metric. */
+/**
+ * Selects series of a metric. An "item" is the label that distinguishes the series of one node: a topic, a group, an
+ * API or an error code, depending on the metric.
+ */
 export const MetricQuery = z.object({
   metric: MetricName,
-  /** Returns one series for each node or item. `none` combines all series. */
+  /** How to group the result: one series per node, one series per item, or (`none`) a single combined series. */
   by: z.enum(['none', 'node', 'item']),
   nodes: z.array(NodeName).max(200).optional(),
   /** Selects only the series of this topic, group, API or error. */
@@ -38,14 +41,14 @@ export type MetricQuery = z.infer<typeof MetricQuery>
 export const MetricSeries = z.object({
   /** A value is null where no sample exists. */
   lines: z.array(z.object({ name: z.string(), values: z.array(z.number().nullable()) })),
-  /** Number of series, including those that are not returned. */
+  /** Total number of series, including those that are omitted from `lines`. */
   lineCount: z.number().int(),
-  /** The current value of all selected series together. Null without a current sample. */
+  /** The current value, aggregated over all selected series. Null if there is no recent sample. */
   current: z.number().nullable(),
 })
 export type MetricSeries = z.infer<typeof MetricSeries>
 
-/** Something that can explain a change in a chart. */
+/** A cluster event or user action that can explain a change in a chart. */
 export const MetricEvent = z.object({
   timeMs: TimestampMs,
   tone: z.enum(['bad', 'good', 'neutral']),
@@ -53,7 +56,7 @@ export const MetricEvent = z.object({
 })
 export type MetricEvent = z.infer<typeof MetricEvent>
 
-/** Where Loupe reads the metrics of a node. */
+/** The endpoint from which Loupe reads the metrics of a node. */
 export const MetricsEndpoint = z.object({
   node: NodeName,
   kind: z.enum(['jolokia', 'prometheus']),
@@ -61,15 +64,18 @@ export const MetricsEndpoint = z.object({
 })
 export type MetricsEndpoint = z.infer<typeof MetricsEndpoint>
 
-/** A chart that the user has pinned: a chart id or an MBean attribute id, and its filter. */
+/**
+ * A chart that the user has pinned to the dashboard. `chart` is a chart id or an MBean attribute id. `item` restricts
+ * the chart to one topic, group or API.
+ */
 export const PinnedChart = z.object({ chart: z.string().max(2_000), item: z.string().max(1_000) })
 export type PinnedChart = z.infer<typeof PinnedChart>
 
-/** The state of the sampling of a cluster. */
+/** The status of metrics collection for a cluster. */
 export const MetricsStatus = z.object({
   /** Null before the first sample. */
   sampledAtMs: TimestampMs.nullable(),
-  /** Why the last sample could not read the cluster metadata, or null. */
+  /** The reason why the cluster metadata could not be read for the last sample, or null. */
   clusterProblem: z.string().nullable(),
   /** Why the last sample was not stored, or null. */
   storageProblem: z.string().nullable(),
@@ -80,12 +86,12 @@ export const MetricsStatus = z.object({
 })
 export type MetricsStatus = z.infer<typeof MetricsStatus>
 
-/** A rule fires if any series of its metric stays beyond the threshold for `forMs`. */
+/** An alert rule. It fires if any series of its metric stays beyond the threshold for `forMs`. */
 export const AlertRule = z.object({
   id: z.string().min(1).max(100),
   name: z.string().trim().min(1).max(200),
   metric: MetricName,
-  /** The topic, group or API. Empty for all. */
+  /** The topic, group or API that the rule applies to. An empty string selects all of them. */
   item: z.string().max(1_000),
   comparison: z.enum(['above', 'below']),
   threshold: z.number(),
@@ -100,16 +106,19 @@ export type AlertRule = z.infer<typeof AlertRule>
 /** A period in which a rule fired. */
 export const Alert = AlertRule.pick({ name: true, metric: true, severity: true }).extend({
   ruleId: z.string(),
-  /** The node or item with the worst value at the start. Empty for the whole cluster. */
+  /**
+   * The node, topic, group or API that had the most critical value when the alert started. Empty if the alert applies
+   * to the whole cluster.
+   */
   subject: z.string(),
   value: z.number(),
   startedAtMs: TimestampMs,
-  /** Null while the rule fires. */
+  /** Null while the rule is still firing. */
   endedAtMs: TimestampMs.nullable(),
 })
 export type Alert = z.infer<typeof Alert>
 
-/** `pending`: the value is beyond the threshold, but not yet for long enough. */
+/** The state of an alert rule. `pending` means that the value has been beyond the threshold for less than `forMs`. */
 export const RuleState = z.enum(['ok', 'pending', 'firing', 'noData', 'off'])
 export type RuleState = z.infer<typeof RuleState>
 
@@ -118,32 +127,32 @@ export const AlertListing = z.object({
   rules: z.array(AlertRule.extend({ state: RuleState })),
   /** Newest first. */
   history: z.array(Alert),
-  /** Only the host is returned, because the address of a webhook is a secret. */
+  /** Null if no webhook is set. Only the host is returned, because the full URL of a webhook is a secret. */
   webhook: z.object({ host: z.string(), problem: z.string().nullable() }).nullable(),
   hasDesktopNotifications: z.boolean(),
 })
 export type AlertListing = z.infer<typeof AlertListing>
 
-const Connection = z.object({ connectionId: ConnectionId })
-const Range = Connection.extend({ fromMs: TimestampMs, toMs: TimestampMs })
+const ConnectionRequest = z.object({ connectionId: ConnectionId })
+const TimeRangeRequest = ConnectionRequest.extend({ fromMs: TimestampMs, toMs: TimestampMs })
 
 /** The `metrics` service. */
 export const metrics = {
   status: query({
-    doc: 'The state of the sampling. Takes the first sample if there is none.',
-    input: Connection,
+    doc: 'Returns the status of metrics collection. Collects the first sample if none exists yet.',
+    input: ConnectionRequest,
     output: MetricsStatus,
     errors: [],
   }),
   series: query({
-    doc: 'Returns the series for each query, downsampled to about 300 points at most. Rates are downsampled by their mean, other metrics by their most critical value.',
-    input: Range.extend({ queries: z.array(MetricQuery).max(10) }),
+    doc: 'Returns the series for each query, downsampled to about 300 points at most. Each point is the mean of its samples for a rate, and the most critical sample for any other metric.',
+    input: TimeRangeRequest.extend({ queries: z.array(MetricQuery).max(10) }),
     output: z.object({ timesMs: z.array(TimestampMs), results: z.array(MetricSeries) }),
     errors: ['unsupported', 'invalid-input'],
   }),
   samples: query({
-    doc: 'All samples of a range as time, metric, node, item and value. Above 50,000 rows, returns one mean per `stepMs`.',
-    input: Range,
+    doc: 'Returns all samples in a time range as rows of time, metric, node, item and value. If there are more than 50,000 rows, returns the mean for each `stepMs` interval instead.',
+    input: TimeRangeRequest,
     output: z.object({
       stepMs: z.number().nullable(),
       rows: z.array(z.tuple([TimestampMs, z.string(), z.string(), z.string(), z.number()])),
@@ -151,38 +160,38 @@ export const metrics = {
     errors: ['unsupported'],
   }),
   names: query({
-    doc: 'The nodes or items that have samples of a metric, sorted.',
-    input: Connection.extend({ metric: MetricName, by: z.enum(['node', 'item']) }),
+    doc: 'The sorted names of the nodes or items (such as topics or groups) that have samples of a metric.',
+    input: ConnectionRequest.extend({ metric: MetricName, by: z.enum(['node', 'item']) }),
     output: z.array(z.string()),
     errors: ['unsupported'],
   }),
   events: query({
-    doc: 'The latest 200 cluster events and user actions in a range, oldest first.',
-    input: Range,
+    doc: 'The latest 200 cluster events and user actions in a time range, oldest first.',
+    input: TimeRangeRequest,
     output: z.array(MetricEvent),
     errors: ['unsupported'],
   }),
   promql: query({
-    doc: 'The PromQL of each query; null if Prometheus has no such series. The filter by node is omitted.',
+    doc: 'Translates each query to PromQL, ignoring its node filter. A result is null if the metric has no Prometheus equivalent.',
     input: z.object({ queries: z.array(MetricQuery).max(200) }),
     output: z.array(z.string().nullable()),
     errors: [],
   }),
   searchMBeans: query({
-    doc: 'The names of the MBeans of a node that contain all words of the text.',
-    input: Connection.extend({ node: NodeName, text: z.string().max(1_000) }),
+    doc: 'Searches the MBeans of a node, and returns the names that contain all words of `text`.',
+    input: ConnectionRequest.extend({ node: NodeName, text: z.string().max(1_000) }),
     output: z.object({ names: z.array(z.string()), matchCount: z.number().int() }),
     errors: ['not-found', 'broker-error'],
   }),
   readMBean: query({
     doc: 'The current attributes of an MBean, as text.',
-    input: Connection.extend({ node: NodeName, mbean: z.string().max(2_000) }),
+    input: ConnectionRequest.extend({ node: NodeName, mbean: z.string().max(2_000) }),
     output: z.array(z.object({ attribute: z.string(), text: z.string(), isNumber: z.boolean() })),
     errors: ['not-found', 'broker-error'],
   }),
   addEndpoint: mutation({
-    doc: 'Tests an endpoint and saves it. Replaces the endpoint of the same node. The login is stored encrypted.',
-    input: Connection.extend({
+    doc: 'Tests an endpoint and saves it. Replaces the endpoint of the same node. The credentials are stored encrypted.',
+    input: ConnectionRequest.extend({
       endpoint: MetricsEndpoint,
       login: z.object({ user: z.string().max(1_000), password: z.string().max(1_000) }).nullable(),
     }),
@@ -190,44 +199,44 @@ export const metrics = {
     errors: ['invalid-input', 'broker-error'],
   }),
   removeEndpoint: mutation({
-    doc: 'Removes an endpoint. Its samples remain.',
-    input: Connection.extend({ node: NodeName }),
+    doc: 'Removes an endpoint. The samples that were collected from it are kept.',
+    input: ConnectionRequest.extend({ node: NodeName }),
     output: z.object({}),
     errors: [],
   }),
   pin: mutation({
-    doc: 'Pins a chart to the dashboard, or unpins it. Loupe samples an attribute of an MBean while it is pinned.',
-    input: Connection.extend({ pin: PinnedChart, isPinned: z.boolean() }),
+    doc: 'Pins a chart to the dashboard, or unpins it. If the chart shows an MBean attribute, Loupe samples that attribute while the chart is pinned.',
+    input: ConnectionRequest.extend({ pin: PinnedChart, isPinned: z.boolean() }),
     output: z.object({}),
     errors: ['invalid-input'],
   }),
   listAlerts: query({
     doc: 'The rules with their states, and the latest 200 alerts.',
-    input: Connection,
+    input: ConnectionRequest,
     output: AlertListing,
     errors: [],
   }),
   saveRule: mutation({
     doc: 'Adds a rule, or replaces the rule with the same id.',
-    input: Connection.extend({ rule: AlertRule }),
+    input: ConnectionRequest.extend({ rule: AlertRule }),
     output: z.object({}),
     errors: ['invalid-input'],
   }),
   deleteRule: mutation({
-    doc: 'Deletes a rule, and ends its alert.',
-    input: Connection.extend({ id: z.string() }),
+    doc: 'Deletes a rule. If the rule is firing, its alert is resolved.',
+    input: ConnectionRequest.extend({ id: z.string() }),
     output: z.object({}),
     errors: [],
   }),
   setWebhook: mutation({
-    doc: 'Sends a test message to a webhook, and saves the address encrypted. Null removes the webhook.',
-    input: Connection.extend({ url: WebAddress.nullable() }),
+    doc: 'Sends a test message to a webhook, and stores its URL in encrypted form. A null `url` removes the webhook.',
+    input: ConnectionRequest.extend({ url: WebAddress.nullable() }),
     output: z.object({}),
     errors: ['broker-error', 'invalid-input'],
   }),
   exportRules: query({
     doc: 'The enabled rules as a Prometheus rule file.',
-    input: Connection,
+    input: ConnectionRequest,
     output: z.object({ yaml: z.string() }),
     errors: [],
   }),

@@ -7,22 +7,22 @@ import { Confirmation, ConnectionId, GroupId, Int64, Offset, PartitionIndex, Tim
 /** Maximum number of partitions in one plan. */
 export const MAX_RESET_PARTITIONS = 10_000
 
-/** Maximum number of topics that can be added to a plan. */
+/** Maximum length of `topics` in a plan request. The list adds topics that the group does not consume yet. */
 export const MAX_ADDED_TOPICS = 100
 
-/** Maximum number of partitions in one `lanes` query. A lane is the offsets of one partition over time. */
+/** Maximum number of partitions in one `lanes` query. A lane shows the offsets of one partition over time. */
 export const MAX_LANES = 500
 
-/** Maximum number of records in one request to `firstRecords`. */
+/** Maximum number of positions in one `firstRecords` query. */
 export const MAX_FIRST_RECORDS = 50
 
-const OneGroup = { connectionId: ConnectionId, groupId: GroupId }
-const OnePartition = { topic: z.string(), partition: PartitionIndex }
+const GroupIdentityFields = { connectionId: ConnectionId, groupId: GroupId }
+const TopicPartitionFields = { topic: z.string(), partition: PartitionIndex }
 
 /** An offset for a partition, from a file or entered by the user. */
-export const PartitionOffset = z.object({ ...OnePartition, offset: Int64 })
+export const PartitionOffset = z.object({ ...TopicPartitionFields, offset: Int64 })
 
-/** Selects the new committed offsets of a group. */
+/** Determines how the new committed offsets of a group are chosen. */
 export const ResetStrategy = z.discriminatedUnion('type', [
   z.object({ type: z.literal('earliest') }),
   z.object({ type: z.literal('latest') }),
@@ -35,7 +35,10 @@ export const ResetStrategy = z.discriminatedUnion('type', [
   z.object({ type: z.literal('group'), groupId: GroupId }),
   z.object({ type: z.literal('snapshot'), snapshotId: z.string() }),
   z.object({ type: z.literal('file'), offsets: z.array(PartitionOffset).max(MAX_RESET_PARTITIONS) }),
-  /** The first record at or after `fromMs` that matches all filters and the JavaScript condition, see `ScanInput`. */
+  /**
+   * The first record at or after `fromMs` that matches all filters and the JavaScript condition. `filters` and
+   * `predicate` work as in `ScanInput`.
+   */
   z.object({
     type: z.literal('match'),
     filters: z.array(RecordFilter).max(32),
@@ -47,7 +50,7 @@ export type ResetStrategy = z.infer<typeof ResetStrategy>
 
 /** The planned offset of one partition. */
 export const PlannedOffset = z.object({
-  ...OnePartition,
+  ...TopicPartitionFields,
   /** True if the offset of this partition changes. */
   isSelected: z.boolean(),
   committedOffset: Int64.nullable(),
@@ -60,25 +63,30 @@ export const PlannedOffset = z.object({
   /** Number of unread records that the group skips, because its offset moves forward. */
   skippedCount: z.number(),
   /**
-   * `log-start`, `log-end`: the requested position is outside the log, so the start or the end of the log is used.
-   * `no-match`: no record matches. `no-commit`: the strategy has no offset for this partition. `no-timestamps`: the
-   * strategy needs a time, but the records have no timestamps.
+   * Explains why the requested position could not be used. `log-start` and `log-end` mean that the position is outside
+   * the log, so the start or the end of the log is used. `no-match` means that no record matches. `no-commit` means
+   * that the strategy has no offset for this partition. `no-timestamps` means that the strategy is time-based, but the
+   * records have no timestamps.
    */
   note: z.enum(['log-start', 'log-end', 'no-match', 'no-commit', 'no-timestamps']).nullable(),
-  /** Number of requested records that no longer exist, because they are before the log start. */
+  /**
+   * Number of records between the requested offset and the log start offset. The group cannot read them, because they
+   * were deleted.
+   */
   deletedCount: z.number(),
   error: z.string().nullable(),
 })
 export type PlannedOffset = z.infer<typeof PlannedOffset>
 
 /**
- * Counts the records that a group rereads or skips when its offset moves. Both counts are 0 without a previous offset.
+ * Counts the records that a group rereads or skips when its offset moves. Both counts are 0 if the group had no
+ * committed offset.
  */
-export function countEffect(
-  move: { readonly from: number | null; readonly to: number },
+export function countRereadAndSkipped(
+  offsetChange: { readonly from: number | null; readonly to: number },
   log: { readonly startOffset: number; readonly endOffset: number },
 ): Pick<PlannedOffset, 'readAgainCount' | 'skippedCount'> {
-  const { from, to } = move
+  const { from, to } = offsetChange
   if (from === null) return { readAgainCount: 0, skippedCount: 0 }
   return {
     readAgainCount: Math.max(0, Math.min(from, log.endOffset) - to),
@@ -86,11 +94,11 @@ export function countEffect(
   }
 }
 
-/** Saved offsets of a group. */
+/** A saved copy of the committed offsets of a group. */
 export const OffsetSnapshot = z.object({
   id: z.string(),
   savedAtMs: TimestampMs,
-  /** For example `before reset`. */
+  /** Why the snapshot was saved, for example `before reset`. */
   reason: z.string(),
   partitionCount: z.number().int(),
 })
@@ -101,43 +109,44 @@ export const OffsetsResult = z.object({
   appliedAtMs: TimestampMs,
   partitions: z.array(
     z.object({
-      ...OnePartition,
+      ...TopicPartitionFields,
       /** The committed offset before the change. */
       previousOffset: Int64.nullable(),
       committedOffset: Int64.nullable(),
       error: z.string().nullable(),
     }),
   ),
-  /** The snapshot with the offsets before the change. */
+  /** The id of the snapshot that was saved before the change. */
   snapshotId: z.string(),
 })
 export type OffsetsResult = z.infer<typeof OffsetsResult>
 
 const Reason = z.string().max(1_000)
 
-/** Selects partitions and their new offsets. */
+/** The input fields that select the partitions of a plan and determine their new offsets. */
 const PlanInput = {
-  ...OneGroup,
+  ...GroupIdentityFields,
   strategy: ResetStrategy,
   /** Adds the partitions of these topics to the plan, even if the group does not read them. */
   topics: z.array(z.string()).max(MAX_ADDED_TOPICS),
   /**
-   * Null selects all partitions for which the group has a committed offset or a member, and the partitions of `topics`.
+   * The partitions to reset. Null selects all partitions that have a committed offset, are assigned to a member, or
+   * belong to one of `topics`.
    */
-  selected: z.array(z.object(OnePartition)).max(MAX_RESET_PARTITIONS).nullable(),
-  /** Offsets entered by the user. They replace the result of the strategy. */
+  selected: z.array(z.object(TopicPartitionFields)).max(MAX_RESET_PARTITIONS).nullable(),
+  /** Offsets entered by the user. They override the offsets that the strategy computes. */
   moved: z.array(PartitionOffset).max(MAX_RESET_PARTITIONS),
 }
 
-const ChangedOffsets = {
-  ...OneGroup,
+const OffsetChangeFields = {
+  ...GroupIdentityFields,
   offsets: z
     .array(
       z.object({
-        ...OnePartition,
+        ...TopicPartitionFields,
         /**
-         * The committed offset that the user saw. If the group has a different offset, the change of this partition
-         * fails.
+         * The committed offset that the user saw. If the group has committed a different offset since then, the reset
+         * fails for this partition.
          */
         expectedOffset: Int64.nullable(),
         offset: Int64,
@@ -161,7 +170,7 @@ export const offsets = {
       command: z.string().nullable(),
       /** The CSV file that the command reads; null if it reads no file. */
       file: z.string().nullable(),
-      /** Members of the group. Kafka rejects changes while the group has members. */
+      /** Members of the group. Kafka rejects an offset reset while the group has members. */
       members: z.array(z.object({ clientId: z.string(), host: z.string() })),
     }),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],
@@ -170,8 +179,8 @@ export const offsets = {
     doc: 'The offset of each partition at `bucketCount + 1` evenly spaced times. The leaders look up the offsets by timestamp; no records are read.',
     input: z.object({
       connectionId: ConnectionId,
-      partitions: z.array(z.object(OnePartition)).min(1).max(MAX_LANES),
-      /** Null uses the whole log. */
+      partitions: z.array(z.object(TopicPartitionFields)).min(1).max(MAX_LANES),
+      /** The start of the time range. A null `fromMs` or `toMs` extends the range to that end of the log. */
       fromMs: TimestampMs.nullable(),
       toMs: TimestampMs.nullable(),
       bucketCount: z.number().int().min(1).max(200),
@@ -181,7 +190,7 @@ export const offsets = {
       toMs: TimestampMs,
       lanes: z.array(
         z.object({
-          ...OnePartition,
+          ...TopicPartitionFields,
           startOffset: Offset,
           endOffset: Offset,
           /** Time of the first record; null in an empty partition. */
@@ -194,11 +203,11 @@ export const offsets = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   firstRecords: query({
-    doc: 'The first record at or after each position, in the requested order; null at the end of the log.',
+    doc: 'The first record at or after each position, in the requested order. An entry is null if the position is at the end of the log.',
     input: z.object({
       connectionId: ConnectionId,
       positions: z
-        .array(z.object({ ...OnePartition, offset: Offset.min(0) }))
+        .array(z.object({ ...TopicPartitionFields, offset: Offset.min(0) }))
         .min(1)
         .max(MAX_FIRST_RECORDS),
     }),
@@ -206,20 +215,20 @@ export const offsets = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   apply: mutation({
-    doc: 'Saves a snapshot, commits the offsets and reads them back. Kafka rejects this while the group has members. Creates the group if it does not exist.',
-    input: z.object(ChangedOffsets),
+    doc: 'Saves a snapshot of the current offsets, commits the new offsets and reads them back. Kafka rejects this while the group has members. Creates the group if it does not exist.',
+    input: z.object(OffsetChangeFields),
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   applyWhenEmpty: mutation({
-    doc: 'Waits until the group has no members, computes the plan again and applies it. Replaces any reset that is already waiting for this group. Runs as a job in the host, which the user can cancel.',
+    doc: 'Waits until the group has no members, computes the plan again and applies it. Replaces any reset that is already waiting for this group. Runs in the back end as a job that the user can cancel.',
     input: z.object({ ...PlanInput, reason: Reason, confirmation: Confirmation }),
     output: z.object({}),
     errors: ['not-connected', 'read-only', 'confirmation-required'],
   }),
   waiting: stream({
     doc: 'The state of the latest `applyWhenEmpty` call for a group: still waiting, or its result. Sent again after each update.',
-    input: z.object(OneGroup),
+    input: z.object(GroupIdentityFields),
     item: z.object({
       state: z.enum(['none', 'waiting', 'applied', 'failed', 'stopped']),
       memberCount: z.number().int().nullable(),
@@ -230,30 +239,33 @@ export const offsets = {
   }),
   stopWaiting: mutation({
     doc: 'Cancels a reset that waits for the group to become empty. Has no effect if the reset is already applied.',
-    input: z.object(OneGroup),
+    input: z.object(GroupIdentityFields),
     output: z.object({}),
     errors: [],
   }),
   snapshots: query({
     doc: 'Saved offsets of a group, newest first.',
-    input: z.object(OneGroup),
+    input: z.object(GroupIdentityFields),
     output: z.array(OffsetSnapshot),
     errors: ['unsupported'],
   }),
   saveSnapshot: mutation({
     doc: 'Saves the current offsets of a group. Does not change the cluster.',
-    input: z.object({ ...OneGroup, reason: Reason }),
+    input: z.object({ ...GroupIdentityFields, reason: Reason }),
     output: OffsetSnapshot,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'unsupported'],
   }),
   restore: mutation({
-    doc: 'Restores the offsets and metadata of a snapshot. Deletes the offset of a partition that had no offset in the snapshot. Other partitions do not change.',
+    doc: 'Restores the offsets and metadata of a snapshot. If the snapshot lists a partition without an offset, the current offset of that partition is deleted. Partitions that are not in the snapshot do not change.',
     input: z.object({
-      ...OneGroup,
+      ...GroupIdentityFields,
       snapshotId: z.string(),
-      /** The offsets after the reset. If the group has committed different offsets since then, nothing is restored. */
+      /**
+       * When the restore undoes a reset, these are the offsets that the reset committed. If the group has committed
+       * different offsets since then, nothing is restored.
+       */
       expected: z
-        .array(z.object({ ...OnePartition, committedOffset: Int64.nullable() }))
+        .array(z.object({ ...TopicPartitionFields, committedOffset: Int64.nullable() }))
         .max(MAX_RESET_PARTITIONS)
         .optional(),
       confirmation: Confirmation,
@@ -262,15 +274,15 @@ export const offsets = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   deleteTopicOffsets: mutation({
-    doc: 'Deletes the committed offsets of a group for one topic. Kafka rejects this while members read the topic.',
-    input: z.object({ ...OneGroup, topic: z.string(), confirmation: Confirmation }),
+    doc: 'Deletes the committed offsets of a group for one topic. Kafka rejects this while the group is subscribed to the topic.',
+    input: z.object({ ...GroupIdentityFields, topic: z.string(), confirmation: Confirmation }),
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   removeMember: mutation({
-    doc: 'Removes a member from a group. If its client still runs, it joins again.',
+    doc: 'Removes a member from a group. If the client is still running, it rejoins the group.',
     input: z.object({
-      ...OneGroup,
+      ...GroupIdentityFields,
       memberId: z.string(),
       instanceId: z.string().nullable(),
       confirmation: Confirmation,

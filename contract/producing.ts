@@ -17,9 +17,12 @@ import {
 /** The schema with which a JSON text is encoded. */
 export const EncodingSchema = z
   .object({
-    /** The id in the registry. */
+    /** The schema id in the schema registry. */
     id: z.number().int(),
-    /** The full name of a Protobuf message; null for the first message, and for other formats. */
+    /**
+     * The full name of a Protobuf message; null selects the first message of the schema. Always null for other schema
+     * formats.
+     */
     message: z.string().max(4_096).nullable(),
   })
   .or(ProtoSchema)
@@ -44,7 +47,7 @@ export type Compression = z.infer<typeof Compression>
 
 const HeaderInputs = z.array(z.object({ key: z.string().max(4_096), value: PayloadInput })).max(1_000)
 
-/** A record to produce. The UI has already replaced template values in the texts. */
+/** A record to produce. The UI has already expanded the template expressions in its key, value and headers. */
 export const ProduceInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
@@ -53,14 +56,14 @@ export const ProduceInput = z.object({
   key: PayloadInput,
   value: PayloadInput,
   headers: HeaderInputs,
-  /** Null for the current time. */
+  /** If null, the current time is used. */
   timestampMs: RecordTimestamp.nullable(),
   compression: Compression,
   confirmation: Confirmation,
 })
 export type ProduceInput = z.infer<typeof ProduceInput>
 
-/** A record that all in-sync replicas have stored. */
+/** The metadata of a record that the broker has acknowledged (`acks=all`). */
 export const ProducedRecord = z.object({
   partition: PartitionIndex,
   offset: Offset,
@@ -72,12 +75,12 @@ export const ProducedRecord = z.object({
 export type ProducedRecord = z.infer<typeof ProducedRecord>
 
 /**
- * A run is a job that produces records in bulk. Runs with more records than this always need a `confirmation`, even on
- * connections without write protection.
+ * A run is a job that produces records in bulk. A run with more records than this limit always needs a `confirmation`,
+ * even if the connection does not require confirmations.
  */
 export const MAX_UNCONFIRMED_RECORDS = 1_000
 
-/** Maximum number of records, records per second and keys of a run. */
+/** Limits of a run: the total number of records, the rate in records per second, and the number of distinct keys. */
 export const MAX_RUN_RECORDS = 100_000_000
 export const MAX_RUN_RATE = 1_000_000
 export const MAX_RUN_KEYS = 10_000_000
@@ -85,7 +88,7 @@ export const MAX_RUN_KEYS = 10_000_000
 const RunRate = z.number().int().min(1).max(MAX_RUN_RATE)
 const RunTotal = z.number().int().min(1).max(MAX_RUN_RECORDS)
 
-/** Selects the keys of a run. */
+/** Determines how a run generates record keys. */
 export const RunKeys = z.object({
   /** `zipf`: a few hot keys. `even`: uniform distribution. `inTurn`: round robin. `none`: null keys. */
   distribution: z.enum(['zipf', 'even', 'inTurn', 'none']),
@@ -96,7 +99,7 @@ export const RunKeys = z.object({
 })
 export type RunKeys = z.infer<typeof RunKeys>
 
-/** A run produces records from a template at a constant rate. */
+/** The settings of a run, which produces records from a template at a constant rate. */
 export const RunInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
@@ -109,7 +112,7 @@ export const RunInput = z.object({
   partition: PartitionIndex.nullable(),
   value: PayloadInput,
   headers: HeaderInputs,
-  /** True replaces template expressions such as `{{uuid}}`. False sends the text unchanged. */
+  /** If true, template expressions such as `{{uuid}}` are expanded. If false, the text is sent unchanged. */
   fillsTemplates: z.boolean(),
   compression: Compression,
   confirmation: Confirmation,
@@ -119,7 +122,7 @@ export type RunInput = z.infer<typeof RunInput>
 /** Every record of a run has this header. Its value is the id of the run. */
 export const RUN_HEADER = 'run'
 
-/** One point of the charts of a run. */
+/** The throughput and latency of a run at one point in time. */
 export const RunSample = z.object({
   atMs: TimestampMs,
   ratePerSecond: z.number(),
@@ -131,7 +134,7 @@ export type RunSample = z.infer<typeof RunSample>
 
 /** The state of a run. */
 export const RunStatus = z.object({
-  /** Also the value of the `run` header in each record. */
+  /** The id of the run. It is also the value of the `run` header in each record. */
   id: z.string(),
   /** Cancelling this job stops the run. */
   jobId: z.string(),
@@ -143,14 +146,14 @@ export const RunStatus = z.object({
   storedCount: z.number().int(),
   failedCount: z.number().int(),
   storedBytes: SizeBytes,
-  /** Number of stored records by partition. */
+  /** Number of acknowledged records in each partition. The array index is the partition. */
   partitionCounts: z.array(z.number().int()),
-  /** At most 600 samples. When there are more, the interval between samples doubles. */
+  /** At most 600 samples. When this limit is reached, the interval between samples is doubled. */
   samples: z.array(RunSample),
   /** Latency over the whole run. */
   latencyP50Ms: z.number().nullable(),
   latencyP99Ms: z.number().nullable(),
-  /** The first error. */
+  /** The first error of the run, or null. */
   error: z.string().nullable(),
 })
 export type RunStatus = z.infer<typeof RunStatus>
@@ -174,12 +177,12 @@ export const producing = {
     errors: [...sendErrors],
   }),
   describeSchema: query({
-    doc: 'Returns what the editor needs to help with a value of this schema: a JSON schema and an example.',
+    doc: 'Describes the JSON text that the given schema can encode, with a JSON Schema and an example value. The editor uses them to help the user write a valid value.',
     input: z.object({ connectionId: ConnectionId, schema: EncodingSchema }),
     output: z.object({
-      /** The messages of a Protobuf schema; empty for other formats. */
+      /** The names of the message types in a Protobuf schema; empty for other formats. */
       messages: z.array(z.string()),
-      /** A JSON schema for the text. */
+      /** A JSON Schema for the text that the user enters. */
       textSchema: z.string(),
       /** An example of a value. */
       sample: z.string(),
@@ -196,7 +199,7 @@ export const producing = {
     output: z.object({
       /** Null if the text is invalid. */
       sizeBytes: SizeBytes.nullable(),
-      /** `start` and `end` are positions in the text. */
+      /** The validation error, or null. `start` and `end` are its position in the text. */
       problem: z.object({ message: z.string(), start: z.number().int(), end: z.number().int() }).nullable(),
     }),
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],
@@ -212,7 +215,7 @@ export const producing = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   startRun: mutation({
-    doc: 'Starts a bulk produce run; it continues when the window closes. Each topic can have one run at a time.',
+    doc: 'Starts a bulk produce run, which continues after the window closes. Each topic can have one run at a time.',
     input: RunInput,
     output: z.object({ id: z.string(), jobId: z.string() }),
     errors: [...sendErrors, 'already-exists'],
@@ -229,7 +232,7 @@ export const producing = {
     errors: ['not-found', 'invalid-input'],
   }),
   watchRun: stream({
-    doc: 'The latest run of a topic. Sent immediately, then every half second while it changes; null before the first run.',
+    doc: 'The status of the latest run of a topic, or null if there has been no run. Sent immediately, and then every half second while the status changes.',
     input: z.object({ connectionId: ConnectionId, topic: z.string() }),
     item: RunStatus.nullable(),
     errors: [],

@@ -6,11 +6,11 @@ import { BrokerId, TimestampMs } from './values.ts'
 export const QuorumReplica = z.object({
   nodeId: BrokerId,
   role: z.enum(['leader', 'voter', 'observer']),
-  /** Log end offset of its metadata log; -1 when unknown. */
+  /** End offset of the replica's metadata log; -1 when unknown. */
   logEndOffset: z.number().int(),
-  /** Records behind the leader; null when unknown. */
+  /** Number of records by which the replica lags behind the leader; null when unknown. */
   lagRecords: z.number().int().nullable(),
-  /** Time of its last fetch, and the last time it had caught up; null when unknown. */
+  /** When the replica last fetched, and when it was last caught up with the leader; null when unknown. */
   lastFetchMs: TimestampMs.nullable(),
   lastCaughtUpMs: TimestampMs.nullable(),
 })
@@ -28,12 +28,12 @@ export type FeatureLevel = z.infer<typeof FeatureLevel>
 
 /** State of the metadata quorum. */
 export const Quorum = z.object({
-  /** -1 without a leader. */
+  /** -1 if the quorum has no leader. */
   leaderId: BrokerId,
   leaderEpoch: z.number().int(),
   /** The high watermark: the first offset that is not committed. */
   highWatermark: z.number().int(),
-  /** The leader first, then voters, then observers, each by id. */
+  /** The leader first, then voters, then observers. Nodes with the same role are sorted by node id. */
   replicas: z.array(QuorumReplica),
   /** Sorted by name. */
   features: z.array(FeatureLevel),

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { query } from './define.ts'
 import { ConnectionId } from './values.ts'
 
-/** The quotas of Kafka. `connection_creation_rate` is for IP addresses; the others are for users and client ids. */
+/** Kafka's quota types. `connection_creation_rate` is for IP addresses; the others are for users and client ids. */
 export const QuotaName = z.enum([
   'producer_byte_rate',
   'consumer_byte_rate',
@@ -21,22 +21,22 @@ export type QuotaEntityType = z.infer<typeof QuotaEntityType>
 export const QuotaEntity = z.partialRecord(QuotaEntityType, z.string().max(1_000).nullable())
 export type QuotaEntity = z.infer<typeof QuotaEntity>
 
-/** The quotas that are set for one entity. Each broker applies them separately. */
+/** The quotas that are set for one entity. Quotas are enforced per broker, not across the cluster. */
 export const EntityQuotas = z.object({ entity: QuotaEntity, values: z.partialRecord(QuotaName, z.number()) })
 export type EntityQuotas = z.infer<typeof EntityQuotas>
 
 /** The `quotas` service. To change quotas, use the `changes` service. */
 export const quotas = {
   list: query({
-    doc: 'All entities with quotas. Needs the operation DescribeConfigs on the cluster.',
+    doc: 'All entities with quotas. Requires the DescribeConfigs permission on the cluster.',
     input: z.object({ connectionId: ConnectionId }),
     output: z.array(EntityQuotas),
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
 } as const
 
-/** Returns the parts of an entity in a fixed order. */
-export function entityParts(
+/** Returns the components of an entity (type and name) in a fixed order: user, client id, IP address. */
+export function entityComponents(
   entity: QuotaEntity,
 ): readonly { readonly entityType: QuotaEntityType; readonly entityName: string | null }[] {
   return QuotaEntityType.options.flatMap((entityType) => {
@@ -47,16 +47,22 @@ export function entityParts(
 
 /** Returns a key that uniquely identifies an entity. */
 export function entityKey(entity: QuotaEntity): string {
-  return JSON.stringify(entityParts(entity))
+  return JSON.stringify(entityComponents(entity))
 }
 
-const NOUNS: Readonly<Record<QuotaEntityType, string>> = { user: 'user', 'client-id': 'client id', ip: 'IP' }
+const ENTITY_TYPE_LABELS: Readonly<Record<QuotaEntityType, string>> = {
+  user: 'user',
+  'client-id': 'client id',
+  ip: 'IP',
+}
 
 /** Returns text such as `user billing, default client id`. */
 export function entityText(entity: QuotaEntity): string {
-  return entityParts(entity)
+  return entityComponents(entity)
     .map(({ entityType, entityName }) =>
-      entityName === null ? `default ${NOUNS[entityType]}` : `${NOUNS[entityType]} ${entityName}`,
+      entityName === null
+        ? `default ${ENTITY_TYPE_LABELS[entityType]}`
+        : `${ENTITY_TYPE_LABELS[entityType]} ${entityName}`,
     )
     .join(', ')
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { recordAsColumns, recordAsCsv, recordAsJson, type TextRecord } from './record-text.ts'
+import { recordAsCsv, recordAsFlatJson, recordAsJson, type TextRecord } from './record-text.ts'
 
 const record: TextRecord = {
   partition: 3,
@@ -33,9 +33,9 @@ describe('records as text', () => {
     expect(text).toBe('3,12,1700000000000123456,"a ""b"", c",[],"two\nlines",,\r\n')
   })
 
-  it('marks base64, so that it cannot be confused with text', () => {
+  it('adds an encoding field to a base64 payload, so that it cannot be confused with text', () => {
     const binary: TextRecord = { ...record, value: { kind: 'binary', text: '/w==' } }
-    for (const text of [recordAsJson(binary), recordAsColumns(binary)]) {
+    for (const text of [recordAsJson(binary), recordAsFlatJson(binary)]) {
       expect(JSON.parse(text)).toMatchObject({ value: '/w==', valueEncoding: 'base64' })
       expect(text).not.toContain('keyEncoding')
     }
@@ -43,7 +43,7 @@ describe('records as text', () => {
     expect(recordAsCsv(binary)).toMatch(/,\/w==,,base64\r\n$/)
   })
 
-  it('writes different CSV cells for null and empty', () => {
+  it('writes different CSV cells for a null payload and an empty payload', () => {
     const payloads = { key: { kind: 'null', text: '' }, value: { kind: 'empty', text: '' } } as const
     expect(recordAsCsv({ ...record, ...payloads, headers: [] })).toBe('3,12,1700000000000123456,,[],"",,\r\n')
   })

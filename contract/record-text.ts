@@ -17,7 +17,7 @@ export interface TextRecord extends Pick<RecordPreview, 'partition' | 'offset' |
 
 /**
  * Returns the record as one line of JSON. JSON payloads are copied unchanged, so numbers keep all digits.
- * A binary payload is base64, and has a field such as `"valueEncoding":"base64"`.
+ * A binary payload is encoded as base64, and marked with an additional field such as `"valueEncoding":"base64"`.
  */
 export function recordAsJson({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
   return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}${encodingField('key', key)}${encodingField('value', value)}}`
@@ -27,9 +27,16 @@ export function recordAsJson({ partition, offset, timestampMs, key, value, heade
  * Returns the record as one line of flat JSON, for export to a table. The key, the value and the list of headers are
  * each encoded as a string.
  */
-export function recordAsColumns({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
-  const column = ({ kind, text }: TextPayload) => (kind === 'null' ? 'null' : JSON.stringify(text))
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${column(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${column(value)}${encodingField('key', key)}${encodingField('value', value)}}`
+export function recordAsFlatJson({
+  partition,
+  offset,
+  timestampMs,
+  key,
+  value,
+  headers,
+}: TextRecord): string {
+  const formatColumn = ({ kind, text }: TextPayload) => (kind === 'null' ? 'null' : JSON.stringify(text))
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${formatColumn(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${formatColumn(value)}${encodingField('key', key)}${encodingField('value', value)}}`
 }
 
 /** The header line of CSV files. */
@@ -49,18 +56,18 @@ export function recordAsCsv({ partition, offset, timestampMs, key, value, header
   return `${[...cells, ...encodings].join(',')}\r\n`
 }
 
-/** The result is a list, because several headers can have the same key. */
+/** Returns the headers as a JSON array and not as an object, because several headers can have the same key. */
 function headersAsJson(headers: TextRecord['headers']): string {
   return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${encodingField('value', value)}}`).join(',')}]`
 }
 
 function payloadAsJson({ kind, text }: TextPayload): string {
   if (kind === 'null') return 'null'
-  // In valid JSON, line breaks occur only between values, never inside strings.
+  // Replacing line breaks is safe, because in valid JSON they never occur inside strings.
   return kind === 'json' ? text.replace(/[\r\n]+/g, ' ') : JSON.stringify(text)
 }
 
-/** Without this field, a reader cannot tell base64 from text. */
+/** Returns the JSON field that marks a binary payload as base64, so that it cannot be mistaken for text. */
 function encodingField(part: 'key' | 'value', { kind }: TextPayload): string {
   return kind === 'binary' ? `,"${part}Encoding":"base64"` : ''
 }

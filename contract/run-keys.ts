@@ -4,14 +4,17 @@ import { type TemplateContext, TemplateRandom } from './template.ts'
 /** Makes the random numbers for keys independent of the random numbers in templates. */
 const KEY_SALT = 0x4b45_5953
 
-/** Returns the key of a record in a run; null for records without a key. The UI uses this function for previews. */
-export function runKey(
+/**
+ * Returns the key of a record in a bulk produce run, or null if the distribution is `none`. The UI uses this function
+ * for previews.
+ */
+export function generateRunKey(
   { distribution, count, prefix }: RunKeys,
   context: Pick<TemplateContext, 'seed' | 'index'>,
 ): string | null {
   if (distribution === 'none') return null
-  const digits = String(count).length
-  return prefix + String(keyNumber(distribution, count, context)).padStart(digits, '0')
+  const digitCount = String(count).length
+  return prefix + String(keyNumber(distribution, count, context)).padStart(digitCount, '0')
 }
 
 function keyNumber(
@@ -21,7 +24,7 @@ function keyNumber(
 ): number {
   if (distribution === 'inTurn') return (context.index % count) + 1
   const random = new TemplateRandom(context, KEY_SALT)
-  if (distribution === 'even') return random.below(count) + 1
-  // The inverse of Zipf's distribution with exponent 1: key 1 is about n times as frequent as key n.
-  return Math.min(count, Math.floor((count + 1) ** random.fraction()))
+  if (distribution === 'even') return random.nextIntBelow(count) + 1
+  // Inverse transform sampling of a Zipf distribution with exponent 1: key 1 is about n times as frequent as key n.
+  return Math.min(count, Math.floor((count + 1) ** random.nextFraction()))
 }

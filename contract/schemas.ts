@@ -6,13 +6,16 @@ import { ConnectionId, GroupId } from './values.ts'
 /** Maximum number of characters of a schema. */
 export const MAX_SCHEMA_CHARACTERS = 2_000_000
 
-/** If a subject's name contains no topic, Loupe samples up to this many topics for records with its schema ids. */
+/**
+ * If the name of a subject does not contain a topic name, Loupe samples up to this many topics to find records that use
+ * the subject's schemas.
+ */
 export const MAX_SAMPLED_TOPICS = 100
 
 export const SchemaType = z.enum(['AVRO', 'JSON', 'PROTOBUF'])
 export type SchemaType = z.infer<typeof SchemaType>
 
-/** The compatibility levels. The levels without TRANSITIVE compare a new version only with the latest version. */
+/** The compatibility levels. The non-transitive levels compare a new schema only with the latest registered version. */
 export const CompatibilityLevel = z.enum([
   'NONE',
   'BACKWARD',
@@ -24,7 +27,10 @@ export const CompatibilityLevel = z.enum([
 ])
 export type CompatibilityLevel = z.infer<typeof CompatibilityLevel>
 
-/** The registry mode: read-write, read-only, or import (which keeps the ids from another registry). */
+/**
+ * The registry mode: read-write, read-only, or import (the client specifies the schema ids, to migrate from another
+ * registry).
+ */
 export const RegistryMode = z.enum(['READWRITE', 'READONLY', 'IMPORT'])
 export type RegistryMode = z.infer<typeof RegistryMode>
 
@@ -32,7 +38,10 @@ export type RegistryMode = z.infer<typeof RegistryMode>
 export const SubjectName = z.string().min(1).max(2_000)
 export type SubjectName = z.infer<typeof SubjectName>
 
-/** A reference to a schema in another subject. `name` is how the schema text refers to it. */
+/**
+ * A reference to a schema in another subject. `name` is the name that the schema text uses for it, such as an import
+ * path.
+ */
 export const SchemaReference = z.object({
   name: z.string().min(1).max(2_000),
   subject: SubjectName,
@@ -57,11 +66,14 @@ export const SubjectDetails = z.object({
   versionCount: z.number().int(),
   /** The effective compatibility level. */
   compatibility: CompatibilityLevel,
-  /** True when the subject has no level of its own and uses the level of the registry. */
+  /** True when the subject has no compatibility level of its own and uses the registry's default. */
   isCompatibilityInherited: z.boolean(),
-  /** The topic in the name of this subject: `TOPIC-key`, `TOPIC-value` or `TOPIC-RECORD`. */
+  /**
+   * The topics whose names appear in the subject name, in the form `TOPIC-key`, `TOPIC-value` or
+   * `TOPIC-RECORD`.
+   */
   topics: z.array(z.string()),
-  /** Number of schemas that refer to the latest version. */
+  /** Number of schemas that reference the latest version. */
   referencedByCount: z.number().int(),
   /** True after a soft delete of all versions. */
   isDeleted: z.boolean(),
@@ -90,7 +102,7 @@ export const SchemaField = z.object({
 })
 export type SchemaField = z.infer<typeof SchemaField>
 
-/** The difference of one field between two versions. */
+/** A change to one field between two versions of a schema. */
 export const FieldChange = z.object({
   path: z.string(),
   change: z.enum(['added', 'removed', 'renamed', 'type', 'default', 'doc']),
@@ -116,30 +128,33 @@ export const CompatibilityProblem = z.object({
    * with the draft.
    */
   direction: z.enum(['backward', 'forward']),
-  /** Kind of the difference as in Confluent's registry, for example `READER_FIELD_MISSING_DEFAULT_VALUE`. */
+  /**
+   * The type of incompatibility, as Confluent Schema Registry names it, for example
+   * `READER_FIELD_MISSING_DEFAULT_VALUE`.
+   */
   kind: z.string(),
   /** The path in the reader schema, for example `/fields/2`. */
   path: z.string(),
   /** The position in the draft; null if the element exists only in the registered version. */
   position: TextPosition.nullable(),
   message: z.string(),
-  /** A fix of the draft; null when there is no safe fix. */
+  /** An edit of the draft that fixes the problem; null when there is no safe fix. */
   fix: z.object({ label: z.string(), edit: TextEdit }).nullable(),
 })
 export type CompatibilityProblem = z.infer<typeof CompatibilityProblem>
 
-/** Maximum number of problems of one level in a `DraftCheck`. */
-export const MAX_LEVEL_PROBLEMS = 100
+/** Maximum number of problems per compatibility level in a `DraftCheck`. */
+export const MAX_PROBLEMS_PER_LEVEL = 100
 
 /** The result of checking a draft against one compatibility level. */
-export const LevelCheck = z.object({
+export const CompatibilityLevelCheck = z.object({
   level: CompatibilityLevel,
   /** Total number of problems; 0 when the draft satisfies the level. */
   problemCount: z.number().int(),
-  /** The first `MAX_LEVEL_PROBLEMS` problems, those of the latest version first. */
+  /** At most `MAX_PROBLEMS_PER_LEVEL` problems. Conflicts with the latest version come first. */
   problems: z.array(CompatibilityProblem),
 })
-export type LevelCheck = z.infer<typeof LevelCheck>
+export type CompatibilityLevelCheck = z.infer<typeof CompatibilityLevelCheck>
 
 /** The result of checking a draft against all registered versions. */
 export const DraftCheck = z.discriminatedUnion('type', [
@@ -147,21 +162,21 @@ export const DraftCheck = z.discriminatedUnion('type', [
   z.object({ type: z.literal('invalid'), message: z.string(), position: TextPosition.nullable() }),
   z.object({
     type: z.literal('valid'),
-    /** The version with the same schema; null for a new schema. */
+    /** The registered version that is identical to the draft; null if there is none. */
     sameAsVersion: z.number().int().nullable(),
     /** One entry per level, in the order of `CompatibilityLevel`. */
-    levels: z.array(LevelCheck),
-    /** The differences from the latest version. */
+    levels: z.array(CompatibilityLevelCheck),
+    /** The fields in which the draft differs from the latest version. */
     changes: z.array(FieldChange),
   }),
 ])
 export type DraftCheck = z.infer<typeof DraftCheck>
 
-/** The result of decoding the newest records of a subject's topics with a draft schema. */
+/** The result of using a draft schema to decode the newest records in the topics of a subject. */
 export const DraftImpact = z.object({
   topics: z.array(z.string()),
   readCount: z.number().int(),
-  /** Number of records that cannot be read with the draft, and the first error. */
+  /** Number of records that cannot be read with the draft. `failure` is the error of the first such record. */
   failedCount: z.number().int(),
   failure: z.string().nullable(),
   fields: z.array(
@@ -188,8 +203,8 @@ export const LaggingGroup = z.object({
   /** Lag in records. */
   lagRecords: z.number(),
   /**
-   * Estimated number of unread records by schema version. The estimate uses samples of the unread records. Empty when
-   * no sample uses a version of the subject.
+   * Estimated number of unread records by schema version. The estimate is based on a sample of the unread records.
+   * Empty if no sampled record uses a version of the subject.
    */
   versions: z.array(z.object({ version: z.number().int(), records: z.number() })),
 })
@@ -197,10 +212,12 @@ export type LaggingGroup = z.infer<typeof LaggingGroup>
 
 const SubjectInput = z.object({ connectionId: ConnectionId, subject: SubjectName })
 
-/** The `schemas` service. Registry errors carry their `error_code` in `detail.registryError`. */
+/**
+ * The `schemas` service. If the registry returns an error, `AppError.detail.registryError` contains its `error_code`.
+ */
 export const schemas = {
   list: query({
-    doc: 'The names of all subjects, sorted, and the default level of the registry. Fails with `unsupported` when the connection has no schema registry.',
+    doc: 'The names of all subjects, sorted, and the default compatibility level of the registry. Fails with `unsupported` when the connection has no schema registry.',
     input: z.object({ connectionId: ConnectionId, withDeleted: z.boolean() }),
     output: z.object({ subjects: z.array(SubjectName), compatibility: CompatibilityLevel, url: z.string() }),
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
@@ -224,13 +241,13 @@ export const schemas = {
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
   compare: query({
-    doc: 'The fields of a version, and their differences from another version. If `from` is null, compares with an empty schema.',
+    doc: 'Returns the fields of version `to`, and the changes since version `from`. If `from` is null, version `to` is compared with an empty schema.',
     input: SubjectInput.extend({ from: z.number().int().nullable(), to: z.number().int() }),
     output: z.object({ fields: z.array(SchemaField), changes: z.array(FieldChange) }),
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
   usage: query({
-    doc: 'Where a subject is used: the references in both directions, its topics, and the groups that have not read all of their records.',
+    doc: 'Returns where a subject is used: the schemas that it references, the schemas that reference it, its topics, and the consumer groups that have lag on those topics.',
     input: SubjectInput,
     output: z.object({
       references: z.array(SchemaReference),
@@ -241,7 +258,7 @@ export const schemas = {
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
   check: query({
-    doc: 'Checks a draft against all versions of the subject, for all levels. Nothing is registered. A subject that does not exist has no versions.',
+    doc: 'Checks a draft against all versions of the subject, at every compatibility level. Nothing is registered. A subject that does not exist is treated as having no versions.',
     input: SubjectInput.extend({ draft: SchemaText }),
     output: DraftCheck,
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],

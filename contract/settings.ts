@@ -2,17 +2,17 @@
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 
-/** Maximum number of masked fields, and of masked patterns. */
+/** Maximum number of entries in each list of `MaskingRules`. */
 const MAX_MASKING_RULES = 100
 
-const Rules = z.array(z.string().min(1).max(500)).max(MAX_MASKING_RULES)
+const RuleList = z.array(z.string().min(1).max(500)).max(MAX_MASKING_RULES)
 
-/** The parts of records that masking hides. */
+/** Rules that select the sensitive parts of records, which are hidden while masking is on. */
 export const MaskingRules = z.object({
-  /** Names of headers, and of JSON fields at any depth. `*` matches any characters. Case is ignored. */
-  fields: Rules,
+  /** Names of headers, and of JSON fields at any depth. `*` matches any sequence of characters. Case is ignored. */
+  fields: RuleList,
   /** Regular expressions in RE2 syntax. Every match is hidden. */
-  patterns: Rules,
+  patterns: RuleList,
 })
 export type MaskingRules = z.infer<typeof MaskingRules>
 
@@ -24,10 +24,13 @@ export const Settings = z.object({
   timeZone: z.enum(['local', 'utc']),
   /** Whether the local cluster starts when the app starts. */
   startsLocalCluster: z.boolean(),
-  /** Number of brokers of the local cluster at its next start. */
+  /** Number of brokers that the local cluster will have the next time it starts. */
   localBrokerCount: z.number().int().min(1).max(9),
   demoData: z.boolean(),
-  /** Whether the local cluster uses TLS, SASL and ACLs. `localCluster.secure` changes it for a running cluster. */
+  /**
+   * Whether the local cluster uses TLS, SASL and ACLs. To change this setting for a running cluster, call
+   * `localCluster.secure`.
+   */
   isLocalClusterSecured: z.boolean(),
   /** Whether the services apply `maskingRules` to the records that they return or export. */
   isMasking: z.boolean(),

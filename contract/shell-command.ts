@@ -3,8 +3,11 @@ export function shellCommand(words: readonly string[]): string {
   return words.map(quote).join(' ')
 }
 
-/** Returns the arguments of Kafka's tools for a secured cluster. See `securityFolderOf`. */
-export function commandConfigOf(securityFolder: string | undefined): readonly string[] {
+/**
+ * Returns the `--command-config` arguments that Kafka's CLI tools need for a secured cluster. `securityFolder` comes
+ * from `securityFolderOf`, and is undefined for a cluster without security.
+ */
+export function commandConfigArgs(securityFolder: string | undefined): readonly string[] {
   return securityFolder === undefined ? [] : ['--command-config', `${securityFolder}/client.properties`]
 }
 
@@ -13,10 +16,12 @@ function quote(text: string): string {
 }
 
 /**
- * Returns the options of kcat for a secured cluster, each as shell text. The local cluster's `kcat.conf` contains no
- * password, so the password comes from `$KAFKA_PASSWORD`.
+ * Returns the options that kcat needs for a secured cluster, already quoted for the shell. The local cluster's
+ * `kcat.conf` contains no password, so the password comes from `$KAFKA_PASSWORD`.
  */
-export function kcatOptionsOf(securityFolder: string): readonly string[] {
-  const file = shellCommand(['-F', `${securityFolder}/kcat.conf`])
-  return securityFolder === '.' ? [file] : [file, '-X sasl.password="$KAFKA_PASSWORD"']
+export function kcatSecurityOptions(securityFolder: string): readonly string[] {
+  const configFileOption = shellCommand(['-F', `${securityFolder}/kcat.conf`])
+  return securityFolder === '.'
+    ? [configFileOption]
+    : [configFileOption, '-X sasl.password="$KAFKA_PASSWORD"']
 }

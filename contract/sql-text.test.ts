@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { SavedQueryName } from './sql.ts'
 import { rowJson, sqlParameters, sqlStatements } from './sql-text.ts'
 
-it('splits statements only outside of literals and comments', () => {
+it('splits statements at semicolons, except inside literals and comments', () => {
   expect(
     sqlStatements(`-- a;\nSELECT ';', ";", $x$;$x$;; /* ; */ FROM t -- end`).map(({ text }) => text),
   ).toEqual([`SELECT ';', ";", $x$;$x$`, 'FROM t'])
@@ -15,7 +15,7 @@ it('distinguishes parameters from casts, structs and slices', () => {
   ])
 })
 
-it('writes valid JSON with all digits', () => {
+it('converts a row to valid JSON without rounding its numbers', () => {
   const columns = ['BIGINT', 'DOUBLE', 'DOUBLE[]', 'DECIMAL(2,2)'].map((type, index) => ({
     name: String(index),
     type,

@@ -1,7 +1,7 @@
-/** Reads and writes SQL text and result values. The UI and the services use the same rules. */
+/** Tokenizes and quotes SQL text, and formats result values. The UI and the services share these functions. */
 import type { SqlColumn, SqlRow } from './sql.ts'
 
-/** The text range [start, end). */
+/** A part of an SQL text and its position. `start` is inclusive and `end` is exclusive. */
 export interface SqlSpan {
   readonly text: string
   readonly start: number
@@ -30,16 +30,16 @@ export function sqlTokens(text: string): SqlSpan[] {
     .map(({ 0: token, index }) => ({ text: token, start: index, end: index + token.length }))
 }
 
-/** Returns the statements, without their semicolons and the comments between them. */
+/** Splits a text into statements. The result excludes the semicolons and any comments between statements. */
 export function sqlStatements(text: string): SqlSpan[] {
   const ranges: { start: number; end: number }[] = []
-  let isOpen = false
+  let isInStatement = false
   for (const token of sqlTokens(text)) {
-    const last = isOpen ? ranges.at(-1) : undefined
-    isOpen = token.text !== ';'
-    if (!isOpen) continue
-    if (last === undefined) ranges.push({ start: token.start, end: token.end })
-    else last.end = token.end
+    const currentRange = isInStatement ? ranges.at(-1) : undefined
+    isInStatement = token.text !== ';'
+    if (!isInStatement) continue
+    if (currentRange === undefined) ranges.push({ start: token.start, end: token.end })
+    else currentRange.end = token.end
   }
   return ranges.map((range) => ({ ...range, text: text.slice(range.start, range.end) }))
 }
@@ -51,25 +51,28 @@ export function sqlParameters(text: string): SqlSpan[] {
     .map((token) => ({ ...token, text: token.text.slice(1) }))
 }
 
-/** Returns a name in double quotes. */
-export function quoteName(name: string): string {
+/** Quotes an SQL identifier with double quotes. */
+export function quoteIdentifier(name: string): string {
   return `"${name.replaceAll('"', '""')}"`
 }
 
-/** Returns a string literal. */
-export function quoteText(text: string): string {
+/** Quotes a text as an SQL string literal. */
+export function quoteStringLiteral(text: string): string {
   return `'${text.replaceAll("'", "''")}'`
 }
 
-/** Classifies a DuckDB type. Results contain `nested` values as JSON. */
-export function kindOfType(type: string): 'nested' | 'number' | 'boolean' | 'time' | 'text' {
+/** Classifies a DuckDB type. In query results, values of a `nested` type are JSON text. */
+export function classifySqlType(type: string): 'nested' | 'number' | 'boolean' | 'time' | 'text' {
   if (/^(STRUCT|MAP|UNION|JSON)|\]$/.test(type)) return 'nested'
   if (/^(U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|DECIMAL|DOUBLE|FLOAT)/.test(type)) return 'number'
   if (/^(TIMESTAMP|DATE)/.test(type)) return 'time'
   return type === 'BOOLEAN' ? 'boolean' : 'text'
 }
 
-/** Returns a row as a JSON object. Numbers keep all digits. NaN and the infinities are strings. */
+/**
+ * Formats a row as a JSON object. Numbers do not lose precision. NaN and ±Infinity become strings, because JSON has no
+ * such numbers.
+ */
 export function rowJson(columns: readonly SqlColumn[], row: SqlRow): string {
   const fields = columns.map(
     ({ name, type }, index) => `${JSON.stringify(name)}:${valueJson(type, row[index] ?? null)}`,
@@ -79,12 +82,12 @@ export function rowJson(columns: readonly SqlColumn[], row: SqlRow): string {
 
 function valueJson(type: string, value: string | null): string {
   if (value === null) return 'null'
-  const kind = kindOfType(type)
+  const kind = classifySqlType(type)
   if (kind === 'boolean') return value
   if (kind === 'nested')
     return value.replace(/"(?:[^"\\]|\\.)*"|NaN|-?Infinity/g, (token) =>
       token.startsWith('"') ? token : `"${token}"`,
     )
-  // DuckDB omits the leading zero of a DECIMAL(2,2).
+  // DuckDB prints a DECIMAL(2,2) without the leading zero (`.50`), which is not valid JSON.
   return kind === 'number' && /\d/.test(value) ? value.replace(/^(-?)\./, '$10.') : JSON.stringify(value)
 }

@@ -1,19 +1,21 @@
-/** SQL over topics. DuckDB runs the queries on this machine. Result values are strings, so no digit is lost. */
+/**
+ * SQL over topics. DuckDB runs the queries on this machine. Result values are strings, so numbers lose no precision.
+ */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { Confirmation, ConnectionId, TimestampMs, TopicName } from './values.ts'
 
-/** Number of records per topic for the scope `newest`. */
-export const NEWEST_RECORDS = 10_000
-/** Maximum number of rows in a result of the app. */
+/** Number of records that a query reads from each topic if its scope is `newest`. */
+export const NEWEST_RECORD_COUNT = 10_000
+/** Maximum number of rows in the result of a query that runs in the app. */
 export const MAX_RESULT_ROWS = 1_000_000
 
 const SqlText = z.string().max(100_000, 'A query must not be longer than 100,000 characters.')
 const RunId = z.uuid()
 
 /**
- * Which records a query reads: all, the newest of each topic, or local snapshots of the topics. A topic without a
- * snapshot is read from Kafka.
+ * Selects which records a query reads: all records, the newest records of each topic, or local snapshots of the topics.
+ * With `snapshot`, a topic that has no snapshot yet is read from Kafka.
  */
 export const SqlScope = z.enum(['all', 'newest', 'snapshot'])
 export type SqlScope = z.infer<typeof SqlScope>
@@ -38,47 +40,53 @@ export type SqlRow = z.infer<typeof SqlRow>
 export const TopicScan = z.object({
   topic: z.string(),
   partitionCount: z.number(),
-  /** Records to read from Kafka for the scope `all`. */
+  /** Number of records to read from Kafka if the scope is `all`. */
   recordCount: z.number(),
-  /** Records that conditions or LIMIT exclude. */
+  /** Number of records that are not read because a condition or `LIMIT` excludes them. */
   skippedCount: z.number(),
-  /** The position in the statement of the last condition or LIMIT that excludes records. */
+  /** The position in the SQL text of the last condition or `LIMIT` clause that excludes records. */
   textOffset: z.number().nullable(),
-  /** False if records are skipped based on sampled keys or timestamps, so that matching records might be missed. */
+  /**
+   * False if records are skipped based on sampled keys or timestamps. In that case, the query might miss matching
+   * records.
+   */
   isExact: z.boolean(),
   sizeBytes: z.number().nullable(),
-  /** Estimated from the speed of the last large read, or from a default speed if there was none. */
+  /**
+   * Estimated time to read the records. It is based on the speed of the last large read, or on a default speed if there
+   * has been no large read.
+   */
   durationMs: z.number(),
   snapshot: z.object({ takenAtMs: TimestampMs, newerCount: z.number() }).nullable(),
 })
 export type TopicScan = z.infer<typeof TopicScan>
 
-/** The description of a stored result. */
+/** The metadata of a stored query result. */
 export const SqlResult = z.object({
   columns: z.array(SqlColumn),
   rowCount: z.number(),
-  /** True if the statement has more rows than the limit. */
+  /** True if the statement returned more rows than a result can store. */
   isTruncated: z.boolean(),
   /** Records and bytes that were read from Kafka. */
   readRecords: z.number(),
   readBytes: z.number(),
-  /** Time of the oldest snapshot that was used without a refresh. */
+  /** Creation time of the oldest topic snapshot that the query used without refreshing it. */
   snapshotAtMs: TimestampMs.nullable(),
   /** Warnings about missing records, invalid values and fields with several types. */
   notes: z.array(z.string()),
 })
 export type SqlResult = z.infer<typeof SqlResult>
 
-/** An entry of the history. It has a result or an error. */
+/** One execution of a statement, as stored in the query history. It has either a result or an error. */
 export const SqlRun = SqlStatement.extend({
   id: RunId,
   startedAtMs: TimestampMs,
   elapsedMs: z.number(),
   result: SqlResult.nullable(),
   error: z.string().nullable(),
-  /** Identifies the masking rules of the run. Missing if masking was off. */
+  /** Identifies the masking rules that were applied to the result. Undefined if masking was off. */
   maskingId: z.string().optional(),
-  /** True while the rows are on disk. */
+  /** True if the result rows are still stored on disk. */
   hasRows: z.boolean(),
   isPinned: z.boolean(),
 })
@@ -106,7 +114,7 @@ export const SavedQueryName = z
     'Use letters, digits, spaces and dashes. A slash separates folders.',
   )
 
-/** A function of DuckDB, for the editor. */
+/** A DuckDB function, as the SQL editor shows it. */
 export const SqlFunction = z.object({ name: z.string(), signature: z.string(), description: z.string() })
 export type SqlFunction = z.infer<typeof SqlFunction>
 
@@ -120,10 +128,12 @@ const errors = [
 ] as const
 const EmptyObject = z.object({})
 
-/** The `sql` service. `detail.offset` of an error is its character offset in the statement, if known. */
+/**
+ * The `sql` service. If an error refers to a place in the statement, `detail.offset` contains that character position.
+ */
 export const sql = {
   explain: query({
-    doc: 'Checks the syntax and the tables of a statement, and estimates the records that it reads.',
+    doc: 'Checks the syntax and the tables of a statement, and estimates how many records it would read.',
     input: SqlStatement,
     output: z.array(TopicScan),
     errors,
@@ -132,11 +142,11 @@ export const sql = {
     doc: 'Runs one SELECT statement and stores its result. Sends the progress, and then the finished run. Only one statement runs at a time.',
     input: SqlStatement.extend({ scope: SqlScope }),
     item: z.union([SqlProgress, SqlRun]),
-    maxUnread: 1, // a busy UI skips outdated progress
+    maxUnread: 1, // so that a busy UI skips outdated progress updates
     errors,
   }),
   rows: query({
-    doc: 'Rows of a result from `offset`: at most 10,000, and about 8 MiB.',
+    doc: 'Returns the rows of a result, starting at `offset`. A response is limited to 10,000 rows and to about 8 MiB.',
     input: z.object({ runId: RunId, offset: z.number().int().min(0) }),
     output: z.array(SqlRow),
     errors,
@@ -148,7 +158,7 @@ export const sql = {
     errors: [...errors, 'already-exists'],
   }),
   produce: mutation({
-    doc: 'Starts a job that produces each row of a result as a JSON record. The column `_key` is the key.',
+    doc: 'Starts a job that produces each row of a result as a JSON record. The column `_key` becomes the record key.',
     input: z.object({
       runId: RunId,
       connectionId: ConnectionId,
@@ -159,13 +169,13 @@ export const sql = {
     errors: [...errors, 'read-only', 'confirmation-required'],
   }),
   columns: query({
-    doc: 'The columns of a topic, from its newest records and their schemas.',
+    doc: 'The columns of a topic, inferred from its newest records and their schemas.',
     input: z.object({ connectionId: ConnectionId, topic: TopicName }),
     output: z.array(SqlColumn),
     errors,
   }),
   catalog: query({
-    doc: 'The tables `kafka.*`, and up to 1,000 files that queries can read.',
+    doc: 'The built-in `kafka.*` tables, and up to 1,000 files that queries can read.',
     input: EmptyObject,
     output: z.object({
       kafkaTables: z.array(
@@ -177,7 +187,7 @@ export const sql = {
     errors: [],
   }),
   functions: query({
-    doc: 'The functions of DuckDB, by name.',
+    doc: 'The functions of DuckDB, sorted by name.',
     input: EmptyObject,
     output: z.array(SqlFunction),
     errors,
@@ -195,13 +205,13 @@ export const sql = {
     errors,
   }),
   saved: query({
-    doc: 'Up to 1,000 saved queries, by name.',
+    doc: 'Up to 1,000 saved queries, sorted by name.',
     input: EmptyObject,
     output: z.array(z.object({ name: z.string(), text: z.string() })),
     errors: [],
   }),
   save: mutation({
-    doc: 'Writes a `.sql` file, or deletes it if `text` is null.',
+    doc: 'Saves a query as a `.sql` file. If `text` is null, deletes the saved query.',
     input: z.object({ name: SavedQueryName, text: SqlText.nullable() }),
     output: EmptyObject,
     errors,

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { mutation, query } from './define.ts'
 import { SizeBytes } from './values.ts'
 
-/** The version of the app and the machine. */
+/** Information about the app version and about the machine that the app runs on. */
 export const SystemInfo = z.object({
   version: z.string(),
   host: z.enum(['electron', 'http']),
@@ -15,12 +15,12 @@ export const SystemInfo = z.object({
   memoryBytes: SizeBytes,
   /** One sentence about a missing capability, for example why Loupe has no window. Null when nothing is missing. */
   notice: z.string().nullable(),
-  /** Whether batches compressed with zstd can be read on this runtime. */
+  /** True if this Node.js version can decompress zstd batches. */
   hasZstd: z.boolean(),
 })
 export type SystemInfo = z.infer<typeof SystemInfo>
 
-/** The changes of one version. */
+/** The changelog entries of one release. */
 export const ChangelogEntry = z.object({
   version: z.string(),
   entries: z.array(z.object({ type: z.enum(['Added', 'Improved', 'Fixed', 'Removed']), text: z.string() })),
@@ -29,7 +29,12 @@ export type ChangelogEntry = z.infer<typeof ChangelogEntry>
 
 /** The `system` service: the version of the app, the machine, the changelog and external links. */
 export const system = {
-  info: query({ doc: 'Version, host and machine.', input: z.object({}), output: SystemInfo, errors: [] }),
+  info: query({
+    doc: 'Returns the app version, the host type (Electron or HTTP) and information about the machine.',
+    input: z.object({}),
+    output: SystemInfo,
+    errors: [],
+  }),
   whatsNew: query({
     doc: 'The changelog, newest version first.',
     input: z.object({}),

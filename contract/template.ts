@@ -1,33 +1,36 @@
 /**
  * Replaces template expressions such as `{{uuid}}`, `{{seq 100}}` and `{{pick a b}}` in the key, value and headers of
  * produced records. The UI (for previews) and the service use the same code. The result depends only on the template
- * and on `TemplateContext`. Therefore a preview is identical to the sent record, and a run with the same seed produces
- * the same records, except for the time.
+ * and on `TemplateContext`. Therefore a preview is identical to the sent record, and two runs with the same seed
+ * produce the same records, except for `{{now}}`.
  */
 
 /** The input for the template expressions of one record. */
 export interface TemplateContext {
   /** The same seed produces the same random values. */
   readonly seed: number
-  /** Number of the record, from 0. */
+  /** The zero-based index of the record. */
   readonly index: number
   readonly nowMs: number
   /** Text of the record's key, for `{{key}}`. */
   readonly key: string
 }
 
-/** An expression in a template. It starts at the character `start` and ends before `end`, including the braces. */
-export interface TemplateTag {
+/**
+ * An expression in a template. `start` (inclusive) and `end` (exclusive) are its position in the text, including the
+ * braces.
+ */
+export interface TemplateExpression {
   readonly start: number
   readonly end: number
-  /** True inside a JSON string: the result is then escaped. */
+  /** True if the expression is inside a JSON string. Its result is then escaped. */
   readonly isInString: boolean
   /** The reason why the expression is invalid; null when it is valid. */
   readonly problem: string | null
   readonly fill: (context: TemplateContext) => string
 }
 
-/** A template expression, for code completion and documentation. */
+/** Describes one kind of template expression, for code completion and documentation. */
 export interface TemplateValue {
   /** The expression with sample arguments, without braces. */
   readonly sample: string
@@ -51,47 +54,52 @@ export const TEMPLATE_VALUES: readonly TemplateValue[] = [
 const MAX_LETTERS = 1_000_000
 
 /**
- * Each part of a record (key, value or header) has this many salts, one per expression. If a part has more expressions,
- * they reuse the salts of the next part and can repeat its random values.
+ * Number of random salts that are reserved for each part of a record (key, value or header). Each expression uses one
+ * salt. If a part has more expressions than this, the extra ones share salts with the next part, and can repeat its
+ * random values.
  */
-const TAGS_PER_PART = 65_536
+const SALTS_PER_PART = 65_536
 
-const TAG = /\{\{([^{}]*)\}\}/g
+const EXPRESSION_PATTERN = /\{\{([^{}]*)\}\}/g
 
-/** Returns whether a text contains a valid or invalid expression in double braces. */
+/** Returns true if a text contains an expression in double braces, even an invalid one. */
 export function hasTemplate(text: string): boolean {
-  return text.search(TAG) >= 0
+  return text.search(EXPRESSION_PATTERN) >= 0
 }
 
 /**
  * Finds the expressions of a template. `part` is 0 for the key of the record, 1 for the value, and 2 or more for the
  * headers. Different parts get different random values.
  */
-export function templateTags(text: string, part = 1): readonly TemplateTag[] {
+export function parseTemplate(text: string, part = 1): readonly TemplateExpression[] {
   const isJson = /^\s*[{["]/.test(text)
-  const tags: TemplateTag[] = []
+  const expressions: TemplateExpression[] = []
   let isInString = false
   let position = 0
-  for (const match of text.matchAll(TAG)) {
-    if (isJson) isInString = isStringOpen(text, { from: position, to: match.index, isInString })
+  for (const match of text.matchAll(EXPRESSION_PATTERN)) {
+    if (isJson) isInString = isInStringAfter(text, { from: position, to: match.index, isInString })
     position = match.index + match[0].length
-    const value = compileExpression(match[1] ?? '', part * TAGS_PER_PART + tags.length)
-    tags.push({
+    const evaluatorOrError = compileExpression(match[1] ?? '', part * SALTS_PER_PART + expressions.length)
+    expressions.push({
       start: match.index,
       end: position,
       isInString,
-      problem: typeof value === 'string' ? value : null,
-      fill: typeof value === 'string' ? () => match[0] : value,
+      problem: typeof evaluatorOrError === 'string' ? evaluatorOrError : null,
+      fill: typeof evaluatorOrError === 'string' ? () => match[0] : evaluatorOrError,
     })
   }
-  return tags
+  return expressions
 }
 
-/** Returns the text with all expressions replaced. `tags` is the result of `templateTags(text)`. */
-export function fillTemplate(text: string, tags: readonly TemplateTag[], context: TemplateContext): string {
+/** Returns the text with all expressions replaced. `expressions` is the result of `parseTemplate(text)`. */
+export function fillTemplate(
+  text: string,
+  expressions: readonly TemplateExpression[],
+  context: TemplateContext,
+): string {
   const parts: string[] = []
   let position = 0
-  for (const { start, end, isInString, fill } of tags) {
+  for (const { start, end, isInString, fill } of expressions) {
     const value = fill(context)
     parts.push(text.slice(position, start), isInString ? JSON.stringify(value).slice(1, -1) : value)
     position = end
@@ -99,57 +107,57 @@ export function fillTemplate(text: string, tags: readonly TemplateTag[], context
   return parts.length === 0 ? text : parts.join('') + text.slice(position)
 }
 
-interface StringState {
+interface StringScanRange {
   readonly from: number
   readonly to: number
   readonly isInString: boolean
 }
 
-function isStringOpen(text: string, { from, to, isInString }: StringState): boolean {
+function isInStringAfter(text: string, { from, to, isInString }: StringScanRange): boolean {
   let isOpen = isInString
-  for (let at = from; at < to; at += 1) {
-    const character = text[at]
-    if (character === '\\' && isOpen) at += 1
+  for (let position = from; position < to; position += 1) {
+    const character = text[position]
+    if (character === '\\' && isOpen) position += 1
     else if (character === '"') isOpen = !isOpen
   }
   return isOpen
 }
 
-type Fill = (context: TemplateContext) => string
+type Evaluator = (context: TemplateContext) => string
 
 /**
  * Returns a function that evaluates the expression, or an error message. The `salt` gives each expression of a record
  * different random values.
  */
-function compileExpression(expression: string, salt: number): Fill | string {
-  const [name = '', ...words] = (expression.match(/"[^"]*"|\S+/g) ?? []).map((word) =>
+function compileExpression(expression: string, salt: number): Evaluator | string {
+  const [name = '', ...args] = (expression.match(/"[^"]*"|\S+/g) ?? []).map((word) =>
     word.replace(/^"(.*)"$/s, '$1'),
   )
   const random = (context: TemplateContext) => new TemplateRandom(context, salt)
   switch (name) {
     case 'now':
-      return timeValue(words)
+      return compileNow(args)
     case 'uuid':
-      return words.length > 0 ? 'uuid takes no arguments.' : (context) => randomUuid(random(context))
+      return args.length > 0 ? 'uuid takes no arguments.' : (context) => randomUuid(random(context))
     case 'key':
-      return words.length > 0 ? 'key takes no arguments.' : ({ key }) => key
+      return args.length > 0 ? 'key takes no arguments.' : ({ key }) => key
     case 'name':
-      return words.length > 0
+      return args.length > 0
         ? 'name takes no arguments.'
         : (context) => {
-            const source = random(context)
-            return `${pickRandom(GIVEN_NAMES, source)} ${pickRandom(FAMILY_NAMES, source)}`
+            const generator = random(context)
+            return `${pickRandom(GIVEN_NAMES, generator)} ${pickRandom(FAMILY_NAMES, generator)}`
           }
     case 'pick':
-      return words.length === 0
-        ? 'Write the words to pick from: pick red green.'
-        : (context) => pickRandom(words, random(context))
+      return args.length === 0
+        ? 'Enter the words to pick from, for example {{pick red green}}.'
+        : (context) => pickRandom(args, random(context))
     case 'seq':
-      return sequenceValue(words)
+      return compileSeq(args)
     case 'number':
-      return numberValue(words, random)
+      return compileNumber(args, random)
     case 'letters':
-      return lettersValue(words, random)
+      return compileLetters(args, random)
     default:
       return name === ''
         ? 'The braces are empty. Press Ctrl+Space for the template values.'
@@ -157,42 +165,43 @@ function compileExpression(expression: string, salt: number): Fill | string {
   }
 }
 
-function timeValue(words: readonly string[]): Fill | string {
-  if (words.length === 0) return ({ nowMs }) => new Date(nowMs).toISOString()
-  if (words.length === 1 && words[0] === 'ms') return ({ nowMs }) => String(nowMs)
-  return 'Write now, or now ms.'
+function compileNow(args: readonly string[]): Evaluator | string {
+  if (args.length === 0) return ({ nowMs }) => new Date(nowMs).toISOString()
+  if (args.length === 1 && args[0] === 'ms') return ({ nowMs }) => String(nowMs)
+  return 'Use {{now}} or {{now ms}}.'
 }
 
-function sequenceValue(words: readonly string[]): Fill | string {
-  const [start = '0'] = words
-  if (words.length > 1 || !/^-?\d{1,40}$/.test(start)) return 'Write the first number: seq 1.'
+function compileSeq(args: readonly string[]): Evaluator | string {
+  const [start = '0'] = args
+  if (args.length > 1 || !/^-?\d{1,40}$/.test(start))
+    return 'Enter the first number of the sequence, for example {{seq 1}}.'
   const first = BigInt(start) // BigInt does not round long numbers
   return ({ index }) => String(first + BigInt(index))
 }
 
-function numberValue(
-  words: readonly string[],
+function compileNumber(
+  args: readonly string[],
   random: (context: TemplateContext) => TemplateRandom,
-): Fill | string {
-  const [from = Number.NaN, to = Number.NaN] = words.map(Number)
-  const isValid = words.length === 2 && Number.isSafeInteger(from) && Number.isSafeInteger(to) && from <= to
+): Evaluator | string {
+  const [from = Number.NaN, to = Number.NaN] = args.map(Number)
+  const isValid = args.length === 2 && Number.isSafeInteger(from) && Number.isSafeInteger(to) && from <= to
   if (!isValid || !Number.isSafeInteger(to - from + 1)) {
-    return 'Write the lowest and the highest whole number: number 1 100.'
+    return 'Enter the minimum and the maximum as integers, for example {{number 1 100}}.'
   }
-  return (context) => String(from + random(context).below(to - from + 1))
+  return (context) => String(from + random(context).nextIntBelow(to - from + 1))
 }
 
-function lettersValue(
-  words: readonly string[],
+function compileLetters(
+  args: readonly string[],
   random: (context: TemplateContext) => TemplateRandom,
-): Fill | string {
-  const count = Number(words[0])
-  if (words.length !== 1 || !Number.isInteger(count) || count < 1 || count > MAX_LETTERS) {
-    return `Write how many letters, up to ${MAX_LETTERS}: letters 8.`
+): Evaluator | string {
+  const count = Number(args[0])
+  if (args.length !== 1 || !Number.isInteger(count) || count < 1 || count > MAX_LETTERS) {
+    return `Enter the number of letters (at most ${MAX_LETTERS}), for example {{letters 8}}.`
   }
   return (context) => {
-    const source = random(context)
-    return Array.from({ length: count }, () => String.fromCharCode(97 + source.below(26))).join('')
+    const generator = random(context)
+    return Array.from({ length: count }, () => String.fromCharCode(97 + generator.nextIntBelow(26))).join('')
   }
 }
 
@@ -206,44 +215,44 @@ export class TemplateRandom {
   #count = 0
 
   constructor({ seed, index }: Pick<TemplateContext, 'seed' | 'index'>, salt: number) {
-    this.#recordHash = mix(mix(seed) ^ index) ^ Math.imul(salt + 1, 0x9e3779b9)
-    this.#runHash = mix(mix(seed ^ 0x85ebca6b) ^ salt)
+    this.#recordHash = hash32(hash32(seed) ^ index) ^ Math.imul(salt + 1, 0x9e3779b9)
+    this.#runHash = hash32(hash32(seed ^ 0x85ebca6b) ^ salt)
   }
 
-  uint32(): number {
+  nextUint32(): number {
     this.#count += 1
     const step = Math.imul(this.#count, 0x9e3779b9)
-    return mix(mix(this.#recordHash + step) ^ (this.#runHash + step))
+    return hash32(hash32(this.#recordHash + step) ^ (this.#runHash + step))
   }
 
   /** A number in [0, 1) with 53 random bits. */
-  fraction(): number {
-    return (this.uint32() * 0x20_0000 + (this.uint32() >>> 11)) / 2 ** 53
+  nextFraction(): number {
+    return (this.nextUint32() * 0x20_0000 + (this.nextUint32() >>> 11)) / 2 ** 53
   }
 
   /** An integer in [0, bound), for bounds up to 2^53. */
-  below(bound: number): number {
-    return Math.floor(this.fraction() * bound)
+  nextIntBelow(bound: number): number {
+    return Math.floor(this.nextFraction() * bound)
   }
 }
 
 /** A 32-bit hash function: each input bit changes about half of the result bits. */
-function mix(value: number): number {
-  let mixed = value >>> 0
-  mixed = Math.imul(mixed ^ (mixed >>> 16), 0x21f0aaad)
-  mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97)
-  return (mixed ^ (mixed >>> 15)) >>> 0
+function hash32(value: number): number {
+  let hash = value >>> 0
+  hash = Math.imul(hash ^ (hash >>> 16), 0x21f0aaad)
+  hash = Math.imul(hash ^ (hash >>> 15), 0x735a2d97)
+  return (hash ^ (hash >>> 15)) >>> 0
 }
 
 /** A random UUID, version 4. */
 function randomUuid(random: TemplateRandom): string {
-  const hex = Array.from({ length: 4 }, () => random.uint32().toString(16).padStart(8, '0')).join('')
+  const hex = Array.from({ length: 4 }, () => random.nextUint32().toString(16).padStart(8, '0')).join('')
   const variant = '89ab'[Number.parseInt(hex.charAt(16), 16) % 4]
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20)}`
 }
 
 function pickRandom(words: readonly string[], random: TemplateRandom): string {
-  return words[random.below(words.length)] ?? ''
+  return words[random.nextIntBelow(words.length)] ?? ''
 }
 
 const GIVEN_NAMES =

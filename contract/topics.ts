@@ -1,4 +1,4 @@
-/** Topics: the list, the partitions and configs of one topic, and changes to them. */
+/** The API to list, describe and create topics, and to delete their records. */
 import { z } from 'zod'
 import { ConfigEntry } from './brokers.ts'
 import { mutation, query } from './define.ts'
@@ -17,7 +17,7 @@ import {
 /** Maximum number of topics in one request for statistics. */
 export const MAX_STATS_TOPICS = 200
 
-/** A topic in the list. */
+/** An entry in the list of topics. */
 export const TopicSummary = z.object({
   name: z.string(),
   topicId: z.string().nullable(),
@@ -34,12 +34,15 @@ export type TopicSummary = z.infer<typeof TopicSummary>
 /** Record count, size and rate of a topic. */
 export const TopicStats = z.object({
   name: z.string(),
-  /** End offset minus start offset, over all partitions: an upper bound for compacted and transactional topics. */
+  /**
+   * End offset minus start offset, summed over all partitions. For compacted and transactional topics, this is only an
+   * upper bound.
+   */
   recordCount: z.number().int().nullable(),
   isRecordCountExact: z.boolean(),
   /** True when a partition could not be read: the actual count and size can then be higher. */
   isPartial: z.boolean(),
-  /** Size of the leader replicas. */
+  /** Total size of the leader replicas. Follower replicas are not counted. */
   sizeBytes: SizeBytes.nullable(),
   cleanupPolicy: z.string().nullable(),
   retentionMs: z.number().nullable(),
@@ -52,10 +55,10 @@ export const TopicStats = z.object({
 })
 export type TopicStats = z.infer<typeof TopicStats>
 
-/** The group that is furthest behind on a topic. */
+/** The group with the highest lag on a topic. */
 export const TopicLag = z.object({
   topic: z.string(),
-  /** Groups with committed offsets for the topic, and share groups with start offsets. */
+  /** Number of groups that have committed offsets for the topic, including share groups that have start offsets. */
   groupCount: z.number().int(),
   groupId: GroupId,
   /** Null if the lag could not be read for any group. */
@@ -66,10 +69,10 @@ export type TopicLag = z.infer<typeof TopicLag>
 /** Maximum number of topics in one request for rates. */
 export const MAX_RATES_TOPICS = 50
 
-/** Number of values in `recordsPerSec`, which covers the last hour. */
+/** Number of values in `TopicRates.recordsPerSec`, which covers the last hour. */
 export const RATE_POINTS = 20
 
-/** The rates of a topic in the last hour. */
+/** The produce rate of a topic over the last hour. */
 export const TopicRates = z.object({
   name: z.string(),
   /** Records per second, oldest first. Null if the offsets could not be read. */
@@ -80,7 +83,7 @@ export type TopicRates = z.infer<typeof TopicRates>
 /** A partition with its replicas, offsets and size. */
 export const PartitionDetail = z.object({
   partition: PartitionIndex,
-  /** -1 without a leader. */
+  /** -1 if the partition has no leader. */
   leaderId: BrokerId,
   leaderEpoch: z.number().int(),
   replicas: z.array(BrokerId),
@@ -108,7 +111,7 @@ export type TopicDetail = z.infer<typeof TopicDetail>
 export const TopicConsumer = z.object({
   groupId: GroupId,
   state: z.string(),
-  /** Lag over this topic's partitions; null without a committed offset. */
+  /** Total lag on this topic's partitions; null if the group has no committed offset. */
   lagRecords: z.number().int().nullable(),
   /** True when the end offset of a partition could not be read: the lag is then at least `lagRecords`. */
   isLagPartial: z.boolean(),
@@ -127,12 +130,12 @@ export const CreateTopicInput = z.object({
 })
 export type CreateTopicInput = z.infer<typeof CreateTopicInput>
 
-const OneTopic = { connectionId: ConnectionId, name: z.string() }
+const TopicIdentityFields = { connectionId: ConnectionId, name: z.string() }
 
 /** The `topics` service. */
 export const topics = {
   list: query({
-    doc: 'Topics of a connection by name, including internal ones; at most 50,000.',
+    doc: 'The topics of a connection, including internal topics, sorted by name. Returns at most 50,000 topics.',
     input: z.object({ connectionId: ConnectionId }),
     output: z.array(TopicSummary),
     errors: ['not-connected', 'timeout', 'broker-error'],
@@ -144,32 +147,32 @@ export const topics = {
     errors: ['not-connected', 'timeout'],
   }),
   lags: query({
-    doc: 'The highest lag of each topic that groups read. `isPartial`: some groups could not be read.',
+    doc: 'For each topic that has consumers, returns the group with the highest lag. `isPartial` is true if some groups could not be read.',
     input: z.object({ connectionId: ConnectionId }),
     output: z.object({ lags: z.array(TopicLag), isPartial: z.boolean() }),
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
   rates: query({
-    doc: 'The rates of the requested topics in the last hour, in the requested order. They are estimated from the timestamps of the records.',
+    doc: 'The produce rates of the requested topics in the last hour, in the requested order. They are estimated from the timestamps of the records.',
     input: z.object({ connectionId: ConnectionId, names: z.array(z.string()).max(MAX_RATES_TOPICS) }),
     output: z.array(TopicRates),
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
   get: query({
-    doc: 'One topic with its partitions, by index. Offsets and sizes are null when the leader does not respond.',
-    input: z.object(OneTopic),
+    doc: 'One topic with its partitions, sorted by index. Offsets and sizes are null when the leader does not respond.',
+    input: z.object(TopicIdentityFields),
     output: TopicDetail,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   configs: query({
-    doc: 'All configs of one topic, by name.',
-    input: z.object(OneTopic),
+    doc: 'All configs of one topic, sorted by name.',
+    input: z.object(TopicIdentityFields),
     output: z.array(ConfigEntry),
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   consumers: query({
-    doc: 'Groups with committed offsets or assigned partitions of a topic, highest lag first.',
-    input: z.object(OneTopic),
+    doc: 'The groups that have committed offsets for a topic or are assigned one of its partitions, highest lag first.',
+    input: z.object(TopicIdentityFields),
     output: z.array(TopicConsumer),
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
@@ -188,9 +191,9 @@ export const topics = {
     ],
   }),
   deleteRecords: mutation({
-    doc: 'Deletes all records before the given offset of each partition permanently; -1 deletes all records.',
+    doc: 'Permanently deletes the records before the given offset of each partition. The offset -1 deletes all records.',
     input: z.object({
-      ...OneTopic,
+      ...TopicIdentityFields,
       partitions: z
         .array(z.object({ partition: PartitionIndex, beforeOffset: Offset }))
         .min(1)

@@ -12,10 +12,13 @@ import {
   TimestampMs,
 } from './values.ts'
 
-/** Maximum number of partitions whose producers are read. Further partitions are skipped and reported. */
+/**
+ * Maximum number of partitions whose producers are described. Further partitions are skipped and counted in
+ * `unreadCount`.
+ */
 export const MAX_PRODUCER_PARTITIONS = 10_000
 
-/** A transaction of a transactional id. */
+/** The state of the current or latest transaction of a transactional id. */
 export const Transaction = z.object({
   transactionalId: z.string(),
   /** Kafka's state name: Ongoing, PrepareCommit, CompleteAbort, Empty and so on. */
@@ -24,7 +27,7 @@ export const Transaction = z.object({
   producerId: Int64,
   producerEpoch: z.number().int(),
   timeoutMs: z.number(),
-  /** Null without an open transaction. */
+  /** Null if no transaction is open. */
   startedAtMs: TimestampMs.nullable(),
   partitions: z.array(z.object({ topic: z.string(), partition: PartitionIndex })),
   /** True when the transaction is still open although it should have timed out. */
@@ -45,7 +48,10 @@ export const Producer = z.object({
   openSinceOffset: Offset.nullable(),
   /** The transactional id, if a coordinator reports it; otherwise null. */
   transactionalId: z.string().nullable(),
-  /** True when no coordinator knows the open transaction of this producer. The transaction will never end. */
+  /**
+   * True if the producer has a hanging transaction: it is open in the partition, but no transaction coordinator tracks
+   * it, so it will never end.
+   */
   isHanging: z.boolean(),
 })
 export type Producer = z.infer<typeof Producer>
@@ -57,7 +63,8 @@ export const TransactionOverview = z.object({
   /** Sorted by topic and partition. */
   producers: z.array(Producer),
   /**
-   * Brokers whose transactions could not be read. If this list has entries, no transaction is reported as hanging.
+   * Brokers whose transactions could not be read. If this list is not empty, no transaction is reported as hanging,
+   * because one of these brokers might be its coordinator.
    */
   unreachable: z.array(BrokerId),
   /** Number of partitions that were skipped, or whose producers could not be read. */
@@ -68,13 +75,13 @@ export type TransactionOverview = z.infer<typeof TransactionOverview>
 /** The `transactions` service. */
 export const transactions = {
   overview: query({
-    doc: 'All transactions by transactional id, and the producers of all partitions.',
+    doc: 'All transactions, sorted by transactional id, and the producers of all partitions.',
     input: z.object({ connectionId: ConnectionId }),
     output: TransactionOverview,
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
   abort: mutation({
-    doc: 'Writes an abort marker for one producer to one partition. Does not use the transaction coordinator.',
+    doc: 'Writes an abort marker for one producer to one partition. Bypasses the transaction coordinator.',
     input: z.object({
       connectionId: ConnectionId,
       topic: z.string(),

@@ -1,6 +1,7 @@
 /**
- * Value types shared by all services. The contract uses JSON values only: 64-bit integers that do not fit a number are
- * sent as decimal digits, bytes as base64 with a limit, and times as milliseconds since the epoch.
+ * Value types shared by all services. The contract uses only JSON values. A 64-bit integer that does not fit in a
+ * `number` is sent as a decimal string. Bytes are sent as base64, with a size limit. Times are sent as milliseconds
+ * since the epoch.
  */
 import { z } from 'zod'
 
@@ -17,13 +18,16 @@ export const BrokerId = z.number().int().min(-1).max(2_147_483_647)
 /** A partition's index within its topic. */
 export const PartitionIndex = z.number().int().min(0).max(2_147_483_647)
 
-/** A log offset. Offsets of real clusters are far below 2^53; for committed offsets, which clients choose, see `Int64`. */
+/**
+ * A log offset. In practice, log offsets are far below 2^53. Committed offsets use `Int64` instead, because a client
+ * can commit any value.
+ */
 export const Offset = z.number().int()
 
-/** Milliseconds since the epoch, from a clock. For timestamps of records see `RecordTimestamp`. */
+/** A wall-clock time in milliseconds since the epoch. Record timestamps use `RecordTimestamp` instead. */
 export const TimestampMs = z.number().int()
 
-/** An exact 64-bit integer: a number when it is a safe integer, otherwise its decimal digits. */
+/** An exact 64-bit integer: a `number` if it is a safe integer, otherwise a decimal string. */
 export const Int64 = z.union([
   z.number().int(),
   z
@@ -57,8 +61,8 @@ export const TopicName = z
 export const GroupId = z.string().max(1_024)
 
 /**
- * Confirms a change on a protected connection: any text in `ask` mode, the exact name of the object in `typed` mode.
- * The back end checks the text.
+ * The text that confirms a change on a protected connection. The back end accepts any text if the connection's
+ * `GuardMode` is `ask`, and only the exact name of the changed object if the mode is `typed`.
  */
 export const Confirmation = z.string().max(1_024).optional()
 

@@ -11,7 +11,7 @@ const StoredValues = z.record(z.string().min(1).max(1_024), z.string().max(MAX_S
 /** The `workspace` service. */
 export const workspace = {
   watch: stream({
-    doc: 'Sends all stored values immediately, then each changed value. This includes changes that the caller made.',
+    doc: 'Sends all stored values immediately, then each changed value. The caller also receives its own changes.',
     input: z.object({}),
     item: StoredValues,
     errors: [],

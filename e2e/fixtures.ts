@@ -18,7 +18,7 @@ const root = path.resolve(import.meta.dirname, '..')
 export interface LoupeApp {
   readonly page: Page
   readonly dataDirectory: string
-  /** Console errors and uncaught exceptions of the page so far. */
+  /** The console errors and uncaught exceptions that the page has reported so far. */
   readonly pageErrors: readonly string[]
   /** Stops the app and starts it again with the same data and a new port. */
   readonly restart: () => Promise<LoupeApp>
@@ -28,28 +28,31 @@ interface RunningApp extends Omit<LoupeApp, 'restart'> {
   readonly close: () => Promise<void>
 }
 
-/** The app of the current test file. A worker runs several files, and each file has its own app. */
-class AppOfFile {
-  readonly #open: (dataDirectory: string) => Promise<RunningApp>
+/**
+ * Manages the app instance for the current test file. A Playwright worker runs several files, and starts a new app for
+ * each file.
+ */
+class PerFileApp {
+  readonly #launchApp: (dataDirectory: string) => Promise<RunningApp>
   #current: { readonly file: string; readonly app: RunningApp & LoupeApp } | null = null
 
-  constructor(open: (dataDirectory: string) => Promise<RunningApp>) {
-    this.#open = open
+  constructor(launchApp: (dataDirectory: string) => Promise<RunningApp>) {
+    this.#launchApp = launchApp
   }
 
-  async of(file: string): Promise<LoupeApp> {
+  async getForFile(file: string): Promise<LoupeApp> {
     if (this.#current?.file === file) return this.#current.app
     await this.close()
     return this.#start(file, fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-e2e-')))
   }
 
   async #start(file: string, dataDirectory: string): Promise<LoupeApp> {
-    const running = await this.#open(dataDirectory)
+    const runningApp = await this.#launchApp(dataDirectory)
     const app = {
-      ...running,
+      ...runningApp,
       restart: async () => {
-        await running.page.goto('about:blank')
-        await running.close()
+        await runningApp.page.goto('about:blank')
+        await runningApp.close()
         return this.#start(file, dataDirectory)
       },
     }
@@ -65,21 +68,21 @@ class AppOfFile {
   }
 }
 
-/** All tests of a file share one app, because together they are one user session. */
-export const test = base.extend<{ readonly loupe: LoupeApp }, { readonly appOfFile: AppOfFile }>({
-  appOfFile: [
-    // Playwright requires the empty pattern when a fixture uses no other fixtures.
+/** All tests of a file share one app, because they simulate one continuous user session. */
+export const test = base.extend<{ readonly loupe: LoupeApp }, { readonly perFileApp: PerFileApp }>({
+  perFileApp: [
+    // Playwright requires an empty destructuring pattern when a fixture uses no other fixtures.
     // oxlint-disable-next-line no-empty-pattern -- required by the fixtures of Playwright
     async ({}, use, { project }) => {
-      const apps = new AppOfFile(APP_LAUNCHERS[project.name] ?? openBrowser)
+      const apps = new PerFileApp(APP_LAUNCHERS[project.name] ?? openBrowser)
       await use(apps)
       await apps.close()
     },
     { scope: 'worker', timeout: scaledMs(60_000) },
   ],
   loupe: [
-    async ({ appOfFile }, use, { file }) => {
-      await use(await appOfFile.of(file))
+    async ({ perFileApp }, use, { file }) => {
+      await use(await perFileApp.getForFile(file))
     },
     { scope: 'test', timeout: scaledMs(60_000) },
   ],
@@ -90,7 +93,7 @@ const APP_LAUNCHERS: Readonly<Record<string, (dataDirectory: string) => Promise<
   packaged: openPackaged,
 }
 
-function watchErrors(page: Page): string[] {
+function collectPageErrors(page: Page): string[] {
   const errors: string[] = []
   page.on('pageerror', (error) => errors.push(error.message))
   page.on('console', (message) => {
@@ -100,24 +103,24 @@ function watchErrors(page: Page): string[] {
 }
 
 async function openBrowser(dataDirectory: string): Promise<RunningApp> {
-  const host = spawn(
+  const appProcess = spawn(
     process.execPath,
     [path.join(root, 'dist/main/headless.js'), '--headless', '--data-dir', dataDirectory],
-    { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] }, // the app ends when this process closes the IPC channel
+    { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] }, // the app exits when this process closes the IPC channel
   )
-  const url = await readyUrl(host)
+  const url = await waitForAppUrl(appProcess)
   const browser = await chromium
     .launch({
       args: [...CHROMIUM_FLAGS],
       ...(process.env['LOUPE_CHROMIUM'] ? { executablePath: process.env['LOUPE_CHROMIUM'] } : {}),
     })
     .catch((error: unknown) => {
-      host.kill('SIGTERM')
+      appProcess.kill('SIGTERM')
       throw error
     })
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
   const page = await context.newPage()
-  const pageErrors = watchErrors(page)
+  const pageErrors = collectPageErrors(page)
   await page.goto(url)
   return {
     page,
@@ -125,20 +128,20 @@ async function openBrowser(dataDirectory: string): Promise<RunningApp> {
     pageErrors,
     close: async () => {
       await browser.close()
-      const exited = new Promise((resolve) => host.once('exit', resolve))
-      host.kill('SIGTERM')
-      await exited
+      const whenExited = new Promise((resolve) => appProcess.once('exit', resolve))
+      appProcess.kill('SIGTERM')
+      await whenExited
     },
   }
 }
 
-function readyUrl(host: ChildProcess): Promise<string> {
+function waitForAppUrl(appProcess: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
-    host.stdout?.on('data', (chunk) => {
+    appProcess.stdout?.on('data', (chunk) => {
       const [, url] = /Loupe is ready at (\S+)/.exec(String(chunk)) ?? []
       if (url !== undefined) resolve(url)
     })
-    host.once('exit', (code) => reject(new TypeError(`the host ended with code ${code}`)))
+    appProcess.once('exit', (code) => reject(new TypeError(`the app exited with code ${code}`)))
   })
 }
 
@@ -148,7 +151,7 @@ function openElectron(dataDirectory: string): Promise<RunningApp> {
   return launchElectron(executablePath, { appPath: root, dataDirectory })
 }
 
-/** The executable from `npm run package`, which contains the app. */
+/** Launches the packaged app that `npm run package` has built. */
 function openPackaged(dataDirectory: string): Promise<RunningApp> {
   return launchElectron(path.join(root, 'out/linux-unpacked/loupe'), { appPath: null, dataDirectory })
 }
@@ -170,7 +173,7 @@ async function launchElectron(
     env: { ...process.env, ...(display === null ? {} : { DISPLAY: display.name }) } as Record<string, string>, // the values of process.env are strings
   })
   const page = await app.firstWindow()
-  const pageErrors = watchErrors(page)
+  const pageErrors = collectPageErrors(page)
   return {
     page,
     dataDirectory,
@@ -184,14 +187,14 @@ async function launchElectron(
 
 /** Starts a virtual display if LOUPE_XVFB is set. Xvfb selects a free display number and prints it. */
 async function openDisplay(): Promise<{ readonly name: string; readonly close: () => void } | null> {
-  const program = process.env['LOUPE_XVFB']
-  if (!program) return null
-  const server = spawn(program, ['-displayfd', '1', '-screen', '0', '1680x1050x24', '-nolisten', 'tcp'], {
+  const xvfbPath = process.env['LOUPE_XVFB']
+  if (!xvfbPath) return null
+  const server = spawn(xvfbPath, ['-displayfd', '1', '-screen', '0', '1680x1050x24', '-nolisten', 'tcp'], {
     stdio: ['ignore', 'pipe', 'ignore'],
   })
-  const number = await new Promise<string>((resolve, reject) => {
+  const displayNumber = await new Promise<string>((resolve, reject) => {
     server.stdout.once('data', (chunk) => resolve(String(chunk).trim()))
-    server.once('exit', (code) => reject(new TypeError(`Xvfb ended with code ${code}`)))
+    server.once('exit', (code) => reject(new TypeError(`Xvfb exited with code ${code}`)))
   })
-  return { name: `:${number}`, close: () => void server.kill() }
+  return { name: `:${displayNumber}`, close: () => void server.kill() }
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { ownArguments, parseAppFlags } from './app-flags.ts'
+import { extractLoupeArguments, parseAppFlags } from './app-flags.ts'
 import { UsageError } from './options.ts'
 
 describe('flags on Electron’s command line', () => {
-  it('are read after `--` in a checkout and in a packaged app', () => {
+  it('are read after `--` in a source checkout and in a packaged app', () => {
     const argv = ['loupe', '--no-sandbox', '.', '--', '--data-dir', '/d', '--typo']
-    expect(ownArguments(argv, false)).toEqual(['--data-dir', '/d', '--typo'])
-    expect(ownArguments(argv, true)).toEqual(['--data-dir', '/d', '--typo'])
+    expect(extractLoupeArguments(argv, false)).toEqual(['--data-dir', '/d', '--typo'])
+    expect(extractLoupeArguments(argv, true)).toEqual(['--data-dir', '/d', '--typo'])
   })
 
   it('are found among Chromium’s flags when the packaged app is started without `--`', () => {
@@ -19,8 +19,8 @@ describe('flags on Electron’s command line', () => {
       '--ozone-platform=x11',
       '--no-demo',
     ]
-    expect(ownArguments(argv, true)).toEqual(['--data-dir', '/d', '--brokers=2', '--no-demo'])
-    expect(parseAppFlags(ownArguments(argv, true))).toMatchObject({
+    expect(extractLoupeArguments(argv, true)).toEqual(['--data-dir', '/d', '--brokers=2', '--no-demo'])
+    expect(parseAppFlags(extractLoupeArguments(argv, true))).toMatchObject({
       dataDirectory: '/d',
       brokerCount: 2,
       isDemoAllowed: false,
@@ -28,7 +28,7 @@ describe('flags on Electron’s command line', () => {
   })
 
   it('are ignored without `--` in a source checkout', () => {
-    expect(ownArguments(['electron', '.', '--data-dir', '/d'], false)).toEqual([])
+    expect(extractLoupeArguments(['electron', '.', '--data-dir', '/d'], false)).toEqual([])
   })
 
   it.each([

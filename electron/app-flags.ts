@@ -1,15 +1,15 @@
-/** The flags of `npm start`, the same in Electron and headless. */
+/** The command-line flags of `npm start`. They are the same with and without an Electron window. */
 import { dataDirectoryOption, integerOption, parseOptions } from './options.ts'
 import { defaultDataDirectory } from './platform/data-directory.ts'
 
 export interface AppFlags {
-  /** Port of the HTTP host; 0 selects a free port. */
+  /** The port on which the app is served over HTTP; 0 selects a free port. */
   readonly port: number
   readonly dataDirectory: string
   /** If undefined, the broker count from the app's settings is used. */
   readonly brokerCount: number | undefined
   readonly isDemoAllowed: boolean
-  /** Opens neither a window nor a browser. */
+  /** If true, the app opens neither a window nor a browser. */
   readonly isHeadless: boolean
   /** Why the app runs in a browser instead of an Electron window. The UI shows this text. */
   readonly notice: string | null
@@ -20,9 +20,9 @@ export interface AppFlags {
 export const APP_HELP = `npm start -- [options]
 
   --headless       open neither a window nor a browser; serve the app on 127.0.0.1 and print its address
-  --port PORT      port of that address (default: a free port)
+  --port PORT      port on which the app is served (default: a free port)
   --data-dir DIR   directory for settings, connections and the local cluster
-  --brokers N      brokers of the local cluster, 1 to 9 (default: as in the settings, initially 3)
+  --brokers N      number of brokers in the local cluster, 1 to 9 (default: as in the settings, initially 3)
   --no-demo        no demo data
   --version        print the version and exit
   --help           print this help and exit
@@ -40,26 +40,26 @@ const FLAGS = {
 } as const
 
 /**
- * Extracts Loupe's flags from Electron's command line. Everything after `--` belongs to Loupe. The packaged app can
- * also be started without `--`. Unknown flags then belong to Electron or Chromium.
+ * Extracts Loupe's flags from Electron's command line. Everything after `--` belongs to Loupe. The packaged app also
+ * accepts flags without `--`. In that case, unknown flags are skipped, because they belong to Electron or Chromium.
  */
-export function ownArguments(argv: readonly string[], isPackaged: boolean): readonly string[] {
-  const separator = argv.indexOf('--')
-  if (separator >= 0) return argv.slice(separator + 1)
+export function extractLoupeArguments(argv: readonly string[], isPackaged: boolean): readonly string[] {
+  const separatorIndex = argv.indexOf('--')
+  if (separatorIndex >= 0) return argv.slice(separatorIndex + 1)
   if (!isPackaged) return []
   const loupeArguments: string[] = []
   for (let index = 1; index < argv.length; index += 1) {
     const [, name = '', value] = /^--([a-z-]+)(=.*)?$/.exec(argv[index] ?? '') ?? []
-    const flag = Object.entries(FLAGS).find(([known]) => known === name)
+    const flag = Object.entries(FLAGS).find(([flagName]) => flagName === name)
     if (flag === undefined) continue
-    const takesNext = flag[1].type === 'string' && value === undefined
-    loupeArguments.push(...argv.slice(index, index + (takesNext ? 2 : 1)))
-    if (takesNext) index += 1
+    const hasSeparateValue = flag[1].type === 'string' && value === undefined
+    loupeArguments.push(...argv.slice(index, index + (hasSeparateValue ? 2 : 1)))
+    if (hasSeparateValue) index += 1
   }
   return loupeArguments
 }
 
-/** @throws UsageError. */
+/** @throws UsageError for an unknown flag or an invalid value. */
 export function parseAppFlags(argv: readonly string[]): AppFlags {
   const values = parseOptions(argv, FLAGS)
   return {

@@ -1,35 +1,38 @@
 import { describe, expect, it } from 'vitest'
-import { type ClusterSettings, parseClusterFlags, quorumAdvice } from './cluster-flags.ts'
+import { type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
 import { UsageError } from './options.ts'
 
-function settingsOf(...argv: string[]): ClusterSettings {
+function parseSettings(...argv: string[]): ClusterSettings {
   const settings = parseClusterFlags(['--ephemeral', ...argv])
   if (typeof settings === 'string') throw new TypeError('expected settings')
   return settings
 }
 
 describe('the flags of the cluster command', () => {
-  it('use the documented defaults, and leave the controller options unset so that an existing cluster keeps its own', () => {
-    expect(settingsOf()).toMatchObject({ brokers: 3, port: 9_092, racks: [], controlPort: null })
-    expect(settingsOf()).toMatchObject({ controllers: undefined, combined: undefined })
-    expect(settingsOf('--combined', '--controllers', '3')).toMatchObject({ controllers: 3, combined: true })
+  it('use the documented defaults, and leave the controller options unset so that an existing cluster keeps its controllers', () => {
+    expect(parseSettings()).toMatchObject({ brokers: 3, port: 9_092, racks: [], controlPort: null })
+    expect(parseSettings()).toMatchObject({ controllers: undefined, combined: undefined })
+    expect(parseSettings('--combined', '--controllers', '3')).toMatchObject({
+      controllers: 3,
+      combined: true,
+    })
   })
 
-  it('print help and version before they check other flags', () => {
+  it('give `--help` and `--version` priority over the validation of other flags', () => {
     expect(parseClusterFlags(['--help', '--brokers', 'x'])).toBe('help')
     expect(parseClusterFlags(['--version'])).toBe('version')
   })
 
   it('accept broker configs', () => {
-    expect(settingsOf('--config', 'super.users=User:CN=a').configs).toEqual({ 'super.users': 'User:CN=a' })
+    expect(parseSettings('--config', 'super.users=User:CN=a').configs).toEqual({ 'super.users': 'User:CN=a' })
   })
 
   it('accept a comma-separated list of racks', () => {
-    expect(settingsOf('--racks', 'a, b,a').racks).toEqual(['a', 'b', 'a'])
+    expect(parseSettings('--racks', 'a, b,a').racks).toEqual(['a', 'b', 'a'])
   })
 
   it('accept listeners', () => {
-    expect(settingsOf('--security=ssl', '--listener=DOCKER:sasl_ssl:19092:kafka.test').listeners).toEqual([
+    expect(parseSettings('--security=ssl', '--listener=DOCKER:sasl_ssl:19092:kafka.test').listeners).toEqual([
       { name: 'DOCKER', protocol: 'SASL_SSL', port: 19_092, advertisedHost: 'kafka.test' },
     ])
   })
@@ -38,25 +41,25 @@ describe('the flags of the cluster command', () => {
     [['--listener=A:SSL'], '--listener requires --security'],
     [['--security=ssl', '--listener=A:TLS'], 'such as EXTERNAL:SASL_SSL'],
     [['--security=ssl', '--listener=A:SSL:65535'], 'port of listener A'],
-    [['--config=inter.broker.listener.name=A'], 'requires the option security'],
-    [['--racks', ',,,'], '--racks takes comma-separated names such as a,b,c, not ",,,".'],
-    [['--config', 'audit'], 'takes name=value'],
+    [['--config=inter.broker.listener.name=A'], 'requires the "security" option'],
+    [['--racks', ',,,'], '--racks expects comma-separated names such as a,b,c, not ",,,".'],
+    [['--config', 'audit'], 'expects name=value'],
     [['--config', 'audit.log.enable=maybe'], 'audit.log.enable'],
-    [['--otlp', 'localhost:4318'], '--otlp takes an address'],
+    [['--otlp', 'localhost:4318'], '--otlp expects an address'],
     [['--racks', 'a,,b'], 'not "a,,b".'],
     [['--racks', ''], 'not "".'],
     [
       ['--control-port', '9093'],
-      '--control-port 9093 is the port of broker 2: with --port 9092 the brokers listen up to 9094.',
+      '--control-port 9093 is the port of broker 2: with --port 9092 the brokers use the ports up to 9094.',
     ],
     [['--control-port', '9092', '--brokers', '1'], 'is the port of broker 1'],
     [['--control-port', '9094'], 'is the port of broker 3'],
-    [['--control-port', '70000'], '--control-port takes a whole number'],
-    [['--controllers', '6'], '--controllers takes a whole number from 1 to 5, not "6".'],
+    [['--control-port', '70000'], '--control-port expects a whole number'],
+    [['--controllers', '6'], '--controllers expects a whole number from 1 to 5, not "6".'],
     [['--combined', '--controllers', '4'], 'from 1 to 3 with --combined and 3 brokers'],
   ])('reject %j', (argv, message) => {
-    expect(() => settingsOf(...argv)).toThrow(UsageError)
-    expect(() => settingsOf(...argv)).toThrow(message)
+    expect(() => parseSettings(...argv)).toThrow(UsageError)
+    expect(() => parseSettings(...argv)).toThrow(message)
   })
 
   it.each([
@@ -65,7 +68,7 @@ describe('the flags of the cluster command', () => {
     [['--control-port', '0'], 0],
     [['--control-port', '2', '--port', '0'], 2],
   ])('accept a control port that no broker uses: %j', (argv, controlPort) => {
-    expect(settingsOf(...argv).controlPort).toBe(controlPort)
+    expect(parseSettings(...argv).controlPort).toBe(controlPort)
   })
 })
 
@@ -74,10 +77,10 @@ describe('advice on the number of controllers', () => {
     [2, 'With 1 or 2 controllers, the cluster tolerates 0 failures. With 3, it tolerates 1.'],
     [4, 'With 3 or 4 controllers, the cluster tolerates 1 failure. With 5, it tolerates 2.'],
   ])('recommends an odd number instead of %i', (count, advice) => {
-    expect(quorumAdvice(count)).toBe(advice)
+    expect(evenQuorumHint(count)).toBe(advice)
   })
 
-  it.each([1, 3, 5])('is null for %i', (count) => {
-    expect(quorumAdvice(count)).toBeNull()
+  it.each([1, 3, 5])('gives no advice for an odd number (%i)', (count) => {
+    expect(evenQuorumHint(count)).toBeNull()
   })
 })

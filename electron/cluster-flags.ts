@@ -23,22 +23,22 @@ const MAX_CONTROLLERS = 5
 
 export const CLUSTER_HELP = `npm run cluster -- [options]
 
-  --brokers N       brokers, 1 to 9 (3)
-  --controllers N   voters of the metadata quorum, 1 to 5 (1); 3 tolerate one failure, 5 tolerate two
-  --combined        the lowest broker ids are also controllers. If you omit --combined and --controllers, an existing
+  --brokers N       number of brokers, 1 to 9 (default: 3)
+  --controllers N   number of voters in the KRaft quorum, 1 to 5 (default: 1); 3 voters tolerate one failure, 5 tolerate two
+  --combined        the brokers with the lowest ids are also controllers. If you omit --combined and --controllers, an existing
                     data directory keeps its controllers
-  --port PORT       port of broker 1; the others use the ports above it; 0 picks free ports (9092)
-  --data-dir DIR    data directory, with the cluster in its folder "cluster" (default: the data directory of the app)
+  --port PORT       port of broker 1; the other brokers use the next ports; 0 picks free ports (default: 9092)
+  --data-dir DIR    data directory; the cluster is stored in its subfolder "cluster" (default: the app's data directory)
   --ephemeral       use a temporary directory and delete it at the end
-  --profile NAME    kafka: Kafka's default timeouts; fast: a failed broker’s partitions have new leaders in about two seconds (kafka)
-  --isolation HOW   thread: all nodes in one process; process: one process for each node (thread)
-  --log-dirs N      log directories of each broker, 1 to 8 (1)
+  --profile NAME    "kafka" (default): Kafka's default timeouts; "fast": a failed broker’s partitions have new leaders in about two seconds
+  --isolation HOW   "thread" (default): all nodes run in one process; "process": one process for each node
+  --log-dirs N      number of log directories per broker, 1 to 8 (default: 1)
   --racks A,B,C     racks, assigned to the brokers round-robin
   --otlp URL        push the metrics of each node to this OTLP/HTTP address
-  --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (4.3)
+  --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (default: 4.3)
   --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
                     "clientProperties", a file with the settings for Kafka's tools
-  --listener L      with --security, another listener: NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more
+  --listener L      add a listener (requires --security): NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/control-port.md;
                     0 picks a free port and prints it in the JSON line
@@ -64,7 +64,7 @@ export interface ClusterSettings {
   /** If undefined, an existing cluster keeps its setting. */
   readonly combined: true | undefined
   readonly port: number
-  /** Null for a temporary directory. */
+  /** Null if the cluster uses a temporary directory (`--ephemeral`). */
   readonly dataDir: string | null
   readonly profile: TimerProfile
   readonly isolation: Isolation
@@ -76,7 +76,7 @@ export interface ClusterSettings {
   readonly security: ClusterProtocol | undefined
   readonly listeners: readonly AdditionalListener[]
   readonly configs: Readonly<Record<string, string>>
-  /** Null without a control port. */
+  /** Null if the control port is disabled. */
   readonly controlPort: number | null
   readonly hasRegistry: boolean
   readonly demo: boolean
@@ -133,7 +133,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
         : choiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
     listeners: (values.listener ?? []).map(listenerOption),
     configs: configsOption(values.config ?? []),
-    controlPort: controlPortOption(values['control-port'], { port, brokers }),
+    controlPort: controlPortOption(values['control-port'], { port, brokerCount: brokers }),
     hasRegistry: !values['no-registry'],
     demo: values.demo,
     verbose: values.verbose,
@@ -144,9 +144,9 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
 function listenerOption(text: string): AdditionalListener {
   const [, name, protocolName, port = 0, advertisedHost] =
     /^(\w+):(\w+)(?::(\d+)(?::(.+))?)?$/.exec(text) ?? []
-  const protocol = SECURITY_PROTOCOLS.find((known) => known === protocolName?.toUpperCase())
+  const protocol = SECURITY_PROTOCOLS.find((candidate) => candidate === protocolName?.toUpperCase())
   if (name === undefined || protocol === undefined)
-    throw new UsageError(`--listener takes a name and a protocol such as EXTERNAL:SASL_SSL, not "${text}".`)
+    throw new UsageError(`--listener expects a name and a protocol such as EXTERNAL:SASL_SSL, not "${text}".`)
   return { name, protocol, port: Number(port), ...(advertisedHost === undefined ? {} : { advertisedHost }) }
 }
 
@@ -164,8 +164,8 @@ function checkListeners(settings: ClusterSettings): ClusterSettings {
 
 /** @throws UsageError. */
 function choiceOption<Choice extends string>(text: string, name: string, choices: readonly Choice[]): Choice {
-  const choice = choices.find((known) => known === text)
-  if (choice === undefined) throw new UsageError(`--${name} is ${choices.join(' or ')}, not "${text}".`)
+  const choice = choices.find((candidate) => candidate === text)
+  if (choice === undefined) throw new UsageError(`--${name} must be ${choices.join(' or ')}, not "${text}".`)
   return choice
 }
 
@@ -173,7 +173,7 @@ function choiceOption<Choice extends string>(text: string, name: string, choices
 function releaseOption(text: string): KafkaRelease {
   const release = parseRelease(text)
   if (release === null) {
-    throw new UsageError(`--kafka-version is one of ${KAFKA_RELEASES.join(', ')}, not "${text}".`)
+    throw new UsageError(`--kafka-version must be one of ${KAFKA_RELEASES.join(', ')}, not "${text}".`)
   }
   return release
 }
@@ -195,9 +195,9 @@ function controllersOption(
 /** @throws UsageError. */
 function configsOption(pairs: readonly string[]): Readonly<Record<string, string>> {
   const entries = pairs.map((pair) => {
-    const separator = pair.indexOf('=')
-    if (separator < 1) throw new UsageError(`--config takes name=value, not "${pair}".`)
-    return [pair.slice(0, separator), pair.slice(separator + 1)] as const
+    const separatorIndex = pair.indexOf('=')
+    if (separatorIndex < 1) throw new UsageError(`--config expects name=value, not "${pair}".`)
+    return [pair.slice(0, separatorIndex), pair.slice(separatorIndex + 1)] as const
   })
   const configs = Object.fromEntries(entries)
   try {
@@ -209,7 +209,7 @@ function configsOption(pairs: readonly string[]): Readonly<Record<string, string
 }
 
 /** Returns a hint that an even number of controllers adds no fault tolerance; null for an odd number. */
-export function quorumAdvice(controllerCount: number): string | null {
+export function evenQuorumHint(controllerCount: number): string | null {
   if (controllerCount % 2 === 1) return null
   const toleratedCount = controllerCount / 2 - 1
   const failures = toleratedCount === 1 ? '1 failure' : `${toleratedCount} failures`
@@ -219,29 +219,29 @@ export function quorumAdvice(controllerCount: number): string | null {
 /** @throws UsageError. */
 function otlpOption(text: string | undefined): string | undefined {
   if (text === undefined || (/^https?:/.test(text) && URL.canParse(text))) return text
-  throw new UsageError(`--otlp takes an address such as http://localhost:4318/v1/metrics, not "${text}".`)
+  throw new UsageError(`--otlp expects an address such as http://localhost:4318/v1/metrics, not "${text}".`)
 }
 
-/** @throws UsageError for an empty name. */
+/** @throws UsageError for an empty rack name. */
 function racksOption(text: string | undefined): readonly string[] {
   if (text === undefined) return []
   const racks = text.split(',').map((rack) => rack.trim())
   if (racks.includes(''))
-    throw new UsageError(`--racks takes comma-separated names such as a,b,c, not "${text}".`)
+    throw new UsageError(`--racks expects comma-separated names such as a,b,c, not "${text}".`)
   return racks
 }
 
-/** Null without a control port. @throws UsageError if a broker uses this port. */
+/** Returns null if `--control-port` is not given. @throws UsageError if a broker uses this port. */
 function controlPortOption(
   text: string | undefined,
-  brokers: { readonly port: number; readonly brokers: number },
+  brokerPorts: { readonly port: number; readonly brokerCount: number },
 ): number | null {
   if (text === undefined) return null
   const controlPort = integerOption(text, { name: 'control-port', min: 0, max: 65_535 })
-  const brokerId = controlPort - brokers.port + 1
-  if (controlPort > 0 && brokers.port > 0 && brokerId >= 1 && brokerId <= brokers.brokers) {
+  const brokerId = controlPort - brokerPorts.port + 1
+  if (controlPort > 0 && brokerPorts.port > 0 && brokerId >= 1 && brokerId <= brokerPorts.brokerCount) {
     throw new UsageError(
-      `--control-port ${controlPort} is the port of broker ${brokerId}: with --port ${brokers.port} the brokers listen up to ${brokers.port + brokers.brokers - 1}.`,
+      `--control-port ${controlPort} is the port of broker ${brokerId}: with --port ${brokerPorts.port} the brokers use the ports up to ${brokerPorts.port + brokerPorts.brokerCount - 1}.`,
     )
   }
   return controlPort

@@ -1,11 +1,12 @@
 /**
- * `npm run cluster`: the cluster without the app. Prints one JSON line when every broker accepts requests, and runs
- * until it receives a signal. All other output goes to stderr.
+ * The entry point of `npm run cluster`, which runs the local cluster without the app. Prints one JSON line when every
+ * broker accepts requests, and runs until it receives a signal. All other output goes to stderr.
  */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import {
+  createClientRuntime,
   DataDirectoryError,
   internalAccessTo,
   type LocalCluster,
@@ -13,16 +14,15 @@ import {
   openLocalCluster,
   type RunningRegistry,
   registrySettingsOf,
-  runtimeWith,
   startRegistry,
 } from '#broker'
 import { describeError } from '#broker/base/logger'
 import type { HttpServer } from '#broker/http/http-server'
 import { startDemo } from '../resources/demo/demo.ts'
-import { CLUSTER_HELP, type ClusterSettings, parseClusterFlags, quorumAdvice } from './cluster-flags.ts'
+import { CLUSTER_HELP, type ClusterSettings, evenQuorumHint, parseClusterFlags } from './cluster-flags.ts'
 import { openControlPort } from './control-port.ts'
 import { onStopRequest } from './lifetime.ts'
-import { USAGE_EXIT_CODE, UsageError, usageLine } from './options.ts'
+import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { claimDataDirectory, clusterDirectoryIn } from './platform/data-directory.ts'
 import { localAddressWriter } from './platform/local-address.ts'
 import { readVersion } from './platform/version.ts'
@@ -34,25 +34,25 @@ async function main(): Promise<void> {
     return
   }
   const { dataDir } = settings
-  const release = dataDir === null ? () => {} : claimDataDirectory(dataDir)
+  const releaseDataDirectory = dataDir === null ? () => {} : claimDataDirectory(dataDir)
   const writeAddress = dataDir === null ? null : localAddressWriter(dataDir)
   const cluster = openCluster(settings)
-  const advice = quorumAdvice(cluster.options.controllerCount)
+  const advice = evenQuorumHint(cluster.options.controllerCount)
   if (advice !== null) process.stderr.write(`loupe: ${advice}\n`)
   if (settings.verbose) printLogs(cluster)
   let demo: ReturnType<typeof startDemo> | null = null
-  let control: HttpServer | null = null
+  let controlServer: HttpServer | null = null
   let registry: RunningRegistry | null = null
   let isStopping = false
   const stop = async (exitCode: number) => {
     if (isStopping) return
     isStopping = true
     writeAddress?.(null)
-    await control?.close()
+    await controlServer?.close()
     await demo?.stop()
     await registry?.stop()
     await cluster.dispose()
-    release()
+    releaseDataDirectory()
     process.exit(exitCode)
   }
   onStopRequest(() => void stop(0))
@@ -67,7 +67,7 @@ async function main(): Promise<void> {
   }
   if (settings.controlPort !== null) {
     try {
-      control = await openControlPort(cluster, settings.controlPort)
+      controlServer = await openControlPort(cluster, settings.controlPort)
     } catch (error) {
       process.stderr.write(
         `loupe: The control port ${settings.controlPort} cannot be opened: ${describeError(error)}. Choose another port with --control-port; 0 selects a free port.\n`,
@@ -81,7 +81,7 @@ async function main(): Promise<void> {
     schemaRegistry: registry?.url ?? null,
     propertiesFile: cluster.options.client?.propertiesFile,
   })
-  process.stdout.write(`${JSON.stringify(describeCluster(cluster, registry, control))}\n`)
+  process.stdout.write(`${JSON.stringify(describeCluster(cluster, registry, controlServer))}\n`)
   if (settings.demo) demo = startClusterDemo(cluster, registry)
 }
 
@@ -121,7 +121,7 @@ function printLogs(cluster: LocalCluster): void {
 function describeCluster(
   cluster: LocalCluster,
   registry: RunningRegistry | null,
-  control: HttpServer | null,
+  controlServer: HttpServer | null,
 ) {
   const { client } = cluster.options
   const { bootstrapServers: bootstrap, clusterId, readyMs } = cluster
@@ -139,7 +139,7 @@ function describeCluster(
       ? {}
       : { clientProperties: client.propertiesFile, listeners: cluster.listenerServers }),
     ...(registry === null ? {} : { schemaRegistry: registry.url }),
-    ...(control === null ? {} : { controlPort: control.port }),
+    ...(controlServer === null ? {} : { controlPort: controlServer.port }),
   }
   return { bootstrap, clusterId, readyMs, brokers, ...services }
 }
@@ -148,7 +148,7 @@ function startClusterDemo(cluster: LocalCluster, registry: RunningRegistry | nul
   const access = internalAccessTo(cluster)
   return startDemo({
     bootstrap: access.bootstrapServers.join(','),
-    runtime: runtimeWith(access.credentials),
+    runtime: createClientRuntime(access.credentials),
     schemaRegistry: registry?.endpoint ?? null,
     onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
   })
@@ -156,7 +156,7 @@ function startClusterDemo(cluster: LocalCluster, registry: RunningRegistry | nul
 
 main().catch((error: unknown) => {
   if (!(error instanceof UsageError) && !(error instanceof DataDirectoryError)) throw error
-  const isUsage = error instanceof UsageError
-  process.stderr.write(`loupe: ${isUsage ? usageLine(error) : error.message}\n`)
-  process.exitCode = isUsage ? USAGE_EXIT_CODE : 1
+  const isUsageError = error instanceof UsageError
+  process.stderr.write(`loupe: ${isUsageError ? formatUsageError(error) : error.message}\n`)
+  process.exitCode = isUsageError ? USAGE_EXIT_CODE : 1
 })

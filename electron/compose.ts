@@ -2,7 +2,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { type PortMove, registrySettingsOf, runtimeWith, startRegistry, systemRuntime } from '#broker'
+import { createClientRuntime, type PortMove, registrySettingsOf, startRegistry, systemRuntime } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -62,9 +62,9 @@ const LOCAL_CLUSTER_PORT = 9_092
 export interface AppOptions {
   readonly platform: Platform
   readonly logger: Logger
-  /** Number of brokers for this run. By default, the app's settings decide. */
+  /** Overrides the broker count in the settings, for this run of the app only. */
   readonly brokerCount?: number | undefined
-  /** False disables the demo data for this run. */
+  /** If false, the demo data is disabled for this run of the app, regardless of the settings. */
   readonly isDemoAllowed: boolean
   /** Prints one line in the terminal. */
   readonly printNotice: (line: string) => void
@@ -75,7 +75,7 @@ export interface App {
   readonly services: AppServices
   readonly runTerminalQuery: RunTerminalQuery
   /** Opens the local endpoint for `npm run sql`. A failure is only logged. */
-  serveTerminal(): Promise<void>
+  openSqlEndpoint(): Promise<void>
   /**
    * Starts the local cluster if automatic start is enabled in the settings. If the start fails, the UI shows the error.
    */
@@ -86,15 +86,15 @@ export interface App {
 /** The arguments that all setup steps share. */
 interface AppContext extends AppOptions {
   readonly clock: Clock
-  /** Each step adds the resources that it opens. They are closed in reverse order when the app stops. */
+  /** Each setup step adds the resources that it opens. They are closed in reverse order when the app stops. */
   readonly resources: DisposableStack
 }
 
 type Stores = Awaited<ReturnType<typeof openStores>>
 
 /** The parts of the app that most services depend on. */
-interface Core extends Stores {
-  readonly host: ClusterHost
+interface CoreComponents extends Stores {
+  readonly clusterHost: ClusterHost
   readonly connections: Connections
   readonly jobs: Jobs
   readonly reader: ReaderThread
@@ -105,21 +105,21 @@ export async function createApp(options: AppOptions): Promise<App> {
   const resources = new DisposableStack()
   const context = { ...options, clock: systemRuntime.clock, resources }
   const stores = await openStores(context)
-  const host = createClusterHost(context, stores)
-  const connections = createConnections(context, stores, host)
+  const clusterHost = createClusterHost(context, stores)
+  const connections = createConnections(context, stores, clusterHost)
   const jobs = new Jobs({ clock: context.clock, recordActivity: (entry) => stores.activity.record(entry) })
   resources.defer(() => jobs.dispose())
   const reader = new ReaderThread(logger.child('reader'))
   resources.defer(() => reader.dispose())
-  const { services, sql } = createServices(context, { ...stores, host, connections, jobs, reader })
+  const { services, sql } = createServices(context, { ...stores, clusterHost, connections, jobs, reader })
   const app: App = {
     services,
     runTerminalQuery: (query, queryContext) =>
       runTerminalQuery(query, { ...queryContext, sql, connections: connections.service }),
-    serveTerminal: () => serveTerminal(context, host, app.runTerminalQuery),
+    openSqlEndpoint: () => openSqlEndpoint(context, clusterHost, app.runTerminalQuery),
     startLocalCluster: async () => {
       if (stores.settings.value.startsLocalCluster) {
-        await host
+        await clusterHost
           .start()
           .catch((error: unknown) =>
             logger.error('the local cluster did not start', { error: describeError(error) }),
@@ -156,13 +156,13 @@ async function openStores({ platform, logger, clock, resources }: AppContext) {
 
 function createClusterHost(context: AppContext, { settings, secrets }: Stores): ClusterHost {
   const { platform, logger, clock, resources } = context
-  const host: ClusterHost = new ClusterHost({
+  const clusterHost: ClusterHost = new ClusterHost({
     clock,
     logger: logger.child('local-cluster'),
     dataDirectory: clusterDirectoryIn(platform.dataDirectory),
     isEphemeral: false,
     port: LOCAL_CLUSTER_PORT,
-    onPortsMoved: (move) => context.printNotice(portsMovedLine(move)),
+    onPortsMoved: (move) => context.printNotice(formatPortChangeNotice(move)),
     brokerCount: () => context.brokerCount ?? settings.value.localBrokerCount,
     isSecured: settings.value.isLocalClusterSecured,
     passwordStore: secrets.clusterPasswords,
@@ -172,19 +172,19 @@ function createClusterHost(context: AppContext, { settings, secrets }: Stores): 
     startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
         bootstrap: bootstrapServers.join(','),
-        runtime: runtimeWith(credentials),
-        schemaRegistry: host.registryEndpoint,
+        runtime: createClientRuntime(credentials),
+        schemaRegistry: clusterHost.registryEndpoint,
         onError: (message) => logger.warn('demo', { message }),
       }),
   })
-  resources.defer(() => host.dispose())
-  return host
+  resources.defer(() => clusterHost.dispose())
+  return clusterHost
 }
 
 function createConnections(
   { logger, resources }: AppContext,
   stores: Stores,
-  host: ClusterHost,
+  clusterHost: ClusterHost,
 ): Connections {
   const { settings, profiles, secrets, activity } = stores
   const connections = new Connections({
@@ -192,22 +192,22 @@ function createConnections(
     secrets,
     runtime: systemRuntime,
     logger: logger.child('client'),
-    localBootstrapServers: () => host.bootstrapServers,
-    localAccess: () => host.adminAccess,
+    localBootstrapServers: () => clusterHost.bootstrapServers,
+    localAccess: () => clusterHost.adminAccess,
     masking: () => activeMaskingRules(settings),
-    localSchemaRegistry: () => host.registryEndpoint,
-    localSecurityFolder: () => host.securityFolder,
+    localSchemaRegistry: () => clusterHost.registryEndpoint,
+    localSecurityFolder: () => clusterHost.securityFolder,
     recordActivity: (entry) => activity.record(entry),
   })
   resources.defer(() => connections.dispose())
-  host.onChange(() => connections.localClusterChanged())
+  clusterHost.onChange(() => connections.handleLocalClusterChange())
   return connections
 }
 
-/** Creates the background tasks that observe clusters: broker state, rolling restarts, metrics and offset history. */
+/** Creates the background tasks that monitor clusters: broker state, rolling restarts, metrics and offset history. */
 function createMonitors(
   { platform, logger, clock, resources }: AppContext,
-  { database, host, connections }: Core,
+  { database, clusterHost, connections }: CoreComponents,
 ) {
   const eventStore = new EventStore({ database, logger: logger.child('events') })
   resources.defer(() => eventStore.close())
@@ -215,12 +215,12 @@ function createMonitors(
     access: connections,
     clock,
     eventStore,
-    localNodes: { read: () => host.nodes, onChange: (listener) => host.onChange(listener) },
+    localNodes: { read: () => clusterHost.nodes, onChange: (listener) => clusterHost.onChange(listener) },
   })
   resources.defer(() => watches.dispose())
   const rollingRestarts = new RollingRestarts({
     clock,
-    host,
+    host: clusterHost,
     outOfSyncCount: (signal) => countOutOfSync(connections.client(LOCAL_CONNECTION_ID), signal),
   })
   resources.defer(() => rollingRestarts.dispose())
@@ -230,7 +230,7 @@ function createMonitors(
     clock,
     logger: logger.child('metrics'),
     connections,
-    localNodes: () => host.metricsNodes,
+    localNodes: () => clusterHost.metricsNodes,
   })
   resources.defer(() => collector.dispose())
   const historyStore = new HistoryStore(database)
@@ -238,7 +238,7 @@ function createMonitors(
     store: historyStore,
     clock,
     logger: logger.child('history'),
-    onSample: (connectionId, sample) => collector.samplerOf(connectionId).addHistory(sample),
+    onSample: (connectionId, sample) => collector.getOrCreateSampler(connectionId).queueLagSample(sample),
     connectedIds: () => connections.connectedIds(),
     client: (connectionId) => connections.client(connectionId),
   })
@@ -246,15 +246,18 @@ function createMonitors(
   return { watches, rollingRestarts, collector, historyStore, sampler }
 }
 
-function createServices(context: AppContext, core: Core): { services: AppServices; sql: SqlService } {
+function createServices(
+  context: AppContext,
+  core: CoreComponents,
+): { services: AppServices; sql: SqlService } {
   const { platform, logger, clock, resources } = context
-  const { settings, workspace, database, activity, host, connections, jobs, reader } = core
-  const schemas = new ServiceThread({
+  const { settings, workspace, database, activity, clusterHost, connections, jobs, reader } = core
+  const schemaThread = new ServiceThread({
     entry: 'schema-reader',
     contract: schemasContract,
     logger: logger.child('schemas'),
   })
-  resources.defer(() => schemas.dispose())
+  resources.defer(() => schemaThread.dispose())
   const { watches, rollingRestarts, collector, historyStore, sampler } = createMonitors(context, core)
   const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
   const sql = new SqlService({
@@ -271,7 +274,7 @@ function createServices(context: AppContext, core: Core): { services: AppService
   resources.defer(() => sql.dispose())
   const services: AppServices = {
     connections: connections.service,
-    localCluster: createLocalClusterService(host, rollingRestarts),
+    localCluster: createLocalClusterService(clusterHost, rollingRestarts),
     brokers: createBrokersService(connections, watches),
     topics: createTopicsService(connections, clock),
     messages,
@@ -293,7 +296,7 @@ function createServices(context: AppContext, core: Core): { services: AppService
     acls: createAclsService(connections),
     quotas: createQuotasService(connections),
     users: createUsersService(connections),
-    schemas: createSchemasService(connections, schemas),
+    schemas: createSchemasService(connections, schemaThread),
     changes: createChangesService(connections, {
       plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
       nameOf: (connectionId) => connections.nameOf(connectionId),
@@ -309,9 +312,9 @@ function createServices(context: AppContext, core: Core): { services: AppService
   return { services, sql }
 }
 
-async function serveTerminal(
+async function openSqlEndpoint(
   { platform, logger, resources }: AppContext,
-  host: ClusterHost,
+  clusterHost: ClusterHost,
   runQuery: RunTerminalQuery,
 ): Promise<void> {
   try {
@@ -319,10 +322,14 @@ async function serveTerminal(
     resources.defer(close)
     const writeAddress = localAddressWriter(platform.dataDirectory)
     const updateAddress = () =>
-      writeAddress({ bootstrapServers: host.bootstrapServers, schemaRegistry: host.schemaRegistry, sqlPort })
+      writeAddress({
+        bootstrapServers: clusterHost.bootstrapServers,
+        schemaRegistry: clusterHost.schemaRegistry,
+        sqlPort,
+      })
     updateAddress()
     resources.defer(() => writeAddress(null))
-    resources.defer(host.onChange(updateAddress))
+    resources.defer(clusterHost.onChange(updateAddress))
   } catch (error) {
     logger.warn('the port for npm run sql did not open', { error: describeError(error) })
   }
@@ -333,12 +340,12 @@ function activeMaskingRules({ value }: SettingsStore) {
   return value.isMasking ? value.maskingRules : undefined
 }
 
-function portsMovedLine({ from, to }: PortMove): string {
+function formatPortChangeNotice({ from, to }: PortMove): string {
   const portsText = from.includes('-') ? `The ports ${from} are` : `The port ${from} is`
   return `${portsText} in use. The local cluster listens on ${to}.`
 }
 
-/** The changelog next to package.json. */
+/** Reads `CHANGELOG.md` from the root folder of the app. */
 function readChangelog(): string {
   try {
     return fs.readFileSync(path.join(APP_ROOT, 'CHANGELOG.md'), 'utf8')

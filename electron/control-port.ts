@@ -14,7 +14,7 @@ import { asSentence } from './services/sentence.ts'
 
 const MAX_FREEZE_SECONDS = 86_400
 
-/** Actions on a node that take no parameter. */
+/** The node actions that have no query parameters. */
 const NODE_ACTIONS = ['start', 'stop', 'kill', 'restart'] as const
 
 /** The part of the supervisor that the control port uses. */
@@ -41,7 +41,10 @@ export type ControlledCluster = Pick<
   | 'quorumLeader'
 >
 
-/** Port 0 selects a free port. Rejects with the system's error when the port cannot be opened. */
+/**
+ * Starts the HTTP server of the control port. Port 0 selects a free port. Rejects with the system's error when the port
+ * cannot be opened.
+ */
 export function openControlPort(cluster: ControlledCluster, port: number): Promise<HttpServer> {
   const logger = createLogger({
     source: 'control port',
@@ -50,11 +53,11 @@ export function openControlPort(cluster: ControlledCluster, port: number): Promi
     sink: ({ source, message, fields }) =>
       process.stderr.write(`loupe: ${source}: ${message} ${JSON.stringify(fields)}\n`),
   })
-  return openHttpServer({ port, routes: routesFor(cluster), origins: 'none', logger })
+  return openHttpServer({ port, routes: createRoutes(cluster), origins: 'none', logger })
 }
 
-/** Every route returns the cluster's status when its action is complete. */
-function routesFor(cluster: ControlledCluster): HttpRoute[] {
+/** Creates the routes. Each route completes its action, and then responds with the cluster's status. */
+function createRoutes(cluster: ControlledCluster): HttpRoute[] {
   const route = (
     method: HttpRoute['method'],
     path: string,
@@ -66,29 +69,30 @@ function routesFor(cluster: ControlledCluster): HttpRoute[] {
     query,
     handle: async (request) => {
       const details = await withConflictStatus(() => act(request))
-      return jsonReply({ ...details, ...statusOf(cluster) })
+      return jsonReply({ ...details, ...describeClusterStatus(cluster) })
     },
   })
-  const onNode = (
+  const nodeRoute = (
     action: string,
     act: (nodeId: number, request: HttpRequest) => Promise<void> | void,
     query?: readonly string[],
-  ) => route('POST', `/brokers/{id}/${action}`, (request) => act(nodeIdOf(cluster, request), request), query)
+  ) =>
+    route('POST', `/brokers/{id}/${action}`, (request) => act(parseNodeId(cluster, request), request), query)
   return [
     route('GET', '/status', () => {}),
     route('POST', '/brokers', async () => ({ id: await cluster.addBroker() })),
-    route('DELETE', '/brokers/{id}', (request) => removeBroker(cluster, nodeIdOf(cluster, request))),
-    ...NODE_ACTIONS.map((action) => onNode(action, (nodeId) => cluster.act(nodeId, action))),
-    onNode('freeze', (nodeId, request) => freeze(cluster, nodeId, request), ['seconds']),
-    onNode('thaw', (nodeId) => unfreeze(cluster, nodeId)),
-    onNode('slow-disk', (nodeId, { query }) => cluster.slowDisk(nodeId, latencyFrom(query)), ['ms']),
-    onNode('keep', (nodeId) => cancelRemoval(cluster, nodeId)),
-    route('POST', '/partitions', ({ query }) => cluster.cutOff(nodeSetsFrom(cluster, query)), ['nodes']),
+    route('DELETE', '/brokers/{id}', (request) => removeBroker(cluster, parseNodeId(cluster, request))),
+    ...NODE_ACTIONS.map((action) => nodeRoute(action, (nodeId) => cluster.act(nodeId, action))),
+    nodeRoute('freeze', (nodeId, request) => freeze(cluster, nodeId, request), ['seconds']),
+    nodeRoute('thaw', (nodeId) => unfreeze(cluster, nodeId)),
+    nodeRoute('slow-disk', (nodeId, { query }) => cluster.slowDisk(nodeId, parseDiskLatency(query)), ['ms']),
+    nodeRoute('keep', (nodeId) => cancelRemoval(cluster, nodeId)),
+    route('POST', '/partitions', ({ query }) => cluster.cutOff(parseNodeGroups(cluster, query)), ['nodes']),
     route('DELETE', '/partitions', () => cluster.cutOff([])),
   ]
 }
 
-/** Responds with status 409 if the supervisor rejects the action. */
+/** Runs `act`. If the supervisor rejects the action, throws an `HttpError` with status 409. */
 async function withConflictStatus<T>(act: () => Promise<T> | T): Promise<T> {
   try {
     return await act()
@@ -98,7 +102,7 @@ async function withConflictStatus<T>(act: () => Promise<T> | T): Promise<T> {
   }
 }
 
-function nodeIdOf(cluster: ControlledCluster, request: HttpRequest): number {
+function parseNodeId(cluster: ControlledCluster, request: HttpRequest): number {
   const text = request.param('id')
   const nodeId = /^\d{1,9}$/.test(text) ? Number(text) : null
   if (nodeId === null || !cluster.hasNode(nodeId)) throw new HttpError(404, `Node ${text} does not exist.`)
@@ -120,7 +124,7 @@ function cancelRemoval(cluster: ControlledCluster, nodeId: number): void {
 
 function freeze(cluster: ControlledCluster, nodeId: number, { query }: HttpRequest): void {
   const seconds = query.get('seconds')
-  if (seconds !== null && !isSeconds(seconds)) {
+  if (seconds !== null && !isValidFreezeSeconds(seconds)) {
     const range = `a whole number from 1 to ${MAX_FREEZE_SECONDS}`
     throw new HttpError(400, `seconds must be ${range}, not "${seconds}".`)
   }
@@ -139,7 +143,7 @@ async function unfreeze(cluster: ControlledCluster, nodeId: number): Promise<voi
   await cluster.act(nodeId, 'unfreeze')
 }
 
-function latencyFrom(query: URLSearchParams): number {
+function parseDiskLatency(query: URLSearchParams): number {
   const ms = query.get('ms') ?? ''
   if (/^\d{1,5}$/.test(ms) && Number(ms) <= MAX_DISK_LATENCY_MS) return Number(ms)
   const range = `a whole number from 0 (full speed) to ${MAX_DISK_LATENCY_MS}`
@@ -148,34 +152,35 @@ function latencyFrom(query: URLSearchParams): number {
 
 /** Returns the state of a node. A killed node has the state `killed` instead of `stopped`. */
 function stateOf(cluster: ControlledCluster, nodeId: number): string {
-  const node = cluster.nodes.find((each) => each.nodeId === nodeId)
+  const node = cluster.nodes.find((candidate) => candidate.nodeId === nodeId)
   return node?.state === 'stopped' && node.isKilled ? 'killed' : `${node?.state}`
 }
 
 /**
- * `?nodes=1,2` disconnects these nodes from all others. Several `nodes` parameters disconnect the groups from each
- * other.
+ * Parses the node groups of a simulated network partition. A single parameter such as `?nodes=1,2` isolates the listed
+ * nodes from all other nodes. If there are several `nodes` parameters, each is a group that is isolated from the other
+ * groups.
  */
-function nodeSetsFrom(cluster: ControlledCluster, query: URLSearchParams): number[][] {
+function parseNodeGroups(cluster: ControlledCluster, query: URLSearchParams): number[][] {
   const groups = query.getAll('nodes').map((text) => {
     if (!/^\d{1,9}(,\d{1,9})*$/.test(text)) {
       throw new HttpError(400, `nodes must be a list of ids such as 1,2, not "${text}".`)
     }
     return text.split(',').map(Number)
   })
-  const [only] = groups
-  if (only === undefined) {
+  const [firstGroup] = groups
+  if (firstGroup === undefined) {
     throw new HttpError(400, 'Name the nodes to cut off: ?nodes=1,2, or ?nodes=1&nodes=2,3.')
   }
   if (groups.length > 1) return groups
-  return [only, cluster.nodes.map(({ nodeId }) => nodeId).filter((id) => !only.includes(id))]
+  return [firstGroup, cluster.nodes.map(({ nodeId }) => nodeId).filter((id) => !firstGroup.includes(id))]
 }
 
-function isSeconds(text: string): boolean {
+function isValidFreezeSeconds(text: string): boolean {
   return /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_FREEZE_SECONDS
 }
 
-function statusOf(cluster: ControlledCluster) {
+function describeClusterStatus(cluster: ControlledCluster) {
   const leader = cluster.quorumLeader
   return {
     state: cluster.state,
@@ -194,7 +199,7 @@ function statusOf(cluster: ControlledCluster) {
       dataDir: cluster.directory.nodeDirectory(node.nodeId),
       error: node.error,
       diskLatencyMs: cluster.faults.diskLatencyMsOf(node.nodeId),
-      cutFrom: cluster.faults.cutFrom(node.nodeId),
+      cutFrom: cluster.faults.unreachableNodesOf(node.nodeId),
     })),
     partitions: cluster.faults.groups,
     removal: cluster.removal,

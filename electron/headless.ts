@@ -7,22 +7,22 @@ import { APP_HELP, type AppFlags, parseAppFlags } from './app-flags.ts'
 import { createApp } from './compose.ts'
 import { type HttpHost, openHttpHost } from './host/http-host.ts'
 import { onStopRequest } from './lifetime.ts'
-import { USAGE_EXIT_CODE, UsageError, usageLine } from './options.ts'
+import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { APP_ROOT } from './platform/app-root.ts'
 import { claimDataDirectory } from './platform/data-directory.ts'
 import { createHeadlessPlatform, openInBrowser } from './platform/headless/headless-platform.ts'
 import { openAppLogger } from './platform/log-file.ts'
 import { readVersion } from './platform/version.ts'
 
-/** The built UI. */
-const PAGE_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
+/** The directory that contains the built UI files. */
+const UI_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
 
 async function main(flags: AppFlags): Promise<void> {
   if (flags.isHelp || flags.isVersion) {
     process.stdout.write(flags.isHelp ? APP_HELP : `${readVersion()}\n`)
     return
   }
-  const release = claimDataDirectory(flags.dataDirectory)
+  const releaseDataDirectory = claimDataDirectory(flags.dataDirectory)
   if (flags.notice !== null) printNotice(flags.notice)
   const logger = openAppLogger(flags.dataDirectory, () => systemRuntime.clock.nowMs())
   const app = await createApp({
@@ -39,11 +39,11 @@ async function main(flags: AppFlags): Promise<void> {
       services: app.services,
       logger: logger.child('host'),
       port: flags.port,
-      pageDirectory: PAGE_DIRECTORY,
+      staticDirectory: UI_DIRECTORY,
     })
   } catch (error) {
     await app.dispose()
-    release()
+    releaseDataDirectory()
     fail(
       `The port ${flags.port} cannot be opened (${describeError(error)}). Choose another port with --port.`,
     )
@@ -55,11 +55,11 @@ async function main(flags: AppFlags): Promise<void> {
     isStopping = true
     await host.close()
     await app.dispose()
-    release()
+    releaseDataDirectory()
     process.exit(0)
   }
   onStopRequest(() => void stop())
-  await app.serveTerminal()
+  await app.openSqlEndpoint()
   process.stdout.write(`Loupe is ready at ${host.url}\n`)
   void app.startLocalCluster()
   if (!flags.isHeadless && !(await openInBrowser(host.url))) {
@@ -79,7 +79,7 @@ function fail(message: string, exitCode = 1): void {
 try {
   await main(parseAppFlags(process.argv.slice(2)))
 } catch (error) {
-  if (error instanceof UsageError) fail(usageLine(error), USAGE_EXIT_CODE)
+  if (error instanceof UsageError) fail(formatUsageError(error), USAGE_EXIT_CODE)
   else if (error instanceof DataDirectoryError) fail(error.message)
   else if (error instanceof Error && 'code' in error) fail(`Loupe cannot start: ${error.message}`)
   else throw error

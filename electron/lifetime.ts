@@ -1,7 +1,8 @@
 /** Detects when a command must stop: after a signal, or when its parent process has ended. */
 
 /**
- * Calls `stop` for each signal. It can be called twice for one Ctrl-C, because both the terminal and npm send a signal.
+ * Calls `stop` on every SIGINT, SIGTERM or SIGHUP, and when the parent process exits. `stop` can be called twice for
+ * one Ctrl-C, because both the terminal and npm send a signal.
  */
 export function onStopRequest(stop: () => void): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, stop)

@@ -3,11 +3,11 @@ import path from 'node:path'
 import { app, type BrowserWindow, dialog, Menu } from 'electron'
 import { DataDirectoryError, systemRuntime } from '#broker'
 import { contract } from '#contract'
-import { APP_HELP, type AppFlags, ownArguments, parseAppFlags } from './app-flags.ts'
+import { APP_HELP, type AppFlags, extractLoupeArguments, parseAppFlags } from './app-flags.ts'
 import { type App, createApp } from './compose.ts'
 import { serveWindows } from './host/ipc-host.ts'
 import { onParentExit } from './lifetime.ts'
-import { START_FAILED_EXIT_CODE, USAGE_EXIT_CODE, UsageError, usageLine } from './options.ts'
+import { formatUsageError, START_FAILED_EXIT_CODE, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { APP_ROOT } from './platform/app-root.ts'
 import { claimDataDirectory } from './platform/data-directory.ts'
 import { createElectronPlatform } from './platform/electron/electron-platform.ts'
@@ -16,10 +16,10 @@ import { readVersion } from './platform/version.ts'
 import { openMainWindow } from './window/main-window.ts'
 import { isPageUrl, servePageFiles } from './window/page-files.ts'
 
-const PAGE_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
+const UI_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
 const PRELOAD_PATH = path.join(APP_ROOT, 'dist', 'preload', 'preload.cjs')
 
-/** Progress of the shutdown. The app quits after `disposed`. */
+/** Progress of the shutdown. The app quits only when the state is `disposed`. */
 type ShutdownState = 'no' | 'disposing' | 'disposed'
 
 function start(flags: AppFlags): void {
@@ -29,8 +29,8 @@ function start(flags: AppFlags): void {
     return
   }
   app.setPath('userData', flags.dataDirectory)
-  const release = claimOrFocus(flags.dataDirectory)
-  if (release === null) {
+  const releaseDataDirectory = lockDirectoryOrFocusOwner(flags.dataDirectory)
+  if (releaseDataDirectory === null) {
     printNotice('Loupe is already running. Its window is now in front.')
     app.quit()
     return
@@ -38,38 +38,38 @@ function start(flags: AppFlags): void {
   const logger = openAppLogger(flags.dataDirectory, () => systemRuntime.clock.nowMs())
   let window: BrowserWindow | null = null
   let loupe: App | null = null
-  let shutdown: ShutdownState = 'no'
-  const show = () => {
+  let shutdownState: ShutdownState = 'no'
+  const showWindow = () => {
     if (window === null) {
       window = openMainWindow({
         preloadPath: PRELOAD_PATH,
-        pageDirectory: PAGE_DIRECTORY,
+        staticDirectory: UI_DIRECTORY,
         dataDirectory: flags.dataDirectory,
       })
       window.on('closed', () => (window = null))
     } else if (window.isMinimized()) window.restore()
     window.focus()
   }
-  app.on('second-instance', show)
-  app.on('activate', show)
+  app.on('second-instance', showWindow)
+  app.on('activate', showWindow)
   app.on('window-all-closed', () => {
     if (process.platform !== 'darwin') app.quit()
   })
   app.on('before-quit', (event) => {
-    if (shutdown === 'disposed') return
+    if (shutdownState === 'disposed') return
     event.preventDefault()
-    if (shutdown === 'disposing') return // the shutdown has already started
-    shutdown = 'disposing'
+    if (shutdownState === 'disposing') return // the shutdown has already started
+    shutdownState = 'disposing'
     void (loupe?.dispose() ?? Promise.resolve()).finally(() => {
-      release()
-      shutdown = 'disposed'
+      releaseDataDirectory()
+      shutdownState = 'disposed'
       app.quit()
     })
   })
   onParentExit(() => app.quit())
   void app.whenReady().then(async () => {
     if (process.platform !== 'darwin') Menu.setApplicationMenu(null)
-    servePageFiles(PAGE_DIRECTORY)
+    servePageFiles(UI_DIRECTORY)
     loupe = await createApp({
       platform: createElectronPlatform(flags.dataDirectory),
       logger,
@@ -81,30 +81,30 @@ function start(flags: AppFlags): void {
       contract,
       services: loupe.services,
       logger: logger.child('host'),
-      isTrustedUrl: (url) => isPageUrl(url, PAGE_DIRECTORY),
+      isTrustedUrl: (url) => isPageUrl(url, UI_DIRECTORY),
     })
-    show()
-    void loupe.serveTerminal()
+    showWindow()
+    void loupe.openSqlEndpoint()
     void loupe.startLocalCluster()
   })
 }
 
 /**
- * Locks the data directory. If another window of the app uses the directory, moves that window to the front and
- * returns null.
+ * Locks the data directory. If another Electron instance of the app uses the directory, focuses the window of that
+ * instance and returns null.
  * @throws DataDirectoryError if the directory cannot be locked, for example because a headless instance holds the lock.
  */
-function claimOrFocus(dataDirectory: string): (() => void) | null {
-  let release: () => void
+function lockDirectoryOrFocusOwner(dataDirectory: string): (() => void) | null {
+  let releaseDataDirectory: () => void
   try {
-    release = claimDataDirectory(dataDirectory)
+    releaseDataDirectory = claimDataDirectory(dataDirectory)
   } catch (error) {
     const isLocked = error instanceof DataDirectoryError && error.code === 'LOCKED'
     if (isLocked && !app.requestSingleInstanceLock()) return null
     throw error
   }
-  if (app.requestSingleInstanceLock()) return release
-  release()
+  if (app.requestSingleInstanceLock()) return releaseDataDirectory
+  releaseDataDirectory()
   return null
 }
 
@@ -113,10 +113,10 @@ function printNotice(line: string): void {
 }
 
 try {
-  start(parseAppFlags(ownArguments(process.argv, app.isPackaged)))
+  start(parseAppFlags(extractLoupeArguments(process.argv, app.isPackaged)))
 } catch (error) {
   if (error instanceof UsageError) {
-    printNotice(usageLine(error))
+    printNotice(formatUsageError(error))
     app.exit(USAGE_EXIT_CODE)
   } else if (error instanceof DataDirectoryError) {
     // A packaged app may have no terminal, so it shows the error in a dialog.

@@ -1,4 +1,4 @@
-/** Command-line options: parsed by Node and checked here. */
+/** Parses command-line options with Node's `parseArgs` and validates their values. */
 import path from 'node:path'
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { asSentence } from './services/sentence.ts'
@@ -7,8 +7,8 @@ import { asSentence } from './services/sentence.ts'
 export const USAGE_EXIT_CODE = 2
 
 /**
- * Tells `npm start` that Electron works, but the app could not start and has printed the reason. `npm start` then exits
- * with 1.
+ * Exit code for a failed start that is not caused by Electron. The app has already printed the reason. `npm start` then
+ * exits with 1.
  */
 export const START_FAILED_EXIT_CODE = 3
 
@@ -32,8 +32,8 @@ export function parseOptions<T extends NonNullable<ParseArgsConfig['options']>>(
   }
 }
 
-/** Returns the message in one line. Some messages of Node's parser have several lines. */
-export function usageLine({ message }: UsageError): string {
+/** Formats a usage error as a single line. Some messages from `parseArgs` have several lines. */
+export function formatUsageError({ message }: UsageError): string {
   return `${asSentence(message.replace(/\s*\n\s*/g, ' '))} --help shows the flags.`
 }
 
@@ -42,7 +42,7 @@ export function integerOption(text: string, limits: IntegerLimits): number {
   const value = Number(text)
   if (!/^\d+$/.test(text) || value < limits.min || value > limits.max) {
     const range = `${limits.min} to ${limits.max}${limits.condition ?? ''}`
-    throw new UsageError(`--${limits.name} takes a whole number from ${range}, not "${text}".`)
+    throw new UsageError(`--${limits.name} expects a whole number from ${range}, not "${text}".`)
   }
   return value
 }
@@ -67,11 +67,12 @@ export function firstPortOption(text: string, brokerCount: number): number {
 }
 
 /**
- * Returns the absolute path of `--data-dir`, or `fallback` if the option is missing. @throws UsageError for an empty
- * path.
+ * Returns the absolute path of `--data-dir`, or of `fallback()` if the option is missing. @throws UsageError for an
+ * empty path.
  */
 export function dataDirectoryOption(text: string | undefined, fallback: () => string): string {
-  // An empty path would be the current directory. The usual cause is a shell variable that is not set.
-  if (text?.trim() === '') throw new UsageError(`--data-dir takes a directory, not "${text}".`)
+  // Reject an empty path, which would resolve to the current directory. It usually comes from a shell variable that is
+  // not set.
+  if (text?.trim() === '') throw new UsageError(`--data-dir expects a directory, not "${text}".`)
   return path.resolve(text ?? fallback())
 }

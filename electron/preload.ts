@@ -1,4 +1,7 @@
-/** Passes one MessagePort to the UI for each request. The UI has no other access to Electron. */
+/**
+ * The preload script. It passes a new `MessagePort` to the UI each time the UI requests a connection. The UI has no
+ * other access to Electron.
+ */
 import { contextBridge, ipcRenderer } from 'electron'
 
 const CONNECT_CHANNEL = 'loupe:connect'

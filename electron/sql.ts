@@ -1,6 +1,6 @@
 /** `npm run sql`: runs one query and prints the result. */
 import { onStopRequest } from './lifetime.ts'
-import { USAGE_EXIT_CODE, UsageError, usageLine } from './options.ts'
+import { formatUsageError, USAGE_EXIT_CODE, UsageError } from './options.ts'
 import { type LocalAddress, readLocalAddress } from './platform/local-address.ts'
 import { parseSqlFlags, SQL_HELP, type SqlFlags } from './terminal/sql-flags.ts'
 import { runInApp } from './terminal/sql-port.ts'
@@ -13,35 +13,39 @@ const DEFAULT_ADDRESS = { bootstrapServers: '127.0.0.1:9092', schemaRegistry: 'h
 async function main(): Promise<number> {
   const flags = parseSqlFlags(process.argv.slice(2))
   if (flags === 'help') return print(SQL_HELP).then(() => 0)
-  const stop = new AbortController()
-  onStopRequest(() => stop.abort())
-  process.stdout.on('error', () => stop.abort()) // for example, `head` has closed the pipe
+  const abortController = new AbortController()
+  onStopRequest(() => abortController.abort())
+  process.stdout.on('error', () => abortController.abort()) // For example, the output is piped to `head`, which has exited.
   let exitCode = 1
-  for await (const output of run(flags, stop.signal)) {
+  for await (const output of runQuery(flags, abortController.signal)) {
     if (output.stdout !== undefined) await print(output.stdout)
     if (output.notice !== undefined) printNotice(output.notice)
     exitCode = output.exitCode ?? exitCode
   }
-  return stop.signal.aborted ? STOPPED_EXIT_CODE : exitCode
+  return abortController.signal.aborted ? STOPPED_EXIT_CODE : exitCode
 }
 
-async function* run(flags: SqlFlags, signal: AbortSignal): AsyncGenerator<TerminalOutput> {
+async function* runQuery(flags: SqlFlags, signal: AbortSignal): AsyncGenerator<TerminalOutput> {
   const { address, dataDirectory } = flags
   // npm changes the working directory and saves the original one in INIT_CWD.
-  const query = TerminalQuery.safeParse({ ...flags, filesFolder: process.env['INIT_CWD'] ?? process.cwd() })
-  if (!query.success) throw new UsageError(query.error.issues[0]?.message ?? '')
-  const local = readLocalAddress(dataDirectory)
-  const isLocal =
+  const parsedQuery = TerminalQuery.safeParse({
+    ...flags,
+    filesFolder: process.env['INIT_CWD'] ?? process.cwd(),
+  })
+  if (!parsedQuery.success) throw new UsageError(parsedQuery.error.issues[0]?.message ?? '')
+  const localAddress = readLocalAddress(dataDirectory)
+  const isLocalCluster =
     address?.schemaRegistry === null &&
     address.bootstrapServers
       .split(',')
       .every((server) =>
-        local?.bootstrapServers.split(',').includes(server.replace(/^localhost:/, '127.0.0.1:')),
+        localAddress?.bootstrapServers.split(',').includes(server.replace(/^localhost:/, '127.0.0.1:')),
       )
-  const target: LocalAddress = (isLocal ? null : address) ?? local ?? DEFAULT_ADDRESS
-  if (target.sqlPort !== undefined) return yield* runInApp(query.data, { ...target.sqlPort, signal })
-  const { runWithoutApp } = await import('./terminal/run-without-app.ts') // loads all services
-  yield* runWithoutApp(query.data, { address: target, dataDirectory, signal })
+  const clusterAddress: LocalAddress = (isLocalCluster ? null : address) ?? localAddress ?? DEFAULT_ADDRESS
+  if (clusterAddress.sqlPort !== undefined)
+    return yield* runInApp(parsedQuery.data, { ...clusterAddress.sqlPort, signal })
+  const { runWithoutApp } = await import('./terminal/run-without-app.ts') // Imported lazily, because it loads all services.
+  yield* runWithoutApp(parsedQuery.data, { address: clusterAddress, dataDirectory, signal })
 }
 
 /** Resolves when the text is written, so that a slow reader applies backpressure. */
@@ -57,7 +61,7 @@ main().then(
   (code) => process.exit(code),
   (error: unknown) => {
     if (!(error instanceof UsageError)) throw error
-    printNotice(usageLine(error))
+    printNotice(formatUsageError(error))
     process.exit(USAGE_EXIT_CODE)
   },
 )

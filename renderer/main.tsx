@@ -6,10 +6,10 @@ import { createMessagePortTransport, readPreload, receivePort } from './bridge/m
 import { openWebSocketTransport, socketUrl, takeToken } from './bridge/websocket-transport.ts'
 
 const root = document.getElementById('root')
-if (root !== null) createRoot(root).render(<App link={chooseLink()} />)
+if (root !== null) createRoot(root).render(<App connection={connectToBackend()} />)
 
 /** In Electron, the UI receives a message port. In a browser, it connects to the host that served the UI. */
-function chooseLink(): BackendConnection {
+function connectToBackend(): BackendConnection {
   if (readPreload(window) !== null) {
     document.documentElement.dataset['host'] = 'electron'
     return createBackendConnection(async () => createMessagePortTransport(await receivePort(window)))

@@ -17,18 +17,18 @@ const { values, positionals } = parseArgs({
   options: { record: { type: 'boolean', default: false } },
   allowPositionals: true,
 })
-const benchmarkName = positionals[0] ?? ''
+const nameFilter = positionals[0] ?? ''
 const machine = `${os.platform()}-${os.arch()} ${os.cpus().length}×${os.cpus()[0]?.model.trim() ?? 'unknown'}`
 const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: folder, encoding: 'utf8' }).trim()
 
 for (const name of fs
   .readdirSync(folder)
-  .filter((file) => file.endsWith('.bench.ts') && file.includes(benchmarkName))) {
+  .filter((file) => file.endsWith('.bench.ts') && file.includes(nameFilter))) {
   const bench = (await import(path.join(folder, name))) as { run(): Promise<readonly Metric[] | null> } // every benchmark exports `run`
   process.stdout.write(`\n${name}\n`)
   const metrics = await bench.run()
   if (metrics === null) {
-    process.stdout.write('  SKIPPED: a program that it needs is not installed\n')
+    process.stdout.write('  SKIPPED: this benchmark needs a program that is not installed\n')
     continue
   }
   const section = path.basename(name, '.bench.ts')
@@ -39,7 +39,7 @@ for (const name of fs
   }
   for (const { metric, unit, value } of metrics) {
     process.stdout.write(`  ${metric.padEnd(70)} ${value.toFixed(value < 10 ? 2 : 0).padStart(10)} ${unit}\n`)
-    const line = {
+    const historyEntry = {
       commit,
       date: new Date().toISOString(),
       machine,
@@ -47,6 +47,7 @@ for (const name of fs
       unit,
       value: Number(value.toFixed(3)),
     }
-    if (values.record) fs.appendFileSync(path.join(folder, 'history.jsonl'), `${JSON.stringify(line)}\n`)
+    if (values.record)
+      fs.appendFileSync(path.join(folder, 'history.jsonl'), `${JSON.stringify(historyEntry)}\n`)
   }
 }

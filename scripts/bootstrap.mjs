@@ -1,5 +1,6 @@
 // Runs before every command: installs missing packages, builds outdated bundles, and starts the command with the Node
-// binary in node_modules. This file is plain JavaScript, because it runs with the installed Node (20 or newer).
+// binary in node_modules. This file is plain JavaScript, because it runs with the system's Node, which can be as old as
+// Node 20.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
@@ -29,21 +30,21 @@ const COMMANDS = {
 
 const SOURCE_FOLDERS = ['contract', 'broker', 'electron', 'renderer', 'resources']
 const SOURCE_FILES = ['package.json', 'vite.main.config.ts', 'vite.renderer.config.ts', 'scripts/entries.ts']
-const OLDEST_NODE_MAJOR = 20
-const OWN_NODE_MAJOR = 22
+const MIN_SYSTEM_NODE_MAJOR = 20
+const MIN_RUNTIME_NODE_MAJOR = 22
 
 const [command = '', ...args] = process.argv.slice(2)
 const commandOptions = COMMANDS[command]
 if (commandOptions === undefined)
   fail(`Unknown command "${command}". Use one of ${Object.keys(COMMANDS).join(', ')}.`)
-if (major(process.versions.node) < OLDEST_NODE_MAJOR) {
-  fail(`Loupe needs Node ${OLDEST_NODE_MAJOR} or newer. This is Node ${process.versions.node}.`)
+if (major(process.versions.node) < MIN_SYSTEM_NODE_MAJOR) {
+  fail(`Loupe needs Node ${MIN_SYSTEM_NODE_MAJOR} or newer. This is Node ${process.versions.node}.`)
 }
 
 install()
 const node = findNode()
 if (commandOptions.needsBuild) build()
-if (commandOptions.script !== undefined) run()
+if (commandOptions.script !== undefined) runScript()
 
 function install() {
   const lock = readIfExists(path.join(root, 'package-lock.json')) ?? ''
@@ -64,14 +65,14 @@ function install() {
   if (result.status !== 0)
     fail('npm ci failed. The reason is above. The first start needs access to a package registry.')
   fs.writeFileSync(installStamp, expected)
-  printNotice(`Packages installed in ${seconds(startedAt)}.`)
+  printNotice(`Packages installed in ${formatElapsedTime(startedAt)}.`)
 }
 
-/** True when node_modules has every package of the lock file in the right version. */
+/** True if node_modules contains every required package of the lock file, in the locked version. */
 function isAlreadyInstalled(lock) {
-  const record = readIfExists(path.join(modules, '.package-lock.json'))
-  if (record === null) return false
-  const installedPackages = JSON.parse(record).packages ?? {}
+  const installedLock = readIfExists(path.join(modules, '.package-lock.json'))
+  if (installedLock === null) return false
+  const installedPackages = JSON.parse(installedLock).packages ?? {}
   const expected = Object.entries(JSON.parse(lock).packages ?? {}).filter(
     ([name, entry]) => name !== '' && !entry.optional,
   )
@@ -79,7 +80,7 @@ function isAlreadyInstalled(lock) {
 }
 
 /**
- * Returns the Node executable of node_modules if it runs on this machine. Otherwise, returns the Node
+ * Returns the Node executable in node_modules if it runs on this machine. Otherwise, returns the Node
  * executable of this process.
  */
 function findNode() {
@@ -97,15 +98,15 @@ function findNode() {
       if (fs.existsSync(candidate) && spawnSync(candidate, ['--version']).status === 0) return candidate
     }
   }
-  if (major(process.versions.node) >= OWN_NODE_MAJOR) return process.execPath
+  if (major(process.versions.node) >= MIN_RUNTIME_NODE_MAJOR) return process.execPath
   return fail(
-    `Install Node ${OWN_NODE_MAJOR} or newer. This is Node ${process.versions.node}, and no npm package contains Node ${OWN_NODE_MAJOR} for this machine.`,
+    `Install Node ${MIN_RUNTIME_NODE_MAJOR} or newer. This is Node ${process.versions.node}, and no npm package contains Node ${MIN_RUNTIME_NODE_MAJOR} for this machine.`,
   )
 }
 
 function build() {
-  const expected = digestOf(
-    SOURCE_FILES.map((file) => path.join(root, file)).concat(SOURCE_FOLDERS.flatMap(filesBelow)),
+  const expected = hashFileMetadata(
+    SOURCE_FILES.map((file) => path.join(root, file)).concat(SOURCE_FOLDERS.flatMap(listSourceFiles)),
   )
   if (readIfExists(buildStamp) === expected) return
   const startedAt = Date.now()
@@ -114,10 +115,10 @@ function build() {
   if (result.status !== 0) fail('The build failed. The reason is above.')
   fs.mkdirSync(path.dirname(buildStamp), { recursive: true })
   fs.writeFileSync(buildStamp, expected)
-  printNotice(`Built in ${seconds(startedAt)}.`)
+  printNotice(`Built in ${formatElapsedTime(startedAt)}.`)
 }
 
-function run() {
+function runScript() {
   runProgram(node, [...(commandOptions.nodeFlags ?? []), commandOptions.script, ...args], {
     cwd: root,
     env: {
@@ -129,7 +130,7 @@ function run() {
 }
 
 /** Hashes only the paths, sizes and modification times. This is ten times faster than reading the files. */
-function digestOf(files) {
+function hashFileMetadata(files) {
   const hash = createHash('sha256')
   for (const file of files) {
     const stats = fs.statSync(file, { throwIfNoEntry: false })
@@ -138,7 +139,7 @@ function digestOf(files) {
   return hash.digest('hex')
 }
 
-function filesBelow(folder) {
+function listSourceFiles(folder) {
   return fs
     .readdirSync(path.join(root, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !/[.]test[.]tsx?$/.test(entry.name))
@@ -158,7 +159,7 @@ function major(version) {
   return Number(version.split('.')[0])
 }
 
-function seconds(startedAt) {
+function formatElapsedTime(startedAt) {
   return `${((Date.now() - startedAt) / 1000).toFixed(1)} s`
 }
 

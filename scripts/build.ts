@@ -6,7 +6,7 @@ import { preloadEntry } from './entries.ts'
 import { root, runCommand } from './steps.ts'
 
 fs.rmSync(path.join(root, 'dist', 'types'), { recursive: true, force: true })
-const types = runCommand(['tsc', '-p', 'broker/tsconfig.library.json'])
+const typesBuild = runCommand(['tsc', '-p', 'broker/tsconfig.library.json'])
 await build({ configFile: 'vite.renderer.config.ts', logLevel: 'warn' })
 await build({ configFile: 'vite.main.config.ts', logLevel: 'warn' })
 await build({
@@ -20,4 +20,4 @@ await build({
     rolldownOptions: { external: ['electron'] },
   },
 })
-if (!(await types)) process.exitCode = 1
+if (!(await typesBuild)) process.exitCode = 1

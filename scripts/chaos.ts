@@ -20,15 +20,15 @@ const { values } = parseArgs({
 })
 
 const plan = {
-  seconds: numberOf('seconds', values.seconds),
-  killEveryMs: numberOf('every', values.every),
-  seed: numberOf('seed', values.seed),
-  isolation: oneOf('isolation', values.isolation, ['process', 'thread']),
-  victims: oneOf('victims', values.victims, ['brokers', 'all']),
+  seconds: parsePositiveNumber('seconds', values.seconds),
+  killEveryMs: parsePositiveNumber('every', values.every),
+  seed: parsePositiveNumber('seed', values.seed),
+  isolation: parseChoice('isolation', values.isolation, ['process', 'thread']),
+  victims: parseChoice('victims', values.victims, ['brokers', 'all']),
   onProgress: (line: string) => process.stdout.write(`${line}\n`),
 }
 const workloads = { produce, copy, transactions }
-const workload = oneOf('workload', values.workload, ['produce', 'copy', 'transactions'])
+const workload = parseChoice('workload', values.workload, ['produce', 'copy', 'transactions'])
 process.stdout.write(`seed ${plan.seed}\n`)
 const hasPassed = await workloads[workload]()
 process.stdout.write(hasPassed ? 'ok\n' : 'FAILED\n')
@@ -37,10 +37,10 @@ process.exitCode = hasPassed ? 0 : 1
 async function produce(): Promise<boolean> {
   const outcome = await runProduceWorkload(plan)
   process.stdout.write(`${JSON.stringify(outcome, null, 2)}\n`)
-  const { acknowledgedCount, lostCount, duplicateCount, outOfOrder, replicas } = outcome
+  const { acknowledgedCount, lostCount, duplicateCount, outOfOrderCount, replicas } = outcome
   return (
     acknowledgedCount > 0 &&
-    lostCount + duplicateCount + outOfOrder + replicas.differentPartitions.length === 0
+    lostCount + duplicateCount + outOfOrderCount + replicas.differentPartitions.length === 0
   )
 }
 
@@ -61,13 +61,17 @@ async function transactions(): Promise<boolean> {
   return outcome.records > 0 && outcome.differences.length + outcome.replicas.differentPartitions.length === 0
 }
 
-function numberOf(name: string, text: string): number {
+function parsePositiveNumber(name: string, text: string): number {
   const value = Number(text)
   if (!Number.isFinite(value) || value <= 0) exitWithUsageError(`--${name} must be a number above 0`)
   return value
 }
 
-function oneOf<const Choice extends string>(name: string, text: string, choices: readonly Choice[]): Choice {
+function parseChoice<const Choice extends string>(
+  name: string,
+  text: string,
+  choices: readonly Choice[],
+): Choice {
   const choice = choices.find((allowedValue) => allowedValue === text)
   return choice ?? exitWithUsageError(`--${name} must be one of ${choices.join(', ')}`)
 }

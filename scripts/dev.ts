@@ -1,6 +1,6 @@
 /**
- * `npm run dev`: the UI with hot reload and the real services. The back end runs from source and restarts after a
- * change. Vite serves the UI and forwards its WebSocket.
+ * `npm run dev`: serves the UI with hot reload, connected to the real back-end services. The back end runs from source
+ * and restarts after a change. Vite serves the UI and proxies the WebSocket connection to the back end.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import fs from 'node:fs'
@@ -9,9 +9,9 @@ import { createServer } from 'vite'
 import { onStopRequest } from '../electron/lifetime.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
-const READY = /http:\/\/127\.0\.0\.1:(\d+)\/#token=(\S+)/
+const READY_URL_PATTERN = /http:\/\/127\.0\.0\.1:(\d+)\/#token=(\S+)/
 
-/** Debounces restarts: several file changes within this time cause only one. */
+/** Debounces restarts: several file changes within this time cause only one restart. */
 const RESTART_DELAY_MS = 300
 
 const WATCHED_FOLDERS = ['contract', 'broker', 'electron', 'resources'] as const
@@ -19,17 +19,17 @@ const WATCHED_FOLDERS = ['contract', 'broker', 'electron', 'resources'] as const
 let backEnd: ChildProcess | null = null
 let isStopping = false
 
-const first = await startBackEnd()
+const initialEndpoint = await startBackEnd()
 const server = await createServer({
   configFile: path.join(root, 'vite.renderer.config.ts'),
   server: {
     host: '127.0.0.1',
-    proxy: { '/rpc': { target: `http://127.0.0.1:${first.port}`, ws: true, changeOrigin: false } },
+    proxy: { '/rpc': { target: `http://127.0.0.1:${initialEndpoint.port}`, ws: true, changeOrigin: false } },
   },
 })
 await server.listen()
 const address = server.resolvedUrls?.local[0] ?? ''
-process.stdout.write(`loupe: page with hot reload at ${address}#token=${first.token}\n`)
+process.stdout.write(`loupe: page with hot reload at ${address}#token=${initialEndpoint.token}\n`)
 watchSources()
 
 onStopRequest(() => {
@@ -43,17 +43,17 @@ function startBackEnd(port = 0): Promise<{ readonly port: string; readonly token
   const child = spawn(
     process.execPath,
     [path.join(root, 'electron/headless.ts'), '--headless', `--port=${port}`, ...process.argv.slice(2)],
-    // When this process ends for any reason, the channel closes and the back end stops.
+    // When this process exits for any reason, the IPC channel closes and the back end stops.
     { cwd: root, stdio: ['ignore', 'pipe', 'inherit', 'ipc'] },
   )
   backEnd = child
   return new Promise((resolve, reject) => {
     child.stdout?.on('data', (chunk) => {
-      const [, reportedPort, token] = READY.exec(String(chunk)) ?? []
+      const [, reportedPort, token] = READY_URL_PATTERN.exec(String(chunk)) ?? []
       if (reportedPort !== undefined && token !== undefined) resolve({ port: reportedPort, token })
     })
     child.on('exit', (code) => {
-      if (!isStopping) reject(new TypeError(`the back end ended with code ${code}`))
+      if (!isStopping) reject(new TypeError(`the back end exited with code ${code}`))
     })
   })
 }
@@ -69,8 +69,8 @@ function watchSources(): void {
   }
 }
 
-async function restart(cause: string): Promise<void> {
-  process.stdout.write(`loupe: ${cause} changed, restarting the back end\n`)
+async function restart(changedFile: string): Promise<void> {
+  process.stdout.write(`loupe: ${changedFile} changed, restarting the back end\n`)
   const previousBackEnd = backEnd
   if (previousBackEnd !== null) {
     previousBackEnd.removeAllListeners('exit')
@@ -79,8 +79,8 @@ async function restart(cause: string): Promise<void> {
     await whenExited
   }
   try {
-    const next = await startBackEnd(Number(first.port))
-    process.stdout.write(`loupe: reload with ${address}#token=${next.token}\n`)
+    const newEndpoint = await startBackEnd(Number(initialEndpoint.port))
+    process.stdout.write(`loupe: reload with ${address}#token=${newEndpoint.token}\n`)
   } catch (error) {
     process.stdout.write(
       `loupe: ${error instanceof Error ? error.message : String(error)}; waiting for the next change\n`,

@@ -19,6 +19,6 @@ const { isOk } = await runStep('end to end', ['playwright', 'test', '--reporter=
   ...(chromium.path === null ? {} : { LOUPE_CHROMIUM: chromium.path }),
   ...(electron.path === null
     ? {}
-    : { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.display }),
+    : { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.xvfbPath }),
 })
 process.exitCode = isOk ? 0 : 1

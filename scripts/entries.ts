@@ -1,6 +1,6 @@
 import { workerEntries } from '../broker/cluster/worker-entries.ts'
 
-/** The bundles of the back end, with names and source files. */
+/** Maps the name of each back-end bundle to its entry file. */
 export const entries = {
   main: 'electron/main.ts',
   headless: 'electron/headless.ts',
@@ -13,7 +13,7 @@ export const entries = {
 /** Bundled separately: the preload script of a sandboxed window must be CommonJS. */
 export const preloadEntry = 'electron/preload.ts'
 
-/** Packages that are not bundled, because they contain native code, load files at run time, or load on first use. */
+/** Packages that are not bundled, because they contain native code, load files at run time, or are imported lazily. */
 export const externalPackages = [
   'electron',
   '@node-rs/crc32',

@@ -7,7 +7,7 @@ import type { Generation } from './generate-files.ts'
 
 /** Generates docs/reference/configs.md from the definitions in broker/config. */
 
-/** The generator, as `scripts/generate.ts` runs it. */
+/** The entry point that `scripts/generate.ts` calls. */
 export function generateConfigs(): Generation {
   return { files: [{ path: 'docs/reference/configs.md', text: generateConfigReference() }], ownedFolders: [] }
 }
@@ -18,29 +18,29 @@ export function generateConfigReference(): string {
     '<!-- Generated from broker/config by scripts/generate-configs.ts; do not edit. -->',
     '# Configs',
     '',
-    'Every config that DescribeConfigs returns. The column "Changeable" shows when a value can change: `cluster-wide`',
-    'at run time, for one broker or for all brokers; `per-broker` at run time, for one broker; `read-only` only when a',
+    'Every config that DescribeConfigs returns. The column "changeable" shows when a value can change: `cluster-wide` means',
+    'at run time, for one or all brokers; `per-broker` means at run time, for one broker; `read-only` means only when a',
     'broker starts.',
     '',
-    ...section('Topics', topicConfigs),
-    ...section('Groups', groupConfigs),
-    ...section('Client metrics', clientMetricsConfigs),
-    ...section('Brokers', brokerConfigs),
+    ...renderSection('Topics', topicConfigs),
+    ...renderSection('Groups', groupConfigs),
+    ...renderSection('Client metrics', clientMetricsConfigs),
+    ...renderSection('Brokers', brokerConfigs),
   ].join('\n')
 }
 
-function section(title: string, catalogue: ConfigCatalogue): string[] {
+function renderSection(title: string, catalogue: ConfigCatalogue): string[] {
   return [
     `## ${title}`,
     '',
     '| name | type | default | allowed | changeable | since | meaning |',
     '|---|---|---|---|---|---|---|',
-    ...[...catalogue.values()].map(row),
+    ...[...catalogue.values()].map(renderRow),
     '',
   ]
 }
 
-function row(definition: ConfigDefinition): string {
+function renderRow(definition: ConfigDefinition): string {
   const synonyms = definition.synonyms.map((synonym) => `\`${synonym.name}\``).join(', ')
   const cells = [
     `\`${definition.name}\``,

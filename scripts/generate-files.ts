@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 
 /** Writes generated files, or checks that they are up to date. */
 
-/** One file to generate, by its path in the repository. */
+/** One file to generate. `path` is relative to the repository root. */
 export interface GeneratedFile {
   readonly path: string
   readonly text: string
@@ -12,19 +12,19 @@ export interface GeneratedFile {
 /** The result of a generator. */
 export interface Generation {
   readonly files: readonly GeneratedFile[]
-  /** Folders with generated files only. Other files in them are deleted. */
+  /** Folders that must contain only generated files. Any other file in these folders is deleted. */
   readonly ownedFolders: readonly string[]
 }
 
-/** Returns the sorted paths of the files that are out of date. */
-export function staleFiles(root: string, generation: Generation): string[] {
+/** Returns the sorted paths of the files that are missing, out of date, or no longer generated. */
+export function findStaleFiles(root: string, generation: Generation): string[] {
   const outdatedFiles = generation.files.filter((file) => readText(join(root, file.path)) !== file.text)
   return [...outdatedFiles.map((file) => file.path), ...findOrphans(root, generation)].sort()
 }
 
 /** Writes the files and returns the changed paths. */
 export function writeFiles(root: string, generation: Generation): string[] {
-  const changedPaths = staleFiles(root, generation)
+  const changedPaths = findStaleFiles(root, generation)
   const orphans = new Set(findOrphans(root, generation))
   for (const path of orphans) rmSync(join(root, path))
   for (const file of generation.files) {

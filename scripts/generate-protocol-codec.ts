@@ -1,4 +1,4 @@
-import type { VersionRange } from '../broker/wire/schema/vocabulary.ts'
+import type { VersionRange } from '../broker/wire/schema/schema-dsl.ts'
 import {
   type FieldModel,
   intersect,
@@ -9,23 +9,23 @@ import {
   type TypeModel,
 } from './generate-protocol-model.ts'
 import {
-  hasLength,
+  encodingSegments,
+  hasLengthPrefix,
   indent,
-  isSet,
   lengthMethod,
   renderConditional,
   renderIfChain,
+  renderIsNonDefault,
   scalarMethod,
-  segments,
 } from './generate-protocol-text.ts'
 import { baseType, fieldType } from './generate-protocol-types.ts'
 
 /**
- * Generates codecs: one encode and one decode function per struct, with a condition for each difference between
- * versions. Conditions that are always true are omitted.
+ * Generates codecs: one encode and one decode function per struct, with a version check wherever the versions differ.
+ * Version checks that are always true are omitted.
  */
 
-/** Renders the functions of all structs of a message. */
+/** Renders the encode and decode functions for every struct in a message. */
 export function renderCodecs(message: MessageModel): string {
   // Render nested structs first, because the default of a struct contains the defaults of its fields.
   const structs = message.structs.toReversed()
@@ -49,20 +49,20 @@ const RESERVED_NAMES = new Set([
   'end',
 ])
 
-function localNameOf(field: FieldModel): string {
+function localVariableName(field: FieldModel): string {
   return RESERVED_NAMES.has(field.name) ? `${field.name}Field` : field.name
 }
 
 class StructRenderer {
   readonly #struct: StructModel
   readonly #message: MessageModel
-  readonly #flexible: VersionRange | null
+  readonly #flexibleVersions: VersionRange | null
 
   constructor(message: MessageModel, struct: StructModel) {
     this.#message = message
     this.#struct = struct
-    const flexible = { min: message.firstFlexibleVersion, max: Number.POSITIVE_INFINITY }
-    this.#flexible = intersect(flexible, struct.range)
+    const flexibleVersions = { min: message.firstFlexibleVersion, max: Number.POSITIVE_INFINITY }
+    this.#flexibleVersions = intersect(flexibleVersions, struct.range)
   }
 
   render(): string {
@@ -83,9 +83,9 @@ class StructRenderer {
     return [`function encode${typeName}(${parameters}): void {`, ...indent(body), '}'].join('\n')
   }
 
-  #bind(field: FieldModel): string {
+  #declareLocal(field: FieldModel): string {
     const access = `message.${field.name}`
-    const localName = localNameOf(field)
+    const localName = localVariableName(field)
     if (!field.isOptional) return `const ${localName} = ${access}`
     const fallback = field.mayBeNull
       ? `${access} === undefined ? ${field.defaultText} : ${access}`
@@ -95,20 +95,21 @@ class StructRenderer {
 
   #encodeField(field: FieldModel): string[] {
     const condition = renderCondition(field.range, this.#struct.range)
-    const write = this.#writeField(field, { local: localNameOf(field), writer: 'writer' })
-    if (condition === null) return [this.#bind(field), ...write]
-    if (field.isIgnorable) return [`if (${condition}) {`, ...indent([this.#bind(field), ...write]), '}']
+    const writeLines = this.#writeField(field, { localName: localVariableName(field), writer: 'writer' })
+    if (condition === null) return [this.#declareLocal(field), ...writeLines]
+    if (field.isIgnorable)
+      return [`if (${condition}) {`, ...indent([this.#declareLocal(field), ...writeLines]), '}']
     return [
-      this.#bind(field),
+      this.#declareLocal(field),
       `if (${condition}) {`,
-      ...indent(write),
-      `} else if (${isSet(field, localNameOf(field))}) throw unsupportedField('${field.name}', version)`,
+      ...indent(writeLines),
+      `} else if (${renderIsNonDefault(field, localVariableName(field))}) throw unsupportedField('${field.name}', version)`,
     ]
   }
 
   #encodeTagged(): string[] {
-    if (this.#flexible === null) return []
-    const guard = renderCondition(this.#flexible, this.#struct.range)
+    if (this.#flexibleVersions === null) return []
+    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
     const taggedFields = this.#struct.fields.filter((field) => field.tag !== null)
     if (taggedFields.length === 0) {
       return [`${guard === null ? '' : `if (${guard}) `}writer.unsignedVarint(0)`]
@@ -116,77 +117,87 @@ class StructRenderer {
     const lines: string[] = []
     for (const field of taggedFields) {
       const condition = renderCondition(field.range, this.#struct.range)
-      const isSetText = isSet(field, localNameOf(field))
-      lines.push(this.#bind(field))
+      const nonDefaultCondition = renderIsNonDefault(field, localVariableName(field))
+      lines.push(this.#declareLocal(field))
       lines.push(
-        `const ${field.name}IsSet = ${condition === null ? isSetText : `${condition} && ${isSetText}`}`,
+        `const ${field.name}IsSet = ${condition === null ? nonDefaultCondition : `${condition} && ${nonDefaultCondition}`}`,
       )
       if (condition !== null && !field.isIgnorable) {
-        lines.push(`if (!(${condition}) && ${isSetText}) throw unsupportedField('${field.name}', version)`)
+        lines.push(
+          `if (!(${condition}) && ${nonDefaultCondition}) throw unsupportedField('${field.name}', version)`,
+        )
       }
     }
-    const section = [
+    const taggedFieldLines = [
       `writer.unsignedVarint(${taggedFields.map((field) => `(${field.name}IsSet ? 1 : 0)`).join(' + ')})`,
     ]
     for (const field of taggedFields) {
-      section.push(`if (${field.name}IsSet) {`)
-      section.push(`  writer.taggedField(${field.tag}, (inner) => {`)
-      section.push(...indent(indent(this.#writeField(field, { local: localNameOf(field), writer: 'inner' }))))
-      section.push('  })', '}')
+      taggedFieldLines.push(`if (${field.name}IsSet) {`)
+      taggedFieldLines.push(`  writer.taggedField(${field.tag}, (inner) => {`)
+      taggedFieldLines.push(
+        ...indent(indent(this.#writeField(field, { localName: localVariableName(field), writer: 'inner' }))),
+      )
+      taggedFieldLines.push('  })', '}')
     }
-    if (guard === null) return [...lines, ...section]
-    return [...lines, `if (${guard}) {`, ...indent(section), '}']
+    if (guard === null) return [...lines, ...taggedFieldLines]
+    return [...lines, `if (${guard}) {`, ...indent(taggedFieldLines), '}']
   }
 
-  #writeField(field: FieldModel, target: { local: string; writer: string }): string[] {
-    const { local, writer } = target
+  #writeField(field: FieldModel, target: { localName: string; writer: string }): string[] {
+    const { localName, writer } = target
     if (field.isArray) return this.#writeArray(field, target)
     if (field.type.kind === 'struct') {
-      const encode = `encode${field.type.struct.typeName}(${writer}, ${local}, version)`
+      const encode = `encode${field.type.struct.typeName}(${writer}, ${localName}, version)`
       if (!field.mayBeNull) return [encode]
       return [
-        ...this.#nullCheck(field, local),
-        `${writer}.structPresent(${local} !== null)`,
-        `if (${local} !== null) ${encode}`,
+        ...this.#renderNullCheck(field, localName),
+        `${writer}.structPresent(${localName} !== null)`,
+        `if (${localName} !== null) ${encode}`,
       ]
     }
-    if (!hasLength(field.type)) return [`${writer}.${scalarMethod(field.type)}(${local})`]
-    const nullCheck = field.mayBeNull ? this.#nullCheck(field, local) : []
-    const calls = segments(field, this.#message.firstFlexibleVersion).map((segment) => ({
+    if (!hasLengthPrefix(field.type)) return [`${writer}.${scalarMethod(field.type)}(${localName})`]
+    const nullCheck = field.mayBeNull ? this.#renderNullCheck(field, localName) : []
+    const calls = encodingSegments(field, this.#message.firstFlexibleVersion).map((segment) => ({
       range: segment.range,
-      text: `${writer}.${lengthMethod(field.type, segment.isFlexible, field.mayBeNull)}(${local})`,
+      text: `${writer}.${lengthMethod(field.type, segment.isFlexible, field.mayBeNull)}(${localName})`,
     }))
     return [...nullCheck, ...renderIfChain(calls, field.range)]
   }
 
-  #writeArray(field: FieldModel, target: { local: string; writer: string }): string[] {
-    const { local, writer } = target
-    const length = field.mayBeNull ? `${local} === null ? -1 : ${local}.length` : `${local}.length`
-    const calls = segments(field, this.#message.firstFlexibleVersion).map((segment) => ({
+  #writeArray(field: FieldModel, target: { localName: string; writer: string }): string[] {
+    const { localName, writer } = target
+    const length = field.mayBeNull
+      ? `${localName} === null ? -1 : ${localName}.length`
+      : `${localName}.length`
+    const calls = encodingSegments(field, this.#message.firstFlexibleVersion).map((segment) => ({
       range: segment.range,
       text: `${writer}.${segment.isFlexible ? 'compactArrayLength' : 'arrayLength'}(${length})`,
     }))
-    const loop = `for (const item of ${local}) ${this.#writeElement(field.type, writer)}`
+    const loop = `for (const item of ${localName}) ${this.#writeElement(field.type, writer)}`
     return [
-      ...(field.mayBeNull ? this.#nullCheck(field, local) : []),
+      ...(field.mayBeNull ? this.#renderNullCheck(field, localName) : []),
       ...renderIfChain(calls, field.range),
-      field.mayBeNull ? `if (${local} !== null) ${loop}` : loop,
+      field.mayBeNull ? `if (${localName} !== null) ${loop}` : loop,
     ]
   }
 
   #writeElement(type: TypeModel, writer: string): string {
     if (type.kind === 'struct') return `encode${type.struct.typeName}(${writer}, item, version)`
-    if (!hasLength(type)) return `${writer}.${scalarMethod(type)}(item)`
-    const compact = `${writer}.${lengthMethod(type, true, false)}(item)`
-    const writeCall = `${writer}.${lengthMethod(type, false, false)}(item)`
-    if (this.#flexible === null) return writeCall
-    const guard = renderCondition(this.#flexible, this.#struct.range)
-    return guard === null ? compact : `{ if (${guard}) ${compact}; else ${writeCall} }`
+    if (!hasLengthPrefix(type)) return `${writer}.${scalarMethod(type)}(item)`
+    const compactCall = `${writer}.${lengthMethod(type, true, false)}(item)`
+    const nonCompactCall = `${writer}.${lengthMethod(type, false, false)}(item)`
+    if (this.#flexibleVersions === null) return nonCompactCall
+    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
+    return guard === null ? compactCall : `{ if (${guard}) ${compactCall}; else ${nonCompactCall} }`
   }
 
-  /** Rejects null at run time in versions that do not allow it. The TypeScript type is the same for all versions. */
-  #nullCheck(field: FieldModel, localName: string): string[] {
-    const guard = field.nullable === null ? 'false' : renderCondition(field.nullable, field.range)
+  /**
+   * Renders a run-time check that rejects null in versions where the field is not nullable. The TypeScript type cannot
+   * enforce this, because it is the same for all versions.
+   */
+  #renderNullCheck(field: FieldModel, localName: string): string[] {
+    const guard =
+      field.nullableVersions === null ? 'false' : renderCondition(field.nullableVersions, field.range)
     if (guard === null) return []
     const throwStatement = `throw unsupportedNull('${field.name}', version)`
     return [
@@ -203,20 +214,20 @@ class StructRenderer {
     const body: string[] = []
     for (const field of fields) {
       if (field.tag === null) body.push(...this.#decodeField(field))
-      else body.push(`let ${localNameOf(field)}: ${fieldType(field, '')} = ${field.defaultText}`)
+      else body.push(`let ${localVariableName(field)}: ${fieldType(field, '')} = ${field.defaultText}`)
     }
     body.push(...this.#decodeTagged())
-    const entries = fields.map((field) =>
-      localNameOf(field) === field.name ? field.name : `${field.name}: ${localNameOf(field)}`,
+    const properties = fields.map((field) =>
+      localVariableName(field) === field.name ? field.name : `${field.name}: ${localVariableName(field)}`,
     )
-    body.push(`return {${entries.length === 0 ? '' : ` ${entries.join(', ')} `}}`)
+    body.push(`return {${properties.length === 0 ? '' : ` ${properties.join(', ')} `}}`)
     const parameters = `${parameterName('reader', body)}: Reader, ${parameterName('version', body)}: number`
     return [`function decode${typeName}(${parameters}): ${typeName} {`, ...indent(body), '}'].join('\n')
   }
 
   #decodeField(field: FieldModel): string[] {
     const condition = renderCondition(field.range, this.#struct.range)
-    const localName = localNameOf(field)
+    const localName = localVariableName(field)
     if (!field.isArray) {
       const readExpression = this.#readValue(field)
       if (condition === null) return [`const ${localName} = ${readExpression}`]
@@ -224,15 +235,15 @@ class StructRenderer {
         `const ${localName}: ${fieldType(field, '')} = ${condition} ? ${readExpression} : ${field.defaultText}`,
       ]
     }
-    const declare = `let ${localName}: ${fieldType(field, '')} = ${field.defaultText}`
+    const declaration = `let ${localName}: ${fieldType(field, '')} = ${field.defaultText}`
     if (condition === null)
       return [`let ${localName}: ${fieldType(field, '')}`, '{', ...indent(this.#readArray(field)), '}']
-    return [declare, `if (${condition}) {`, ...indent(this.#readArray(field)), '}']
+    return [declaration, `if (${condition}) {`, ...indent(this.#readArray(field)), '}']
   }
 
   #decodeTagged(): string[] {
-    if (this.#flexible === null) return []
-    const guard = renderCondition(this.#flexible, this.#struct.range)
+    if (this.#flexibleVersions === null) return []
+    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
     const taggedFields = this.#struct.fields.filter((field) => field.tag !== null)
     if (taggedFields.length === 0)
       return [`${guard === null ? '' : `if (${guard}) `}reader.skipTaggedFields()`]
@@ -242,41 +253,42 @@ class StructRenderer {
       '  const end = reader.taggedFieldEnd()',
     ]
     for (const [index, field] of taggedFields.entries()) {
-      const condition = renderCondition(field.range, this.#flexible)
-      const test = condition === null ? `tag === ${field.tag}` : `tag === ${field.tag} && ${condition}`
-      loop.push(`  ${index === 0 ? '' : '} else '}if (${test}) {`)
-      const readExpression = field.isArray
+      const condition = renderCondition(field.range, this.#flexibleVersions)
+      const tagCondition =
+        condition === null ? `tag === ${field.tag}` : `tag === ${field.tag} && ${condition}`
+      loop.push(`  ${index === 0 ? '' : '} else '}if (${tagCondition}) {`)
+      const readLines = field.isArray
         ? this.#readArray(field)
-        : [`${localNameOf(field)} = ${this.#readValue(field)}`]
-      loop.push(...indent(indent([...readExpression, 'reader.expectOffset(end)'])))
+        : [`${localVariableName(field)} = ${this.#readValue(field)}`]
+      loop.push(...indent(indent([...readLines, 'reader.expectOffset(end)'])))
     }
     loop.push('  } else reader.offset = end', '}')
     return guard === null ? loop : [`if (${guard}) {`, ...indent(loop), '}']
   }
 
   #readArray(field: FieldModel): string[] {
-    const min = minElementBytes(field.type, field.range, this.#message.firstFlexibleVersion)
-    const calls = segments(field, this.#message.firstFlexibleVersion).map((segment) => ({
+    const minBytesPerElement = minElementBytes(field.type, field.range, this.#message.firstFlexibleVersion)
+    const calls = encodingSegments(field, this.#message.firstFlexibleVersion).map((segment) => ({
       range: segment.range,
-      text: `reader.${lengthMethod('array', segment.isFlexible, segment.isNullable)}(${min})`,
+      text: `reader.${lengthMethod('array', segment.isFlexible, segment.isNullable)}(${minBytesPerElement})`,
     }))
     const element = this.#readElement(field.type)
     return [
       `const count = ${renderConditional(calls)}`,
       `const items: ${baseType(field.type, '')}[] = []`,
       `for (let index = 0; index < count; index++) items.push(${element})`,
-      `${localNameOf(field)} = ${field.nullable === null ? 'items' : 'count < 0 ? null : items'}`,
+      `${localVariableName(field)} = ${field.nullableVersions === null ? 'items' : 'count < 0 ? null : items'}`,
     ]
   }
 
   #readElement(type: TypeModel): string {
     if (type.kind === 'struct') return `decode${type.struct.typeName}(reader, version)`
-    if (!hasLength(type)) return `reader.${scalarMethod(type)}()`
-    const compact = `reader.${lengthMethod(type, true, false)}()`
-    const readCall = `reader.${lengthMethod(type, false, false)}()`
-    if (this.#flexible === null) return readCall
-    const guard = renderCondition(this.#flexible, this.#struct.range)
-    return guard === null ? compact : `${guard} ? ${compact} : ${readCall}`
+    if (!hasLengthPrefix(type)) return `reader.${scalarMethod(type)}()`
+    const compactCall = `reader.${lengthMethod(type, true, false)}()`
+    const nonCompactCall = `reader.${lengthMethod(type, false, false)}()`
+    if (this.#flexibleVersions === null) return nonCompactCall
+    const guard = renderCondition(this.#flexibleVersions, this.#struct.range)
+    return guard === null ? compactCall : `${guard} ? ${compactCall} : ${nonCompactCall}`
   }
 
   #readValue(field: FieldModel): string {
@@ -284,8 +296,8 @@ class StructRenderer {
       const decode = `decode${field.type.struct.typeName}(reader, version)`
       return field.mayBeNull ? `(reader.structPresent() ? ${decode} : null)` : decode
     }
-    if (!hasLength(field.type)) return `reader.${scalarMethod(field.type)}()`
-    const calls = segments(field, this.#message.firstFlexibleVersion).map((segment) => ({
+    if (!hasLengthPrefix(field.type)) return `reader.${scalarMethod(field.type)}()`
+    const calls = encodingSegments(field, this.#message.firstFlexibleVersion).map((segment) => ({
       range: segment.range,
       text: `reader.${lengthMethod(field.type, segment.isFlexible, segment.isNullable)}()`,
     }))
@@ -296,19 +308,21 @@ class StructRenderer {
 
   #renderDefault(): string {
     const { typeName, fields } = this.#struct
-    const entries = fields.map((field) => `  ${field.name}: ${field.defaultText},`)
-    return [`const default${typeName}: ${typeName} = {`, ...entries, '}'].join('\n')
+    const properties = fields.map((field) => `  ${field.name}: ${field.defaultText},`)
+    return [`const default${typeName}: ${typeName} = {`, ...properties, '}'].join('\n')
   }
 
   #renderIsDefault(): string {
     const { typeName, fields } = this.#struct
-    const tests = fields.map((field) => {
-      const test = `!(${isSet(field, `message.${field.name}`)})`
-      return field.isOptional ? `(message.${field.name} === undefined || ${test})` : test
+    const conditions = fields.map((field) => {
+      const isDefaultCondition = `!(${renderIsNonDefault(field, `message.${field.name}`)})`
+      return field.isOptional
+        ? `(message.${field.name} === undefined || ${isDefaultCondition})`
+        : isDefaultCondition
     })
     return [
       `function isDefault${typeName}(message: ${typeName}Input): boolean {`,
-      `  return ${tests.join(' && ')}`,
+      `  return ${conditions.join(' && ')}`,
       '}',
     ].join('\n')
   }

@@ -1,12 +1,13 @@
 import { errors } from '../broker/wire/schema/errors.ts'
-import type { ApiSchema } from '../broker/wire/schema/vocabulary.ts'
+import type { ApiSchema } from '../broker/wire/schema/schema-dsl.ts'
 
 /** Generates the protocol reference. */
 
-/** `docs/reference/errors.md`. */
+/** Renders the text of `docs/reference/errors.md`. */
 export function renderErrorsPage(): string {
   const rows = Object.entries(errors).map(
-    ([name, row]) => `| ${row.code} | ${name} | ${row.retriable ? 'yes' : 'no'} | ${row.meaning} |`,
+    ([name, error]) =>
+      `| ${error.code} | ${name} | ${error.retriable ? 'yes' : 'no'} | ${error.description} |`,
   )
   return [
     '<!-- Generated from broker/wire/schema/errors.ts by scripts/generate-protocol.ts; do not edit. -->',
@@ -21,7 +22,7 @@ export function renderErrorsPage(): string {
   ].join('\n')
 }
 
-/** The section of one API. */
+/** Renders the section of the protocol reference that describes one API. */
 export function renderApi(schema: ApiSchema): string[] {
   const notes = Object.entries(schema.notes ?? {}).map(([version, note]) => `- v${version}: ${note}`)
   const errorLine = schema.errors.length === 0 ? [] : ['', `Errors: ${schema.errors.join(', ')}.`]

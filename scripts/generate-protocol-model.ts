@@ -3,10 +3,10 @@ import {
   type ArrayField,
   type Field,
   type Fields,
+  parseVersionRange,
   type ScalarKind,
   type VersionRange,
-  versionRange,
-} from '../broker/wire/schema/vocabulary.ts'
+} from '../broker/wire/schema/schema-dsl.ts'
 
 /**
  * The resolved schema of a message: structs have names, each field's version range is clamped to that of its struct,
@@ -22,21 +22,21 @@ export type TypeModel =
 export interface FieldModel {
   readonly name: string
   readonly doc: string
-  /** The versions as the schema specifies them. */
+  /** The version range as written in the schema, for example `2+`. */
   readonly versionsText: string
   /** The versions in which the field exists. */
   readonly range: VersionRange
   readonly type: TypeModel
   readonly isArray: boolean
   /** Versions within `range` that allow null; null when there are none. */
-  readonly nullable: VersionRange | null
-  /** True if the type includes null. */
+  readonly nullableVersions: VersionRange | null
+  /** True if the TypeScript type of the field includes `null`. */
   readonly mayBeNull: boolean
   readonly tag: number | null
   readonly isIgnorable: boolean
   /** True if callers of `encode` may omit the field. */
   readonly isOptional: boolean
-  /** Source text of the default. */
+  /** The default value, as TypeScript source text. */
   readonly defaultText: string
 }
 
@@ -48,7 +48,7 @@ export interface StructModel {
   readonly fields: readonly FieldModel[]
 }
 
-/** One message: its root struct and all structs, root first. */
+/** A resolved message. `structs` lists the root struct first, followed by all nested structs. */
 export interface MessageModel {
   readonly root: StructModel
   readonly structs: readonly StructModel[]
@@ -64,11 +64,11 @@ export interface MessageSource {
   readonly fields: Fields
 }
 
-/** Resolves one message. @throws AssertionError when the schema contradicts itself. */
-export function modelOf(source: MessageSource): MessageModel {
-  const range = versionRange(source.versions)
-  assert(range !== null, 'a message has versions', { name: source.name })
-  const flexible = versionRange(source.flexible)
+/** Builds the model of one message from its schema. @throws AssertionError when the schema contradicts itself. */
+export function buildMessageModel(source: MessageSource): MessageModel {
+  const range = parseVersionRange(source.versions)
+  assert(range !== null, 'a message must have at least one version', { name: source.name })
+  const flexible = parseVersionRange(source.flexible)
   const resolver = new Resolver(source.name, flexible?.min ?? Number.POSITIVE_INFINITY)
   const root = resolver.struct(source.fields, { typeName: source.name, doc: source.doc, range })
   return { root, structs: resolver.structs, firstFlexibleVersion: resolver.firstFlexibleVersion }
@@ -78,18 +78,18 @@ export function modelOf(source: MessageSource): MessageModel {
 export function minElementBytes(type: TypeModel, range: VersionRange, firstFlexibleVersion: number): number {
   let minBytes = Number.POSITIVE_INFINITY
   for (let version = range.min; version <= range.max; version++) {
-    minBytes = Math.min(minBytes, typeBytes(type, version, version >= firstFlexibleVersion))
+    minBytes = Math.min(minBytes, minEncodedBytes(type, version, version >= firstFlexibleVersion))
   }
   return Math.max(1, minBytes)
 }
 
 /**
- * Returns source text that checks whether `version` is in `range`. Returns null if every version in `context` is in
- * `range`.
+ * Returns source text that checks whether `version` is in `range`. Returns null if every version in `enclosingRange` is
+ * in `range`.
  */
-export function renderCondition(range: VersionRange, context: VersionRange): string | null {
-  const needsMinimum = range.min > context.min
-  const needsMaximum = range.max < context.max
+export function renderCondition(range: VersionRange, enclosingRange: VersionRange): string | null {
+  const needsMinimum = range.min > enclosingRange.min
+  const needsMaximum = range.max < enclosingRange.max
   if (!needsMinimum && !needsMaximum) return null
   if (range.min === range.max) return `version === ${range.min}`
   if (needsMinimum && needsMaximum) return `version >= ${range.min} && version <= ${range.max}`
@@ -133,7 +133,7 @@ class Resolver {
   readonly structs: StructModel[] = []
   readonly firstFlexibleVersion: number
   readonly #messageName: string
-  readonly #byFields = new Map<Fields, StructModel>()
+  readonly #structsByFields = new Map<Fields, StructModel>()
 
   constructor(messageName: string, firstFlexibleVersion: number) {
     this.#messageName = messageName
@@ -142,50 +142,58 @@ class Resolver {
 
   struct(fields: Fields, details: { typeName: string; doc: string; range: VersionRange }): StructModel {
     const isNameTaken = this.structs.some((struct) => struct.typeName === details.typeName)
-    assert(!isNameTaken, 'struct names are unique within a message; give one a name', {
-      name: details.typeName,
-    })
+    assert(
+      !isNameTaken,
+      'struct names must be unique within a message; set the name option on one of the structs',
+      {
+        name: details.typeName,
+      },
+    )
     const resolvedFields: FieldModel[] = []
     const model: StructModel = { ...details, fields: resolvedFields }
     this.structs.push(model)
     for (const [name, field] of Object.entries(fields))
-      resolvedFields.push(this.#field(name, field, details.range))
-    assert(resolvedFields.length > 0 || details.typeName === this.#messageName, 'a struct has fields', {
-      ...details,
-    })
+      resolvedFields.push(this.#resolveField(name, field, details.range))
+    assert(
+      resolvedFields.length > 0 || details.typeName === this.#messageName,
+      'a nested struct must have at least one field',
+      {
+        ...details,
+      },
+    )
     const tags = resolvedFields.flatMap((field) => (field.tag === null ? [] : [field.tag]))
     assert(
       tags.every((tag, index) => index === 0 || tag > (tags[index - 1] ?? -1)),
-      'tags ascend',
+      'tags must be in ascending order',
       { name: details.typeName, tags },
     )
-    const firstTag = resolvedFields.findIndex((field) => field.tag !== null)
+    const firstTaggedIndex = resolvedFields.findIndex((field) => field.tag !== null)
     assert(
-      firstTag < 0 || resolvedFields.slice(firstTag).every((field) => field.tag !== null),
+      firstTaggedIndex < 0 || resolvedFields.slice(firstTaggedIndex).every((field) => field.tag !== null),
       'tagged fields come last',
       { name: details.typeName },
     )
     return model
   }
 
-  #field(name: string, field: Field, context: VersionRange): FieldModel {
-    const errorFields = { message: this.#messageName, name }
-    const declaredRange = versionRange(field.versions)
-    assert(declaredRange !== null, 'a field has versions', errorFields)
-    const range = intersect(declaredRange, context)
-    assert(range !== null, 'a field exists in some version of its struct', errorFields)
-    assert(field.doc !== '', 'a field has a description', errorFields)
+  #resolveField(name: string, field: Field, enclosingRange: VersionRange): FieldModel {
+    const assertionDetails = { message: this.#messageName, name }
+    const declaredRange = parseVersionRange(field.versions)
+    assert(declaredRange !== null, 'a field must have at least one version', assertionDetails)
+    const range = intersect(declaredRange, enclosingRange)
+    assert(range !== null, 'a field must exist in at least one version of its struct', assertionDetails)
+    assert(field.doc !== '', 'a field must have a description', assertionDetails)
     const tag = field.options.tag ?? null
     assert(
       tag === null || range.min >= this.firstFlexibleVersion,
       'a tagged field needs flexible versions',
-      errorFields,
+      assertionDetails,
     )
     const nullableText = field.options.nullable
-    const nullableDeclared = nullableText === undefined ? null : versionRange(nullableText)
-    const nullable = nullableDeclared === null ? null : intersect(nullableDeclared, range)
-    const isAbsentSomewhere = range.min > context.min || range.max < context.max
-    const type = this.#type(name, field, range)
+    const nullableDeclared = nullableText === undefined ? null : parseVersionRange(nullableText)
+    const nullableVersions = nullableDeclared === null ? null : intersect(nullableDeclared, range)
+    const isAbsentInSomeVersions = range.min > enclosingRange.min || range.max < enclosingRange.max
+    const type = this.#resolveType(name, field, range)
     return {
       name,
       doc: field.doc,
@@ -193,52 +201,55 @@ class Resolver {
       range,
       type,
       isArray: field.kind === 'array',
-      nullable,
-      mayBeNull: nullable !== null || field.options.default === null,
+      nullableVersions,
+      mayBeNull: nullableVersions !== null || field.options.default === null,
       tag,
       isIgnorable: field.options.ignorable === true,
-      isOptional: isAbsentSomewhere || tag !== null || field.options.default !== undefined,
+      isOptional: isAbsentInSomeVersions || tag !== null || field.options.default !== undefined,
       defaultText: defaultText(field, type),
     }
   }
 
-  #type(name: string, field: Field, range: VersionRange): TypeModel {
-    const element = field.kind === 'array' ? elementOf(field) : field
+  #resolveType(name: string, field: Field, range: VersionRange): TypeModel {
+    const element = field.kind === 'array' ? elementField(field) : field
     if (element.kind !== 'struct') return { kind: element.kind }
-    const existing = this.#byFields.get(element.fields)
-    if (existing !== undefined) {
+    const existingStruct = this.#structsByFields.get(element.fields)
+    if (existingStruct !== undefined) {
       assert(
-        existing.range.min === range.min && existing.range.max === range.max,
-        'a shared struct has one range',
+        existingStruct.range.min === range.min && existingStruct.range.max === range.max,
+        'all fields that share a struct must have the same version range',
         {
           name,
         },
       )
-      return { kind: 'struct', struct: existing }
+      return { kind: 'struct', struct: existingStruct }
     }
-    const structName = field.options.name ?? (field.kind === 'array' ? singularOf(name) : name)
+    const structName = field.options.name ?? (field.kind === 'array' ? toSingular(name) : name)
     const typeName = this.#messageName + structName.charAt(0).toUpperCase() + structName.slice(1)
     const struct = this.struct(element.fields, { typeName, doc: field.doc, range })
-    this.#byFields.set(element.fields, struct)
+    this.#structsByFields.set(element.fields, struct)
     return { kind: 'struct', struct }
   }
 }
 
-function elementOf(field: ArrayField): Exclude<Field, ArrayField> {
-  assert(field.of.kind !== 'array', 'an array of arrays is a struct with an array')
-  return field.of
+function elementField(field: ArrayField): Exclude<Field, ArrayField> {
+  assert(
+    field.elementType.kind !== 'array',
+    'arrays cannot be nested directly; wrap the inner array in a struct',
+  )
+  return field.elementType
 }
 
 function defaultText(field: Field, type: TypeModel): string {
   const defaultValue = field.options.default
   if (defaultValue === null) return 'null'
-  if (field.kind === 'array') return '[]' // arrays have no other default
+  if (field.kind === 'array') return '[]' // A non-null array always defaults to empty.
   if (type.kind === 'struct') return `default${type.struct.typeName}`
   if (defaultValue === undefined) return DEFAULTS[type.kind]
   return typeof defaultValue === 'string' ? `'${defaultValue}'` : String(defaultValue)
 }
 
-function typeBytes(type: TypeModel, version: number, isFlexible: boolean): number {
+function minEncodedBytes(type: TypeModel, version: number, isFlexible: boolean): number {
   if (type.kind !== 'struct') {
     const lengthBytes = type.kind === 'string' ? 2 : 4
     return FIXED_BYTES[type.kind] ?? (isFlexible ? 1 : lengthBytes)
@@ -248,12 +259,12 @@ function typeBytes(type: TypeModel, version: number, isFlexible: boolean): numbe
     if (field.tag !== null || version < field.range.min || version > field.range.max) continue
     if (field.isArray) totalBytes += isFlexible ? 1 : 4
     else if (field.type.kind === 'struct' && field.mayBeNull) totalBytes += 1
-    else totalBytes += typeBytes(field.type, version, isFlexible)
+    else totalBytes += minEncodedBytes(field.type, version, isFlexible)
   }
   return totalBytes
 }
 
-function singularOf(name: string): string {
+function toSingular(name: string): string {
   if (name.endsWith('ies')) return `${name.slice(0, -3)}y`
   return name.endsWith('s') ? name.slice(0, -1) : name
 }

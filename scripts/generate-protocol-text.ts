@@ -1,60 +1,71 @@
-import type { VersionRange } from '../broker/wire/schema/vocabulary.ts'
+import type { VersionRange } from '../broker/wire/schema/schema-dsl.ts'
 import { type FieldModel, renderCondition, type TypeModel } from './generate-protocol-model.ts'
 
-/** Source text for parts of the codecs. */
+/** Helpers that render fragments of TypeScript source for the generated protocol codecs. */
 
 /** A range of versions in which a field has the same encoding. */
-export interface Segment {
+export interface EncodingSegment {
   readonly range: VersionRange
   readonly isFlexible: boolean
   readonly isNullable: boolean
 }
 
 /** The ranges of versions in which `field` has the same encoding, oldest first. */
-export function segments(field: FieldModel, firstFlexibleVersion: number): Segment[] {
-  const result: Segment[] = []
+export function encodingSegments(field: FieldModel, firstFlexibleVersion: number): EncodingSegment[] {
+  const segments: EncodingSegment[] = []
   for (let version = field.range.min; version <= field.range.max; version++) {
     const isFlexible = version >= firstFlexibleVersion
     const isNullable =
-      field.nullable !== null && version >= field.nullable.min && version <= field.nullable.max
-    const last = result.at(-1)
-    if (last !== undefined && last.isFlexible === isFlexible && last.isNullable === isNullable) {
-      result[result.length - 1] = { ...last, range: { min: last.range.min, max: version } }
-    } else result.push({ range: { min: version, max: version }, isFlexible, isNullable })
+      field.nullableVersions !== null &&
+      version >= field.nullableVersions.min &&
+      version <= field.nullableVersions.max
+    const lastSegment = segments.at(-1)
+    if (
+      lastSegment !== undefined &&
+      lastSegment.isFlexible === isFlexible &&
+      lastSegment.isNullable === isNullable
+    ) {
+      segments[segments.length - 1] = { ...lastSegment, range: { min: lastSegment.range.min, max: version } }
+    } else segments.push({ range: { min: version, max: version }, isFlexible, isNullable })
   }
-  return result
+  return segments
 }
 
-/** Source text that applies to a range of versions. */
-export interface Call {
+/** The source text of a Reader or Writer call, and the versions in which it is used. */
+export interface VersionedCall {
   readonly range: VersionRange
   readonly text: string
 }
 
-/** Merges adjacent ranges with equal text. */
-function mergeCalls(calls: readonly Call[]): Call[] {
-  const result: Call[] = []
+/** Merges consecutive calls that have the same source text into one call with the combined version range. */
+function mergeCalls(calls: readonly VersionedCall[]): VersionedCall[] {
+  const mergedCalls: VersionedCall[] = []
   for (const call of calls) {
-    const last = result.at(-1)
-    if (last?.text === call.text) {
-      result[result.length - 1] = { text: call.text, range: { min: last.range.min, max: call.range.max } }
-    } else result.push(call)
+    const lastCall = mergedCalls.at(-1)
+    if (lastCall?.text === call.text) {
+      mergedCalls[mergedCalls.length - 1] = {
+        text: call.text,
+        range: { min: lastCall.range.min, max: call.range.max },
+      }
+    } else mergedCalls.push(call)
   }
-  return result
+  return mergedCalls
 }
 
 /** Renders an if/else chain. The newest versions come first, because they are the most common. */
-export function renderIfChain(calls: readonly Call[], context: VersionRange): string[] {
+export function renderIfChain(calls: readonly VersionedCall[], enclosingRange: VersionRange): string[] {
   const newestFirst = mergeCalls(calls).reverse()
   return newestFirst.map((call, index) => {
     const isLast = index === newestFirst.length - 1
-    const test = isLast ? null : renderCondition({ min: call.range.min, max: context.max }, context)
+    const test = isLast
+      ? null
+      : renderCondition({ min: call.range.min, max: enclosingRange.max }, enclosingRange)
     return `${index === 0 ? '' : 'else '}${test === null ? '' : `if (${test}) `}${call.text}`
   })
 }
 
-/** Combines calls to one conditional expression, with the newest versions first. */
-export function renderConditional(calls: readonly Call[]): string {
+/** Combines the calls into one conditional expression, with the newest versions first. */
+export function renderConditional(calls: readonly VersionedCall[]): string {
   const newestFirst = mergeCalls(calls).reverse()
   return newestFirst
     .map((call, index) =>
@@ -64,32 +75,32 @@ export function renderConditional(calls: readonly Call[]): string {
 }
 
 /** Returns source text that checks whether a value differs from the default of the field. */
-export function isSet(field: FieldModel, value: string): string {
+export function renderIsNonDefault(field: FieldModel, value: string): string {
   if (field.defaultText === 'null') return `${value} !== null`
   const orNull = field.mayBeNull ? `${value} === null || ` : ''
-  const wrap = (test: string): string => (orNull === '' ? test : `(${orNull}${test})`)
+  const withNullCheck = (test: string): string => (orNull === '' ? test : `(${orNull}${test})`)
   if (field.isArray || field.type.kind === 'bytes' || field.type.kind === 'records') {
-    return wrap(`${value}.length > 0`)
+    return withNullCheck(`${value}.length > 0`)
   }
-  if (field.type.kind === 'struct') return wrap(`!isDefault${field.type.struct.typeName}(${value})`)
+  if (field.type.kind === 'struct') return withNullCheck(`!isDefault${field.type.struct.typeName}(${value})`)
   return `${value} !== ${field.defaultText}`
 }
 
-/** True if values of the type start with a length. */
-export function hasLength(type: TypeModel): boolean {
+/** True if the encoding of the type has a length prefix. */
+export function hasLengthPrefix(type: TypeModel): boolean {
   return type.kind === 'string' || type.kind === 'bytes' || type.kind === 'records'
 }
 
-/** Name of the Reader and Writer method for a type without a length. */
+/** Name of the Reader and Writer method for a type without a length prefix. */
 export function scalarMethod(type: TypeModel): string {
   return type.kind === 'bool' ? 'boolean' : type.kind
 }
 
-/** Name of the Reader and Writer method for a type with a length. */
+/** Name of the Reader and Writer method for a length-prefixed type. */
 export function lengthMethod(type: TypeModel | 'array', isFlexible: boolean, isNullable: boolean): string {
   const baseName = type === 'array' ? 'arrayLength' : type.kind
-  const parts = [...(isFlexible ? ['compact'] : []), ...(isNullable ? ['nullable'] : []), baseName]
-  return parts.map((part, index) => (index === 0 ? part : part[0]?.toUpperCase() + part.slice(1))).join('')
+  const words = [...(isFlexible ? ['compact'] : []), ...(isNullable ? ['nullable'] : []), baseName]
+  return words.map((part, index) => (index === 0 ? part : part[0]?.toUpperCase() + part.slice(1))).join('')
 }
 
 /** Indents lines by one level. */

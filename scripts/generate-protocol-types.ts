@@ -1,11 +1,14 @@
 import type { FieldModel, StructModel, TypeModel } from './generate-protocol-model.ts'
 
-/** Generates the interfaces of a struct: the result of decode, and the input of encode. */
+/** Generates two TypeScript interfaces for each struct: the result type of `decode`, and the input type of `encode`. */
 export function renderInterfaces(struct: StructModel): string {
   return `${renderInterface(struct, '')}\n\n${renderInterface(struct, 'Input')}`
 }
 
-/** The TypeScript type of a field, without null; `suffix` is '' for values and 'Input' for inputs. */
+/**
+ * Returns the TypeScript type of a non-null value or of one array element. `suffix` is `''` for the result of `decode`,
+ * and `'Input'` for the input of `encode`.
+ */
 export function baseType(type: TypeModel, suffix: string): string {
   switch (type.kind) {
     case 'struct':
@@ -27,7 +30,7 @@ export function baseType(type: TypeModel, suffix: string): string {
   }
 }
 
-/** The TypeScript type of a field. */
+/** Returns the complete TypeScript type of a field, including `[]` and `| null`. */
 export function fieldType(field: FieldModel, suffix: string): string {
   const base = baseType(field.type, suffix)
   return (field.isArray ? `readonly ${base}[]` : base) + (field.mayBeNull ? ' | null' : '')

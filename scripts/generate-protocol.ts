@@ -2,16 +2,16 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { assert } from '../broker/base/assert.ts'
-import type { ApiSchema, MessageSchema } from '../broker/wire/schema/vocabulary.ts'
+import type { ApiSchema, MessageSchema } from '../broker/wire/schema/schema-dsl.ts'
 import type { GeneratedFile, Generation } from './generate-files.ts'
 import { renderCodecs } from './generate-protocol-codec.ts'
 import { renderErrorsPage } from './generate-protocol-docs.ts'
-import { type MessageModel, modelOf } from './generate-protocol-model.ts'
+import { buildMessageModel, type MessageModel } from './generate-protocol-model.ts'
 import { renderInterfaces } from './generate-protocol-types.ts'
 
 /**
  * Generates `broker/wire/generated` (interfaces, codecs and the table of APIs) and the error reference from
- * `broker/wire/schema`. `npm run generate` writes the files; `npm run check` compares them.
+ * `broker/wire/schema`. `npm run generate` writes the files; `npm run check` verifies that they are up to date.
  */
 
 const SCHEMA_FOLDER = 'broker/wire/schema'
@@ -20,7 +20,7 @@ const GENERATED_FOLDER = 'broker/wire/generated'
 interface LoadedSchema<Schema> {
   /** Path of the schema file in the repository. */
   readonly source: string
-  /** File name without number and extension. */
+  /** The schema name in kebab case. It is the base name of the generated file. */
   readonly stem: string
   readonly schema: Schema
 }
@@ -36,11 +36,11 @@ export async function generateProtocol(root: string): Promise<Generation> {
     { path: `${GENERATED_FOLDER}/table.ts`, text: renderTable(apis) },
     { path: 'docs/reference/errors.md', text: renderErrorsPage() },
   ]
-  assert(new Set(files.map((file) => file.path)).size === files.length, 'generated paths are unique')
+  assert(new Set(files.map((file) => file.path)).size === files.length, 'generated paths must be unique')
   return { files, ownedFolders: [GENERATED_FOLDER] }
 }
 
-/** The schema of every API, by key. */
+/** Returns the schemas of all APIs, sorted by API key. */
 export async function loadApiSchemas(root: string): Promise<readonly ApiSchema[]> {
   const apis = await loadSchemas<ApiSchema>(root, SCHEMA_FOLDER, 'api')
   return apis.map(({ schema }) => schema).sort((left, right) => left.key - right.key)
@@ -61,14 +61,18 @@ async function loadSchemas<Schema extends ApiSchema | MessageSchema>(
       const stem = toKebabCase(value.name)
       if (kind === 'api') {
         assert(
-          name === `${numberOf(value)}-${stem}.ts`,
-          'the file name of an API schema starts with its key',
+          name === `${apiKeyPrefix(value)}-${stem}.ts`,
+          'the file name of an API schema must be <API key>-<name>.ts',
           { name },
         )
       }
-      assert(exportName === toCamelCase(value.name), 'the export of a schema has the name of the schema', {
-        exportName,
-      })
+      assert(
+        exportName === toCamelCase(value.name),
+        'a schema must be exported under its own name, in camel case',
+        {
+          exportName,
+        },
+      )
       schemas.push({ source, stem, schema: value })
     }
   }
@@ -82,19 +86,19 @@ function isSchema<Schema extends ApiSchema | MessageSchema>(
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === kind
 }
 
-function numberOf(schema: ApiSchema | MessageSchema): string {
+function apiKeyPrefix(schema: ApiSchema | MessageSchema): string {
   return schema.kind === 'api' ? String(schema.key).padStart(2, '0') : ''
 }
 
 function renderApiFile({ source, stem, schema }: LoadedSchema<ApiSchema>): GeneratedFile {
   const base = { versions: schema.versions, flexible: schema.flexible }
-  const request = modelOf({
+  const request = buildMessageModel({
     ...base,
     name: `${schema.name}Request`,
     doc: `${schema.doc}`,
     fields: schema.request,
   })
-  const response = modelOf({
+  const response = buildMessageModel({
     ...base,
     name: `${schema.name}Response`,
     doc: `The response to ${schema.name}.`,
@@ -106,7 +110,7 @@ function renderApiFile({ source, stem, schema }: LoadedSchema<ApiSchema>): Gener
     `/** ${schema.doc} */`,
     `export const ${toCamelCase(name)}: ApiCodec<${types}> = {`,
     `  key: ${schema.key},`,
-    ...renderHeader(schema.name, request),
+    ...renderCodecProperties(schema.name, request),
     '  request: {',
     ...renderMethods(request, '    '),
     '  },',
@@ -120,12 +124,12 @@ function renderApiFile({ source, stem, schema }: LoadedSchema<ApiSchema>): Gener
 }
 
 function renderMessageFile({ source, stem, schema }: LoadedSchema<MessageSchema>): GeneratedFile {
-  const model = modelOf(schema)
+  const model = buildMessageModel(schema)
   const codec = [
     `/** ${schema.doc} */`,
     `export const ${toCamelCase(schema.name)}: RecordCodec<${schema.name}, ${schema.name}Input> = {`,
     `  recordType: ${schema.recordType ?? 'null'},`,
-    ...renderHeader(schema.name, model),
+    ...renderCodecProperties(schema.name, model),
     ...renderMethods(model, '  '),
     '}',
   ].join('\n')
@@ -135,7 +139,7 @@ function renderMessageFile({ source, stem, schema }: LoadedSchema<MessageSchema>
   }
 }
 
-function renderHeader(name: string, model: MessageModel): string[] {
+function renderCodecProperties(name: string, model: MessageModel): string[] {
   const { min, max } = model.root.range
   const firstFlexibleVersion = Number.isFinite(model.firstFlexibleVersion)
     ? model.firstFlexibleVersion
@@ -169,15 +173,15 @@ function renderMessage(model: MessageModel): string[] {
 
 function renderFile(source: string, parts: readonly string[]): string {
   const body = parts.join('\n\n')
-  const uses = (name: string): boolean => new RegExp(`\\b${name}\\b`).test(body)
+  const isUsedInBody = (name: string): boolean => new RegExp(`\\b${name}\\b`).test(body)
   const importLine = (names: readonly string[], path: string): string[] => {
-    const usedNames = names.filter((name) => uses(name.replace(/^type /, '')))
+    const usedNames = names.filter((name) => isUsedInBody(name.replace(/^type /, '')))
     if (usedNames.length === 0) return []
-    const areTypes = usedNames.every((name) => name.startsWith('type '))
-    const list = areTypes ? usedNames.map((name) => name.replace(/^type /, '')) : usedNames
-    return [`import ${areTypes ? 'type ' : ''}{ ${list.join(', ')} } from '${path}.ts'`]
+    const isTypeOnlyImport = usedNames.every((name) => name.startsWith('type '))
+    const list = isTypeOnlyImport ? usedNames.map((name) => name.replace(/^type /, '')) : usedNames
+    return [`import ${isTypeOnlyImport ? 'type ' : ''}{ ${list.join(', ')} } from '${path}.ts'`]
   }
-  const constants = uses('EMPTY_BYTES') ? ['', 'const EMPTY_BYTES = Buffer.alloc(0)'] : []
+  const constants = isUsedInBody('EMPTY_BYTES') ? ['', 'const EMPTY_BYTES = Buffer.alloc(0)'] : []
   return [
     `// Generated from ${source} by scripts/generate-protocol.ts; do not edit.`,
     ...importLine(['type Int64'], '../../base/int64'),
@@ -194,7 +198,7 @@ function renderFile(source: string, parts: readonly string[]): string {
 
 function renderTable(apis: readonly LoadedSchema<ApiSchema>[]): string {
   const keys = apis.map((api) => api.schema.key)
-  assert(new Set(keys).size === keys.length, 'API keys are unique')
+  assert(new Set(keys).size === keys.length, 'API keys must be unique')
   return [
     `// Generated from ${SCHEMA_FOLDER} by scripts/generate-protocol.ts; do not edit.`,
     "import type { AnyApiCodec } from '../codec.ts'",
@@ -216,6 +220,6 @@ function toCamelCase(name: string): string {
 }
 
 function toKebabCase(name: string): string {
-  assert(/^[A-Z]/.test(name), 'names start with a capital', { name })
+  assert(/^[A-Z]/.test(name), 'a schema name must start with a capital letter', { name })
   return name.replace(/(?<!^)(?=[A-Z])/g, '-').toLowerCase()
 }

@@ -1,22 +1,22 @@
 import { join } from 'node:path'
 import { generateConfigs } from './generate-configs.ts'
-import { staleFiles, writeFiles } from './generate-files.ts'
+import { findStaleFiles, writeFiles } from './generate-files.ts'
 import { generateProtocol } from './generate-protocol.ts'
-import { generateServed } from './generate-served.ts'
+import { generateProtocolReference } from './generate-protocol-reference.ts'
 
 /**
- * Runs every generator. `node scripts/generate.ts` writes the files. `--check` lists the files that are out of date and
- * exits with 1.
+ * Runs every generator. `node scripts/generate.ts` writes the files. With `--check`, it only lists the files that are
+ * out of date, and exits with code 1 if there are any.
  */
 
-const generators = [generateProtocol, generateConfigs, generateServed]
+const generators = [generateProtocol, generateConfigs, generateProtocolReference]
 
 const root = join(import.meta.dirname, '..')
 const isCheck = process.argv.includes('--check')
 const changedPaths: string[] = []
 for (const generate of generators) {
   const generation = await generate(root)
-  changedPaths.push(...(isCheck ? staleFiles(root, generation) : writeFiles(root, generation)))
+  changedPaths.push(...(isCheck ? findStaleFiles(root, generation) : writeFiles(root, generation)))
 }
 
 for (const path of changedPaths) process.stdout.write(`${isCheck ? 'out of date' : 'written'}: ${path}\n`)

@@ -2,7 +2,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 
-/** One import. `to` is a file of the repository, `node:x` or `package:name`. */
+/**
+ * One import. `to` is a file path in the repository, `node:NAME` for a built-in module, or `package:NAME` for an npm
+ * package.
+ */
 export interface Import {
   readonly from: string
   readonly to: string
@@ -20,10 +23,10 @@ const SOURCE_ROOTS = [
   'resources',
 ] as const
 
-const IMPORT_TEXT =
+const IMPORT_PATTERN =
   /(?:^|\n)\s*(?:import|export)\s[^'"`;]*?from\s*['"]([^'"]+)['"]|(?:^|\n)\s*import\s*['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]\s*\)/g
 
-/** Returns the paths of all source files in the roots, relative to `root`, with forward slashes. */
+/** Returns the paths of all source files in `SOURCE_ROOTS`, relative to `root`, with forward slashes. */
 export function sourceFiles(root: string): string[] {
   return SOURCE_ROOTS.filter((folder) => fs.existsSync(path.join(root, folder))).flatMap((folder) =>
     fs
@@ -35,13 +38,15 @@ export function sourceFiles(root: string): string[] {
 
 /** Returns the imports of all files. */
 export function importGraph(root: string): Import[] {
-  return sourceFiles(root).flatMap((from) => importsIn(from, fs.readFileSync(path.join(root, from), 'utf8')))
+  return sourceFiles(root).flatMap((from) =>
+    parseImports(from, fs.readFileSync(path.join(root, from), 'utf8')),
+  )
 }
 
 /** Returns the imports in the text of one file. */
-export function importsIn(from: string, text: string): Import[] {
+export function parseImports(from: string, text: string): Import[] {
   const code = text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|\s)\/\/.*$/gm, '')
-  return [...code.matchAll(IMPORT_TEXT)].flatMap((match) => {
+  return [...code.matchAll(IMPORT_PATTERN)].flatMap((match) => {
     const specifier = match[1] ?? match[2] ?? match[3]
     return specifier === undefined ? [] : [{ from, to: resolve(from, specifier) }]
   })
@@ -55,8 +60,8 @@ function resolve(from: string, specifier: string): string {
   if (pathWithoutQuery === '#contract' || pathWithoutQuery === '#broker')
     return `${pathWithoutQuery.slice(1)}/index.ts`
   if (pathWithoutQuery.startsWith('#')) return withExtension(pathWithoutQuery.slice(1))
-  const parts = pathWithoutQuery.split('/')
-  return `package:${pathWithoutQuery.startsWith('@') ? parts.slice(0, 2).join('/') : parts[0]}`
+  const pathSegments = pathWithoutQuery.split('/')
+  return `package:${pathWithoutQuery.startsWith('@') ? pathSegments.slice(0, 2).join('/') : pathSegments[0]}`
 }
 
 function withExtension(file: string): string {
@@ -65,20 +70,20 @@ function withExtension(file: string): string {
 
 /** Returns the first import cycle as a list of files, or null if there is no cycle. */
 export function findCycle(edges: readonly Import[]): string[] | null {
-  const targets = new Map<string, string[]>()
-  for (const { from, to } of edges) targets.set(from, [...(targets.get(from) ?? []), to])
-  const visited = new Set<string>()
-  const walk = (file: string, trail: readonly string[]): string[] | null => {
-    if (trail.includes(file)) return [...trail.slice(trail.indexOf(file)), file]
-    if (visited.has(file)) return null
-    for (const next of targets.get(file) ?? []) {
-      const cycle = walk(next, [...trail, file])
+  const importsByFile = new Map<string, string[]>()
+  for (const { from, to } of edges) importsByFile.set(from, [...(importsByFile.get(from) ?? []), to])
+  const visitedFiles = new Set<string>()
+  const walk = (file: string, importChain: readonly string[]): string[] | null => {
+    if (importChain.includes(file)) return [...importChain.slice(importChain.indexOf(file)), file]
+    if (visitedFiles.has(file)) return null
+    for (const importedFile of importsByFile.get(file) ?? []) {
+      const cycle = walk(importedFile, [...importChain, file])
       if (cycle !== null) return cycle
     }
-    visited.add(file)
+    visitedFiles.add(file)
     return null
   }
-  for (const file of targets.keys()) {
+  for (const file of importsByFile.keys()) {
     const cycle = walk(file, [])
     if (cycle !== null) return cycle
   }

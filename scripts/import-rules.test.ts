@@ -1,11 +1,11 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { findCycle, importGraph, importsIn } from './import-graph.ts'
-import { brokenRules, importRules } from './import-rules.ts'
+import { findCycle, importGraph, parseImports } from './import-graph.ts'
+import { findViolations, importRules } from './import-rules.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 
-/** One violation for each rule: the file name and its text. */
+/** A sample violation for each rule, as a file path and the source text of that file. */
 const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
   'base-imports-no-folder': ['broker/base/seed.ts', `import type { Reader } from '../wire/reader.ts'`],
   'base-uses-no-node-module': ['broker/base/seed.ts', `import fs from 'node:fs'`],
@@ -69,7 +69,7 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
 
 describe('import rules', () => {
   it('are followed by all files of the repository', () => {
-    expect(brokenRules(importGraph(root))).toEqual([])
+    expect(findViolations(importGraph(root))).toEqual([])
   })
 
   it('find no import cycle in the repository', () => {
@@ -78,9 +78,9 @@ describe('import rules', () => {
 
   it.each(importRules.map((rule) => rule.name))('"%s" detects its sample violation', (name) => {
     const violation = VIOLATIONS[name]
-    expect(violation, 'every rule has a violation in this test').toBeDefined()
+    expect(violation, 'add a sample violation for this rule to VIOLATIONS').toBeDefined()
     const [file, text] = violation ?? ['', '']
-    const violations = brokenRules(importsIn(file, text)).join('\n')
+    const violations = findViolations(parseImports(file, text)).join('\n')
     expect(violations).toContain(`: ${name}.`)
   })
 
@@ -93,7 +93,7 @@ describe('import rules', () => {
       `import {\n  e,\n} from './e.ts'`,
       `// import x from './comment.ts'`,
     ].join('\n')
-    expect(importsIn('broker/wire/x.ts', text).map((edge) => edge.to)).toEqual(
+    expect(parseImports('broker/wire/x.ts', text).map((edge) => edge.to)).toEqual(
       ['a.ts', 'b.ts', 'c.css', 'd.ts', 'e.ts'].map((name) => `broker/wire/${name}`),
     )
   })

@@ -1,7 +1,7 @@
 /**
  * The allowed imports between folders. The comment of a rule is part of its error message. `import-rules.test.ts`
- * checks the repository, and checks that every rule detects a sample violation. Dependency checkers do not support
- * TypeScript 7, so `import-graph.ts` reads the imports.
+ * checks the repository, and checks that every rule detects a sample violation. Existing dependency checkers do not
+ * support TypeScript 7, so `import-graph.ts` reads the imports.
  */
 import type { Import } from './import-graph.ts'
 
@@ -9,12 +9,15 @@ export interface ImportRule {
   readonly name: string
   readonly comment: string
   /** True when this import breaks the rule. */
-  readonly isBroken: (edge: Import) => boolean
+  readonly isViolatedBy: (edge: Import) => boolean
 }
 
 const TEST_FILE = /[.]test[.]tsx?$|\/testing\//
 
-/** Forbids imports from files that match `from` to files that match `to`, with exceptions. */
+/**
+ * Forbids imports from files that match `from` to files that match `to`. Files that match `allowedSources` or
+ * `allowedTargets` are exempt.
+ */
 function forbid(
   name: string,
   comment: string,
@@ -28,7 +31,7 @@ function forbid(
   return {
     name,
     comment,
-    isBroken: ({ from, to }) =>
+    isViolatedBy: ({ from, to }) =>
       rule.from.test(from) &&
       rule.to.test(to) &&
       !(rule.allowedSources?.test(from) ?? false) &&
@@ -36,12 +39,12 @@ function forbid(
   }
 }
 
-/** Forbids imports between subfolders of a folder. */
-function siblingsAreIndependent(name: string, comment: string, folder: RegExp): ImportRule {
+/** Forbids imports between sibling subfolders. The first capture group of `folder` must match the subfolder name. */
+function forbidSiblingImports(name: string, comment: string, folder: RegExp): ImportRule {
   return {
     name,
     comment,
-    isBroken: ({ from, to }) => {
+    isViolatedBy: ({ from, to }) => {
       const sourceFolder = folder.exec(from)?.[1]
       const targetFolder = folder.exec(to)?.[1]
       return sourceFolder !== undefined && targetFolder !== undefined && sourceFolder !== targetFolder
@@ -51,7 +54,10 @@ function siblingsAreIndependent(name: string, comment: string, folder: RegExp): 
 
 const NODE_BUILTIN = /^node:/
 
-/** Folders that clients of the cluster (registry, connect, sql) must not import. */
+/**
+ * The broker's internal folders. Code that acts as a client of the cluster (registry, connect, sql) must not import
+ * them.
+ */
 const ENGINE_FOLDERS =
   'log|raft|metadata|controller|replication|coordinator|group|share|transaction|telemetry|handlers|node|cluster'
 
@@ -75,11 +81,11 @@ export const importRules: readonly ImportRule[] = [
     from: /^renderer\//,
     to: /^(broker|electron|e2e|scripts)\//,
   }),
-  forbid('renderer-uses-no-node-module', 'The renderer is a web page.', {
+  forbid('renderer-uses-no-node-module', 'The renderer is a web page, so it cannot use Node modules.', {
     from: /^renderer\//,
     to: NODE_BUILTIN,
   }),
-  forbid('broker-runs-without-app', 'The broker runs without the app.', {
+  forbid('broker-runs-without-app', 'The broker must run without the app, so it cannot import app code.', {
     from: /^broker\//,
     to: /^(contract|electron|renderer|e2e|scripts|resources)\//,
   }),
@@ -93,21 +99,25 @@ export const importRules: readonly ImportRule[] = [
         /^electron\/(main|preload)[.]ts$|^electron\/(window|platform\/electron)\/|^electron\/host\/ipc-host[.]ts$|^forge[.]config[.]ts$|^e2e\//,
     },
   ),
-  siblingsAreIndependent(
+  forbidSiblingImports(
     'features-are-independent',
-    'Features share code through domain/ and link through navigation/routes.ts.',
+    'Features do not import each other. They share code through domain/ and link to each other through navigation/routes.ts.',
     /^renderer\/features\/([^/]+)\//,
   ),
-  siblingsAreIndependent(
+  forbidSiblingImports(
     'services-are-independent',
-    'Services receive other services as arguments.',
+    'Services do not import each other. They receive other services as arguments.',
     /^electron\/services\/([^/]+)\//,
   ),
-  forbid('services-use-the-cluster-as-clients', 'These services use the cluster over TCP, like any client.', {
-    from: /^broker\/(registry|connect|sql)\//,
-    to: new RegExp(`^broker/(${ENGINE_FOLDERS})/`),
-    allowedTargets: /^broker\/cluster\/run-worker[.]ts$/,
-  }),
+  forbid(
+    'services-use-the-cluster-as-clients',
+    'registry/, connect/ and sql/ must use the cluster over TCP, like any client.',
+    {
+      from: /^broker\/(registry|connect|sql)\//,
+      to: new RegExp(`^broker/(${ENGINE_FOLDERS})/`),
+      allowedTargets: /^broker\/cluster\/run-worker[.]ts$/,
+    },
+  ),
   forbid('client-is-independent-of-broker', 'The Kafka client does not depend on the broker.', {
     from: /^broker\/client\//,
     to: new RegExp(`^broker/(${ENGINE_FOLDERS})/`),
@@ -123,10 +133,14 @@ export const importRules: readonly ImportRule[] = [
     to: /^broker\/(?!base\/|serde\/|wire\/)|^node:/,
     allowedSources: TEST_FILE,
   }),
-  forbid('metrics-imports-only-base', 'metrics/ imports only base/. node/ connects it to the components.', {
-    from: /^broker\/metrics\//,
-    to: /^broker\/(?!base\/|metrics\/)/,
-  }),
+  forbid(
+    'metrics-imports-only-base',
+    'metrics/ imports only base/. node/ registers the metrics of the other components.',
+    {
+      from: /^broker\/metrics\//,
+      to: /^broker\/(?!base\/|metrics\/)/,
+    },
+  ),
   forbid('http-imports-only-base', 'http/ imports only base/ and Node modules.', {
     from: /^broker\/http\//,
     to: /^broker\/(?!base\/|http\/)/,
@@ -139,7 +153,7 @@ export const importRules: readonly ImportRule[] = [
   }),
   forbid(
     'engine-uses-runtime',
-    'Clock, random numbers, network and disk are passed in as a Runtime. node/ implements them.',
+    'Access the clock, random numbers, network and disk through the Runtime interface, which node/ implements.',
     {
       from: /^broker\/(?!node\/|cluster\/|http\/|testing\/|wire\/|start-cluster[.]ts)/,
       to: /^node:(net|tls|fs|dgram|http|https|timers|worker_threads|child_process|perf_hooks)(\/|$)/,
@@ -148,7 +162,7 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'metadata-below-the-engine',
-    'Brokers and controllers both replay metadata/. It imports base/, wire/ and config/ only.',
+    'metadata/ is shared by brokers and controllers, so it imports only base/, wire/ and config/.',
     {
       from: /^broker\/metadata\//,
       to: /^broker\/(?!base\/|wire\/|config\/|metadata\/)/,
@@ -157,7 +171,7 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'brokers-do-not-import-the-controller',
-    'A broker reads the metadata image in metadata/ and sends requests to the controller.',
+    'Broker code does not import controller/. It reads the metadata image (metadata/) or sends requests to the controller.',
     {
       from: /^broker\/(log|replication|coordinator|group|share|transaction|telemetry|handlers(?!\/controller))\//,
       to: /^broker\/controller\//,
@@ -166,7 +180,7 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'security-decides-without-state',
-    'security/ and quota/ contain only rules. Their callers hold the state.',
+    'security/ and quota/ import only base/, wire/ and config/. Callers pass in the cluster state.',
     {
       from: /^broker\/(security|quota)\//,
       to: /^broker\/(?!base\/|wire\/|config\/|security\/|quota\/)/,
@@ -180,7 +194,7 @@ export const importRules: readonly ImportRule[] = [
   }),
   forbid(
     'services-are-passed-in',
-    'These folders receive their services as arguments. node/ and cluster/ create them.',
+    'Do not import node/ or cluster/. They create the services and pass them to the other folders as arguments.',
     {
       from: /^broker\/(handlers|replication|group|controller|metadata|log|net|config|client)\//,
       to: /^broker\/(node|cluster)\//,
@@ -189,7 +203,7 @@ export const importRules: readonly ImportRule[] = [
   ),
   forbid(
     'supervisor-uses-messages',
-    'The supervisor uses nodes only through control messages, because they run in other threads.',
+    'The supervisor communicates with nodes only through control messages, because nodes run in other threads.',
     {
       from: /^broker\/cluster\//,
       to: /^broker\//,
@@ -202,17 +216,21 @@ export const importRules: readonly ImportRule[] = [
     to: /^renderer\/(navigation|domain|features|app|bridge)\/|^contract\//,
     allowedSources: TEST_FILE,
   }),
-  forbid('navigation-below-domain', 'navigation/ defines routes and links. Screens and domain/ import it.', {
-    from: /^renderer\/navigation\//,
-    to: /^renderer\/(domain|features|app|bridge)\/|^contract\//,
-    allowedSources: TEST_FILE,
-  }),
-  forbid('domain-below-features', 'domain/ is shared by the features: it imports none of them.', {
+  forbid(
+    'navigation-below-domain',
+    'navigation/ defines routes and links. It must not import pages or domain/, because those import navigation/.',
+    {
+      from: /^renderer\/navigation\//,
+      to: /^renderer\/(domain|features|app|bridge)\/|^contract\//,
+      allowedSources: TEST_FILE,
+    },
+  ),
+  forbid('domain-below-features', 'domain/ is shared by all features, so it does not import any feature.', {
     from: /^renderer\/(domain|bridge)\//,
     to: /^renderer\/features\//,
     allowedSources: TEST_FILE,
   }),
-  forbid('app-imports-features', 'Only app/ knows the list of features. A feature never imports app/.', {
+  forbid('app-imports-features', 'app/ imports the features, so a feature must not import app/.', {
     from: /^renderer\/(?!app\/|main[.]tsx$)/,
     to: /^renderer\/app\//,
     allowedSources: TEST_FILE,
@@ -224,11 +242,14 @@ export const importRules: readonly ImportRule[] = [
   }),
 ]
 
-/** One line per violation: the import, the rule and the reason. */
-export function brokenRules(edges: readonly Import[], rules: readonly ImportRule[] = importRules): string[] {
+/** Returns one message per violation, with the import, the rule name and the reason. */
+export function findViolations(
+  edges: readonly Import[],
+  rules: readonly ImportRule[] = importRules,
+): string[] {
   return edges.flatMap((edge) =>
     rules
-      .filter((rule) => rule.isBroken(edge))
+      .filter((rule) => rule.isViolatedBy(edge))
       .map((rule) => `${edge.from} imports ${edge.to}: ${rule.name}. ${rule.comment}`),
   )
 }

@@ -1,6 +1,6 @@
 /**
- * `npm run interop -- [--only go,java] [--brokers 1] [PART-OF-A-NAME…]`: runs other Kafka clients and tools
- * with the built-in cluster, and writes `docs/reference/compatibility.md`. Exits with 1 when a program fails.
+ * `npm run interop -- [--only go,java] [--brokers 1] [PART-OF-A-NAME…]`: runs third-party Kafka clients and tools
+ * against the built-in cluster, and writes `docs/reference/compatibility.md`. Exits with 1 when a program fails.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -11,39 +11,39 @@ import type { Program } from '../e2e/interop/program.ts'
 import { programs } from '../e2e/interop/programs.ts'
 import { runProgram } from '../e2e/interop/run-program.ts'
 import {
-  CACHE,
-  missingReason,
-  prepare,
+  CACHE_FOLDER,
+  fetchAndBuild,
+  readPinnedVersion,
   type ToolchainName,
   toolchains,
-  versionOf,
+  unavailableReason,
 } from '../e2e/interop/toolchains.ts'
 import {
   BROKER_COUNTS,
   type BrokerCount,
   markAsEarlierResult,
   NOT_RUN,
-  type Row,
+  type ProgramRow,
+  parsePage,
   type RunResult,
-  readPage,
   renderPage,
 } from './interop-page.ts'
 import { root } from './steps.ts'
 
 /** Maximum time to download the packages of one toolchain and to compile its programs. */
-const PREPARE_LIMIT_MS = 15 * 60_000
+const PREPARE_TIMEOUT_MS = 15 * 60_000
 
 const USAGE_EXIT_CODE = 2
-const PAGE = path.join(root, 'docs/reference/compatibility.md')
+const PAGE_FILE = path.join(root, 'docs/reference/compatibility.md')
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { only: { type: 'string' }, brokers: { type: 'string' } },
 })
-const brokerCounts = chosenBrokers()
-const selectedPrograms = chosenPrograms()
-const interruption = new AbortController()
-for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interruption.abort())
+const brokerCounts = selectBrokerCounts()
+const selectedPrograms = selectPrograms()
+const interruptController = new AbortController()
+for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interruptController.abort())
 
 const counts = { passed: 0, failed: 0, skipped: 0 }
 for (const toolchain of new Set(selectedPrograms.map((program) => program.toolchain))) {
@@ -52,63 +52,73 @@ for (const toolchain of new Set(selectedPrograms.map((program) => program.toolch
   if (problem?.isMissing) skip(toolchain, toolchainPrograms, problem.reason)
   else {
     for (const program of toolchainPrograms) {
-      const reason = program.missingReason?.() ?? null
+      const reason = program.skipReason?.() ?? null
       if (reason === null) await runForEachBrokerCount(program, problem?.reason ?? null)
       else skip(program.name, [program], reason)
     }
   }
 }
 process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped\n`)
-process.exitCode = counts.failed === 0 && !interruption.signal.aborted ? 0 : 1
+process.exitCode = counts.failed === 0 && !interruptController.signal.aborted ? 0 : 1
 
 /**
  * Downloads packages and compiles programs. Returns null if the programs can run. `isMissing` is true if a required
- * tool is not installed.
+ * tool is not installed or a download failed.
  */
 async function prepareToolchain(name: ToolchainName): Promise<{ reason: string; isMissing: boolean } | null> {
-  const missingTool = missingReason(name)
-  if (missingTool !== null) return { reason: missingTool, isMissing: true }
-  fs.mkdirSync(path.join(CACHE, name), { recursive: true })
-  const outputPath = path.join(CACHE, `prepare-${name}.txt`)
+  const missingToolReason = unavailableReason(name)
+  if (missingToolReason !== null) return { reason: missingToolReason, isMissing: true }
+  fs.mkdirSync(path.join(CACHE_FOLDER, name), { recursive: true })
+  const outputPath = path.join(CACHE_FOLDER, `prepare-${name}.txt`)
   const commands = new Commands(outputPath)
-  const stop = (reason: string) => () => void commands.endAll(reason)
-  const timer = setTimeout(stop(`not finished after ${PREPARE_LIMIT_MS / 60_000} minutes`), PREPARE_LIMIT_MS)
-  const onInterrupt = stop('interrupted')
-  interruption.signal.addEventListener('abort', onInterrupt)
+  const createStopHandler = (reason: string) => () => void commands.killAll(reason)
+  const timer = setTimeout(
+    createStopHandler(`not finished after ${PREPARE_TIMEOUT_MS / 60_000} minutes`),
+    PREPARE_TIMEOUT_MS,
+  )
+  const onInterrupt = createStopHandler('interrupted')
+  interruptController.signal.addEventListener('abort', onInterrupt)
   process.stdout.write(`\n== ${name}\n`)
-  let isFetched = false
+  let isDownloaded = false
   try {
-    await prepare(name, commands, () => {
-      isFetched = true
+    await fetchAndBuild(name, commands, () => {
+      isDownloaded = true
     })
     return null
   } catch (error) {
     if (!(error instanceof CheckFailure)) throw error
-    const step = isFetched ? 'the programs could not be compiled' : 'packages could not be downloaded'
-    return { reason: `${step}: ${error.message} (${displayPath(outputPath)})`, isMissing: !isFetched }
+    const failedStep = isDownloaded
+      ? 'the programs could not be compiled'
+      : 'packages could not be downloaded'
+    return {
+      reason: `${failedStep}: ${error.message} (${displayPath(outputPath)})`,
+      isMissing: !isDownloaded,
+    }
   } finally {
     clearTimeout(timer)
-    interruption.signal.removeEventListener('abort', onInterrupt)
+    interruptController.signal.removeEventListener('abort', onInterrupt)
     await commands.close()
   }
 }
 
-/** @param problem why the program cannot run although its toolchain is installed. This counts as a failure. */
-async function runForEachBrokerCount(program: Program, problem: string | null): Promise<void> {
-  for (const brokers of brokerCountsFor(program)) {
-    if (interruption.signal.aborted) return
-    const title = `${program.name}, ${brokers === 1 ? '1 broker' : `${brokers} brokers`}`
+/**
+ * Runs the program once for each cluster size. If `prepareError` is set, the program is not run and counts as failed.
+ */
+async function runForEachBrokerCount(program: Program, prepareError: string | null): Promise<void> {
+  for (const brokerCount of brokerCountsFor(program)) {
+    if (interruptController.signal.aborted) return
+    const title = `${program.name}, ${brokerCount === 1 ? '1 broker' : `${brokerCount} brokers`}`
     const { failure, durationMs, outputPath } =
-      problem === null
-        ? await runProgram(program, brokers, interruption.signal)
-        : { failure: problem, durationMs: 0, outputPath: '' }
-    if (interruption.signal.aborted) return
+      prepareError === null
+        ? await runProgram(program, brokerCount, interruptController.signal)
+        : { failure: prepareError, durationMs: 0, outputPath: '' }
+    if (interruptController.signal.aborted) return
     const seconds = `${(durationMs / 1_000).toFixed(1)} s`
     if (failure === null) process.stdout.write(`ok      ${title} (${seconds})\n`)
     else
       process.stdout.write(`FAILED  ${title} (${seconds}): ${failure}\n        ${displayPath(outputPath)}\n`)
     counts[failure === null ? 'passed' : 'failed'] += 1
-    record(program, brokers, () => ({
+    saveResult(program, brokerCount, () => ({
       result: failure === null ? 'passed' : `failed: ${failure}`,
       durationMs,
     }))
@@ -123,28 +133,38 @@ function skip(name: string, skippedPrograms: readonly Program[], reason: string)
   process.stdout.write(`SKIPPED ${name}: ${reason}\n`)
   for (const program of skippedPrograms) {
     counts.skipped += 1
-    for (const brokers of brokerCountsFor(program)) record(program, brokers, markAsEarlierResult)
+    for (const brokerCount of brokerCountsFor(program)) saveResult(program, brokerCount, markAsEarlierResult)
   }
 }
 
 /** Changes one result in the table. Discards the results of a program whose version or checks have changed. */
-function record(program: Program, brokers: BrokerCount, change: (last: RunResult) => RunResult): void {
-  const resultByName = new Map(
-    readPage(fs.existsSync(PAGE) ? fs.readFileSync(PAGE, 'utf8') : '').map((row) => [row.name, row]),
+function saveResult(
+  program: Program,
+  brokerCount: BrokerCount,
+  updateResult: (previousResult: RunResult) => RunResult,
+): void {
+  const rowByProgramName = new Map(
+    parsePage(fs.existsSync(PAGE_FILE) ? fs.readFileSync(PAGE_FILE, 'utf8') : '').map((row) => [
+      row.name,
+      row,
+    ]),
   )
-  const rows = programs.map((testProgram): Row => {
-    const { name, checks } = testProgram
-    const version = versionOf(testProgram.toolchain, testProgram.package)
-    const last = resultByName.get(name)
-    const isCurrent = last?.version === version && last.checks === checks
-    const runs = isCurrent ? last.runs : { 1: NOT_RUN, 3: NOT_RUN }
-    const row = { name, version, checks, runs }
-    return testProgram === program ? { ...row, runs: { ...runs, [brokers]: change(runs[brokers]) } } : row
+  const rows = programs.map((testProgram): ProgramRow => {
+    const { name, checksDescription } = testProgram
+    const version = readPinnedVersion(testProgram.toolchain, testProgram.package)
+    const previousResult = rowByProgramName.get(name)
+    const isCurrent =
+      previousResult?.version === version && previousResult.checksDescription === checksDescription
+    const runs = isCurrent ? previousResult.runs : { 1: NOT_RUN, 3: NOT_RUN }
+    const row = { name, version, checksDescription, runs }
+    return testProgram === program
+      ? { ...row, runs: { ...runs, [brokerCount]: updateResult(runs[brokerCount]) } }
+      : row
   })
-  fs.writeFileSync(PAGE, renderPage(rows))
+  fs.writeFileSync(PAGE_FILE, renderPage(rows))
 }
 
-function chosenBrokers(): readonly BrokerCount[] {
+function selectBrokerCounts(): readonly BrokerCount[] {
   if (values.brokers === undefined) return BROKER_COUNTS
   const requestedCounts = values.brokers.split(',').map(Number)
   const validCounts = BROKER_COUNTS.filter((brokers) => requestedCounts.includes(brokers))
@@ -153,7 +173,7 @@ function chosenBrokers(): readonly BrokerCount[] {
     : exitWithUsageError(`--brokers must be ${BROKER_COUNTS.join(' or ')}`)
 }
 
-function chosenPrograms(): readonly Program[] {
+function selectPrograms(): readonly Program[] {
   const requestedToolchains = values.only?.split(',')
   const unknownName = requestedToolchains?.find((name) => !(name in toolchains))
   if (unknownName !== undefined)

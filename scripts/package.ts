@@ -1,23 +1,23 @@
 /**
- * `npm run package`: writes the unpacked app for this machine to `out/`. With ELECTRON_OVERRIDE_DIST_PATH,
- * electron-builder uses that Electron runtime. Otherwise Electron Forge downloads the version of package.json.
- * `npx electron-forge make` creates installers.
+ * `npm run package`: writes the unpacked app for this machine to `out/`. If ELECTRON_OVERRIDE_DIST_PATH is set,
+ * electron-builder uses the Electron runtime at that path. Otherwise, Electron Forge downloads the Electron version
+ * that package.json specifies. `npx electron-forge make` creates installers.
  */
 import fs from 'node:fs'
 import path from 'node:path'
 import { root, runStep } from './steps.ts'
 
-const runtime = process.env['ELECTRON_OVERRIDE_DIST_PATH']
+const electronRuntimePath = process.env['ELECTRON_OVERRIDE_DIST_PATH']
 const outputFolder = path.join(root, 'out')
 fs.rmSync(outputFolder, { recursive: true, force: true })
 const result =
-  runtime === undefined
+  electronRuntimePath === undefined
     ? await runStep('package', ['electron-forge', 'package'])
     : await runStep('package', [
         'electron-builder',
         '--dir',
         '--config',
-        writeBuilderConfig(runtime),
+        writeBuilderConfig(electronRuntimePath),
         '--publish',
         'never',
       ])

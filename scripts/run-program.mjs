@@ -1,14 +1,14 @@
 /**
  * Runs a program as a child process. Forwards signals to the program and exits with its exit code. When this process
- * ends, the IPC channel closes and the program stops. A killed npm does not stop its child processes, so this process
- * also polls whether its parent processes are still running. This file is plain JavaScript, because it runs with the
- * installed Node.
+ * exits, the IPC channel closes and the program stops. A killed npm process does not stop its children, so this process
+ * also checks periodically that its parent processes are still running. This file is plain JavaScript, because it runs
+ * with the system's Node, which may not support TypeScript.
  */
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 
-const FORWARDED = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])
+const FORWARDED_SIGNALS = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])
 
 /**
  * Node flags for long-running programs. By default, V8's young generation grows to 128 MiB under load and does not shrink.
@@ -41,9 +41,9 @@ export function runProgram(program, args, { cwd, env = process.env, onError, onE
     if (forwardedSignals.has(signal)) return // a terminal and npm may both send the signal
     forwardedSignals.add(signal)
     if (process.platform !== 'win32') child.kill(signal)
-    else if (child.connected) child.disconnect() // on Windows a signal would kill it without a clean shutdown
+    else if (child.connected) child.disconnect() // On Windows, a signal would kill the child abruptly.
   }
-  const onSignal = FORWARDED.map((signal) => /** @type {const} */ ([signal, () => forward(signal)]))
+  const onSignal = FORWARDED_SIGNALS.map((signal) => /** @type {const} */ ([signal, () => forward(signal)]))
   for (const [signal, listener] of onSignal) process.on(signal, listener)
   const stopWatching = watchParents(() => forward('SIGTERM'))
   const removeListeners = () => {
@@ -63,10 +63,10 @@ export function runProgram(program, args, { cwd, env = process.env, onError, onE
 }
 
 /**
- * Calls `onExit` once when the parent process or npm ends. Does nothing unless this process has an IPC channel or was
+ * Calls `onExit` once when the parent process or npm exits. Does nothing unless this process has an IPC channel or was
  * started by npm.
  * @param {() => void} onExit
- * @returns {() => void} stops watching
+ * @returns {() => void} a function that stops watching
  */
 function watchParents(onExit) {
   if (process.channel) {
@@ -75,9 +75,9 @@ function watchParents(onExit) {
     return () => void process.removeListener('disconnect', onExit)
   }
   if (process.env['npm_lifecycle_event'] === undefined) return () => {}
-  const initialParents = parents()
+  const initialPids = readAncestorPids()
   const timer = setInterval(() => {
-    if (parents() === initialParents) return
+    if (readAncestorPids() === initialPids) return
     clearInterval(timer)
     onExit()
   }, PARENT_CHECK_INTERVAL_MS)
@@ -86,10 +86,10 @@ function watchParents(onExit) {
 }
 
 /**
- * The id of the parent process and, on Linux, the id of the process that started the parent: npm starts a
- * shell, which starts this process.
+ * Returns the PID of the parent process and, on Linux, also the PID of the grandparent. The grandparent is npm, because
+ * npm runs scripts through a shell.
  */
-function parents() {
+function readAncestorPids() {
   try {
     const stat = fs.readFileSync(`/proc/${process.ppid}/stat`, 'utf8')
     return `${process.ppid} ${stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]}`

@@ -1,6 +1,6 @@
 /**
- * `npm start`: opens the app in an Electron window. Without Electron or a display it prints the reason and serves the
- * app on 127.0.0.1.
+ * `npm start`: opens the app in an Electron window. If Electron or a display is not available, it prints the reason and
+ * serves the app on 127.0.0.1.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
@@ -11,8 +11,8 @@ import { LONG_RUNNING_NODE_FLAGS, runProgram } from './run-program.mjs'
 const root = path.resolve(import.meta.dirname, '..')
 const args = process.argv.slice(2)
 
-/** If Electron fails within this time, the app opens in the browser instead. */
-const START_FAILURE_LIMIT_MS = 15_000
+/** If Electron exits with an error within this time after its launch, the app runs in the browser instead. */
+const STARTUP_PERIOD_MS = 15_000
 
 /** Exit codes of the app. Any other code means that Electron could not start. */
 const APP_EXIT_CODES: ReadonlySet<number> = new Set([0, USAGE_EXIT_CODE, START_FAILED_EXIT_CODE])
@@ -20,9 +20,9 @@ const APP_EXIT_CODES: ReadonlySet<number> = new Set([0, USAGE_EXIT_CODE, START_F
 /** Flags for which the app opens no window. */
 const FLAGS_WITHOUT_WINDOW = ['--headless', '--help', '--version']
 
-const choice = chooseHost()
-if (choice.kind === 'electron') runElectron(choice.executable)
-else runHeadless(choice.notice)
+const host = chooseHost()
+if (host.kind === 'electron') runElectron(host.executable)
+else runHeadless(host.notice)
 
 type Host =
   | { readonly kind: 'electron'; readonly executable: string }
@@ -33,7 +33,7 @@ function chooseHost(): Host {
   const hasDisplay = process.platform !== 'linux' || process.env['DISPLAY'] || process.env['WAYLAND_DISPLAY']
   if (!hasDisplay)
     return { kind: 'http', notice: 'There is no display for a window. The app runs in a browser instead.' }
-  const executable = findElectron() ?? fetchElectron()
+  const executable = findElectron() ?? downloadElectron()
   if (executable !== null) return { kind: 'electron', executable }
   return { kind: 'http', notice: 'Electron is not available. The app runs in a browser instead.' }
 }
@@ -46,8 +46,11 @@ function findElectron(): string | null {
   return names.map((name) => path.join(folder, name)).find((file) => fs.existsSync(file)) ?? null
 }
 
-/** Electron's package downloads its runtime on first use. */
-function fetchElectron(): string | null {
+/**
+ * Downloads the Electron runtime, which the npm package does not contain. Returns the executable, or null if the
+ * download fails.
+ */
+function downloadElectron(): string | null {
   const installer = path.join(root, 'node_modules', 'electron', 'install.js')
   if (!fs.existsSync(installer)) return null
   process.stderr.write('loupe: Fetching Electron (once; about 110 MB)…\n')
@@ -61,14 +64,14 @@ function fetchElectron(): string | null {
 function runElectron(executable: string): void {
   const isRoot = process.getuid?.() === 0
   const startedAt = Date.now()
-  // Chromium's sandbox refuses to run as root.
+  // Chromium cannot run as root unless its sandbox is disabled.
   runProgram(executable, [...(isRoot ? ['--no-sandbox'] : []), root, '--', ...args], {
     cwd: root,
     env: electronEnvironment(),
     onError: () => runHeadless('Electron could not be started. The app runs in a browser instead.'),
     onExit: (code, signal) => {
       const hasFailedToStart =
-        !APP_EXIT_CODES.has(code) && signal === null && Date.now() - startedAt < START_FAILURE_LIMIT_MS
+        !APP_EXIT_CODES.has(code) && signal === null && Date.now() - startedAt < STARTUP_PERIOD_MS
       if (hasFailedToStart)
         runHeadless(`Electron exited with code ${code}. The app runs in a browser instead.`)
       else process.exit(code === START_FAILED_EXIT_CODE ? 1 : code)
@@ -76,7 +79,10 @@ function runElectron(executable: string): void {
   })
 }
 
-/** With an inherited ELECTRON_RUN_AS_NODE, Electron would run as plain Node. */
+/**
+ * Returns the environment without ELECTRON_RUN_AS_NODE. If Electron inherited this variable, it would run as plain
+ * Node.
+ */
 function electronEnvironment(): NodeJS.ProcessEnv {
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env
   return env

@@ -1,17 +1,17 @@
-/** Runs the commands of `check` and `test`, and prints their results. */
+/** Runs the steps of `npm run check` and `npm test`, and prints their results. */
 import { spawn } from 'node:child_process'
 import path from 'node:path'
 
 export const root = path.resolve(import.meta.dirname, '..')
 
 /** A command that takes longer is killed and counts as failed. */
-const STEP_LIMIT_MS = 30 * 60_000
+const STEP_TIMEOUT_MS = 30 * 60_000
 
 /** Exit code after SIGINT, as in shells. */
 const INTERRUPTED_EXIT_CODE = 130
 
 /**
- * A program and its child processes are in one process group, so that they can be stopped together. Windows has no
+ * Each command runs in its own process group, so that one signal also stops its child processes. Windows has no
  * process groups.
  */
 const HAS_PROCESS_GROUPS = process.platform !== 'win32'
@@ -22,7 +22,7 @@ export interface StepResult {
   readonly durationMs: number
 }
 
-/** Runs a program of node_modules, or Node, in the root folder. Prints the output of the program. */
+/** Runs Node or a program from `node_modules/.bin` in the repository root. Prints the output of the program. */
 export async function runStep(
   name: string,
   command: readonly [string, ...string[]],
@@ -36,7 +36,7 @@ export async function runStep(
   return { name, isOk, durationMs }
 }
 
-/** Like `runStep`, without a heading. Resolves with true when the program exits with 0. */
+/** Like `runStep`, but prints no heading or summary. Resolves with true when the program exits with 0. */
 export function runCommand(
   [program, ...args]: readonly [string, ...string[]],
   env: Readonly<Record<string, string>> = {},
@@ -56,23 +56,23 @@ export function runCommand(
       ...env,
     },
   })
-  const end = (signal: NodeJS.Signals) => {
+  const killProcessGroup = (signal: NodeJS.Signals) => {
     if (HAS_PROCESS_GROUPS && child.pid !== undefined) process.kill(-child.pid, signal)
     else child.kill(signal)
   }
   const interrupt = () => {
     child.once('exit', () => process.exit(INTERRUPTED_EXIT_CODE))
-    end('SIGINT')
+    killProcessGroup('SIGINT')
   }
-  const limit = setTimeout(() => {
-    process.stdout.write(`-- killed after ${STEP_LIMIT_MS / 60_000} minutes\n`)
-    end('SIGKILL')
-  }, STEP_LIMIT_MS)
+  const timeoutTimer = setTimeout(() => {
+    process.stdout.write(`-- killed after ${STEP_TIMEOUT_MS / 60_000} minutes\n`)
+    killProcessGroup('SIGKILL')
+  }, STEP_TIMEOUT_MS)
   process.on('SIGINT', interrupt)
   process.on('SIGTERM', interrupt)
   return new Promise((resolve) => {
     const finish = (isOk: boolean) => {
-      clearTimeout(limit)
+      clearTimeout(timeoutTimer)
       process.off('SIGINT', interrupt)
       process.off('SIGTERM', interrupt)
       resolve(isOk)

@@ -3,28 +3,31 @@
 import fs from 'node:fs'
 import type { JsonTestResults } from 'vitest/node'
 
-export interface Counts {
+export interface TestCounts {
   readonly passed: number
   readonly failed: number
   readonly skipped: number
 }
 
-export const NO_COUNTS: Counts = { passed: 0, failed: 0, skipped: 0 }
-const MISSING_REPORT: Counts = { passed: 0, failed: 1, skipped: 0 }
+export const NO_COUNTS: TestCounts = { passed: 0, failed: 0, skipped: 0 }
+const MISSING_REPORT: TestCounts = { passed: 0, failed: 1, skipped: 0 }
 
-export function addCounts(a: Counts, b: Counts): Counts {
+export function addCounts(a: TestCounts, b: TestCounts): TestCounts {
   return { passed: a.passed + b.passed, failed: a.failed + b.failed, skipped: a.skipped + b.skipped }
 }
 
-/** Vitest's JSON report. A file that failed to load has no tests and counts as one failure. */
-export function readVitestReport(file: string): Counts {
+/**
+ * Reads the counts from Vitest's JSON report. If the run failed without a failed test, for example because a test file
+ * did not load, this counts as one failure.
+ */
+export function readVitestReport(file: string): TestCounts {
   const report = readJson(file)
   if (report === null) return MISSING_REPORT
-  const passed = numberAt(report, 'numPassedTests')
-  const failed = numberAt(report, 'numFailedTests')
-  const skipped = numberAt(report, 'numPendingTests') + numberAt(report, 'numTodoTests')
-  const isBroken = failed === 0 && report['success'] === false
-  return { passed, failed: isBroken ? 1 : failed, skipped }
+  const passed = readCount(report, 'numPassedTests')
+  const failed = readCount(report, 'numFailedTests')
+  const skipped = readCount(report, 'numPendingTests') + readCount(report, 'numTodoTests')
+  const hasFailedOutsideTests = failed === 0 && report['success'] === false
+  return { passed, failed: hasFailedOutsideTests ? 1 : failed, skipped }
 }
 
 /** Returns the file, the name and the error of each failed test in Vitest's JSON report. */
@@ -38,14 +41,14 @@ export function readVitestFailures(file: string): string[] {
   ])
 }
 
-/** Playwright's JSON report. */
-export function readPlaywrightReport(file: string): Counts {
+/** Reads the counts from Playwright's JSON report. */
+export function readPlaywrightReport(file: string): TestCounts {
   const stats = readJson(file)?.['stats']
   if (typeof stats !== 'object' || stats === null) return MISSING_REPORT
-  const numbers = stats as Record<string, unknown> // the type is checked above
-  const passed = numberAt(numbers, 'expected') + numberAt(numbers, 'flaky')
-  const failed = numberAt(numbers, 'unexpected')
-  return { passed, failed: passed + failed === 0 ? 1 : failed, skipped: numberAt(numbers, 'skipped') }
+  const statsByName = stats as Record<string, unknown> // the type is checked above
+  const passed = readCount(statsByName, 'expected') + readCount(statsByName, 'flaky')
+  const failed = readCount(statsByName, 'unexpected')
+  return { passed, failed: passed + failed === 0 ? 1 : failed, skipped: readCount(statsByName, 'skipped') }
 }
 
 function readJson(file: string): Record<string, unknown> | null {
@@ -57,7 +60,7 @@ function readJson(file: string): Record<string, unknown> | null {
   }
 }
 
-function numberAt(report: Record<string, unknown>, name: string): number {
+function readCount(report: Record<string, unknown>, name: string): number {
   const value = report[name]
   return typeof value === 'number' ? value : 0
 }

@@ -1,13 +1,13 @@
 /**
- * Finds the programs that tests need. On Debian, it installs missing programs if it runs as root. Otherwise, it
- * returns the reason why a program is missing.
+ * Finds the programs that tests need. When run as root on Debian, each `find…` function tries to install a missing
+ * program. If the program is still missing, the function returns the reason.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { chromium } from 'playwright'
 
-export type Tool =
+export type ToolLookup =
   | { readonly path: string; readonly reason?: undefined }
   | { readonly path: null; readonly reason: string }
 
@@ -37,39 +37,39 @@ const ELECTRON_PACKAGES = [
   'libxkbcommon0',
 ] as const
 
-/** Returns the Chromium of Playwright or of the system, or installs Debian's package. */
-export function findChromium(): Tool {
+/** Returns Playwright's Chromium or a system-wide Chromium. If neither exists, tries to install the Debian package. */
+export function findChromium(): ToolLookup {
   const playwrightChromium = chromium.executablePath()
   const executable = [
     playwrightChromium,
     ...['chromium', 'chromium-browser', 'google-chrome'].flatMap((name) => findExecutable(name) ?? []),
   ].find((file) => fs.existsSync(file))
   if (executable !== undefined) return { path: executable }
-  if (installDebian(['chromium']))
+  if (installDebianPackages(['chromium']))
     return toolOrReason('chromium', 'Debian’s chromium was installed but is not on the PATH')
   return {
     path: null,
-    reason: 'Playwright and the system have no Chromium, and it could not be installed',
+    reason: 'Chromium was not found, and could not be installed',
   }
 }
 
-export function findKcat(): Tool {
+export function findKcat(): ToolLookup {
   const executable = findExecutable('kcat')
   if (executable !== null) return { path: executable }
-  if (installDebian(['kcat']))
+  if (installDebianPackages(['kcat']))
     return toolOrReason('kcat', 'Debian’s kcat was installed but is not on the PATH')
   return {
     path: null,
-    reason: 'kcat is not installed, and could not be installed (Debian’s package, as root)',
+    reason: 'kcat is not installed, and could not be installed (automatic installation needs root on Debian)',
   }
 }
 
 /**
- * Returns the Electron runtime of ELECTRON_OVERRIDE_DIST_PATH or the downloaded runtime. If there is no display, also
- * returns the path of Xvfb.
+ * Returns the folder of the Electron runtime: ELECTRON_OVERRIDE_DIST_PATH if it is set, and otherwise the downloaded
+ * runtime. If there is no display, also returns the path of Xvfb.
  */
 export function findElectronRuntime():
-  | (Tool & { readonly display: string })
+  | (ToolLookup & { readonly xvfbPath: string })
   | { readonly path: null; readonly reason: string } {
   const folder =
     process.env['ELECTRON_OVERRIDE_DIST_PATH'] ??
@@ -81,28 +81,28 @@ export function findElectronRuntime():
         'there is no Electron runtime: ELECTRON_OVERRIDE_DIST_PATH is not set, and no runtime was downloaded',
     }
   }
-  if (process.platform !== 'linux' || process.env['DISPLAY']) return { path: folder, display: '' }
-  if (findExecutable('Xvfb') === null && !installDebian(ELECTRON_PACKAGES)) {
+  if (process.platform !== 'linux' || process.env['DISPLAY']) return { path: folder, xvfbPath: '' }
+  if (findExecutable('Xvfb') === null && !installDebianPackages(ELECTRON_PACKAGES)) {
     return { path: null, reason: 'there is no display, and Xvfb could not be installed' }
   }
-  return { path: folder, display: findExecutable('Xvfb') ?? '' }
+  return { path: folder, xvfbPath: findExecutable('Xvfb') ?? '' }
 }
 
-function toolOrReason(name: string, reason: string): Tool {
+function toolOrReason(name: string, reason: string): ToolLookup {
   const executable = findExecutable(name)
   return executable === null ? { path: null, reason } : { path: executable }
 }
 
 function findExecutable(name: string): string | null {
   const result = spawnSync(process.platform === 'win32' ? 'where' : 'which', [name], { encoding: 'utf8' })
-  const first = result.stdout?.split(/\r?\n/)[0] ?? ''
-  return result.status === 0 && first !== '' ? first : null
+  const firstMatch = result.stdout?.split(/\r?\n/)[0] ?? ''
+  return result.status === 0 && firstMatch !== '' ? firstMatch : null
 }
 
-function installDebian(packages: readonly string[]): boolean {
+function installDebianPackages(packages: readonly string[]): boolean {
   if (process.getuid?.() !== 0 || findExecutable('apt-get') === null) return false
   process.stdout.write(`Installing ${packages.join(', ')} (Debian)…\n`)
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-  const run = (...args: string[]) => spawnSync('apt-get', args, { stdio: 'ignore', env }).status === 0
-  return run('update') && run('install', '-y', '--no-install-recommends', ...packages)
+  const runAptGet = (...args: string[]) => spawnSync('apt-get', args, { stdio: 'ignore', env }).status === 0
+  return runAptGet('update') && runAptGet('install', '-y', '--no-install-recommends', ...packages)
 }

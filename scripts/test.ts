@@ -1,6 +1,7 @@
 /**
  * `npm test`: static checks, unit tests, component tests, tests with Kafka clients, and end-to-end tests. Tests that cannot
- * run print SKIPPED and the reason. The last line is `N passed, N failed`, and `, N skipped` if there are any.
+ * run print SKIPPED and the reason. The last line is `N passed, N failed`, followed by `, N skipped` if any tests were
+ * skipped.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -9,22 +10,22 @@ import { runChecks } from './check.ts'
 import { runStep } from './steps.ts'
 import {
   addCounts,
-  type Counts,
   NO_COUNTS,
   readPlaywrightReport,
   readVitestFailures,
   readVitestReport,
+  type TestCounts,
 } from './test-counts.ts'
 import { findChromium, findElectronRuntime, findKcat } from './test-tools.ts'
 
-const reports = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-'))
-const report = (name: string) => path.join(reports, `${name}.json`)
-let counts: Counts = NO_COUNTS
+const reportFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-'))
+const reportPath = (name: string) => path.join(reportFolder, `${name}.json`)
+let counts: TestCounts = NO_COUNTS
 
-const checks = await runChecks(report('unit'))
-counts = addCounts(counts, readVitestReport(report('unit')))
+const checkResults = await runChecks(reportPath('unit'))
+counts = addCounts(counts, readVitestReport(reportPath('unit')))
 // Each static check counts as one test.
-for (const { name, isOk } of checks) {
+for (const { name, isOk } of checkResults) {
   if (name !== 'unit tests')
     counts = addCounts(counts, { passed: isOk ? 1 : 0, failed: isOk ? 0 : 1, skipped: 0 })
 }
@@ -40,11 +41,11 @@ await runStep(
     'vitest.wire.config.ts',
     '--reporter=default',
     '--reporter=json',
-    `--outputFile=${report('wire')}`,
+    `--outputFile=${reportPath('wire')}`,
   ],
   { LOUPE_KCAT: kcat.path ?? '' },
 )
-counts = addCounts(counts, readVitestReport(report('wire')))
+counts = addCounts(counts, readVitestReport(reportPath('wire')))
 
 const chromium = findChromium()
 if (chromium.path === null) {
@@ -58,37 +59,37 @@ if (chromium.path === null) {
     'vitest.components.config.ts',
     '--reporter=default',
     '--reporter=json',
-    `--outputFile=${report('components')}`,
+    `--outputFile=${reportPath('components')}`,
   ])
-  counts = addCounts(counts, readVitestReport(report('components')))
-  await endToEnd('chromium', { LOUPE_CHROMIUM: chromium.path, LOUPE_KCAT: kcat.path ?? '' })
+  counts = addCounts(counts, readVitestReport(reportPath('components')))
+  await runEndToEndTests('chromium', { LOUPE_CHROMIUM: chromium.path, LOUPE_KCAT: kcat.path ?? '' })
 }
 
 const electron = findElectronRuntime()
 if (electron.path === null) skip('end-to-end tests in Electron', electron.reason)
 else {
-  const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.display }
-  await endToEnd('electron', env)
+  const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.xvfbPath }
+  await runEndToEndTests('electron', env)
   if (process.platform === 'linux') {
     await runStep('package', ['node', 'scripts/package.ts'], env)
-    await endToEnd('packaged', env)
+    await runEndToEndTests('packaged', env)
   } else skip('the packaged app', 'this test runs on Linux only')
 }
 
-// CI may keep only the end of the output.
+// Print the failures again, because CI may keep only the end of the output.
 for (const name of ['unit', 'wire', 'components'])
-  for (const failure of readVitestFailures(report(name))) process.stdout.write(`\nFAILED ${failure}\n`)
+  for (const failure of readVitestFailures(reportPath(name))) process.stdout.write(`\nFAILED ${failure}\n`)
 
 const skippedText = counts.skipped > 0 ? `, ${counts.skipped} skipped` : ''
 process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed${skippedText}\n`)
 process.exitCode = counts.failed === 0 ? 0 : 1
 
-async function endToEnd(project: string, env: Readonly<Record<string, string>>): Promise<void> {
+async function runEndToEndTests(project: string, env: Readonly<Record<string, string>>): Promise<void> {
   await runStep(`end to end in ${project}`, ['playwright', 'test', `--project=${project}`], {
     ...env,
-    PLAYWRIGHT_JSON_OUTPUT_NAME: report(project),
+    PLAYWRIGHT_JSON_OUTPUT_NAME: reportPath(project),
   })
-  counts = addCounts(counts, readPlaywrightReport(report(project)))
+  counts = addCounts(counts, readPlaywrightReport(reportPath(project)))
 }
 
 function skip(testName: string, reason: string): void {

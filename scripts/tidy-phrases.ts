@@ -6,8 +6,8 @@ export interface SourceFile {
   readonly text: string
 }
 
-/** These files contain the phrases as examples, or texts that are generated from other folders. */
-const NOT_CHECKED = /^STYLE\.md|^scripts\/tidy|^docs\/reference\//
+/** Files that are not checked, because they quote the banned phrases as examples or because they are generated. */
+const EXCLUDED_FILES = /^STYLE\.md|^scripts\/tidy|^docs\/reference\//
 
 /** A banned phrase, and what to write instead. */
 interface Phrase {
@@ -43,23 +43,26 @@ const PHRASES: readonly Phrase[] = [
     replacement: 'the behaviour; the numbers are only in e2e/wire/quirks.test.ts',
   },
   { pattern: /\bpicks? (a )?free\b(?! port)/i, replacement: '"selects a free port"' },
-  { pattern: /\bis there already\b/i, replacement: '"already exists"' },
+  { pattern: /\b(is there|exists?) already\b/i, replacement: '"already exists"' },
   { pattern: /\bmodern (consumer )?groups\b/i, replacement: '"groups of the consumer protocol"' },
   { pattern: /\bstands? still\b/i, replacement: '"is frozen", "is blocked"' },
 ]
 
-/** How many characters a finding shows on each side of the phrase. */
+/** The number of characters of context that an error message shows on each side of the phrase. */
 const CONTEXT_LENGTH = 30
 
-/** Finds the phrases in a file. They never occur in code, so searching the whole file gives no false positives. */
-export function phraseFindings({ name, text }: SourceFile): string[] {
-  if (NOT_CHECKED.test(name)) return []
-  const singleLine = text.replace(/\s*\n\s*(?:\*(?!\/)|\/\/)?\s*/g, ' ') // a phrase may continue in the next line
-  return PHRASES.flatMap(({ pattern, replacement: instead }) => {
+/**
+ * Finds the banned phrases in a file. These phrases never occur in code, so searching the whole file gives no false
+ * positives.
+ */
+export function findBannedPhrases({ name, text }: SourceFile): string[] {
+  if (EXCLUDED_FILES.test(name)) return []
+  const singleLine = text.replace(/\s*\n\s*(?:\*(?!\/)|\/\/)?\s*/g, ' ') // a phrase can span two lines
+  return PHRASES.flatMap(({ pattern, replacement }) => {
     const match = pattern.exec(singleLine)
     if (match === null) return []
     const start = Math.max(0, match.index - CONTEXT_LENGTH)
     const context = singleLine.slice(start, match.index + match[0].length + CONTEXT_LENGTH)
-    return [`${name}: "${match[0]}" in "${context.trim()}"; write ${instead}`]
+    return [`${name}: "${match[0]}" in "${context.trim()}"; write ${replacement}`]
   })
 }

@@ -1,14 +1,14 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { type RepositoryTree, tidyFindings, treeAt } from './tidy.ts'
+import { findStyleViolations, type RepositoryTree, readRepositoryTree } from './tidy.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
 
-function treeOf(files: Readonly<Record<string, string>>): RepositoryTree {
+function createFakeTree(files: Readonly<Record<string, string>>): RepositoryTree {
   const names = Object.keys(files)
   return {
     files: names.filter((name) => name.endsWith('.ts')).map((name) => ({ name, text: files[name] ?? '' })),
-    documents: names
+    markdownFiles: names
       .filter((name) => name.endsWith('.md'))
       .map((name) => ({ name, text: files[name] ?? '' })),
     exists: (name) => names.some((file) => file === name || file.startsWith(`${name}/`)),
@@ -21,11 +21,11 @@ function treeOf(files: Readonly<Record<string, string>>): RepositoryTree {
   }
 }
 
-const marker = ['TO', 'DO'].join('')
+const unfinishedWorkMarker = ['TO', 'DO'].join('')
 
 describe('tidy', () => {
   it('finds no violation in the repository', () => {
-    expect(tidyFindings(treeAt(root))).toEqual([])
+    expect(findStyleViolations(readRepositoryTree(root))).toEqual([])
   })
 
   it.each([
@@ -33,12 +33,20 @@ describe('tidy', () => {
     ['a call of setTimeout', { 'broker/log/a.ts': 'setTimeout(f, 1)' }, 'accept a Clock'],
     ['random numbers without a seed', { 'electron/a.ts': 'Math.random()' }, 'accept a Random'],
     ['a thread that is started directly', { 'broker/node/a.ts': 'new Worker(url)' }, 'startWorker()'],
-    ['a function that Node 20 does not have', { 'broker/log/a.ts': 'Promise.withResolvers()' }, 'deferred()'],
+    [
+      'a function that is not available in Node 20',
+      { 'broker/log/a.ts': 'Promise.withResolvers()' },
+      'deferred()',
+    ],
     ['direct use of Electron IPC', { 'electron/services/a.ts': 'ipcMain.handle("x", f)' }, 'MessagePort'],
     ['an Error without a code', { 'broker/log/a.ts': `throw new Error('x')` }, 'KafkaError'],
-    ['console', { 'broker/log/a.ts': `console.log('x')` }, 'Logger'],
+    ['a call of console.log', { 'broker/log/a.ts': `console.log('x')` }, 'Logger'],
     ['a conversion to BigInt', { 'broker/wire/a.ts': 'buffer.readBigInt64BE(0)' }, 'int64.ts'],
-    ['a comment about unfinished work', { 'broker/log/a.ts': `// ${marker} later` }, 'finish the work'],
+    [
+      'a comment about unfinished work',
+      { 'broker/log/a.ts': `// ${unfinishedWorkMarker} later` },
+      'finish the work',
+    ],
     ['a focused test', { 'broker/log/a.test.ts': `it.only('x', f)` }, 'focused'],
     ['a long file', { 'broker/log/a.ts': 'x\n'.repeat(601) }, 'split it'],
     ['a handler without a schema', { 'broker/handlers/99-nothing.ts': '' }, 'no schema'],
@@ -53,16 +61,22 @@ describe('tidy', () => {
       'number 2 is missing',
     ],
     ['a forbidden phrase in a comment', { 'contract/a.ts': '/** Wakes whoever\n * waits. */' }, 'the caller'],
-    ['a forbidden phrase in a text', { 'contract/a.ts': `const text = 'It went on.'` }, 'continued'],
+    [
+      'a forbidden phrase in a string literal',
+      { 'contract/a.ts': `const text = 'It went on.'` },
+      'continued',
+    ],
     ['a forbidden phrase in a document', { 'README.md': 'The topic is\ngone.' }, 'was deleted'],
     ['a path that does not exist', { 'ARCHITECTURE.md': 'see `broker/gone.ts`' }, 'does not exist'],
   ] satisfies [string, Record<string, string>, string][])('finds %s', (_what, files, message) => {
-    expect(tidyFindings(treeOf(files)).join('\n')).toContain(message)
+    expect(findStyleViolations(createFakeTree(files)).join('\n')).toContain(message)
   })
 
   it('ignores code in comments', () => {
     expect(
-      tidyFindings(treeOf({ 'broker/log/a.ts': '// Date.now() would be wrong\n/* Math.random() */' })),
+      findStyleViolations(
+        createFakeTree({ 'broker/log/a.ts': '// Date.now() would be wrong\n/* Math.random() */' }),
+      ),
     ).toEqual([])
   })
 })

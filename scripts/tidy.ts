@@ -1,17 +1,17 @@
 /**
- * Custom lint rules for this repository. Each finding has a suggestion. `tidy.test.ts`
+ * Custom lint rules for this repository. Each violation message suggests a fix. `tidy.test.ts`
  * applies the rules to the repository, and tests each rule with an example of a violation.
  */
 import fs from 'node:fs'
 import path from 'node:path'
 import { sourceFiles } from './import-graph.ts'
-import { phraseFindings, type SourceFile } from './tidy-phrases.ts'
+import { findBannedPhrases, type SourceFile } from './tidy-phrases.ts'
 
 export interface RepositoryTree {
   readonly files: readonly SourceFile[]
   /** Markdown files. */
-  readonly documents: readonly SourceFile[]
-  /** True when a path, relative to the root, exists. */
+  readonly markdownFiles: readonly SourceFile[]
+  /** True if the path exists. The path is relative to the repository root. */
   readonly exists: (name: string) => boolean
   readonly read: (name: string) => string
 }
@@ -22,104 +22,106 @@ const MAX_FILE_LINES = 600
 /** A forbidden call, the files in which it is allowed, and the replacement. */
 interface ForbiddenUse {
   readonly pattern: RegExp
-  readonly allowedFiles: RegExp
-  readonly replacement: string
+  readonly allowedPaths: RegExp
+  readonly suggestion: string
 }
 
-const MAY_USE_SYSTEM_CLOCK =
+const SYSTEM_CLOCK_ALLOWED_PATHS =
   /^broker\/(node|cluster)\/|^electron\/|^scripts\/|^e2e\/|^bench\/|^renderer\/|[.]test[.]tsx?$/
 
 const FORBIDDEN_USES: readonly ForbiddenUse[] = [
   {
     pattern: /\bDate\.now\(|\bperformance\.now\(/,
-    allowedFiles: MAY_USE_SYSTEM_CLOCK,
-    replacement: 'accept a Clock as a parameter and use nowMs() or monotonicMs()',
+    allowedPaths: SYSTEM_CLOCK_ALLOWED_PATHS,
+    suggestion: 'accept a Clock as a parameter and use nowMs() or monotonicMs()',
   },
   {
     pattern: /\bMath\.random\(/,
-    allowedFiles: /^scripts\/tidy/,
-    replacement: 'accept a Random as a parameter, because it can have a seed',
+    allowedPaths: /^scripts\/tidy/,
+    suggestion: 'accept a Random as a parameter, so that tests can seed it',
   },
   {
     pattern: /\b(setTimeout|setInterval|setImmediate)\(/,
-    allowedFiles: MAY_USE_SYSTEM_CLOCK,
-    replacement: 'accept a Clock as a parameter and use after() or every()',
+    allowedPaths: SYSTEM_CLOCK_ALLOWED_PATHS,
+    suggestion: 'accept a Clock as a parameter and use after() or every()',
   },
   {
     pattern: /\bPromise\.withResolvers\b/,
-    allowedFiles: /^scripts\/tidy|^renderer\//,
-    replacement: 'use deferred() of broker/base, because Node 20 does not have Promise.withResolvers()',
+    allowedPaths: /^scripts\/tidy|^renderer\//,
+    suggestion: 'use deferred() from broker/base, because Node 20 does not have Promise.withResolvers()',
   },
   {
     pattern: /\bnew Worker\(/,
-    allowedFiles: /^broker\/cluster\/launch[.]ts$|^(bench|renderer)\/|[.]test[.]ts$/,
-    replacement: 'use launchThread() or startWorker()',
+    allowedPaths: /^broker\/cluster\/launch[.]ts$|^(bench|renderer)\/|[.]test[.]ts$/,
+    suggestion: 'use launchThread() or startWorker()',
   },
   {
     pattern: /\bipcMain\b|\bipcRenderer\b/,
-    allowedFiles: /^electron\/(host\/ipc-host|preload)[.]ts$|^scripts\//,
-    replacement: 'use the MessagePort of ipc-host',
+    allowedPaths: /^electron\/(host\/ipc-host|preload)[.]ts$|^scripts\//,
+    suggestion: 'use the MessagePort of ipc-host',
   },
   {
     pattern: /\bconsole\.(log|warn|error|info|debug)\(/,
-    allowedFiles: /^scripts\/tidy/,
-    replacement: 'log through a Logger, or write to process.stdout in a command',
+    allowedPaths: /^scripts\/tidy/,
+    suggestion: 'log through a Logger, or write to process.stdout in a command',
   },
   {
     pattern: /\bthrow new Error\(/,
-    allowedFiles: /^scripts\/tidy/,
-    replacement: 'throw a KafkaError, an AppError, or assert()',
+    allowedPaths: /^scripts\/tidy/,
+    suggestion: 'throw a KafkaError, an AppError, or assert()',
   },
   {
     pattern: /\bBigInt\(|\b(read|write)BigU?Int64/,
-    allowedFiles:
+    allowedPaths:
       /^broker\/(base\/int64|wire\/record)[.]ts$|^broker\/config\/|^broker\/serde\/avro\/|^electron\/services\/(messages\/|payload-format)|^(contract|renderer|e2e|resources)\/|[.]test[.]tsx?$/,
-    replacement:
+    suggestion:
       'use broker/base/int64.ts: it uses a bigint only for values that a number cannot hold exactly (ADR 4)',
   },
 ]
 
-const MARKERS = new RegExp(
+const UNFINISHED_WORK_MARKERS = new RegExp(
   `\\b(${['TO', 'FIX'].map((start) => `${start}${start === 'TO' ? 'DO' : 'ME'}`).join('|')}|XXX)\\b`,
 )
-const FOCUSED_TEST = /\b(it|describe|test)\.(only|skip)\(/
+const FOCUSED_OR_SKIPPED_TEST = /\b(it|describe|test)\.(only|skip)\(/
 
-/** Returns all findings, with one line for each. */
-export function tidyFindings(tree: RepositoryTree): string[] {
+/** Returns one message for each violation. */
+export function findStyleViolations(tree: RepositoryTree): string[] {
   return [
-    ...tree.files.flatMap((file) => fileFindings(file)),
-    ...handlerFindings(tree),
-    ...contractFindings(tree),
-    ...decisionFindings(tree),
-    ...architectureFindings(tree),
-    ...tree.files.flatMap((file) => phraseFindings(file)),
-    ...tree.documents.flatMap((file) => phraseFindings(file)),
+    ...tree.files.flatMap((file) => checkFile(file)),
+    ...checkHandlers(tree),
+    ...checkContractServices(tree),
+    ...checkAdrNumbers(tree),
+    ...checkArchitecturePaths(tree),
+    ...tree.files.flatMap((file) => findBannedPhrases(file)),
+    ...tree.markdownFiles.flatMap((file) => findBannedPhrases(file)),
   ]
 }
 
-function fileFindings({ name, text }: SourceFile): string[] {
+function checkFile({ name, text }: SourceFile): string[] {
   if (name.includes('/generated/')) return []
   const code = withoutComments(text)
-  const lines = text.split('\n').length - 1
+  const lineCount = text.split('\n').length - 1
   return [
-    ...(lines > MAX_FILE_LINES ? [`${name}: ${lines} lines; split it, the limit is ${MAX_FILE_LINES}`] : []),
+    ...(lineCount > MAX_FILE_LINES
+      ? [`${name}: ${lineCount} lines; split it, the limit is ${MAX_FILE_LINES}`]
+      : []),
     ...FORBIDDEN_USES.filter(
-      ({ pattern, allowedFiles: allowed }) => pattern.test(code) && !allowed.test(name),
+      ({ pattern, allowedPaths }) => pattern.test(code) && !allowedPaths.test(name),
     ).map(
-      ({ pattern, replacement: instead }) =>
-        `${name}: ${pattern.exec(code)?.[0] ?? ''} is not allowed here; ${instead}`,
+      ({ pattern, suggestion }) =>
+        `${name}: ${pattern.exec(code)?.[0] ?? ''} is not allowed here; ${suggestion}`,
     ),
-    ...(MARKERS.test(text) && !name.startsWith('scripts/tidy')
+    ...(UNFINISHED_WORK_MARKERS.test(text) && !name.startsWith('scripts/tidy')
       ? [`${name}: contains TODO, FIXME or XXX; finish the work, or remove the comment`]
       : []),
-    ...(FOCUSED_TEST.test(code) && !name.startsWith('scripts/tidy')
+    ...(FOCUSED_OR_SKIPPED_TEST.test(code) && !name.startsWith('scripts/tidy')
       ? [`${name}: a test is focused or skipped`]
       : []),
   ]
 }
 
-/** Every handler has a schema with the same file name, and a row in the protocol reference. */
-function handlerFindings({ files, exists, read }: RepositoryTree): string[] {
+/** Checks that every request handler has a schema with the same file name, and a row in the protocol reference. */
+function checkHandlers({ files, exists, read }: RepositoryTree): string[] {
   const reference = exists('docs/reference/protocol.md') ? read('docs/reference/protocol.md') : ''
   return files
     .map(({ name }) => /^broker\/handlers\/(\d\d)-([a-z-]+)[.]ts$/.exec(name))
@@ -134,21 +136,21 @@ function handlerFindings({ files, exists, read }: RepositoryTree): string[] {
     ])
 }
 
-/** Every API module in `contract/` has a service with the same name. */
-function contractFindings({ files, exists, read }: RepositoryTree): string[] {
+/** Checks that every API module in `contract/` has a service with the same name. */
+function checkContractServices({ files, exists, read }: RepositoryTree): string[] {
   if (!exists('contract/index.ts')) return []
-  const areas = [...read('contract/index.ts').matchAll(/^import \{ (\w+) \} from '\.\/([a-z-]+)\.ts'/gm)].map(
-    (match) => match[2] ?? '',
-  )
-  return areas.flatMap((area) =>
-    files.some(({ name }) => name.startsWith(`electron/services/${area}/`))
+  const moduleNames = [
+    ...read('contract/index.ts').matchAll(/^import \{ (\w+) \} from '\.\/([a-z-]+)\.ts'/gm),
+  ].map((match) => match[2] ?? '')
+  return moduleNames.flatMap((moduleName) =>
+    files.some(({ name }) => name.startsWith(`electron/services/${moduleName}/`))
       ? []
-      : [`contract/${area}.ts: no electron/services/${area}/`],
+      : [`contract/${moduleName}.ts: no electron/services/${moduleName}/`],
   )
 }
 
-/** The ADRs are numbered without gaps. */
-function decisionFindings({ exists, read }: RepositoryTree): string[] {
+/** Checks that the ADRs are numbered without gaps. */
+function checkAdrNumbers({ exists, read }: RepositoryTree): string[] {
   if (!exists('docs/adr')) return []
   const numbers = read('docs/adr')
     .split('\n')
@@ -160,8 +162,8 @@ function decisionFindings({ exists, read }: RepositoryTree): string[] {
     .slice(0, 1)
 }
 
-/** Every path that ARCHITECTURE.md names exists. */
-function architectureFindings({ exists, read }: RepositoryTree): string[] {
+/** Checks that every path mentioned in ARCHITECTURE.md exists. */
+function checkArchitecturePaths({ exists, read }: RepositoryTree): string[] {
   if (!exists('ARCHITECTURE.md')) return []
   const mentionedPaths = [
     ...read('ARCHITECTURE.md').matchAll(
@@ -177,22 +179,24 @@ function withoutComments(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|\s)\/\/.*$/gm, '')
 }
 
-/** The files on disk. Reading a folder returns the names of its files, one per line. */
-export function treeAt(root: string): RepositoryTree {
+/**
+ * Returns a `RepositoryTree` for the files on disk. For a folder, `read` returns the names of its files, one per line.
+ */
+export function readRepositoryTree(root: string): RepositoryTree {
   const readPath = (name: string) => {
     const file = path.join(root, name)
     return fs.statSync(file).isDirectory() ? fs.readdirSync(file).join('\n') : fs.readFileSync(file, 'utf8')
   }
   return {
     files: sourceFiles(root).map((name) => ({ name, text: readPath(name) })),
-    documents: documents(root).map((name) => ({ name, text: readPath(name) })),
+    markdownFiles: findMarkdownFiles(root).map((name) => ({ name, text: readPath(name) })),
     exists: (name) => fs.existsSync(path.join(root, name)),
     read: readPath,
   }
 }
 
 /** Markdown files in the root folder and below `docs/`. */
-function documents(root: string): string[] {
+function findMarkdownFiles(root: string): string[] {
   const folders = [root, path.join(root, 'docs')]
   return folders.flatMap((folder) =>
     fs

@@ -15,7 +15,8 @@ export class AssertionError extends Error {
 }
 
 /**
- * Throws `AssertionError` unless `condition` is true. `message` is a constant; numbers belong in `fields`.
+ * Throws `AssertionError` unless `condition` is true. Use a constant string for `message`, and pass variable values in
+ * `fields`.
  */
 export function assert(
   condition: boolean,
@@ -25,12 +26,12 @@ export function assert(
   if (!condition) throw new AssertionError(message, fields)
 }
 
-/** Ends a `switch` over a union: the code compiles only if every case is handled. */
+/** Exhaustiveness check for the `default` case of a `switch`: the code compiles only if every case is handled. */
 export function assertNever(value: never, message = 'unexpected case'): never {
   throw new AssertionError(message, { value })
 }
 
-/** Marks code that is never reached. */
+/** Throws `AssertionError`. Call it in code that must never be reached. */
 export function unreachable(message: string, fields?: Readonly<Record<string, unknown>>): never {
   throw new AssertionError(message, fields)
 }

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { collectInSlices, runInSlices, SLICE_MS } from './background-work.ts'
 import { ManualClock } from './clock.ts'
 
-/** Returns a task with `count` steps. Each step takes one millisecond. */
-function createTask(clock: ManualClock, count: number, steps: string[], name = 'a') {
-  let remaining = count
+/** Returns a task with `stepCount` steps. Each step takes one millisecond. */
+function createTask(clock: ManualClock, stepCount: number, steps: string[], name = 'a') {
+  let remainingSteps = stepCount
   return () => {
-    remaining -= 1
+    remainingSteps -= 1
     clock.advance(1)
     steps.push(name)
-    return remaining > 0
+    return remainingSteps > 0
   }
 }
 
@@ -52,7 +52,7 @@ describe('background work', () => {
     expect(steps.join('')).toBe('aaaaabab')
   })
 
-  it('resolves with items that are created in slices, and rejects with the first error', async () => {
+  it('`collectInSlices` resolves with all items, or rejects if the iterator throws', async () => {
     const clock = new ManualClock()
     function* numbers(end: number) {
       for (let number = 0; number < end; number += 1) {
@@ -62,10 +62,10 @@ describe('background work', () => {
       if (end > 6) throw new TypeError('too many')
     }
     const items = collectInSlices(clock, numbers(6))
-    const otherItems = collectInSlices(clock, numbers(7))
+    const failingItems = collectInSlices(clock, numbers(7))
     clock.advance(100)
     await expect(items).resolves.toEqual([0, 1, 2, 3, 4, 5])
-    await expect(otherItems).rejects.toThrow('too many')
+    await expect(failingItems).rejects.toThrow('too many')
   })
 
   it('runs no further steps after a task is cancelled', () => {

@@ -1,6 +1,6 @@
 /**
- * Splits long work into slices of a few milliseconds, so that the event loop can serve requests. All tasks that
- * use the same clock share these slices, so a request waits for at most one slice.
+ * Splits long-running tasks into time slices of a few milliseconds, so that the event loop can serve requests in
+ * between. All tasks that use the same clock share one time budget per slice, so a request waits for at most one slice.
  */
 import type { CancelTimer, Clock } from './clock.ts'
 
@@ -10,31 +10,31 @@ export const SLICE_MS = 4
 /** Runs one step. Returns false when the task is complete. */
 export type WorkStep = () => boolean
 
-const workByClock = new WeakMap<Clock, BackgroundWork>()
+const schedulerByClock = new WeakMap<Clock, SliceScheduler>()
 
 /**
  * Calls `step` repeatedly until it returns false or the task is cancelled. Starts immediately if no other task
  * is active, so a short task is complete when this function returns.
  */
 export function runInSlices(clock: Clock, step: WorkStep): CancelTimer {
-  const work = workByClock.get(clock) ?? new BackgroundWork(clock)
-  workByClock.set(clock, work)
-  return work.add(step)
+  const scheduler = schedulerByClock.get(clock) ?? new SliceScheduler(clock)
+  schedulerByClock.set(clock, scheduler)
+  return scheduler.add(step)
 }
 
 /** Iterates over `items` in slices, and resolves with an array of all items. Rejects with the iterator's error. */
 export function collectInSlices<Item>(clock: Clock, items: Iterable<Item>): Promise<Item[]> {
   const iterator = items[Symbol.iterator]()
-  const result: Item[] = []
+  const collectedItems: Item[] = []
   return new Promise((resolve, reject) => {
     runInSlices(clock, () => {
       try {
         const next = iterator.next()
         if (next.done !== true) {
-          result.push(next.value)
+          collectedItems.push(next.value)
           return true
         }
-        resolve(result)
+        resolve(collectedItems)
       } catch (error) {
         reject(error)
       }
@@ -43,7 +43,7 @@ export function collectInSlices<Item>(clock: Clock, items: Iterable<Item>): Prom
   })
 }
 
-class BackgroundWork {
+class SliceScheduler {
   readonly #clock: Clock
   readonly #steps = new Set<WorkStep>()
   /** Milliseconds that tasks have used since the event loop last served requests. */
@@ -71,7 +71,7 @@ class BackgroundWork {
     const endMs = startedMs + SLICE_MS - this.#usedMs
     this.#isRunning = true
     try {
-      do this.#runNext()
+      do this.#runNextStep()
       while (this.#steps.size > 0 && this.#clock.monotonicMs() < endMs)
     } finally {
       this.#usedMs += this.#clock.monotonicMs() - startedMs
@@ -90,7 +90,7 @@ class BackgroundWork {
   }
 
   /** Runs one step of the next task, and moves this task to the end of the queue. */
-  #runNext(): void {
+  #runNextStep(): void {
     const [step] = this.#steps
     if (step === undefined) return
     this.#steps.delete(step)

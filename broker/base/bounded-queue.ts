@@ -24,7 +24,7 @@ export class BoundedQueue<T> {
     return this.size >= this.capacity
   }
 
-  /** Appends `item`. Returns false without a change if the queue is full. */
+  /** Appends `item`. If the queue is full, returns false and leaves the queue unchanged. */
   push(item: T): boolean {
     if (this.isFull) return false
     this.#items.push(item)
@@ -58,5 +58,8 @@ export class BoundedQueue<T> {
   }
 }
 
-/** Number of removed items after which the array is compacted. `shift` then takes constant time on average. */
+/**
+ * Number of removed items after which the array is compacted. Compacting only occasionally lets `shift` run in
+ * amortized constant time.
+ */
 const COMPACT_AFTER_REMOVED_ITEMS = 64

@@ -10,7 +10,7 @@
 import { assert } from './assert.ts'
 import { KIB, MIB } from './units.ts'
 
-/** Maximum size of all free buffers. Buffers beyond this limit are left to the garbage collector. */
+/** Maximum total size of the free buffers. Buffers beyond this limit are left to the garbage collector. */
 const DEFAULT_POOL_BYTES = 32 * MIB
 
 /** Smaller buffers are not pooled, because pooling them saves no time. */
@@ -28,18 +28,18 @@ export type Allocate = (sizeBytes: number) => Buffer
 /** Allocates memory outside the pool. */
 export const allocateUnpooled: Allocate = (sizeBytes) => Buffer.allocUnsafe(sizeBytes)
 
-/** The buffers of one task. They are released together. */
+/** Tracks the buffers that one task allocates, so that the task can release them together. */
 export interface BufferLease {
-  readonly take: Allocate
+  readonly allocate: Allocate
   /** Returns all buffers to the pool. Call it exactly once, when no code uses the buffers any more. */
   readonly release: () => void
 }
 
-/** Free buffers by size. All sizes are powers of two. */
+/** A pool of reusable buffers, grouped by size. All sizes are powers of two. */
 export class BufferPool {
   readonly #limitBytes: number
   /** Free buffers by size. The most recently used size is the last entry. */
-  readonly #free = new Map<number, Buffer[]>()
+  readonly #freeBuffersBySize = new Map<number, Buffer[]>()
   #freeBytes = 0
   #leasedBytes = 0
   #openLeaseCount = 0
@@ -49,12 +49,12 @@ export class BufferPool {
     this.#limitBytes = limitBytes
   }
 
-  /** Size of all free buffers. */
+  /** Total size of the free buffers. */
   get freeBytes(): number {
     return this.#freeBytes
   }
 
-  /** Size of all buffers in open leases, pooled or not. */
+  /** Total size of the buffers in open leases, pooled or not. */
   get leasedBytes(): number {
     return this.#leasedBytes
   }
@@ -69,14 +69,14 @@ export class BufferPool {
     let isOpen = true
     this.#openLeaseCount += 1
     return {
-      take: (sizeBytes) => {
-        assert(isOpen, 'a released lease provides no buffers')
+      allocate: (sizeBytes) => {
+        assert(isOpen, 'a lease is not used after its release')
         if (sizeBytes < MIN_POOLED_BYTES || sizeBytes > MAX_POOLED_BYTES) {
           unpooledBytes += sizeBytes
           this.#leasedBytes += sizeBytes
           return allocateUnpooled(sizeBytes)
         }
-        const buffer = this.#take(pooledSizeOf(sizeBytes))
+        const buffer = this.#takeBuffer(roundUpToPowerOfTwo(sizeBytes))
         buffers.push(buffer)
         return sizeBytes === buffer.length ? buffer : buffer.subarray(0, sizeBytes)
       },
@@ -85,16 +85,16 @@ export class BufferPool {
         isOpen = false
         this.#openLeaseCount -= 1
         this.#leasedBytes -= unpooledBytes
-        for (const buffer of buffers) this.#return(buffer)
+        for (const buffer of buffers) this.#returnBuffer(buffer)
       },
     }
   }
 
-  #take(sizeBytes: number): Buffer {
+  #takeBuffer(sizeBytes: number): Buffer {
     this.#leasedBytes += sizeBytes
-    const freeBuffers = this.#free.get(sizeBytes) ?? []
-    this.#free.delete(sizeBytes)
-    this.#free.set(sizeBytes, freeBuffers)
+    const freeBuffers = this.#freeBuffersBySize.get(sizeBytes) ?? []
+    this.#freeBuffersBySize.delete(sizeBytes)
+    this.#freeBuffersBySize.set(sizeBytes, freeBuffers)
     const buffer = freeBuffers.pop()
     if (buffer === undefined) return Buffer.allocUnsafeSlow(sizeBytes)
     assert(buffer.length === sizeBytes, 'a free buffer is stored under its size')
@@ -102,11 +102,11 @@ export class BufferPool {
     return buffer
   }
 
-  #return(buffer: Buffer): void {
+  #returnBuffer(buffer: Buffer): void {
     this.#leasedBytes -= buffer.length
-    assert(this.#leasedBytes >= 0, 'the returned bytes are at most the leased bytes')
+    assert(this.#leasedBytes >= 0, 'the number of leased bytes is not negative')
     if (buffer.length > this.#limitBytes) return
-    this.#free.get(buffer.length)?.push(buffer)
+    this.#freeBuffersBySize.get(buffer.length)?.push(buffer)
     this.#freeBytes += buffer.length
     this.#shrink()
     assert(this.#freeBytes <= this.#limitBytes, 'the free buffers are within the limit')
@@ -114,7 +114,7 @@ export class BufferPool {
 
   /** Drops free buffers until their total size is within the limit. Starts with the least recently used size. */
   #shrink(): void {
-    for (const [sizeBytes, freeBuffers] of this.#free) {
+    for (const [sizeBytes, freeBuffers] of this.#freeBuffersBySize) {
       while (this.#freeBytes > this.#limitBytes && freeBuffers.pop() !== undefined)
         this.#freeBytes -= sizeBytes
       if (this.#freeBytes <= this.#limitBytes) return
@@ -123,9 +123,9 @@ export class BufferPool {
 }
 
 /**
- * Returns the smallest power of two that is at least `sizeBytes`. `sizeBytes` must be within the limits for
- * pooled buffers.
+ * Returns the smallest power of two that is at least `sizeBytes`. `sizeBytes` must be between `MIN_POOLED_BYTES` and
+ * `MAX_POOLED_BYTES`.
  */
-function pooledSizeOf(sizeBytes: number): number {
+function roundUpToPowerOfTwo(sizeBytes: number): number {
   return 2 ** (32 - Math.clz32(sizeBytes - 1))
 }

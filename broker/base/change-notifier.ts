@@ -13,7 +13,7 @@ export class ChangeNotifier {
 
   /**
    * Resolves at the next `notify`, or immediately if `notify` was called after the last `wait`. Resolves
-   * after `timeoutMs` at the latest. Rejects with the signal's reason.
+   * after `timeoutMs` at the latest. If `signal` is aborted, rejects with the abort reason.
    */
   wait(clock: Clock, timeoutMs: number, signal?: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {

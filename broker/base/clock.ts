@@ -18,7 +18,7 @@ export interface Clock {
   every(intervalMs: number, task: () => void): CancelTimer
 }
 
-/** Resolves after `delayMs`. Rejects with the signal's reason if the signal aborts first. */
+/** Resolves after `delayMs`. If `signal` is aborted first, rejects with the abort reason. */
 export function delay(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal?.aborted) {
@@ -66,12 +66,12 @@ export class ManualClock implements Clock {
   }
 
   after(delayMs: number, task: () => void): CancelTimer {
-    return this.#add(delayMs, null, task)
+    return this.#addTimer(delayMs, null, task)
   }
 
   every(intervalMs: number, task: () => void): CancelTimer {
     assert(intervalMs > 0, 'interval is positive')
-    return this.#add(intervalMs, intervalMs, task)
+    return this.#addTimer(intervalMs, intervalMs, task)
   }
 
   /** Number of pending timers, so that a test can detect leaks. */
@@ -81,14 +81,21 @@ export class ManualClock implements Clock {
 
   /** Due time of the next timer, or null if no timer is pending. */
   get nextDueMs(): number | null {
-    return this.#next()?.dueMs ?? null
+    return this.#earliestTimer()?.dueMs ?? null
   }
 
-  /** Moves time forward and fires each due timer at its due time. */
-  advance(byMs: number): void {
-    assert(byMs >= 0, 'time moves forward')
-    const targetMs = this.#nowMs + byMs
-    for (let timer = this.#next(); timer !== null && timer.dueMs <= targetMs; timer = this.#next()) {
+  /**
+   * Advances the time by `durationMs` and fires the timers that expire. While a timer runs, the clock returns that
+   * timer's due time.
+   */
+  advance(durationMs: number): void {
+    assert(durationMs >= 0, 'time moves forward')
+    const targetMs = this.#nowMs + durationMs
+    for (
+      let timer = this.#earliestTimer();
+      timer !== null && timer.dueMs <= targetMs;
+      timer = this.#earliestTimer()
+    ) {
       this.#nowMs = Math.max(this.#nowMs, timer.dueMs)
       if (timer.intervalMs === null) this.#timers.delete(timer)
       else timer.dueMs += timer.intervalMs
@@ -97,7 +104,7 @@ export class ManualClock implements Clock {
     this.#nowMs = targetMs
   }
 
-  #add(delayMs: number, intervalMs: number | null, task: () => void): CancelTimer {
+  #addTimer(delayMs: number, intervalMs: number | null, task: () => void): CancelTimer {
     const timer: ManualTimer = {
       dueMs: this.#nowMs + Math.max(0, delayMs),
       sequence: this.#sequence++,
@@ -108,12 +115,13 @@ export class ManualClock implements Clock {
     return () => void this.#timers.delete(timer)
   }
 
-  #next(): ManualTimer | null {
-    let next: ManualTimer | null = null
+  #earliestTimer(): ManualTimer | null {
+    let earliestTimer: ManualTimer | null = null
     for (const timer of this.#timers) {
-      if (next === null || timer.dueMs < next.dueMs) next = timer
-      else if (timer.dueMs === next.dueMs && timer.sequence < next.sequence) next = timer
+      if (earliestTimer === null || timer.dueMs < earliestTimer.dueMs) earliestTimer = timer
+      else if (timer.dueMs === earliestTimer.dueMs && timer.sequence < earliestTimer.sequence)
+        earliestTimer = timer
     }
-    return next
+    return earliestTimer
   }
 }

@@ -6,15 +6,15 @@ export interface Deferred<T> {
 }
 
 /**
- * Creates a `Deferred`. The caller must resolve or reject it on every path. Replaces `Promise.withResolvers`,
+ * Creates a `Deferred`. The caller must resolve or reject it on every code path. Replaces `Promise.withResolvers`,
  * which Node 20 does not have.
  */
 export function deferred<T>(): Deferred<T> {
   let resolve: (value: T) => void = () => {}
   let reject: (reason: unknown) => void = () => {}
-  const promise = new Promise<T>((onValue, onReason) => {
-    resolve = onValue
-    reject = onReason
+  const promise = new Promise<T>((resolvePromise, rejectPromise) => {
+    resolve = resolvePromise
+    reject = rejectPromise
   })
   return { promise, resolve, reject }
 }

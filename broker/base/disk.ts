@@ -1,7 +1,8 @@
 /**
  * The interface between the log and the disk. Reads and writes are synchronous, because a write only copies
- * the bytes to the page cache. The broker acknowledges records after the write returns. Only `sync` waits for
- * the device. `broker/node/node-disk.ts` provides the real disk; the simulator has its own implementation.
+ * the bytes to the page cache. The broker acknowledges records after the write returns. Only `sync` waits until the
+ * data is on the storage device. `broker/node/node-disk.ts` provides the real disk; the simulator has its own
+ * implementation.
  */
 
 /**
@@ -22,7 +23,7 @@ export class DiskError extends Error {
   }
 }
 
-/** An open file. The code that opened it closes it. */
+/** An open file. The code that opened it must close it. */
 export interface DiskFile {
   readonly path: string
   sizeBytes(): number
@@ -34,7 +35,7 @@ export interface DiskFile {
   /** Writes all `chunks` one after another, starting at `position`. Returns after every byte is written. */
   write(chunks: readonly Uint8Array[], position: number): void
   truncate(sizeBytes: number): void
-  /** Resolves when all earlier writes are on the device. */
+  /** Flushes all earlier writes to the storage device (fsync). */
   sync(): Promise<void>
   /** Like `sync`, but blocks the thread. Use it at shutdown, and for files of a few bytes. */
   syncNow(): void
@@ -49,25 +50,27 @@ export interface DiskSpace {
 
 /** A file system. Paths are absolute, in the format of the operating system. */
 export interface Disk {
-  /** Opens a file for reading and writing; `create` creates it if it does not exist. */
+  /** Opens a file for reading and writing; if `create` is true, a missing file is created. */
   open(path: string, options: { readonly create: boolean }): DiskFile
   /** Returns the content of a small file. */
   readFile(path: string): Uint8Array
   /** Replaces the file atomically: after a crash it has either the old or the new content. */
   replaceFile(path: string, content: Uint8Array): void
-  /** Creates or overwrites a file, and does not block the thread. It is not atomic, and does not sync. */
+  /**
+   * Creates or overwrites a file without blocking the thread. The write is not atomic, and is not followed by an fsync.
+   */
   writeFile(path: string, content: Uint8Array): Promise<void>
   exists(path: string): boolean
-  /** Returns the sorted names of the files and directories in a folder. */
+  /** Returns the files and subdirectories of a directory, sorted by name. */
   list(
     path: string,
   ): readonly { readonly name: string; readonly isDirectory: boolean; readonly sizeBytes: number }[]
-  /** Creates the folder and its parents. Has no effect if it exists. */
+  /** Creates the directory and its parents. Has no effect if it exists. */
   makeDirectory(path: string): void
   rename(from: string, to: string): void
   /** Removes a file. Has no effect if it does not exist. */
   removeFile(path: string): void
-  /** Removes a folder with its content. Has no effect if it does not exist. */
+  /** Removes a directory with its content. Has no effect if it does not exist. */
   removeTree(path: string): void
   join(...parts: readonly string[]): string
   space(path: string): DiskSpace

@@ -4,11 +4,11 @@ export interface Disposable {
 }
 
 /**
- * Collects resources and disposes them in reverse order. If one resource fails, the other resources are still
- * disposed. The first error is thrown at the end.
+ * Collects resources and disposes them in reverse order. If disposing one resource throws an error, the other resources
+ * are still disposed. The first error is thrown at the end.
  */
 export class DisposableStack implements Disposable {
-  #entries: (() => void | Promise<void>)[] = []
+  #cleanups: (() => void | Promise<void>)[] = []
   #isDisposed = false
 
   get isDisposed(): boolean {
@@ -16,30 +16,29 @@ export class DisposableStack implements Disposable {
   }
 
   /**
-   * Registers `dispose` and returns `value`, so that a single statement opens a resource and registers its
-   * release.
+   * Registers `dispose` and returns `value`, so that a single statement opens a resource and registers its cleanup.
    */
   use<T>(value: T, dispose: (value: T) => void | Promise<void>): T {
-    this.#entries.push(() => dispose(value))
+    this.#cleanups.push(() => dispose(value))
     return value
   }
 
   defer(task: () => void | Promise<void>): void {
-    this.#entries.push(task)
+    this.#cleanups.push(task)
   }
 
   async dispose(): Promise<void> {
     if (this.#isDisposed) return
     this.#isDisposed = true
     let firstFailure: { error: unknown } | null = null
-    for (const entry of this.#entries.reverse()) {
+    for (const cleanup of this.#cleanups.reverse()) {
       try {
-        await entry()
+        await cleanup()
       } catch (error) {
         firstFailure ??= { error }
       }
     }
-    this.#entries = []
+    this.#cleanups = []
     if (firstFailure !== null) throw firstFailure.error
   }
 }

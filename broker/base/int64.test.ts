@@ -20,7 +20,7 @@ const MIN = -(2n ** 63n)
 /**
  * Generates random 64-bit integers, biased towards the boundaries of the safe integer range and the int64 range.
  */
-const any64Bits = fc.oneof(
+const int64Arbitrary = fc.oneof(
   fc.bigInt({ min: MIN, max: MAX }),
   fc.bigInt({ min: -(2n ** 54n), max: 2n ** 54n }),
   fc.constantFrom(MIN, MAX, 0n, -1n, 2n ** 53n - 1n, 2n ** 53n, -(2n ** 53n), -(2n ** 53n) + 1n),
@@ -34,7 +34,7 @@ function expectCanonical(value: Int64, expected: bigint): void {
 describe('Int64', () => {
   it('adds and subtracts as Java does, and returns numbers for safe integers', () => {
     fc.assert(
-      fc.property(any64Bits, any64Bits, (left, right) => {
+      fc.property(int64Arbitrary, int64Arbitrary, (left, right) => {
         expectCanonical(addInt64(toInt64(left), toInt64(right)), left + right)
         expectCanonical(subtractInt64(toInt64(left), toInt64(right)), left - right)
       }),
@@ -42,9 +42,9 @@ describe('Int64', () => {
     )
   })
 
-  it('supports the normal comparison operators', () => {
+  it('compares correctly with `<`, `===`, `>` and `maxInt64`', () => {
     fc.assert(
-      fc.property(any64Bits, any64Bits, (left, right) => {
+      fc.property(int64Arbitrary, int64Arbitrary, (left, right) => {
         const [a, b] = [toInt64(left), toInt64(right)]
         expect([a < b, a === b, a > b]).toEqual([left < right, left === right, left > right])
         expect(maxInt64(a, b)).toBe(left > right ? a : b)
@@ -53,16 +53,16 @@ describe('Int64', () => {
     )
   })
 
-  it('keeps each value when it is encoded and decoded as bytes and as JSON', () => {
+  it('round-trips every value through the binary and JSON encodings', () => {
     const bytes = Buffer.alloc(9)
     fc.assert(
-      fc.property(any64Bits, (value) => {
-        const exact = toInt64(value)
-        writeInt64(bytes, 1, exact)
+      fc.property(int64Arbitrary, (value) => {
+        const int64Value = toInt64(value)
+        writeInt64(bytes, 1, int64Value)
         expect(bytes.readBigInt64BE(1)).toBe(value)
-        expect(readInt64(bytes, 1)).toBe(exact)
-        expect(readClampedInt64(bytes, 1)).toBe(clampInt64(exact))
-        expect(int64FromJson(JSON.parse(JSON.stringify(int64ToJson(exact))))).toBe(exact)
+        expect(readInt64(bytes, 1)).toBe(int64Value)
+        expect(readClampedInt64(bytes, 1)).toBe(clampInt64(int64Value))
+        expect(int64FromJson(JSON.parse(JSON.stringify(int64ToJson(int64Value))))).toBe(int64Value)
       }),
       { seed: 53 },
     )

@@ -1,9 +1,10 @@
 import { assert } from './assert.ts'
 
 /**
- * An exact signed 64-bit integer: a number if it is a safe integer, otherwise a bigint. Each value has only one
- * form, so `===`, `<`, Map keys and template strings work. TypeScript rejects `+` and `-`. Nearly all values
- * are numbers, because reading a number is ten times faster than reading a bigint (ADR 4).
+ * An exact signed 64-bit integer: a `number` if it is a safe integer, otherwise a `bigint`. Each value has only one
+ * representation, so `===`, `<`, Map keys and template strings work. TypeScript rejects `+` and `-` on this type; use
+ * `addInt64` and `subtractInt64`. Nearly all values are of type `number`, which is ten times faster to decode than
+ * `bigint` (ADR 4).
  */
 export type Int64 = number | bigint
 
@@ -11,9 +12,9 @@ const TWO_TO_32 = 0x1_0000_0000
 
 /** Converts `value` to an `Int64`. Keeps only the lowest 64 bits, as Java does. */
 export function toInt64(value: bigint): Int64 {
-  const wrapped = BigInt.asIntN(64, value)
-  const float = Number(wrapped)
-  return Number.isSafeInteger(float) ? float : wrapped
+  const lowest64Bits = BigInt.asIntN(64, value)
+  const asNumber = Number(lowest64Bits)
+  return Number.isSafeInteger(asNumber) ? asNumber : lowest64Bits
 }
 
 /** Returns the sum. An overflow wraps at 64 bits, as in Java. */
@@ -48,7 +49,7 @@ export function clampInt64(value: Int64): number {
   return value < 0n ? Number.MIN_SAFE_INTEGER : Number.MAX_SAFE_INTEGER
 }
 
-/** Converts a value to JSON. A bigint becomes a string with its decimal digits. */
+/** Returns a value that `JSON.stringify` accepts. A bigint becomes a string with its decimal digits. */
 export function int64ToJson(value: Int64): number | string {
   return typeof value === 'number' ? value : String(value)
 }
@@ -83,7 +84,10 @@ export function writeInt64(bytes: Buffer, position: number, value: Int64): void 
   bytes.writeUInt32BE(value - high * TWO_TO_32, position + 4)
 }
 
-/** Reads an integer as a number. The result is exact if it is a safe integer; otherwise it may be rounded. */
+/**
+ * Reads a 64-bit integer as a JavaScript `number`. The result is exact if it is a safe integer; otherwise it may be
+ * rounded.
+ */
 function readRounded(bytes: Buffer, position: number): number {
   return bytes.readInt32BE(position) * TWO_TO_32 + bytes.readUInt32BE(position + 4)
 }

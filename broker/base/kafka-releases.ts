@@ -26,10 +26,10 @@ export const KAFKA_RELEASES = [
 /** A release of Apache Kafka, as major and minor version. */
 export type KafkaRelease = (typeof KAFKA_RELEASES)[number]
 
-/** The default release: the cluster advertises all supported versions. */
+/** The default release. With this release, the cluster advertises all API versions that Loupe supports. */
 export const NEWEST_RELEASE: KafkaRelease = '4.3'
 
-/** Marks a release that does not advertise the API any more. */
+/** Used in place of a version number for a release that does not advertise the API. */
 const NOT_ADVERTISED = -1
 
 /** The version history of one API. */
@@ -144,35 +144,42 @@ export function parseRelease(text: string): KafkaRelease | null {
 }
 
 /** The version range of one API. */
-interface Versions {
+interface VersionRange {
   readonly min: number
   readonly max: number
 }
 
-/** Returns the supported versions that the release advertises, or null if there are none. */
-export function advertisedVersions(release: KafkaRelease, key: number, supported: Versions): Versions | null {
-  const history = HISTORY_BY_API_KEY.get(key)
-  if (history === undefined) return release === NEWEST_RELEASE ? supported : null
-  const max = Math.min(supported.max, valueForRelease(history.maxVersionByRelease, release) ?? NOT_ADVERTISED)
+/** Returns the versions of an API that both Loupe and the release support, or null if there are none. */
+export function advertisedVersions(
+  release: KafkaRelease,
+  apiKey: number,
+  supportedVersions: VersionRange,
+): VersionRange | null {
+  const history = HISTORY_BY_API_KEY.get(apiKey)
+  if (history === undefined) return release === NEWEST_RELEASE ? supportedVersions : null
+  const max = Math.min(
+    supportedVersions.max,
+    valueForRelease(history.maxVersionByRelease, release) ?? NOT_ADVERTISED,
+  )
   const min = Math.max(
-    supported.min,
-    valueForRelease(history.minVersionByRelease ?? {}, release) ?? supported.min,
+    supportedVersions.min,
+    valueForRelease(history.minVersionByRelease ?? {}, release) ?? supportedVersions.min,
   )
   return max < min ? null : { min, max }
 }
 
 /**
- * The levels of a feature by release. `maxVersionByRelease` is the highest supported level. `initialLevelByRelease` is the level that a new
- * cluster starts with; it defaults to `maxVersionByRelease`.
+ * The levels of one feature (such as `metadata.version`) in each release. `maxLevelByRelease` is the highest supported
+ * level. `initialLevelByRelease` is the level that a new cluster starts with; it defaults to `maxLevelByRelease`.
  */
 interface FeatureHistory {
-  readonly maxVersionByRelease: Partial<Readonly<Record<KafkaRelease, number>>>
+  readonly maxLevelByRelease: Partial<Readonly<Record<KafkaRelease, number>>>
   readonly initialLevelByRelease?: Partial<Readonly<Record<KafkaRelease, number>>>
 }
 
 const FEATURE_HISTORY: Readonly<Record<string, FeatureHistory>> = {
   'metadata.version': {
-    maxVersionByRelease: {
+    maxLevelByRelease: {
       '3.3': 7,
       '3.4': 8,
       '3.5': 11,
@@ -186,25 +193,25 @@ const FEATURE_HISTORY: Readonly<Record<string, FeatureHistory>> = {
       '4.3': 30,
     },
   },
-  'kraft.version': { maxVersionByRelease: { '3.9': 1 } },
-  'transaction.version': { maxVersionByRelease: { '4.0': 2 } },
-  'group.version': { maxVersionByRelease: { '4.0': 1 } },
+  'kraft.version': { maxLevelByRelease: { '3.9': 1 } },
+  'transaction.version': { maxLevelByRelease: { '4.0': 2 } },
+  'group.version': { maxLevelByRelease: { '4.0': 1 } },
   'eligible.leader.replicas.version': {
-    maxVersionByRelease: { '4.0': 1 },
+    maxLevelByRelease: { '4.0': 1 },
     initialLevelByRelease: { '4.0': 0, '4.1': 1 },
   },
-  'share.version': { maxVersionByRelease: { '4.1': 1 }, initialLevelByRelease: { '4.1': 0, '4.2': 1 } },
+  'share.version': { maxLevelByRelease: { '4.1': 1 }, initialLevelByRelease: { '4.1': 0, '4.2': 1 } },
 }
 
 /** Returns the highest feature level that the release supports, or null if the release does not have the feature. */
 export function maxFeatureLevel(release: KafkaRelease, name: string): number | null {
-  return valueForRelease(FEATURE_HISTORY[name]?.maxVersionByRelease ?? {}, release) ?? null
+  return valueForRelease(FEATURE_HISTORY[name]?.maxLevelByRelease ?? {}, release) ?? null
 }
 
 /** Returns the initial feature level of a new cluster. */
 export function initialFeatureLevel(release: KafkaRelease, name: string): number {
   const history = FEATURE_HISTORY[name]
-  return valueForRelease(history?.initialLevelByRelease ?? history?.maxVersionByRelease ?? {}, release) ?? 0
+  return valueForRelease(history?.initialLevelByRelease ?? history?.maxLevelByRelease ?? {}, release) ?? 0
 }
 
 function valueForRelease(

@@ -1,13 +1,13 @@
 /**
- * The typed configuration of one log. `logConfigFrom` in `broker/config` creates it, and `broker/log` applies
- * it; neither imports the other. A value of -1 means "no limit", as in Kafka. Where Kafka uses 2^63-1 for "no
- * limit", the value is `Infinity`.
+ * The parsed configuration of one partition log. `logConfigFrom` in `broker/config` creates it, and `broker/log`
+ * applies it; the type is defined here so that these two modules do not import each other. A value of -1 means "no
+ * limit", as in Kafka. Where Kafka uses 2^63-1 for "no limit", the value is `Infinity`.
  */
 export interface LogConfig {
   readonly segmentBytes: number
   readonly segmentMs: number
   readonly segmentJitterMs: number
-  /** Maximum size of an offset index or time index. A full index rolls the segment. */
+  /** Maximum size of an offset index or time index. When an index is full, the log rolls a new segment. */
   readonly segmentIndexBytes: number
   readonly indexIntervalBytes: number
   /** -1: no limit. */

@@ -1,16 +1,16 @@
 /** The severity of a log record, from lowest to highest. */
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error'
 
-/** Additional values of a log record. They can be serialized as JSON. */
+/** Structured fields of a log record. The values must be serializable as JSON. */
 export type LogFields = Readonly<Record<string, string | number | boolean | null | undefined>>
 
-/** One entry of the log. */
+/** One entry of the application log (not a Kafka record). */
 export interface LogRecord {
   readonly timeMs: number
   readonly level: LogLevel
   /** The module that logs, for example `broker-1/log`. */
   readonly source: string
-  /** A constant text; numbers and names belong in `fields`. */
+  /** A constant string. Variable values, such as numbers and names, are in `fields`. */
   readonly message: string
   readonly fields: LogFields
 }
@@ -32,9 +32,9 @@ export function createLogger(options: {
   readonly nowMs: () => number
   readonly sink: (record: LogRecord) => void
 }): Logger {
-  const threshold = RANK[options.level]
+  const threshold = RANK_BY_LEVEL[options.level]
   const write = (level: LogLevel, message: string, fields: LogFields = {}) => {
-    if (RANK[level] < threshold) return
+    if (RANK_BY_LEVEL[level] < threshold) return
     options.sink({ timeMs: options.nowMs(), level, source: options.source, message, fields })
   }
   return {
@@ -46,7 +46,7 @@ export function createLogger(options: {
   }
 }
 
-/** A logger without output, for tests and optional loggers. */
+/** A logger that discards all records. Used in tests, and as the default when no logger is provided. */
 export const silentLogger: Logger = {
   debug: () => {},
   info: () => {},
@@ -55,7 +55,7 @@ export const silentLogger: Logger = {
   child: () => silentLogger,
 }
 
-const RANK: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 }
+const RANK_BY_LEVEL: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 }
 
 /** Returns a readable message for any thrown value. */
 export function describeError(error: unknown): string {

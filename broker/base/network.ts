@@ -14,7 +14,7 @@ export type NetworkErrorCode =
   | 'PROXY'
   | 'OTHER'
 
-/** A connection that could not be opened or has broken, or a port that could not be opened. */
+/** Reports that a connection could not be opened or was lost, or that listening on a port failed. */
 export class NetworkError extends Error {
   readonly code: NetworkErrorCode
 
@@ -36,18 +36,18 @@ export interface ConnectionHandler {
    * Returns the buffer that the next socket read fills, or null to use the connection's own buffer. `onData` then
    * receives a slice of that buffer. Called only for connections that reuse their read buffer.
    */
-  onSpace?(): Buffer | null
+  getReadBuffer?(): Buffer | null
   /** Called when the operating system has accepted all queued bytes. */
   onDrain(): void
-  /** Called exactly once, when the connection ends. `error` is null after a normal close. */
+  /** Called exactly once, when the connection closes. `error` is null after a normal close. */
   onClose(error: NetworkError | null): void
 }
 
-/** The certificate with which a server has authenticated. */
+/** The TLS certificate that a server presented. */
 export interface ServerCertificate {
   /** The name of the certificate authority (CA) that signed the certificate. */
   readonly issuer: string
-  /** In milliseconds since 1970. */
+  /** The expiry time, in milliseconds since 1970. */
   readonly validUntilMs: number
 }
 
@@ -56,25 +56,31 @@ export interface NetworkConnection {
   readonly remoteHost: string
   readonly remotePort: number
   readonly localPort: number
-  /** The distinguished name in the client's verified TLS certificate, for example `CN=alice`. Null without one. */
+  /**
+   * The distinguished name in the client's verified TLS certificate, for example `CN=alice`. Null if there is no such
+   * certificate.
+   */
   readonly peerName: string | null
-  /** The time at which the credentials of the connection expire, in milliseconds since 1970. Null or missing: never. */
+  /**
+   * The time at which the credentials of the connection expire, in milliseconds since 1970. Null or missing if they
+   * never expire.
+   */
   readonly expiresAtMs?: number | null
-  /** The certificate of the server. Null or missing without TLS, and for accepted connections. */
+  /** The certificate of the server. Null or missing for plaintext connections and for incoming connections. */
   readonly certificate?: ServerCertificate | null
   /** Bytes that were passed to `write` and that the operating system has not accepted yet. */
   readonly queuedBytes: number
-  handle(handler: ConnectionHandler): void
+  setHandler(handler: ConnectionHandler): void
   /**
    * Queues the chunks in order. Returns false if the caller should wait for `onDrain`. Do not change the
    * chunks before `onFlushed` is called. `onFlushed` is called exactly once, after `write` has returned: when
-   * the operating system has accepted the chunks, or when the connection has ended.
+   * the operating system has accepted the chunks, or when the connection has closed.
    */
   write(chunks: readonly Uint8Array[], onFlushed?: () => void): boolean
   /** Delays all writes until `uncork`, so that many small responses need only one system call. */
   cork(): void
   uncork(): void
-  /** `pause` stops the calls of `onData`. `resume` continues them. */
+  /** Stops reading: `onData` is not called until `resume` is called. */
   pause(): void
   resume(): void
   /** Sends the queued bytes, then closes the connection. */
@@ -91,10 +97,10 @@ export interface TlsIdentity {
   readonly pkcs12?: Uint8Array
   readonly password?: string
   /** The trusted certificates in PEM format. */
-  readonly trusted?: string
+  readonly trustedCertificates?: string
 }
 
-/** The TLS settings of outgoing connections. Without `trusted`, the client trusts the public CAs. */
+/** The TLS settings of outgoing connections. If `trustedCertificates` is not set, the client trusts the public CAs. */
 export interface TlsClientOptions extends TlsIdentity {
   /**
    * False disables host name verification, like an empty `ssl.endpoint.identification.algorithm` in Kafka. Default:
@@ -111,7 +117,10 @@ export interface ProxyServer {
   readonly port: number
   /** Null for a proxy without authentication. */
   readonly login: { readonly username: string; readonly password: string } | null
-  /** Environment variables for `ssh`, for example SSH_AUTH_SOCK. Worker threads do not inherit them. */
+  /**
+   * Environment variables for `ssh`, for example SSH_AUTH_SOCK. They are passed explicitly, because worker threads do
+   * not inherit them.
+   */
   readonly environment?: Readonly<Record<string, string | undefined>>
 }
 
@@ -127,7 +136,10 @@ export interface TlsServerOptions {
 /** An open listening socket. */
 export interface NetworkListener {
   readonly port: number
-  /** Uses another certificate for new connections. Only for sockets with TLS. @throws NetworkError TLS if it is invalid. */
+  /**
+   * Replaces the certificate that a TLS listener uses for new connections. Throws a `NetworkError` with code `TLS` if
+   * `identity` is invalid.
+   */
   replaceIdentity(identity: TlsIdentity): void
   /** Stops accepting connections. Open connections stay open until their owners close them. */
   close(): Promise<void>
@@ -143,23 +155,25 @@ export interface Network {
     readonly host: string
     readonly port: number
     readonly onConnection: (connection: NetworkConnection) => void
-    /** Accepts only TLS connections. Default: no TLS. */
+    /** If set, the listener accepts only TLS connections. */
     readonly tls?: TlsServerOptions | undefined
   }): Promise<NetworkListener>
-  /** Rejects with `NetworkError`, or with the signal's reason if it aborts first. */
+  /** Rejects with `NetworkError`, or with the abort reason if `signal` is aborted first. */
   connect(options: {
     readonly host: string
     readonly port: number
     readonly timeoutMs: number
     readonly signal?: AbortSignal
     /**
-     * True: new bytes overwrite earlier chunks, so a chunk is valid only during `onData`. False: chunks never
-     * change.
+     * If true, the connection reuses its read buffer, so a chunk is valid only during `onData`. If false, chunks are
+     * never overwritten.
      */
     readonly reusesMemory?: boolean
-    /** Connects with TLS. Default: no TLS. */
+    /** If set, the connection uses TLS. */
     readonly tls?: TlsClientOptions | undefined
-    /** The host name that the broker advertises, if it is not `host`. Its certificate may contain either name. */
+    /**
+     * The host name that the broker advertises, if it is not `host`. The broker's certificate may contain either name.
+     */
     readonly advertisedHost?: string
     readonly proxy?: ProxyServer | undefined
   }): Promise<NetworkConnection>

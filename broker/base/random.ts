@@ -25,7 +25,7 @@ export class SeededRandom implements Random {
   }
 
   next(): number {
-    return this.#uint32() / 0x1_0000_0000
+    return this.#nextUint32() / 0x1_0000_0000
   }
 
   below(bound: number): number {
@@ -36,11 +36,11 @@ export class SeededRandom implements Random {
 
   bytes(length: number): Uint8Array {
     const bytes = new Uint8Array(length)
-    for (let index = 0; index < length; index += 1) bytes[index] = this.#uint32() & 0xff
+    for (let index = 0; index < length; index += 1) bytes[index] = this.#nextUint32() & 0xff
     return bytes
   }
 
-  #uint32(): number {
+  #nextUint32(): number {
     this.#state = (this.#state + 0x9e3779b9) >>> 0
     let bits = this.#state
     bits = Math.imul(bits ^ (bits >>> 16), 0x21f0aaad)

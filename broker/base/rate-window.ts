@@ -1,6 +1,7 @@
 /**
- * Measures a rate over a sliding window of N samples, as Kafka does for quotas. The window counts as at least N - 1
- * sample periods long. Otherwise, dividing by a very short window would make the initial rate exceed any quota.
+ * Measures a rate over a sliding window of N samples, as Kafka does for quotas. The reported window length is at least
+ * N - 1 sample periods. Without this minimum, the first values would be divided by a very short time, and the resulting
+ * rate would exceed any quota.
  */
 import type { Clock } from './clock.ts'
 
@@ -30,16 +31,17 @@ export class RateWindow {
     this.#clock = clock
   }
 
-  /** Adds a value. */
+  /** Adds `value` to the current sample, or starts a new sample if the current sample period has ended. */
   record(value: number, size: WindowSize): void {
     const nowMs = this.#clock.monotonicMs()
     this.#removeExpiredSamples(nowMs, size)
-    const latest = this.#samples.at(-1)
-    if (latest !== undefined && nowMs - latest.startMs < size.sampleMs) latest.value += value
+    const latestSample = this.#samples.at(-1)
+    if (latestSample !== undefined && nowMs - latestSample.startMs < size.sampleMs)
+      latestSample.value += value
     else this.#samples.push({ startMs: nowMs, value })
   }
 
-  /** Returns the current total. */
+  /** Removes expired samples, and returns the sum of the remaining samples with the window length. */
   total(size: WindowSize): WindowTotal {
     const nowMs = this.#clock.monotonicMs()
     this.#removeExpiredSamples(nowMs, size)

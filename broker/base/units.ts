@@ -1,4 +1,4 @@
-/** Named sizes in bytes and durations in milliseconds, for limits. */
+/** Bytes in a kibibyte. */
 
 export const KIB = 1024
 /** Bytes in a mebibyte. */

@@ -1,12 +1,11 @@
 import type { Clock } from '../base/clock.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
-/** Default timeout for a call with all its retries. */
+/** Default timeout for a client call, including all its retries. */
 export const DEFAULT_CALL_TIMEOUT_MS = 30_000
 
 /**
- * The limits of one call: a deadline and a signal that cancels the call. All requests and retries of the call share
- * them.
+ * The deadline and the abort signal of one client call. They apply to all requests and retries that the call makes.
  */
 export class CallScope {
   /** Aborts when the caller cancels the call or the client is closed. */
@@ -22,20 +21,20 @@ export class CallScope {
     this.signal = options.signal
   }
 
-  /** Remaining milliseconds, never negative. */
+  /** Milliseconds until the deadline; never negative. */
   get remainingMs(): number {
     return Math.max(0, this.#deadlineMs - this.#clock.monotonicMs())
   }
 
-  /** Throws the signal's reason, or REQUEST_TIMED_OUT after the deadline. */
-  check(operation: string): void {
+  /** Throws the abort reason if the call was aborted, or REQUEST_TIMED_OUT if the deadline has passed. */
+  throwIfAbortedOrExpired(operation: string): void {
     this.signal.throwIfAborted()
-    if (this.remainingMs <= 0) throw this.#timedOut(operation)
+    if (this.remainingMs <= 0) throw this.#timeoutError(operation)
   }
 
   /**
-   * Returns the result of `promise`, or rejects when the call times out or is aborted. Does not cancel the work of
-   * `promise`.
+   * Returns the result of `promise`, or rejects when the call times out or is aborted. The operation behind `promise`
+   * is not cancelled.
    */
   race<T>(promise: Promise<T>, operation: string): Promise<T> {
     return new Promise<T>((resolve, reject) => {
@@ -49,7 +48,7 @@ export class CallScope {
       }
       const cancelTimer = this.#clock.after(this.remainingMs, () => {
         settle()
-        reject(this.#timedOut(operation))
+        reject(this.#timeoutError(operation))
       })
       this.signal.addEventListener('abort', onAbort, { once: true })
       promise.then(
@@ -66,7 +65,7 @@ export class CallScope {
     })
   }
 
-  #timedOut(operation: string): KafkaError {
+  #timeoutError(operation: string): KafkaError {
     return new KafkaError('REQUEST_TIMED_OUT', `${operation} did not finish within ${this.#timeoutMs} ms`)
   }
 }

@@ -37,7 +37,7 @@ export interface RequestOptions {
   readonly connectionName?: string
   /** Upper limit for the negotiated API version. */
   readonly maxVersion?: number
-  /** Duration of a long poll. It is added to the request timeout. */
+  /** For a long poll, the maximum time that the broker may delay the response. It is added to the request timeout. */
   readonly waitMs?: number
 }
 
@@ -48,9 +48,9 @@ export class ClientCore {
   readonly requestTimeoutMs: number
   readonly pool: ConnectionPool
   readonly coordinators: Coordinators
-  /** Coordinators of transactional ids. */
+  /** The transaction coordinators. `coordinators` contains the group coordinators. */
   readonly transactionCoordinators: Coordinators
-  readonly #bootstrap: readonly Endpoint[]
+  readonly #bootstrapEndpoints: readonly Endpoint[]
   readonly #metadata: MetadataCache
   readonly #closeController = new AbortController()
   #nextConnectionNumber = 1
@@ -60,7 +60,7 @@ export class ClientCore {
     this.runtime = options.runtime
     this.logger = options.logger ?? silentLogger
     this.requestTimeoutMs = options.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS
-    this.#bootstrap = parseBootstrapServers(options.bootstrapServers)
+    this.#bootstrapEndpoints = parseBootstrapServers(options.bootstrapServers)
     this.pool = new ConnectionPool({
       clientId: options.clientId,
       runtime: options.runtime,
@@ -81,7 +81,7 @@ export class ClientCore {
     this.#metadata = new MetadataCache(options.runtime.clock, (query) => this.#requestMetadata(query))
   }
 
-  /** Creates the time limit and the abort signal of one call. */
+  /** Creates the `CallScope` (deadline and abort signal) for one client call. */
   scope(options: CallOptions = {}, defaultTimeoutMs = DEFAULT_CALL_TIMEOUT_MS): CallScope {
     const closeSignal = this.#closeController.signal
     return new CallScope({
@@ -98,7 +98,10 @@ export class ClientCore {
     return connectionName
   }
 
-  /** Returns cached or new metadata. Rejects with BROKER_NOT_AVAILABLE if no broker can be reached. */
+  /**
+   * Returns the cluster metadata, from the cache if possible. `fresh` forces a new Metadata request. Rejects with
+   * BROKER_NOT_AVAILABLE if no broker can be reached.
+   */
   metadata(
     query: {
       readonly topics?: readonly string[]
@@ -112,7 +115,7 @@ export class ClientCore {
     return scope.race(this.#metadata.get(metadataQuery, fresh), 'Reading the metadata')
   }
 
-  /** Returns the cached topic without a request. */
+  /** Returns the cached metadata of a topic. Never sends a request. */
   peekTopic(topic: string): TopicMetadata | undefined {
     return this.#metadata.peek(topic)
   }
@@ -125,7 +128,8 @@ export class ClientCore {
   /**
    * Sends one request in the highest version that the client and the broker support. Returns the response, even if it
    * contains error codes. Rejects with UnreachableError if the request was not sent, with NETWORK_EXCEPTION or
-   * REQUEST_TIMED_OUT if its result is unknown, and with BROKER_NOT_AVAILABLE if 'any' finds no broker.
+   * REQUEST_TIMED_OUT if the request was sent but no response arrived, and with BROKER_NOT_AVAILABLE if `broker` is
+   * `'any'` and no broker is reachable.
    */
   async request<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
@@ -133,7 +137,7 @@ export class ClientCore {
     options: RequestOptions,
   ): Promise<Res> {
     const { scope } = options
-    scope.check(api.name)
+    scope.throwIfAbortedOrExpired(api.name)
     const openConnection = await this.open(options.broker, options.connectionName ?? SHARED_CONNECTION, scope)
     const version = openConnection.versions.pick(api, options.maxVersion)
     const fullTimeoutMs = this.requestTimeoutMs + (options.waitMs ?? 0)
@@ -154,8 +158,8 @@ export class ClientCore {
   }
 
   /**
-   * Returns the open connection to a broker, or opens one. Rejects with UnreachableError, or with
-   * BROKER_NOT_AVAILABLE if 'any' finds no broker.
+   * Returns the open connection to a broker, or opens one. Rejects with UnreachableError, or with BROKER_NOT_AVAILABLE
+   * if `broker` is `'any'` and no broker is reachable.
    */
   async open(
     broker: number | 'any' | 'controller',
@@ -163,7 +167,7 @@ export class ClientCore {
     scope: CallScope,
   ): Promise<OpenConnection> {
     if (broker === 'any') return this.#openAny(connectionName, scope)
-    const endpoint = await this.#endpointOf(broker, scope)
+    const endpoint = await this.#resolveEndpoint(broker, scope)
     return this.pool.acquire(endpoint, connectionName, scope)
   }
 
@@ -174,15 +178,15 @@ export class ClientCore {
     this.pool.close(reason)
   }
 
-  async #endpointOf(broker: number | 'controller', scope: CallScope): Promise<Endpoint> {
-    const find = () => {
+  async #resolveEndpoint(broker: number | 'controller', scope: CallScope): Promise<Endpoint> {
+    const findBroker = () => {
       const brokerId = broker === 'controller' ? this.#metadata.controllerId : broker
       return this.#metadata.brokers.find((candidate) => candidate.brokerId === brokerId)
     }
-    const knownBroker = find()
+    const knownBroker = findBroker()
     if (knownBroker !== undefined) return knownBroker
     await this.metadata({ topics: [], fresh: true }, scope)
-    const newBroker = find()
+    const newBroker = findBroker()
     if (newBroker !== undefined) return newBroker
     throw new UnreachableError(
       broker === 'controller'
@@ -193,7 +197,7 @@ export class ClientCore {
 
   async #openAny(connectionName: string, scope: CallScope): Promise<OpenConnection> {
     const failures: string[] = []
-    for (const endpoint of this.#candidates(connectionName)) {
+    for (const endpoint of this.#candidateEndpoints(connectionName)) {
       try {
         return await this.pool.acquire(endpoint, connectionName, scope)
       } catch (error) {
@@ -204,22 +208,24 @@ export class ClientCore {
     throw new KafkaError('BROKER_NOT_AVAILABLE', `No broker could be reached: ${failures.join('; ')}`)
   }
 
-  /** Returns the brokers to try. Brokers with an open connection are first, bootstrap servers are last. */
-  #candidates(connectionName: string): Endpoint[] {
+  /** Returns the brokers to try. Brokers with an open connection come first, and the bootstrap servers come last. */
+  #candidateEndpoints(connectionName: string): Endpoint[] {
     const brokers = [...this.#metadata.brokers]
     const start = brokers.length === 0 ? 0 : this.runtime.random.below(brokers.length)
     const rotatedBrokers: Endpoint[] = [...brokers.slice(start), ...brokers.slice(0, start)]
     const isOpen = (endpoint: Endpoint) => this.pool.isOpen(endpoint, connectionName)
     const candidates = [
       ...rotatedBrokers.filter(isOpen),
-      ...rotatedBrokers.filter((item) => !isOpen(item)),
-      ...this.#bootstrap,
+      ...rotatedBrokers.filter((endpoint) => !isOpen(endpoint)),
+      ...this.#bootstrapEndpoints,
     ]
-    const byName = new Map(candidates.map((endpoint) => [`${endpoint.host}:${endpoint.port}`, endpoint]))
-    return [...byName.values()]
+    const endpointByAddress = new Map(
+      candidates.map((endpoint) => [`${endpoint.host}:${endpoint.port}`, endpoint]),
+    )
+    return [...endpointByAddress.values()]
   }
 
-  /** Sends one metadata request, and tries another broker if the first one fails or does not respond. */
+  /** Sends a Metadata request. Tries another broker after a network error or a timeout. */
   async #requestMetadata(query: MetadataQuery): Promise<MetadataResponse> {
     // Allows time to try two brokers, in case the first one times out.
     const scope = this.scope({}, 2 * this.requestTimeoutMs)
@@ -255,5 +261,5 @@ const NO_RESPONSE_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
 ])
 /** Maximum number of brokers to try for one metadata request. */
 const MAX_METADATA_ATTEMPTS = 4
-/** First Metadata version with a flag for automatic topic creation. */
+/** First Metadata version with the field `allowAutoTopicCreation`. */
 const FIRST_VERSION_WITH_AUTO_CREATION_FLAG = 4

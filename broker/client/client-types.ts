@@ -8,7 +8,7 @@ import type { KafkaError } from '../wire/kafka-error.ts'
 export interface KafkaClientOptions {
   /** Initial brokers as `host:port`; the default port is 9092. */
   readonly bootstrapServers: readonly string[]
-  /** Name of this client in requests to brokers. */
+  /** The `client.id` that is sent with every request. */
   readonly clientId: string
   readonly runtime: Pick<Runtime, 'clock' | 'network' | 'random'>
   readonly logger?: Logger
@@ -18,14 +18,14 @@ export interface KafkaClientOptions {
   readonly requestTimeoutMs?: number
 }
 
-/** Limits of a call: a timeout, and a signal that cancels it. A cancelled call rejects with the signal's reason. */
+/** The timeout and the abort signal of a client call. An aborted call rejects with the abort reason. */
 export interface CallOptions {
   readonly signal?: AbortSignal
   readonly timeoutMs?: number
 }
 
 /**
- * The records that a reader receives. With `readUncommitted`, it receives all records below the high
+ * The isolation level (`isolation.level`). With `readUncommitted`, a consumer receives all records below the high
  * watermark. With `readCommitted`, it does not receive records of open and aborted transactions.
  */
 export type Isolation = 'readCommitted' | 'readUncommitted'
@@ -38,7 +38,7 @@ export interface BrokerAddress {
   readonly rack: string | null
 }
 
-/** One partition. Leader id -1 means that there is no leader. */
+/** The metadata of one partition. `leaderId` is -1 if there is no leader. */
 export interface PartitionMetadata {
   readonly partition: number
   readonly leaderId: number
@@ -50,7 +50,7 @@ export interface PartitionMetadata {
   readonly error: KafkaError | null
 }
 
-/** One topic. It has no partitions if it has an error. */
+/** The metadata of one topic. If `error` is set, `partitions` is empty. */
 export interface TopicMetadata {
   readonly name: string
   /** Null if the broker does not support topic ids (before Kafka 2.8). */

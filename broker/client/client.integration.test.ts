@@ -50,7 +50,7 @@ async function produce(topic: string, count: number): Promise<void> {
 
 const MAX_POLLS = 200
 
-async function readUntil(consumers: readonly Consumer[], isDone: (records: ConsumerRecord[]) => boolean) {
+async function pollUntil(consumers: readonly Consumer[], isDone: (records: ConsumerRecord[]) => boolean) {
   const records: ConsumerRecord[] = []
   for (let polls = 0; polls < MAX_POLLS && !isDone(records); polls += 1) {
     const batches = await Promise.all(consumers.map((consumer) => consumer.poll({ maxWaitMs: 100 })))
@@ -60,57 +60,60 @@ async function readUntil(consumers: readonly Consumer[], isDone: (records: Consu
 }
 
 describe('produce and consume', () => {
-  it.each(COMPRESSION_NAMES)('returns all records unchanged and in order with %s', async (compression) => {
-    const topic = `codec-${compression}`
-    await createTopic(topic, 2)
-    const producer = client.producer({ compression })
-    const sentRecords = await Promise.all(
-      Array.from({ length: 1_000 }, (_, index) =>
-        producer.send({
-          topic,
-          partition: index % 2,
-          key: index % 3 === 0 ? null : Buffer.from(`k${index}`),
-          value: index % 7 === 0 ? null : value(index),
-          headers: [{ key: 'index', value: Buffer.from(String(index)) }],
-          timestampMs: BASE_MS + index,
-        }),
-      ),
-    )
-    await producer.close()
-    expect(sentRecords.map(({ offset }) => offset)).toEqual(
-      sentRecords.map((_, index) => Math.floor(index / 2)),
-    )
-    const consumer = client.consumer({})
-    consumer.assign([0, 1].map((partition) => ({ topic, partition, offset: 'earliest' as const })))
-    const records = await readUntil([consumer], ({ length }) => length >= 1_000)
-    await consumer.close()
-    expect(records).toHaveLength(1_000)
-    for (const record of records) {
-      const index = record.offset * 2 + record.partition
-      expect(record.value).toEqual(index % 7 === 0 ? null : value(index))
-      expect(record.key).toEqual(index % 3 === 0 ? null : Buffer.from(`k${index}`))
-      expect(record.headers).toEqual([{ key: 'index', value: Buffer.from(String(index)) }])
-      expect(record.timestampMs).toBe(BASE_MS + index)
-    }
-    for (const partition of [0, 1]) {
-      const offsets = records.filter((record) => record.partition === partition).map(({ offset }) => offset)
-      expect(offsets).toEqual(Array.from({ length: 500 }, (_, index) => index))
-    }
-  })
+  it.each(COMPRESSION_NAMES)(
+    'returns all records unchanged and in order with compression type %s',
+    async (compression) => {
+      const topic = `codec-${compression}`
+      await createTopic(topic, 2)
+      const producer = client.producer({ compression })
+      const sentRecords = await Promise.all(
+        Array.from({ length: 1_000 }, (_, index) =>
+          producer.send({
+            topic,
+            partition: index % 2,
+            key: index % 3 === 0 ? null : Buffer.from(`k${index}`),
+            value: index % 7 === 0 ? null : value(index),
+            headers: [{ key: 'index', value: Buffer.from(String(index)) }],
+            timestampMs: BASE_MS + index,
+          }),
+        ),
+      )
+      await producer.close()
+      expect(sentRecords.map(({ offset }) => offset)).toEqual(
+        sentRecords.map((_, index) => Math.floor(index / 2)),
+      )
+      const consumer = client.consumer({})
+      consumer.assign([0, 1].map((partition) => ({ topic, partition, offset: 'earliest' as const })))
+      const records = await pollUntil([consumer], ({ length }) => length >= 1_000)
+      await consumer.close()
+      expect(records).toHaveLength(1_000)
+      for (const record of records) {
+        const index = record.offset * 2 + record.partition
+        expect(record.value).toEqual(index % 7 === 0 ? null : value(index))
+        expect(record.key).toEqual(index % 3 === 0 ? null : Buffer.from(`k${index}`))
+        expect(record.headers).toEqual([{ key: 'index', value: Buffer.from(String(index)) }])
+        expect(record.timestampMs).toBe(BASE_MS + index)
+      }
+      for (const partition of [0, 1]) {
+        const offsets = records.filter((record) => record.partition === partition).map(({ offset }) => offset)
+        expect(offsets).toEqual(Array.from({ length: 500 }, (_, index) => index))
+      }
+    },
+  )
 
-  it('creates a topic on demand and reads it from the end', async () => {
+  it('auto-creates a topic, and reads only new records when the consumer starts at `latest`', async () => {
     const producer = client.producer()
     await producer.send({ topic: 'on-demand', partition: 0, key: null, value: Buffer.from('before') })
     const consumer = client.consumer({})
     consumer.assign([{ topic: 'on-demand', partition: 0, offset: 'latest' }])
     expect(await consumer.poll({ maxWaitMs: 200 })).toEqual([])
     await producer.send({ topic: 'on-demand', partition: 0, key: null, value: Buffer.from('after') })
-    const records = await readUntil([consumer], ({ length }) => length > 0)
+    const records = await pollUntil([consumer], ({ length }) => length > 0)
     expect(records.map((record) => String(record.value))).toEqual(['after'])
     await Promise.all([consumer.close(), producer.close()])
   })
 
-  it('fetches complete batches as bytes', async () => {
+  it('returns raw record batches from `fetchBatches`', async () => {
     await createTopic('raw', 1)
     await produce('raw', 10)
     const { topics } = await client.metadata({ topics: ['raw'] })
@@ -134,56 +137,62 @@ describe('a consumer group', () => {
     await produce('shared', 400)
     const otherClient = connect()
     const options = { groupId: 'pair', autoOffsetReset: 'earliest', heartbeatIntervalMs: 100 } as const
-    const first = client.consumer(options)
-    await first.subscribe(['shared'])
-    const all = await readUntil([first], ({ length }) => length >= 400)
-    expect(all).toHaveLength(400)
-    expect(first.assignment()).toHaveLength(4)
-    await first.commit()
+    const firstConsumer = client.consumer(options)
+    await firstConsumer.subscribe(['shared'])
+    const initialRecords = await pollUntil([firstConsumer], ({ length }) => length >= 400)
+    expect(initialRecords).toHaveLength(400)
+    expect(firstConsumer.assignment()).toHaveLength(4)
+    await firstConsumer.commit()
 
-    const second = otherClient.consumer(options)
-    await second.subscribe(['shared'])
-    await readUntil(
-      [first, second],
-      () => first.assignment().length === 2 && second.assignment().length === 2,
+    const secondConsumer = otherClient.consumer(options)
+    await secondConsumer.subscribe(['shared'])
+    await pollUntil(
+      [firstConsumer, secondConsumer],
+      () => firstConsumer.assignment().length === 2 && secondConsumer.assignment().length === 2,
     )
-    expect(first.assignment().length + second.assignment().length).toBe(4)
+    expect(firstConsumer.assignment().length + secondConsumer.assignment().length).toBe(4)
     const [group] = await client.admin.describeGroups(['pair'])
     expect(group).toMatchObject({ state: 'Stable', protocolName: 'range', error: null })
     expect(group?.members.map(({ assignment }) => assignment[0]?.partitions.length)).toEqual([2, 2])
 
     await produce('shared', 100)
-    const newRecords = await readUntil([first, second], ({ length }) => length >= 100)
+    const newRecords = await pollUntil([firstConsumer, secondConsumer], ({ length }) => length >= 100)
     expect(newRecords).toHaveLength(100)
-    await second.commit()
-    await second.close()
-    const redeliveredRecords = await readUntil([first], () => first.assignment().length === 4)
-    expect(first.assignment()).toHaveLength(4)
+    await secondConsumer.commit()
+    await secondConsumer.close()
+    const redeliveredRecords = await pollUntil([firstConsumer], () => firstConsumer.assignment().length === 4)
+    expect(firstConsumer.assignment()).toHaveLength(4)
     // Only the records that the first member has not committed are delivered again.
     const hasReadAll = () =>
-      [0, 1, 2, 3].reduce((sum, partition) => sum + Number(first.position('shared', partition)), 0) === 500
-    const records = [...redeliveredRecords, ...(await readUntil([first], hasReadAll))]
-    const secondCount = 100 - newRecords.filter(({ partition }) => partition < 2).length
+      [0, 1, 2, 3].reduce(
+        (sum, partition) => sum + Number(firstConsumer.position('shared', partition)),
+        0,
+      ) === 500
+    const records = [...redeliveredRecords, ...(await pollUntil([firstConsumer], hasReadAll))]
+    const secondMemberRecordCount = 100 - newRecords.filter(({ partition }) => partition < 2).length
     expect(records.length).toBeLessThanOrEqual(100)
-    expect(secondCount).toBeGreaterThan(0)
-    await first.commit()
-    await first.close()
+    expect(secondMemberRecordCount).toBeGreaterThan(0)
+    await firstConsumer.commit()
+    await firstConsumer.close()
 
-    const third = client.consumer(options)
-    await third.subscribe(['shared'])
-    await readUntil([third], () => third.assignment().length === 4 && third.position('shared', 0) !== null)
-    expect(await third.poll({ maxWaitMs: 300 })).toEqual([])
-    await third.close()
+    const thirdConsumer = client.consumer(options)
+    await thirdConsumer.subscribe(['shared'])
+    await pollUntil(
+      [thirdConsumer],
+      () => thirdConsumer.assignment().length === 4 && thirdConsumer.position('shared', 0) !== null,
+    )
+    expect(await thirdConsumer.poll({ maxWaitMs: 300 })).toEqual([])
+    await thirdConsumer.close()
     await otherClient.close()
   })
 
-  it('accepts restarted static members without a rebalance', async () => {
+  it('keeps a single member in the group when a static member restarts', async () => {
     await createTopic('static', 2)
     const options = { groupId: 'static', groupInstanceId: 'one', autoOffsetReset: 'earliest' } as const
     for (let round = 0; round < 2; round += 1) {
       const consumer = client.consumer(options)
       await consumer.subscribe(['static'])
-      await readUntil([consumer], () => consumer.assignment().length === 2)
+      await pollUntil([consumer], () => consumer.assignment().length === 2)
       expect(consumer.assignment()).toHaveLength(2)
       await consumer.close()
     }
@@ -193,7 +202,7 @@ describe('a consumer group', () => {
 })
 
 describe('a broker that is killed', () => {
-  it('loses no acknowledged records, and producers and groups keep working', async () => {
+  it('loses no acknowledged records, and producers and consumer groups recover after the restart', async () => {
     await createTopic('robust', 3)
     const producer = client.producer({ lingerMs: 1 })
     const consumer = client.consumer({
@@ -202,7 +211,7 @@ describe('a broker that is killed', () => {
       heartbeatIntervalMs: 200,
     })
     await consumer.subscribe(['robust'])
-    const acknowledgedValues: string[] = []
+    const acknowledgedPositions: string[] = []
     const send = async (start: number, end: number) => {
       for (let index = start; index < end; index += 1) {
         const sentRecord = await producer.send({
@@ -211,37 +220,37 @@ describe('a broker that is killed', () => {
           key: null,
           value: value(index),
         })
-        acknowledgedValues.push(`${sentRecord.partition}/${sentRecord.offset}`)
+        acknowledgedPositions.push(`${sentRecord.partition}/${sentRecord.offset}`)
       }
     }
     await send(0, 30)
-    const records = await readUntil([consumer], ({ length }) => length >= 30)
+    const records = await pollUntil([consumer], ({ length }) => length >= 30)
     const sends = send(30, 90)
     for (const { nodeId } of cluster.supervisor.brokers) {
       await cluster.supervisor.act(nodeId, 'kill')
       await cluster.supervisor.act(nodeId, 'start')
     }
-    const positions = () => new Set(records.map(({ partition, offset }) => `${partition}/${offset}`))
-    for (let polls = 0; polls < MAX_POLLS && positions().size < 90; polls += 1) {
+    const consumedPositions = () => new Set(records.map(({ partition, offset }) => `${partition}/${offset}`))
+    for (let polls = 0; polls < MAX_POLLS && consumedPositions().size < 90; polls += 1) {
       records.push(...(await consumer.poll({ maxWaitMs: 200 })))
     }
     await sends
-    expect(new Set(acknowledgedValues)).toEqual(positions())
+    expect(new Set(acknowledgedPositions)).toEqual(consumedPositions())
     expect(new Set(records.map((record) => String(record.value))).size).toBe(90)
     await Promise.all([consumer.close(), producer.close()])
   })
 
-  it('is named in the error message of a client that knows no other broker', async () => {
-    const clientOfOneBroker = new KafkaClient({
+  it('makes the client fail with an error that lists every bootstrap server, if none is reachable', async () => {
+    const unreachableClient = new KafkaClient({
       bootstrapServers: ['127.0.0.1:1', '127.0.0.1:2'],
       clientId: 'lonely',
       runtime: { clock: systemClock, network: tcpNetwork, random: systemRandom },
     })
-    await expect(clientOfOneBroker.metadata()).rejects.toMatchObject({
+    await expect(unreachableClient.metadata()).rejects.toMatchObject({
       errorName: 'BROKER_NOT_AVAILABLE',
       message: expect.stringMatching(/127\.0\.0\.1:1 refused.*127\.0\.0\.1:2 refused/),
     })
-    await clientOfOneBroker.close()
+    await unreachableClient.close()
   })
 })
 
@@ -298,15 +307,15 @@ describe('administration', () => {
         { name: 'retention.ms', operation: 'set', value: 'soon' },
       ]),
     ).rejects.toMatchObject({ errorName: 'INVALID_CONFIG' })
-    const rows = await client.admin.describeConfigs([
+    const resources = await client.admin.describeConfigs([
       { type: 'broker', name: '2' },
       { type: 'topic', name: 'missing' },
     ])
-    expect(rows[0]?.configs.length).toBeGreaterThan(20)
-    expect(rows[1]?.error?.errorName).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(resources[0]?.configs.length).toBeGreaterThan(20)
+    expect(resources[1]?.error?.errorName).toBe('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
-  it('finds offsets by time, deletes records, and reports sizes', async () => {
+  it('finds offsets by timestamp, deletes records, and reports replica sizes', async () => {
     await createTopic('measured', 1)
     const producer = client.producer()
     for (let index = 0; index < 5; index += 1) {
@@ -334,7 +343,7 @@ describe('administration', () => {
     expect(replicas[0]?.sizeBytes).toBeGreaterThan(500)
   })
 
-  it('adds partitions, and existing groups read them', async () => {
+  it('adds partitions to a topic, and rejects a lower partition count', async () => {
     await createTopic('grown', 1)
     await client.admin.createPartitions('grown', 3)
     expect((await client.metadata({ topics: ['grown'] })).topics.get('grown')?.partitions).toHaveLength(3)
@@ -343,7 +352,7 @@ describe('administration', () => {
     })
   })
 
-  it('lists, describes, changes and deletes groups', async () => {
+  it('changes, lists and deletes group offsets, and lists and deletes groups', async () => {
     await createTopic('kept', 2)
     const results = await client.admin.alterGroupOffsets('manual', [
       { topic: 'kept', partition: 0, offset: 5, metadata: 'note' },
@@ -355,8 +364,8 @@ describe('administration', () => {
       { partition: 0, offset: 5, metadata: 'note', error: null },
       { partition: 1, offset: 6, metadata: '', error: null },
     ])
-    const { groups, failed } = await client.admin.listGroups()
-    expect(failed).toEqual([])
+    const { groups, failedBrokers } = await client.admin.listGroups()
+    expect(failedBrokers).toEqual([])
     expect(groups.map(({ groupId }) => groupId)).toContain('manual')
     const offsetResults = await client.admin.deleteGroupOffsets('manual', [{ topic: 'kept', partition: 0 }])
     expect(offsetResults).toEqual([{ topic: 'kept', partition: 0, error: null }])
@@ -372,7 +381,8 @@ describe('administration', () => {
       null,
       'UNKNOWN_TOPIC_OR_PARTITION',
     ])
-    // The controller has committed the deletion. This broker may apply it a moment later.
+    // The controller has committed the deletion, but the broker that serves the Metadata request might apply the
+    // deletion a moment later.
     const isListed = async () => (await client.metadata({ fresh: true })).topics.has('doomed')
     await expect.poll(isListed).toBe(false)
   })

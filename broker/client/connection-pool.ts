@@ -10,12 +10,12 @@ import { ClientConnection } from '../net/client-connection.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import { UnreachableError } from './failures.ts'
-import { negotiate, type OpenConnection } from './version-negotiation.ts'
+import { negotiateVersions, type OpenConnection } from './version-negotiation.ts'
 
 /** Maximum number of connections of one client. */
 const MAX_CONNECTIONS = 1_024
 
-/** Name of the connection for requests without a long poll. */
+/** Name of the connection that is shared by all requests except long polls. */
 export const SHARED_CONNECTION = 'ordinary'
 
 /** The address of a broker. */
@@ -25,7 +25,7 @@ export interface Endpoint {
 }
 
 interface PooledConnection {
-  readonly opening: Promise<OpenConnection>
+  readonly openPromise: Promise<OpenConnection>
   open: OpenConnection | null
 }
 
@@ -51,7 +51,7 @@ export class ConnectionPool {
 
   /** Returns true if the connection with this name is open. */
   isOpen(endpoint: Endpoint, connectionName: string): boolean {
-    return this.#connections.get(keyOf(endpoint, connectionName))?.open?.connection.isClosed === false
+    return this.#connections.get(connectionKey(endpoint, connectionName))?.open?.connection.isClosed === false
   }
 
   /**
@@ -60,39 +60,42 @@ export class ConnectionPool {
    */
   async acquire(endpoint: Endpoint, connectionName: string, scope: CallScope): Promise<OpenConnection> {
     this.#closeController.signal.throwIfAborted()
-    const key = keyOf(endpoint, connectionName)
-    const existing = this.#connections.get(key)
-    const open = existing?.open?.connection.isClosed === false ? existing.open : null
-    if (open !== null && !open.connection.isOutdated) return open
-    open?.connection.closeWhenIdle()
+    const key = connectionKey(endpoint, connectionName)
+    const existingConnection = this.#connections.get(key)
+    const openConnection =
+      existingConnection?.open?.connection.isClosed === false ? existingConnection.open : null
+    if (openConnection !== null && !openConnection.connection.isOutdated) return openConnection
+    openConnection?.connection.closeWhenIdle()
     const connection =
-      existing !== undefined && existing.open === null ? existing : this.#start(key, endpoint)
-    return scope.race(connection.opening, `Connecting to ${endpoint.host}:${endpoint.port}`)
+      existingConnection !== undefined && existingConnection.open === null
+        ? existingConnection
+        : this.#addConnection(key, endpoint)
+    return scope.race(connection.openPromise, `Connecting to ${endpoint.host}:${endpoint.port}`)
   }
 
-  /** Closes the connections with this name to all brokers. */
-  closeNamed(connectionName: string): void {
+  /** Closes every connection that has this name, regardless of the broker. */
+  closeByName(connectionName: string): void {
     for (const [key, connection] of this.#connections) {
-      if (key.endsWith(`/${connectionName}`)) this.#drop(key, connection)
+      if (key.endsWith(`/${connectionName}`)) this.#closeAndRemove(key, connection)
     }
   }
 
   /** Closes all connections, including connections that are being opened. Pending requests fail with `reason`. */
   close(reason: KafkaError): void {
     this.#closeController.abort(reason)
-    for (const [key, connection] of this.#connections) this.#drop(key, connection)
+    for (const [key, connection] of this.#connections) this.#closeAndRemove(key, connection)
   }
 
-  #start(key: string, endpoint: Endpoint): PooledConnection {
+  #addConnection(key: string, endpoint: Endpoint): PooledConnection {
     if (this.#connections.size >= MAX_CONNECTIONS) {
       throw new KafkaError('NETWORK_EXCEPTION', `The client already has ${MAX_CONNECTIONS} connections`)
     }
-    const connection: PooledConnection = { opening: this.#open(endpoint), open: null }
+    const connection: PooledConnection = { openPromise: this.#open(endpoint), open: null }
     this.#connections.set(key, connection)
     const removeFromPool = () => {
       if (this.#connections.get(key) === connection) this.#connections.delete(key)
     }
-    connection.opening.then((openConnection) => {
+    connection.openPromise.then((openConnection) => {
       connection.open = openConnection
       if (this.#connections.get(key) !== connection) openConnection.connection.close()
       else openConnection.connection.onClose(removeFromPool)
@@ -104,7 +107,7 @@ export class ConnectionPool {
     const { runtime, clientId, connectTimeoutMs, requestTimeoutMs } = this.#options
     const { signal } = this.#closeController
     try {
-      return await negotiate({
+      return await negotiateVersions({
         open: () => ClientConnection.open(runtime, { ...endpoint, clientId, connectTimeoutMs, signal }),
         timeoutMs: Math.min(connectTimeoutMs, requestTimeoutMs),
         signal,
@@ -116,20 +119,20 @@ export class ConnectionPool {
         // Another attempt with the same credentials would fail, and could lock the user's account.
         throw new KafkaError(error.cause.errorName, error.message, { cause: error })
       }
-      const target = `${endpoint.host}:${endpoint.port}`
+      const address = `${endpoint.host}:${endpoint.port}`
       const message = describeError(error)
-      throw new UnreachableError(message.includes(target) ? message : `${target}: ${message}`, {
+      throw new UnreachableError(message.includes(address) ? message : `${address}: ${message}`, {
         cause: error,
       })
     }
   }
 
-  #drop(key: string, connection: PooledConnection): void {
+  #closeAndRemove(key: string, connection: PooledConnection): void {
     this.#connections.delete(key)
     connection.open?.connection.close()
   }
 }
 
-function keyOf(endpoint: Endpoint, connectionName: string): string {
+function connectionKey(endpoint: Endpoint, connectionName: string): string {
   return `${endpoint.host}:${endpoint.port}/${connectionName}`
 }

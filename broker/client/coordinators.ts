@@ -16,10 +16,10 @@ import { withRetries } from './retry.ts'
 
 /** Maximum number of cached coordinators; the oldest entries are removed first. */
 const MAX_CACHED_COORDINATORS = 10_000
-/** Maximum number of groups in one request. */
+/** Maximum number of keys (group ids or transactional ids) in one request. */
 const MAX_KEYS_PER_REQUEST = 500
 /** First FindCoordinator version that accepts several keys (KIP-699). */
-const FIRST_VERSION_FOR_SEVERAL_GROUPS = 4
+const FIRST_VERSION_FOR_SEVERAL_KEYS = 4
 /** First FindCoordinator version that supports transactional ids. */
 const FIRST_VERSION_WITH_KEY_TYPE = 1
 /** Key types of FindCoordinator. */
@@ -31,45 +31,57 @@ export interface CoordinatorsOptions {
   readonly keyType: (typeof COORDINATOR_KEY)[keyof typeof COORDINATOR_KEY]
   /** Sends one FindCoordinator request to any broker. */
   readonly send: (
-    shape: (version: number) => FindCoordinatorRequestInput,
+    createRequest: (version: number) => FindCoordinatorRequestInput,
     scope: CallScope,
   ) => Promise<FindCoordinatorResponse>
   readonly addBroker: (broker: BrokerAddress) => void
 }
 
-/** The coordinators of one key type. */
+/** Finds and caches the coordinators for one key type: group ids or transactional ids. */
 export class Coordinators {
   readonly #options: CoordinatorsOptions
-  readonly #brokerByGroup = new Map<string, number>()
+  readonly #coordinatorIdByKey = new Map<string, number>()
 
-  constructor(link: CoordinatorsOptions) {
-    this.#options = link
-  }
-
-  /** Returns the coordinator of each group, or the error for the group. Rejects if no broker responds. */
-  async find(groupIds: readonly string[], scope: CallScope): Promise<Map<string, number | KafkaError>> {
-    const outcomeById = new Map<string, number | KafkaError>()
-    const uncachedIds: string[] = []
-    for (const groupId of new Set(groupIds)) {
-      const brokerId = this.#brokerByGroup.get(groupId)
-      if (brokerId === undefined) uncachedIds.push(groupId)
-      else outcomeById.set(groupId, brokerId)
-    }
-    for (let start = 0; start < uncachedIds.length; start += MAX_KEYS_PER_REQUEST) {
-      await this.#find(uncachedIds.slice(start, start + MAX_KEYS_PER_REQUEST), outcomeById, scope)
-    }
-    return outcomeById
-  }
-
-  /** Removes the cached coordinator of a group. */
-  invalidate(groupId: string): void {
-    this.#brokerByGroup.delete(groupId)
+  constructor(options: CoordinatorsOptions) {
+    this.#options = options
   }
 
   /**
-   * Runs `attempt` with the coordinator of a group. If the coordinator moves, retries until the call times out.
+   * Returns the coordinator's broker id, or an error, for each group id or transactional id. Rejects if no broker
+   * responds.
    */
-  run<T>(groupId: string, scope: CallScope, attempt: (brokerId: number) => Promise<T>): Promise<T> {
+  async find(keys: readonly string[], scope: CallScope): Promise<Map<string, number | KafkaError>> {
+    const outcomeByKey = new Map<string, number | KafkaError>()
+    const uncachedKeys: string[] = []
+    for (const key of new Set(keys)) {
+      const brokerId = this.#coordinatorIdByKey.get(key)
+      if (brokerId === undefined) uncachedKeys.push(key)
+      else outcomeByKey.set(key, brokerId)
+    }
+    for (let start = 0; start < uncachedKeys.length; start += MAX_KEYS_PER_REQUEST) {
+      await this.#requestCoordinators(
+        uncachedKeys.slice(start, start + MAX_KEYS_PER_REQUEST),
+        outcomeByKey,
+        scope,
+      )
+    }
+    return outcomeByKey
+  }
+
+  /** Removes the cached coordinator of a group or transactional id. */
+  invalidate(groupId: string): void {
+    this.#coordinatorIdByKey.delete(groupId)
+  }
+
+  /**
+   * Calls `attempt` with the broker id of the coordinator. If the coordinator changes, retries until the call times
+   * out.
+   */
+  withCoordinator<T>(
+    groupId: string,
+    scope: CallScope,
+    attempt: (brokerId: number) => Promise<T>,
+  ): Promise<T> {
     return withRetries(this.#options.runtime, scope, {
       attempt: async () => {
         const brokerId = (await this.find([groupId], scope)).get(groupId)
@@ -82,57 +94,64 @@ export class Coordinators {
     })
   }
 
-  async #find(
-    groupIds: readonly string[],
-    outcomeById: Map<string, number | KafkaError>,
+  async #requestCoordinators(
+    keys: readonly string[],
+    outcomeByKey: Map<string, number | KafkaError>,
     scope: CallScope,
   ): Promise<void> {
-    // Older brokers need one request per group. The negotiated version is not known before the first request.
+    // Older brokers need one request per key. The first request reveals the negotiated version, and so whether more
+    // requests are needed.
     let isBatched = true
-    const first = await this.#send((version) => {
-      isBatched = version >= FIRST_VERSION_FOR_SEVERAL_GROUPS
-      return isBatched ? groupIds : groupIds.slice(0, 1)
+    const firstResponse = await this.#send((version) => {
+      isBatched = version >= FIRST_VERSION_FOR_SEVERAL_KEYS
+      return isBatched ? keys : keys.slice(0, 1)
     }, scope)
-    this.#cacheResponse(first, groupIds[0] ?? '', outcomeById)
+    this.#cacheResponse(firstResponse, keys[0] ?? '', outcomeByKey)
     if (isBatched) return
-    for (const groupId of groupIds.slice(1)) {
-      this.#cacheResponse(await this.#send(() => [groupId], scope), groupId, outcomeById)
+    for (const groupId of keys.slice(1)) {
+      this.#cacheResponse(await this.#send(() => [groupId], scope), groupId, outcomeByKey)
     }
   }
 
   #send(
-    groupsFor: (version: number) => readonly string[],
+    keysForVersion: (version: number) => readonly string[],
     scope: CallScope,
   ): Promise<FindCoordinatorResponse> {
     const { keyType } = this.#options
     return this.#options.send((version) => {
-      const groups = groupsFor(version)
-      return version >= FIRST_VERSION_FOR_SEVERAL_GROUPS
-        ? { keyType, coordinatorKeys: groups }
-        : { ...(version >= FIRST_VERSION_WITH_KEY_TYPE ? { keyType } : {}), key: groups[0] ?? '' }
+      const requestKeys = keysForVersion(version)
+      return version >= FIRST_VERSION_FOR_SEVERAL_KEYS
+        ? { keyType, coordinatorKeys: requestKeys }
+        : { ...(version >= FIRST_VERSION_WITH_KEY_TYPE ? { keyType } : {}), key: requestKeys[0] ?? '' }
     }, scope)
   }
 
   #cacheResponse(
     response: FindCoordinatorResponse,
     groupId: string,
-    outcomeById: Map<string, number | KafkaError>,
+    outcomeByKey: Map<string, number | KafkaError>,
   ): void {
-    const rows = response.coordinators.length > 0 ? response.coordinators : [{ ...response, key: groupId }]
-    for (const row of rows) {
-      const error = errorOf(row.errorCode, row.errorMessage, 'Describe')
+    const coordinators =
+      response.coordinators.length > 0 ? response.coordinators : [{ ...response, key: groupId }]
+    for (const coordinator of coordinators) {
+      const error = errorOf(coordinator.errorCode, coordinator.errorMessage, 'Describe')
       if (error !== null) {
-        outcomeById.set(row.key, error)
+        outcomeByKey.set(coordinator.key, error)
         continue
       }
-      this.#options.addBroker({ brokerId: row.nodeId, host: row.host, port: row.port, rack: null })
-      this.#brokerByGroup.delete(row.key)
-      this.#brokerByGroup.set(row.key, row.nodeId)
-      outcomeById.set(row.key, row.nodeId)
+      this.#options.addBroker({
+        brokerId: coordinator.nodeId,
+        host: coordinator.host,
+        port: coordinator.port,
+        rack: null,
+      })
+      this.#coordinatorIdByKey.delete(coordinator.key)
+      this.#coordinatorIdByKey.set(coordinator.key, coordinator.nodeId)
+      outcomeByKey.set(coordinator.key, coordinator.nodeId)
     }
-    for (const oldestId of this.#brokerByGroup.keys()) {
-      if (this.#brokerByGroup.size <= MAX_CACHED_COORDINATORS) break
-      this.#brokerByGroup.delete(oldestId)
+    for (const oldestKey of this.#coordinatorIdByKey.keys()) {
+      if (this.#coordinatorIdByKey.size <= MAX_CACHED_COORDINATORS) break
+      this.#coordinatorIdByKey.delete(oldestKey)
     }
   }
 }

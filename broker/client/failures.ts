@@ -1,4 +1,4 @@
-/** Groups of errors that the client handles in the same way. */
+/** Converts error codes to `KafkaError`, and classifies errors by how the client recovers from them. */
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 
@@ -10,7 +10,7 @@ export class UnreachableError extends KafkaError {
 }
 
 /** An ACL operation, spelled as in kafka-acls.sh. */
-type NeededOperation =
+type AclOperationName =
   | 'Read'
   | 'Write'
   | 'Create'
@@ -20,7 +20,7 @@ type NeededOperation =
   | 'DescribeConfigs'
   | 'AlterConfigs'
 
-const DENIED_RESOURCES: Readonly<Partial<Record<ErrorName, string>>> = {
+const RESOURCE_BY_AUTHORIZATION_ERROR: Readonly<Partial<Record<ErrorName, string>>> = {
   TOPIC_AUTHORIZATION_FAILED: 'topic',
   GROUP_AUTHORIZATION_FAILED: 'group',
   CLUSTER_AUTHORIZATION_FAILED: 'cluster',
@@ -28,24 +28,36 @@ const DENIED_RESOURCES: Readonly<Partial<Record<ErrorName, string>>> = {
 }
 
 /**
- * Returns the error for an error code; null for success. If the request was denied, the message names the missing
- * permission (`needs`), because brokers do not report it.
+ * Returns the error for an error code; null for success. For an authorization error, the message names
+ * `requiredOperation`, because brokers do not report which permission is missing.
  */
-export function errorOf(code: number, message?: string | null, needs?: NeededOperation): KafkaError | null {
+export function errorOf(
+  code: number,
+  message?: string | null,
+  requiredOperation?: AclOperationName,
+): KafkaError | null {
   if (code === 0) return null
   const name = errorNameOf(code)
-  const resource = DENIED_RESOURCES[name]
-  if (resource === undefined || needs === undefined) return new KafkaError(name, message ?? undefined)
-  return new KafkaError(name, `The user of this connection needs the operation ${needs} on the ${resource}.`)
+  const resource = RESOURCE_BY_AUTHORIZATION_ERROR[name]
+  if (resource === undefined || requiredOperation === undefined)
+    return new KafkaError(name, message ?? undefined)
+  return new KafkaError(
+    name,
+    `The user of this connection needs the operation ${requiredOperation} on the ${resource}.`,
+  )
 }
 
 /** Throws a KafkaError unless the error code is NONE. */
-export function throwIfError(code: number, message?: string | null, needs?: NeededOperation): void {
-  const error = errorOf(code, message, needs)
+export function throwIfError(
+  code: number,
+  message?: string | null,
+  requiredOperation?: AclOperationName,
+): void {
+  const error = errorOf(code, message, requiredOperation)
   if (error !== null) throw error
 }
 
-/** Returns true if `error` is a KafkaError, and one of `names` if given. */
+/** Returns true if `error` is a KafkaError. If `names` is given, the error's name must be one of `names`. */
 export function isKafkaError(error: unknown, names?: ReadonlySet<ErrorName>): error is KafkaError {
   return error instanceof KafkaError && (names === undefined || names.has(error.errorName))
 }

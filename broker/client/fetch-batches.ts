@@ -1,9 +1,9 @@
 /**
- * Sends one fetch to one leader on a separate connection.
+ * Sends Fetch requests to partition leaders on dedicated connections.
  *
- * The client has several fetch connections to each broker, with one fetch at a time. So a long poll does not delay
- * other fetches. When a fetch is cancelled, its connection is closed. Otherwise, the cancelled fetch would delay the
- * next fetch.
+ * The client opens several fetch connections to each broker, and sends only one fetch at a time on each, so that a long
+ * poll does not delay other fetches. When a fetch is cancelled, its connection is closed, because the broker would not
+ * process the next fetch on that connection until the long poll ends.
  */
 
 import { deferred } from '../base/deferred.ts'
@@ -19,7 +19,7 @@ const MAX_FETCHES_PER_BROKER = 16
 /** Maximum number of queued fetches per broker. */
 const MAX_WAITING_FETCHES = 256
 
-/** Highest version with topic names; later versions use topic ids. */
+/** Last Fetch version that identifies topics by name; later versions use topic ids. */
 const LAST_VERSION_BY_NAME = 12
 const READ_COMMITTED = 1
 
@@ -48,24 +48,24 @@ interface FetchSlots {
 /** The fetch connections of one client. */
 export class FetchConnections {
   readonly #core: ClientCore
-  readonly #byBroker = new Map<number, FetchSlots>()
+  readonly #slotsByBroker = new Map<number, FetchSlots>()
 
   constructor(core: ClientCore) {
     this.#core = core
   }
 
   /**
-   * Sends one fetch. A partition that fails has an error in the result; rejects if the whole request fails.
+   * Sends one fetch. Partition errors are returned in the result. Rejects only if the whole request fails.
    */
   async fetch(query: FetchQuery, scope: CallScope): Promise<FetchedPartition[]> {
-    const slots = this.#slotsOf(query.broker)
+    const slots = this.#getOrCreateSlots(query.broker)
     const slot = await this.#acquireSlot(slots, scope)
     const connectionName = `fetch-of-${query.broker}-${slot}`
     try {
       return await sendFetch(this.#core, query, { scope, connectionName })
     } catch (error) {
-      // The broker is still in the long poll, which would delay the next fetch. So close the connection.
-      if (scope.signal.aborted || scope.remainingMs <= 0) this.#core.pool.closeNamed(connectionName)
+      // Close the connection, because this fetch is still pending on the broker and would delay the next fetch.
+      if (scope.signal.aborted || scope.remainingMs <= 0) this.#core.pool.closeByName(connectionName)
       throw error
     } finally {
       slots.usedSlots.delete(slot)
@@ -73,11 +73,11 @@ export class FetchConnections {
     }
   }
 
-  #slotsOf(broker: number): FetchSlots {
-    let slots = this.#byBroker.get(broker)
+  #getOrCreateSlots(broker: number): FetchSlots {
+    let slots = this.#slotsByBroker.get(broker)
     if (slots === undefined) {
       slots = { usedSlots: new Set(), waitingFetches: [] }
-      this.#byBroker.set(broker, slots)
+      this.#slotsByBroker.set(broker, slots)
     }
     return slots
   }
@@ -94,7 +94,7 @@ export class FetchConnections {
       } catch (error) {
         const index = slots.waitingFetches.indexOf(freeSlot.resolve)
         if (index >= 0) slots.waitingFetches.splice(index, 1)
-        else slots.waitingFetches.shift()?.() // the slot was already assigned to this fetch, so the next fetch gets it
+        else slots.waitingFetches.shift()?.() // this fetch was already woken, so wake the next one instead
         throw error
       }
     }
@@ -110,8 +110,8 @@ async function sendFetch(
   query: FetchQuery,
   target: { readonly scope: CallScope; readonly connectionName: string },
 ): Promise<FetchedPartition[]> {
-  const names = [...new Set(query.partitions.map(({ topic }) => topic))]
-  const idByName = new Map(names.map((name) => [name, core.peekTopic(name)?.topicId ?? null]))
+  const topicNames = [...new Set(query.partitions.map(({ topic }) => topic))]
+  const idByName = new Map(topicNames.map((name) => [name, core.peekTopic(name)?.topicId ?? null]))
   for (const { topic, topicId } of query.partitions) {
     if (typeof topicId === 'string') idByName.set(topic, topicId)
   }
@@ -125,7 +125,7 @@ async function sendFetch(
       isolationLevel: query.isolation === 'readCommitted' ? READ_COMMITTED : 0,
       sessionId: 0,
       sessionEpoch: -1,
-      topics: names.map((name) => ({
+      topics: topicNames.map((name) => ({
         topic: version <= LAST_VERSION_BY_NAME ? name : '',
         ...(version > LAST_VERSION_BY_NAME ? { topicId: idByName.get(name) ?? undefined } : {}),
         partitions: query.partitions
@@ -148,29 +148,31 @@ async function sendFetch(
   )
   throwIfError(response.errorCode)
   const nameById = new Map([...idByName].map(([name, id]) => [id, name]))
-  return partitionsOf(response, (topic) => (topic.topic !== '' ? topic.topic : nameById.get(topic.topicId)))
+  return toFetchedPartitions(response, (topic) =>
+    topic.topic !== '' ? topic.topic : nameById.get(topic.topicId),
+  )
 }
 
 const NO_RECORDS = Buffer.alloc(0)
 
-function partitionsOf(
+function toFetchedPartitions(
   response: FetchResponse,
-  nameOf: (topic: FetchResponse['responses'][number]) => string | undefined,
+  topicNameOf: (topic: FetchResponse['responses'][number]) => string | undefined,
 ): FetchedPartition[] {
   const fetchedPartitions: FetchedPartition[] = []
   for (const topic of response.responses) {
-    const name = nameOf(topic)
+    const name = topicNameOf(topic)
     if (name === undefined) continue // skip topics that were not requested
-    for (const row of topic.partitions) {
+    for (const partitionData of topic.partitions) {
       fetchedPartitions.push({
         topic: name,
-        partition: row.partitionIndex,
-        error: errorOf(row.errorCode, null, 'Read'),
-        highWatermark: row.highWatermark,
-        lastStableOffset: row.lastStableOffset,
-        logStartOffset: row.logStartOffset,
-        abortedTransactions: row.abortedTransactions ?? [],
-        records: row.records ?? NO_RECORDS,
+        partition: partitionData.partitionIndex,
+        error: errorOf(partitionData.errorCode, null, 'Read'),
+        highWatermark: partitionData.highWatermark,
+        lastStableOffset: partitionData.lastStableOffset,
+        logStartOffset: partitionData.logStartOffset,
+        abortedTransactions: partitionData.abortedTransactions ?? [],
+        records: partitionData.records ?? NO_RECORDS,
       })
     }
   }

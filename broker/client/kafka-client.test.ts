@@ -8,9 +8,9 @@ import { listOffsets } from '../wire/generated/list-offsets.ts'
 import { metadata } from '../wire/generated/metadata.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { KafkaClient } from './kafka-client.ts'
-import { clientOn, KAFKA_2_1, runPendingWork, serveMetadata } from './testing/client-fixture.ts'
+import { createTestClient, KAFKA_2_1, runPendingWork, serveMetadata } from './testing/client-fixture.ts'
 
-const errorOf = (promise: Promise<unknown>): Promise<KafkaError> =>
+const expectKafkaError = (promise: Promise<unknown>): Promise<KafkaError> =>
   promise.then(
     () => expect.fail('expected an error'),
     (error: unknown) => {
@@ -21,11 +21,11 @@ const errorOf = (promise: Promise<unknown>): Promise<KafkaError> =>
 
 describe('bootstrap servers', () => {
   it.each(['', 'host:', 'host:0', 'host:70000', 'a b:1', '[::1:9092', 'x:y'])('rejects "%s"', (server) => {
-    expect(() => clientOn([], { bootstrapServers: [server] })).toThrow(KafkaError)
+    expect(() => createTestClient([], { bootstrapServers: [server] })).toThrow(KafkaError)
   })
 
   it('accepts IPv6 addresses and addresses without a port', () => {
-    expect(() => clientOn([], { bootstrapServers: ['[::1]:9092', 'host'] })).not.toThrow()
+    expect(() => createTestClient([], { bootstrapServers: ['[::1]:9092', 'host'] })).not.toThrow()
   })
 })
 
@@ -34,7 +34,7 @@ describe('a client', () => {
     const brokers = [new FakeBroker({ brokerId: 1 }), new FakeBroker({ brokerId: 2 })]
     serveMetadata(brokers, { t: [2] })
     brokers[0]?.goDown()
-    const { client, runWithClock } = clientOn(brokers)
+    const { client, runWithClock } = createTestClient(brokers)
     const cluster = await runWithClock(client.metadata())
     expect(cluster.topics.get('t')?.partitions[0]?.leaderId).toBe(2)
     await client.close()
@@ -43,8 +43,8 @@ describe('a client', () => {
   it('rejects immediately with the list of bootstrap servers if all of them are down', async () => {
     const brokers = [new FakeBroker({ brokerId: 1 }), new FakeBroker({ brokerId: 2 })]
     for (const broker of brokers) broker.goDown()
-    const { client, clock } = clientOn(brokers)
-    const error = await errorOf(client.metadata())
+    const { client, clock } = createTestClient(brokers)
+    const error = await expectKafkaError(client.metadata())
     expect(error.errorName).toBe('BROKER_NOT_AVAILABLE')
     expect(error.message).toContain('broker-1:9092 refused')
     expect(error.message).toContain('broker-2:9092 refused')
@@ -55,7 +55,7 @@ describe('a client', () => {
   it('sends a metadata request to another broker when the connection breaks', async () => {
     const brokers = [new FakeBroker({ brokerId: 1 }), new FakeBroker({ brokerId: 2 })]
     serveMetadata(brokers, { t: [2] })
-    const { client, runWithClock } = clientOn(brokers)
+    const { client, runWithClock } = createTestClient(brokers)
     let remainingFailures = 1
     brokers[0]?.on(metadata, () => {
       if (remainingFailures > 0) brokers[0]?.goDown()
@@ -73,16 +73,19 @@ describe('a client', () => {
       brokers[0]?.on(apiVersions, () => NO_RESPONSE)
       return NO_RESPONSE
     })
-    const { client, runWithClock } = clientOn(brokers, { requestTimeoutMs: 1_000, connectTimeoutMs: 500 })
+    const { client, runWithClock } = createTestClient(brokers, {
+      requestTimeoutMs: 1_000,
+      connectTimeoutMs: 500,
+    })
     expect((await runWithClock(client.metadata())).topics.size).toBe(1)
     expect(brokers[1]?.requestsOf(metadata)).toHaveLength(1)
     await client.close()
   })
 
-  it('sends identical concurrent metadata requests once, and caches the response', async () => {
+  it('merges identical concurrent metadata requests into one, and caches the response', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
-    const { client, clock, runWithClock } = clientOn([broker])
+    const { client, clock, runWithClock } = createTestClient([broker])
     await runWithClock(Promise.all([client.metadata(), client.metadata(), client.metadata()]))
     await client.metadata()
     await client.metadata({ topics: ['t'] })
@@ -98,7 +101,7 @@ describe('a client', () => {
   it('returns an error for missing topics and requests them again in the next call', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     const { topics } = await runWithClock(client.metadata({ topics: ['gone'] }))
     expect(topics.get('gone')?.error?.errorName).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     await runWithClock(client.metadata({ topics: ['gone'] }))
@@ -106,17 +109,17 @@ describe('a client', () => {
     await client.close()
   })
 
-  it("rejects with the signal's reason, and closes all timers and connections", async () => {
+  it('rejects an aborted call with the abort reason, and leaves no pending timers', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     broker.on(describeCluster, () => NO_RESPONSE)
-    const { client, clock } = clientOn([broker])
-    const abort = new AbortController()
-    const call = client.admin.describeCluster({ signal: abort.signal })
+    const { client, clock } = createTestClient([broker])
+    const abortController = new AbortController()
+    const call = client.admin.describeCluster({ signal: abortController.signal })
     call.catch(() => {})
     await runPendingWork()
     const reason = new Error('enough')
-    abort.abort(reason)
+    abortController.abort(reason)
     await expect(call).rejects.toBe(reason)
     await runPendingWork()
     expect(clock.pendingCount).toBe(0)
@@ -127,11 +130,11 @@ describe('a client', () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     broker.on(describeConfigs, () => NO_RESPONSE)
-    const { client, runWithClock } = clientOn([broker], { requestTimeoutMs: 1_000 })
-    const [row] = await runWithClock(
+    const { client, runWithClock } = createTestClient([broker], { requestTimeoutMs: 1_000 })
+    const [resourceResult] = await runWithClock(
       client.admin.describeConfigs([{ type: 'topic', name: 't' }], { timeoutMs: 1_500 }),
     )
-    expect(row?.error?.errorName).toBe('REQUEST_TIMED_OUT')
+    expect(resourceResult?.error?.errorName).toBe('REQUEST_TIMED_OUT')
     expect((await runWithClock(client.metadata({ fresh: true }))).brokers).toHaveLength(1)
     await client.close()
   })
@@ -140,22 +143,22 @@ describe('a client', () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     broker.on(listOffsets, () => NO_RESPONSE)
-    const { client, clock } = clientOn([broker])
+    const { client, clock } = createTestClient([broker])
     const calls = [
       client.admin.listOffsets([{ topic: 't', partition: 0, timestampMs: -1 }]),
       client.consumer({}).poll({ maxWaitMs: 60_000 }),
-    ].map((call) => errorOf(call))
+    ].map((call) => expectKafkaError(call))
     await runPendingWork()
     await client.close()
     for (const error of await Promise.all(calls)) expect(error.message).toContain('closed')
-    expect((await errorOf(client.metadata())).message).toContain('closed')
+    expect((await expectKafkaError(client.metadata())).message).toContain('closed')
     expect(() => client.producer()).toThrow('closed')
     await runPendingWork()
     expect(clock.pendingCount).toBe(0)
     expect(broker.connections.size).toBe(0)
   })
 
-  it('sends requests to the new leader within the time limit of the call', async () => {
+  it('retries a request on the new leader after NOT_LEADER_OR_FOLLOWER', async () => {
     const brokers = [new FakeBroker({ brokerId: 1 }), new FakeBroker({ brokerId: 2 })]
     const leaders = { t: [1] }
     serveMetadata(brokers, leaders)
@@ -170,7 +173,7 @@ describe('a client', () => {
     brokers[1]?.on(listOffsets, () => ({
       topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: 0, offset: 42 }] }],
     }))
-    const { client, runWithClock } = clientOn(brokers)
+    const { client, runWithClock } = createTestClient(brokers)
     const [result] = await runWithClock(
       client.admin.listOffsets([{ topic: 't', partition: 0, timestampMs: -1 }]),
     )
@@ -184,7 +187,7 @@ describe('a client', () => {
     broker.on(listOffsets, () => ({
       topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: 0, offset: 7 }] }],
     }))
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     const queries = [0, 1, 5].map((partition) => ({ topic: 't', partition, timestampMs: -1 }))
     const results = await runWithClock(client.admin.listOffsets(queries, { timeoutMs: 2_000 }))
     expect(results.map(({ offset, error }) => error?.errorName ?? offset)).toEqual([
@@ -198,12 +201,12 @@ describe('a client', () => {
 
 describe('version negotiation', () => {
   it.each(['answer', 'hangUp'] as const)(
-    'requests version 0 if a broker responds to version 3 with "%s"',
+    'falls back to ApiVersions v0 if the broker does not support v3 (broker reaction: %s)',
     async (reaction) => {
-      const broker = new FakeBroker({ brokerId: 1, ranges: KAFKA_2_1 })
-      broker.onUnknownApiVersions = reaction
+      const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
+      broker.unsupportedApiVersionsBehavior = reaction
       serveMetadata([broker], { t: [1] })
-      const { client, runWithClock } = clientOn([broker])
+      const { client, runWithClock } = createTestClient([broker])
       expect((await runWithClock(client.metadata())).topics.get('t')?.topicId).toBeNull()
       expect(broker.requestsOf(metadata)[0]?.version).toBe(7)
       expect(broker.requests[0]).toMatchObject({ api: 'ApiVersions', version: 0 })
@@ -214,7 +217,7 @@ describe('version negotiation', () => {
   it('uses the highest version that the client and the broker support', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     await runWithClock(client.metadata())
     expect(broker.requests.map(({ api, version }) => `${api} ${version}`)).toEqual([
       'ApiVersions 3',
@@ -223,23 +226,23 @@ describe('version negotiation', () => {
     await client.close()
   })
 
-  it('rejects with the name of the unsupported request', async () => {
-    const broker = new FakeBroker({ brokerId: 1, ranges: { ApiVersions: [0, 2], Metadata: [20, 30] } })
-    const { client, runWithClock } = clientOn([broker])
-    const error = await errorOf(runWithClock(client.metadata()))
+  it('names the API in the error message if the broker does not support that API', async () => {
+    const broker = new FakeBroker({ brokerId: 1, versionRanges: { ApiVersions: [0, 2], Metadata: [20, 30] } })
+    const { client, runWithClock } = createTestClient([broker])
+    const error = await expectKafkaError(runWithClock(client.metadata()))
     expect(error.errorName).toBe('UNSUPPORTED_VERSION')
     expect(error.message).toContain('Metadata in versions 20 to 30')
-    const otherError = await errorOf(
+    const missingApiError = await expectKafkaError(
       runWithClock(client.send(describeConfigs, { resources: [] }, { broker: 'any' })),
     )
-    expect(otherError.message).toContain('does not support DescribeConfigs')
+    expect(missingApiError.message).toContain('does not support DescribeConfigs')
     await client.close()
   })
 
-  it('describes a cluster before Kafka 2.8 with a Metadata request', async () => {
-    const broker = new FakeBroker({ brokerId: 1, ranges: KAFKA_2_1 })
+  it('falls back to Metadata to describe a cluster that is older than Kafka 2.8', async () => {
+    const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
     serveMetadata([broker], {})
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     const cluster = await runWithClock(client.admin.describeCluster())
     expect(cluster.clusterId).toBe('fake')
     expect(cluster.brokers).toEqual([
@@ -249,14 +252,14 @@ describe('version negotiation', () => {
   })
 
   it('finds the controller in the metadata if the cluster uses ZooKeeper', async () => {
-    const broker = new FakeBroker({ brokerId: 7, ranges: KAFKA_2_1 })
+    const broker = new FakeBroker({ brokerId: 7, versionRanges: KAFKA_2_1 })
     serveMetadata([broker], {})
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     expect(await runWithClock(client.admin.findController())).toBe(7)
     await client.close()
   })
 
-  it('returns the quorum leader as the controller instead of the controller id in the metadata', async () => {
+  it('uses the quorum leader as the controller, and ignores the controller id in the Metadata response', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     let leaderId = 101
@@ -279,7 +282,7 @@ describe('version negotiation', () => {
         },
       ],
     }))
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     expect(await runWithClock(client.admin.findController())).toBe(101)
     leaderId = -1
     expect(await runWithClock(client.admin.findController())).toBeNull()
@@ -287,9 +290,9 @@ describe('version negotiation', () => {
   })
 
   it('does not connect before the first call', async () => {
-    const { client, network } = clientOn([new FakeBroker({ brokerId: 1 })])
+    const { client, network } = createTestClient([new FakeBroker({ brokerId: 1 })])
     await runPendingWork()
-    expect(network.attempts).toEqual([])
+    expect(network.connectionAttempts).toEqual([])
     await client.close()
     expect(client).toBeInstanceOf(KafkaClient)
   })

@@ -3,7 +3,8 @@
  *
  * `close` closes all connections, producers and consumers of the client. The caller supplies the clock, the random
  * numbers and the network. If a call covers several topics or partitions, its result has an error for each one that
- * failed. Temporary errors are retried within the time limit of the call. The caller's signal cancels every call.
+ * failed. Temporary errors are retried within the time limit of the call. Every call can be cancelled with an abort
+ * signal.
  */
 import type { ApiCodec } from '../wire/codec.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -27,26 +28,26 @@ import { KafkaTransactionalProducer } from './producer/transactional-producer.ts
 /** A request, or a function that creates it for the negotiated version. */
 export type RequestOrFactory<ReqInput> = ReqInput | ((version: number) => ReqInput)
 
-/** A connection to one cluster. */
+/** A client for one Kafka cluster. */
 export class KafkaClient {
   readonly admin: Admin
   readonly #core: ClientCore
-  readonly #fetches: FetchConnections
-  /** Open producers and consumers. */
-  readonly #openClients = new Set<{ abort(reason: KafkaError): void }>()
+  readonly #fetchConnections: FetchConnections
+  /** `close` aborts every producer and consumer in this set. */
+  readonly #openProducersAndConsumers = new Set<{ abort(reason: KafkaError): void }>()
   #isClosed = false
 
   /** Does not connect yet. @throws KafkaError INVALID_REQUEST for invalid bootstrap servers. */
   constructor(options: KafkaClientOptions) {
     this.#core = new ClientCore(options)
-    this.#fetches = new FetchConnections(this.#core)
+    this.#fetchConnections = new FetchConnections(this.#core)
     this.admin = createAdmin(this.#core)
   }
 
   /**
-   * Returns the metadata of all topics, or of the given topics. Missing topics have an error. Cached metadata
-   * is at most 30 s old. With `fresh`, the client does not use the cache. Rejects with BROKER_NOT_AVAILABLE
-   * if no broker can be reached.
+   * Returns the metadata of all topics, or of the given topics. If a topic does not exist, its entry contains an error.
+   * Cached metadata is at most 30 s old. With `fresh`, the client does not use the cache. Rejects with
+   * BROKER_NOT_AVAILABLE if no broker can be reached.
    */
   async metadata(
     options: CallOptions & {
@@ -67,7 +68,7 @@ export class KafkaClient {
     request: RequestOrFactory<ReqInput>,
     options: CallOptions & { readonly broker: number | 'any' },
   ): Promise<Res> {
-    // Requests are plain objects; only the second form of the union is a function.
+    // The cast is safe: requests are plain objects, so a function must be a request factory.
     const createRequest =
       typeof request === 'function' ? (request as (version: number) => ReqInput) : () => request
     return this.#core.request(api, createRequest, {
@@ -76,24 +77,24 @@ export class KafkaClient {
     })
   }
 
-  /** Creates a producer. @throws KafkaError. */
+  /** Creates a producer. Throws a `KafkaError` if, for example, the client is closed. */
   producer(options: ProducerOptions = {}): Producer {
     this.#throwIfClosed()
     const producer: KafkaProducer = new KafkaProducer(this.#core, options, () =>
-      this.#openClients.delete(producer),
+      this.#openProducersAndConsumers.delete(producer),
     )
-    this.#openClients.add(producer)
+    this.#openProducersAndConsumers.add(producer)
     return producer
   }
 
-  /** Creates a transactional producer. @throws KafkaError. */
+  /** Creates a transactional producer. Throws a `KafkaError` if, for example, the client is closed. */
   transactionalProducer(options: TransactionalProducerOptions): TransactionalProducer {
     this.#throwIfClosed()
     const producer = new KafkaTransactionalProducer(this.#core, options, () =>
-      this.#openClients.delete(openClient),
+      this.#openProducersAndConsumers.delete(abortable),
     )
-    const openClient = { abort: (reason: KafkaError) => producer.abandon(reason) }
-    this.#openClients.add(openClient)
+    const abortable = { abort: (reason: KafkaError) => producer.abandon(reason) }
+    this.#openProducersAndConsumers.add(abortable)
     return producer
   }
 
@@ -102,24 +103,25 @@ export class KafkaClient {
     this.#throwIfClosed()
     const consumer: KafkaConsumer = new KafkaConsumer(this.#core, options, {
       source: this,
-      onEnd: () => this.#openClients.delete(consumer),
+      onEnd: () => this.#openProducersAndConsumers.delete(consumer),
     })
-    this.#openClients.add(consumer)
+    this.#openProducersAndConsumers.add(consumer)
     return consumer
   }
 
   /**
-   * Sends one fetch to one leader, without retries. Returns raw batches; the last one may be incomplete. Partitions
-   * that fail have an error in the result.
+   * Sends one fetch to one leader, without retries. Returns raw batches; the last one may be incomplete. Partition
+   * errors are returned in the result.
    */
   async fetchBatches(options: CallOptions & FetchQuery): Promise<readonly FetchedPartition[]> {
     const scope = this.#core.scope(options)
     const topics = [...new Set(options.partitions.map(({ topic }) => topic))]
     await this.#core.metadata({ topics }, scope)
-    const rows = await this.#fetches.fetch(options, scope)
-    // The next call must use fresh metadata.
-    if (rows.some(({ error }) => isKafkaError(error, LEADERSHIP_ERRORS))) this.#core.invalidateMetadata()
-    return rows
+    const fetchedPartitions = await this.#fetchConnections.fetch(options, scope)
+    // After a leadership error, the next call must refresh the metadata.
+    if (fetchedPartitions.some(({ error }) => isKafkaError(error, LEADERSHIP_ERRORS)))
+      this.#core.invalidateMetadata()
+    return fetchedPartitions
   }
 
   /**
@@ -130,7 +132,7 @@ export class KafkaClient {
     if (this.#isClosed) return
     this.#isClosed = true
     const reason = new KafkaError('NETWORK_EXCEPTION', 'The client was closed')
-    for (const openClient of this.#openClients) openClient.abort(reason)
+    for (const abortable of this.#openProducersAndConsumers) abortable.abort(reason)
     this.#core.close()
   }
 

@@ -1,6 +1,6 @@
 /**
  * The cached metadata of the cluster: brokers, topics, leaders. Entries expire; topics with an error are not
- * cached. Identical concurrent requests are sent once.
+ * cached. Identical concurrent requests are merged into one.
  */
 import type { Clock } from '../base/clock.ts'
 import type {
@@ -36,20 +36,20 @@ interface CachedTopic {
 export class MetadataCache {
   readonly #clock: Clock
   readonly #send: (query: MetadataQuery) => Promise<MetadataResponse>
-  readonly #pending = new Map<string, Promise<ClusterMetadata>>()
+  readonly #pendingRequests = new Map<string, Promise<ClusterMetadata>>()
   #topics = new Map<string, CachedTopic>()
   #cluster: Omit<ClusterMetadata, 'topics'> = {
     clusterId: null,
     controllerId: UNKNOWN_CONTROLLER,
     brokers: [],
   }
-  #allTopicsAtMs: number | null = null
-  /** Increases with every `invalidate`. Responses to earlier requests do not count as fresh. */
+  #allTopicsCachedAtMs: number | null = null
+  /** Increases with every `invalidate`. The response to a request from an earlier generation is treated as outdated. */
   #generation = 0
 
   /**
-   * `send` sends one metadata request. It has its own timeout and cannot be cancelled, because several callers can
-   * share it.
+   * `send` sends one metadata request. The request has its own timeout and cannot be cancelled, because several callers
+   * can share it.
    */
   constructor(clock: Clock, send: (query: MetadataQuery) => Promise<MetadataResponse>) {
     this.#clock = clock
@@ -65,7 +65,7 @@ export class MetadataCache {
     return this.#cluster.controllerId
   }
 
-  /** Returns a cached topic of any age, or undefined. */
+  /** Returns the cached metadata of a topic, even if it has expired, or undefined if the topic is not cached. */
   peek(topic: string): TopicMetadata | undefined {
     return this.#topics.get(topic)?.metadata
   }
@@ -73,43 +73,43 @@ export class MetadataCache {
   /** Returns the cached entries if they are recent enough. Otherwise, requests new metadata. */
   async get(query: MetadataQuery, skipCache: boolean): Promise<ClusterMetadata> {
     if (!skipCache) {
-      const metadata = this.#cached(query)
+      const metadata = this.#readCache(query)
       if (metadata !== null) return metadata
     }
     const key = JSON.stringify([query.topics ?? null, query.allowAutoTopicCreation, this.#generation])
-    const pendingRequest = this.#pending.get(key)
+    const pendingRequest = this.#pendingRequests.get(key)
     if (pendingRequest !== undefined) return pendingRequest
-    const request = this.#refresh(query, this.#generation).finally(() => this.#pending.delete(key))
-    this.#pending.set(key, request)
+    const request = this.#refresh(query, this.#generation).finally(() => this.#pendingRequests.delete(key))
+    this.#pendingRequests.set(key, request)
     return request
   }
 
   /**
-   * Marks the cache as outdated, so that the next `get` sends a request. Forgets the controller id. Keeps the brokers,
+   * Marks the cache as outdated, so that the next `get` sends a request. Clears the controller id. Keeps the brokers,
    * because the client needs their addresses.
    */
   invalidate(): void {
     this.#generation += 1
     this.#cluster = { ...this.#cluster, controllerId: UNKNOWN_CONTROLLER }
-    this.#allTopicsAtMs = null
+    this.#allTopicsCachedAtMs = null
   }
 
-  /** Adds a broker from another response, for example a coordinator. */
+  /** Adds a broker that was reported by an API other than Metadata, for example by FindCoordinator. */
   addBroker(broker: BrokerAddress): void {
     if (this.#cluster.brokers.some((cachedBroker) => cachedBroker.brokerId === broker.brokerId)) return
     this.#cluster = { ...this.#cluster, brokers: [...this.#cluster.brokers, broker] }
   }
 
-  #cached(query: MetadataQuery): ClusterMetadata | null {
-    const oldestMs = this.#clock.monotonicMs() - METADATA_MAX_AGE_MS
+  #readCache(query: MetadataQuery): ClusterMetadata | null {
+    const expiryCutoffMs = this.#clock.monotonicMs() - METADATA_MAX_AGE_MS
     const topics = new Map<string, TopicMetadata>()
     if (query.topics === undefined) {
-      if (this.#allTopicsAtMs === null || this.#allTopicsAtMs <= oldestMs) return null
+      if (this.#allTopicsCachedAtMs === null || this.#allTopicsCachedAtMs <= expiryCutoffMs) return null
       for (const [name, { metadata }] of this.#topics) topics.set(name, metadata)
     }
     for (const name of query.topics ?? []) {
       const entry = this.#topics.get(name)
-      if (entry?.generation !== this.#generation || entry.cachedAtMs <= oldestMs) return null
+      if (entry?.generation !== this.#generation || entry.cachedAtMs <= expiryCutoffMs) return null
       topics.set(name, entry.metadata)
     }
     if (this.#cluster.brokers.length === 0) return null
@@ -117,13 +117,13 @@ export class MetadataCache {
   }
 
   async #refresh(query: MetadataQuery, generation: number): Promise<ClusterMetadata> {
-    const response = clusterOf(await this.#send(query))
-    const { topics, ...cluster } = response
+    const clusterMetadata = toClusterMetadata(await this.#send(query))
+    const { topics, ...cluster } = clusterMetadata
     this.#cluster = cluster
     const cachedAtMs = this.#clock.monotonicMs()
     if (query.topics === undefined) {
       this.#topics = new Map()
-      this.#allTopicsAtMs = generation === this.#generation ? cachedAtMs : null
+      this.#allTopicsCachedAtMs = generation === this.#generation ? cachedAtMs : null
     }
     for (const [name, metadata] of topics) {
       this.#topics.delete(name)
@@ -132,17 +132,17 @@ export class MetadataCache {
     for (const name of this.#topics.keys()) {
       if (this.#topics.size <= MAX_CACHED_TOPICS) break
       this.#topics.delete(name)
-      this.#allTopicsAtMs = null
+      this.#allTopicsCachedAtMs = null
     }
-    return response
+    return clusterMetadata
   }
 }
 
 /** Converts a response to the client's types. Skips topics without a name (requested by id). */
-export function clusterOf(response: MetadataResponse): ClusterMetadata {
+export function toClusterMetadata(response: MetadataResponse): ClusterMetadata {
   const topics = new Map<string, TopicMetadata>()
   for (const topic of response.topics) {
-    if (topic.name !== null) topics.set(topic.name, topicOf(topic.name, topic))
+    if (topic.name !== null) topics.set(topic.name, toTopicMetadata(topic.name, topic))
   }
   return {
     clusterId: response.clusterId,
@@ -154,17 +154,17 @@ export function clusterOf(response: MetadataResponse): ClusterMetadata {
   }
 }
 
-function topicOf(name: string, topic: MetadataResponseTopic): TopicMetadata {
+function toTopicMetadata(name: string, topic: MetadataResponseTopic): TopicMetadata {
   return {
     name,
     topicId: topic.topicId === ZERO_UUID ? null : topic.topicId,
     isInternal: topic.isInternal,
     error: errorOf(topic.errorCode, null, 'Describe'),
-    partitions: topic.partitions.map(partitionOf).sort((a, b) => a.partition - b.partition),
+    partitions: topic.partitions.map(toPartitionMetadata).sort((a, b) => a.partition - b.partition),
   }
 }
 
-function partitionOf(partition: MetadataResponsePartition): PartitionMetadata {
+function toPartitionMetadata(partition: MetadataResponsePartition): PartitionMetadata {
   return {
     partition: partition.partitionIndex,
     leaderId: partition.leaderId,

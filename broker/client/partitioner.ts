@@ -1,5 +1,5 @@
 /**
- * Selects the partition of a record with a key by its murmur2 hash, like the Java client, so that all
+ * Selects the partition for a record from the murmur2 hash of its key. The Java client does the same, so all
  * producers select the same partition for a key. Source: `org.apache.kafka.common.utils.Utils.murmur2`.
  */
 
@@ -7,7 +7,7 @@ const SEED = 0x9747b28c
 const MULTIPLIER = 0x5bd1e995
 const SHIFT = 24
 
-/** Murmur2, 32 bit, as a signed integer. */
+/** Returns the 32-bit murmur2 hash as a signed integer. */
 export function murmur2(bytes: Uint8Array): number {
   const { length } = bytes
   const byteAt = (index: number) => bytes[index] ?? 0
@@ -21,10 +21,10 @@ export function murmur2(bytes: Uint8Array): number {
     word = Math.imul(word, MULTIPLIER)
     hash = Math.imul(hash, MULTIPLIER) ^ word
   }
-  const rest = length - alignedLength
-  if (rest === 3) hash ^= byteAt(alignedLength + 2) << 16
-  if (rest >= 2) hash ^= byteAt(alignedLength + 1) << 8
-  if (rest >= 1) hash = Math.imul(hash ^ byteAt(alignedLength), MULTIPLIER)
+  const tailLength = length - alignedLength
+  if (tailLength === 3) hash ^= byteAt(alignedLength + 2) << 16
+  if (tailLength >= 2) hash ^= byteAt(alignedLength + 1) << 8
+  if (tailLength >= 1) hash = Math.imul(hash ^ byteAt(alignedLength), MULTIPLIER)
   hash ^= hash >>> 13
   hash = Math.imul(hash, MULTIPLIER)
   return hash ^ (hash >>> 15)

@@ -14,7 +14,7 @@ import {
   withRetries,
 } from './retry.ts'
 
-const run = async (error: Error, timeoutMs: number) => {
+const runFailingCall = async (error: Error, timeoutMs: number) => {
   const clock = new ManualClock()
   const scope = new CallScope({ clock, timeoutMs, signal: new AbortController().signal })
   let attempts = 0
@@ -37,39 +37,41 @@ const run = async (error: Error, timeoutMs: number) => {
 }
 
 describe('backoff', () => {
-  it('doubles up to the limit, with 20 % jitter', () => {
+  it('doubles with each attempt up to `MAX_BACKOFF_MS`, with 20 % jitter', () => {
     const random = new SeededRandom(3)
     for (let attempt = 0; attempt < 100; attempt += 1) {
       const expectedMs = Math.min(MAX_BACKOFF_MS, 50 * 2 ** Math.min(attempt, 10))
-      const pause = backoffMs(attempt, random)
-      expect(pause).toBeGreaterThanOrEqual(expectedMs * 0.8)
-      expect(pause).toBeLessThanOrEqual(expectedMs * 1.2)
+      const pauseMs = backoffMs(attempt, random)
+      expect(pauseMs).toBeGreaterThanOrEqual(expectedMs * 0.8)
+      expect(pauseMs).toBeLessThanOrEqual(expectedMs * 1.2)
     }
   })
 })
 
 describe('retries', () => {
-  it('stop after a permanent error', async () => {
+  it('stop after a non-retriable error', async () => {
     const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
-    expect(await run(error, 30_000)).toEqual({ attempts: 1, outcome: error, tookMs: 0 })
+    expect(await runFailingCall(error, 30_000)).toEqual({ attempts: 1, outcome: error, tookMs: 0 })
   })
 
   it('stop after a few attempts if a topic does not exist or a broker is down', async () => {
-    expect((await run(new KafkaError('UNKNOWN_TOPIC_OR_PARTITION'), 30_000)).attempts).toBe(
+    expect((await runFailingCall(new KafkaError('UNKNOWN_TOPIC_OR_PARTITION'), 30_000)).attempts).toBe(
       MAX_MISSING_TOPIC_ATTEMPTS,
     )
-    expect((await run(new UnreachableError('refused'), 30_000)).attempts).toBe(MAX_UNREACHABLE_ATTEMPTS)
+    expect((await runFailingCall(new UnreachableError('refused'), 30_000)).attempts).toBe(
+      MAX_UNREACHABLE_ATTEMPTS,
+    )
   })
 
-  it('end with the last error within the time limit of the call', async () => {
-    const { outcome, tookMs, attempts } = await run(new KafkaError('NOT_COORDINATOR'), 3_000)
+  it('stop before the call’s deadline and reject with the last error', async () => {
+    const { outcome, tookMs, attempts } = await runFailingCall(new KafkaError('NOT_COORDINATOR'), 3_000)
     expect(outcome).toBeInstanceOf(KafkaError)
     expect(tookMs).toBeLessThan(3_000)
     expect(attempts).toBeGreaterThan(4)
   })
 
-  it('stop after the maximum number of attempts if there is no time limit', async () => {
-    expect((await run(new KafkaError('NOT_COORDINATOR'), 1e9)).attempts).toBe(MAX_ATTEMPTS)
+  it('stop after the maximum number of attempts if the deadline is far away', async () => {
+    expect((await runFailingCall(new KafkaError('NOT_COORDINATOR'), 1e9)).attempts).toBe(MAX_ATTEMPTS)
     expect(attemptLimitOf(new TypeError('ours'))).toBe(1)
   })
 })

@@ -4,16 +4,17 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { CallScope } from './call-scope.ts'
 import { isKafkaError, MISSING_TOPIC_ERRORS, UnreachableError } from './failures.ts'
 
-/** First pause between two attempts. */
+/** Backoff before the first retry. */
 const FIRST_BACKOFF_MS = 50
-/** Longest pause between two attempts. */
+/** Maximum backoff between two attempts. */
 export const MAX_BACKOFF_MS = 1_000
 /** Maximum number of attempts. The time limit of the call usually ends the retries earlier. */
 export const MAX_ATTEMPTS = 60
 /** Maximum number of attempts if a topic does not exist. It may have been created a moment ago. */
 export const MAX_MISSING_TOPIC_ATTEMPTS = 4
 /**
- * Maximum number of attempts if a broker cannot be reached. The number is low, because a user waits for the result.
+ * Maximum number of attempts if a broker cannot be reached. The number is low, because a user is waiting for the
+ * result.
  */
 export const MAX_UNREACHABLE_ATTEMPTS = 5
 
@@ -23,14 +24,17 @@ export function backoffMs(attempt: number, random: Random): number {
   return Math.round(baseMs * (0.8 + random.next() * 0.4))
 }
 
-/** Maximum number of attempts for an error; 1 for a permanent error. */
+/** Returns the maximum number of attempts for a call that fails with `error`; 1 if the error is not retriable. */
 export function attemptLimitOf(error: unknown): number {
   if (error instanceof UnreachableError) return MAX_UNREACHABLE_ATTEMPTS
   if (isKafkaError(error, MISSING_TOPIC_ERRORS)) return MAX_MISSING_TOPIC_ATTEMPTS
   return error instanceof KafkaError && error.isRetriable ? MAX_ATTEMPTS : 1
 }
 
-/** Waits before the next attempt. Returns false if the maximum number of attempts or the time limit is reached. */
+/**
+ * Waits for the backoff and returns true. Returns false without waiting if the maximum number of attempts or the time
+ * limit is reached.
+ */
 export async function pauseBeforeRetry(
   runtime: { readonly clock: Clock; readonly random: Random },
   scope: CallScope,
@@ -46,7 +50,7 @@ export async function pauseBeforeRetry(
 
 /**
  * Runs `attempt` until it succeeds, fails permanently, or the call times out or is aborted. Rejects with the last
- * error, or with the signal's reason. `onFailure` receives every temporary error.
+ * error, or with the abort reason. Calls `onFailure` after every retriable error.
  */
 export async function withRetries<T>(
   runtime: { readonly clock: Clock; readonly random: Random },

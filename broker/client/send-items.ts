@@ -6,11 +6,14 @@ import { attemptLimitOf, pauseBeforeRetry } from './retry.ts'
 
 /** How to route and send a list of items, such as partitions or group ids. */
 export interface ItemHandlers<Item, Value> {
-  /** Returns the broker of each item, or its error. A rejection fails the whole call. */
+  /**
+   * Returns the id of the target broker for each item, or an error if the item cannot be routed. If this function
+   * rejects, the whole call fails.
+   */
   readonly route: (items: readonly Item[]) => Promise<ReadonlyMap<Item, number | KafkaError>>
   /** Sends one request. Items that are missing from the result count as failed. */
   readonly call: (brokerId: number, items: readonly Item[]) => Promise<ReadonlyMap<Item, Value | KafkaError>>
-  /** Receives temporary errors, to invalidate cached metadata. */
+  /** Called for retriable errors, so that the handler can invalidate cached metadata. */
   readonly onFailure: (item: Item, error: KafkaError) => void
 }
 
@@ -28,7 +31,7 @@ export async function sendItems<Item, Value>(
   const outcomeByItem = new Map<Item, Value | KafkaError>()
   let remainingItems = items
   for (let attempt = 0; remainingItems.length > 0; attempt += 1) {
-    const outcomes = await attemptAll(scope, remainingItems, work)
+    const outcomes = await sendOnce(scope, remainingItems, work)
     const failures: { item: Item; error: KafkaError }[] = []
     for (const [item, outcome] of outcomes) {
       outcomeByItem.set(item, outcome)
@@ -37,54 +40,54 @@ export async function sendItems<Item, Value>(
         work.onFailure(item, outcome)
       }
     }
-    const [first] = failures
-    if (first === undefined) break
-    if (!(await pauseBeforeRetry(core.runtime, scope, { error: first.error, attempt }))) break
+    const [firstFailure] = failures
+    if (firstFailure === undefined) break
+    if (!(await pauseBeforeRetry(core.runtime, scope, { error: firstFailure.error, attempt }))) break
     remainingItems = failures.map(({ item }) => item)
   }
   return new Map(items.map((item) => [item, outcomeByItem.get(item) as Value | KafkaError])) // every item has a result
 }
 
-async function attemptAll<Item, Value>(
+async function sendOnce<Item, Value>(
   scope: CallScope,
   items: readonly Item[],
   work: ItemHandlers<Item, Value>,
 ): Promise<Map<Item, Value | KafkaError>> {
-  const missingResult = new KafkaError(
+  const missingResultError = new KafkaError(
     'UNKNOWN_SERVER_ERROR',
     "The broker's response has no result for this item",
   )
-  const outcomes = new Map<Item, Value | KafkaError>(items.map((item) => [item, missingResult]))
-  const byBroker = new Map<number, Item[]>()
-  for (const [item, target] of await work.route(items)) {
-    if (target instanceof KafkaError) outcomes.set(item, target)
-    else if (byBroker.has(target)) byBroker.get(target)?.push(item)
-    else byBroker.set(target, [item])
+  const outcomes = new Map<Item, Value | KafkaError>(items.map((item) => [item, missingResultError]))
+  const itemsByBroker = new Map<number, Item[]>()
+  for (const [item, brokerIdOrError] of await work.route(items)) {
+    if (brokerIdOrError instanceof KafkaError) outcomes.set(item, brokerIdOrError)
+    else if (itemsByBroker.has(brokerIdOrError)) itemsByBroker.get(brokerIdOrError)?.push(item)
+    else itemsByBroker.set(brokerIdOrError, [item])
   }
   await Promise.all(
-    [...byBroker].map(async ([brokerId, group]) => {
+    [...itemsByBroker].map(async ([brokerId, brokerItems]) => {
       try {
-        for (const [item, outcome] of await work.call(brokerId, group)) outcomes.set(item, outcome)
+        for (const [item, outcome] of await work.call(brokerId, brokerItems)) outcomes.set(item, outcome)
       } catch (error) {
         scope.signal.throwIfAborted()
         if (!(error instanceof KafkaError)) throw error
-        for (const item of group) outcomes.set(item, error)
+        for (const item of brokerItems) outcomes.set(item, error)
       }
     }),
   )
   return outcomes
 }
 
-/** Routes each partition to its leader. */
-export function sendToLeaders<Item extends { readonly topic: string; readonly partition: number }, Value>(
+/** Returns handlers for `sendItems` that route each partition to its leader. */
+export function leaderHandlers<Item extends { readonly topic: string; readonly partition: number }, Value>(
   core: ClientCore,
   scope: CallScope,
   call: ItemHandlers<Item, Value>['call'],
 ): ItemHandlers<Item, Value> {
   return {
     async route(items) {
-      const names = [...new Set(items.map(({ topic }) => topic))]
-      const { topics } = await core.metadata({ topics: names }, scope)
+      const topicNames = [...new Set(items.map(({ topic }) => topic))]
+      const { topics } = await core.metadata({ topics: topicNames }, scope)
       return new Map<Item, number | KafkaError>(
         items.map((item) => {
           const topic = topics.get(item.topic)
@@ -103,8 +106,8 @@ export function sendToLeaders<Item extends { readonly topic: string; readonly pa
   }
 }
 
-/** Routes each group to its coordinator. */
-export function sendToCoordinators<Value>(
+/** Returns handlers for `sendItems` that route each group to its coordinator. */
+export function coordinatorHandlers<Value>(
   core: ClientCore,
   scope: CallScope,
   call: ItemHandlers<string, Value>['call'],
@@ -125,17 +128,17 @@ function missingPartitionError(item: { readonly topic: string; readonly partitio
   )
 }
 
-/** Groups values by topic, as required by most requests. Topics keep the order in which they first occur. */
+/** Groups items by topic, as required by most requests. Topics keep the order in which they first occur. */
 export function groupByTopic<Item extends { readonly topic: string }>(
   items: readonly Item[],
 ): [string, Item[]][] {
-  const byTopic = new Map<string, Item[]>()
+  const itemsByTopic = new Map<string, Item[]>()
   for (const item of items) {
-    const group = byTopic.get(item.topic)
-    if (group === undefined) byTopic.set(item.topic, [item])
+    const group = itemsByTopic.get(item.topic)
+    if (group === undefined) itemsByTopic.set(item.topic, [item])
     else group.push(item)
   }
-  return [...byTopic]
+  return [...itemsByTopic]
 }
 
 /** A unique key of a partition. */

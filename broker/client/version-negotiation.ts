@@ -1,5 +1,5 @@
 /**
- * Finds the request versions that the broker and this client support.
+ * Negotiates the API versions that both the broker and this client support.
  *
  * The first request is ApiVersions version 3. Brokers before Kafka 2.4 respond in version 0 with UNSUPPORTED_VERSION
  * or close the connection. The client then sends the request in version 0. Source: KIP-511.
@@ -18,10 +18,10 @@ export const CLIENT_SOFTWARE = { clientSoftwareName: 'loupe', clientSoftwareVers
 class BrokerVersions {
   /** Finalized feature levels of the cluster, for example of `metadata.version`. */
   readonly features: ReadonlyMap<string, number>
-  readonly #ranges: ReadonlyMap<number, { readonly min: number; readonly max: number }>
+  readonly #versionRangeByApiKey: ReadonlyMap<number, { readonly min: number; readonly max: number }>
 
   constructor(response: Pick<ApiVersionsResponse, 'apiKeys' | 'finalizedFeatures'>) {
-    this.#ranges = new Map(
+    this.#versionRangeByApiKey = new Map(
       response.apiKeys.map((row) => [row.apiKey, { min: row.minVersion, max: row.maxVersion }]),
     )
     this.features = new Map(response.finalizedFeatures.map((row) => [row.name, row.maxVersionLevel]))
@@ -32,7 +32,7 @@ class BrokerVersions {
    * UNSUPPORTED_VERSION.
    */
   pick(api: Pick<AnyApiCodec, 'key' | 'name' | 'minVersion' | 'maxVersion'>, maxVersion?: number): number {
-    const brokerRange = this.#ranges.get(api.key)
+    const brokerRange = this.#versionRangeByApiKey.get(api.key)
     if (brokerRange === undefined) {
       throw new KafkaError('UNSUPPORTED_VERSION', `The broker does not support ${api.name}`)
     }
@@ -46,14 +46,17 @@ class BrokerVersions {
   }
 }
 
-/** A connection with known versions. */
+/** An open connection, and the API versions that its broker supports. */
 export interface OpenConnection {
   readonly connection: ClientConnection
   readonly versions: BrokerVersions
 }
 
-/** Opens a connection and requests the supported versions. Rejects like `open`, or with KafkaError. */
-export async function negotiate(options: {
+/**
+ * Opens a connection and requests the supported versions. Rejects with the error of `options.open`, or with a
+ * KafkaError.
+ */
+export async function negotiateVersions(options: {
   readonly open: () => Promise<ClientConnection>
   readonly timeoutMs: number
   readonly signal: AbortSignal
@@ -75,7 +78,7 @@ export async function negotiate(options: {
   }
 }
 
-/** Sends one request. Returns null if the broker does not support the version. */
+/** Sends one ApiVersions request. Returns null if the broker does not support the version. */
 async function requestVersions(
   connection: ClientConnection,
   version: number,
@@ -93,8 +96,8 @@ async function requestVersions(
     )
     return response.errorCode === errorCode('UNSUPPORTED_VERSION') ? null : response
   } catch (error) {
-    // A version 0 response cannot be decoded as version 3. Old brokers close the connection instead. Both mean that
-    // version 3 is not supported.
+    // A broker that does not support version 3 either responds in version 0, which causes a decoding error here, or
+    // closes the connection.
     if (version === 0 || !(error instanceof KafkaError)) throw error
     if (error.errorName === 'REQUEST_TIMED_OUT') throw error
     return null

@@ -11,7 +11,7 @@ export type NodeAction = 'start' | 'stop' | 'kill' | 'restart' | 'unfreeze'
 
 const NODE_ACTIONS: readonly NodeAction[] = ['start', 'stop', 'kill', 'restart', 'unfreeze']
 
-/** Maximum duration of a timed freeze. */
+/** Maximum time for which a node can be frozen (suspended), if the caller gives a duration. */
 export const MAX_FREEZE_MS = DAY_MS
 
 /** @throws NodeStartError NO_SUCH_ACTION. */
@@ -24,7 +24,7 @@ export function checkAction(action: unknown): void {
 }
 
 /** @throws NodeStartError INVALID_TIME. */
-export function checkFreezeTime(durationMs: unknown): void {
+export function checkFreezeDuration(durationMs: unknown): void {
   if (
     durationMs === null ||
     (typeof durationMs === 'number' && durationMs > 0 && durationMs <= MAX_FREEZE_MS)
@@ -49,24 +49,24 @@ export function checkLatency(latencyMs: unknown): void {
  * Validates the node groups of a network partition: checks that at least two groups contain nodes, and that no node is
  * in two groups. An empty list is also valid. @throws NodeStartError INVALID_GROUPS.
  */
-export function checkGroups(groups: unknown): void {
-  if (!Array.isArray(groups) || !groups.every(isGroup)) {
-    throw invalidGroups(
+export function checkNodeGroups(groups: unknown): void {
+  if (!Array.isArray(groups) || !groups.every(isNodeGroup)) {
+    throw invalidGroupsError(
       'The groups must be a list of lists of node ids: [[2], [1, 3, 101]] disconnects node 2 from the others, [] heals the network',
     )
   }
   const nodeIds = groups.flat()
-  if (new Set(nodeIds).size < nodeIds.length) throw invalidGroups('A node can be in one group only')
+  if (new Set(nodeIds).size < nodeIds.length) throw invalidGroupsError('A node can be in one group only')
   if (groups.length > 0 && groups.filter((group) => group.length > 0).length < 2) {
-    throw invalidGroups('A network partition needs at least two groups with nodes')
+    throw invalidGroupsError('A network partition needs at least two groups with nodes')
   }
 }
 
-function isGroup(group: unknown): group is readonly number[] {
+function isNodeGroup(group: unknown): group is readonly number[] {
   return Array.isArray(group) && group.every((nodeId) => typeof nodeId === 'number')
 }
 
-function invalidGroups(message: string): NodeStartError {
+function invalidGroupsError(message: string): NodeStartError {
   return new NodeStartError('INVALID_GROUPS', message)
 }
 

@@ -7,13 +7,13 @@ import type { Clock } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
 
 /**
- * The progress of a removal. State `moving`: the replicas move to other brokers. State `stopping`: the broker
- * has no replicas and stops.
+ * The progress of a removal. In the state `moving`, replicas are being reassigned to other brokers. In the state
+ * `stopping`, the broker has no replicas left and is shutting down.
  */
 export interface BrokerRemoval {
   readonly nodeId: number
   readonly state: 'moving' | 'stopping' | 'done' | 'cancelled' | 'failed'
-  /** Number of replicas on the broker when the removal started. `movedCount` of them have moved so far. */
+  /** Total number of replicas to move off the broker. `movedCount` of them have moved so far. */
   readonly replicaCount: number
   readonly movedCount: number
   readonly startedAtMs: number
@@ -22,7 +22,9 @@ export interface BrokerRemoval {
   readonly error: string | null
 }
 
-/** The steps that use the Kafka protocol. Every method rejects if the cluster returns an error. */
+/**
+ * The steps of a broker removal that send Kafka admin requests. Every method rejects if the cluster returns an error.
+ */
 export interface RemovalSteps {
   /** Rejects if the broker cannot be removed. */
   check(broker: { readonly nodeId: number; readonly isRunning: boolean }): Promise<void>
@@ -52,8 +54,8 @@ export interface BrokerRemovalOptions {
 }
 
 /**
- * Removes the broker. Resolves with the result, even if the removal has failed. Rejects only after an
- * unexpected error, which is a bug.
+ * Removes the broker. Resolves with the final state of the removal, even if it has failed or was cancelled. Rejects
+ * only after an unexpected error, which is a bug.
  */
 export async function removeBroker(options: BrokerRemovalOptions): Promise<BrokerRemoval> {
   const { clock, nodeId, steps, signal, onChange } = options

@@ -10,43 +10,44 @@ export const MAX_DISK_LATENCY_MS = 10_000
 export class ClusterFaults {
   /**
    * The groups of nodes on each side of a network partition. Nodes in different groups cannot reach each other. A node
-   * without a group can reach all nodes.
+   * that is not in any group can reach all nodes.
    */
   #groups: readonly (readonly number[])[] = []
-  readonly #diskLatencyMs = new Map<number, number>()
+  readonly #diskLatencyMsByNode = new Map<number, number>()
 
   get groups(): readonly (readonly number[])[] {
     return this.#groups
   }
 
   /**
-   * Disconnects the groups from each other. Replaces the previous groups. An empty list reconnects all nodes.
+   * Disconnects the node groups from each other. Replaces the previous network partition. An empty list reconnects all
+   * nodes.
    */
-  setPartition(groups: readonly (readonly number[])[]): void {
+  setNetworkPartition(groups: readonly (readonly number[])[]): void {
     this.#groups = groups.map((group) => [...group])
   }
 
   /** Sets the disk latency of a node. 0 removes the latency. */
-  slowDisk(nodeId: number, latencyMs: number): void {
-    if (latencyMs === 0) this.#diskLatencyMs.delete(nodeId)
-    else this.#diskLatencyMs.set(nodeId, latencyMs)
+  setDiskLatency(nodeId: number, latencyMs: number): void {
+    if (latencyMs === 0) this.#diskLatencyMsByNode.delete(nodeId)
+    else this.#diskLatencyMsByNode.set(nodeId, latencyMs)
   }
 
   /** Clears the faults of a deleted node. */
   removeNode(nodeId: number): void {
-    this.#diskLatencyMs.delete(nodeId)
+    this.#diskLatencyMsByNode.delete(nodeId)
     this.#groups = this.#groups.map((group) => group.filter((id) => id !== nodeId))
   }
 
   /** Latency added to each write and flush, in milliseconds. 0 without a simulated latency. */
   diskLatencyMsOf(nodeId: number): number {
-    return this.#diskLatencyMs.get(nodeId) ?? 0
+    return this.#diskLatencyMsByNode.get(nodeId) ?? 0
   }
 
-  /** The nodes that this node cannot reach. */
-  cutFrom(nodeId: number): readonly number[] {
-    const ownGroup = this.#groups.findIndex((group) => group.includes(nodeId))
-    if (ownGroup < 0) return []
-    return this.#groups.flatMap((group, index) => (index === ownGroup ? [] : group))
+  /** Returns the ids of the nodes that `nodeId` cannot reach. */
+  unreachableNodesOf(nodeId: number): readonly number[] {
+    const ownGroupIndex = this.#groups.findIndex((group) => group.includes(nodeId))
+    if (ownGroupIndex < 0) return []
+    return this.#groups.flatMap((group, index) => (index === ownGroupIndex ? [] : group))
   }
 }

@@ -11,7 +11,7 @@ export interface ClusterLogLine {
   readonly record: LogRecord
 }
 
-/** Keeps up to `MAX_KEPT_LOG_LINES` lines and notifies listeners about new lines. */
+/** Stores the newest `MAX_KEPT_LOG_LINES` lines and notifies listeners about new lines. */
 export class ClusterLog {
   readonly #listeners = new Set<(line: ClusterLogLine) => void>()
   #lines: ClusterLogLine[] = []

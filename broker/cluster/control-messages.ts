@@ -1,6 +1,6 @@
 /**
- * The messages between the supervisor and the nodes. Everything else uses the Kafka protocol over TCP. The
- * receiver validates each message. An invalid message is a bug.
+ * The control messages between the cluster supervisor and its nodes. All other communication uses the Kafka protocol
+ * over TCP. The receiver validates each message. An invalid message is a bug.
  */
 import { assert } from '../base/assert.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
@@ -25,20 +25,23 @@ export interface StartMessage {
   readonly metricsPort: number
   /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
   readonly otlp?: string | undefined
-  /** All voters of the quorum. A single controller does not need to know its port in advance. */
+  /** All voters of the quorum. If there is only one controller, its port does not have to be known in advance. */
   readonly controllers: readonly { readonly nodeId: number; readonly host: string; readonly port: number }[]
   readonly dataDirectory: string
   /** Log directories of a broker. The first one is the data directory. */
   readonly logDirectories: readonly string[]
   readonly rack: string | null
-  /** The Kafka release that clients see. */
+  /** The Kafka release whose API versions the node advertises to clients. */
   readonly release: KafkaRelease
-  /** Static broker configs by Kafka name. */
+  /** Static broker configs, keyed by their Kafka config name. */
   readonly configs: Readonly<Record<string, string>>
   /** Null for a cluster without authentication and encryption. */
   readonly security: NodeSecurity | null
   readonly logLevel: LogLevel
-  /** Memory that a thread shares with the supervisor. It contains the int32 values in `SHARED_INDEX`. */
+  /**
+   * Memory that the node's worker thread shares with the supervisor. It holds int32 values at the positions that
+   * `SHARED_INDEX` defines.
+   */
   readonly sharedMemory: SharedArrayBuffer | null
 }
 
@@ -54,9 +57,12 @@ export const SHARED_INDEX = {
 } as const
 
 /** Size of the shared memory in bytes. */
-export const SHARED_BYTES = 2 * Int32Array.BYTES_PER_ELEMENT
+export const SHARED_MEMORY_BYTES = 2 * Int32Array.BYTES_PER_ELEMENT
 
-/** Freezes the node until the shared value changes. Connections stay open, but the node does not respond. */
+/**
+ * Freezes the node until the `freeze` value in the shared memory changes. Connections stay open, but the node does not
+ * respond.
+ */
 export interface FreezeMessage {
   readonly type: 'freeze'
 }
@@ -66,10 +72,13 @@ export const FROZEN = 1
 /** The value at `SHARED_INDEX.freeze` while the node runs normally. */
 export const NOT_FROZEN = 0
 
-/** Stops the node cleanly: moves leaderships, flushes the logs and records the clean shutdown. */
+/**
+ * Stops the node cleanly: transfers partition leadership to other brokers, flushes the logs and writes the clean
+ * shutdown marker.
+ */
 export interface StopMessage {
   readonly type: 'stop'
-  /** If false, the node skips the controlled shutdown, because no controller can respond. */
+  /** False if no controller can respond. The node then skips the controlled shutdown. */
   readonly isControllerUp: boolean
 }
 
@@ -132,9 +141,9 @@ export type WorkerMessage =
 
 /** Validates a message from the supervisor. */
 export function asSupervisorMessage(value: unknown): SupervisorMessage {
-  const message = requireTypedObject(value)
+  const message = requireObject(value)
   if (message['type'] === 'stop') {
-    assert(typeof message['isControllerUp'] === 'boolean', 'a stop message has the state of the controller')
+    assert(typeof message['isControllerUp'] === 'boolean', 'a stop message has isControllerUp')
     return { type: 'stop', isControllerUp: message['isControllerUp'] }
   }
   if (message['type'] === 'freeze') return { type: 'freeze' }
@@ -160,7 +169,7 @@ export function asSupervisorMessage(value: unknown): SupervisorMessage {
   assert(typeof message['port'] === 'number', 'a start message has a port')
   assert(typeof message['dataDirectory'] === 'string', 'a start message has a data directory')
   assert(Array.isArray(message['logDirectories']), 'a start message has log directories')
-  return value as StartMessage // The required fields are checked above. The sender has the same version, so the other fields are also valid.
+  return value as StartMessage // The required fields are checked above. The sender runs the same Loupe version, so the other fields are also valid.
 }
 
 const WORKER_MESSAGE_TYPES: ReadonlySet<unknown> = new Set([
@@ -174,12 +183,12 @@ const WORKER_MESSAGE_TYPES: ReadonlySet<unknown> = new Set([
 
 /** Validates a message from a node. */
 export function asWorkerMessage(value: unknown): WorkerMessage {
-  const message = requireTypedObject(value)
+  const message = requireObject(value)
   assert(WORKER_MESSAGE_TYPES.has(message['type']), 'a worker message has a known type')
-  return value as WorkerMessage // The type is checked above. The sender has the same version, so the other fields are also valid.
+  return value as WorkerMessage // The type is checked above. The sender runs the same Loupe version, so the other fields are also valid.
 }
 
-function requireTypedObject(value: unknown): Record<string, unknown> {
+function requireObject(value: unknown): Record<string, unknown> {
   assert(typeof value === 'object', 'a control message is an object')
   assert(value !== null, 'a control message is not null')
   return value as Record<string, unknown> // any non-null object can be indexed

@@ -5,7 +5,7 @@ import type { DataDirectory } from './data-directory.ts'
 import { DataDirectoryError } from './directory-lock.ts'
 
 /** The node id of the first dedicated controller. Brokers have the ids 1 to 9. */
-export const CONTROLLER_ID = 101
+export const FIRST_CONTROLLER_ID = 101
 
 /** Maximum number of voters in a local cluster. */
 export const MAX_CONTROLLERS = 5
@@ -23,20 +23,24 @@ export interface RequestedLayout {
   readonly brokerCount: number
   readonly controllerCount: number | null
   readonly isCombined: boolean | null
-  /** Number of log directories per broker. It must not be lower than the stored number. */
+  /** Number of log directories per broker. It must not be lower than the number in the existing data directory. */
   readonly logDirectoryCount: number
 }
 
 const DEFAULT_LAYOUT: ControllerLayout = { controllerCount: 1, isCombined: false }
 
 /**
- * Returns the layout of the cluster. Rejects a lower number of controllers than before, because the remaining
- * controllers could form a majority without the latest metadata. @throws DataDirectoryError INCOMPATIBLE.
+ * Returns the controller layout of the cluster. Rejects a request for fewer controllers than the data directory
+ * contains, because the remaining controllers could form a majority without the latest metadata. @throws
+ * DataDirectoryError INCOMPATIBLE.
  */
-export function controllerLayoutOf(directory: DataDirectory, options: RequestedLayout): ControllerLayout {
+export function resolveControllerLayout(
+  directory: DataDirectory,
+  options: RequestedLayout,
+): ControllerLayout {
   checkLogDirectories(directory, options.logDirectoryCount)
-  const stored = storedLayout(directory)
-  const { controllerCount, isCombined } = stored ?? DEFAULT_LAYOUT
+  const existingLayout = storedLayout(directory)
+  const { controllerCount, isCombined } = existingLayout ?? DEFAULT_LAYOUT
   if (controllerCount > MAX_CONTROLLERS) {
     throw new DataDirectoryError(
       'INCOMPATIBLE',
@@ -47,38 +51,38 @@ export function controllerLayoutOf(directory: DataDirectory, options: RequestedL
     controllerCount: options.controllerCount ?? controllerCount,
     isCombined: options.isCombined ?? isCombined,
   }
-  if (stored === null) return layout
+  if (existingLayout === null) return layout
   if (layout.isCombined !== isCombined || layout.controllerCount < controllerCount) {
     const flags = `${isCombined ? '--combined ' : ''}--controllers ${controllerCount}`
     throw new DataDirectoryError(
       'INCOMPATIBLE',
-      `${directory.path} belongs to ${describeLayout(stored)}: open it with ${flags}, or omit --combined and --controllers.`,
+      `${directory.path} belongs to ${describeLayout(existingLayout)}: open it with ${flags}, or omit --combined and --controllers.`,
     )
   }
   if (layout.isCombined && layout.controllerCount > options.brokerCount) {
     throw new DataDirectoryError(
       'INCOMPATIBLE',
-      `${directory.path} belongs to ${describeLayout(stored)}: ${layout.controllerCount} controllers need at least ${layout.controllerCount} brokers (--brokers), not ${options.brokerCount}.`,
+      `${directory.path} belongs to ${describeLayout(existingLayout)}: ${layout.controllerCount} controllers need at least ${layout.controllerCount} brokers (--brokers), not ${options.brokerCount}.`,
     )
   }
   return layout
 }
 
 /** @throws DataDirectoryError INCOMPATIBLE. */
-function checkLogDirectories(directory: DataDirectory, wantedCount: number): void {
-  const count = directory.logDirectoryCount()
-  if (wantedCount >= count) return
+function checkLogDirectories(directory: DataDirectory, requestedCount: number): void {
+  const existingCount = directory.logDirectoryCount()
+  if (requestedCount >= existingCount) return
   throw new DataDirectoryError(
     'INCOMPATIBLE',
-    `${directory.path} belongs to brokers with ${count} log directories each and cannot be opened with ${wantedCount}. Open it with --log-dirs ${count}.`,
+    `${directory.path} belongs to brokers with ${existingCount} log directories each and cannot be opened with ${requestedCount}. Open it with --log-dirs ${existingCount}.`,
   )
 }
 
 /** Returns the stored layout, or null if the directory contains no controllers. */
 function storedLayout(directory: DataDirectory): ControllerLayout | null {
-  const controllerIds = directory.nodeIds().filter((nodeId) => nodeId >= CONTROLLER_ID)
+  const controllerIds = directory.nodeIds().filter((nodeId) => nodeId >= FIRST_CONTROLLER_ID)
   if (controllerIds.length > 0)
-    return { controllerCount: Math.max(...controllerIds) - CONTROLLER_ID + 1, isCombined: false }
+    return { controllerCount: Math.max(...controllerIds) - FIRST_CONTROLLER_ID + 1, isCombined: false }
   const combinedIds = directory.combinedNodeIds()
   return combinedIds.length === 0 ? null : { controllerCount: Math.max(...combinedIds), isCombined: true }
 }

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { controllerLayoutOf } from './controller-layout.ts'
+import { resolveControllerLayout } from './controller-layout.ts'
 import { DataDirectory, LAYOUT_VERSION } from './data-directory.ts'
 import { DataDirectoryError } from './directory-lock.ts'
 
@@ -42,21 +42,23 @@ describe('the data directory', () => {
   }
   const listFiles = () => fs.readdirSync(directory).sort()
 
-  it('creates extra log directories beside the node directory, and rejects a restart with fewer', () => {
+  it('creates extra log directories beside the node directory, and rejects a restart with fewer log directories', () => {
     const dataDirectory = lockDataDirectory()
     expect(dataDirectory.logDirectories(1, 1)).toEqual([dataDirectory.nodeDirectory(1)])
     for (const nodeId of [1, 2]) {
-      for (const folder of dataDirectory.logDirectories(nodeId, 3)) fs.mkdirSync(folder)
+      for (const logDirectory of dataDirectory.logDirectories(nodeId, 3)) fs.mkdirSync(logDirectory)
     }
     expect(fs.existsSync(path.join(directory, 'node-1.dir-3'))).toBe(true)
     expect(dataDirectory.nodeIds()).toEqual([1, 2])
     const expectedLayout = { controllerCount: 1, isCombined: false }
     const options = { ...expectedLayout, brokerCount: 2 }
     const [code, message] = captureError(() =>
-      controllerLayoutOf(dataDirectory, { ...options, logDirectoryCount: 2 }),
+      resolveControllerLayout(dataDirectory, { ...options, logDirectoryCount: 2 }),
     )
     expect([code, message]).toEqual(['INCOMPATIBLE', expect.stringContaining('--log-dirs 3')])
-    expect(controllerLayoutOf(dataDirectory, { ...options, logDirectoryCount: 4 })).toEqual(expectedLayout)
+    expect(resolveControllerLayout(dataDirectory, { ...options, logDirectoryCount: 4 })).toEqual(
+      expectedLayout,
+    )
     expect(DataDirectory.existingFiles(directory)).toContain('node-1.dir-3')
     dataDirectory.removeNode(1)
     expect(fs.readdirSync(directory).filter((name) => name.startsWith('node-1'))).toEqual([])
@@ -64,11 +66,11 @@ describe('the data directory', () => {
     expect(fs.readdirSync(directory).filter((name) => name.startsWith('node-'))).toEqual([])
   })
 
-  it('creates the directory with its parents and keeps the cluster id', () => {
+  it('creates the directory with its parents and keeps the cluster id when the directory is reopened', () => {
     lockDataDirectory().release({ remove: false })
-    const reopened = DataDirectory.lock(directory, () => 'another')
-    openDirectories.push(reopened)
-    expect(reopened.description).toEqual({
+    const reopenedDirectory = DataDirectory.lock(directory, () => 'another')
+    openDirectories.push(reopenedDirectory)
+    expect(reopenedDirectory.description).toEqual({
       layoutVersion: LAYOUT_VERSION,
       clusterId: 'cluster-of-this-folderA',
     })
@@ -76,15 +78,15 @@ describe('the data directory', () => {
   })
 
   it('rejects a second instance until the first instance releases the directory', () => {
-    const first = lockDataDirectory()
+    const firstInstance = lockDataDirectory()
     const [code, message] = captureError(() => lockDataDirectory())
     expect(code).toBe('LOCKED')
     expect(message).toContain(directory)
-    first.release({ remove: false })
+    firstInstance.release({ remove: false })
     expect(captureError(() => lockDataDirectory())).toEqual(['none', ''])
   })
 
-  it('rejects the directory while another running process has the lock', () => {
+  it('rejects the directory while another running process holds the lock', () => {
     writeLock(JSON.stringify({ pid: process.ppid, startedAt: null }))
     expect(captureError(() => lockDataDirectory())[1]).toContain(`process ${process.ppid}`)
   })
@@ -106,7 +108,8 @@ describe('the data directory', () => {
   })
 
   it.runIf(isLinux)('replaces the lock of a killed process that is still a zombie', async () => {
-    // This shell command replaces itself with a program that never waits for its child process.
+    // The shell starts a child, then replaces itself (`exec`) with a program that never reaps the child, so the child
+    // becomes a zombie.
     const parentProcess = spawn('sh', ['-c', 'sleep 0.3 & echo $!; exec sleep 60'])
     try {
       const line = await new Promise<string>((resolve) =>
@@ -150,11 +153,11 @@ describe('the data directory', () => {
         return path.join(parent, 'file', 'below')
       },
     ],
-  ])('cannot create the directory if there is %s', (_what, invalidPath) => {
-    const target = invalidPath()
-    const [code, message] = captureError(() => lockDataDirectory(target))
+  ])('cannot create the directory if there is %s', (_what, createInvalidPath) => {
+    const unusablePath = createInvalidPath()
+    const [code, message] = captureError(() => lockDataDirectory(unusablePath))
     expect(code).toBe('NOT_WRITABLE')
-    expect(message).toContain(target)
+    expect(message).toContain(unusablePath)
     expect(message).toContain('--data-dir')
   })
 
@@ -189,11 +192,11 @@ describe('the data directory', () => {
     expect(fs.existsSync(directory)).toBe(false)
   })
 
-  it('does not remove the lock of another process', () => {
-    const first = lockDataDirectory()
-    first.release({ remove: false })
+  it('does not remove the lock of another instance when `release` is called a second time', () => {
+    const firstInstance = lockDataDirectory()
+    firstInstance.release({ remove: false })
     lockDataDirectory()
-    first.release({ remove: true })
+    firstInstance.release({ remove: true })
     expect(listFiles()).toEqual(['cluster.json', 'cluster.lock'])
   })
 })

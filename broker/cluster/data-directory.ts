@@ -1,6 +1,7 @@
 /**
  * The data directory of a local cluster. It contains a lock file, `cluster.json` and one subdirectory per node. Only
- * one process can use the directory at a time. If a process has crashed, the next process replaces the lock.
+ * one process can use the directory at a time. If the process that holds the lock crashes, the next process replaces
+ * the stale lock.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -10,9 +11,9 @@ import { DataDirectoryError, lockDirectory } from './directory-lock.ts'
 export const LAYOUT_VERSION = 1
 
 const LOCK_FILE = 'cluster.lock'
-const NODE_FOLDER = /^node-\d+$/
-/** Names of additional log directories of a node. The first log directory is the directory of the node. */
-const ADDITIONAL_LOG_DIRECTORY = /^node-(\d+)\.dir-(\d+)$/
+const NODE_DIRECTORY_PATTERN = /^node-\d+$/
+/** Matches the names of a node's additional log directories. The first log directory is `node-<id>` itself. */
+const ADDITIONAL_LOG_DIRECTORY_PATTERN = /^node-(\d+)\.dir-(\d+)$/
 const DESCRIPTION_FILE = 'cluster.json'
 
 /** Stores the ports that the last run used. */
@@ -21,13 +22,13 @@ const PORTS_FILE = 'ports.json'
 /** Stores the broker ids. It is written only when a broker is added or removed. */
 const BROKERS_FILE = 'brokers.json'
 
-/** The folder with the passwords and certificates of a secured cluster. */
+/** The subdirectory with the passwords and certificates of a secured cluster. */
 export const SECURITY_FOLDER = 'security'
 
-/** Files and folders that belong to the cluster, except the lock and the folders of the nodes. */
+/** Files and subdirectories that belong to the cluster, except the lock file and the node directories. */
 const CLUSTER_FILES: readonly string[] = [DESCRIPTION_FILE, PORTS_FILE, BROKERS_FILE, SECURITY_FOLDER]
 
-/** Subdirectory of the metadata log in a combined node. */
+/** The subdirectory in which a combined node stores the metadata log. */
 const METADATA_FOLDER = 'metadata'
 const MAX_PORT = 65_535
 
@@ -73,36 +74,36 @@ export class DataDirectory {
 
   /** The first broker's port from the last run that chose ports automatically, or null. */
   storedPort(): number | null {
-    const { firstPort } = this.#readStored(PORTS_FILE)
+    const { firstPort } = this.#readJsonFile(PORTS_FILE)
     if (typeof firstPort !== 'number' || !Number.isInteger(firstPort)) return null
     return firstPort >= 1 && firstPort <= MAX_PORT ? firstPort : null
   }
 
-  /** Stores the ports for the next run. */
+  /** Stores the first broker's port for the next run. */
   storePort(firstPort: number): void {
-    replaceFile(path.join(this.path, PORTS_FILE), JSON.stringify({ firstPort }))
+    replaceFileAtomically(path.join(this.path, PORTS_FILE), JSON.stringify({ firstPort }))
   }
 
   /**
    * Returns the stored broker ids if the cluster was created with `brokerCount` brokers. Otherwise, returns
    * null.
    */
-  storedBrokers(brokerCount: number): readonly number[] | null {
-    const { brokerCount: initialCount, brokerIds } = this.#readStored(BROKERS_FILE)
+  storedBrokerIds(brokerCount: number): readonly number[] | null {
+    const { brokerCount: initialCount, brokerIds } = this.#readJsonFile(BROKERS_FILE)
     if (initialCount !== brokerCount || !Array.isArray(brokerIds) || brokerIds.length === 0) return null
     return brokerIds.every((id) => Number.isInteger(id) && id > 0) ? brokerIds : null
   }
 
   /** Stores the broker ids after a broker was added or removed. */
-  storeBrokers(brokerCount: number, brokerIds: readonly number[]): void {
-    replaceFile(path.join(this.path, BROKERS_FILE), JSON.stringify({ brokerCount, brokerIds }))
+  storeBrokerIds(brokerCount: number, brokerIds: readonly number[]): void {
+    replaceFileAtomically(path.join(this.path, BROKERS_FILE), JSON.stringify({ brokerCount, brokerIds }))
   }
 
   /**
    * Reads a stored JSON object. If the file is missing or corrupt, returns an empty object, so that the
    * defaults apply.
    */
-  #readStored(name: string): Readonly<Record<string, unknown>> {
+  #readJsonFile(name: string): Readonly<Record<string, unknown>> {
     try {
       return parseObject(fs.readFileSync(path.join(this.path, name), 'utf8')) ?? {}
     } catch {
@@ -126,7 +127,7 @@ export class DataDirectory {
   }
 
   /**
-   * Returns the log directories of a node: the directory of the node, and numbered directories next to it.
+   * Returns the log directories of a node: `node-<id>`, then `node-<id>.dir-2`, `node-<id>.dir-3` and so on.
    */
   logDirectories(nodeId: number, count: number): string[] {
     const ownDirectory = this.nodeDirectory(nodeId)
@@ -138,14 +139,15 @@ export class DataDirectory {
   /** The largest log directory count among all nodes. */
   logDirectoryCount(): number {
     return this.#additionalLogDirectories(null).reduce(
-      (largestCount, name) => Math.max(largestCount, Number(ADDITIONAL_LOG_DIRECTORY.exec(name)?.[2])),
+      (largestCount, name) =>
+        Math.max(largestCount, Number(ADDITIONAL_LOG_DIRECTORY_PATTERN.exec(name)?.[2])),
       1,
     )
   }
 
   #additionalLogDirectories(nodeId: number | null): string[] {
     return fs.readdirSync(this.path).filter((name) => {
-      const match = ADDITIONAL_LOG_DIRECTORY.exec(name)
+      const match = ADDITIONAL_LOG_DIRECTORY_PATTERN.exec(name)
       return match !== null && (nodeId === null || Number(match[1]) === nodeId)
     })
   }
@@ -163,7 +165,7 @@ export class DataDirectory {
   nodeIds(): readonly number[] {
     return fs
       .readdirSync(this.path)
-      .filter((name) => NODE_FOLDER.test(name))
+      .filter((name) => NODE_DIRECTORY_PATTERN.test(name))
       .map((name) => Number(name.slice('node-'.length)))
       .sort((a, b) => a - b)
   }
@@ -171,7 +173,7 @@ export class DataDirectory {
   /** Deletes the data of all nodes and keeps the lock. */
   clear(): void {
     for (const name of fs.readdirSync(this.path)) {
-      if (!NODE_FOLDER.test(name) && !ADDITIONAL_LOG_DIRECTORY.test(name)) continue
+      if (!NODE_DIRECTORY_PATTERN.test(name) && !ADDITIONAL_LOG_DIRECTORY_PATTERN.test(name)) continue
       fs.rmSync(path.join(this.path, name), { recursive: true, force: true })
     }
   }
@@ -187,7 +189,7 @@ export class DataDirectory {
    * empty, deletes it too.
    */
   release(options: { readonly remove: boolean }): void {
-    if (this.#isReleased) return // another process may have locked the directory since then
+    if (this.#isReleased) return // another process may have locked the directory since it was released
     this.#isReleased = true
     if (options.remove) {
       this.clear()
@@ -200,14 +202,18 @@ export class DataDirectory {
 }
 
 function isClusterFile(name: string): boolean {
-  return NODE_FOLDER.test(name) || ADDITIONAL_LOG_DIRECTORY.test(name) || CLUSTER_FILES.includes(name)
+  return (
+    NODE_DIRECTORY_PATTERN.test(name) ||
+    ADDITIONAL_LOG_DIRECTORY_PATTERN.test(name) ||
+    CLUSTER_FILES.includes(name)
+  )
 }
 
 function readOrCreateDescription(directory: string, newClusterId: () => string): ClusterDescription {
   const file = path.join(directory, DESCRIPTION_FILE)
   if (!fs.existsSync(file)) {
     const newDescription: ClusterDescription = { layoutVersion: LAYOUT_VERSION, clusterId: newClusterId() }
-    replaceFile(file, JSON.stringify(newDescription, null, 2))
+    replaceFileAtomically(file, JSON.stringify(newDescription, null, 2))
     return newDescription
   }
   const { layoutVersion, clusterId } = parseObject(fs.readFileSync(file, 'utf8')) ?? {}
@@ -218,8 +224,8 @@ function readOrCreateDescription(directory: string, newClusterId: () => string):
   )
 }
 
-/** Replaces the file atomically. */
-function replaceFile(file: string, text: string): void {
+/** Writes a temporary file and renames it, so that a reader never sees a partly written file. */
+function replaceFileAtomically(file: string, text: string): void {
   fs.writeFileSync(`${file}.tmp`, `${text}\n`)
   fs.renameSync(`${file}.tmp`, file)
 }

@@ -1,6 +1,6 @@
 /**
- * Locks a directory, so that only one process uses it. The lock file identifies the process. If a process has
- * crashed, the next process replaces the lock.
+ * Locks a directory, so that only one process uses it. The lock file identifies the process that holds the lock. If
+ * that process crashes, the next process replaces the stale lock.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -14,7 +14,7 @@ const MAX_LOCK_ATTEMPTS = 3
 /** The reason why a data directory cannot be used. */
 export type DataDirectoryErrorCode = 'LOCKED' | 'NOT_WRITABLE' | 'INCOMPATIBLE'
 
-/** A data directory cannot be used. The message contains the reason and a solution. */
+/** Thrown if a data directory cannot be used. The message gives the reason and suggests a solution. */
 export class DataDirectoryError extends Error {
   readonly code: DataDirectoryErrorCode
 
@@ -27,7 +27,7 @@ export class DataDirectoryError extends Error {
 
 /**
  * Creates `directory` if it is missing, and creates the lock `lockFile` in it. @returns a function that
- * removes the lock. A second call has no effect. @throws DataDirectoryError LOCKED, NOT_WRITABLE.
+ * removes the lock. Calling that function again has no effect. @throws DataDirectoryError LOCKED, NOT_WRITABLE.
  */
 export function lockDirectory(directory: string, lockFile: string): () => void {
   const absolutePath = path.resolve(directory)
@@ -39,7 +39,7 @@ export function lockDirectory(directory: string, lockFile: string): () => void {
     if (error instanceof DataDirectoryError) throw error
     throw new DataDirectoryError(
       'NOT_WRITABLE',
-      `The data directory ${absolutePath} cannot be written: ${reasonOf(error, absolutePath)}. Choose another with --data-dir.`,
+      `The data directory ${absolutePath} cannot be written: ${describeSystemError(error, absolutePath)}. Choose another with --data-dir.`,
       { cause: error },
     )
   }
@@ -52,74 +52,74 @@ export function lockDirectory(directory: string, lockFile: string): () => void {
 }
 
 /**
- * Creates a directory and its parents. It does not use `recursive`, because Node.js loops forever if the
- * system reports an existing parent as missing, as in /proc.
+ * Creates a directory and its parents. Does not use the `recursive` option of `fs.mkdirSync`, which loops forever if
+ * `mkdir` fails with ENOENT although the parent exists. This happens in /proc, for example.
  */
 function makeDirectories(directory: string): void {
   const missingDirectories: string[] = []
-  let current = directory
-  while (!fs.existsSync(current) && path.dirname(current) !== current) {
-    missingDirectories.push(current)
-    current = path.dirname(current)
+  let ancestor = directory
+  while (!fs.existsSync(ancestor) && path.dirname(ancestor) !== ancestor) {
+    missingDirectories.push(ancestor)
+    ancestor = path.dirname(ancestor)
   }
   for (const missingDirectory of missingDirectories.reverse()) {
     try {
       fs.mkdirSync(missingDirectory)
     } catch (error) {
-      if (!isErrno(error) || error.code !== 'EEXIST') throw error // another process has just created it
+      if (!isSystemError(error) || error.code !== 'EEXIST') throw error // another process has just created it
     }
   }
 }
 
 /** Creates the lock file with its content in one step, so that no process reads an incomplete file. */
 function acquireLock(directory: string, file: string): void {
-  const ownFile = `${file}.${process.pid}`
-  fs.writeFileSync(ownFile, JSON.stringify({ pid: process.pid, startedAt: startTimeOf(process.pid) }))
+  const tempFile = `${file}.${process.pid}`
+  fs.writeFileSync(tempFile, JSON.stringify({ pid: process.pid, startedAt: startTimeOf(process.pid) }))
   try {
     for (let attempt = 0; attempt < MAX_LOCK_ATTEMPTS; attempt += 1) {
-      if (createLock(ownFile, file)) return
+      if (tryCreateLock(tempFile, file)) return
       const owner = readOwner(file)
       if (owner !== null && isAlive(owner)) throw lockedError(directory, owner.pid)
-      removeStaleLock(file, `${ownFile}.stale`)
+      removeStaleLock(file, `${tempFile}.stale`)
     }
   } finally {
-    fs.rmSync(ownFile, { force: true })
+    fs.rmSync(tempFile, { force: true })
   }
   throw new DataDirectoryError('LOCKED', `Another process is locking the data directory ${directory}.`)
 }
 
 /** Returns false if the lock already exists. */
-function createLock(ownFile: string, file: string): boolean {
+function tryCreateLock(tempFile: string, file: string): boolean {
   try {
-    fs.linkSync(ownFile, file)
+    fs.linkSync(tempFile, file)
     return true
   } catch (error) {
-    if (!isErrno(error)) throw error
+    if (!isSystemError(error)) throw error
     if (error.code === 'EEXIST') return false
     if (error.code !== 'EPERM' && error.code !== 'ENOTSUP') throw error
   }
   try {
-    fs.copyFileSync(ownFile, file, fs.constants.COPYFILE_EXCL) // fallback for file systems without hard links
+    fs.copyFileSync(tempFile, file, fs.constants.COPYFILE_EXCL) // fallback for file systems without hard links
     return true
   } catch (error) {
-    if (isErrno(error) && error.code === 'EEXIST') return false
+    if (isSystemError(error) && error.code === 'EEXIST') return false
     throw error
   }
 }
 
 /**
- * Removes the lock of a crashed process. If the removed file turns out to be a fresh lock of a live process, puts it
- * back.
+ * Removes the lock of a crashed process. If the removed file turns out to be a new lock of a running process, restores
+ * it.
  */
 function removeStaleLock(file: string, renamedFile: string): void {
   try {
     fs.renameSync(file, renamedFile)
   } catch (error) {
-    if (isErrno(error) && error.code === 'ENOENT') return // another process has removed it
+    if (isSystemError(error) && error.code === 'ENOENT') return // another process has removed it
     throw error
   }
   const owner = readOwner(renamedFile)
-  if (owner !== null && isAlive(owner)) createLock(renamedFile, file)
+  if (owner !== null && isAlive(owner)) tryCreateLock(renamedFile, file)
   fs.rmSync(renamedFile, { force: true })
 }
 
@@ -155,7 +155,7 @@ function isAlive(owner: LockOwner): boolean {
   try {
     process.kill(owner.pid, 0)
   } catch (error) {
-    if (isErrno(error) && error.code === 'ESRCH') return false
+    if (isSystemError(error) && error.code === 'ESRCH') return false
   }
   const stat = readProcessStat(owner.pid)
   if (stat !== null && DEAD_STATES.has(stat.state)) return false
@@ -166,7 +166,8 @@ function isAlive(owner: LockOwner): boolean {
 const DEAD_STATES: ReadonlySet<string> = new Set(['Z', 'X', 'x'])
 
 /**
- * Returns the start time of a process in clock ticks, with the boot id. Returns null on systems other than Linux.
+ * Returns the start time of a process as `<boot id>:<clock ticks since boot>`. Returns null on systems other than
+ * Linux.
  */
 function startTimeOf(pid: number): string | null {
   const stat = readProcessStat(pid)
@@ -179,8 +180,8 @@ function startTimeOf(pid: number): string | null {
 }
 
 /**
- * Reads the state and the start time from /proc. Returns null on systems without /proc. The fields follow the
- * process name, which can contain spaces.
+ * Reads the state and the start time from /proc. Returns null on systems without /proc. Parsing starts after the
+ * process name, because the name can contain spaces.
  */
 function readProcessStat(pid: number): { readonly state: string; readonly startTicks: string } | null {
   try {
@@ -192,11 +193,11 @@ function readProcessStat(pid: number): { readonly state: string; readonly startT
   }
 }
 
-function isErrno(error: unknown): error is NodeJS.ErrnoException {
+function isSystemError(error: unknown): error is NodeJS.ErrnoException {
   return error instanceof Error && 'code' in error
 }
 
-const REASONS: Readonly<Record<string, string>> = {
+const REASON_BY_ERROR_CODE: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   EROFS: 'the file system is read-only',
@@ -210,8 +211,8 @@ const REASONS: Readonly<Record<string, string>> = {
  * Describes a system error: the reason and the error code. Includes the failing path unless it is `directory` or a file
  * in it.
  */
-function reasonOf(error: unknown, directory: string): string {
-  if (!isErrno(error) || error.code === undefined) return String(error)
+function describeSystemError(error: unknown, directory: string): string {
+  if (!isSystemError(error) || error.code === undefined) return String(error)
   const location = error.path === undefined || path.dirname(error.path) === directory ? directory : error.path
-  return `${REASONS[error.code] ?? 'system error'} (${error.code}${location === directory ? '' : ` at ${location}`})`
+  return `${REASON_BY_ERROR_CODE[error.code] ?? 'system error'} (${error.code}${location === directory ? '' : ` at ${location}`})`
 }

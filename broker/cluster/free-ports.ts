@@ -7,20 +7,25 @@ const MAX_PORT_ATTEMPTS = 20
 const MAX_PORT = 65_535
 
 /**
- * Returns the candidate ports for broker 1: the port that the last run used, then the configured port, then higher
- * ports.
+ * Returns the candidate ports for broker 1: the port that was used in the previous run, then the configured port, then
+ * higher ports.
  */
 export function portsToTry(
   lastUsedPort: number,
   { port, brokerCount }: { readonly port: number; readonly brokerCount: number },
 ): readonly number[] {
   const rangeStarts = Array.from({ length: MAX_PORT_ATTEMPTS }, (_, index) => port + index * brokerCount)
-  return [...new Set([lastUsedPort, ...rangeStarts])].filter((first) => first + brokerCount - 1 <= MAX_PORT)
+  return [...new Set([lastUsedPort, ...rangeStarts])].filter(
+    (firstPort) => firstPort + brokerCount - 1 <= MAX_PORT,
+  )
 }
 
-/** Returns `count` different free ports. Another program may use one of them before the node starts. */
+/**
+ * Returns `count` different free ports. The ports are not reserved, so another program might bind one of them before
+ * the node starts.
+ */
 export async function findFreePorts(host: string, count: number): Promise<readonly number[]> {
-  const servers = await Promise.all(Array.from({ length: count }, () => listen(host))) // only a few ports
+  const servers = await Promise.all(Array.from({ length: count }, () => listen(host))) // `count` is small, so all servers can listen at once
   const ports = servers.map((server) => {
     const address = server.address()
     return typeof address === 'object' && address !== null ? address.port : 0

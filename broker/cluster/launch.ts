@@ -8,37 +8,41 @@ import { type WorkerEntry, workerEntries } from './worker-entries.ts'
 /** True if the code runs from the sources. In a build, each worker entry point is a `.js` file next to this module. */
 const IS_SOURCE = import.meta.url.endsWith('.ts')
 
-/** Maximum heap size of a worker, without buffers. If a worker needs more, it has a memory leak. */
+/** Maximum heap size of a worker, not counting `Buffer` memory. If a worker needs more, it has a memory leak. */
 const MAX_HEAP_MIB = 512
 
 /**
  * Maximum size of the young generation of a worker. V8's default is several times larger, and V8 does not
- * return this memory to the system. With 12 MiB, a busy broker spends 7 % of its CPU time on garbage collection instead
- * of 3 %.
+ * return this memory to the system. A much lower limit costs CPU time: with 12 MiB, a busy broker would spend 7 % of
+ * its CPU time on garbage collection instead of 3 %.
  */
 const MAX_YOUNG_HEAP_MIB = 48
 
-const DEFAULT_HEAP = { maxOldGenerationSizeMb: MAX_HEAP_MIB, maxYoungGenerationSizeMb: MAX_YOUNG_HEAP_MIB }
+const DEFAULT_HEAP_LIMITS = {
+  maxOldGenerationSizeMb: MAX_HEAP_MIB,
+  maxYoungGenerationSizeMb: MAX_YOUNG_HEAP_MIB,
+}
 
 /**
- * Larger heap limits for workers that read whole topics. With the default limits, V8 runs a full collection every few
- * megabytes.
+ * Larger heap limits for workers that read whole topics. With the default limits, V8 runs a full garbage collection
+ * after every few megabytes of allocations.
  */
-const LARGE_HEAPS: ReadonlyMap<WorkerEntry | URL, typeof DEFAULT_HEAP> = new Map([
+const HEAP_LIMITS_BY_ENTRY: ReadonlyMap<WorkerEntry | URL, typeof DEFAULT_HEAP_LIMITS> = new Map([
   ['sql-engine', { maxOldGenerationSizeMb: 2_048, maxYoungGenerationSizeMb: 96 }],
 ])
 
 /**
- * V8 runs a full collection when the heap and the buffers have grown by about the size of the live heap. In a thread
- * with a small heap, that is every 20 MB of fetched records, which halves the speed of a search. With this initial
- * size, V8 waits longer. The memory is not reserved.
+ * Initial old-generation size for message reader threads. V8 runs a full garbage collection when the heap and the
+ * buffers have grown by about the size of the live heap. In a thread with a small heap, this happens after every 20 MB
+ * of fetched records, which halves the search speed. A larger initial size makes full collections less frequent. V8
+ * does not allocate this memory in advance.
  */
 const READER_INITIAL_HEAP_MIB = 128
 
 /** V8's young generation consists of three semi-spaces. */
-const SEMI_SPACES = 3
+const SEMI_SPACE_COUNT = 3
 
-/** `name` is shown in debuggers and crash reports. */
+/** Options for starting a worker thread. `name` is shown in debuggers and crash reports. */
 export interface LaunchOptions extends Pick<WorkerOptions, 'workerData' | 'transferList'> {
   readonly name: string
 }
@@ -49,9 +53,9 @@ export interface LaunchOptions extends Pick<WorkerOptions, 'workerData' | 'trans
  */
 export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): Worker {
   const launch = () =>
-    new Worker(entry instanceof URL ? entry : urlOf(entry), {
+    new Worker(entry instanceof URL ? entry : entryModuleUrl(entry), {
       ...options,
-      resourceLimits: LARGE_HEAPS.get(entry) ?? DEFAULT_HEAP,
+      resourceLimits: HEAP_LIMITS_BY_ENTRY.get(entry) ?? DEFAULT_HEAP_LIMITS,
       env: workerEnvironment(),
       execArgv: [],
     })
@@ -59,8 +63,9 @@ export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): 
 }
 
 /**
- * Starts a thread with the initial heap size of the message reader. `resourceLimits` has no such setting, so this sets
- * a V8 flag of the process until the thread has created its heap. Threads that start at the same time also get it.
+ * Starts a thread with the initial heap size of the message reader. `resourceLimits` has no such setting, so this
+ * function sets a process-wide V8 flag, and resets it when the thread has created its heap. The flag also affects other
+ * threads that start during this time.
  */
 export function withReaderHeap(launch: () => Worker): Worker {
   const setInitialHeap = (sizeMib: number) => v8.setFlagsFromString(`--initial-old-space-size=${sizeMib}`)
@@ -70,17 +75,17 @@ export function withReaderHeap(launch: () => Worker): Worker {
 
 /** Starts a Node.js process for `entry`. The IPC channel closes when the parent or the child exits. */
 export function launchProcess(entry: WorkerEntry, { name }: { readonly name: string }): ChildProcess {
-  return fork(fileURLToPath(urlOf(entry)), [name], {
+  return fork(fileURLToPath(entryModuleUrl(entry)), [name], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     env: workerEnvironment(),
     execArgv: [
       `--max-old-space-size=${MAX_HEAP_MIB}`,
-      `--max-semi-space-size=${MAX_YOUNG_HEAP_MIB / SEMI_SPACES}`,
+      `--max-semi-space-size=${MAX_YOUNG_HEAP_MIB / SEMI_SPACE_COUNT}`,
     ],
   })
 }
 
-function urlOf(entry: WorkerEntry): URL {
+function entryModuleUrl(entry: WorkerEntry): URL {
   return new URL(IS_SOURCE ? `../../${workerEntries[entry]}` : `./${entry}.js`, import.meta.url)
 }
 

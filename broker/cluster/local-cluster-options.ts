@@ -7,7 +7,7 @@ import type { RequestedLayout } from './controller-layout.ts'
 import type { Isolation } from './node-host.ts'
 import type { ClientSettings, ClusterSecurity, NodeSecurity } from './node-security.ts'
 
-/** Options of a local cluster. `controllerLayoutOf` has already checked that they match the data directory. */
+/** Options of a local cluster. `resolveControllerLayout` has already checked that they match the data directory. */
 export interface LocalClusterOptions {
   readonly brokerCount: number
   /** Number of voters in the metadata quorum. */
@@ -18,25 +18,25 @@ export interface LocalClusterOptions {
   /** Port of broker 1. The other brokers use the next ports. 0 selects free ports. */
   readonly port: number
   /**
-   * If true, a port in use is an error. If false, the cluster tries the ports of the last run, then the configured
-   * port, then higher ports. It stores the result in the data directory.
+   * If true, the start fails when a port is already in use. If false, the cluster tries the ports of the previous run,
+   * then the configured port, then higher ports. It stores the selected port in the data directory.
    */
   readonly isPortStrict: boolean
   /** Called if the cluster had to fall back to different ports. */
   readonly onPortsMoved?: ((move: PortMove) => void) | undefined
   readonly dataDirectory: string
-  /** Deletes the data directory in `dispose`. */
+  /** If true, `dispose` deletes the data directory. */
   readonly isEphemeral: boolean
   /** Number of log directories per broker. */
   readonly logDirectoryCount: number
-  /** The racks. They are assigned to the brokers round-robin. Empty if the brokers have no racks. */
+  /** The rack names, which are assigned to the brokers round-robin. Empty if the brokers have no racks. */
   readonly racks: readonly string[]
   /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
   readonly otlp?: string | undefined
-  /** The Kafka release that clients see. */
+  /** The Kafka release whose API versions the cluster advertises to clients. */
   readonly release: KafkaRelease
   readonly isolation: Isolation
-  /** Static broker configs for all nodes, by Kafka name. */
+  /** Static broker configs for all nodes, keyed by their Kafka config name. */
   readonly configs: Readonly<Record<string, string>>
   /** Null for a cluster without authentication and encryption. */
   readonly security: NodeSecurity | null
@@ -46,11 +46,14 @@ export interface LocalClusterOptions {
   readonly clock: Clock
   /** Creates the cluster id for a new data directory. */
   readonly newClusterId: () => string
-  /** Returns the steps of a broker removal that use the Kafka protocol. */
+  /** Creates the admin operations that are needed to remove a broker, such as draining and unregistering it. */
   readonly removalSteps: (bootstrapServers: readonly string[]) => RemovalSteps
 }
 
-/** The requested options. If an option is null, the data directory determines its value. */
+/**
+ * The options for opening a local cluster. If a controller layout option is null, its value is derived from the data
+ * directory.
+ */
 export type OpenOptions = Omit<LocalClusterOptions, keyof RequestedLayout | 'security' | 'client'> &
   RequestedLayout & {
     /** Creates certificates and passwords in the locked data directory. Null for a cluster without security. */

@@ -10,7 +10,7 @@ afterAll(() => fs.rmSync(dataDir, { recursive: true, force: true }))
 
 describe('the supervisor', () => {
   it.each(['start', 'stop', 'kill', 'restart'] as const)(
-    'lists the existing nodes in the error if it cannot %s an unknown node',
+    'rejects `%s` for an unknown node, and lists the existing nodes in the error',
     async (action) => {
       const cluster = openLocalCluster({
         brokers: 1,
@@ -64,14 +64,14 @@ describe('the supervisor', () => {
       [[[1, 1], [2]], 'in one group only'],
       [[[2]], 'at least two groups'],
       [[[1, 2, 101], []], 'at least two groups'],
-    ])('rejects the groups %j and returns the reason', (groups, message) => {
+    ])('rejects a network partition with the node groups %j, and explains why', (groups, message) => {
       expect(() => cluster.cutOff(groups as number[][])).toThrow(
         expect.objectContaining({ name: 'NodeStartError', message: expect.stringContaining(message) }),
       )
       expect(cluster.faults.groups).toEqual([])
     })
 
-    it('rejects groups with unknown nodes', () => {
+    it('rejects a network partition that contains an unknown node', () => {
       expect(() => cluster.cutOff([[7], [1]])).toThrow('There is no node 7')
       cluster.cutOff([[2], [1, 101]])
       cluster.cutOff([])
@@ -106,7 +106,7 @@ describe('the supervisor', () => {
           ...layout,
         })
     }
-    const rolesOf = async (cluster: ReturnType<typeof openLocalCluster>) => {
+    const readRolesAndDispose = async (cluster: ReturnType<typeof openLocalCluster>) => {
       const roles = cluster.nodes.map(({ nodeId, role }) => `${nodeId} ${role}`)
       await cluster.dispose()
       return roles
@@ -119,27 +119,28 @@ describe('the supervisor', () => {
       '2 broker',
       '3 broker',
     ]
-    const COMBINED = ['1 combined', '2 combined', '3 combined']
+    const COMBINED_ROLES = ['1 combined', '2 combined', '3 combined']
 
     it('reuses the stored controller layout and rejects options that conflict with it', async () => {
       const openCluster = createOpener('own', ['node-1', 'node-2', 'node-101', 'node-102', 'node-103'])
-      expect(await rolesOf(openCluster())).toEqual(DEDICATED_ROLES)
-      expect(await rolesOf(openCluster({ controllers: 3, combined: false }))).toEqual(DEDICATED_ROLES)
-      const solution =
-        'separate controllers: open it with --controllers 3, or omit --combined and --controllers.'
-      expect(() => openCluster({ controllers: 1 })).toThrow(solution)
-      expect(() => openCluster({ combined: true })).toThrow(solution)
-      expect(await rolesOf(openCluster())).toEqual(DEDICATED_ROLES) // the failed attempts did not leave the directory locked
+      expect(await readRolesAndDispose(openCluster())).toEqual(DEDICATED_ROLES)
+      expect(await readRolesAndDispose(openCluster({ controllers: 3, combined: false }))).toEqual(
+        DEDICATED_ROLES,
+      )
+      const hint = 'separate controllers: open it with --controllers 3, or omit --combined and --controllers.'
+      expect(() => openCluster({ controllers: 1 })).toThrow(hint)
+      expect(() => openCluster({ combined: true })).toThrow(hint)
+      expect(await readRolesAndDispose(openCluster())).toEqual(DEDICATED_ROLES) // the failed attempts did not leave the directory locked
     })
 
-    it('keeps the combined nodes', async () => {
+    it('reuses a stored layout with combined nodes and rejects options that conflict with it', async () => {
       const openCluster = createOpener('combined', ['node-1/metadata', 'node-2/metadata', 'node-3/metadata'])
-      expect(await rolesOf(openCluster())).toEqual(COMBINED)
-      expect(await rolesOf(openCluster({ combined: true }))).toEqual(COMBINED)
-      expect(await rolesOf(openCluster({ controllers: 3 }))).toEqual(COMBINED)
-      const solution = 'open it with --combined --controllers 3, or omit --combined and --controllers.'
-      expect(() => openCluster({ combined: true, controllers: 1 })).toThrow(solution)
-      expect(() => openCluster({ combined: false })).toThrow(solution)
+      expect(await readRolesAndDispose(openCluster())).toEqual(COMBINED_ROLES)
+      expect(await readRolesAndDispose(openCluster({ combined: true }))).toEqual(COMBINED_ROLES)
+      expect(await readRolesAndDispose(openCluster({ controllers: 3 }))).toEqual(COMBINED_ROLES)
+      const hint = 'open it with --combined --controllers 3, or omit --combined and --controllers.'
+      expect(() => openCluster({ combined: true, controllers: 1 })).toThrow(hint)
+      expect(() => openCluster({ combined: false })).toThrow(hint)
       expect(() => openCluster({ brokers: 2 })).toThrow(
         '3 controllers need at least 3 brokers (--brokers), not 2.',
       )

@@ -1,28 +1,29 @@
 /**
- * The supervisor of the local cluster. It runs the controllers and one to nine brokers. Each node has a separate thread
- * or process, directory and port. The supervisor starts, stops and kills nodes, adds and removes brokers, simulates
- * faults and reports the state. It sends only control messages to the nodes and does not access their logs. This file
- * is long, because all operations on nodes must run one after another.
+ * The supervisor of the local cluster. It runs the controllers and one to nine brokers. Each node runs in its own
+ * thread or process, and has its own directory and port. The supervisor starts, stops and kills nodes, adds and removes
+ * brokers, simulates faults and reports the state. It communicates with the nodes only through control messages, and
+ * does not access their partition logs. All operations on nodes are in this class, because they must run one after
+ * another.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
 import {
   checkAction,
-  checkFreezeTime,
-  checkGroups,
+  checkFreezeDuration,
   checkLatency,
+  checkNodeGroups,
   type NodeAction,
 } from './action-arguments.ts'
 import { type BrokerRemoval, removeBroker } from './broker-removal.ts'
 import { ClusterFaults } from './cluster-faults.ts'
 import { ClusterLog, type ClusterLogLine } from './cluster-log.ts'
 import type { NodeRole, StartMessage } from './control-messages.ts'
-import { CONTROLLER_ID, controllerLayoutOf, MAX_CONTROLLERS } from './controller-layout.ts'
+import { FIRST_CONTROLLER_ID, MAX_CONTROLLERS, resolveControllerLayout } from './controller-layout.ts'
 import { DataDirectory } from './data-directory.ts'
 import { findFreePorts, portsToTry } from './free-ports.ts'
 import type { LocalClusterOptions, OpenOptions } from './local-cluster-options.ts'
 import { NodeHandle, NodeStartError } from './node-handle.ts'
-import { clientListenersOf, withPorts } from './node-security.ts'
+import { clientListenersOf, withListenerPorts } from './node-security.ts'
 import { hasQuorum, noControllerError, type QuorumLeader, quorumLeaderOf } from './quorum.ts'
 
 /** Maximum number of brokers in a local cluster. */
@@ -39,16 +40,16 @@ export class LocalCluster {
   readonly #changeListeners = new Set<() => void>()
   readonly #log = new ClusterLog()
   readonly #faults = new ClusterFaults()
-  #removal: BrokerRemoval | null = null
-  /** The active removal, or null. */
+  #latestRemoval: BrokerRemoval | null = null
+  /** The broker removal that is in progress, or null. */
   #activeRemoval: { readonly nodeId: number; readonly cancel: () => void } | null = null
   readonly #canChangePorts: boolean
-  /** Port of broker 1. */
-  #port: number
-  #readyMs: number | null = null
+  /** Port of broker 1. The other brokers use the next ports. 0 selects free ports. */
+  #firstBrokerPort: number
+  #startupDurationMs: number | null = null
   /** Counts calls to `stop`, so that a start in progress can detect that it was cancelled. */
   #stopCount = 0
-  #stopping: Promise<void> | null = null
+  #stopPromise: Promise<void> | null = null
 
   /** Locks the data directory. Does not start any node. @throws DataDirectoryError. */
   static open(options: OpenOptions): LocalCluster {
@@ -56,10 +57,10 @@ export class LocalCluster {
     assert(options.brokerCount <= MAX_BROKERS, 'a local cluster has at most nine brokers')
     const directory = DataDirectory.lock(options.dataDirectory, options.newClusterId)
     try {
-      const layout = controllerLayoutOf(directory, options)
-      const secured = options.prepareSecurity?.(directory.path)
-      const configs = { ...secured?.configs, ...options.configs }
-      const { security = null, client = null } = secured ?? {}
+      const layout = resolveControllerLayout(directory, options)
+      const clusterSecurity = options.prepareSecurity?.(directory.path)
+      const configs = { ...clusterSecurity?.configs, ...options.configs }
+      const { security = null, client = null } = clusterSecurity ?? {}
       return new LocalCluster({ ...options, ...layout, configs, security, client }, directory)
     } catch (error) {
       directory.release({ remove: false })
@@ -74,13 +75,13 @@ export class LocalCluster {
     this.options = options
     this.directory = directory
     this.#canChangePorts = !options.isPortStrict && options.port !== 0
-    this.#port = (this.#canChangePorts ? directory.storedPort() : null) ?? options.port
+    this.#firstBrokerPort = (this.#canChangePorts ? directory.storedPort() : null) ?? options.port
     const { isCombined, controllerCount } = options
     for (let index = 0; !isCombined && index < controllerCount; index += 1) {
-      this.#addNode(CONTROLLER_ID + index, 'controller')
+      this.#addNode(FIRST_CONTROLLER_ID + index, 'controller')
     }
-    const storedBrokers = directory.storedBrokers(options.brokerCount)
-    for (const nodeId of storedBrokers ??
+    const storedBrokerIds = directory.storedBrokerIds(options.brokerCount)
+    for (const nodeId of storedBrokerIds ??
       Array.from({ length: options.brokerCount }, (_, index) => index + 1)) {
       this.#addNode(nodeId, isCombined && nodeId <= controllerCount ? 'combined' : 'broker')
     }
@@ -92,7 +93,7 @@ export class LocalCluster {
 
   /** How long the last start took until all brokers were ready. Null until the first start has finished. */
   get readyMs(): number | null {
-    return this.#readyMs
+    return this.#startupDurationMs
   }
 
   get nodes(): readonly NodeHandle[] {
@@ -115,15 +116,20 @@ export class LocalCluster {
       .join(',')
   }
 
-  /** `host:port` of all brokers for each additional listener that accepts clients, by its name. */
+  /** Maps the name of each additional client listener to the `host:port` list of all brokers for that listener. */
   get listenerServers(): Readonly<Record<string, string>> {
     const { host, security } = this.options
-    const serversOf = (name: string) =>
+    const addressesForListener = (name: string) =>
       this.brokers.map(({ listenerPorts }) => `${host}:${listenerPorts[name] ?? 0}`).join(',')
-    return Object.fromEntries(clientListenersOf(security).map(({ name }) => [name, serversOf(name)]))
+    return Object.fromEntries(
+      clientListenersOf(security).map(({ name }) => [name, addressesForListener(name)]),
+    )
   }
 
-  /** `host:port` of all brokers for the internal clients of a secured cluster. Otherwise the same as `bootstrapServers`. */
+  /**
+   * The `host:port` of each broker for Loupe's internal clients. In a secured cluster, these are the addresses of the
+   * inter-broker listener. Otherwise, they are the same as `bootstrapServers`.
+   */
   get internalServers(): readonly string[] {
     return this.brokers.map((node) => this.#internalAddressOf(node))
   }
@@ -139,7 +145,7 @@ export class LocalCluster {
     if (states.every((state) => state === 'running')) {
       return this.nodes.some(({ nodeId }) => this.isFenced(nodeId)) ? 'degraded' : 'running'
     }
-    if (this.#stopping !== null) return 'stopping'
+    if (this.#stopPromise !== null) return 'stopping'
     if (states.some((state) => state === 'starting')) return 'starting'
     if (states.some((state) => state === 'running' || state === 'frozen')) return 'degraded'
     return states.some((state) => state === 'failed') ? 'failed' : 'stopped'
@@ -147,45 +153,45 @@ export class LocalCluster {
 
   /**
    * Starts all stopped nodes. Resolves when every node serves requests. If the cluster is stopping, first waits until
-   * it has stopped. Rejects with `NodeStartError`: the message of ADDRESS_IN_USE contains the port, and STOPPED means
-   * that `stop` was called during the start. Nodes that have already started continue to run.
+   * it has stopped. Rejects with a `NodeStartError`, for example ADDRESS_IN_USE (its message contains the port), or
+   * STOPPED if `stop` was called during the start. After a failure, nodes that have already started continue to run.
    */
   async start(): Promise<void> {
-    await this.#stopping
+    await this.#stopPromise
     assert(!this.directory.isReleased, 'a disposed cluster is not started')
     const stopCount = this.#stopCount
     const startedAtMs = this.options.clock.monotonicMs()
     for (const node of this.nodes) if (node.state === 'stopped' || node.state === 'failed') node.prepare()
     await this.#startControllers()
     await this.#startBrokers(stopCount)
-    this.#readyMs = Math.round(this.options.clock.monotonicMs() - startedAtMs)
-    this.#notify()
+    this.#startupDurationMs = Math.round(this.options.clock.monotonicMs() - startedAtMs)
+    this.#notifyChangeListeners()
   }
 
   /** Stops all brokers cleanly. Then stops the controllers. */
   async stop(): Promise<void> {
     this.#stopCount += 1
-    this.#stopping ??= this.#stopAll().finally(() => {
-      this.#stopping = null
-      this.#notify()
+    this.#stopPromise ??= this.#stopAll().finally(() => {
+      this.#stopPromise = null
+      this.#notifyChangeListeners()
     })
-    await this.#stopping
+    await this.#stopPromise
   }
 
   /**
    * Runs an action on a node. A broker can start only while a majority of the controllers is running. If no node is running,
-   * the controllers start first. @throws NodeStartError if the node does not start. After NO_SUCH_NODE, NO_SUCH_ACTION and
-   * NO_CONTROLLER, nothing has changed.
+   * the controllers start first. @throws NodeStartError if the node does not start. If the code is NO_SUCH_NODE,
+   * NO_SUCH_ACTION or NO_CONTROLLER, the cluster is unchanged.
    */
   async act(nodeId: number, action: NodeAction): Promise<void> {
-    const node = this.#node(nodeId)
+    const node = this.#requireNode(nodeId)
     checkAction(action)
     if (action === 'unfreeze') return node.unfreeze()
     if (action === 'stop') return node.stop()
     if (action === 'kill') return node.kill()
     const needsQuorum = !node.isController && !hasQuorum(this.controllers)
-    const isAllDown = this.state === 'stopped'
-    if (needsQuorum && !isAllDown) throw noControllerError(this.controllers)
+    const isClusterStopped = this.state === 'stopped'
+    if (needsQuorum && !isClusterStopped) throw noControllerError(this.controllers)
     if (action === 'restart') await node.stop()
     if (needsQuorum) {
       await this.#selectVoterPorts()
@@ -199,15 +205,15 @@ export class LocalCluster {
    * @throws NodeStartError NO_SUCH_NODE, INVALID_TIME.
    */
   freeze(nodeId: number, durationMs: number | null = null): void {
-    const node = this.#node(nodeId)
-    checkFreezeTime(durationMs)
+    const node = this.#requireNode(nodeId)
+    checkFreezeDuration(durationMs)
     node.freeze(durationMs)
   }
 
   /**
    * Adds a broker with the lowest free id. Resolves with the id when the broker serves requests. Rejects with
-   * NodeStartError STOPPED, NO_CONTROLLER, TOO_MANY_BROKERS, or with the reason why the broker did not start.
-   * In this case, the data of the broker is deleted.
+   * NodeStartError STOPPED, NO_CONTROLLER, TOO_MANY_BROKERS, or with the reason why the broker did not start. If the
+   * broker did not start, its data is deleted.
    */
   async addBroker(): Promise<number> {
     if (this.state === 'stopped')
@@ -220,7 +226,7 @@ export class LocalCluster {
       throw new NodeStartError('TOO_MANY_BROKERS', `A local cluster has at most ${MAX_BROKERS} brokers`)
     }
     const node = this.#addNode(nodeId, 'broker')
-    if (this.#removal?.nodeId === nodeId) this.#removal = null // forget the removal of the previous broker with this id
+    if (this.#latestRemoval?.nodeId === nodeId) this.#latestRemoval = null // forget the removal of the previous broker with this id
     try {
       await node.start().catch(async (error: unknown) => {
         if (!(error instanceof NodeStartError) || error.code !== 'ADDRESS_IN_USE') throw error
@@ -231,22 +237,23 @@ export class LocalCluster {
       await this.#deleteNode(nodeId)
       throw error
     }
-    this.#storeBrokers()
+    this.#storeBrokerIds()
     return nodeId
   }
 
   /** The broker removal in progress, or the most recent one. Cleared when the broker id is reused. */
   get removal(): BrokerRemoval | null {
-    return this.#removal
+    return this.#latestRemoval
   }
 
   /**
-   * Starts to move all replicas of a broker to other brokers. Then stops and unregisters the broker. Resolves when the
-   * removal has started. `ended` resolves with the result. Rejects with NodeStartError NO_SUCH_NODE, IS_VOTER, BUSY,
-   * NOT_ENOUGH_BROKERS, or with the cluster's KafkaError, for example INVALID_REPLICATION_FACTOR.
+   * Starts the removal of a broker. In the background, the removal moves all replicas to other brokers, and then stops
+   * and unregisters the broker. Resolves when the removal has started. The returned `ended` promise resolves with the
+   * result of the removal. Rejects with NodeStartError NO_SUCH_NODE, IS_VOTER, BUSY, NOT_ENOUGH_BROKERS, or with the
+   * cluster's KafkaError, for example INVALID_REPLICATION_FACTOR.
    */
   async removeBroker(nodeId: number): Promise<{ readonly ended: Promise<BrokerRemoval> }> {
-    const node = this.#node(nodeId)
+    const node = this.#requireNode(nodeId)
     this.#checkRemovable(node)
     const cancellation = new AbortController()
     this.#activeRemoval = { nodeId, cancel: () => cancellation.abort() }
@@ -266,14 +273,14 @@ export class LocalCluster {
       signal: cancellation.signal,
       stop: () => node.stop(),
       onChange: (removal) => {
-        this.#removal = removal
-        this.#notify()
+        this.#latestRemoval = removal
+        this.#notifyChangeListeners()
       },
     }).finally(async () => {
       this.#activeRemoval = null
       await steps.close()
-      if (this.#removal?.state === 'done') await this.#deleteNode(nodeId)
-      this.#notify()
+      if (this.#latestRemoval?.state === 'done') await this.#deleteNode(nodeId)
+      this.#notifyChangeListeners()
     })
     return { ended: whenEnded }
   }
@@ -287,26 +294,27 @@ export class LocalCluster {
 
   /** Id of the broker whose removal can be cancelled, or null. */
   get cancellableRemovalId(): number | null {
-    return this.#removal?.state === 'stopping' ? null : (this.#activeRemoval?.nodeId ?? null)
+    return this.#latestRemoval?.state === 'stopping' ? null : (this.#activeRemoval?.nodeId ?? null)
   }
 
-  get faults(): Pick<ClusterFaults, 'groups' | 'diskLatencyMsOf' | 'cutFrom'> {
+  get faults(): Pick<ClusterFaults, 'groups' | 'diskLatencyMsOf' | 'unreachableNodesOf'> {
     return this.#faults
   }
 
   /**
-   * Disconnects groups of nodes from each other. Replaces the previous groups. An empty list reconnects all nodes. Clients
-   * can still reach all nodes. @throws NodeStartError NO_SUCH_NODE, INVALID_GROUPS.
+   * Simulates a network partition: nodes in different groups cannot reach each other. Replaces any previous network
+   * partition. An empty list reconnects all nodes. Clients can still reach all nodes. @throws NodeStartError
+   * NO_SUCH_NODE, INVALID_GROUPS.
    */
   cutOff(groups: readonly (readonly number[])[]): void {
-    checkGroups(groups)
-    for (const nodeId of groups.flat()) this.#node(nodeId)
-    this.#faults.setPartition(groups)
+    checkNodeGroups(groups)
+    for (const nodeId of groups.flat()) this.#requireNode(nodeId)
+    this.#faults.setNetworkPartition(groups)
     const description = groups.map((group) => group.join(',')).join(' | ')
     if (groups.length === 0) this.#warn('network partition healed', {})
     else this.#warn('network partition started', { groups: description })
     this.#applyFaults()
-    this.#notify()
+    this.#notifyChangeListeners()
   }
 
   /**
@@ -314,13 +322,13 @@ export class LocalCluster {
    * INVALID_LATENCY.
    */
   slowDisk(nodeId: number, latencyMs: number): void {
-    const node = this.#node(nodeId)
+    const node = this.#requireNode(nodeId)
     checkLatency(latencyMs)
-    this.#faults.slowDisk(nodeId, latencyMs)
+    this.#faults.setDiskLatency(nodeId, latencyMs)
     if (latencyMs === 0) this.#warn('disk latency removed', { nodeId })
     else this.#warn('disk latency added', { nodeId, latencyMs })
     node.applyFaults()
-    this.#notify()
+    this.#notifyChangeListeners()
   }
 
   hasNode(nodeId: number): boolean {
@@ -351,7 +359,7 @@ export class LocalCluster {
   async #stopAll(): Promise<void> {
     this.cancelRemoval()
     await Promise.all(this.nodes.filter(({ role }) => role === 'broker').map((node) => node.stop())) // at most 9 brokers
-    // Stop the nodes one at a time, so that the remaining voters can approve the controlled shutdown.
+    // Stop the combined nodes one at a time, so that the remaining voters can approve the controlled shutdown.
     for (const node of this.nodes.filter(({ role }) => role === 'combined')) await node.stop()
     await Promise.all(this.controllers.map((node) => node.stop())) // at most 5 controllers
   }
@@ -361,10 +369,11 @@ export class LocalCluster {
    * controller needs no port in advance: it binds to any free port.
    */
   async #selectVoterPorts(): Promise<void> {
-    const withoutPort = this.controllers.filter(({ quorumPort }) => quorumPort === 0)
-    if (withoutPort.length === 0 || (this.controllers.length === 1 && !this.options.isCombined)) return
-    const ports = await findFreePorts(this.options.host, withoutPort.length)
-    for (const [index, node] of withoutPort.entries()) {
+    const controllersWithoutPort = this.controllers.filter(({ quorumPort }) => quorumPort === 0)
+    if (controllersWithoutPort.length === 0 || (this.controllers.length === 1 && !this.options.isCombined))
+      return
+    const ports = await findFreePorts(this.options.host, controllersWithoutPort.length)
+    for (const [index, node] of controllersWithoutPort.entries()) {
       if (node.role === 'combined') node.controllerPort = ports[index] ?? 0
       else node.port = ports[index] ?? 0
     }
@@ -373,8 +382,8 @@ export class LocalCluster {
   /** Starts the dedicated controllers. Combined nodes start with the brokers. */
   async #startControllers(): Promise<void> {
     await this.#selectVoterPorts()
-    const separateControllers = this.controllers.filter(({ role }) => role === 'controller')
-    await Promise.all(separateControllers.map((node) => node.start())) // at most 5 controllers
+    const dedicatedControllers = this.controllers.filter(({ role }) => role === 'controller')
+    await Promise.all(dedicatedControllers.map((node) => node.start())) // at most 5 controllers
   }
 
   #applyFaults(): void {
@@ -406,17 +415,17 @@ export class LocalCluster {
 
   /** Removes a node and its data. */
   async #deleteNode(nodeId: number): Promise<void> {
-    await this.#node(nodeId).stop()
+    await this.#requireNode(nodeId).stop()
     this.#nodes.delete(nodeId)
     this.#faults.removeNode(nodeId)
     this.directory.removeNode(nodeId)
-    this.#storeBrokers()
-    this.#notify()
+    this.#storeBrokerIds()
+    this.#notifyChangeListeners()
   }
 
-  #storeBrokers(): void {
+  #storeBrokerIds(): void {
     const ids = this.brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b)
-    this.directory.storeBrokers(this.options.brokerCount, ids)
+    this.directory.storeBrokerIds(this.options.brokerCount, ids)
   }
 
   /**
@@ -424,7 +433,7 @@ export class LocalCluster {
    * change.
    */
   isFenced(nodeId: number): boolean {
-    const { isBroker, state, sinceMs } = this.#node(nodeId)
+    const { isBroker, state, sinceMs } = this.#requireNode(nodeId)
     if (!isBroker || state !== 'running') return false
     const leader = this.quorumLeader
     return leader !== null && leader.atMs > sinceMs && leader.fencedBrokers.includes(nodeId)
@@ -439,16 +448,18 @@ export class LocalCluster {
   }
 
   async #startBrokers(stopCount: number): Promise<void> {
-    const wantedPort = this.#port
-    const ports = this.#canChangePorts ? portsToTry(this.#port, this.options) : [this.#port]
+    const requestedPort = this.#firstBrokerPort
+    const ports = this.#canChangePorts
+      ? portsToTry(this.#firstBrokerPort, this.options)
+      : [this.#firstBrokerPort]
     for (const port of ports) {
-      if (port !== this.#port) await this.#stopAndChangePorts(port)
+      if (port !== this.#firstBrokerPort) await this.#stopAndChangePorts(port)
       if (stopCount !== this.#stopCount) {
-        throw new NodeStartError('STOPPED', 'The cluster was stopped while it started')
+        throw new NodeStartError('STOPPED', 'The cluster was stopped while it was starting')
       }
       const results = await Promise.allSettled(this.brokers.map((node) => node.start())) // at most 9 brokers
       const failures = results.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []))
-      if (failures.length === 0) return this.#storePorts(wantedPort)
+      if (failures.length === 0) return this.#storePorts(requestedPort)
       const isPortTaken = failures.every(
         (failure) => failure instanceof NodeStartError && failure.code === 'ADDRESS_IN_USE',
       )
@@ -459,34 +470,37 @@ export class LocalCluster {
 
   async #stopAndChangePorts(port: number): Promise<void> {
     await Promise.all(this.brokers.map((node) => node.stop())) // at most 9 brokers
-    this.#port = port
+    this.#firstBrokerPort = port
     for (const node of this.brokers) node.port = 0
   }
 
-  #storePorts(wantedPort: number): void {
+  #storePorts(requestedPort: number): void {
     if (!this.#canChangePorts) return
-    if (this.#port !== wantedPort) {
-      const move = { from: this.#formatPortRange(wantedPort), to: this.#formatPortRange(this.#port) }
+    if (this.#firstBrokerPort !== requestedPort) {
+      const move = {
+        from: this.#formatPortRange(requestedPort),
+        to: this.#formatPortRange(this.#firstBrokerPort),
+      }
       this.#warn('the configured ports are in use; the brokers use other ports', { ...move })
       this.options.onPortsMoved?.(move)
     }
-    if (this.#port === this.directory.storedPort()) return
+    if (this.#firstBrokerPort === this.directory.storedPort()) return
     try {
-      this.directory.storePort(this.#port)
+      this.directory.storePort(this.#firstBrokerPort)
     } catch (error) {
       this.#warn('cannot store the ports for the next start', { error: describeError(error) })
     }
   }
 
-  #formatPortRange(first: number): string {
-    const last = first + this.options.brokerCount - 1
-    return last === first ? `${first}` : `${first}-${last}`
+  #formatPortRange(firstPort: number): string {
+    const lastPort = firstPort + this.options.brokerCount - 1
+    return lastPort === firstPort ? `${firstPort}` : `${firstPort}-${lastPort}`
   }
 
-  /** Logs a message of the supervisor. */
+  /** Adds a warning from the supervisor to the cluster log. */
   #warn(message: string, fields: LogRecord['fields']): void {
     const timeMs = this.options.clock.nowMs()
-    this.#log.add(CONTROLLER_ID, { timeMs, level: 'warn', source: 'supervisor', message, fields })
+    this.#log.add(FIRST_CONTROLLER_ID, { timeMs, level: 'warn', source: 'supervisor', message, fields })
   }
 
   #addNode(nodeId: number, role: NodeRole): NodeHandle {
@@ -498,13 +512,16 @@ export class LocalCluster {
       isolation: this.options.isolation,
       isControllerUp: () => hasQuorum(this.controllers),
       faults: () => ({
-        unreachablePorts: this.#faults.cutFrom(nodeId).flatMap((id) => this.#nodes.get(id)?.ports ?? []),
+        unreachablePorts: this.#faults
+          .unreachableNodesOf(nodeId)
+          .flatMap((id) => this.#nodes.get(id)?.ports ?? []),
         diskLatencyMs: this.#faults.diskLatencyMsOf(nodeId),
       }),
       onChange: () => {
-        // The node may have a new port. Send the current ports to the other nodes.
+        // The node might have a new port. A network partition blocks nodes by port, so send the blocked ports to all
+        // nodes again.
         if (this.#faults.groups.length > 0) this.#applyFaults()
-        this.#notify()
+        this.#notifyChangeListeners()
       },
       onLog: (record) => this.#log.add(nodeId, record),
     })
@@ -512,16 +529,17 @@ export class LocalCluster {
     return node
   }
 
-  /** A node uses the same port after a restart, so that clients can reconnect. */
+  /** Creates the start message for a node. A node keeps its port after a restart, so that clients can reconnect. */
   #startMessage(node: NodeHandle): Omit<StartMessage, 'sharedMemory'> {
-    const firstPort = node.role === 'controller' || this.#port === 0 ? 0 : this.#port + node.nodeId - 1
+    const defaultPort =
+      node.role === 'controller' || this.#firstBrokerPort === 0 ? 0 : this.#firstBrokerPort + node.nodeId - 1
     return {
       type: 'start',
       nodeId: node.nodeId,
       role: node.role,
       clusterId: this.clusterId,
       host: this.options.host,
-      port: node.port > 0 ? node.port : firstPort,
+      port: node.port > 0 ? node.port : defaultPort,
       metricsPort: node.metricsPort,
       otlp: this.options.otlp,
       controllers: this.controllers.map(({ nodeId, quorumPort }) => ({
@@ -534,7 +552,7 @@ export class LocalCluster {
       rack: this.#rackOf(node),
       release: this.options.release,
       configs: this.options.configs,
-      security: withPorts(this.options.security, node),
+      security: withListenerPorts(this.options.security, node),
       logLevel: this.options.logLevel,
     }
   }
@@ -544,7 +562,7 @@ export class LocalCluster {
     return node.role === 'controller' ? null : (racks[(node.nodeId - 1) % racks.length] ?? null)
   }
 
-  #node(nodeId: number): NodeHandle {
+  #requireNode(nodeId: number): NodeHandle {
     const node = this.#nodes.get(nodeId)
     if (node !== undefined) return node
     const knownIds = new Intl.ListFormat('en').format(
@@ -553,7 +571,7 @@ export class LocalCluster {
     throw new NodeStartError('NO_SUCH_NODE', `There is no node ${nodeId}; the nodes are ${knownIds}`)
   }
 
-  #notify(): void {
+  #notifyChangeListeners(): void {
     for (const listener of this.#changeListeners) listener()
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Manages one node for the supervisor: the thread or process, the state and the latest metrics. If a node
- * crashes, it is restarted. The delay increases with every consecutive failure.
+ * Manages one node for the supervisor: its thread or process, its state and its latest metrics. A node that runs in a
+ * thread is restarted after a crash. The restart delay increases with every consecutive failure.
  */
 import { assert } from '../base/assert.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
@@ -15,7 +15,7 @@ import {
   type StartMessage,
   type WorkerMessage,
 } from './control-messages.ts'
-import { type Isolation, type NodeHost, openHost } from './node-host.ts'
+import { type Isolation, type NodeHost, spawnHost } from './node-host.ts'
 
 /** A `frozen` node is suspended. Its connections are open, but it does not respond. */
 export type NodeState = 'stopped' | 'starting' | 'running' | 'frozen' | 'stopping' | 'failed'
@@ -36,7 +36,7 @@ const RESTART_DELAYS_MS = [500, 2 * SECOND_MS, 5 * SECOND_MS, 15 * SECOND_MS, 30
 const STABLE_AFTER_MS = 60 * SECOND_MS
 
 /**
- * Thrown when a node fails to start or when the supervisor rejects an action. The worker sets `code`, for example
+ * Thrown when a node fails to start or when the supervisor rejects an action. `code` identifies the reason, for example
  * ADDRESS_IN_USE, STORAGE or INTERNAL.
  */
 export class NodeStartError extends Error {
@@ -54,7 +54,10 @@ export interface NodeHandleOptions {
   readonly nodeId: number
   readonly role: NodeRole
   readonly clock: Clock
-  /** Creates the start message for each start, because the port of the controller may have changed. */
+  /**
+   * Creates the start message. It is called for every start, because the controller's port might have changed since the
+   * previous start.
+   */
   readonly startMessage: () => Omit<StartMessage, 'sharedMemory'>
   readonly isolation: Isolation
   /** Returns the current simulated faults of the node. */
@@ -86,10 +89,10 @@ export class NodeHandle {
   readonly #options: NodeHandleOptions
   #host: NodeHost | null = null
   /** The thread or process that is shutting down, or null. */
-  #hostInShutdown: NodeHost | null = null
+  #stoppingHost: NodeHost | null = null
   #whenReady: Deferred<void> | null = null
   #whenExited: Deferred<void> = deferred()
-  #failuresInARow = 0
+  #consecutiveFailureCount = 0
   #cancelRestart: CancelTimer = () => {}
   #cancelUnfreeze: CancelTimer = () => {}
 
@@ -129,7 +132,7 @@ export class NodeHandle {
     return this.#host?.pid ?? process.pid
   }
 
-  /** Preloads the node's code without starting it. This can overlap with the startup of another node. */
+  /** Preloads the node's code without starting it. The loading can then overlap with the startup of another node. */
   prepare(): void {
     if (this.#host === null) this.#host = this.#spawn()
   }
@@ -166,7 +169,10 @@ export class NodeHandle {
     }
   }
 
-  /** Stops the node cleanly. Kills the node after the timeout, or if it is still starting. */
+  /**
+   * Stops the node cleanly. Kills the node instead if it is still starting, or if it has not stopped after
+   * `STOP_TIMEOUT_MS`.
+   */
   async stop(): Promise<void> {
     this.#cancelRestart()
     this.isKilled = false
@@ -176,13 +182,13 @@ export class NodeHandle {
       await this.#terminate()
       return
     }
-    if (this.state === 'stopping') return this.#waitForShutdown() // another caller has called stop or kill
+    if (this.state === 'stopping') return this.#waitForShutdown() // another caller has already called `stop` or `kill`
     const wasRunning = this.state === 'running'
     this.#setState('stopping')
     this.#whenReady?.reject(new NodeStartError('STOPPED', `Node ${this.nodeId} was stopped`))
     this.#whenReady = null
     if (!wasRunning) return this.#terminate()
-    this.#hostInShutdown = host
+    this.#stoppingHost = host
     host.stop({ type: 'stop', isControllerUp: this.#options.isControllerUp() })
     const cancelTimeout = this.#options.clock.after(STOP_TIMEOUT_MS, () => host.terminate())
     await this.#whenExited.promise
@@ -190,14 +196,14 @@ export class NodeHandle {
   }
 
   /**
-   * Suspends the node, like a long garbage collection. Connections stay open, but the node does not respond.
+   * Suspends the node, like a long garbage collection pause. Connections stay open, but the node does not respond.
    * Does nothing if the node is not running. @param durationMs duration in milliseconds; with null, the node is
    * frozen until `unfreeze`, `stop` or `kill`.
    */
   freeze(durationMs: number | null): void {
     if (this.state !== 'running') return
     this.#host?.freeze()
-    this.#log('node is frozen', durationMs === null ? {} : { forMs: durationMs })
+    this.#logWarning('node is frozen', durationMs === null ? {} : { forMs: durationMs })
     this.metrics = null
     this.#setState('frozen')
     if (durationMs !== null)
@@ -214,17 +220,18 @@ export class NodeHandle {
     this.#cancelUnfreeze()
     if (this.state !== 'frozen') return
     this.#host?.unfreeze()
-    this.#log('node is unfrozen', {})
+    this.#logWarning('node is unfrozen', {})
     this.#setState('running')
   }
 
   /**
-   * Kills the thread or process immediately, like a crash. Data is not flushed, and leaderships do not move.
+   * Kills the thread or process immediately, like a crash. Data is not flushed, and partition leadership is not
+   * transferred first.
    */
   async kill(): Promise<void> {
     this.#cancelRestart()
     this.#cancelUnfreeze()
-    if (this.#host !== null) this.#log('node is killed', {})
+    if (this.#host !== null) this.#logWarning('node is killed', {})
     if (this.state === 'running' || this.state === 'frozen') this.isKilled = true
     this.#setState('stopping')
     this.#whenReady?.reject(new NodeStartError('KILLED', `Node ${this.nodeId} was killed`))
@@ -234,13 +241,13 @@ export class NodeHandle {
 
   /** Resolves when no shutdown is pending. */
   async #waitForShutdown(): Promise<void> {
-    if (this.#hostInShutdown !== null) await this.#whenExited.promise
+    if (this.#stoppingHost !== null) await this.#whenExited.promise
   }
 
   async #terminate(): Promise<void> {
     const host = this.#host
     if (host !== null) {
-      this.#hostInShutdown = host
+      this.#stoppingHost = host
       host.terminate()
       await this.#whenExited.promise
     }
@@ -250,14 +257,14 @@ export class NodeHandle {
   #spawn(): NodeHost {
     const whenExited = deferred<void>()
     this.#whenExited = whenExited
-    const host = openHost(this.#options.isolation, `${this.role}-${this.nodeId}`, {
-      onMessage: (value) => this.#receive(asWorkerMessage(value)),
+    const host = spawnHost(this.#options.isolation, `${this.role}-${this.nodeId}`, {
+      onMessage: (value) => this.#handleMessage(asWorkerMessage(value)),
       onError: (error) => {
         this.error = describeError(error)
       },
       onExit: (code) => {
         if (this.#host === host) this.#host = null
-        if (this.#hostInShutdown === host) this.#hostInShutdown = null
+        if (this.#stoppingHost === host) this.#stoppingHost = null
         this.#onExit(code)
         whenExited.resolve()
       },
@@ -265,7 +272,7 @@ export class NodeHandle {
     return host
   }
 
-  #receive(message: WorkerMessage): void {
+  #handleMessage(message: WorkerMessage): void {
     switch (message.type) {
       case 'ready':
         if (this.state !== 'starting') return
@@ -284,7 +291,7 @@ export class NodeHandle {
         return
       case 'log':
         return this.#options.onLog(message.record)
-      case 'frozen': // responds to a faults message, or confirms the start of a freeze
+      case 'frozen': // the node has acknowledged a `faults` or `freeze` message; no action is needed
       case 'stopped':
         return
     }
@@ -292,7 +299,7 @@ export class NodeHandle {
 
   #fail(error: NodeStartError): void {
     this.error = error.message
-    this.#hostInShutdown = this.#host
+    this.#stoppingHost = this.#host
     const whenReady = this.#whenReady
     this.#whenReady = null
     this.#setState('failed')
@@ -304,9 +311,9 @@ export class NodeHandle {
     this.#cancelUnfreeze()
     if (this.state === 'stopping') return this.#setState('stopped')
     if (this.state === 'stopped' || this.state === 'failed') return
-    const ranMs = this.#options.clock.nowMs() - this.sinceMs
+    const uptimeMs = this.#options.clock.nowMs() - this.sinceMs
     const wasRunning = this.state === 'running' || this.state === 'frozen'
-    this.#log('node ended unexpectedly', {
+    this.#logWarning('node ended unexpectedly', {
       exitCode: code,
       ...(this.error === null ? {} : { error: this.error }),
     })
@@ -316,20 +323,21 @@ export class NodeHandle {
         this.error ?? `Node ${this.nodeId} ended unexpectedly (exit code ${code})`,
       ),
     )
-    // Only threads are restarted automatically. A process that was killed from outside stays down, like a real broker.
-    if (wasRunning && this.#options.isolation === 'thread') this.#scheduleRestart(ranMs)
+    // Only threads are restarted automatically. A process that was killed by an external signal stays down, like a real
+    // broker.
+    if (wasRunning && this.#options.isolation === 'thread') this.#scheduleRestart(uptimeMs)
   }
 
   /** Logs on behalf of the node, for events that the node cannot log itself, such as a crash. */
-  #log(message: string, fields: LogRecord['fields']): void {
+  #logWarning(message: string, fields: LogRecord['fields']): void {
     const timeMs = this.#options.clock.nowMs()
     this.#options.onLog({ timeMs, level: 'warn', source: 'supervisor', message, fields })
   }
 
-  #scheduleRestart(ranMs: number): void {
-    if (ranMs >= STABLE_AFTER_MS) this.#failuresInARow = 0
-    const delayMs = RESTART_DELAYS_MS[this.#failuresInARow]
-    this.#failuresInARow += 1
+  #scheduleRestart(uptimeMs: number): void {
+    if (uptimeMs >= STABLE_AFTER_MS) this.#consecutiveFailureCount = 0
+    const delayMs = RESTART_DELAYS_MS[this.#consecutiveFailureCount]
+    this.#consecutiveFailureCount += 1
     if (delayMs === undefined) return
     this.#cancelRestart = this.#options.clock.after(delayMs, () => {
       this.start().catch(() => {

@@ -1,6 +1,6 @@
 /**
- * Runs a node in a thread of this process, or in a separate process. The code and the messages are the same.
- * Only freezing and killing are different.
+ * Runs a node in a thread of this process, or in a separate process. Both modes use the same code and the same control
+ * messages; only freezing and killing are implemented differently.
  */
 import type { ChildProcess } from 'node:child_process'
 import type { Worker } from 'node:worker_threads'
@@ -8,8 +8,8 @@ import {
   type FaultsMessage,
   FROZEN,
   NOT_FROZEN,
-  SHARED_BYTES,
   SHARED_INDEX,
+  SHARED_MEMORY_BYTES,
   type StartMessage,
   type StopMessage,
 } from './control-messages.ts'
@@ -36,7 +36,7 @@ export interface NodeHost {
   readonly pid: number
   start(message: Omit<StartMessage, 'sharedMemory'>): void
   stop(message: StopMessage): void
-  /** Sends the simulated faults. */
+  /** Sends the current simulated faults (unreachable ports and disk latency) to the node. */
   applyFaults(message: FaultsMessage): void
   /** Freezes the node. Connections stay open, but the node does not respond. */
   freeze(): void
@@ -45,15 +45,15 @@ export interface NodeHost {
   terminate(): void
 }
 
-/** Starts a thread or process that loads the code of the node. `start` then starts the node. */
-export function openHost(isolation: Isolation, name: string, events: NodeHostEvents): NodeHost {
+/** Spawns a thread or process that loads the code of the node. The node runs only after `NodeHost.start` is called. */
+export function spawnHost(isolation: Isolation, name: string, events: NodeHostEvents): NodeHost {
   return isolation === 'thread' ? new ThreadHost(name, events) : new ProcessHost(name, events)
 }
 
 class ThreadHost implements NodeHost {
   readonly pid = process.pid
   readonly #worker: Worker
-  readonly #sharedValues = new Int32Array(new SharedArrayBuffer(SHARED_BYTES))
+  readonly #sharedValues = new Int32Array(new SharedArrayBuffer(SHARED_MEMORY_BYTES))
 
   constructor(name: string, events: NodeHostEvents) {
     this.#worker = launchThread('broker-worker', { name })
@@ -71,24 +71,24 @@ class ThreadHost implements NodeHost {
   }
 
   applyFaults(message: FaultsMessage): void {
-    this.#setShared(SHARED_INDEX.diskLatencyMs, message.diskLatencyMs)
+    this.#setSharedValue(SHARED_INDEX.diskLatencyMs, message.diskLatencyMs)
     this.#worker.postMessage(message)
   }
 
   freeze(): void {
-    this.#setShared(SHARED_INDEX.freeze, FROZEN)
+    this.#setSharedValue(SHARED_INDEX.freeze, FROZEN)
     this.#worker.postMessage({ type: 'freeze' })
   }
 
   unfreeze(): void {
-    this.#setShared(SHARED_INDEX.freeze, NOT_FROZEN)
+    this.#setSharedValue(SHARED_INDEX.freeze, NOT_FROZEN)
   }
 
   terminate(): void {
-    void this.#worker.terminate() // `terminate` calls `onExit`
+    void this.#worker.terminate() // no need to await: `onExit` is called when the thread has exited
   }
 
-  #setShared(index: number, value: number): void {
+  #setSharedValue(index: number, value: number): void {
     Atomics.store(this.#sharedValues, index, value)
     Atomics.notify(this.#sharedValues, index)
   }

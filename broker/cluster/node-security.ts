@@ -1,12 +1,12 @@
 /** The security settings that the supervisor sends to its nodes. */
 
-/** How clients of a listener connect, as in Kafka's `security.protocol`. */
+/** The security protocols of a listener, as in Kafka's `security.protocol`. */
 export const SECURITY_PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const
 
 /** One of `SECURITY_PROTOCOLS`. */
 export type SecurityProtocol = (typeof SECURITY_PROTOCOLS)[number]
 
-/** The ids of the protocols in Kafka's requests. */
+/** The numeric ids of the security protocols in the Kafka wire protocol. */
 export const SECURITY_PROTOCOL_IDS: Readonly<Record<SecurityProtocol, number>> = {
   PLAINTEXT: 0,
   SSL: 1,
@@ -28,10 +28,10 @@ export interface ListenerSettings {
 /** The default listener for connections between brokers. It accepts only the internal user. */
 export const INTERNAL_LISTENER = 'INTERNAL'
 
-/** The default name of the listener of controllers. */
+/** The default name of the controller listener. */
 export const CONTROLLER_LISTENER = 'CONTROLLER'
 
-/** A listener to which nodes connect. */
+/** A listener for traffic between nodes: the inter-broker listener or the controller listener. */
 export type NodeListener = Pick<ListenerSettings, 'name' | 'protocol'>
 
 /** Returns true for SSL and SASL_SSL. */
@@ -44,11 +44,14 @@ export function usesSasl(protocol: SecurityProtocol): boolean {
   return protocol.startsWith('SASL')
 }
 
-/** The security settings of a node. Kafka configs contain all other settings, for example `ssl.client.auth`. */
+/**
+ * The security settings of a node. All other security settings, such as `ssl.client.auth`, are passed as regular Kafka
+ * configs.
+ */
 export interface NodeSecurity {
   /** The protocol of the first listener, which is also that listener's name. */
   readonly protocol: SecurityProtocol
-  /** The other listeners of a broker. */
+  /** The additional listeners of a broker, after the first listener. */
   readonly listeners: readonly ListenerSettings[]
   /** The listener of a broker that other brokers and internal clients use. */
   readonly interBroker: NodeListener
@@ -85,8 +88,11 @@ export interface ClusterSecurity {
   readonly client: ClientSettings
 }
 
-/** Returns the settings for a node. A node uses the same ports after a restart, so that clients can reconnect. */
-export function withPorts(
+/**
+ * Returns `security` with the listener ports of one node filled in. A node keeps its ports after a restart, so that
+ * clients can reconnect.
+ */
+export function withListenerPorts(
   security: NodeSecurity | null,
   {
     nodeId,

@@ -29,10 +29,10 @@ describe('quorumLeaderOf', () => {
   })
 
   it('returns the voter with the highest epoch if two voters report that they are the leader', () => {
-    const cutOff = voter(101, { epoch: 4, fencedBrokers: [2, 3] })
+    const isolatedLeader = voter(101, { epoch: 4, fencedBrokers: [2, 3] })
     const newLeader = voter(103, { epoch: 5, fencedBrokers: [] })
-    expect(quorumLeaderOf([cutOff, newLeader])?.nodeId).toBe(103)
-    expect(quorumLeaderOf([newLeader, cutOff])?.nodeId).toBe(103)
+    expect(quorumLeaderOf([isolatedLeader, newLeader])?.nodeId).toBe(103)
+    expect(quorumLeaderOf([newLeader, isolatedLeader])?.nodeId).toBe(103)
   })
 
   it('returns null if no voter reports that it is the leader', () => {
@@ -45,7 +45,7 @@ describe('hasQuorum and noControllerError', () => {
   const voters = (...states: readonly NodeHandle['state'][]) =>
     states.map((state, index) => ({ nodeId: 101 + index, state }))
 
-  it('returns true while a majority of the voters is running', () => {
+  it('`hasQuorum` returns true only while a majority of the voters is running', () => {
     expect(hasQuorum(voters('running'))).toBe(true)
     expect(hasQuorum(voters('running', 'running', 'stopped'))).toBe(true)
     expect(hasQuorum(voters('running', 'frozen'))).toBe(false)
@@ -65,7 +65,10 @@ describe('hasQuorum and noControllerError', () => {
       ['running', 'frozen', 'stopped'],
       'Controllers 102, 103 are down or frozen. A broker can start only while a majority of the controllers is running. Start or unfreeze them first',
     ],
-  ] as const)('returns an error that names the stopped controllers and a solution: %j', (states, message) => {
-    expect(noControllerError(voters(...states))).toMatchObject({ code: 'NO_CONTROLLER', message: message })
-  })
+  ] as const)(
+    '`noControllerError` names the unavailable controllers and suggests a solution: %j',
+    (states, message) => {
+      expect(noControllerError(voters(...states))).toMatchObject({ code: 'NO_CONTROLLER', message })
+    },
+  )
 })

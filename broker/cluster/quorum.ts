@@ -9,8 +9,9 @@ export interface QuorumLeader extends QuorumLeadership {
 }
 
 /**
- * Returns the current leader with its report, which is at most one second old. Returns null if the leader is unknown. A
- * disconnected node may still report that it is the leader. Therefore, the report with the highest epoch wins.
+ * Returns the current quorum leader with its latest status report, which is at most one second old. Returns null if the
+ * leader is unknown. A disconnected node may still report that it is the leader. Therefore, the report with the highest
+ * epoch wins.
  */
 export function quorumLeaderOf(
   voters: readonly Pick<NodeHandle, 'nodeId' | 'metrics'>[],
@@ -32,17 +33,18 @@ export function hasQuorum(voters: readonly Voter[]): boolean {
 }
 
 /**
- * Creates the error for a broker that cannot start, because the majority of the controllers is not running.
+ * Creates the error for a broker that cannot start because too few controllers are running to form a majority.
  */
 export function noControllerError(voters: readonly Voter[]): NodeStartError {
-  const stoppedVoters = voters.filter(({ state }) => state !== 'running')
-  const [stoppedVoter] = stoppedVoters
-  if (stoppedVoters.length === 1 && stoppedVoter !== undefined) {
-    const [condition, solution] = stoppedVoter.state === 'frozen' ? ['frozen', 'Unfreeze'] : ['down', 'Start']
-    const message = `Controller ${stoppedVoter.nodeId} is ${condition}. A broker can start only while this controller is running. ${solution} it first`
+  const unavailableVoters = voters.filter(({ state }) => state !== 'running')
+  const [unavailableVoter] = unavailableVoters
+  if (unavailableVoters.length === 1 && unavailableVoter !== undefined) {
+    const [condition, solution] =
+      unavailableVoter.state === 'frozen' ? ['frozen', 'Unfreeze'] : ['down', 'Start']
+    const message = `Controller ${unavailableVoter.nodeId} is ${condition}. A broker can start only while this controller is running. ${solution} it first`
     return new NodeStartError('NO_CONTROLLER', message)
   }
-  const ids = stoppedVoters.map(({ nodeId }) => nodeId).join(', ')
+  const ids = unavailableVoters.map(({ nodeId }) => nodeId).join(', ')
   return new NodeStartError(
     'NO_CONTROLLER',
     `Controllers ${ids} are down or frozen. A broker can start only while a majority of the controllers is running. Start or unfreeze them first`,

@@ -1,4 +1,4 @@
-/** Code for a worker thread that `startWorker()` has started. */
+/** The counterpart of `startWorker()` that runs inside the worker thread. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../base/assert.ts'
 

@@ -5,25 +5,27 @@ import { startWorker } from './start-worker.ts'
 
 const entry = new URL('../testing/worker-fixture.ts', import.meta.url)
 
-const start = (data: FixtureData) => startWorker(entry, { name: 'fixture', data })
+const startFixtureWorker = (data: FixtureData) => startWorker(entry, { name: 'fixture', data })
 
 describe('startWorker', () => {
   it('sends data and messages to the worker, and stops the service before the thread ends', async () => {
-    const worker = await start({ prefix: 'echo ' })
+    const worker = await startFixtureWorker({ prefix: 'echo ' })
     worker.port.postMessage('hello')
     expect(await once(worker.port, 'message')).toEqual(['echo hello'])
-    const last = once(worker.port, 'message')
+    const lastMessage = once(worker.port, 'message')
     await worker.stop()
-    expect(await last).toEqual(['stopped'])
+    expect(await lastMessage).toEqual(['stopped'])
     expect(await worker.whenEnded).toBeNull()
   })
 
   it('rejects with the error of a service that cannot start', async () => {
-    await expect(start({ prefix: '', isBroken: true })).rejects.toThrow('the service cannot start')
+    await expect(startFixtureWorker({ prefix: '', isBroken: true })).rejects.toThrow(
+      'the service cannot start',
+    )
   })
 
   it('reports a crash, and `stop` resolves after the crash', async () => {
-    const worker = await start({ prefix: '' })
+    const worker = await startFixtureWorker({ prefix: '' })
     worker.port.postMessage('crash')
     expect(await worker.whenEnded).toMatchObject({ name: 'TypeError', message: 'the service crashed' })
     await worker.stop()

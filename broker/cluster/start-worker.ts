@@ -1,4 +1,4 @@
-/** Starts worker threads that are not nodes of the cluster, for example for a schema registry. */
+/** Starts worker threads that are not nodes of the cluster, such as the thread of the schema registry. */
 import { MessageChannel, type MessagePort } from 'node:worker_threads'
 import { AssertionError } from '../base/assert.ts'
 import { launchThread } from './launch.ts'
@@ -12,7 +12,7 @@ const STOP_TIMEOUT_MS = 10_000
 export interface RunningWorker {
   /** The message port to the service. The service holds the other end. */
   readonly port: MessagePort
-  /** Resolves when the thread exits. The value is null after `stop()`, and the error after a crash. */
+  /** Resolves when the thread exits. The value is null if `stop()` was called, or the error if the thread crashed. */
   readonly whenEnded: Promise<unknown>
   /** Stops the service and ends the thread. */
   stop(): Promise<void>
@@ -34,7 +34,11 @@ export async function startWorker<Data>(
   const whenEnded = new Promise<unknown>((resolve) => {
     worker.once('error', resolve)
     worker.once('exit', (code) =>
-      resolve(isStopping ? null : new AssertionError('a worker ends when it is stopped', { name, code })),
+      resolve(
+        isStopping
+          ? null
+          : new AssertionError('a worker exits only after it was asked to stop', { name, code }),
+      ),
     )
   })
   const whenStarted = new Promise<null>((resolve) => worker.once('message', () => resolve(null)))

@@ -1,6 +1,6 @@
 /**
- * The source files of worker threads. The key is the name of the built file. `scripts/entries.ts` builds
- * them.
+ * The source files of worker threads. Each key is the name of the output file that `scripts/entries.ts` builds from the
+ * source file.
  */
 export const workerEntries = {
   'broker-worker': 'broker/node/worker.ts',

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '../wire/kafka-error.ts'
 import {
-  applyIncremental,
+  applyIncrementalChanges,
   CONFIG_OPERATIONS,
   type ConfigOperation,
   type ConfigScope,
   findStaticConfigProblems,
-  replaceAll,
+  replaceOverrides,
   validateConfig,
   validateTopicConfigs,
 } from './alter.ts'
@@ -14,7 +14,7 @@ import { NO_BROKER_CONFIGS } from './resolve.ts'
 
 const { SET, DELETE, APPEND, SUBTRACT } = CONFIG_OPERATIONS
 
-function errorOf(change: () => unknown): string {
+function captureErrorText(change: () => unknown): string {
   try {
     change()
   } catch (error) {
@@ -24,27 +24,33 @@ function errorOf(change: () => unknown): string {
   return 'accepted'
 }
 
-function alter(current: object, operations: [string, number, string | null][], scope: ConfigScope = 'topic') {
+function alter(
+  currentOverrides: object,
+  operations: [string, number, string | null][],
+  scope: ConfigScope = 'topic',
+) {
   const changes: ConfigOperation[] = operations.map(([name, operation, value]) => ({
     name,
     operation,
     value,
   }))
-  return Object.fromEntries(applyIncremental(scope, new Map(Object.entries(current)), changes))
+  return Object.fromEntries(
+    applyIncrementalChanges(scope, new Map(Object.entries(currentOverrides)), changes),
+  )
 }
 
-describe('applyIncremental', () => {
+describe('applyIncrementalChanges', () => {
   it('sets and deletes values, keeps all other values, and does not change the arguments', () => {
-    const current = new Map([
+    const currentOverrides = new Map([
       ['retention.ms', '5'],
       ['segment.bytes', '2000000'],
     ])
-    const result = applyIncremental('topic', current, [
+    const result = applyIncrementalChanges('topic', currentOverrides, [
       { name: 'retention.ms', operation: DELETE, value: null },
       { name: 'max.message.bytes', operation: SET, value: '7' },
     ])
     expect(Object.fromEntries(result)).toEqual({ 'segment.bytes': '2000000', 'max.message.bytes': '7' })
-    expect(current.size).toBe(2)
+    expect(currentOverrides.size).toBe(2)
   })
 
   it('appends and subtracts list items, starting from the default value if there is no override', () => {
@@ -55,11 +61,11 @@ describe('applyIncremental', () => {
     expect(alter({ 'cleanup.policy': 'compact,delete' }, [['cleanup.policy', SUBTRACT, 'delete']])).toEqual({
       'cleanup.policy': 'compact',
     })
-    const broker = { ...NO_BROKER_CONFIGS, static: new Map([['log.cleanup.policy', 'compact']]) }
+    const brokerConfigLayers = { ...NO_BROKER_CONFIGS, static: new Map([['log.cleanup.policy', 'compact']]) }
     const operation = { name: 'cleanup.policy', operation: APPEND, value: 'delete' }
-    expect(applyIncremental('topic', new Map(), [operation], broker).get('cleanup.policy')).toBe(
-      'compact,delete',
-    )
+    expect(
+      applyIncrementalChanges('topic', new Map(), [operation], brokerConfigLayers).get('cleanup.policy'),
+    ).toBe('compact,delete')
   })
 
   it('throws the same errors as Kafka', () => {
@@ -86,13 +92,13 @@ describe('applyIncremental', () => {
       ],
     ]
     for (const [operations, expected] of cases)
-      expect(errorOf(() => alter({}, operations))).toContain(expected)
+      expect(captureErrorText(() => alter({}, operations))).toContain(expected)
   })
 
-  it('rejects read-only broker configs, and per-broker configs in a change for all brokers', () => {
+  it('rejects read-only broker configs, and rejects per-broker configs as cluster-wide defaults', () => {
     expect(alter({}, [['message.max.bytes', SET, '5']], 'all-brokers')).toEqual({ 'message.max.bytes': '5' })
-    const forListener = 'listener.name.external.ssl.keystore.location'
-    expect(alter({}, [[forListener, SET, '/k']], 'broker')).toEqual({ [forListener]: '/k' })
+    const listenerConfigName = 'listener.name.external.ssl.keystore.location'
+    expect(alter({}, [[listenerConfigName, SET, '/k']], 'broker')).toEqual({ [listenerConfigName]: '/k' })
     const cases: [ConfigScope, string, string, string][] = [
       ['broker', 'node.id', '5', 'Cannot update this config dynamically'],
       ['broker', 'advertised.listeners', 'PLAINTEXT://h:1', 'Cannot update this config dynamically'],
@@ -100,22 +106,24 @@ describe('applyIncremental', () => {
       ['broker', 'listener.name.external.max.connections', 'x', 'Invalid value x'],
       ['broker', 'ssl.keystore.location', '/k', 'without a listener'],
       ['all-brokers', 'ssl.client.auth', 'none', 'only per broker'],
-      ['all-brokers', forListener, '/k', 'only per broker'],
+      ['all-brokers', listenerConfigName, '/k', 'only per broker'],
     ]
     for (const [scope, name, value, expected] of cases) {
-      const message = errorOf(() => alter({}, [[name, SET, value]], scope))
+      const message = captureErrorText(() => alter({}, [[name, SET, value]], scope))
       expect(message).toContain('INVALID_REQUEST: ')
       expect(message).toContain(expected)
-      expect(errorOf(() => replaceAll(scope, [[name, value]]))).toBe(message)
+      expect(captureErrorText(() => replaceOverrides(scope, [[name, value]]))).toBe(message)
     }
     expect(alter({}, [['consumer.session.timeout.ms', SET, '50000']], 'group')).toEqual({
       'consumer.session.timeout.ms': '50000',
     })
   })
 
-  it('accepts unknown broker configs, but rejects APPEND for them', () => {
+  it('accepts unknown broker configs, but rejects the `APPEND` operation on an unknown config', () => {
     expect(alter({}, [['my.plugin.path', SET, '/p']], 'broker')).toEqual({ 'my.plugin.path': '/p' })
-    expect(errorOf(() => alter({}, [['my.plugin.path', APPEND, '/p']], 'broker'))).toContain('INVALID_CONFIG')
+    expect(captureErrorText(() => alter({}, [['my.plugin.path', APPEND, '/p']], 'broker'))).toContain(
+      'INVALID_CONFIG',
+    )
   })
 
   it('ignores the deletion of an unknown config', () => {
@@ -125,25 +133,32 @@ describe('applyIncremental', () => {
   })
 })
 
-describe('applyIncremental for groups', () => {
+describe('applyIncrementalChanges for groups', () => {
   it.each([
     ['consumer.session.timeout.ms', '1000', 'greater than or equal to group.consumer.min.session.timeout.ms'],
     ['consumer.session.timeout.ms', '61000', 'less than or equal to group.consumer.max.session.timeout.ms'],
     ['consumer.heartbeat.interval.ms', '100', 'group.consumer.min.heartbeat.interval.ms'],
     ['consumer.heartbeat.interval.ms', '16000', 'group.consumer.max.heartbeat.interval.ms'],
-  ])('rejects %s=%s, because the value is outside the limits of the broker', (name, value, problem) => {
-    expect(errorOf(() => alter({}, [[name, SET, value]], 'group'))).toContain(problem)
-  })
+  ])(
+    'rejects %s=%s, because the value is outside the range that the broker configs allow',
+    (name, value, problem) => {
+      expect(captureErrorText(() => alter({}, [[name, SET, value]], 'group'))).toContain(problem)
+    },
+  )
 })
 
-describe('replaceAll', () => {
+describe('replaceOverrides', () => {
   it('removes configs that are not in the request', () => {
-    expect([...replaceAll('topic', [['retention.ms', '5']])]).toEqual([['retention.ms', '5']])
-    expect(errorOf(() => replaceAll('topic', [['retention.ms', null]]))).toContain(
+    expect([...replaceOverrides('topic', [['retention.ms', '5']])]).toEqual([['retention.ms', '5']])
+    expect(captureErrorText(() => replaceOverrides('topic', [['retention.ms', null]]))).toContain(
       'INVALID_REQUEST: Null value',
     )
-    expect(errorOf(() => validateTopicConfigs(new Map([['retention', '5']])))).toContain('INVALID_CONFIG')
-    expect(errorOf(() => validateTopicConfigs(new Map([['retention.ms', null]])))).toContain('INVALID_CONFIG')
+    expect(captureErrorText(() => validateTopicConfigs(new Map([['retention', '5']])))).toContain(
+      'INVALID_CONFIG',
+    )
+    expect(captureErrorText(() => validateTopicConfigs(new Map([['retention.ms', null]])))).toContain(
+      'INVALID_CONFIG',
+    )
   })
 })
 

@@ -13,18 +13,18 @@ import {
 import { findTopicConfigProblem, topicConfigs } from './topic-configs.ts'
 
 /**
- * Changes the overrides of a resource. AlterConfigs replaces all overrides; IncrementalAlterConfigs applies individual
- * operations. All functions are pure.
+ * Changes the config overrides of a resource, such as a topic or a broker. AlterConfigs replaces all overrides;
+ * IncrementalAlterConfigs applies individual operations. All functions are pure.
  */
 
-/** The name of a broker config for a single listener: `listener.name.<listener>.<config>`. */
+/** Matches the prefix of a broker config that applies to a single listener: `listener.name.<listener>.<config>`. */
 const LISTENER_PREFIX = /^listener\.name\.[^.]*\./
 
 /** Key and certificate configs, which can be changed only per listener. */
-const ONLY_PER_LISTENER = /^ssl\.(key|keystore|truststore)\./
+const LISTENER_ONLY_CONFIG_PATTERN = /^ssl\.(key|keystore|truststore)\./
 
 /** Listener-prefixed configs that can also be set as a cluster-wide default. */
-const CLUSTER_WIDE_PER_LISTENER: ReadonlySet<string> = new Set([
+const CLUSTER_WIDE_LISTENER_CONFIGS: ReadonlySet<string> = new Set([
   'max.connections',
   'max.connection.creation.rate',
   'num.network.threads',
@@ -33,7 +33,7 @@ const CLUSTER_WIDE_PER_LISTENER: ReadonlySet<string> = new Set([
 /** The type of the resource whose configs change. `all-brokers` is the broker resource with an empty name. */
 export type ConfigScope = 'topic' | 'broker' | 'all-brokers' | 'group' | 'client-metrics'
 
-/** The operations and their ids in the Kafka protocol. */
+/** The IncrementalAlterConfigs operations and their ids in the Kafka protocol. */
 export const CONFIG_OPERATIONS = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const
 
 /** One operation of IncrementalAlterConfigs. */
@@ -45,69 +45,70 @@ export interface ConfigOperation {
 }
 
 /**
- * Returns the reason why a value is invalid, or null. Unknown names are invalid.
+ * Returns an error message if the value is invalid or the config name is unknown. Otherwise, returns null.
  * @param scope the type of the resource.
  */
 export function validateConfig(scope: ConfigScope, name: string, value: string): string | null {
-  const definition = catalogueOf(scope).get(name)
-  return definition === undefined ? unknownName(scope, name) : validateValue(definition, value)
+  const definition = catalogueForScope(scope).get(name)
+  return definition === undefined ? unknownNameMessage(scope, name) : validateValue(definition, value)
 }
 
 /**
- * Returns the overrides after the operations. Does not change its arguments. As in Kafka, brokers accept unknown names,
- * because plugins can have their own configs.
- * @param defaults the broker configs. If the resource has no override, APPEND and SUBTRACT start from these configs.
- * @throws KafkaError INVALID_CONFIG; INVALID_REQUEST for contradictory operations, and for every error in broker
- * configs.
+ * Applies `operations` to the `current` overrides, and returns the new overrides. Does not change its arguments. As in
+ * Kafka, unknown broker config names are accepted, because plugins can have their own configs.
+ * @param defaults the broker configs. If a topic has no override for a config, APPEND and SUBTRACT start from the value
+ * that the topic inherits from these configs.
+ * @throws KafkaError INVALID_CONFIG; INVALID_REQUEST if a config appears in several operations, and for every error in
+ * broker configs.
  */
-export function applyIncremental(
+export function applyIncrementalChanges(
   scope: ConfigScope,
   current: ConfigValues,
   operations: readonly ConfigOperation[],
   defaults: BrokerConfigSources = NO_BROKER_CONFIGS,
 ): Map<string, string> {
-  const result = new Map(current)
-  const names = new Set<string>()
+  const newOverrides = new Map(current)
+  const seenNames = new Set<string>()
   for (const operation of operations) {
-    if (names.has(operation.name)) {
+    if (seenNames.has(operation.name)) {
       throw new KafkaError('INVALID_REQUEST', `Config ${operation.name} appears more than once`)
     }
-    names.add(operation.name)
+    seenNames.add(operation.name)
     if (operation.operation === CONFIG_OPERATIONS.DELETE) {
-      result.delete(operation.name)
+      newOverrides.delete(operation.name)
       continue
     }
     const value = applyOperation(definitionFor(scope, operation.name), operation, () => {
-      const override = result.get(operation.name)
+      const override = newOverrides.get(operation.name)
       if (override !== undefined) return override
       return scope === 'topic'
-        ? resolveTopicConfig(operation.name, result, defaults)
+        ? resolveTopicConfig(operation.name, newOverrides, defaults)
         : (definitionFor(scope, operation.name)?.default ?? '')
     })
     checkChange(scope, operation.name, value)
-    result.set(operation.name, value)
+    newOverrides.set(operation.name, value)
   }
-  checkCombination(scope, result, defaults)
-  return result
+  checkCrossConfigRules(scope, newOverrides, defaults)
+  return newOverrides
 }
 
 /**
  * Returns the new overrides when `entries` replace all existing overrides.
  * @throws KafkaError INVALID_CONFIG; INVALID_REQUEST for null values, and for every error in broker configs.
  */
-export function replaceAll(
+export function replaceOverrides(
   scope: ConfigScope,
   entries: Iterable<readonly [string, string | null]>,
   defaults: BrokerConfigSources = NO_BROKER_CONFIGS,
 ): Map<string, string> {
-  const result = new Map<string, string>()
+  const newOverrides = new Map<string, string>()
   for (const [name, value] of entries) {
     if (value === null) throw new KafkaError('INVALID_REQUEST', `Null value not supported for: ${name}`)
     checkChange(scope, name, value)
-    result.set(name, value)
+    newOverrides.set(name, value)
   }
-  checkCombination(scope, result, defaults)
-  return result
+  checkCrossConfigRules(scope, newOverrides, defaults)
+  return newOverrides
 }
 
 /** Validates the configs of a new topic. @throws KafkaError INVALID_CONFIG. */
@@ -115,7 +116,7 @@ export function validateTopicConfigs(configs: ReadonlyMap<string, string | null>
   for (const [name, value] of configs) {
     if (value === null) throw invalidConfigError(`Null value not supported for topic configs: ${name}`)
   }
-  replaceAll('topic', configs)
+  replaceOverrides('topic', configs)
 }
 
 /** Returns one error message for each invalid static config of a broker. Unknown names are also invalid. */
@@ -123,13 +124,14 @@ export function findStaticConfigProblems(configs: ConfigValues): string[] {
   const problems: string[] = []
   for (const [name, value] of configs) {
     const definition = brokerConfigs.get(name)
-    const problem = definition === undefined ? unknownName('broker', name) : validateValue(definition, value)
+    const problem =
+      definition === undefined ? unknownNameMessage('broker', name) : validateValue(definition, value)
     if (problem !== null) problems.push(problem)
   }
   return problems
 }
 
-function catalogueOf(scope: ConfigScope): ConfigCatalogue {
+function catalogueForScope(scope: ConfigScope): ConfigCatalogue {
   switch (scope) {
     case 'topic':
       return topicConfigs
@@ -147,7 +149,7 @@ function catalogueOf(scope: ConfigScope): ConfigCatalogue {
  * Returns the definition of a config, or undefined if the name is unknown. Also accepts names with a listener prefix.
  */
 function definitionFor(scope: ConfigScope, name: string): ConfigDefinition | undefined {
-  return catalogueOf(scope).get(isBrokerScope(scope) ? name.replace(LISTENER_PREFIX, '') : name)
+  return catalogueForScope(scope).get(isBrokerScope(scope) ? name.replace(LISTENER_PREFIX, '') : name)
 }
 
 function isBrokerScope(scope: ConfigScope): boolean {
@@ -158,7 +160,9 @@ function isBrokerScope(scope: ConfigScope): boolean {
 function checkChange(scope: ConfigScope, name: string, value: string): void {
   const definition = definitionFor(scope, name)
   if (!isBrokerScope(scope)) {
-    throwIfInvalid(definition === undefined ? unknownName(scope, name) : validateValue(definition, value))
+    throwIfInvalid(
+      definition === undefined ? unknownNameMessage(scope, name) : validateValue(definition, value),
+    )
     return
   }
   const problem =
@@ -174,19 +178,20 @@ function checkChange(scope: ConfigScope, name: string, value: string): void {
 function findBrokerUpdateProblem(scope: ConfigScope, name: string): string | null {
   const updateMode = brokerConfigs.get(name)?.updateMode
   if (updateMode === 'read-only') return `Cannot update this config dynamically: ${name}`
-  if (ONLY_PER_LISTENER.test(name))
+  if (LISTENER_ONLY_CONFIG_PATTERN.test(name))
     return `Cannot update this config without a listener: set listener.name.<listener>.${name}`
   if (scope === 'broker') return null
   const unprefixedName = name.replace(LISTENER_PREFIX, '')
   const isPerBroker =
-    updateMode === 'per-broker' || (unprefixedName !== name && !CLUSTER_WIDE_PER_LISTENER.has(unprefixedName))
+    updateMode === 'per-broker' ||
+    (unprefixedName !== name && !CLUSTER_WIDE_LISTENER_CONFIGS.has(unprefixedName))
   return isPerBroker ? `Cannot update this config at cluster level, only per broker: ${name}` : null
 }
 
 function applyOperation(
   definition: ConfigDefinition | undefined,
   change: ConfigOperation,
-  currentValue: () => string,
+  getCurrentValue: () => string,
 ): string {
   const { name, operation, value } = change
   if (value === null) throw new KafkaError('INVALID_REQUEST', `Null value not supported for config ${name}`)
@@ -201,7 +206,7 @@ function applyOperation(
           `Can't ${isAppend ? 'APPEND' : 'SUBTRACT'} to config ${name}: its type is not LIST`,
         )
       }
-      const items = listItems(currentValue())
+      const items = listItems(getCurrentValue())
       const changedItems = listItems(value)
       if (!isAppend) return items.filter((item) => !changedItems.includes(item)).join(',')
       return [...new Set([...items, ...changedItems])].join(',')
@@ -211,13 +216,17 @@ function applyOperation(
   }
 }
 
-function checkCombination(scope: ConfigScope, overrides: ConfigValues, defaults: BrokerConfigSources): void {
+function checkCrossConfigRules(
+  scope: ConfigScope,
+  overrides: ConfigValues,
+  defaults: BrokerConfigSources,
+): void {
   if (scope === 'group') throwIfInvalid(findGroupConfigProblem(overrides, defaults))
   if (scope !== 'topic') return
   throwIfInvalid(findTopicConfigProblem((name) => resolveTopicConfig(name, overrides, defaults)))
 }
 
-function unknownName(scope: ConfigScope, name: string): string {
+function unknownNameMessage(scope: ConfigScope, name: string): string {
   const kind = scope === 'all-brokers' ? 'broker' : scope
   return `Unknown ${kind} config name: ${name}`
 }

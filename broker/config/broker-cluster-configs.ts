@@ -10,62 +10,65 @@ import {
   string,
 } from './definition.ts'
 
-/** Configs of the node, the quorum, the controller, replication and topics. */
+/**
+ * Definitions of the broker configs for node identity, the metadata quorum, the controller, replication and topic
+ * defaults.
+ */
 
-function dynamic(options: DefinitionOptions = {}): DefinitionOptions {
-  return { update: 'cluster-wide', ...options }
+function clusterWide(options: DefinitionOptions = {}): DefinitionOptions {
+  return { updateMode: 'cluster-wide', ...options }
 }
 
 /** The cluster-related part of `brokerConfigs`. */
 export const brokerClusterConfigs = [
-  int('node.id', null, 'ID of the node in the cluster.', { min: 0, since: '3.0' }),
+  int('node.id', null, 'ID of the node in the cluster.', { min: 0, firstRelease: '3.0' }),
   int('broker.id', -1, 'ID of the broker; the same as node.id.'),
   string(
     'broker.rack',
     null,
     'Rack of the broker. Replicas are distributed over racks, and consumers can read from a replica in the same rack.',
-    { since: '0.10' },
+    { firstRelease: '0.10' },
   ),
   list('process.roles', '', 'Roles of the node: broker, controller, or both.', {
     oneOf: ['broker', 'controller'],
     canBeEmpty: true,
-    since: '3.0',
+    firstRelease: '3.0',
   }),
   list('controller.quorum.voters', '', 'Voters of the metadata quorum, as a list of id@host:port.', {
-    since: '3.0',
+    firstRelease: '3.0',
   }),
   list(
     'controller.quorum.bootstrap.servers',
     '',
     'Addresses of controllers, as a list of host:port. A node connects to them to find the metadata quorum.',
     {
-      since: '3.9',
+      firstRelease: '3.9',
     },
   ),
   int(
     'controller.quorum.election.timeout.ms',
     1_000,
     'Milliseconds that a voter without a leader waits before it starts an election.',
-    { since: '3.0' },
+    { firstRelease: '3.0' },
   ),
   int(
     'controller.quorum.election.backoff.max.ms',
     1_000,
     'Maximum milliseconds that a voter waits after a failed election before it starts the next election.',
-    { since: '3.0' },
+    { firstRelease: '3.0' },
   ),
   int(
     'controller.quorum.fetch.timeout.ms',
     2_000,
     'Milliseconds after which a voter starts an election if it cannot fetch from the leader.',
-    { since: '3.0' },
+    { firstRelease: '3.0' },
   ),
   int(
     'controller.quorum.append.linger.ms',
     25,
-    'Milliseconds that the leader of the quorum collects records before it writes them to disk.',
+    'Milliseconds that the quorum leader waits for more records before it writes a batch to disk.',
     {
-      since: '3.0',
+      firstRelease: '3.0',
     },
   ),
   int(
@@ -73,41 +76,41 @@ export const brokerClusterConfigs = [
     2_000,
     'Milliseconds that a voter waits for the response to a request.',
     {
-      since: '3.0',
+      firstRelease: '3.0',
     },
   ),
   int('controller.quorum.retry.backoff.ms', 20, 'Milliseconds before a voter retries a failed request.', {
-    since: '3.0',
+    firstRelease: '3.0',
   }),
   string(
     'metadata.log.dir',
     null,
     'Directory of the metadata log. If unset, the first directory in log.dirs is used.',
     {
-      since: '3.0',
+      firstRelease: '3.0',
     },
   ),
   int('metadata.log.segment.bytes', 1_073_741_824, 'Maximum size of a segment of the metadata log.', {
     min: 8 * MIB,
-    since: '3.0',
+    firstRelease: '3.0',
   }),
   long(
     'metadata.log.segment.ms',
     604_800_000,
     'Milliseconds after which a new segment of the metadata log is created.',
-    { since: '3.0' },
+    { firstRelease: '3.0' },
   ),
   long(
     'metadata.log.max.record.bytes.between.snapshots',
     20_971_520,
-    'Maximum bytes of new records in the metadata log. When it is exceeded, a snapshot is created.',
-    { min: 1, since: '3.0' },
+    'Maximum bytes of metadata log records since the last snapshot. When this limit is exceeded, a new snapshot is created.',
+    { min: 1, firstRelease: '3.0' },
   ),
   long(
     'metadata.log.max.snapshot.interval.ms',
     3_600_000,
     'Maximum milliseconds between two metadata snapshots if there are new records; 0 disables this limit.',
-    { min: 0, since: '3.4' },
+    { min: 0, firstRelease: '3.4' },
   ),
   int(
     'metadata.max.idle.interval.ms',
@@ -115,7 +118,7 @@ export const brokerClusterConfigs = [
     'Milliseconds between the no-op records that an idle controller writes to the metadata log; 0 disables them.',
     {
       min: 0,
-      since: '3.2',
+      firstRelease: '3.2',
     },
   ),
   long(
@@ -123,7 +126,7 @@ export const brokerClusterConfigs = [
     104_857_600,
     'Maximum size in bytes of the metadata log and its snapshots. When it is exceeded, old segments and snapshots are deleted.',
     {
-      since: '3.0',
+      firstRelease: '3.0',
     },
   ),
   long(
@@ -131,28 +134,28 @@ export const brokerClusterConfigs = [
     604_800_000,
     'Milliseconds after which old segments and snapshots of the metadata log are deleted.',
     {
-      since: '3.0',
+      firstRelease: '3.0',
     },
   ),
   int(
     'initial.broker.registration.timeout.ms',
     60_000,
     'Milliseconds that a starting broker waits for its registration with the controller. After this time, the broker exits.',
-    { since: '3.0' },
+    { firstRelease: '3.0' },
   ),
   int('broker.heartbeat.interval.ms', 2_000, 'Milliseconds between heartbeats to the controller.', {
-    since: '3.0',
+    firstRelease: '3.0',
   }),
   int(
     'broker.session.timeout.ms',
     9_000,
     'Milliseconds without a heartbeat after which a broker is fenced.',
-    { since: '3.0' },
+    { firstRelease: '3.0' },
   ),
   boolean(
     'controlled.shutdown.enable',
     true,
-    'Whether a broker transfers its leadership to other replicas before it stops.',
+    'Whether a broker transfers the leadership of its partitions to other replicas before it stops.',
   ),
   boolean(
     'auto.create.topics.enable',
@@ -181,14 +184,14 @@ export const brokerClusterConfigs = [
   boolean(
     'unclean.leader.election.enable',
     false,
-    'Default of the topic config of the same name.',
-    dynamic(),
+    'Default value for the topic config with the same name.',
+    clusterWide(),
   ),
   long(
     'unclean.leader.election.interval.ms',
     300_000,
     'Milliseconds between checks for partitions that need an unclean leader election.',
-    { min: 1, since: '3.8' },
+    { min: 1, firstRelease: '3.8' },
   ),
   int('replica.fetch.backoff.ms', 1_000, 'Milliseconds that a follower waits after a failed fetch.', {
     min: 0,
@@ -203,7 +206,7 @@ export const brokerClusterConfigs = [
   ),
   int('replica.fetch.response.max.bytes', 10 * MIB, 'Maximum bytes in a fetch response to a follower.', {
     min: 0,
-    since: '0.10.1',
+    firstRelease: '0.10.1',
   }),
   int(
     'replica.fetch.wait.max.ms',
@@ -227,16 +230,21 @@ export const brokerClusterConfigs = [
     null,
     'Class that selects the replica from which a consumer reads. If unset, consumers read from the leader.',
     {
-      since: '2.4',
+      firstRelease: '2.4',
     },
   ),
-  int('num.replica.fetchers', 1, 'Number of threads that fetch records from each leader broker.', dynamic()),
+  int(
+    'num.replica.fetchers',
+    1,
+    'Number of threads that fetch records from each leader broker.',
+    clusterWide(),
+  ),
   int(
     'num.replica.alter.log.dirs.threads',
     null,
     'Number of threads that move replicas between log directories.',
     {
-      since: '1.1',
+      firstRelease: '1.1',
     },
   ),
   int(
@@ -254,7 +262,7 @@ export const brokerClusterConfigs = [
     1,
     'Purge interval of the DeleteRecords purgatory, in number of requests.',
     {
-      since: '0.11',
+      firstRelease: '0.11',
     },
   ),
   className(
@@ -262,7 +270,7 @@ export const brokerClusterConfigs = [
     null,
     'Class with the policy that accepts or rejects new topics.',
     {
-      since: '0.10.2',
+      firstRelease: '0.10.2',
     },
   ),
   className(
@@ -270,25 +278,25 @@ export const brokerClusterConfigs = [
     null,
     'Class with the policy that accepts or rejects config changes.',
     {
-      since: '0.11',
+      firstRelease: '0.11',
     },
   ),
-  int('server.max.startup.time.ms', MAX_INT32, 'Maximum milliseconds until the broker has started.', {
+  int('server.max.startup.time.ms', MAX_INT32, 'Maximum milliseconds that the broker may take to start.', {
     min: 0,
-    since: '3.5',
+    firstRelease: '3.5',
   }),
   boolean('unstable.api.versions.enable', false, 'Whether the broker supports unstable request versions.', {
-    since: '3.7',
+    firstRelease: '3.7',
   }),
   boolean(
     'unstable.feature.versions.enable',
     false,
     'Whether the broker supports unstable feature versions.',
     {
-      since: '3.7',
+      firstRelease: '3.7',
     },
   ),
   boolean('remote.log.storage.system.enable', false, 'Whether tiered storage is enabled.', {
-    since: '3.6',
+    firstRelease: '3.6',
   }),
 ]

@@ -12,8 +12,8 @@ export const brokerConfigs = catalogueOf(
 )
 
 /**
- * Groups of configs with the same meaning, in order of precedence. The first config with a value applies.
- * DescribeConfigs lists them as synonyms.
+ * Groups of configs with the same meaning, in order of precedence. The first config in a group that has a value takes
+ * effect. DescribeConfigs lists them as synonyms.
  */
 const BROKER_SYNONYM_GROUPS: readonly (readonly string[])[] = [
   ['log.retention.ms', 'log.retention.minutes', 'log.retention.hours'],

@@ -11,13 +11,13 @@ import {
   string,
 } from './definition.ts'
 
-/** Broker configs of the coordinators for groups, transactions and share groups, and of delegation tokens. */
+/** Definitions of the broker configs for the group, transaction and share coordinators, and for delegation tokens. */
 
-function dynamic(options: DefinitionOptions = {}): DefinitionOptions {
-  return { update: 'cluster-wide', ...options }
+function clusterWide(options: DefinitionOptions = {}): DefinitionOptions {
+  return { updateMode: 'cluster-wide', ...options }
 }
 
-const CODEC_ID = { min: 0, max: 4 }
+const CODEC_ID_RANGE = { min: 0, max: 4 }
 
 /** The coordinator-related part of `brokerConfigs`. */
 export const brokerCoordinatorConfigs = [
@@ -25,48 +25,48 @@ export const brokerCoordinatorConfigs = [
     'group.initial.rebalance.delay.ms',
     3_000,
     'Milliseconds that the coordinator waits for more members before the first rebalance of an empty group.',
-    { since: '0.11' },
+    { firstRelease: '0.11' },
   ),
   int('group.max.session.timeout.ms', 1_800_000, 'Maximum session timeout of a member.'),
   int('group.min.session.timeout.ms', 6_000, 'Minimum session timeout of a member.'),
-  int('group.max.size', MAX_INT32, 'Maximum number of members of a group.', { min: 1, since: '2.2' }),
+  int('group.max.size', MAX_INT32, 'Maximum number of members of a group.', { min: 1, firstRelease: '2.2' }),
   list(
     'group.coordinator.rebalance.protocols',
     'classic,consumer,streams,share',
     'Group protocols that clients can use.',
-    { oneOf: ['classic', 'consumer', 'share', 'streams'], since: '3.7' },
+    { oneOf: ['classic', 'consumer', 'share', 'streams'], firstRelease: '3.7' },
   ),
   int('group.coordinator.threads', 4, 'Number of threads of the group coordinator.', {
     min: 1,
-    since: '3.7',
+    firstRelease: '3.7',
   }),
   int(
     'group.coordinator.append.linger.ms',
     5,
-    'Milliseconds that the group coordinator collects records before it writes them to the offsets topic.',
-    { min: -1, since: '4.0' },
+    'Milliseconds that the group coordinator waits for more records before it writes a batch to the offsets topic.',
+    { min: -1, firstRelease: '4.0' },
   ),
   list(
     'group.consumer.assignors',
     'uniform,range',
     'Assignors that groups with the consumer protocol can use. The first one is the default.',
-    { since: '3.7' },
+    { firstRelease: '3.7' },
   ),
   int(
     'group.consumer.heartbeat.interval.ms',
     5_000,
     'Default of the group config consumer.heartbeat.interval.ms.',
-    { min: 1, since: '3.7' },
+    { min: 1, firstRelease: '3.7' },
   ),
   int(
     'group.consumer.max.heartbeat.interval.ms',
     15_000,
     'Maximum heartbeat interval of the consumer protocol.',
-    { min: 1, since: '3.7' },
+    { min: 1, firstRelease: '3.7' },
   ),
   int('group.consumer.max.session.timeout.ms', 60_000, 'Maximum session timeout of the consumer protocol.', {
     min: 1,
-    since: '3.7',
+    firstRelease: '3.7',
   }),
   int(
     'group.consumer.max.size',
@@ -74,57 +74,62 @@ export const brokerCoordinatorConfigs = [
     'Maximum number of members of a group with the consumer protocol.',
     {
       min: 1,
-      since: '3.7',
+      firstRelease: '3.7',
     },
   ),
   string(
     'group.consumer.migration.policy',
     'bidirectional',
     'Whether a group can migrate between the classic and the consumer protocol, and in which direction.',
-    { oneOf: ['upgrade', 'downgrade', 'disabled', 'bidirectional'], since: '3.8' },
+    { oneOf: ['upgrade', 'downgrade', 'disabled', 'bidirectional'], firstRelease: '3.8' },
   ),
   int(
     'group.consumer.min.heartbeat.interval.ms',
     5_000,
     'Minimum heartbeat interval of the consumer protocol.',
-    { min: 1, since: '3.7' },
+    { min: 1, firstRelease: '3.7' },
   ),
   int('group.consumer.min.session.timeout.ms', 45_000, 'Minimum session timeout of the consumer protocol.', {
     min: 1,
-    since: '3.7',
+    firstRelease: '3.7',
   }),
   int(
     'group.consumer.regex.refresh.interval.ms',
     600_000,
     'Milliseconds after which the coordinator evaluates the regular expressions of subscriptions again.',
-    { min: 10_000, since: '4.1' },
+    { min: 10_000, firstRelease: '4.1' },
   ),
   int(
     'group.consumer.session.timeout.ms',
     45_000,
     'Default of the group config consumer.session.timeout.ms.',
-    { min: 1, since: '3.7' },
+    { min: 1, firstRelease: '3.7' },
   ),
-  int('group.share.delivery.count.limit', 5, 'Maximum number of deliveries of a record to a share group.', {
-    min: 2,
-    max: 10,
-    since: '4.0',
-  }),
+  int(
+    'group.share.delivery.count.limit',
+    5,
+    'Maximum number of delivery attempts for a record in a share group.',
+    {
+      min: 2,
+      max: 10,
+      firstRelease: '4.0',
+    },
+  ),
   int(
     'group.share.initialize.retry.interval.ms',
     30_000,
     'Milliseconds after which the group coordinator retries the initialization of a share partition if it got no response.',
-    { min: 1, since: '4.1' },
+    { min: 1, firstRelease: '4.1' },
   ),
   int(
     'group.share.heartbeat.interval.ms',
     5_000,
     'Default of the group config share.heartbeat.interval.ms.',
-    { min: 1, since: '4.0' },
+    { min: 1, firstRelease: '4.0' },
   ),
   int('group.share.max.heartbeat.interval.ms', 15_000, 'Maximum heartbeat interval of share groups.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   int(
     'group.share.max.record.lock.duration.ms',
@@ -133,16 +138,16 @@ export const brokerCoordinatorConfigs = [
     {
       min: 30_000,
       max: 3_600_000,
-      since: '4.0',
+      firstRelease: '4.0',
     },
   ),
   int('group.share.max.session.timeout.ms', 60_000, 'Maximum session timeout of share groups.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   int('group.share.min.heartbeat.interval.ms', 5_000, 'Minimum heartbeat interval of share groups.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   int(
     'group.share.min.record.lock.duration.ms',
@@ -151,25 +156,30 @@ export const brokerCoordinatorConfigs = [
     {
       min: 1_000,
       max: 30_000,
-      since: '4.0',
+      firstRelease: '4.0',
     },
   ),
   int('group.share.min.session.timeout.ms', 45_000, 'Minimum session timeout of share groups.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
-  list('group.share.assignors', 'simple', 'Assignors that share groups can use. Only simple is available.', {
-    oneOf: ['simple'],
-    since: '4.2',
-  }),
+  list(
+    'group.share.assignors',
+    'simple',
+    'Assignors that share groups can use. Only the "simple" assignor is available.',
+    {
+      oneOf: ['simple'],
+      firstRelease: '4.2',
+    },
+  ),
   int('group.share.max.share.sessions', 2_000, 'Maximum number of share sessions per broker.', {
     min: 1,
-    since: '4.1',
+    firstRelease: '4.1',
   }),
   int('group.share.max.size', 200, 'Maximum number of members of a share group.', {
     min: 1,
     max: 1_000,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   int(
     'group.share.partition.max.record.locks',
@@ -178,32 +188,32 @@ export const brokerCoordinatorConfigs = [
     {
       min: 100,
       max: 10_000,
-      since: '4.0',
+      firstRelease: '4.0',
     },
   ),
   int(
     'group.share.record.lock.duration.ms',
     30_000,
     'Default of the group config share.record.lock.duration.ms.',
-    { min: 1_000, max: 3_600_000, since: '4.0' },
+    { min: 1_000, max: 3_600_000, firstRelease: '4.0' },
   ),
   int('group.share.session.timeout.ms', 45_000, 'Default of the group config share.session.timeout.ms.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   int(
     'group.streams.heartbeat.interval.ms',
     5_000,
     'Default of the group config streams.heartbeat.interval.ms.',
-    { min: 1, since: '4.1' },
+    { min: 1, firstRelease: '4.1' },
   ),
   int('group.streams.num.standby.replicas', 0, 'Default of the group config streams.num.standby.replicas.', {
     min: 0,
-    since: '4.1',
+    firstRelease: '4.1',
   }),
   int('group.streams.session.timeout.ms', 45_000, 'Default of the group config streams.session.timeout.ms.', {
     min: 1,
-    since: '4.1',
+    firstRelease: '4.1',
   }),
   int(
     'offset.metadata.max.bytes',
@@ -233,7 +243,12 @@ export const brokerCoordinatorConfigs = [
       min: 1,
     },
   ),
-  int('offsets.topic.compression.codec', 0, 'ID of the compression codec of the offsets topic.', CODEC_ID),
+  int(
+    'offsets.topic.compression.codec',
+    0,
+    'ID of the compression codec of the offsets topic.',
+    CODEC_ID_RANGE,
+  ),
   int(
     'offsets.topic.num.partitions',
     50,
@@ -246,7 +261,7 @@ export const brokerCoordinatorConfigs = [
   int('offsets.topic.segment.bytes', 100 * MIB, 'Segment size of the offsets topic.', { min: 1 }),
   int('share.coordinator.state.topic.num.partitions', 50, 'Number of partitions of the share state topic.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   short(
     'share.coordinator.state.topic.replication.factor',
@@ -254,46 +269,46 @@ export const brokerCoordinatorConfigs = [
     'Replication factor of the share state topic.',
     {
       min: 1,
-      since: '4.0',
+      firstRelease: '4.0',
     },
   ),
   short('share.coordinator.state.topic.min.isr', 2, 'min.insync.replicas of the share state topic.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   int('share.coordinator.state.topic.segment.bytes', 100 * MIB, 'Segment size of the share state topic.', {
     min: 1,
-    since: '4.0',
+    firstRelease: '4.0',
   }),
   int(
     'share.coordinator.snapshot.update.records.per.snapshot',
     500,
-    'Number of updates of a share partition after which a snapshot of its state is stored.',
-    { min: 0, since: '4.0' },
+    'Number of state updates that the share coordinator writes for a share partition between two snapshots.',
+    { min: 0, firstRelease: '4.0' },
   ),
   int(
     'share.coordinator.write.timeout.ms',
     5_000,
     'Milliseconds that the share coordinator waits until an update is replicated.',
-    { min: 1, since: '4.0' },
+    { min: 1, firstRelease: '4.0' },
   ),
   int(
     'transaction.state.log.num.partitions',
     50,
-    'Number of partitions of the transaction topic. Cannot be changed after the topic was created.',
-    { min: 1, since: '0.11' },
+    'Number of partitions of the transaction state topic. Cannot be changed after the topic was created.',
+    { min: 1, firstRelease: '0.11' },
   ),
-  short('transaction.state.log.replication.factor', 3, 'Replication factor of the transaction topic.', {
+  short('transaction.state.log.replication.factor', 3, 'Replication factor of the transaction state topic.', {
     min: 1,
-    since: '0.11',
+    firstRelease: '0.11',
   }),
-  int('transaction.state.log.min.isr', 2, 'min.insync.replicas of the transaction topic.', {
+  int('transaction.state.log.min.isr', 2, 'min.insync.replicas of the transaction state topic.', {
     min: 1,
-    since: '0.11',
+    firstRelease: '0.11',
   }),
-  int('transaction.state.log.segment.bytes', 100 * MIB, 'Segment size of the transaction topic.', {
+  int('transaction.state.log.segment.bytes', 100 * MIB, 'Segment size of the transaction state topic.', {
     min: 1,
-    since: '0.11',
+    firstRelease: '0.11',
   }),
   int(
     'transaction.state.log.load.buffer.size',
@@ -301,7 +316,7 @@ export const brokerCoordinatorConfigs = [
     'Bytes that the transaction coordinator reads at a time when it loads transactions.',
     {
       min: 1,
-      since: '0.11',
+      firstRelease: '0.11',
     },
   ),
   int(
@@ -310,64 +325,64 @@ export const brokerCoordinatorConfigs = [
     'Maximum transaction timeout that a producer can request, in milliseconds.',
     {
       min: 1,
-      since: '0.11',
+      firstRelease: '0.11',
     },
   ),
   int(
     'transactional.id.expiration.ms',
     604_800_000,
     'Milliseconds after which an unused transactional ID expires.',
-    { min: 1, since: '0.11' },
+    { min: 1, firstRelease: '0.11' },
   ),
   int(
     'transaction.abort.timed.out.transaction.cleanup.interval.ms',
     10_000,
     'Milliseconds between checks for transactions that have timed out.',
-    { min: 1, since: '0.11' },
+    { min: 1, firstRelease: '0.11' },
   ),
   int(
     'transaction.remove.expired.transaction.cleanup.interval.ms',
     3_600_000,
     'Milliseconds between checks for expired transactional IDs.',
-    { min: 1, since: '0.11' },
+    { min: 1, firstRelease: '0.11' },
   ),
   boolean(
     'transaction.partition.verification.enable',
     true,
     'Whether the leader of a partition verifies with the transaction coordinator that the partition belongs to the transaction, before it appends the first batch.',
-    dynamic({ since: '3.6' }),
+    clusterWide({ firstRelease: '3.6' }),
   ),
   int(
     'add.partitions.to.txn.retry.backoff.ms',
     20,
     'Maximum backoff in milliseconds before a broker retries adding a partition to a transaction. It retries while the previous transaction is still completing.',
-    { min: 1, since: '4.0' },
+    { min: 1, firstRelease: '4.0' },
   ),
   int(
     'add.partitions.to.txn.retry.backoff.max.ms',
     100,
     'Total milliseconds that a broker keeps retrying to add a partition to a transaction. After that, the client must retry.',
-    { min: 0, since: '4.0' },
+    { min: 0, firstRelease: '4.0' },
   ),
   boolean('transaction.two.phase.commit.enable', false, 'Whether producers can use two-phase commit.', {
-    since: '4.1',
+    firstRelease: '4.1',
   }),
   password(
     'delegation.token.secret.key',
     null,
-    'Secret key that signs delegation tokens. All nodes have the same key. Without a key, delegation tokens are disabled.',
-    { since: '2.8' },
+    'Secret key that signs delegation tokens. All nodes must have the same key. Without a key, delegation tokens are disabled.',
+    { firstRelease: '2.8' },
   ),
   long(
     'delegation.token.expiry.time.ms',
     86_400_000,
     'Milliseconds after which a delegation token expires if it is not renewed.',
-    { min: 1, since: '1.1' },
+    { min: 1, firstRelease: '1.1' },
   ),
   long(
     'delegation.token.max.lifetime.ms',
     604_800_000,
     'Maximum lifetime of a delegation token in milliseconds.',
-    { min: 1, since: '1.1' },
+    { min: 1, firstRelease: '1.1' },
   ),
 ]

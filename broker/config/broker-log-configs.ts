@@ -11,19 +11,19 @@ import {
   string,
 } from './definition.ts'
 
-/** Broker configs of logs: defaults of topic configs, retention, flushing and compaction. */
+/** Definitions of the broker configs for partition logs: topic config defaults, retention, flushing and compaction. */
 
-function dynamic(options: DefinitionOptions = {}): DefinitionOptions {
-  return { update: 'cluster-wide', ...options }
+function clusterWide(options: DefinitionOptions = {}): DefinitionOptions {
+  return { updateMode: 'cluster-wide', ...options }
 }
 
-const GZIP_LEVEL = {
+const GZIP_LEVEL_RULE = {
   validValues: '-1, or 1 to 9',
   findProblem: (value: string) =>
     /^(-1|[1-9])$/.test(value.trim()) ? null : 'it must be -1 (default) or 1 to 9',
 }
 
-const NOT_ZERO_RETENTION = {
+const NON_ZERO_RETENTION_RULE = {
   validValues: '-1, or at least 1',
   findProblem: (value: string) =>
     Number(value) === -1 || Number(value) >= 1 ? null : 'it must be -1 or at least 1',
@@ -31,92 +31,100 @@ const NOT_ZERO_RETENTION = {
 
 /** The log-related part of `brokerConfigs`. */
 export const brokerLogConfigs = [
-  string('log.dir', '/tmp/kafka-logs', 'Directory of the logs. Only used if log.dirs is not set.'),
-  string('log.dirs', null, 'Directories of the logs, separated by commas. If unset, log.dir is used.'),
+  string(
+    'log.dir',
+    '/tmp/kafka-logs',
+    'Directory that stores the partition logs. Only used if log.dirs is not set.',
+  ),
+  string(
+    'log.dirs',
+    null,
+    'Directories that store the partition logs, separated by commas. If unset, log.dir is used.',
+  ),
   long(
     'log.dir.failure.timeout.ms',
     30_000,
-    'Milliseconds that a broker tries to report a failed log directory to the controller. After this time, the broker shuts down.',
-    { min: 1, since: '3.7' },
+    'Milliseconds for which a broker tries to report a failed log directory to the controller. After this time, the broker shuts down.',
+    { min: 1, firstRelease: '3.7' },
   ),
   list(
     'log.cleanup.policy',
     'delete',
     'Default of the topic config cleanup.policy.',
-    dynamic({ oneOf: ['compact', 'delete'], canBeEmpty: true }),
+    clusterWide({ oneOf: ['compact', 'delete'], canBeEmpty: true }),
   ),
   boolean(
     'log.cleaner.enable',
     true,
     'Whether the log cleaner runs. Without it, compacted topics are not compacted.',
-    { since: '0.8.1' },
+    { firstRelease: '0.8.1' },
   ),
   long(
     'log.cleaner.backoff.ms',
     15_000,
-    'Milliseconds between checks of the cleaner when no log needs compaction.',
-    dynamic({ min: 0 }),
+    'Milliseconds that the log cleaner sleeps when no log needs compaction.',
+    clusterWide({ min: 0 }),
   ),
   long(
     'log.cleaner.dedupe.buffer.size',
     134_217_728,
     'Total memory in bytes that the cleaner threads use to find records with the same key.',
-    dynamic(),
+    clusterWide(),
   ),
   long(
     'log.cleaner.delete.retention.ms',
     86_400_000,
     'Default of the topic config delete.retention.ms.',
-    dynamic({ min: 0 }),
+    clusterWide({ min: 0 }),
   ),
   int(
     'log.cleaner.io.buffer.size',
     524_288,
     'Total memory in bytes that the cleaner threads use for reading and writing.',
-    dynamic({ min: 0 }),
+    clusterWide({ min: 0 }),
   ),
   double(
     'log.cleaner.io.buffer.load.factor',
     0.9,
     'Maximum fraction of log.cleaner.dedupe.buffer.size that can be used. With a higher value, the cleaner compacts more records in one pass, but is slower.',
-    dynamic(),
+    clusterWide(),
   ),
   double(
     'log.cleaner.io.max.bytes.per.second',
     1.7976931348623157e308,
     'Maximum bytes that the cleaner reads and writes per second.',
-    dynamic(),
+    clusterWide(),
   ),
   long(
     'log.cleaner.max.compaction.lag.ms',
     MAX_LONG,
     'Default of the topic config max.compaction.lag.ms.',
-    dynamic({ min: 1, since: '2.3' }),
+    clusterWide({ min: 1, firstRelease: '2.3' }),
   ),
   double(
     'log.cleaner.min.cleanable.ratio',
     0.5,
     'Default of the topic config min.cleanable.dirty.ratio.',
-    dynamic({ min: 0, max: 1 }),
+    clusterWide({ min: 0, max: 1 }),
   ),
   long(
     'log.cleaner.min.compaction.lag.ms',
     0,
     'Default of the topic config min.compaction.lag.ms.',
-    dynamic({ min: 0, since: '0.10.1' }),
+    clusterWide({ min: 0, firstRelease: '0.10.1' }),
   ),
-  int('log.cleaner.threads', 1, 'Number of cleaner threads.', dynamic({ min: 0 })),
+  int('log.cleaner.threads', 1, 'Number of cleaner threads.', clusterWide({ min: 0 })),
   long(
     'log.flush.interval.messages',
     MAX_LONG,
     'Default of the topic config flush.messages.',
-    dynamic({ min: 1 }),
+    clusterWide({ min: 1 }),
   ),
   long(
     'log.flush.interval.ms',
     null,
     'Default of the topic config flush.ms. If unset, log.flush.scheduler.interval.ms is used.',
-    dynamic(),
+    clusterWide(),
   ),
   int(
     'log.flush.offset.checkpoint.interval.ms',
@@ -133,58 +141,58 @@ export const brokerLogConfigs = [
     'log.flush.start.offset.checkpoint.interval.ms',
     60_000,
     'Milliseconds between writes of the log start offsets to their checkpoint file.',
-    { min: 0, since: '0.11' },
+    { min: 0, firstRelease: '0.11' },
   ),
   int(
     'log.index.interval.bytes',
     4096,
     'Default of the topic config index.interval.bytes.',
-    dynamic({ min: 0 }),
+    clusterWide({ min: 0 }),
   ),
   int(
     'log.index.size.max.bytes',
     10_485_760,
     'Default of the topic config segment.index.bytes.',
-    dynamic({ min: 4 }),
+    clusterWide({ min: 4 }),
   ),
   long(
     'log.initial.task.delay.ms',
     30_000,
-    'Milliseconds between the start of the broker and the first periodic tasks on logs.',
-    { min: 0, since: '3.8' },
+    'Milliseconds after broker startup before the periodic log maintenance tasks first run.',
+    { min: 0, firstRelease: '3.8' },
   ),
   long(
     'log.local.retention.bytes',
     -2,
     'Default of the topic config local.retention.bytes.',
-    dynamic({ min: -2, since: '3.6' }),
+    clusterWide({ min: -2, firstRelease: '3.6' }),
   ),
   long(
     'log.local.retention.ms',
     -2,
     'Default of the topic config local.retention.ms.',
-    dynamic({ min: -2, since: '3.6' }),
+    clusterWide({ min: -2, firstRelease: '3.6' }),
   ),
   long(
     'log.message.timestamp.after.max.ms',
     3_600_000,
     'Default of the topic config message.timestamp.after.max.ms.',
-    dynamic({ min: 0, since: '3.6' }),
+    clusterWide({ min: 0, firstRelease: '3.6' }),
   ),
   long(
     'log.message.timestamp.before.max.ms',
     MAX_LONG,
     'Default of the topic config message.timestamp.before.max.ms.',
-    dynamic({ min: 0, since: '3.6' }),
+    clusterWide({ min: 0, firstRelease: '3.6' }),
   ),
   string(
     'log.message.timestamp.type',
     'CreateTime',
     'Default of the topic config message.timestamp.type.',
-    dynamic({ oneOf: ['CreateTime', 'LogAppendTime'], since: '0.10' }),
+    clusterWide({ oneOf: ['CreateTime', 'LogAppendTime'], firstRelease: '0.10' }),
   ),
-  boolean('log.preallocate', false, 'Default of the topic config preallocate.', dynamic()),
-  long('log.retention.bytes', -1, 'Default of the topic config retention.bytes.', dynamic()),
+  boolean('log.preallocate', false, 'Default of the topic config preallocate.', clusterWide()),
+  long('log.retention.bytes', -1, 'Default of the topic config retention.bytes.', clusterWide()),
   long(
     'log.retention.check.interval.ms',
     300_000,
@@ -194,18 +202,18 @@ export const brokerLogConfigs = [
   int(
     'log.retention.hours',
     168,
-    'Hours that records are kept. Only used if log.retention.minutes and log.retention.ms are not set.',
+    'Retention time of records in hours. Only used if log.retention.minutes and log.retention.ms are not set.',
   ),
   int(
     'log.retention.minutes',
     null,
-    'Minutes that records are kept. Only used if log.retention.ms is not set.',
+    'Retention time of records in minutes. Only used if log.retention.ms is not set.',
   ),
   long(
     'log.retention.ms',
     null,
     'Default of the topic config retention.ms; -1 means no limit.',
-    dynamic({ rule: NOT_ZERO_RETENTION }),
+    clusterWide({ rule: NON_ZERO_RETENTION_RULE }),
   ),
   int(
     'log.roll.hours',
@@ -221,62 +229,67 @@ export const brokerLogConfigs = [
     'Maximum random jitter that is subtracted from log.roll.hours, in hours. Only used if log.roll.jitter.ms is not set.',
     { min: 0 },
   ),
-  long('log.roll.jitter.ms', null, 'Default of the topic config segment.jitter.ms.', dynamic()),
-  long('log.roll.ms', null, 'Default of the topic config segment.ms.', dynamic()),
+  long('log.roll.jitter.ms', null, 'Default of the topic config segment.jitter.ms.', clusterWide()),
+  long('log.roll.ms', null, 'Default of the topic config segment.ms.', clusterWide()),
   int(
     'log.segment.bytes',
     1_073_741_824,
     'Default of the topic config segment.bytes.',
-    dynamic({ min: MIB, max: MAX_INT32 }),
+    clusterWide({ min: MIB, max: MAX_INT32 }),
   ),
   long(
     'log.segment.delete.delay.ms',
     60_000,
     'Default of the topic config file.delete.delay.ms.',
-    dynamic({ min: 0 }),
+    clusterWide({ min: 0 }),
   ),
-  int('message.max.bytes', 1_048_588, 'Default of the topic config max.message.bytes.', dynamic({ min: 0 })),
-  int('min.insync.replicas', 1, 'Default of the topic config min.insync.replicas.', dynamic({ min: 1 })),
+  int(
+    'message.max.bytes',
+    1_048_588,
+    'Default of the topic config max.message.bytes.',
+    clusterWide({ min: 0 }),
+  ),
+  int('min.insync.replicas', 1, 'Default of the topic config min.insync.replicas.', clusterWide({ min: 1 })),
   string(
     'compression.type',
     'producer',
     'Default of the topic config compression.type.',
-    dynamic({ oneOf: ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer'] }),
+    clusterWide({ oneOf: ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer'] }),
   ),
   int(
     'compression.gzip.level',
     -1,
-    'Default of the topic config of the same name.',
-    dynamic({ rule: GZIP_LEVEL, since: '3.8' }),
+    'Default value for the topic config with the same name.',
+    clusterWide({ rule: GZIP_LEVEL_RULE, firstRelease: '3.8' }),
   ),
   int(
     'compression.lz4.level',
     9,
-    'Default of the topic config of the same name.',
-    dynamic({ min: 1, max: 17, since: '3.8' }),
+    'Default value for the topic config with the same name.',
+    clusterWide({ min: 1, max: 17, firstRelease: '3.8' }),
   ),
   int(
     'compression.zstd.level',
     3,
-    'Default of the topic config of the same name.',
-    dynamic({ min: -131072, max: 22, since: '3.8' }),
+    'Default value for the topic config with the same name.',
+    clusterWide({ min: -131072, max: 22, firstRelease: '3.8' }),
   ),
   int(
     'num.recovery.threads.per.data.dir',
     2,
     'Number of threads that recover logs at startup.',
-    dynamic({ min: 1 }),
+    clusterWide({ min: 1 }),
   ),
   int(
     'producer.id.expiration.ms',
     86_400_000,
-    'Milliseconds without a new batch after which the broker removes the state of a producer.',
-    dynamic({ min: 1, since: '3.4' }),
+    'Milliseconds after the last write of a producer until the broker removes the state of that producer.',
+    clusterWide({ min: 1, firstRelease: '3.4' }),
   ),
   int(
     'producer.id.expiration.check.interval.ms',
     600_000,
     'Milliseconds between checks for expired producer ids.',
-    { min: 1, since: '3.4' },
+    { min: 1, firstRelease: '3.4' },
   ),
 ]

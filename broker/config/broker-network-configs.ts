@@ -13,14 +13,14 @@ import {
   string,
 } from './definition.ts'
 
-/** Broker configs of listeners, connections, requests, security and metrics. */
+/** Definitions of the broker configs for listeners, connections, requests, security and metrics. */
 
 function clusterWide(options: DefinitionOptions = {}): DefinitionOptions {
-  return { update: 'cluster-wide', ...options }
+  return { updateMode: 'cluster-wide', ...options }
 }
 
 function perBroker(options: DefinitionOptions = {}): DefinitionOptions {
-  return { update: 'per-broker', ...options }
+  return { updateMode: 'per-broker', ...options }
 }
 
 const STORE_TYPES = ['JKS', 'PKCS12', 'PEM']
@@ -30,7 +30,7 @@ export const brokerNetworkConfigs = [
   string(
     'advertised.listeners',
     null,
-    'Addresses that the broker advertises to clients, as a list of NAME://host:port. If unset, the addresses in listeners are used.',
+    'Addresses that the broker advertises to clients, as a list of NAME://host:port. If unset, the addresses in the "listeners" config are used.',
   ),
   list(
     'listeners',
@@ -42,10 +42,10 @@ export const brokerNetworkConfigs = [
     'listener.security.protocol.map',
     'PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL',
     'Security protocol of each listener name.',
-    perBroker({ since: '0.10.2' }),
+    perBroker({ firstRelease: '0.10.2' }),
   ),
   string('inter.broker.listener.name', null, 'Name of the listener for connections between brokers.', {
-    since: '0.10.2',
+    firstRelease: '0.10.2',
   }),
   string(
     'security.inter.broker.protocol',
@@ -53,15 +53,17 @@ export const brokerNetworkConfigs = [
     'Security protocol for connections between brokers. Only used if inter.broker.listener.name is not set.',
     {
       oneOf: ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'],
-      since: '0.9',
+      firstRelease: '0.9',
     },
   ),
-  string('controller.listener.names', null, 'Names of the listeners of the controller.', { since: '3.0' }),
+  string('controller.listener.names', null, 'Names of the listeners that the controller uses.', {
+    firstRelease: '3.0',
+  }),
   string(
     'control.plane.listener.name',
     null,
     'Name of the listener for connections between the controller and brokers.',
-    { since: '2.2' },
+    { firstRelease: '2.2' },
   ),
   int(
     'socket.request.max.bytes',
@@ -87,7 +89,7 @@ export const brokerNetworkConfigs = [
     'Maximum number of pending connections that the broker has not accepted yet.',
     {
       min: 1,
-      since: '3.2',
+      firstRelease: '3.2',
     },
   ),
   long('connections.max.idle.ms', 600_000, 'Milliseconds after which an idle connection is closed.'),
@@ -96,20 +98,20 @@ export const brokerNetworkConfigs = [
     0,
     'Milliseconds after which a SASL client must authenticate again; 0 means no limit.',
     {
-      since: '2.2',
+      firstRelease: '2.2',
     },
   ),
   int(
     'connection.failed.authentication.delay.ms',
     100,
     'Milliseconds before a connection is closed after failed authentication.',
-    { min: 0, since: '2.1' },
+    { min: 0, firstRelease: '2.1' },
   ),
   int(
     'max.connections',
     MAX_INT32,
     'Maximum number of connections of the broker.',
-    clusterWide({ min: 0, since: '2.4' }),
+    clusterWide({ min: 0, firstRelease: '2.4' }),
   ),
   int(
     'max.connections.per.ip',
@@ -135,16 +137,16 @@ export const brokerNetworkConfigs = [
     'max.connection.creation.rate',
     MAX_INT32,
     'Maximum number of new connections per second.',
-    clusterWide({ min: 0, since: '2.7' }),
+    clusterWide({ min: 0, firstRelease: '2.7' }),
   ),
   int(
     'queued.max.requests',
     500,
-    'Maximum number of queued requests. When it is reached, the network threads stop reading requests.',
+    'Maximum number of queued requests. When this limit is reached, the network threads stop reading requests.',
     { min: 1 },
   ),
   long('queued.max.request.bytes', -1, 'Maximum total size of queued requests in bytes; -1 means no limit.', {
-    since: '1.0',
+    firstRelease: '1.0',
   }),
   int(
     'num.network.threads',
@@ -159,10 +161,13 @@ export const brokerNetworkConfigs = [
     30_000,
     'Milliseconds that a broker waits for the response to a request that it has sent.',
   ),
-  int('fetch.max.bytes', 55 * MIB, 'Maximum size of a fetch response in bytes.', { min: 1024, since: '2.5' }),
+  int('fetch.max.bytes', 55 * MIB, 'Maximum size of a fetch response in bytes.', {
+    min: 1024,
+    firstRelease: '2.5',
+  }),
   int('max.incremental.fetch.session.cache.slots', 1_000, 'Maximum number of incremental fetch sessions.', {
     min: 0,
-    since: '1.1',
+    firstRelease: '1.1',
   }),
   int(
     'max.request.partition.size.limit',
@@ -170,143 +175,169 @@ export const brokerNetworkConfigs = [
     'Maximum number of partitions in a response to DescribeTopicPartitions.',
     {
       min: 1,
-      since: '3.8',
+      firstRelease: '3.8',
     },
   ),
   className(
     'authorizer.class.name',
     '',
-    'Class that authorizes principals. If empty, all operations are allowed.',
-    { since: '0.9' },
+    'Class of the authorizer, which checks the ACLs. If empty, all operations are allowed.',
+    { firstRelease: '0.9' },
   ),
   className(
     'principal.builder.class',
     'org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder',
     'Class that creates the principal of a connection.',
-    perBroker({ since: '0.9' }),
+    perBroker({ firstRelease: '0.9' }),
   ),
-  string('super.users', '', 'Principals with all permissions, separated by semicolons.', { since: '0.9' }),
+  string('super.users', '', 'Principals with all permissions, separated by semicolons.', {
+    firstRelease: '0.9',
+  }),
   boolean(
     'allow.everyone.if.no.acl.found',
     false,
     'Whether all principals can access resources that have no ACLs.',
     {
-      since: '0.9',
+      firstRelease: '0.9',
     },
   ),
   boolean(
     'audit.log.enable',
     false,
     'Whether brokers write the decisions of the authorizer to the topic _audit_log. Only Loupe has this config.',
-    { since: '0.9' },
+    { firstRelease: '0.9' },
   ),
   string('early.start.listeners', null, 'Listeners that accept connections before the broker is ready.', {
-    since: '3.3',
+    firstRelease: '3.3',
   }),
   list(
     'sasl.enabled.mechanisms',
     'GSSAPI',
     'Enabled SASL mechanisms for clients.',
-    perBroker({ since: '0.10' }),
+    perBroker({ firstRelease: '0.10' }),
   ),
   string(
     'sasl.mechanism.inter.broker.protocol',
     'GSSAPI',
     'SASL mechanism for connections between brokers.',
-    perBroker({ since: '0.10' }),
+    perBroker({ firstRelease: '0.10' }),
   ),
   string(
     'sasl.mechanism.controller.protocol',
     'GSSAPI',
     'SASL mechanism for connections to the controller.',
     {
-      since: '3.0',
+      firstRelease: '3.0',
     },
   ),
   password(
     'sasl.jaas.config',
     null,
     'JAAS login module of a SASL listener, with its options.',
-    perBroker({ since: '1.1' }),
+    perBroker({ firstRelease: '1.1' }),
   ),
   int('sasl.server.max.receive.size', 524_288, 'Maximum size of a SASL message before authentication.', {
-    since: '3.4',
+    firstRelease: '3.4',
   }),
   className(
     'sasl.server.callback.handler.class',
     null,
     'Class that handles the SASL callbacks of a listener.',
     {
-      since: '2.0',
+      firstRelease: '2.0',
     },
   ),
   string(
     'sasl.oauthbearer.jwks.endpoint.url',
     null,
-    'URL of the JSON Web Key Set with which the broker checks OAuth tokens; it can be a file URL.',
-    { since: '3.1' },
+    'URL of the JSON Web Key Set that the broker uses to verify OAuth tokens. A file URL is allowed.',
+    { firstRelease: '3.1' },
   ),
-  list('sasl.oauthbearer.expected.audience', null, 'Accepted audiences of OAuth tokens.', { since: '3.1' }),
-  string('sasl.oauthbearer.expected.issuer', null, 'Expected issuer of OAuth tokens.', { since: '3.1' }),
+  list('sasl.oauthbearer.expected.audience', null, 'Accepted audiences of OAuth tokens.', {
+    firstRelease: '3.1',
+  }),
+  string('sasl.oauthbearer.expected.issuer', null, 'Expected issuer of OAuth tokens.', {
+    firstRelease: '3.1',
+  }),
   string('sasl.oauthbearer.sub.claim.name', 'sub', 'OAuth token claim that contains the user name.', {
-    since: '3.1',
+    firstRelease: '3.1',
   }),
   string(
     'ssl.client.auth',
     'none',
     'Whether TLS clients must authenticate with a certificate.',
-    perBroker({ oneOf: ['required', 'requested', 'none'], since: '0.9' }),
+    perBroker({ oneOf: ['required', 'requested', 'none'], firstRelease: '0.9' }),
   ),
   list(
     'ssl.cipher.suites',
     '',
     'Enabled TLS cipher suites. If empty, all suites of the runtime are enabled.',
-    perBroker({ since: '0.9' }),
+    perBroker({ firstRelease: '0.9' }),
   ),
-  list('ssl.enabled.protocols', 'TLSv1.2,TLSv1.3', 'Enabled TLS versions.', perBroker({ since: '0.9' })),
-  string('ssl.protocol', 'TLSv1.3', 'Preferred TLS version.', perBroker({ since: '0.9' })),
+  list(
+    'ssl.enabled.protocols',
+    'TLSv1.2,TLSv1.3',
+    'Enabled TLS versions.',
+    perBroker({ firstRelease: '0.9' }),
+  ),
+  string('ssl.protocol', 'TLSv1.3', 'Preferred TLS version.', perBroker({ firstRelease: '0.9' })),
   string(
     'ssl.endpoint.identification.algorithm',
     'https',
     'Algorithm that verifies the host name in the certificate of a server. If empty, the host name is not verified.',
-    perBroker({ since: '0.9' }),
+    perBroker({ firstRelease: '0.9' }),
   ),
-  password('ssl.key.password', null, 'Password of the private key.', perBroker({ since: '0.9' })),
+  password('ssl.key.password', null, 'Password of the private key.', perBroker({ firstRelease: '0.9' })),
   string(
     'ssl.keystore.location',
     null,
     'File with the private key and the certificate.',
-    perBroker({ since: '0.9' }),
+    perBroker({ firstRelease: '0.9' }),
   ),
-  password('ssl.keystore.password', null, 'Password of the key store.', perBroker({ since: '0.9' })),
+  password('ssl.keystore.password', null, 'Password of the key store.', perBroker({ firstRelease: '0.9' })),
   string(
     'ssl.keystore.type',
     'JKS',
     'Format of the key store.',
-    perBroker({ oneOf: STORE_TYPES, since: '0.9' }),
+    perBroker({ oneOf: STORE_TYPES, firstRelease: '0.9' }),
   ),
-  password('ssl.keystore.key', null, 'Private key in PEM form.', perBroker({ since: '2.7' })),
-  password('ssl.keystore.certificate.chain', null, 'Certificates in PEM form.', perBroker({ since: '2.7' })),
-  string('ssl.truststore.location', null, 'File with the trusted certificates.', perBroker({ since: '0.9' })),
-  password('ssl.truststore.password', null, 'Password of the trust store.', perBroker({ since: '0.9' })),
+  password('ssl.keystore.key', null, 'Private key in PEM format.', perBroker({ firstRelease: '2.7' })),
+  password(
+    'ssl.keystore.certificate.chain',
+    null,
+    'Certificate chain in PEM format.',
+    perBroker({ firstRelease: '2.7' }),
+  ),
+  string(
+    'ssl.truststore.location',
+    null,
+    'File with the trusted certificates.',
+    perBroker({ firstRelease: '0.9' }),
+  ),
+  password(
+    'ssl.truststore.password',
+    null,
+    'Password of the trust store.',
+    perBroker({ firstRelease: '0.9' }),
+  ),
   string(
     'ssl.truststore.type',
     'JKS',
     'Format of the trust store.',
-    perBroker({ oneOf: STORE_TYPES, since: '0.9' }),
+    perBroker({ oneOf: STORE_TYPES, firstRelease: '0.9' }),
   ),
   password(
     'ssl.truststore.certificates',
     null,
-    'Trusted certificates in PEM form.',
-    perBroker({ since: '2.7' }),
+    'Trusted certificates in PEM format.',
+    perBroker({ firstRelease: '2.7' }),
   ),
   string(
     'ssl.principal.mapping.rules',
     'DEFAULT',
-    'Rules that map the name in a certificate to a principal.',
+    'Rules that map the distinguished name in a client certificate to a principal.',
     {
-      since: '2.2',
+      firstRelease: '2.2',
     },
   ),
   list(
@@ -316,13 +347,13 @@ export const brokerNetworkConfigs = [
     clusterWide(),
   ),
   int('metrics.num.samples', 2, 'Number of samples per metric.', { min: 1 }),
-  long('metrics.sample.window.ms', 30_000, 'Length of one sample in milliseconds.', { min: 1 }),
-  string('metrics.recording.level', 'INFO', 'Minimum level of recorded metrics.', { since: '0.10.2' }),
+  long('metrics.sample.window.ms', 30_000, 'Length of one metrics sample in milliseconds.', { min: 1 }),
+  string('metrics.recording.level', 'INFO', 'Minimum level of recorded metrics.', { firstRelease: '0.10.2' }),
   long(
     'telemetry.max.bytes',
     MIB,
     'Maximum size in bytes of the metrics that a client pushes in one request.',
-    { min: 1, since: '3.7' },
+    { min: 1, firstRelease: '3.7' },
   ),
   int('quota.window.num', 11, 'Number of samples for client quotas.', { min: 1 }),
   int('quota.window.size.seconds', 1, 'Length of one sample for client quotas, in seconds.', { min: 1 }),
@@ -337,11 +368,11 @@ export const brokerNetworkConfigs = [
   ),
   int('controller.quota.window.num', 11, 'Number of samples for controller quotas.', {
     min: 1,
-    since: '2.7',
+    firstRelease: '2.7',
   }),
   int('controller.quota.window.size.seconds', 1, 'Length of one sample for controller quotas, in seconds.', {
     min: 1,
-    since: '2.7',
+    firstRelease: '2.7',
   }),
   long(
     'leader.replication.throttled.rate',
@@ -359,6 +390,6 @@ export const brokerNetworkConfigs = [
     'replica.alter.log.dirs.io.max.bytes.per.second',
     MAX_LONG,
     'Maximum bytes per second that a broker copies when it moves replicas between its log directories.',
-    clusterWide({ min: 0, since: '1.1' }),
+    clusterWide({ min: 0, firstRelease: '1.1' }),
   ),
 ]

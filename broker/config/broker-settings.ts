@@ -1,9 +1,9 @@
 import { unreachable } from '../base/assert.ts'
 import { MINUTE_MS } from '../base/units.ts'
-import { isTrue, listItems, numericValue } from './definition.ts'
+import { isTrue, listItems, parseNumericValue } from './definition.ts'
 import { type BrokerConfigSources, resolveBrokerConfig } from './resolve.ts'
 
-/** The typed configs of a broker. Contains only configs that have an effect in this cluster. */
+/** The parsed configs of a broker. Contains only the configs that Loupe's broker implements. */
 export interface BrokerConfigs {
   readonly autoCreateTopics: boolean
   readonly isDeleteTopicEnabled: boolean
@@ -12,9 +12,9 @@ export interface BrokerConfigs {
   readonly brokerHeartbeatIntervalMs: number
   readonly brokerSessionTimeoutMs: number
   readonly quorumElectionTimeoutMs: number
-  /** metadata.log.max.record.bytes.between.snapshots */
+  /** The value of `metadata.log.max.record.bytes.between.snapshots`. */
   readonly maxMetadataBytesBetweenSnapshots: number
-  /** metadata.log.max.snapshot.interval.ms; 0 disables this limit. */
+  /** The value of `metadata.log.max.snapshot.interval.ms`; 0 disables this limit. */
   readonly maxMetadataSnapshotIntervalMs: number
   readonly quorumFetchTimeoutMs: number
   readonly isControlledShutdownEnabled: boolean
@@ -45,7 +45,7 @@ export interface BrokerConfigs {
   readonly leaderThrottledRate: number
   readonly followerThrottledRate: number
   readonly alterLogDirsRate: number
-  /** The window for client quotas. */
+  /** The sliding window over which rates are measured for client quotas. */
   readonly quotaWindow: { readonly sampleCount: number; readonly sampleMs: number }
   readonly replicationQuotaSampleCount: number
   readonly replicationQuotaSampleMs: number
@@ -78,7 +78,7 @@ export interface BrokerTransactionSettings {
   readonly retryBackoffMaxMs: number
 }
 
-/** Settings of the logs. `LogManagerSettings` in `broker/log` describes the fields. */
+/** Settings of the partition logs. `LogManagerSettings` in `broker/log` describes the fields. */
 export interface BrokerLogSettings {
   readonly retentionCheckIntervalMs: number
   readonly checkpointIntervalMs: number
@@ -130,7 +130,7 @@ export interface ShareGroupLimits {
   readonly initializeRetryMs: number
 }
 
-/** Values of group.consumer.migration.policy. */
+/** The allowed values of `group.consumer.migration.policy`. */
 export type MigrationPolicy = 'bidirectional' | 'upgrade' | 'downgrade' | 'disabled'
 
 /** The rack-aware replica selector of Kafka. Without it, consumers always fetch from the leader. */
@@ -138,107 +138,107 @@ export const RACK_AWARE_SELECTOR = 'org.apache.kafka.common.replica.RackAwareRep
 
 /** Converts the configs of a broker to typed values. The values were validated when they were set. */
 export function brokerConfigsFrom(sources: BrokerConfigSources): BrokerConfigs {
-  const text = (name: string) =>
+  const readString = (name: string) =>
     resolveBrokerConfig(name, sources) ?? unreachable('the broker config has a default', { name })
-  const number = (name: string) => numericValue(text(name))
-  const flag = (name: string) => isTrue(text(name))
+  const readNumber = (name: string) => parseNumericValue(readString(name))
+  const readBoolean = (name: string) => isTrue(readString(name))
   return {
-    autoCreateTopics: flag('auto.create.topics.enable'),
-    isDeleteTopicEnabled: flag('delete.topic.enable'),
-    numPartitions: number('num.partitions'),
-    defaultReplicationFactor: number('default.replication.factor'),
-    brokerHeartbeatIntervalMs: number('broker.heartbeat.interval.ms'),
-    brokerSessionTimeoutMs: number('broker.session.timeout.ms'),
-    quorumElectionTimeoutMs: number('controller.quorum.election.timeout.ms'),
-    maxMetadataBytesBetweenSnapshots: number('metadata.log.max.record.bytes.between.snapshots'),
-    maxMetadataSnapshotIntervalMs: number('metadata.log.max.snapshot.interval.ms'),
-    quorumFetchTimeoutMs: number('controller.quorum.fetch.timeout.ms'),
-    isControlledShutdownEnabled: flag('controlled.shutdown.enable'),
-    isAutoLeaderRebalanceEnabled: flag('auto.leader.rebalance.enable'),
-    leaderImbalanceCheckIntervalMs: number('leader.imbalance.check.interval.seconds') * 1000,
-    socketRequestMaxBytes: number('socket.request.max.bytes'),
-    connectionsMaxIdleMs: number('connections.max.idle.ms'),
-    maxConnections: number('max.connections'),
-    maxConnectionsPerSecond: number('max.connection.creation.rate'),
-    maxConnectionsPerIp: number('max.connections.per.ip'),
+    autoCreateTopics: readBoolean('auto.create.topics.enable'),
+    isDeleteTopicEnabled: readBoolean('delete.topic.enable'),
+    numPartitions: readNumber('num.partitions'),
+    defaultReplicationFactor: readNumber('default.replication.factor'),
+    brokerHeartbeatIntervalMs: readNumber('broker.heartbeat.interval.ms'),
+    brokerSessionTimeoutMs: readNumber('broker.session.timeout.ms'),
+    quorumElectionTimeoutMs: readNumber('controller.quorum.election.timeout.ms'),
+    maxMetadataBytesBetweenSnapshots: readNumber('metadata.log.max.record.bytes.between.snapshots'),
+    maxMetadataSnapshotIntervalMs: readNumber('metadata.log.max.snapshot.interval.ms'),
+    quorumFetchTimeoutMs: readNumber('controller.quorum.fetch.timeout.ms'),
+    isControlledShutdownEnabled: readBoolean('controlled.shutdown.enable'),
+    isAutoLeaderRebalanceEnabled: readBoolean('auto.leader.rebalance.enable'),
+    leaderImbalanceCheckIntervalMs: readNumber('leader.imbalance.check.interval.seconds') * 1000,
+    socketRequestMaxBytes: readNumber('socket.request.max.bytes'),
+    connectionsMaxIdleMs: readNumber('connections.max.idle.ms'),
+    maxConnections: readNumber('max.connections'),
+    maxConnectionsPerSecond: readNumber('max.connection.creation.rate'),
+    maxConnectionsPerIp: readNumber('max.connections.per.ip'),
     maxConnectionsPerIpOverrides: new Map(
-      listItems(text('max.connections.per.ip.overrides')).map(connectionLimitOf),
+      listItems(readString('max.connections.per.ip.overrides')).map(parseConnectionLimit),
     ),
-    fetchMaxBytes: number('fetch.max.bytes'),
-    fetchSessionCacheSlots: number('max.incremental.fetch.session.cache.slots'),
-    maxDescribedPartitions: number('max.request.partition.size.limit'),
-    telemetryMaxBytes: number('telemetry.max.bytes'),
-    replicaLagTimeMaxMs: number('replica.lag.time.max.ms'),
-    replicaFetchMaxBytes: number('replica.fetch.max.bytes'),
-    replicaFetchMinBytes: number('replica.fetch.min.bytes'),
-    replicaFetchWaitMaxMs: number('replica.fetch.wait.max.ms'),
-    replicaFetchResponseMaxBytes: number('replica.fetch.response.max.bytes'),
-    replicaFetchBackoffMs: number('replica.fetch.backoff.ms'),
-    leaderThrottledRate: number('leader.replication.throttled.rate'),
-    followerThrottledRate: number('follower.replication.throttled.rate'),
-    alterLogDirsRate: number('replica.alter.log.dirs.io.max.bytes.per.second'),
+    fetchMaxBytes: readNumber('fetch.max.bytes'),
+    fetchSessionCacheSlots: readNumber('max.incremental.fetch.session.cache.slots'),
+    maxDescribedPartitions: readNumber('max.request.partition.size.limit'),
+    telemetryMaxBytes: readNumber('telemetry.max.bytes'),
+    replicaLagTimeMaxMs: readNumber('replica.lag.time.max.ms'),
+    replicaFetchMaxBytes: readNumber('replica.fetch.max.bytes'),
+    replicaFetchMinBytes: readNumber('replica.fetch.min.bytes'),
+    replicaFetchWaitMaxMs: readNumber('replica.fetch.wait.max.ms'),
+    replicaFetchResponseMaxBytes: readNumber('replica.fetch.response.max.bytes'),
+    replicaFetchBackoffMs: readNumber('replica.fetch.backoff.ms'),
+    leaderThrottledRate: readNumber('leader.replication.throttled.rate'),
+    followerThrottledRate: readNumber('follower.replication.throttled.rate'),
+    alterLogDirsRate: readNumber('replica.alter.log.dirs.io.max.bytes.per.second'),
     quotaWindow: {
-      sampleCount: number('quota.window.num'),
-      sampleMs: number('quota.window.size.seconds') * 1000,
+      sampleCount: readNumber('quota.window.num'),
+      sampleMs: readNumber('quota.window.size.seconds') * 1000,
     },
-    replicationQuotaSampleCount: number('replication.quota.window.num'),
-    replicationQuotaSampleMs: number('replication.quota.window.size.seconds') * 1000,
+    replicationQuotaSampleCount: readNumber('replication.quota.window.num'),
+    replicationQuotaSampleMs: readNumber('replication.quota.window.size.seconds') * 1000,
     isReplicaSelectorRackAware:
       resolveBrokerConfig('replica.selector.class', sources)?.trim() === RACK_AWARE_SELECTOR,
-    offsetsTopicPartitionCount: number('offsets.topic.num.partitions'),
-    offsetsTopicReplicationFactor: number('offsets.topic.replication.factor'),
-    offsetsTopicSegmentBytes: number('offsets.topic.segment.bytes'),
-    transactionTopicPartitionCount: number('transaction.state.log.num.partitions'),
-    transactionTopicReplicationFactor: number('transaction.state.log.replication.factor'),
-    transactionTopicMinIsr: number('transaction.state.log.min.isr'),
-    transactionTopicSegmentBytes: number('transaction.state.log.segment.bytes'),
-    isTransactionVerificationEnabled: flag('transaction.partition.verification.enable'),
+    offsetsTopicPartitionCount: readNumber('offsets.topic.num.partitions'),
+    offsetsTopicReplicationFactor: readNumber('offsets.topic.replication.factor'),
+    offsetsTopicSegmentBytes: readNumber('offsets.topic.segment.bytes'),
+    transactionTopicPartitionCount: readNumber('transaction.state.log.num.partitions'),
+    transactionTopicReplicationFactor: readNumber('transaction.state.log.replication.factor'),
+    transactionTopicMinIsr: readNumber('transaction.state.log.min.isr'),
+    transactionTopicSegmentBytes: readNumber('transaction.state.log.segment.bytes'),
+    isTransactionVerificationEnabled: readBoolean('transaction.partition.verification.enable'),
     transactions: {
-      maxTimeoutMs: number('transaction.max.timeout.ms'),
-      expirationMs: number('transactional.id.expiration.ms'),
-      abortIntervalMs: number('transaction.abort.timed.out.transaction.cleanup.interval.ms'),
-      expirationIntervalMs: number('transaction.remove.expired.transaction.cleanup.interval.ms'),
-      retryBackoffMs: number('add.partitions.to.txn.retry.backoff.ms'),
-      retryBackoffMaxMs: number('add.partitions.to.txn.retry.backoff.max.ms'),
+      maxTimeoutMs: readNumber('transaction.max.timeout.ms'),
+      expirationMs: readNumber('transactional.id.expiration.ms'),
+      abortIntervalMs: readNumber('transaction.abort.timed.out.transaction.cleanup.interval.ms'),
+      expirationIntervalMs: readNumber('transaction.remove.expired.transaction.cleanup.interval.ms'),
+      retryBackoffMs: readNumber('add.partitions.to.txn.retry.backoff.ms'),
+      retryBackoffMaxMs: readNumber('add.partitions.to.txn.retry.backoff.max.ms'),
     },
     share: {
-      topicPartitionCount: number('share.coordinator.state.topic.num.partitions'),
-      topicReplicationFactor: number('share.coordinator.state.topic.replication.factor'),
-      topicMinIsr: number('share.coordinator.state.topic.min.isr'),
-      topicSegmentBytes: number('share.coordinator.state.topic.segment.bytes'),
-      updatesPerSnapshot: number('share.coordinator.snapshot.update.records.per.snapshot'),
-      writeTimeoutMs: number('share.coordinator.write.timeout.ms'),
-      maxSessions: number('group.share.max.share.sessions'),
+      topicPartitionCount: readNumber('share.coordinator.state.topic.num.partitions'),
+      topicReplicationFactor: readNumber('share.coordinator.state.topic.replication.factor'),
+      topicMinIsr: readNumber('share.coordinator.state.topic.min.isr'),
+      topicSegmentBytes: readNumber('share.coordinator.state.topic.segment.bytes'),
+      updatesPerSnapshot: readNumber('share.coordinator.snapshot.update.records.per.snapshot'),
+      writeTimeoutMs: readNumber('share.coordinator.write.timeout.ms'),
+      maxSessions: readNumber('group.share.max.share.sessions'),
     },
     log: {
-      retentionCheckIntervalMs: number('log.retention.check.interval.ms'),
-      checkpointIntervalMs: number('log.flush.offset.checkpoint.interval.ms'),
-      highWatermarkCheckpointIntervalMs: number('replica.high.watermark.checkpoint.interval.ms'),
-      producerIdExpirationMs: number('producer.id.expiration.ms'),
-      isCleanerEnabled: flag('log.cleaner.enable'),
-      cleanerBackoffMs: number('log.cleaner.backoff.ms'),
-      cleanerDedupeBufferBytes: number('log.cleaner.dedupe.buffer.size'),
-      cleanerBytesPerSecond: number('log.cleaner.io.max.bytes.per.second'),
+      retentionCheckIntervalMs: readNumber('log.retention.check.interval.ms'),
+      checkpointIntervalMs: readNumber('log.flush.offset.checkpoint.interval.ms'),
+      highWatermarkCheckpointIntervalMs: readNumber('replica.high.watermark.checkpoint.interval.ms'),
+      producerIdExpirationMs: readNumber('producer.id.expiration.ms'),
+      isCleanerEnabled: readBoolean('log.cleaner.enable'),
+      cleanerBackoffMs: readNumber('log.cleaner.backoff.ms'),
+      cleanerDedupeBufferBytes: readNumber('log.cleaner.dedupe.buffer.size'),
+      cleanerBytesPerSecond: readNumber('log.cleaner.io.max.bytes.per.second'),
     },
     groups: {
-      minSessionTimeoutMs: number('group.min.session.timeout.ms'),
-      maxSessionTimeoutMs: number('group.max.session.timeout.ms'),
-      initialRebalanceDelayMs: number('group.initial.rebalance.delay.ms'),
-      maxSize: number('group.max.size'),
+      minSessionTimeoutMs: readNumber('group.min.session.timeout.ms'),
+      maxSessionTimeoutMs: readNumber('group.max.session.timeout.ms'),
+      initialRebalanceDelayMs: readNumber('group.initial.rebalance.delay.ms'),
+      maxSize: readNumber('group.max.size'),
       consumer: {
-        maxSize: number('group.consumer.max.size'),
-        assignors: listItems(text('group.consumer.assignors')),
-        migrationPolicy: migrationPolicyOf(text('group.consumer.migration.policy')),
-        regexRefreshIntervalMs: number('group.consumer.regex.refresh.interval.ms'),
+        maxSize: readNumber('group.consumer.max.size'),
+        assignors: listItems(readString('group.consumer.assignors')),
+        migrationPolicy: parseMigrationPolicy(readString('group.consumer.migration.policy')),
+        regexRefreshIntervalMs: readNumber('group.consumer.regex.refresh.interval.ms'),
       },
       share: {
-        maxSize: number('group.share.max.size'),
-        initializeRetryMs: number('group.share.initialize.retry.interval.ms'),
+        maxSize: readNumber('group.share.max.size'),
+        initializeRetryMs: readNumber('group.share.initialize.retry.interval.ms'),
       },
-      offsetMetadataMaxBytes: number('offset.metadata.max.bytes'),
-      offsetsRetentionMs: number('offsets.retention.minutes') * MINUTE_MS,
-      offsetsRetentionCheckIntervalMs: number('offsets.retention.check.interval.ms'),
-      offsetsCommitTimeoutMs: number('offsets.commit.timeout.ms'),
+      offsetMetadataMaxBytes: readNumber('offset.metadata.max.bytes'),
+      offsetsRetentionMs: readNumber('offsets.retention.minutes') * MINUTE_MS,
+      offsetsRetentionCheckIntervalMs: readNumber('offsets.retention.check.interval.ms'),
+      offsetsCommitTimeoutMs: readNumber('offsets.commit.timeout.ms'),
     },
   }
 }
@@ -247,13 +247,13 @@ export function brokerConfigsFrom(sources: BrokerConfigSources): BrokerConfigs {
  * Parses `address:limit`. The last colon separates the address from the limit, because an IPv6 address also
  * contains colons.
  */
-function connectionLimitOf(item: string): readonly [address: string, limit: number] {
-  const end = item.lastIndexOf(':')
-  return [item.slice(0, end), numericValue(item.slice(end + 1))]
+function parseConnectionLimit(item: string): readonly [address: string, limit: number] {
+  const separatorIndex = item.lastIndexOf(':')
+  return [item.slice(0, separatorIndex), parseNumericValue(item.slice(separatorIndex + 1))]
 }
 
-/** Parses group.consumer.migration.policy. As in Kafka, the value is not case-sensitive. */
-function migrationPolicyOf(value: string): MigrationPolicy {
+/** Parses the value of `group.consumer.migration.policy`. As in Kafka, the value is not case-sensitive. */
+function parseMigrationPolicy(value: string): MigrationPolicy {
   switch (value.toLowerCase()) {
     case 'upgrade':
       return 'upgrade'

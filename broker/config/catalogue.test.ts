@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { brokerConfigs, brokerSynonymsOf } from './broker-configs.ts'
-import { type ConfigDefinition, int, list, long, numericValue, validateValue } from './definition.ts'
+import { type ConfigDefinition, int, list, long, parseNumericValue, validateValue } from './definition.ts'
 import { groupConfigs } from './group-configs.ts'
 import { NO_BROKER_CONFIGS, resolveGroupConfig, resolveTopicConfig } from './resolve.ts'
 import { topicConfigs } from './topic-configs.ts'
 
-const all: ConfigDefinition[] = [
+const allDefinitions: ConfigDefinition[] = [
   ...topicConfigs.values(),
   ...brokerConfigs.values(),
   ...groupConfigs.values(),
@@ -13,7 +13,7 @@ const all: ConfigDefinition[] = [
 
 describe('config catalogue', () => {
   it('has a valid default and documentation for each config', () => {
-    for (const definition of all) {
+    for (const definition of allDefinitions) {
       expect(definition.documentation, definition.name).toMatch(/\.$/)
       if (definition.default !== null) expect(validateValue(definition, definition.default)).toBeNull()
     }
@@ -42,7 +42,8 @@ describe('config catalogue', () => {
   })
 
   it('marks passwords as sensitive', () => {
-    for (const { name, type, isSensitive } of all) expect(isSensitive, name).toBe(type === 'PASSWORD')
+    for (const { name, type, isSensitive } of allDefinitions)
+      expect(isSensitive, name).toBe(type === 'PASSWORD')
   })
 
   it('lists log.retention.ms before its synonyms in minutes and hours', () => {
@@ -57,7 +58,7 @@ describe('config catalogue', () => {
 })
 
 describe('validateValue', () => {
-  const problem = (name: string, value: string) => {
+  const findProblem = (name: string, value: string) => {
     const definition = topicConfigs.get(name) ?? brokerConfigs.get(name)
     return definition === undefined ? 'no such config' : validateValue(definition, value)
   }
@@ -78,7 +79,7 @@ describe('validateValue', () => {
       ['leader.replication.throttled.replicas', '0:1,1:2'],
       ['flush.ms', '+5'],
     ]
-    for (const [name, value] of validValues) expect(problem(name, value), `${name}=${value}`).toBeNull()
+    for (const [name, value] of validValues) expect(findProblem(name, value), `${name}=${value}`).toBeNull()
     const invalidValues: [string, string][] = [
       ['retention.ms', '-2'],
       ['retention.ms', 'soon'],
@@ -100,7 +101,7 @@ describe('validateValue', () => {
       ['process.roles', 'reader'],
     ]
     for (const [name, value] of invalidValues)
-      expect(problem(name, value), `${name}=${value}`).toContain(name)
+      expect(findProblem(name, value), `${name}=${value}`).toContain(name)
   })
 
   it('does not include a sensitive value in the error message', () => {
@@ -108,12 +109,12 @@ describe('validateValue', () => {
     expect(validateValue(sensitiveConfig, 'hunter2')).not.toContain('hunter2')
   })
 
-  it('treats numbers above 2^53 as no limit', () => {
-    expect(numericValue('9223372036854775807')).toBe(Number.POSITIVE_INFINITY)
-    expect(numericValue(' -1 ')).toBe(-1)
+  it('parses a number above 2^53 as `Infinity`', () => {
+    expect(parseNumericValue('9223372036854775807')).toBe(Number.POSITIVE_INFINITY)
+    expect(parseNumericValue(' -1 ')).toBe(-1)
   })
 
-  it('describes the allowed values in the error message', () => {
+  it('describes ranges and list choices in `allowedValues`', () => {
     expect(long('a', 1, 'A.', { min: 0, max: 9 }).allowedValues).toBe('at least 0 and at most 9')
     expect(list('b', '', 'B.', { oneOf: ['x', 'y'], canBeEmpty: true }).allowedValues).toBe(
       'a list of x, y, or empty',

@@ -3,7 +3,7 @@ import { catalogueOf, type DefinitionOptions, int, list, listItems } from './def
 
 /** Configs of a client metrics subscription (resource type CLIENT_METRICS). Source: KIP-714. */
 
-/** Default milliseconds between two PushTelemetry requests of a client. */
+/** Default interval in milliseconds between a client's PushTelemetry requests. */
 export const DEFAULT_PUSH_INTERVAL_MS = 300_000
 
 /** Client attributes that a subscription can match. */
@@ -22,20 +22,20 @@ export type ClientAttribute = (typeof CLIENT_ATTRIBUTES)[number]
 /** One condition in the `match` config. The regular expression must match the whole attribute. */
 export interface ClientMatch {
   readonly attribute: ClientAttribute
-  /** Matching takes linear time, because clients choose their attributes. */
+  /** RE2 matches in linear time, so a client cannot slow down the broker with a crafted attribute value. */
   readonly pattern: RE2JS
 }
 
-const MATCH = {
+const MATCH_RULE = {
   validValues: 'attribute=regular expression pairs',
   findProblem: (value: string) =>
-    matchesFrom(value) === null
+    parseClientMatches(value) === null
       ? `it must be a list of attribute=regular expression; the attributes are ${CLIENT_ATTRIBUTES.join(', ')}`
       : null,
 }
 
-function dynamic(options: DefinitionOptions = {}): DefinitionOptions {
-  return { update: 'cluster-wide', since: '3.7', ...options }
+function clusterWide(options: DefinitionOptions = {}): DefinitionOptions {
+  return { updateMode: 'cluster-wide', firstRelease: '3.7', ...options }
 }
 
 /** All configs of a client metrics subscription. */
@@ -44,31 +44,31 @@ export const clientMetricsConfigs = catalogueOf([
     'interval.ms',
     DEFAULT_PUSH_INTERVAL_MS,
     'Interval in milliseconds at which a client pushes its metrics.',
-    dynamic({ min: 100, max: 3_600_000 }),
+    clusterWide({ min: 100, max: 3_600_000 }),
   ),
   list(
     'match',
     '',
-    'Clients that send metrics, as a list of attribute=regular expression. If empty, all clients send metrics.',
-    dynamic({ rule: MATCH }),
+    'Selects the clients that send metrics, as a list of "attribute=regular expression" pairs. If empty, all clients send metrics.',
+    clusterWide({ rule: MATCH_RULE }),
   ),
   list(
     'metrics',
     '',
     'Metrics that clients send, as a list of name prefixes; * means all metrics.',
-    dynamic(),
+    clusterWide(),
   ),
 ])
 
 /** Parses the `match` config. Returns null if the value is invalid. */
-export function matchesFrom(value: string): readonly ClientMatch[] | null {
+export function parseClientMatches(value: string): readonly ClientMatch[] | null {
   const matches: ClientMatch[] = []
   for (const item of listItems(value)) {
-    const separator = item.indexOf('=')
-    const attribute = CLIENT_ATTRIBUTES.find((name) => name === item.slice(0, separator).trim())
-    if (separator < 0 || attribute === undefined) return null
+    const separatorIndex = item.indexOf('=')
+    const attribute = CLIENT_ATTRIBUTES.find((name) => name === item.slice(0, separatorIndex).trim())
+    if (separatorIndex < 0 || attribute === undefined) return null
     try {
-      matches.push({ attribute, pattern: RE2JS.compile(item.slice(separator + 1).trim()) })
+      matches.push({ attribute, pattern: RE2JS.compile(item.slice(separatorIndex + 1).trim()) })
     } catch {
       return null
     }

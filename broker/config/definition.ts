@@ -62,11 +62,11 @@ export interface ConfigDefinition {
    * type.
    */
   readonly allowedValues: string | null
-  /** Returns the reason why a value of the correct type is invalid, or null. */
+  /** Returns the reason why a value is invalid, or null if it is valid. Assumes that the value has the correct type. */
   readonly findProblem: (value: string) => string | null
   readonly updateMode: UpdateMode
   readonly isSensitive: boolean
-  /** False if the config has no effect in this cluster. `documentation` then states this. */
+  /** False if the built-in cluster ignores the config. In that case, `documentation` ends with a note that says so. */
   readonly hasEffect: boolean
   /** The first release of Apache Kafka with this config. */
   readonly firstRelease: string
@@ -88,15 +88,18 @@ export interface DefinitionOptions {
   readonly max?: number
   readonly oneOf?: readonly string[]
   readonly canBeEmpty?: boolean
-  readonly update?: UpdateMode
+  readonly updateMode?: UpdateMode
   readonly isSensitive?: boolean
-  readonly since?: string
+  readonly firstRelease?: string
   readonly synonyms?: readonly BrokerSynonym[]
-  /** An additional restriction, for values that `min`, `max` and `oneOf` cannot describe. */
+  /**
+   * A custom restriction, for values that `min`, `max` and `oneOf` cannot describe. If it is set, those options are
+   * ignored.
+   */
   readonly rule?: { readonly validValues: string; readonly findProblem: (value: string) => string | null }
 }
 
-type Define = (
+type DefineConfig = (
   name: string,
   defaultValue: string | number | boolean | null,
   documentation: string,
@@ -104,23 +107,23 @@ type Define = (
 ) => ConfigDefinition
 
 /** Defines a BOOLEAN config. */
-export const boolean = ofType('BOOLEAN')
+export const boolean = createDefineFunction('BOOLEAN')
 /** Defines a STRING config. */
-export const string = ofType('STRING')
+export const string = createDefineFunction('STRING')
 /** Defines an INT config. */
-export const int = ofType('INT')
+export const int = createDefineFunction('INT')
 /** Defines a SHORT config. */
-export const short = ofType('SHORT')
+export const short = createDefineFunction('SHORT')
 /** Defines a LONG config. */
-export const long = ofType('LONG')
+export const long = createDefineFunction('LONG')
 /** Defines a DOUBLE config. */
-export const double = ofType('DOUBLE')
+export const double = createDefineFunction('DOUBLE')
 /** Defines a LIST config. */
-export const list = ofType('LIST')
+export const list = createDefineFunction('LIST')
 /** Defines a CLASS config. */
-export const className = ofType('CLASS')
+export const className = createDefineFunction('CLASS')
 /** Defines a PASSWORD config. */
-export const password = ofType('PASSWORD')
+export const password = createDefineFunction('PASSWORD')
 
 /** Creates a catalogue from definitions. */
 export function catalogueOf(definitions: readonly ConfigDefinition[]): ConfigCatalogue {
@@ -145,7 +148,7 @@ export function listItems(value: string): string[] {
  * Parses a numeric value. Numbers above 2^53 become `Infinity`: Kafka uses 2^63-1 for "no limit", and any other value
  * this large is unlimited in practice.
  */
-export function numericValue(value: string): number {
+export function parseNumericValue(value: string): number {
   const number = Number(value.trim())
   return number > Number.MAX_SAFE_INTEGER ? Number.POSITIVE_INFINITY : number
 }
@@ -155,7 +158,7 @@ export function isTrue(value: string): boolean {
   return value.trim().toLowerCase() === 'true'
 }
 
-function ofType(type: ConfigType): Define {
+function createDefineFunction(type: ConfigType): DefineConfig {
   return (name, defaultValue, documentation, options = {}) => {
     const rule = options.rule ?? ruleFrom(type, options)
     const hasEffect = !CONFIGS_WITHOUT_EFFECT.has(name)
@@ -166,10 +169,10 @@ function ofType(type: ConfigType): Define {
       documentation: hasEffect ? documentation : `${documentation} Has no effect in this cluster.`,
       allowedValues: rule?.validValues ?? null,
       findProblem: rule?.findProblem ?? (() => null),
-      updateMode: options.update ?? 'read-only',
+      updateMode: options.updateMode ?? 'read-only',
       isSensitive: options.isSensitive ?? type === 'PASSWORD',
       hasEffect,
-      firstRelease: options.since ?? '0.8',
+      firstRelease: options.firstRelease ?? '0.8',
       synonyms: options.synonyms ?? [],
     }
   }
@@ -210,8 +213,8 @@ function rangeRule({ min, max }: DefinitionOptions): DefinitionOptions['rule'] {
     validValues: allowedValues,
     findProblem: (value) => {
       const number = Number(value)
-      const isInside = (min === undefined || number >= min) && (max === undefined || number <= max)
-      return isInside ? null : `it must be ${allowedValues}`
+      const isInRange = (min === undefined || number >= min) && (max === undefined || number <= max)
+      return isInRange ? null : `it must be ${allowedValues}`
     },
   }
 }

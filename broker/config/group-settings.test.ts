@@ -12,14 +12,17 @@ describe('group configs', () => {
     ['share.heartbeat.interval.ms', '4999', '5000', '15001'],
     ['share.session.timeout.ms', '44999', '45000', '60001'],
     ['share.record.lock.duration.ms', '14999', '15000', '60001'],
-  ])('rejects a value outside the limits of the broker: %s', (name, belowMinimum, minimum, aboveMaximum) => {
-    expect(findProblem(name, belowMinimum)).toContain('must be greater than or equal to')
-    expect(findProblem(name, minimum)).toBeNull()
-    expect(findProblem(name, aboveMaximum)).toContain('must be less than or equal to')
-  })
+  ])(
+    'rejects a value outside the minimum and maximum that the broker configs set: %s',
+    (name, belowMinimum, minimum, aboveMaximum) => {
+      expect(findProblem(name, belowMinimum)).toContain('must be greater than or equal to')
+      expect(findProblem(name, minimum)).toBeNull()
+      expect(findProblem(name, aboveMaximum)).toContain('must be less than or equal to')
+    },
+  )
 
   it('rejects a session timeout that is not longer than the heartbeat interval', () => {
-    const broker = {
+    const brokerConfigLayers = {
       ...NO_BROKER_CONFIGS,
       static: new Map([
         ['group.share.min.session.timeout.ms', '1000'],
@@ -27,17 +30,17 @@ describe('group configs', () => {
       ]),
     }
     const overrides = new Map([['share.session.timeout.ms', '5000']])
-    expect(findGroupConfigProblem(overrides, broker)).toBe(
+    expect(findGroupConfigProblem(overrides, brokerConfigLayers)).toBe(
       'share.session.timeout.ms must be greater than share.heartbeat.interval.ms',
     )
   })
 
   it('uses the broker configs if the group has no override', () => {
-    const broker = {
+    const brokerConfigLayers = {
       ...NO_BROKER_CONFIGS,
       static: new Map([['group.share.session.timeout.ms', '50000']]),
     }
-    expect(groupSettingsFrom(new Map(), broker)).toMatchObject({
+    expect(groupSettingsFrom(new Map(), brokerConfigLayers)).toMatchObject({
       shareSessionTimeoutMs: 50_000,
       shareHeartbeatIntervalMs: 5_000,
     })

@@ -1,5 +1,5 @@
 /** The typed configs of a group. */
-import { numericValue } from './definition.ts'
+import { parseNumericValue } from './definition.ts'
 import {
   type BrokerConfigSources,
   type ConfigValues,
@@ -16,16 +16,20 @@ export interface GroupSettings {
 }
 
 /**
- * Returns the settings of a group from its overrides and the broker configs. The values were validated when they were
- * set.
+ * Returns the settings of a group from its overrides and the broker configs. Assumes that the values are valid, because
+ * they are validated when they are set.
  */
-export function groupSettingsFrom(overrides: ConfigValues, broker: BrokerConfigSources): GroupSettings {
-  const number = (name: string) => numericValue(resolveGroupConfig(name, overrides, broker).trim())
+export function groupSettingsFrom(
+  overrides: ConfigValues,
+  brokerSources: BrokerConfigSources,
+): GroupSettings {
+  const resolveNumber = (name: string) =>
+    parseNumericValue(resolveGroupConfig(name, overrides, brokerSources).trim())
   return {
-    consumerSessionTimeoutMs: number('consumer.session.timeout.ms'),
-    consumerHeartbeatIntervalMs: number('consumer.heartbeat.interval.ms'),
-    shareSessionTimeoutMs: number('share.session.timeout.ms'),
-    shareHeartbeatIntervalMs: number('share.heartbeat.interval.ms'),
+    consumerSessionTimeoutMs: resolveNumber('consumer.session.timeout.ms'),
+    consumerHeartbeatIntervalMs: resolveNumber('consumer.heartbeat.interval.ms'),
+    shareSessionTimeoutMs: resolveNumber('share.session.timeout.ms'),
+    shareHeartbeatIntervalMs: resolveNumber('share.heartbeat.interval.ms'),
   }
 }
 
@@ -63,15 +67,19 @@ const BOUNDED_CONFIGS: readonly {
 ]
 
 /** Returns the reason why the overrides of a group are invalid on this broker, or null. */
-export function findGroupConfigProblem(overrides: ConfigValues, broker: BrokerConfigSources): string | null {
+export function findGroupConfigProblem(
+  overrides: ConfigValues,
+  brokerSources: BrokerConfigSources,
+): string | null {
   for (const { name, min, max } of BOUNDED_CONFIGS) {
     const text = overrides.get(name)
     if (text === undefined) continue
-    const value = numericValue(text)
-    if (value < brokerNumber(min, broker)) return `${name} must be greater than or equal to ${min}`
-    if (value > brokerNumber(max, broker)) return `${name} must be less than or equal to ${max}`
+    const value = parseNumericValue(text)
+    if (value < numericBrokerConfig(min, brokerSources))
+      return `${name} must be greater than or equal to ${min}`
+    if (value > numericBrokerConfig(max, brokerSources)) return `${name} must be less than or equal to ${max}`
   }
-  const settings = groupSettingsFrom(overrides, broker)
+  const settings = groupSettingsFrom(overrides, brokerSources)
   if (settings.consumerSessionTimeoutMs <= settings.consumerHeartbeatIntervalMs) {
     return 'consumer.session.timeout.ms must be greater than consumer.heartbeat.interval.ms'
   }
@@ -81,6 +89,6 @@ export function findGroupConfigProblem(overrides: ConfigValues, broker: BrokerCo
   return null
 }
 
-function brokerNumber(name: string, broker: BrokerConfigSources): number {
-  return numericValue(resolveBrokerConfig(name, broker) ?? '')
+function numericBrokerConfig(name: string, brokerSources: BrokerConfigSources): number {
+  return parseNumericValue(resolveBrokerConfig(name, brokerSources) ?? '')
 }

@@ -12,36 +12,44 @@ import {
 } from './resolve.ts'
 import { topicSettingsFrom } from './topic-settings.ts'
 
-function sources(parts: { static?: object; dynamicDefault?: object; dynamic?: object }): BrokerConfigSources {
-  const map = (part: object = {}) =>
+function createConfigSources(parts: {
+  static?: object
+  dynamicDefault?: object
+  dynamic?: object
+}): BrokerConfigSources {
+  const toConfigMap = (part: object = {}) =>
     new Map(Object.entries(part).map(([name, value]) => [name, String(value)]))
-  return { static: map(parts.static), dynamicDefault: map(parts.dynamicDefault), dynamic: map(parts.dynamic) }
+  return {
+    static: toConfigMap(parts.static),
+    dynamicDefault: toConfigMap(parts.dynamicDefault),
+    dynamic: toConfigMap(parts.dynamic),
+  }
 }
 
 describe('effective config values', () => {
-  it('use the first source with a value: topic, broker, all brokers, static config, default', () => {
+  it('come from the first source that has a value: topic override, per-broker config, cluster-wide default, static config, built-in default', () => {
     const overrides = new Map([['max.message.bytes', '1']])
-    const broker = sources({
+    const brokerConfigSources = createConfigSources({
       static: { 'message.max.bytes': 4 },
       dynamicDefault: { 'message.max.bytes': 3 },
       dynamic: { 'message.max.bytes': 2 },
     })
     const value = (overrides: ReadonlyMap<string, string>, brokerSources: BrokerConfigSources) =>
       resolveTopicConfig('max.message.bytes', overrides, brokerSources)
-    expect(value(overrides, broker)).toBe('1')
-    expect(value(new Map(), broker)).toBe('2')
-    expect(value(new Map(), { ...broker, dynamic: new Map() })).toBe('3')
-    expect(value(new Map(), { ...NO_BROKER_CONFIGS, static: broker.static })).toBe('4')
+    expect(value(overrides, brokerConfigSources)).toBe('1')
+    expect(value(new Map(), brokerConfigSources)).toBe('2')
+    expect(value(new Map(), { ...brokerConfigSources, dynamic: new Map() })).toBe('3')
+    expect(value(new Map(), { ...NO_BROKER_CONFIGS, static: brokerConfigSources.static })).toBe('4')
     expect(value(new Map(), NO_BROKER_CONFIGS)).toBe('1048588')
   })
 
   it('convert hours and minutes to milliseconds, and prefer the config with the smaller unit', () => {
-    const retention = (parts: object) =>
-      resolveTopicConfig('retention.ms', new Map(), sources({ static: parts }))
-    expect(retention({ 'log.retention.hours': 2 })).toBe('7200000')
-    expect(retention({ 'log.retention.hours': 2, 'log.retention.minutes': 3 })).toBe('180000')
-    expect(retention({ 'log.retention.hours': 2, 'log.retention.ms': 5 })).toBe('5')
-    expect(retention({ 'log.retention.hours': -1 })).toBe('-1')
+    const resolveRetentionMs = (parts: object) =>
+      resolveTopicConfig('retention.ms', new Map(), createConfigSources({ static: parts }))
+    expect(resolveRetentionMs({ 'log.retention.hours': 2 })).toBe('7200000')
+    expect(resolveRetentionMs({ 'log.retention.hours': 2, 'log.retention.minutes': 3 })).toBe('180000')
+    expect(resolveRetentionMs({ 'log.retention.hours': 2, 'log.retention.ms': 5 })).toBe('5')
+    expect(resolveRetentionMs({ 'log.retention.hours': -1 })).toBe('-1')
   })
 
   it('are converted to typed settings', () => {
@@ -61,22 +69,29 @@ describe('effective config values', () => {
       segmentBytes: 1_073_741_824,
       messageTimestampType: 'CreateTime',
     })
-    const broker = brokerConfigsFrom(
-      sources({ static: { 'num.partitions': 4 }, dynamicDefault: { 'fetch.max.bytes': 2048 } }),
+    const brokerConfigSources = brokerConfigsFrom(
+      createConfigSources({ static: { 'num.partitions': 4 }, dynamicDefault: { 'fetch.max.bytes': 2048 } }),
     )
-    expect(broker).toMatchObject({ numPartitions: 4, fetchMaxBytes: 2048, autoCreateTopics: true })
-    expect(broker.groups).toMatchObject({ minSessionTimeoutMs: 6000, offsetsRetentionMs: 604_800_000 })
+    expect(brokerConfigSources).toMatchObject({
+      numPartitions: 4,
+      fetchMaxBytes: 2048,
+      autoCreateTopics: true,
+    })
+    expect(brokerConfigSources.groups).toMatchObject({
+      minSessionTimeoutMs: 6000,
+      offsetsRetentionMs: 604_800_000,
+    })
   })
 })
 
 describe('DescribeConfigs', () => {
-  const broker = sources({
+  const brokerConfigSources = createConfigSources({
     static: { 'log.segment.bytes': 2_000_000 },
     dynamicDefault: { 'log.segment.bytes': 3_000_000 },
   })
 
   it('returns every topic config with its type, source, documentation and synonyms', () => {
-    const configs = describeTopicConfigs(new Map([['segment.bytes', '4000000']]), broker)
+    const configs = describeTopicConfigs(new Map([['segment.bytes', '4000000']]), brokerConfigSources)
     expect(configs.length).toBe(38)
     expect(configs.find((config) => config.name === 'segment.bytes')).toMatchObject({
       value: '4000000',
@@ -100,14 +115,14 @@ describe('DescribeConfigs', () => {
 
   it('returns each requested config once, and ignores unknown names', () => {
     const names = ['retention.ms', 'retention.ms', 'no.such.config']
-    expect(describeTopicConfigs(new Map(), broker, names).map((config) => config.name)).toEqual([
+    expect(describeTopicConfigs(new Map(), brokerConfigSources, names).map((config) => config.name)).toEqual([
       'retention.ms',
     ])
-    expect(describeTopicConfigs(new Map(), broker, [])).toEqual([])
+    expect(describeTopicConfigs(new Map(), brokerConfigSources, [])).toEqual([])
   })
 
   it('returns broker configs, hides the values of secrets, and marks read-only configs', () => {
-    const brokerSources = sources({ static: { 'ssl.key.password': 'hunter2', 'node.id': 3 } })
+    const brokerSources = createConfigSources({ static: { 'ssl.key.password': 'hunter2', 'node.id': 3 } })
     const configs = describeBrokerConfigs(brokerSources)
     expect(configs.find((config) => config.name === 'ssl.key.password')).toMatchObject({
       value: null,
@@ -132,7 +147,7 @@ describe('DescribeConfigs', () => {
 
   it('returns the cluster-wide default broker configs', () => {
     expect(
-      describeDefaultBrokerConfigs(broker.dynamicDefault).map((config) => [
+      describeDefaultBrokerConfigs(brokerConfigSources.dynamicDefault).map((config) => [
         config.name,
         config.value,
         config.source,

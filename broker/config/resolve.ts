@@ -6,10 +6,10 @@ import { groupConfigs } from './group-configs.ts'
 import { topicConfigs } from './topic-configs.ts'
 
 /**
- * Finds the effective value of a config. The order of precedence is: the override of the resource, the dynamic
+ * Finds the effective value of a config. The order of precedence is: the override on the topic or group, the dynamic
  * config of the broker, the dynamic default of the cluster, the static config, and the default in the
- * catalogue. If several synonyms have a value, the synonym with the smallest time unit applies. All functions
- * are pure.
+ * catalogue. If a config has synonyms in several time units (such as `log.retention.ms` and `log.retention.hours`), the
+ * smallest unit that has a value applies. All functions are pure.
  */
 
 /** Config values by name. */
@@ -52,7 +52,7 @@ export interface DescribedConfig {
   /** ID of the type. See `CONFIG_TYPE_IDS`. 0 for an unknown config. */
   readonly typeId: number
   readonly documentation: string | null
-  /** All sources with a value, in order of precedence. The first one provides the value. */
+  /** All sources with a value, in order of precedence. The first source provides the effective value. */
   readonly synonyms: readonly ConfigSynonym[]
 }
 
@@ -78,18 +78,18 @@ export function resolveGroupConfig(
 
 /** Returns the effective value of a broker config, or null. Does not check synonyms. */
 export function resolveBrokerConfig(name: string, broker: BrokerConfigSources): string | null {
-  return sourcesOf(name, broker)[0]?.value ?? null
+  return layersOf(name, broker)[0]?.value ?? null
 }
 
-/** Describes the topic configs in `names`, or all topic configs. Ignores unknown names. */
+/** Describes the topic configs in `names`, or all topic configs if `names` is null. Ignores unknown names. */
 export function describeTopicConfigs(
   overrides: ConfigValues,
   broker: BrokerConfigSources,
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
   const source = CONFIG_SOURCES.DYNAMIC_TOPIC
-  return select(topicConfigs, names).map((definition) =>
-    describeOverridable(definition, { overrides, source, broker }),
+  return selectDefinitions(topicConfigs, names).map((definition) =>
+    describeOverridableConfig(definition, { overrides, source, broker }),
   )
 }
 
@@ -100,38 +100,38 @@ export function describeClientMetricsConfigs(
 ): DescribedConfig[] {
   const source = CONFIG_SOURCES.DYNAMIC_CLIENT_METRICS
   const broker = NO_BROKER_CONFIGS
-  return select(clientMetricsConfigs, names).map((definition) =>
-    describeOverridable(definition, { overrides, source, broker }),
+  return selectDefinitions(clientMetricsConfigs, names).map((definition) =>
+    describeOverridableConfig(definition, { overrides, source, broker }),
   )
 }
 
-/** Describes the group configs in `names`, or all group configs. Ignores unknown names. */
+/** Describes the group configs in `names`, or all group configs if `names` is null. Ignores unknown names. */
 export function describeGroupConfigs(
   overrides: ConfigValues,
   broker: BrokerConfigSources,
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
   const source = CONFIG_SOURCES.DYNAMIC_GROUP
-  return select(groupConfigs, names).map((definition) =>
-    describeOverridable(definition, { overrides, source, broker }),
+  return selectDefinitions(groupConfigs, names).map((definition) =>
+    describeOverridableConfig(definition, { overrides, source, broker }),
   )
 }
 
 /**
- * Describes the broker configs in `names`, or all broker configs. Includes configs that were set but are not in
- * the catalogue.
+ * Describes the broker configs in `names`, or all broker configs if `names` is null. Includes dynamic configs that are
+ * set but are not in the catalogue.
  */
 export function describeBrokerConfigs(
   broker: BrokerConfigSources,
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
-  const catalogueConfigs = select(brokerConfigs, names).map((definition) => {
-    const layers = brokerSynonymsOf(definition.name).flatMap((name) => sourcesOf(name, broker))
-    const value = layers.find((layer) => layer.name === definition.name)
-    return describeConfig(definition, value?.value ?? null, layers)
+  const catalogueConfigs = selectDefinitions(brokerConfigs, names).map((definition) => {
+    const layers = brokerSynonymsOf(definition.name).flatMap((name) => layersOf(name, broker))
+    const ownLayer = layers.find((layer) => layer.name === definition.name)
+    return describeConfig(definition, ownLayer?.value ?? null, layers)
   })
   const configuredNames = new Set([...broker.dynamic.keys(), ...broker.dynamicDefault.keys()])
-  return [...catalogueConfigs, ...describeUnknown(configuredNames, broker, names)]
+  return [...catalogueConfigs, ...describeUnknownConfigs(configuredNames, broker, names)]
 }
 
 /** Describes the dynamic cluster-wide defaults (the broker resource with an empty name). */
@@ -139,7 +139,7 @@ export function describeDefaultBrokerConfigs(
   dynamicDefault: ConfigValues,
   names: readonly string[] | null = null,
 ): DescribedConfig[] {
-  const catalogueConfigs = select(brokerConfigs, names).flatMap((definition) => {
+  const catalogueConfigs = selectDefinitions(brokerConfigs, names).flatMap((definition) => {
     const value = dynamicDefault.get(definition.name)
     if (value === undefined) return []
     const source = CONFIG_SOURCES.DYNAMIC_DEFAULT_BROKER
@@ -148,12 +148,12 @@ export function describeDefaultBrokerConfigs(
   const configuredNames = new Set(dynamicDefault.keys())
   return [
     ...catalogueConfigs,
-    ...describeUnknown(configuredNames, { ...NO_BROKER_CONFIGS, dynamicDefault }, names),
+    ...describeUnknownConfigs(configuredNames, { ...NO_BROKER_CONFIGS, dynamicDefault }, names),
   ]
 }
 
-/** Describes a config that was set but is not in the catalogue. Hides the value, because it may be secret. */
-function describeUnknown(
+/** Describes the configs that were set but are not in the catalogue. Hides their values, because they may be secret. */
+function describeUnknownConfigs(
   configuredNames: ReadonlySet<string>,
   broker: BrokerConfigSources,
   names: readonly string[] | null,
@@ -162,7 +162,7 @@ function describeUnknown(
     (name) => !brokerConfigs.has(name) && (names === null || names.includes(name)),
   )
   return unknownNames.map((name) => {
-    const layers = sourcesOf(name, broker)
+    const layers = layersOf(name, broker)
     return {
       name,
       value: null,
@@ -187,7 +187,7 @@ interface ConfigLayer {
   readonly source: number
 }
 
-function select(catalogue: ConfigCatalogue, names: readonly string[] | null): ConfigDefinition[] {
+function selectDefinitions(catalogue: ConfigCatalogue, names: readonly string[] | null): ConfigDefinition[] {
   if (names === null) return [...catalogue.values()]
   return [...new Set(names)].flatMap((name) => catalogue.get(name) ?? [])
 }
@@ -206,7 +206,7 @@ function effectiveValue(
   return definition.default
 }
 
-function describeOverridable(
+function describeOverridableConfig(
   definition: ConfigDefinition,
   context: {
     readonly overrides: ConfigValues
@@ -215,14 +215,14 @@ function describeOverridable(
   },
 ): DescribedConfig {
   const { overrides, source, broker } = context
-  const layers = definition.synonyms.flatMap((synonym) => sourcesOf(synonym.name, broker))
+  const layers = definition.synonyms.flatMap((synonym) => layersOf(synonym.name, broker))
   const override = overrides.get(definition.name)
   if (override !== undefined) layers.unshift({ name: definition.name, value: override, source })
   return describeConfig(definition, effectiveValue(definition, overrides, broker), layers)
 }
 
 /** Returns the sources in which a broker config has a value, in order of precedence. */
-function sourcesOf(name: string, broker: BrokerConfigSources): ConfigLayer[] {
+function layersOf(name: string, broker: BrokerConfigSources): ConfigLayer[] {
   const layers: ConfigLayer[] = []
   const add = (value: string | null | undefined, source: number) => {
     if (value !== undefined && value !== null) layers.push({ name, value, source })

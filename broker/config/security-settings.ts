@@ -1,4 +1,4 @@
-import { isTrue, listItems, numericValue } from './definition.ts'
+import { isTrue, listItems, parseNumericValue } from './definition.ts'
 import { type BrokerConfigSources, resolveBrokerConfig } from './resolve.ts'
 
 /** The typed security configs of a broker. */
@@ -7,9 +7,9 @@ export interface BrokerSecuritySettings {
   readonly hasAuditLog: boolean
   /** Principals such as `User:admin`. */
   readonly superUsers: readonly string[]
-  readonly allowsWithoutAcl: boolean
+  readonly allowEveryoneIfNoAclFound: boolean
   readonly saslMechanisms: readonly string[]
-  /** 0 means no limit. */
+  /** Maximum lifetime of a SASL session, after which the client must re-authenticate. 0 means no limit. */
   readonly maxReauthMs: number
   readonly failedAuthenticationDelayMs: number
   readonly maxBytesBeforeAuthentication: number
@@ -25,10 +25,13 @@ export interface DelegationTokenSettings {
   /** Null if delegation tokens are disabled. */
   readonly secretKey: string | null
   readonly maxLifetimeMs: number
-  readonly renewalMs: number
+  readonly renewalPeriodMs: number
 }
 
-/** The files with keys and certificates. The format is detected from the file content. Passwords can be empty. */
+/**
+ * The paths and passwords of the key store and the trust store. The format is detected from the file content. Passwords
+ * can be empty.
+ */
 export interface TlsStoreSettings {
   readonly keyStore: string | null
   readonly keyStorePassword: string
@@ -40,7 +43,7 @@ export interface TlsStoreSettings {
 /** Settings for the validation of OAuth tokens. */
 export interface OAuthSettings {
   /** The JWKS endpoint. If null, the broker accepts unsigned tokens. */
-  readonly keysUrl: string | null
+  readonly jwksUrl: string | null
   readonly audiences: readonly string[]
   readonly issuer: string | null
   readonly subjectClaim: string
@@ -49,7 +52,7 @@ export interface OAuthSettings {
 /** Converts the security configs of a broker to typed values. */
 export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuritySettings {
   const text = (name: string) => resolveBrokerConfig(name, sources) ?? ''
-  const optional = (name: string) => resolveBrokerConfig(name, sources) || null
+  const textOrNull = (name: string) => resolveBrokerConfig(name, sources) || null
   const clientAuth = text('ssl.client.auth')
   return {
     hasAuthorizer: text('authorizer.class.name') !== '',
@@ -58,29 +61,29 @@ export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuri
       .split(';')
       .map((user) => user.trim())
       .filter((user) => user !== ''),
-    allowsWithoutAcl: isTrue(text('allow.everyone.if.no.acl.found')),
+    allowEveryoneIfNoAclFound: isTrue(text('allow.everyone.if.no.acl.found')),
     saslMechanisms: listItems(text('sasl.enabled.mechanisms')),
-    maxReauthMs: numericValue(text('connections.max.reauth.ms')),
-    failedAuthenticationDelayMs: numericValue(text('connection.failed.authentication.delay.ms')),
-    maxBytesBeforeAuthentication: numericValue(text('sasl.server.max.receive.size')),
+    maxReauthMs: parseNumericValue(text('connections.max.reauth.ms')),
+    failedAuthenticationDelayMs: parseNumericValue(text('connection.failed.authentication.delay.ms')),
+    maxBytesBeforeAuthentication: parseNumericValue(text('sasl.server.max.receive.size')),
     principalMappingRules: text('ssl.principal.mapping.rules'),
     clientAuth: clientAuth === 'required' || clientAuth === 'requested' ? clientAuth : 'none',
     tls: {
-      keyStore: optional('ssl.keystore.location'),
+      keyStore: textOrNull('ssl.keystore.location'),
       keyStorePassword: text('ssl.keystore.password'),
       keyPassword: text('ssl.key.password'),
-      trustStore: optional('ssl.truststore.location'),
+      trustStore: textOrNull('ssl.truststore.location'),
       trustStorePassword: text('ssl.truststore.password'),
     },
     tokens: {
-      secretKey: optional('delegation.token.secret.key'),
-      maxLifetimeMs: numericValue(text('delegation.token.max.lifetime.ms')),
-      renewalMs: numericValue(text('delegation.token.expiry.time.ms')),
+      secretKey: textOrNull('delegation.token.secret.key'),
+      maxLifetimeMs: parseNumericValue(text('delegation.token.max.lifetime.ms')),
+      renewalPeriodMs: parseNumericValue(text('delegation.token.expiry.time.ms')),
     },
     oauth: {
-      keysUrl: optional('sasl.oauthbearer.jwks.endpoint.url'),
+      jwksUrl: textOrNull('sasl.oauthbearer.jwks.endpoint.url'),
       audiences: listItems(text('sasl.oauthbearer.expected.audience')),
-      issuer: optional('sasl.oauthbearer.expected.issuer'),
+      issuer: textOrNull('sasl.oauthbearer.expected.issuer'),
       subjectClaim: text('sasl.oauthbearer.sub.claim.name'),
     },
   }

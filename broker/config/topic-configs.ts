@@ -22,16 +22,19 @@ import {
 const MINUTES_TO_MS = 60_000
 const HOURS_TO_MS = 3_600_000
 
-/** Defines a config that can be changed while the cluster runs. This applies to all topic configs. */
-function dynamic(
+/**
+ * Returns the options of a topic config. `synonym` names the broker configs that provide its default value. Every topic
+ * config is dynamic: it can be changed while the cluster runs.
+ */
+function dynamicOptions(
   synonym: string | readonly BrokerSynonym[] | null,
   options: DefinitionOptions = {},
 ): DefinitionOptions {
   const synonyms = typeof synonym === 'string' ? [{ name: synonym }] : (synonym ?? [])
-  return { update: 'cluster-wide', synonyms, ...options }
+  return { updateMode: 'cluster-wide', synonyms, ...options }
 }
 
-const REPLICA_LIST = {
+const REPLICA_LIST_RULE = {
   validValues: '* or a list of partition:broker',
   findProblem: (value: string) => {
     const items = listItems(value)
@@ -40,13 +43,13 @@ const REPLICA_LIST = {
   },
 }
 
-const ONLY_FALSE = {
+const NO_TIERED_STORAGE_RULE = {
   validValues: 'false, because there is no tiered storage',
   findProblem: (value: string) =>
     /^false$/i.test(value.trim()) ? null : 'tiered storage is not available in this cluster',
 }
 
-const GZIP_LEVEL = {
+const GZIP_LEVEL_RULE = {
   validValues: '-1, or 1 to 9',
   findProblem: (value: string) =>
     /^(-1|[1-9])$/.test(value.trim()) ? null : 'it must be -1 (default) or 1 to 9',
@@ -66,248 +69,255 @@ export const topicConfigs = catalogueOf([
     'cleanup.policy',
     'delete',
     'How old records are deleted. The "delete" policy removes segments that exceed the retention; the "compact" policy keeps the latest record of each key. Both policies can be combined. Without a policy, all records are kept.',
-    dynamic('log.cleanup.policy', { oneOf: ['compact', 'delete'], canBeEmpty: true, since: '0.8.1' }),
+    dynamicOptions('log.cleanup.policy', {
+      oneOf: ['compact', 'delete'],
+      canBeEmpty: true,
+      firstRelease: '0.8.1',
+    }),
   ),
   int(
     'compression.gzip.level',
     -1,
     'Compression level for gzip if the broker compresses batches; -1 means the default of the codec.',
-    dynamic('compression.gzip.level', { rule: GZIP_LEVEL, since: '3.8' }),
+    dynamicOptions('compression.gzip.level', { rule: GZIP_LEVEL_RULE, firstRelease: '3.8' }),
   ),
   int(
     'compression.lz4.level',
     9,
     'Compression level for lz4 if the broker compresses batches.',
-    dynamic('compression.lz4.level', { min: 1, max: 17, since: '3.8' }),
+    dynamicOptions('compression.lz4.level', { min: 1, max: 17, firstRelease: '3.8' }),
   ),
   string(
     'compression.type',
     'producer',
     'Compression codec of stored batches. The value "producer" keeps the codec of the producer; with any other value, the broker recompresses batches that have a different codec.',
-    dynamic('compression.type', {
+    dynamicOptions('compression.type', {
       oneOf: ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer'],
-      since: '0.9',
+      firstRelease: '0.9',
     }),
   ),
   int(
     'compression.zstd.level',
     3,
     'Compression level for zstd if the broker compresses batches.',
-    dynamic('compression.zstd.level', { min: -131072, max: 22, since: '3.8' }),
+    dynamicOptions('compression.zstd.level', { min: -131072, max: 22, firstRelease: '3.8' }),
   ),
   boolean(
     'confluent.key.schema.validation',
     false,
     'Whether the broker rejects records whose key does not use a schema registered for the topic.',
-    dynamic(null),
+    dynamicOptions(null),
   ),
   string(
     'confluent.key.subject.name.strategy',
     TOPIC_NAME_STRATEGY,
     'Subject name strategy for key schemas.',
-    dynamic(null, { oneOf: SUBJECT_NAME_STRATEGIES }),
+    dynamicOptions(null, { oneOf: SUBJECT_NAME_STRATEGIES }),
   ),
   boolean(
     'confluent.value.schema.validation',
     false,
     'Whether the broker rejects records whose value does not use a schema registered for the topic.',
-    dynamic(null),
+    dynamicOptions(null),
   ),
   string(
     'confluent.value.subject.name.strategy',
     TOPIC_NAME_STRATEGY,
     'Subject name strategy for value schemas.',
-    dynamic(null, { oneOf: SUBJECT_NAME_STRATEGIES }),
+    dynamicOptions(null, { oneOf: SUBJECT_NAME_STRATEGIES }),
   ),
   long(
     'delete.retention.ms',
     86_400_000,
     'Milliseconds that a compacted topic keeps tombstones, so that slow consumers can read them.',
-    dynamic('log.cleaner.delete.retention.ms', { min: 0, since: '0.8.1' }),
+    dynamicOptions('log.cleaner.delete.retention.ms', { min: 0, firstRelease: '0.8.1' }),
   ),
   boolean(
     'errors.deadletterqueue.group.enable',
     false,
     'Whether share groups can use this topic as a dead-letter queue.',
-    dynamic(null, { since: '4.4' }),
+    dynamicOptions(null, { firstRelease: '4.4' }),
   ),
   long(
     'file.delete.delay.ms',
     60_000,
     'Milliseconds between removing a segment from the log and deleting its files.',
-    dynamic('log.segment.delete.delay.ms', { min: 0, since: '0.8.1' }),
+    dynamicOptions('log.segment.delete.delay.ms', { min: 0, firstRelease: '0.8.1' }),
   ),
   long(
     'flush.messages',
     MAX_LONG,
     'Number of records after which the log is flushed to disk. By default, the operating system decides when to write, and replication protects the records.',
-    dynamic('log.flush.interval.messages', { min: 1, since: '0.8.1' }),
+    dynamicOptions('log.flush.interval.messages', { min: 1, firstRelease: '0.8.1' }),
   ),
   long(
     'flush.ms',
     MAX_LONG,
     'Maximum milliseconds until a new record is flushed to disk.',
-    dynamic([{ name: 'log.flush.interval.ms' }, { name: 'log.flush.scheduler.interval.ms' }], {
+    dynamicOptions([{ name: 'log.flush.interval.ms' }, { name: 'log.flush.scheduler.interval.ms' }], {
       min: 0,
-      since: '0.8.1',
+      firstRelease: '0.8.1',
     }),
   ),
   list(
     'follower.replication.throttled.replicas',
     '',
     'Throttled follower replicas, as partition:broker pairs, or * for all. Their fetches are limited to follower.replication.throttled.rate.',
-    dynamic(null, { rule: REPLICA_LIST, since: '0.10.1' }),
+    dynamicOptions(null, { rule: REPLICA_LIST_RULE, firstRelease: '0.10.1' }),
   ),
   int(
     'index.interval.bytes',
     4096,
     'Bytes of records between two entries of the offset index. With a smaller value, the broker finds an offset faster, but the index is larger.',
-    dynamic('log.index.interval.bytes', { min: 0, since: '0.8.1' }),
+    dynamicOptions('log.index.interval.bytes', { min: 0, firstRelease: '0.8.1' }),
   ),
   list(
     'leader.replication.throttled.replicas',
     '',
-    'Throttled leader replicas, as partition:broker pairs, or * for all. They send at most leader.replication.throttled.rate to followers.',
-    dynamic(null, { rule: REPLICA_LIST, since: '0.10.1' }),
+    'Throttled leader replicas, as partition:broker pairs, or * for all. Their replication traffic is limited to leader.replication.throttled.rate.',
+    dynamicOptions(null, { rule: REPLICA_LIST_RULE, firstRelease: '0.10.1' }),
   ),
   long(
     'local.retention.bytes',
     -2,
     'Maximum bytes of a partition on the local disk if tiered storage is enabled; -2 means the same as retention.bytes.',
-    dynamic('log.local.retention.bytes', { min: -2, since: '3.6' }),
+    dynamicOptions('log.local.retention.bytes', { min: -2, firstRelease: '3.6' }),
   ),
   long(
     'local.retention.ms',
     -2,
     'Milliseconds that records are kept on the local disk if tiered storage is enabled; -2 means the same as retention.ms.',
-    dynamic('log.local.retention.ms', { min: -2, since: '3.6' }),
+    dynamicOptions('log.local.retention.ms', { min: -2, firstRelease: '3.6' }),
   ),
   long(
     'max.compaction.lag.ms',
     MAX_LONG,
     'Maximum milliseconds that a record can remain uncompacted.',
-    dynamic('log.cleaner.max.compaction.lag.ms', { min: 1, since: '2.3' }),
+    dynamicOptions('log.cleaner.max.compaction.lag.ms', { min: 1, firstRelease: '2.3' }),
   ),
   int(
     'max.message.bytes',
     1_048_588,
     'Maximum size of a record batch in bytes, after compression.',
-    dynamic('message.max.bytes', { min: 0, since: '0.8.1' }),
+    dynamicOptions('message.max.bytes', { min: 0, firstRelease: '0.8.1' }),
   ),
   long(
     'message.timestamp.after.max.ms',
     3_600_000,
-    'Maximum milliseconds that a record’s timestamp can be later than the time of the broker. Only for CreateTime.',
-    dynamic('log.message.timestamp.after.max.ms', { min: 0, since: '3.6' }),
+    'Maximum milliseconds by which a record’s timestamp can be ahead of the broker’s clock. Applies only if the timestamp type is CreateTime.',
+    dynamicOptions('log.message.timestamp.after.max.ms', { min: 0, firstRelease: '3.6' }),
   ),
   long(
     'message.timestamp.before.max.ms',
     MAX_LONG,
-    'Maximum milliseconds that a record’s timestamp can be earlier than the time of the broker. Only for CreateTime.',
-    dynamic('log.message.timestamp.before.max.ms', { min: 0, since: '3.6' }),
+    'Maximum milliseconds by which a record’s timestamp can be behind the broker’s clock. Applies only if the timestamp type is CreateTime.',
+    dynamicOptions('log.message.timestamp.before.max.ms', { min: 0, firstRelease: '3.6' }),
   ),
   string(
     'message.timestamp.type',
     'CreateTime',
     'Source of the record timestamps: the producer (CreateTime) or the broker (LogAppendTime).',
-    dynamic('log.message.timestamp.type', { oneOf: ['CreateTime', 'LogAppendTime'], since: '0.10' }),
+    dynamicOptions('log.message.timestamp.type', {
+      oneOf: ['CreateTime', 'LogAppendTime'],
+      firstRelease: '0.10',
+    }),
   ),
   double(
     'min.cleanable.dirty.ratio',
     0.5,
-    'Minimum ratio of uncompacted data to the size of the log. Compaction starts when the ratio is reached.',
-    dynamic('log.cleaner.min.cleanable.ratio', { min: 0, max: 1, since: '0.8.1' }),
+    'Compaction starts when the ratio of uncompacted bytes to total log size reaches this value.',
+    dynamicOptions('log.cleaner.min.cleanable.ratio', { min: 0, max: 1, firstRelease: '0.8.1' }),
   ),
   long(
     'min.compaction.lag.ms',
     0,
     'Minimum milliseconds before a record can be compacted.',
-    dynamic('log.cleaner.min.compaction.lag.ms', { min: 0, since: '0.10.1' }),
+    dynamicOptions('log.cleaner.min.compaction.lag.ms', { min: 0, firstRelease: '0.10.1' }),
   ),
   int(
     'min.insync.replicas',
     1,
     'Minimum number of in-sync replicas. If fewer replicas are in sync, the leader rejects writes with acks=all, and the high watermark does not advance.',
-    dynamic('min.insync.replicas', { min: 1, since: '0.8.2' }),
+    dynamicOptions('min.insync.replicas', { min: 1, firstRelease: '0.8.2' }),
   ),
   boolean(
     'preallocate',
     false,
     'Whether the disk space of a new segment is allocated in advance.',
-    dynamic('log.preallocate', { since: '0.8.3' }),
+    dynamicOptions('log.preallocate', { firstRelease: '0.8.3' }),
   ),
   boolean(
     'remote.log.copy.disable',
     false,
     'Whether the broker stops copying segments to tiered storage.',
-    dynamic(null, { rule: ONLY_FALSE, since: '3.9' }),
+    dynamicOptions(null, { rule: NO_TIERED_STORAGE_RULE, firstRelease: '3.9' }),
   ),
   boolean(
     'remote.log.delete.on.disable',
     false,
     'Whether data in tiered storage is deleted when tiered storage is disabled.',
-    dynamic(null, { rule: ONLY_FALSE, since: '3.9' }),
+    dynamicOptions(null, { rule: NO_TIERED_STORAGE_RULE, firstRelease: '3.9' }),
   ),
   boolean(
     'remote.storage.enable',
     false,
     'Whether old segments are copied to tiered storage.',
-    dynamic(null, { rule: ONLY_FALSE, since: '3.6' }),
+    dynamicOptions(null, { rule: NO_TIERED_STORAGE_RULE, firstRelease: '3.6' }),
   ),
   long(
     'retention.bytes',
     -1,
-    'Maximum bytes of a partition. When it is exceeded, old segments are deleted; -1 means no limit.',
-    dynamic('log.retention.bytes', { since: '0.8.1' }),
+    'Maximum size of a partition in bytes. When this size is exceeded, old segments are deleted; -1 means no limit.',
+    dynamicOptions('log.retention.bytes', { firstRelease: '0.8.1' }),
   ),
   long(
     'retention.ms',
     604_800_000,
     'Milliseconds that records are kept before the segment can be deleted; -1 means no limit.',
-    dynamic(
+    dynamicOptions(
       [
         { name: 'log.retention.ms' },
         { name: 'log.retention.minutes', factor: MINUTES_TO_MS },
         { name: 'log.retention.hours', factor: HOURS_TO_MS },
       ],
-      { min: -1, since: '0.8.1' },
+      { min: -1, firstRelease: '0.8.1' },
     ),
   ),
   int(
     'segment.bytes',
     1_073_741_824,
     'Maximum size of a segment file in bytes. Retention and compaction always work on whole segments.',
-    dynamic('log.segment.bytes', { min: MIB, max: MAX_INT32, since: '0.8.1' }),
+    dynamicOptions('log.segment.bytes', { min: MIB, max: MAX_INT32, firstRelease: '0.8.1' }),
   ),
   int(
     'segment.index.bytes',
     10_485_760,
     'Maximum size of an index file in bytes. When the index is full, a new segment is created.',
-    dynamic('log.index.size.max.bytes', { min: 4, since: '0.8.1' }),
+    dynamicOptions('log.index.size.max.bytes', { min: 4, firstRelease: '0.8.1' }),
   ),
   long(
     'segment.jitter.ms',
     0,
     'Maximum random jitter in milliseconds that is subtracted from segment.ms. It prevents many partitions from creating new segments at the same time.',
-    dynamic([{ name: 'log.roll.jitter.ms' }, { name: 'log.roll.jitter.hours', factor: HOURS_TO_MS }], {
+    dynamicOptions([{ name: 'log.roll.jitter.ms' }, { name: 'log.roll.jitter.hours', factor: HOURS_TO_MS }], {
       min: 0,
-      since: '0.8.2',
+      firstRelease: '0.8.2',
     }),
   ),
   long(
     'segment.ms',
     604_800_000,
     'Milliseconds after which a new segment is created, even if the current segment is not full.',
-    dynamic([{ name: 'log.roll.ms' }, { name: 'log.roll.hours', factor: HOURS_TO_MS }], {
+    dynamicOptions([{ name: 'log.roll.ms' }, { name: 'log.roll.hours', factor: HOURS_TO_MS }], {
       min: 1,
-      since: '0.8.1',
+      firstRelease: '0.8.1',
     }),
   ),
   boolean(
     'unclean.leader.election.enable',
     false,
     'Whether a replica that is not in sync can become the leader if no in-sync replica is available. This can cause the loss of records.',
-    dynamic('unclean.leader.election.enable', { since: '0.9' }),
+    dynamicOptions('unclean.leader.election.enable', { firstRelease: '0.9' }),
   ),
 ])
 

@@ -1,10 +1,10 @@
 import type { LogConfig } from '../base/log-config.ts'
-import { isTrue, listItems, numericValue } from './definition.ts'
+import { isTrue, listItems, parseNumericValue } from './definition.ts'
 import { type BrokerConfigSources, type ConfigValues, resolveTopicConfig } from './resolve.ts'
 
 /** The typed configs of a topic. */
 
-/** The typed settings of the replicas of a topic. */
+/** The typed settings that apply to each replica of a topic. */
 export interface TopicSettings {
   readonly logConfig: LogConfig
   readonly minInSyncReplicas: number
@@ -17,21 +17,23 @@ export interface TopicSettings {
   readonly valueValidationStrategy: SubjectNameStrategy | null
 }
 
-/** How a schema's subject name is derived: from the topic name, from the record type, or from both. */
+/**
+ * How a schema's subject name is derived: from the topic name, from the name of the schema's record type, or from both.
+ */
 export type SubjectNameStrategy = 'topic' | 'record' | 'topic and record'
 
 /** All replicas of a topic, or a set of `partition:broker` pairs. */
 export type ThrottledReplicas = 'all' | ReadonlySet<string>
 
 /**
- * Returns the settings of a topic from its overrides and the broker configs. The values were validated when they were
- * set.
+ * Returns the settings of a topic from its overrides and the broker configs. Assumes that the values are valid, because
+ * they are validated when they are set.
  */
 export function topicSettingsFrom(overrides: ConfigValues, broker: BrokerConfigSources): TopicSettings {
   const text = (name: string) => resolveTopicConfig(name, overrides, broker).trim()
   return {
     logConfig: logConfigFrom(text),
-    minInSyncReplicas: numericValue(text('min.insync.replicas')),
+    minInSyncReplicas: parseNumericValue(text('min.insync.replicas')),
     isUncleanLeaderElectionEnabled: isTrue(text('unclean.leader.election.enable')),
     leaderThrottledReplicas: throttledReplicasFrom(text('leader.replication.throttled.replicas')),
     followerThrottledReplicas: throttledReplicasFrom(text('follower.replication.throttled.replicas')),
@@ -55,7 +57,7 @@ function throttledReplicasFrom(value: string): ThrottledReplicas {
 
 /** Returns the settings of a log from the effective configs of its topic. */
 export function logConfigFrom(valueOf: (name: string) => string): LogConfig {
-  const number = (name: string) => numericValue(valueOf(name))
+  const number = (name: string) => parseNumericValue(valueOf(name))
   const policies = listItems(valueOf('cleanup.policy'))
   return {
     segmentBytes: number('segment.bytes'),
@@ -66,7 +68,7 @@ export function logConfigFrom(valueOf: (name: string) => string): LogConfig {
     retentionMs: number('retention.ms'),
     retentionBytes: number('retention.bytes'),
     maxMessageBytes: number('max.message.bytes'),
-    messageTimestampType: timestampTypeOf(valueOf('message.timestamp.type')),
+    messageTimestampType: parseTimestampType(valueOf('message.timestamp.type')),
     messageTimestampBeforeMaxMs: number('message.timestamp.before.max.ms'),
     messageTimestampAfterMaxMs: number('message.timestamp.after.max.ms'),
     cleanupPolicy: { isDelete: policies.includes('delete'), isCompact: policies.includes('compact') },
@@ -74,7 +76,7 @@ export function logConfigFrom(valueOf: (name: string) => string): LogConfig {
     minCompactionLagMs: number('min.compaction.lag.ms'),
     maxCompactionLagMs: number('max.compaction.lag.ms'),
     minCleanableDirtyRatio: number('min.cleanable.dirty.ratio'),
-    compressionType: compressionTypeOf(valueOf('compression.type')),
+    compressionType: parseCompressionType(valueOf('compression.type')),
     compressionGzipLevel: number('compression.gzip.level'),
     compressionLz4Level: number('compression.lz4.level'),
     compressionZstdLevel: number('compression.zstd.level'),
@@ -84,11 +86,11 @@ export function logConfigFrom(valueOf: (name: string) => string): LogConfig {
   }
 }
 
-function timestampTypeOf(value: string): LogConfig['messageTimestampType'] {
+function parseTimestampType(value: string): LogConfig['messageTimestampType'] {
   return value === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime'
 }
 
-function compressionTypeOf(value: string): LogConfig['compressionType'] {
+function parseCompressionType(value: string): LogConfig['compressionType'] {
   switch (value) {
     case 'uncompressed':
     case 'gzip':

@@ -1,5 +1,5 @@
 /**
- * Kafka configs that can be set and described, but have no effect in this cluster. `readers.test.ts` checks
+ * Kafka configs that can be set and described, but have no effect in this cluster. `config-usage.test.ts` checks
  * that the broker uses all other configs.
  */
 export const CONFIGS_WITHOUT_EFFECT: ReadonlySet<string> = new Set([

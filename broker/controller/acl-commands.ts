@@ -1,6 +1,9 @@
-/** Creates and deletes ACLs. Each ACL and each filter has its own result. Source: AclControlManager. */
+/**
+ * Creates and deletes ACLs. The response has a separate result for each ACL and each filter in the request. Source:
+ * AclControlManager.
+ */
 import type { ClusterImage } from '../metadata/cluster-image.ts'
-import { type Acl, findAclProblem, isKnownFilter, matchesFilter } from '../security/acl.ts'
+import { type Acl, findAclProblem, isValidFilter, matchesFilter } from '../security/acl.ts'
 import type { CreateAclsRequest, CreateAclsResponseResult } from '../wire/generated/create-acls.ts'
 import type { DeleteAclsRequest, DeleteAclsResponseFilterResult } from '../wire/generated/delete-acls.ts'
 import { errorCode } from '../wire/kafka-error.ts'
@@ -10,21 +13,21 @@ import type { Decision } from './decision.ts'
 
 const SUCCESS = { errorCode: 0, errorMessage: null }
 
-/** Creates ACLs. An ACL that exists already is not created again. */
+/** Creates ACLs. An ACL that already exists is not created again. */
 export function createAcls(
   image: ClusterImage,
   { creations }: Pick<CreateAclsRequest, 'creations'>,
   newId: () => Uuid,
 ): Decision<readonly CreateAclsResponseResult[]> {
   const records: MetadataRecord[] = []
-  const existing = new Set(Array.from(image.security.acls.values(), aclKey))
+  const existingAclKeys = new Set(Array.from(image.security.acls.values(), aclKey))
   const response = creations.map(({ resourcePatternType: patternType, ...creation }) => {
     const acl: Acl = { ...creation, patternType }
     const problem = findAclProblem(acl)
     if (problem !== null) return { errorCode: errorCode('INVALID_REQUEST'), errorMessage: problem }
     const key = aclKey(acl)
-    if (!existing.has(key)) records.push({ type: 'AccessControlEntryRecord', id: newId(), ...acl })
-    existing.add(key)
+    if (!existingAclKeys.has(key)) records.push({ type: 'AccessControlEntryRecord', id: newId(), ...acl })
+    existingAclKeys.add(key)
     return SUCCESS
   })
   return { records, response }
@@ -35,19 +38,19 @@ export function deleteAcls(
   image: ClusterImage,
   { filters }: Pick<DeleteAclsRequest, 'filters'>,
 ): Decision<readonly DeleteAclsResponseFilterResult[]> {
-  const deleted = new Set<Uuid>()
+  const deletedAclIds = new Set<Uuid>()
   const response = filters.map((filter) => {
-    if (!isKnownFilter(filter)) {
+    if (!isValidFilter(filter)) {
       const errorMessage =
         'The filter has an unknown resource type, pattern type, operation or permission type'
       return { errorCode: errorCode('INVALID_REQUEST'), errorMessage, matchingAcls: [] }
     }
-    const matching = [...image.security.acls.values()].filter((acl) => matchesFilter(filter, acl))
-    for (const { id } of matching) deleted.add(id)
-    return { ...SUCCESS, matchingAcls: matching.map(({ id: _id, ...acl }) => ({ ...SUCCESS, ...acl })) }
+    const matchingAcls = [...image.security.acls.values()].filter((acl) => matchesFilter(filter, acl))
+    for (const { id } of matchingAcls) deletedAclIds.add(id)
+    return { ...SUCCESS, matchingAcls: matchingAcls.map(({ id: _id, ...acl }) => ({ ...SUCCESS, ...acl })) }
   })
   return {
-    records: Array.from(deleted, (id) => ({ type: 'RemoveAccessControlEntryRecord', id })),
+    records: Array.from(deletedAclIds, (id) => ({ type: 'RemoveAccessControlEntryRecord', id })),
     response,
   }
 }

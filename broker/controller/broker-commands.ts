@@ -1,5 +1,5 @@
 /**
- * Commands for broker registration, heartbeats and fencing. The functions are pure: they decide based on the
+ * Commands for broker registration, heartbeats and fencing. The functions are pure: their result depends only on the
  * metadata image and the request.
  */
 
@@ -22,8 +22,8 @@ import {
 } from './elections.ts'
 
 /** Values of `fenced` and `inControlledShutdown` in BrokerRegistrationChangeRecord. */
-const SET_TRUE = 1
-const SET_FALSE = -1
+const SET_TO_TRUE = 1
+const SET_TO_FALSE = -1
 const UNCHANGED = 0
 
 /**
@@ -35,21 +35,21 @@ export function registerBroker(
   request: BrokerRegistrationRequest,
   context: {
     readonly clusterId: string
-    readonly isPreviousAlive: boolean
+    readonly isPreviousIncarnationAlive: boolean
     readonly policy: ElectionPolicy
   },
 ): Decision<{ readonly brokerEpoch: number }> {
   if (request.clusterId !== context.clusterId) {
     throw new KafkaError(
       'INCONSISTENT_CLUSTER_ID',
-      `Broker ${request.brokerId} belongs to cluster ${request.clusterId}, this is ${context.clusterId}`,
+      `Broker ${request.brokerId} belongs to cluster ${request.clusterId}, but this cluster is ${context.clusterId}`,
     )
   }
   const previous = image.brokers.get(request.brokerId)
   if (previous?.incarnationId === request.incarnationId) {
     return { records: [], response: { brokerEpoch: previous.brokerEpoch } }
   }
-  if (previous !== undefined && !previous.isFenced && context.isPreviousAlive) {
+  if (previous !== undefined && !previous.isFenced && context.isPreviousIncarnationAlive) {
     throw new KafkaError(
       'DUPLICATE_BROKER_REGISTRATION',
       `Another broker is running with id ${request.brokerId}`,
@@ -90,11 +90,11 @@ function registrationRecord(request: BrokerRegistrationRequest, brokerEpoch: num
 }
 
 /**
- * Handles a heartbeat. Unfences a broker that has replayed its registration. Starts a controlled shutdown or
- * fences the broker, if the heartbeat requests this. @throws KafkaError BROKER_ID_NOT_REGISTERED,
+ * Handles a heartbeat. Unfences a broker that has replayed its registration. Starts a controlled shutdown if
+ * `wantShutDown` is set, and fences the broker if `wantFence` is set. @throws KafkaError BROKER_ID_NOT_REGISTERED,
  * STALE_BROKER_EPOCH.
  */
-export function heartbeat(
+export function handleBrokerHeartbeat(
   image: ClusterImage,
   request: BrokerHeartbeatRequest,
   policy: ElectionPolicy,
@@ -110,7 +110,7 @@ export function heartbeat(
     )
   }
   const isCaughtUp = request.currentMetadataOffset >= broker.brokerEpoch
-  const respond = (isFenced: boolean, shouldShutDown: boolean): BrokerHeartbeatResponseInput => ({
+  const buildResponse = (isFenced: boolean, shouldShutDown: boolean): BrokerHeartbeatResponseInput => ({
     throttleTimeMs: 0,
     errorCode: 0,
     isCaughtUp,
@@ -122,17 +122,17 @@ export function heartbeat(
     { broker, offlineLogDirs: request.offlineLogDirs },
     policy,
   )
-  // Failed directories take priority. Fencing and shutdown requests are handled in the next heartbeat, with the updated
-  // image.
+  // If log directories have failed, handle only that failure. A request for fencing or shutdown is handled in the next
+  // heartbeat, with the updated image.
   if (offlineDirectoryRecords.length > 0)
-    return { records: offlineDirectoryRecords, response: respond(broker.isFenced, false) }
+    return { records: offlineDirectoryRecords, response: buildResponse(broker.isFenced, false) }
   if (request.wantShutDown)
-    return { records: shutdownRecords(image, broker, policy), response: respond(true, true) }
+    return { records: shutdownRecords(image, broker, policy), response: buildResponse(true, true) }
   if (request.wantFence)
-    return { records: fenceRecords(image, broker, policy), response: respond(true, false) }
-  if (!broker.isFenced) return { records: [], response: respond(false, false) }
-  if (!isCaughtUp) return { records: [], response: respond(true, false) }
-  return { records: unfenceRecords(image, broker, policy), response: respond(false, false) }
+    return { records: fenceRecords(image, broker, policy), response: buildResponse(true, false) }
+  if (!broker.isFenced) return { records: [], response: buildResponse(false, false) }
+  if (!isCaughtUp) return { records: [], response: buildResponse(true, false) }
+  return { records: unfenceRecords(image, broker, policy), response: buildResponse(false, false) }
 }
 
 /**
@@ -168,33 +168,33 @@ export function fenceBroker(image: ClusterImage, brokerId: number, policy: Elect
 function fenceRecords(image: ClusterImage, broker: BrokerImage, policy: ElectionPolicy): MetadataRecord[] {
   if (broker.isFenced) return []
   return [
-    changeRecord(broker, { fenced: SET_TRUE, inControlledShutdown: UNCHANGED }),
+    registrationChangeRecord(broker, { fenced: SET_TO_TRUE, inControlledShutdown: UNCHANGED }),
     ...recordsForLostBroker(image, broker.brokerId, policy),
   ]
 }
 
 function unfenceRecords(image: ClusterImage, broker: BrokerImage, policy: ElectionPolicy): MetadataRecord[] {
   return [
-    changeRecord(broker, { fenced: SET_FALSE, inControlledShutdown: UNCHANGED }),
+    registrationChangeRecord(broker, { fenced: SET_TO_FALSE, inControlledShutdown: UNCHANGED }),
     ...recordsForAvailableBroker(image, broker.brokerId, policy),
   ]
 }
 
 /**
- * Fences a broker for its controlled shutdown. Its leaderships move to other brokers. The heartbeat response, sent
- * after these records are committed, allows the shutdown.
+ * Fences a broker for its controlled shutdown. The partitions that it leads get new leaders. After the returned records
+ * are committed, the heartbeat response allows the broker to shut down.
  */
 function shutdownRecords(image: ClusterImage, broker: BrokerImage, policy: ElectionPolicy): MetadataRecord[] {
   if (broker.isFenced && broker.isInControlledShutdown) return []
   return [
-    changeRecord(broker, { fenced: SET_TRUE, inControlledShutdown: SET_TRUE }),
+    registrationChangeRecord(broker, { fenced: SET_TO_TRUE, inControlledShutdown: SET_TO_TRUE }),
     ...recordsForLostBroker(image, broker.brokerId, policy),
   ]
 }
 
 /**
- * Records the directories that have failed since the last heartbeat. If all directories have failed, fences
- * the broker.
+ * Returns the metadata records for the log directories that have failed since the last heartbeat. If all directories
+ * have failed, the records fence the broker.
  */
 function recordsForOfflineDirectories(
   image: ClusterImage,
@@ -202,18 +202,18 @@ function recordsForOfflineDirectories(
   policy: ElectionPolicy,
 ): MetadataRecord[] {
   const { brokerId, logDirectoryIds } = broker
-  const directoryIds = new Set(offlineLogDirs.filter((id) => logDirectoryIds.includes(id)))
-  if (directoryIds.size === 0) return []
-  const onlineDirectoryIds = logDirectoryIds.filter((id) => !directoryIds.has(id))
+  const failedDirectoryIds = new Set(offlineLogDirs.filter((id) => logDirectoryIds.includes(id)))
+  if (failedDirectoryIds.size === 0) return []
+  const onlineDirectoryIds = logDirectoryIds.filter((id) => !failedDirectoryIds.has(id))
   if (onlineDirectoryIds.length === 0) return fenceRecords(image, broker, policy)
-  const change = changeRecord(broker, { fenced: UNCHANGED, inControlledShutdown: UNCHANGED })
+  const change = registrationChangeRecord(broker, { fenced: UNCHANGED, inControlledShutdown: UNCHANGED })
   return [
-    ...recordsForLostDirectories(image, { brokerId, directoryIds }, policy),
+    ...recordsForLostDirectories(image, { brokerId, directoryIds: failedDirectoryIds }, policy),
     { ...change, logDirs: onlineDirectoryIds },
   ]
 }
 
-function changeRecord(
+function registrationChangeRecord(
   broker: BrokerImage,
   change: { readonly fenced: number; readonly inControlledShutdown: number },
 ): Extract<MetadataRecord, { type: 'BrokerRegistrationChangeRecord' }> {

@@ -1,6 +1,6 @@
 /**
- * The sessions of all registered brokers, with the time of their last heartbeats. The sessions are not part
- * of the image. After a failover, each broker gets the full session timeout to send its first heartbeat to
+ * The sessions of all registered brokers, with the time of their last heartbeats. The sessions are not part of the
+ * metadata image. After a controller failover, each broker gets the full session timeout to send its first heartbeat to
  * the new controller.
  */
 import type { Clock } from '../base/clock.ts'
@@ -25,7 +25,7 @@ export class BrokerSessions {
     this.#sessionTimeoutMs = sessionTimeoutMs
   }
 
-  /** Records a heartbeat. `connectionClosed` aborts when the connection of the broker ends. */
+  /** Records a heartbeat. The `connectionClosed` signal is aborted when the broker's connection closes. */
   recordHeartbeat(brokerId: number, brokerEpoch: number, connectionClosed: AbortSignal): void {
     const session: BrokerSession = {
       brokerEpoch,
@@ -65,7 +65,7 @@ export class BrokerSessions {
   }
 
   /** Returns the brokers whose last heartbeat is older than the session timeout. */
-  expired(): number[] {
+  expiredBrokerIds(): number[] {
     return [...this.#sessions].filter(([, session]) => this.#isExpired(session)).map(([brokerId]) => brokerId)
   }
 

@@ -1,5 +1,8 @@
-/** Config commands. The functions are pure: they decide based on the metadata image and the request. Each resource has its own result. */
-import { applyIncremental, type ConfigScope, replaceAll } from '../config/alter.ts'
+/**
+ * Config commands. The functions are pure: their result depends only on the metadata image and the request. The
+ * response has a separate result for each resource.
+ */
+import { applyIncrementalChanges, type ConfigScope, replaceOverrides } from '../config/alter.ts'
 import type { BrokerConfigSources } from '../config/resolve.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { ALL_BROKERS, CONFIG_RESOURCE } from '../metadata/configs.ts'
@@ -13,7 +16,7 @@ import type { Decision } from './decision.ts'
 const MAX_CONFIG_VALUE_BYTES = 32_767
 
 /** The result for one resource in AlterConfigs and IncrementalAlterConfigs. */
-export interface AlteredResource {
+export interface AlterResourceResult {
   readonly errorCode: number
   readonly errorMessage: string | null
   readonly resourceType: number
@@ -25,22 +28,22 @@ interface Resource {
   readonly resourceName: string
 }
 
-/** Applies the operations set, delete, append and subtract to the overrides of each resource. */
+/** Applies the `SET`, `DELETE`, `APPEND` and `SUBTRACT` operations to the overrides of each resource. */
 export function incrementalAlterConfigs(
   image: ClusterImage,
   request: IncrementalAlterConfigsRequest,
   staticConfigs: ReadonlyMap<string, string>,
-): Decision<readonly AlteredResource[]> {
-  return alterResources(image, request, (resource, current, scope) =>
-    applyIncremental(
+): Decision<readonly AlterResourceResult[]> {
+  return alterResources(image, request, (resource, currentConfigs, scope) =>
+    applyIncrementalChanges(
       scope,
-      current,
+      currentConfigs,
       resource.configs.map(({ name, configOperation, value }) => ({
         name,
         operation: configOperation,
         value,
       })),
-      brokerSources(image, staticConfigs),
+      brokerConfigSources(image, staticConfigs),
     ),
   )
 }
@@ -50,12 +53,12 @@ export function alterConfigs(
   image: ClusterImage,
   request: AlterConfigsRequest,
   staticConfigs: ReadonlyMap<string, string>,
-): Decision<readonly AlteredResource[]> {
+): Decision<readonly AlterResourceResult[]> {
   return alterResources(image, request, (resource, _current, scope) =>
-    replaceAll(
+    replaceOverrides(
       scope,
       resource.configs.map(({ name, value }) => [name, value] as const),
-      brokerSources(image, staticConfigs),
+      brokerConfigSources(image, staticConfigs),
     ),
   )
 }
@@ -63,26 +66,27 @@ export function alterConfigs(
 function alterResources<R extends Resource>(
   image: ClusterImage,
   request: { readonly resources: readonly R[]; readonly validateOnly: boolean },
-  change: (
+  applyChange: (
     resource: R,
-    current: ReadonlyMap<string, string>,
+    currentConfigs: ReadonlyMap<string, string>,
     scope: ConfigScope,
   ) => ReadonlyMap<string, string>,
-): Decision<readonly AlteredResource[]> {
+): Decision<readonly AlterResourceResult[]> {
   const records: MetadataRecord[] = []
-  const seen = new Set<string>()
-  const response = request.resources.map((resource): AlteredResource => {
+  const seenResourceKeys = new Set<string>()
+  const response = request.resources.map((resource): AlterResourceResult => {
     const { resourceType, resourceName } = resource
     try {
       const key = `${resourceType}:${resourceName}`
-      if (seen.has(key))
+      if (seenResourceKeys.has(key))
         throw new KafkaError('INVALID_REQUEST', 'The request contains the resource more than once')
-      seen.add(key)
+      seenResourceKeys.add(key)
       const scope = scopeOf(image, resource)
-      const current = image.configs.get(resourceType, resourceName)
-      const changed = change(resource, current, scope)
-      for (const [name, value] of changed) checkConfigLength(name, value)
-      if (!request.validateOnly) records.push(...differenceRecords(resource, current, changed))
+      const currentConfigs = image.configs.get(resourceType, resourceName)
+      const newConfigs = applyChange(resource, currentConfigs, scope)
+      for (const [name, value] of newConfigs) checkConfigLength(name, value)
+      if (!request.validateOnly)
+        records.push(...recordsForConfigChanges(resource, currentConfigs, newConfigs))
       return { errorCode: 0, errorMessage: null, resourceType, resourceName }
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
@@ -97,7 +101,7 @@ function alterResources<R extends Resource>(
   return { records, response }
 }
 
-/** @throws KafkaError if the resource does not exist or cannot have configs. */
+/** Returns the config scope of a resource. @throws KafkaError if the resource does not exist or cannot have configs. */
 function scopeOf(image: ClusterImage, { resourceType, resourceName }: Resource): ConfigScope {
   switch (resourceType) {
     case CONFIG_RESOURCE.TOPIC:
@@ -124,12 +128,12 @@ function scopeOf(image: ClusterImage, { resourceType, resourceName }: Resource):
   }
 }
 
-function differenceRecords(
+function recordsForConfigChanges(
   { resourceType, resourceName }: Resource,
   before: ReadonlyMap<string, string>,
   after: ReadonlyMap<string, string>,
 ): MetadataRecord[] {
-  const recordOf = (name: string, value: string | null): MetadataRecord => ({
+  const configRecord = (name: string, value: string | null): MetadataRecord => ({
     type: 'ConfigRecord',
     resourceType,
     resourceName,
@@ -139,8 +143,8 @@ function differenceRecords(
   return [
     ...[...after]
       .filter(([name, value]) => before.get(name) !== value)
-      .map(([name, value]) => recordOf(name, value)),
-    ...[...before.keys()].filter((name) => !after.has(name)).map((name) => recordOf(name, null)),
+      .map(([name, value]) => configRecord(name, value)),
+    ...[...before.keys()].filter((name) => !after.has(name)).map((name) => configRecord(name, null)),
   ]
 }
 
@@ -156,7 +160,7 @@ export function checkConfigLength(name: string, value: string): void {
 /**
  * Returns the sources of the broker configs that topics inherit. Per-broker overrides are not included.
  */
-export function brokerSources(
+export function brokerConfigSources(
   image: ClusterImage,
   staticConfigs: ReadonlyMap<string, string>,
 ): BrokerConfigSources {

@@ -1,8 +1,8 @@
 /**
  * The controller. Every controller applies the metadata log to its metadata image. The active controller also
- * runs commands, one after another. A command creates metadata records. Its response is sent after these
+ * runs commands, one after another. A command creates metadata records. The response to the command is sent after these
  * records are committed. The image changes only when committed records are replayed. The broker sessions are not part
- * of the image, so a new active controller starts without sessions.
+ * of the image, so a new active controller starts a new session for each registered broker.
  */
 
 import { assert } from '../base/assert.ts'
@@ -12,9 +12,9 @@ import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { HOUR_MS, SECOND_MS } from '../base/units.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
-import { recordsOfImage } from '../metadata/image-records.ts'
+import { imageToRecords } from '../metadata/image-records.ts'
 import { loadSnapshot } from '../metadata/load-snapshot.ts'
-import type { OffsetMetadataRecord } from '../metadata/metadata-batches.ts'
+import type { MetadataLogEntry } from '../metadata/metadata-batches.ts'
 import { replay } from '../metadata/replay.ts'
 import type { UserScramCredentialRecord } from '../wire/generated/user-scram-credential-record.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -23,7 +23,7 @@ import { fenceBroker } from './broker-commands.ts'
 import { BrokerSessions } from './broker-sessions.ts'
 import { ControllerMetrics } from './controller-metrics.ts'
 import type { Decision } from './decision.ts'
-import { type ElectionPolicy, electionPolicy, recordsForPreferredLeaders } from './elections.ts'
+import { createElectionPolicy, type ElectionPolicy, recordsForPreferredLeaders } from './elections.ts'
 import { initialFeatureRecords } from './feature-commands.ts'
 import type { QuorumDriver, QuorumListener } from './quorum-driver.ts'
 import type { LoadedSnapshot } from './snapshot-store.ts'
@@ -70,9 +70,9 @@ export class Controller implements QuorumListener {
   readonly #runtime: Pick<Runtime, 'clock' | 'random'>
   readonly #logger: Logger
   #lastCommand: Promise<unknown> = Promise.resolve()
-  #queuedCount = 0
+  #queuedCommandCount = 0
   #isActive = false
-  readonly #timers: CancelTimer[] = []
+  readonly #timerCancellers: CancelTimer[] = []
 
   constructor(
     runtime: Pick<Runtime, 'clock' | 'random'>,
@@ -90,9 +90,9 @@ export class Controller implements QuorumListener {
     this.sessions = new BrokerSessions(runtime.clock, options.settings.brokerSessionTimeoutMs)
   }
 
-  /** The election settings in the current image. */
-  policy(): ElectionPolicy {
-    return electionPolicy(this.image, this.settings.staticConfigs)
+  /** Returns the leader election settings of the topics, based on the current metadata image. */
+  electionPolicy(): ElectionPolicy {
+    return createElectionPolicy(this.image, this.settings.staticConfigs)
   }
 
   get random() {
@@ -109,7 +109,7 @@ export class Controller implements QuorumListener {
     return this.#isActive
   }
 
-  onCommitted(records: readonly OffsetMetadataRecord[]): void {
+  onCommitted(records: readonly MetadataLogEntry[]): void {
     const changes = new ImageChanges()
     for (const record of records) this.#apply(record, changes)
     const timestampMs = records.at(-1)?.timestampMs
@@ -123,7 +123,7 @@ export class Controller implements QuorumListener {
   }
 
   snapshotRecords(): readonly MetadataRecord[] {
-    return recordsOfImage(this.image)
+    return imageToRecords(this.image)
   }
 
   onActive(epoch: number): void {
@@ -133,11 +133,11 @@ export class Controller implements QuorumListener {
     }
     const { clock } = this.#runtime
     const { brokerSessionTimeoutMs, leaderBalanceIntervalMs } = this.settings
-    const sessionCheckMs = Math.min(MAX_SESSION_CHECK_INTERVAL_MS, brokerSessionTimeoutMs / 4)
-    this.#timers.push(clock.every(sessionCheckMs, () => this.#fenceExpired()))
-    this.#timers.push(clock.every(TOKEN_CHECK_INTERVAL_MS, () => this.#removeExpiredTokens()))
+    const sessionCheckIntervalMs = Math.min(MAX_SESSION_CHECK_INTERVAL_MS, brokerSessionTimeoutMs / 4)
+    this.#timerCancellers.push(clock.every(sessionCheckIntervalMs, () => this.#fenceExpiredBrokers()))
+    this.#timerCancellers.push(clock.every(TOKEN_CHECK_INTERVAL_MS, () => this.#removeExpiredTokens()))
     if (leaderBalanceIntervalMs !== null) {
-      this.#timers.push(clock.every(leaderBalanceIntervalMs, () => this.#balanceLeaders()))
+      this.#timerCancellers.push(clock.every(leaderBalanceIntervalMs, () => this.#balanceLeaders()))
     }
     this.#submitInBackground(
       (image) => ({
@@ -149,19 +149,19 @@ export class Controller implements QuorumListener {
         ],
         response: null,
       }),
-      'opening',
+      'writing the initial metadata',
     )
     this.#logger.info('controller is active', { epoch, offset: this.image.lastOffset })
   }
 
   onInactive(): void {
     this.#isActive = false
-    for (const cancel of this.#timers.splice(0)) cancel()
+    for (const cancel of this.#timerCancellers.splice(0)) cancel()
     this.#logger.info('controller is no longer active', { epoch: this.quorum.epoch })
   }
 
   stop(): void {
-    for (const cancel of this.#timers.splice(0)) cancel()
+    for (const cancel of this.#timerCancellers.splice(0)) cancel()
   }
 
   /**
@@ -171,21 +171,21 @@ export class Controller implements QuorumListener {
    */
   submit<Response>(decide: (image: ClusterImage) => Decision<Response>): Promise<Response> {
     if (!this.#isActive) return Promise.reject(new KafkaError('NOT_CONTROLLER'))
-    if (this.#queuedCount >= MAX_QUEUED_COMMANDS) {
+    if (this.#queuedCommandCount >= MAX_QUEUED_COMMANDS) {
       return Promise.reject(
         new KafkaError('BROKER_NOT_AVAILABLE', 'The controller has too many queued commands'),
       )
     }
-    this.#queuedCount += 1
-    const endQueueTime = this.metrics.queue.start()
-    const run = this.#lastCommand
+    this.#queuedCommandCount += 1
+    const stopQueueTimer = this.metrics.queueTimer.start()
+    const commandResult = this.#lastCommand
       .then(() => {
-        endQueueTime()
+        stopQueueTimer()
         return this.#run(decide)
       })
-      .finally(() => (this.#queuedCount -= 1))
-    this.#lastCommand = run.catch(() => {})
-    return run
+      .finally(() => (this.#queuedCommandCount -= 1))
+    this.#lastCommand = commandResult.catch(() => {})
+    return commandResult
   }
 
   async #run<Response>(decide: (image: ClusterImage) => Decision<Response>): Promise<Response> {
@@ -195,18 +195,18 @@ export class Controller implements QuorumListener {
       'the image contains all earlier commands',
     )
     this.metrics.startedCommandCount += 1
-    const endProcessing = this.metrics.processing.start()
+    const stopProcessingTimer = this.metrics.processingTimer.start()
     const { records, response } = decide(this.image)
-    endProcessing()
+    stopProcessingTimer()
     if (records.length === 0) return response
     this.metrics.countRecords(records, this.image)
-    const endCommit = this.metrics.commits.start()
+    const stopCommitTimer = this.metrics.commitTimer.start()
     await this.quorum.append(records)
-    endCommit()
+    stopCommitTimer()
     return response
   }
 
-  #apply({ offset, epoch, record }: OffsetMetadataRecord, changes: ImageChanges): void {
+  #apply({ offset, epoch, record }: MetadataLogEntry, changes: ImageChanges): void {
     assert(offset > this.image.lastOffset, 'metadata offsets increase')
     replay(this.image, record, changes)
     this.image.lastOffset = offset
@@ -230,19 +230,19 @@ export class Controller implements QuorumListener {
 
   #balanceLeaders(): void {
     this.#submitInBackground(
-      (image) => ({ records: recordsForPreferredLeaders(image, this.policy()), response: null }),
+      (image) => ({ records: recordsForPreferredLeaders(image, this.electionPolicy()), response: null }),
       'balancing leaders',
     )
   }
 
-  #fenceExpired(): void {
-    for (const brokerId of this.sessions.expired()) {
+  #fenceExpiredBrokers(): void {
+    for (const brokerId of this.sessions.expiredBrokerIds()) {
       const broker = this.image.brokers.get(brokerId)
       if (broker === undefined || broker.isFenced) continue
       this.metrics.expiredSessionCount += 1
       this.#logger.warn('broker session expired', { brokerId })
       this.#submitInBackground(
-        (image) => fenceBroker(image, brokerId, this.policy()),
+        (image) => fenceBroker(image, brokerId, this.electionPolicy()),
         `fencing broker ${brokerId}`,
       )
     }
@@ -250,13 +250,17 @@ export class Controller implements QuorumListener {
 }
 
 /**
- * A stored credential with the same salt but a different key is outdated: the configured password has changed since it
- * was stored.
+ * Returns true if a configured SCRAM credential is not stored yet, or if the stored credential is outdated. It is
+ * outdated if it has the same salt but a different key, which means that the configured password has changed.
  */
-function isMissingOrOutdated({ security }: ClusterImage, configured: UserScramCredentialRecord): boolean {
-  const stored = security.credential(configured)
+function isMissingOrOutdated(
+  { security }: ClusterImage,
+  configuredCredential: UserScramCredentialRecord,
+): boolean {
+  const storedCredential = security.credential(configuredCredential)
   return (
-    stored === undefined ||
-    (stored.salt.equals(configured.salt) && !stored.storedKey.equals(configured.storedKey))
+    storedCredential === undefined ||
+    (storedCredential.salt.equals(configuredCredential.salt) &&
+      !storedCredential.storedKey.equals(configuredCredential.storedKey))
   )
 }

@@ -1,33 +1,33 @@
 import { describe, expect, it } from 'vitest'
 import { UNASSIGNED_DIRECTORY } from '../metadata/brokers.ts'
-import { recordsOfImage } from '../metadata/image-records.ts'
+import { imageToRecords } from '../metadata/image-records.ts'
 import {
   type ControllerFixture,
   createTopic,
-  joinBroker,
   openController,
+  registerAndUnfenceBroker,
   sendHeartbeat,
 } from '../testing/controller-fixture.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { assignReplicas } from './directory-commands.ts'
 
-const directory = (name: string) => `${name.padEnd(21, '0')}A`
-const [A1, A2, B1, B2, SINGLE_DIRECTORY] = ['a1', 'a2', 'b1', 'b2', 'lone'].map(directory) as [
+const directoryIdOf = (name: string) => `${name.padEnd(21, '0')}A`
+const [A1, A2, B1, B2, SINGLE_DIRECTORY] = ['a1', 'a2', 'b1', 'b2', 'lone'].map(directoryIdOf) as [
   string,
   string,
   string,
   string,
   string,
-] // map() keeps the number of elements
+] // The cast is safe because `map` returns one id for each name.
 
-async function clusterOfTwo() {
+async function createTwoBrokerCluster() {
   const fixture = await openController()
-  const epochs = {
-    1: await joinBroker(fixture.controller, 1, 'a', [A1, A2]),
-    2: await joinBroker(fixture.controller, 2, 'a', [B1, B2]),
+  const brokerEpochs = {
+    1: await registerAndUnfenceBroker(fixture.controller, 1, 'a', [A1, A2]),
+    2: await registerAndUnfenceBroker(fixture.controller, 2, 'a', [B1, B2]),
   }
   await createTopic(fixture, { name: 't', partitions: 2, replicas: 2 })
-  return { ...fixture, epochs }
+  return { ...fixture, epochs: brokerEpochs }
 }
 
 function partitionOf({ controller }: Pick<ControllerFixture, 'controller'>, index: number) {
@@ -37,27 +37,27 @@ function partitionOf({ controller }: Pick<ControllerFixture, 'controller'>, inde
   return { topicId: topic.topicId, ...partition }
 }
 
-function assign(
+function assignDirectory(
   { controller }: Pick<ControllerFixture, 'controller'>,
-  report: {
+  assignment: {
     readonly brokerId: number
     readonly brokerEpoch: number
     readonly id: string
     readonly index: number
   },
 ) {
-  const { topicId } = partitionOf({ controller }, report.index)
+  const { topicId } = partitionOf({ controller }, assignment.index)
   return controller.submit((image) =>
     assignReplicas(
       image,
       {
-        brokerId: report.brokerId,
-        brokerEpoch: report.brokerEpoch,
+        brokerId: assignment.brokerId,
+        brokerEpoch: assignment.brokerEpoch,
         directories: [
-          { id: report.id, topics: [{ topicId, partitions: [{ partitionIndex: report.index }] }] },
+          { id: assignment.id, topics: [{ topicId, partitions: [{ partitionIndex: assignment.index }] }] },
         ],
       },
-      controller.policy(),
+      controller.electionPolicy(),
     ),
   )
 }
@@ -65,53 +65,53 @@ function assign(
 describe('the controller', () => {
   it('assigns the directory of a new replica only if the broker has a single directory', async () => {
     const fixture = await openController()
-    await joinBroker(fixture.controller, 1, 'a', [SINGLE_DIRECTORY])
+    await registerAndUnfenceBroker(fixture.controller, 1, 'a', [SINGLE_DIRECTORY])
     await createTopic(fixture, { name: 't' })
     expect(partitionOf(fixture, 0).directories).toEqual([SINGLE_DIRECTORY])
-    const multiDirectoryCluster = await clusterOfTwo()
+    const multiDirectoryCluster = await createTwoBrokerCluster()
     expect(partitionOf(multiDirectoryCluster, 0).directories).toEqual([
       UNASSIGNED_DIRECTORY,
       UNASSIGNED_DIRECTORY,
     ])
   })
 
-  it('records the directory of a replica once and includes it in snapshots', async () => {
-    const cluster = await clusterOfTwo()
-    const report = { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A2, index: 0 }
-    await assign(cluster, report)
+  it('stores the directory of a replica, ignores a repeated assignment, and includes the directory in snapshots', async () => {
+    const cluster = await createTwoBrokerCluster()
+    const assignment = { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A2, index: 0 }
+    await assignDirectory(cluster, assignment)
     const { replicas, directories, partitionEpoch } = partitionOf(cluster, 0)
     expect(directories[replicas.indexOf(1)]).toBe(A2)
-    await assign(cluster, report)
+    await assignDirectory(cluster, assignment)
     expect(partitionOf(cluster, 0).partitionEpoch).toBe(partitionEpoch)
-    const records = recordsOfImage(cluster.controller.image)
+    const records = imageToRecords(cluster.controller.image)
     expect(records).toContainEqual(expect.objectContaining({ type: 'PartitionRecord', directories }))
   })
 
-  it('rejects requests with an old broker epoch and requests for unknown partitions', async () => {
-    const cluster = await clusterOfTwo()
-    const report = { brokerId: 1, brokerEpoch: cluster.epochs[1] - 1, id: A2, index: 0 }
-    await expect(assign(cluster, report)).rejects.toThrow(/registered again/)
-    await expect(assign(cluster, { ...report, brokerId: 9 })).rejects.toThrow(/not registered/)
-    const unknown = await cluster.controller.submit((image) =>
+  it('rejects a directory assignment with a stale broker epoch, an unregistered broker or an unknown topic id', async () => {
+    const cluster = await createTwoBrokerCluster()
+    const assignment = { brokerId: 1, brokerEpoch: cluster.epochs[1] - 1, id: A2, index: 0 }
+    await expect(assignDirectory(cluster, assignment)).rejects.toThrow(/registered again/)
+    await expect(assignDirectory(cluster, { ...assignment, brokerId: 9 })).rejects.toThrow(/not registered/)
+    const unknownTopicResponse = await cluster.controller.submit((image) =>
       assignReplicas(
         image,
         {
           brokerId: 1,
           brokerEpoch: cluster.epochs[1],
           directories: [
-            { id: A1, topics: [{ topicId: directory('none'), partitions: [{ partitionIndex: 0 }] }] },
+            { id: A1, topics: [{ topicId: directoryIdOf('none'), partitions: [{ partitionIndex: 0 }] }] },
           ],
         },
-        cluster.controller.policy(),
+        cluster.controller.electionPolicy(),
       ),
     )
-    expect(unknown[0]?.topics[0]?.partitions[0]?.errorCode).toBe(100)
+    expect(unknownTopicResponse[0]?.topics[0]?.partitions[0]?.errorCode).toBe(100)
   })
 
-  it('elects other leaders and shrinks the ISR only for replicas in a failed directory', async () => {
-    const cluster = await clusterOfTwo()
+  it('elects a new leader and shrinks the ISR only for partitions that have a replica in the failed directory', async () => {
+    const cluster = await createTwoBrokerCluster()
     for (const [index, id] of [A1, A2].entries()) {
-      await assign(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id, index })
+      await assignDirectory(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id, index })
     }
     const leaderBefore = partitionOf(cluster, 1).leaderId
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
@@ -124,28 +124,28 @@ describe('the controller', () => {
     expect(cluster.controller.image.lastOffset).toBe(lastOffset)
   })
 
-  it('elects no replica in a failed directory until the directory is online again', async () => {
-    const cluster = await clusterOfTwo()
+  it('does not elect a replica in a failed directory until the directory is online again', async () => {
+    const cluster = await createTwoBrokerCluster()
     for (const index of [0, 1]) {
-      await assign(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A1, index })
+      await assignDirectory(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A1, index })
     }
     await sendHeartbeat(cluster.controller, 2, { brokerEpoch: cluster.epochs[2], wantShutDown: true })
     expect(partitionOf(cluster, 0).leaderId).toBe(1)
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
     expect(partitionOf(cluster, 0).leaderId).toBe(-1)
     cluster.clock.advance(60_000)
-    await joinBroker(cluster.controller, 1, 'b', [A2])
+    await registerAndUnfenceBroker(cluster.controller, 1, 'b', [A2])
     expect(partitionOf(cluster, 0).leaderId).toBe(-1)
     cluster.clock.advance(60_000)
-    await joinBroker(cluster.controller, 1, 'c', [A1, A2])
+    await registerAndUnfenceBroker(cluster.controller, 1, 'c', [A1, A2])
     expect(partitionOf(cluster, 0).leaderId).toBe(1)
   })
 
   it('elects another leader if a replica is assigned to a directory that has already failed', async () => {
-    const cluster = await clusterOfTwo()
+    const cluster = await createTwoBrokerCluster()
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
     expect(new Set(partitionOf(cluster, 0).inSyncReplicas)).toEqual(new Set([1, 2]))
-    await assign(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A1, index: 0 })
+    await assignDirectory(cluster, { brokerId: 1, brokerEpoch: cluster.epochs[1], id: A1, index: 0 })
     expect(partitionOf(cluster, 0)).toMatchObject({ leaderId: 2, inSyncReplicas: [2] })
   })
 })

@@ -1,6 +1,7 @@
 /**
- * AssignReplicasToDirs: a broker reports the log directory of each replica. The functions are pure:
- * they decide based on the metadata image and the request. Each partition has its own result. Source: KIP-858.
+ * AssignReplicasToDirs: a broker reports the log directory of each replica. The functions are pure: their result
+ * depends only on the metadata image and the request. The response has a separate result for each partition. Source:
+ * KIP-858.
  */
 
 import { type BrokerImage, isDirectoryOnline } from '../metadata/brokers.ts'
@@ -15,13 +16,13 @@ import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Uuid } from '../wire/reader.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import type { Decision } from './decision.ts'
-import { type ElectionPolicy, leaderCheck } from './elections.ts'
+import { createLeaderEligibilityCheck, type ElectionPolicy } from './elections.ts'
 import { partitionChangeRecords } from './partition-change.ts'
 
 /**
- * Records the log directories that a broker reports for its replicas. If a reported directory has already failed, its
- * replicas lose their leaderships and leave the in-sync replicas. @throws KafkaError BROKER_ID_NOT_REGISTERED,
- * STALE_BROKER_EPOCH.
+ * Stores the log directories that a broker reports for its replicas. If a reported directory has already failed, the
+ * replicas in that directory stop being leaders and are removed from the ISR. @throws KafkaError
+ * BROKER_ID_NOT_REGISTERED, STALE_BROKER_EPOCH.
  */
 export function assignReplicas(
   image: ClusterImage,
@@ -39,16 +40,16 @@ export function assignReplicas(
     )
   }
   const records: MetadataRecord[] = []
-  const seen = new Set<string>()
-  const assign = (topicId: Uuid, partitionIndex: number, directoryId: Uuid): ErrorName | null => {
+  const seenPartitionKeys = new Set<string>()
+  const assignDirectory = (topicId: Uuid, partitionIndex: number, directoryId: Uuid): ErrorName | null => {
     const topic = image.topics.getById(topicId)
     const before = topic?.partitions[partitionIndex]
     if (topic === undefined) return 'UNKNOWN_TOPIC_ID'
     if (before === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION'
     if (!before.replicas.includes(request.brokerId)) return 'NOT_LEADER_OR_FOLLOWER'
     const key = `${topicId}/${partitionIndex}`
-    if (seen.has(key)) return 'INVALID_REQUEST' // the request contains the partition twice, with different directories
-    seen.add(key)
+    if (seenPartitionKeys.has(key)) return 'INVALID_REQUEST' // The request contains the partition twice.
+    seenPartitionKeys.add(key)
     records.push(...assignmentRecords(image, { broker, topic, before, directoryId }, policy))
     return null
   }
@@ -57,7 +58,7 @@ export function assignReplicas(
     topics: topics.map(({ topicId, partitions }) => ({
       topicId,
       partitions: partitions.map(({ partitionIndex }) => {
-        const error = assign(topicId, partitionIndex, id)
+        const error = assignDirectory(topicId, partitionIndex, id)
         return { partitionIndex, errorCode: error === null ? 0 : errorCode(error) }
       }),
     })),
@@ -67,7 +68,7 @@ export function assignReplicas(
 
 function assignmentRecords(
   image: ClusterImage,
-  assigned: {
+  assignment: {
     readonly broker: BrokerImage
     readonly topic: TopicImage
     readonly before: PartitionImage
@@ -75,24 +76,24 @@ function assignmentRecords(
   },
   policy: ElectionPolicy,
 ): MetadataRecord[] {
-  const { broker, topic, before, directoryId } = assigned
+  const { broker, topic, before, directoryId } = assignment
   const { brokerId } = broker
   if (directoryOf(before, brokerId) === directoryId) return []
   const settings = policy(topic.name)
-  const isLost = !isDirectoryOnline(broker, directoryId)
+  const isDirectoryOffline = !isDirectoryOnline(broker, directoryId)
   const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
-  const isOnlyInSyncReplica = remainingIsr.length === 0 && !settings.isElrEnabled
+  const keepsLastIsrMember = remainingIsr.length === 0 && !settings.isElrEnabled
   return partitionChangeRecords({
     topic,
     before,
-    requested: {
+    requestedFields: {
       directories: before.replicas.map((replica, index) =>
         replica === brokerId ? directoryId : (before.directories[index] ?? directoryOf(before, replica)),
       ),
-      ...(isLost && !isOnlyInSyncReplica ? { inSyncReplicas: remainingIsr } : {}),
+      ...(isDirectoryOffline && !keepsLastIsrMember ? { inSyncReplicas: remainingIsr } : {}),
     },
     election: 'online',
-    canLead: leaderCheck(image),
+    canLead: createLeaderEligibilityCheck(image),
     settings,
   })
 }

@@ -1,5 +1,5 @@
 /**
- * ElectLeaders: an operator requests preferred or unclean elections. The functions are pure: they decide based
+ * ElectLeaders: an operator requests preferred or unclean elections. The functions are pure: their result depends only
  * on the metadata image and the request.
  */
 
@@ -14,10 +14,10 @@ import { errorCode } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import type { Decision } from './decision.ts'
-import { type ElectionPolicy, leaderCheck } from './elections.ts'
+import { createLeaderEligibilityCheck, type ElectionPolicy } from './elections.ts'
 import { partitionChangeRecords } from './partition-change.ts'
 
-/** Values of the election type in requests. */
+/** Values of `electionType` in an ElectLeaders request. */
 const PREFERRED = 0
 const UNCLEAN = 1
 
@@ -31,14 +31,14 @@ export function electLeaders(
   policy: ElectionPolicy,
 ): Decision<readonly ElectLeadersResponseReplicaElectionResultInput[]> {
   const records: MetadataRecord[] = []
-  const isAll = request.topicPartitions === null
-  const requested =
+  const isForAllPartitions = request.topicPartitions === null
+  const requestedTopics =
     request.topicPartitions ??
     Array.from(image.topics.all(), (topic) => ({
       topic: topic.name,
       partitions: topic.partitions.map(({ partition }) => partition),
     }))
-  const response = requested.map(({ topic, partitions }) => ({
+  const response = requestedTopics.map(({ topic, partitions }) => ({
     topic,
     partitionResult: partitions.flatMap((partition): ElectLeadersResponsePartitionResultInput[] => {
       const outcome = electPartitionLeader(
@@ -47,12 +47,15 @@ export function electLeaders(
         policy,
       )
       records.push(...outcome.records)
-      if (isAll && outcome.error === 'ELECTION_NOT_NEEDED') return []
+      if (isForAllPartitions && outcome.error === 'ELECTION_NOT_NEEDED') return []
       const code = outcome.error === null ? 0 : errorCode(outcome.error)
       return [{ partitionId: partition, errorCode: code, errorMessage: outcome.message }]
     }),
   }))
-  return { records, response: response.filter(({ partitionResult }) => !isAll || partitionResult.length > 0) }
+  return {
+    records,
+    response: response.filter(({ partitionResult }) => !isForAllPartitions || partitionResult.length > 0),
+  }
 }
 
 interface ElectionOutcome {
@@ -63,35 +66,37 @@ interface ElectionOutcome {
 
 function electPartitionLeader(
   image: ClusterImage,
-  requested: { readonly topic: string; readonly partition: number; readonly electionType: number },
+  electionRequest: { readonly topic: string; readonly partition: number; readonly electionType: number },
   policy: ElectionPolicy,
 ): ElectionOutcome {
-  const topic = image.topics.get(requested.topic)
-  const before = topic?.partitions[requested.partition]
+  const topic = image.topics.get(electionRequest.topic)
+  const before = topic?.partitions[electionRequest.partition]
   if (topic === undefined || before === undefined) {
     return failedElection(
       'UNKNOWN_TOPIC_OR_PARTITION',
-      `Partition ${requested.topic}-${requested.partition} does not exist`,
+      `Partition ${electionRequest.topic}-${electionRequest.partition} does not exist`,
     )
   }
-  if (requested.electionType !== PREFERRED && requested.electionType !== UNCLEAN) {
-    return failedElection('INVALID_REQUEST', `Unknown election type ${requested.electionType}`)
+  if (electionRequest.electionType !== PREFERRED && electionRequest.electionType !== UNCLEAN) {
+    return failedElection('INVALID_REQUEST', `Unknown election type ${electionRequest.electionType}`)
   }
-  const isPreferred = requested.electionType === PREFERRED
-  const isNeeded = isPreferred ? before.leaderId !== before.replicas[0] : before.leaderId === NO_LEADER
-  if (!isNeeded)
+  const isPreferred = electionRequest.electionType === PREFERRED
+  const isElectionNeeded = isPreferred
+    ? before.leaderId !== before.replicas[0]
+    : before.leaderId === NO_LEADER
+  if (!isElectionNeeded)
     return failedElection('ELECTION_NOT_NEEDED', 'The partition already has the requested leader')
   const records = partitionChangeRecords({
     topic,
     before,
     election: isPreferred ? 'preferred' : 'unclean',
-    canLead: leaderCheck(image),
+    canLead: createLeaderEligibilityCheck(image),
     settings: policy(topic.name),
   })
   const change = records[0]
   const leaderId = change?.type === 'PartitionChangeRecord' ? change.leader : NO_LEADER
-  const isDone = isPreferred ? leaderId === before.replicas[0] : leaderId >= 0
-  if (isDone) return { records, error: null, message: null }
+  const isLeaderElected = isPreferred ? leaderId === before.replicas[0] : leaderId >= 0
+  if (isLeaderElected) return { records, error: null, message: null }
   return isPreferred
     ? failedElection('PREFERRED_LEADER_NOT_AVAILABLE', 'The preferred leader is offline or not in sync')
     : failedElection('ELIGIBLE_LEADERS_NOT_AVAILABLE', 'No replica is online')

@@ -1,4 +1,7 @@
-/** Runs the transcripts in `testdata/*.txt`: elections, ISR changes and reassignments of one partition. */
+/**
+ * Runs the transcripts in `testdata/*.txt`. A transcript lists events for one partition (elections, ISR changes and
+ * reassignments), each with the expected partition state.
+ */
 import path from 'node:path'
 import { assert } from '../base/assert.ts'
 import { UNASSIGNED_DIRECTORY } from '../metadata/brokers.ts'
@@ -11,8 +14,8 @@ import { describeTranscripts, EventWords, type RunEvent } from '../testing/trans
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import {
-  electionPolicy,
-  leaderCheck,
+  createElectionPolicy,
+  createLeaderEligibilityCheck,
   recordsForAvailableBroker,
   recordsForLostBroker,
   recordsForPreferredLeaders,
@@ -23,33 +26,33 @@ import { alterReassignments } from './reassignment-commands.ts'
 
 const TOPIC = 'orders'
 
-/** Returns the image of a new cluster that has enabled eligible leader replicas. */
-function imageWithEligibleReplicas(): ClusterImage {
+/** Returns the image of a new cluster that has eligible leader replicas (ELR) enabled. */
+function createImageWithElrEnabled(): ClusterImage {
   const image = new ClusterImage()
   image.features.set('eligible.leader.replicas.version', 1)
   return image
 }
 
 class ElectionTranscript {
-  readonly #image = imageWithEligibleReplicas()
+  readonly #image = createImageWithElrEnabled()
 
   readonly run: RunEvent = (line) => {
     const words = new EventWords(line)
     try {
-      return this.#run(words)
+      return this.#runEvent(words)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       return [error.errorName]
     }
   }
 
-  #run(words: EventWords): string[] {
+  #runEvent(words: EventWords): string[] {
     switch (words.verb) {
       case 'brokers':
         for (const brokerId of words.list('brokers')) this.#putBroker(brokerId, {})
         return []
       case 'partition':
-        return this.#begin(words)
+        return this.#createPartition(words)
       case 'config': {
         const resource = { type: CONFIG_RESOURCE.TOPIC, name: TOPIC }
         this.#image.configs.put(resource, words.text('config'), words.text('is'))
@@ -69,8 +72,8 @@ class ElectionTranscript {
       }
       case 'back': {
         const brokerId = words.number('back')
-        const before = this.#image.brokers.get(brokerId)?.brokerEpoch ?? 0
-        this.#putBroker(brokerId, { brokerEpoch: before + 100 })
+        const previousBrokerEpoch = this.#image.brokers.get(brokerId)?.brokerEpoch ?? 0
+        this.#putBroker(brokerId, { brokerEpoch: previousBrokerEpoch + 100 })
         return this.#apply(recordsForAvailableBroker(this.#image, brokerId, this.#policy))
       }
       case 'balance':
@@ -78,7 +81,7 @@ class ElectionTranscript {
       case 'elect':
         return this.#elect(words.has('unclean') ? 'unclean' : 'preferred')
       case 'proposed':
-        return this.#propose(words)
+        return this.#proposeIsr(words)
       case 'reassign':
         return this.#reassign(words)
       default:
@@ -86,7 +89,7 @@ class ElectionTranscript {
     }
   }
 
-  #begin(words: EventWords): string[] {
+  #createPartition(words: EventWords): string[] {
     const replicas = words.list('replicas')
     const partition: PartitionImage = {
       partition: 0,
@@ -115,16 +118,16 @@ class ElectionTranscript {
         topic,
         before: this.#partition,
         election,
-        canLead: leaderCheck(this.#image),
+        canLead: createLeaderEligibilityCheck(this.#image),
         settings: this.#policy(TOPIC),
       }),
     )
   }
 
   /** Runs `proposed 1,2 by 1 [epoch N] [partition-epoch N] [broker-epoch-of 2 is N]`. */
-  #propose(words: EventWords): string[] {
+  #proposeIsr(words: EventWords): string[] {
     const leaderId = words.number('by')
-    const staleId = words.number('broker-epoch-of', -1)
+    const staleBrokerId = words.number('broker-epoch-of', -1)
     const { records, response } = alterPartitions(
       this.#image,
       {
@@ -142,7 +145,7 @@ class ElectionTranscript {
                 newIsrWithEpochs: words.list('proposed').map((brokerId) => ({
                   brokerId,
                   brokerEpoch:
-                    brokerId === staleId
+                    brokerId === staleBrokerId
                       ? words.number('is')
                       : (this.#image.brokers.get(brokerId)?.brokerEpoch ?? -1),
                 })),
@@ -152,11 +155,11 @@ class ElectionTranscript {
             ],
           },
         ],
-      } as unknown as Parameters<typeof alterPartitions>[1], // the function does not read the fields of other versions
+      } as unknown as Parameters<typeof alterPartitions>[1], // `alterPartitions` does not read the omitted fields.
       this.#policy,
     )
-    const error = errorNameOf(response[0]?.partitions[0]?.errorCode ?? 0)
-    return error === 'NONE' ? this.#apply(records) : [error]
+    const errorName = errorNameOf(response[0]?.partitions[0]?.errorCode ?? 0)
+    return errorName === 'NONE' ? this.#apply(records) : [errorName]
   }
 
   /** Runs `reassign to 3,4 [resize]` or `reassign cancel`. */
@@ -175,24 +178,24 @@ class ElectionTranscript {
       },
       this.#policy,
     )
-    const error = errorNameOf(response[0]?.partitions[0]?.errorCode ?? 0)
-    return error === 'NONE' ? this.#apply(records) : [error]
+    const errorName = errorNameOf(response[0]?.partitions[0]?.errorCode ?? 0)
+    return errorName === 'NONE' ? this.#apply(records) : [errorName]
   }
 
   #apply(records: readonly MetadataRecord[]): string[] {
     if (records.length === 0) return ['unchanged']
     for (const record of records) replay(this.#image, record, new ImageChanges())
     const partition = this.#partition
-    const list = (ids: readonly number[]) => (ids.length === 0 ? '-' : ids.join(','))
-    const optional = (name: string, ids: readonly number[]) =>
-      ids.length === 0 ? '' : ` ${name} ${list(ids)}`
+    const formatIds = (ids: readonly number[]) => (ids.length === 0 ? '-' : ids.join(','))
+    const formatIfNotEmpty = (name: string, ids: readonly number[]) =>
+      ids.length === 0 ? '' : ` ${name} ${formatIds(ids)}`
     return [
-      `leader ${partition.leaderId} epoch ${partition.leaderEpoch} isr ${list(partition.inSyncReplicas)}` +
-        ` replicas ${list(partition.replicas)}` +
-        optional('adding', partition.addingReplicas) +
-        optional('removing', partition.removingReplicas) +
-        optional('elr', partition.eligibleLeaderReplicas) +
-        optional('last', partition.lastKnownLeaders) +
+      `leader ${partition.leaderId} epoch ${partition.leaderEpoch} isr ${formatIds(partition.inSyncReplicas)}` +
+        ` replicas ${formatIds(partition.replicas)}` +
+        formatIfNotEmpty('adding', partition.addingReplicas) +
+        formatIfNotEmpty('removing', partition.removingReplicas) +
+        formatIfNotEmpty('elr', partition.eligibleLeaderReplicas) +
+        formatIfNotEmpty('last', partition.lastKnownLeaders) +
         ` partition-epoch ${partition.partitionEpoch}`,
     ]
   }
@@ -205,10 +208,10 @@ class ElectionTranscript {
       readonly isInControlledShutdown?: boolean
     },
   ): void {
-    const known = this.#image.brokers.get(brokerId)
+    const existingBroker = this.#image.brokers.get(brokerId)
     this.#image.brokers.set(brokerId, {
       brokerId,
-      brokerEpoch: change.brokerEpoch ?? known?.brokerEpoch ?? brokerId,
+      brokerEpoch: change.brokerEpoch ?? existingBroker?.brokerEpoch ?? brokerId,
       incarnationId: TEST_TOPIC_ID,
       endpoints: [],
       rack: null,
@@ -227,7 +230,7 @@ class ElectionTranscript {
 
   /** Each event needs a new policy, because a policy caches the topic settings. */
   get #policy() {
-    return electionPolicy(this.#image, new Map())
+    return createElectionPolicy(this.#image, new Map())
   }
 }
 

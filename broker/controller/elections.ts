@@ -1,17 +1,17 @@
 /**
- * Elects leaders for many partitions: when a broker starts, stops or loses a log directory, and when
- * leaderships return to the preferred replicas. The functions are pure: they return records and do not change
- * the image.
+ * Leader elections that affect many partitions. They run when a broker starts, stops or loses a log directory, and when
+ * the controller moves leadership back to the preferred replicas. The functions are pure: they return records and do
+ * not change the metadata image.
  */
 import { topicSettingsFrom } from '../config/topic-settings.ts'
-import { isDirectoryOnline, isEligible } from '../metadata/brokers.ts'
+import { isDirectoryOnline, isEligibleBroker } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'
 import { featureLevel } from '../metadata/features.ts'
 import { directoryOf, NO_LEADER, type PartitionImage, type TopicImage } from '../metadata/topics.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Uuid } from '../wire/reader.ts'
-import { brokerSources } from './config-commands.ts'
+import { brokerConfigSources } from './config-commands.ts'
 import { type ElectionSettings, type PartitionChange, partitionChangeRecords } from './partition-change.ts'
 
 /** Returns the election settings of a topic. */
@@ -21,7 +21,7 @@ export type ElectionPolicy = (topic: string) => ElectionSettings
  * Returns a policy that reads each topic's election settings from the image and caches them. Create a new policy for
  * each command, because the cache is not updated when configs change.
  */
-export function electionPolicy(
+export function createElectionPolicy(
   image: ClusterImage,
   staticConfigs: ReadonlyMap<string, string>,
 ): ElectionPolicy {
@@ -29,27 +29,29 @@ export function electionPolicy(
   const isElrEnabled = featureLevel(image, 'eligible.leader.replicas.version') > 0
   return (topic) => {
     const overrides = image.configs.get(CONFIG_RESOURCE.TOPIC, topic)
-    const key = overrides.size === 0 ? null : topic // topics without overrides share their settings
-    const cachedSettings = settingsByTopic.get(key)
+    const cacheKey = overrides.size === 0 ? null : topic // All topics without overrides share one cache entry.
+    const cachedSettings = settingsByTopic.get(cacheKey)
     if (cachedSettings !== undefined) return cachedSettings
     const settings = {
-      ...topicSettingsFrom(overrides, brokerSources(image, staticConfigs)),
+      ...topicSettingsFrom(overrides, brokerConfigSources(image, staticConfigs)),
       isElrEnabled,
     }
-    settingsByTopic.set(key, settings)
+    settingsByTopic.set(cacheKey, settings)
     return settings
   }
 }
 
-/** Returns a function that checks whether a replica on this broker, in this directory, can be the leader. */
-export function leaderCheck(image: ClusterImage): (brokerId: number, directoryId: Uuid) => boolean {
+/** Returns a function that checks whether a replica can be the leader, given its broker and its log directory. */
+export function createLeaderEligibilityCheck(
+  image: ClusterImage,
+): (brokerId: number, directoryId: Uuid) => boolean {
   return (brokerId, directoryId) => {
     const broker = image.brokers.get(brokerId)
-    return isEligible(broker) && isDirectoryOnline(broker, directoryId)
+    return isEligibleBroker(broker) && isDirectoryOnline(broker, directoryId)
   }
 }
 
-/** Removes `brokerId` from every ISR and elects new leaders. */
+/** Returns records that remove `brokerId` from every ISR and elect new leaders. */
 export function recordsForLostBroker(
   image: ClusterImage,
   brokerId: number,
@@ -59,8 +61,7 @@ export function recordsForLostBroker(
 }
 
 /**
- * Removes the replicas in the failed directories of `brokerId` from the in-sync replicas and elects other
- * leaders.
+ * Removes the replicas in the failed directories of `brokerId` from the ISR and elects new leaders.
  */
 export function recordsForLostDirectories(
   image: ClusterImage,
@@ -77,18 +78,18 @@ function recordsForLostReplicas(
   policy: ElectionPolicy,
 ): MetadataRecord[] {
   const { brokerId } = failure
-  const isAvailable = leaderCheck(image)
+  const isAvailable = createLeaderEligibilityCheck(image)
   const canLead = (candidate: number, directoryId: Uuid) =>
     candidate !== brokerId && isAvailable(candidate, directoryId)
-  return changedPartitions(image, (topic, before) => {
+  return recordsForChangedPartitions(image, (topic, before) => {
     if (!failure.isLost(before)) return null
     if (!before.inSyncReplicas.includes(brokerId) && before.leaderId !== brokerId) return null
     const settings = policy(topic.name)
     const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
     // Without eligible leader replicas (KIP-966), the last in-sync replica stays in the ISR.
     const keepsLastIsrMember = remainingIsr.length === 0 && !settings.isElrEnabled
-    const requested = { inSyncReplicas: keepsLastIsrMember ? before.inSyncReplicas : remainingIsr }
-    return { topic, before, requested, canLead, election: 'online', settings }
+    const requestedFields = { inSyncReplicas: keepsLastIsrMember ? before.inSyncReplicas : remainingIsr }
+    return { topic, before, requestedFields, canLead, election: 'online', settings }
   })
 }
 
@@ -100,35 +101,38 @@ export function recordsForAvailableBroker(
 ): MetadataRecord[] {
   const canLead = (candidate: number, directoryId: Uuid) => {
     const broker = image.brokers.get(candidate)
-    return (candidate === brokerId || isEligible(broker)) && isDirectoryOnline(broker, directoryId)
+    return (candidate === brokerId || isEligibleBroker(broker)) && isDirectoryOnline(broker, directoryId)
   }
-  return changedPartitions(image, (topic, before) => {
+  return recordsForChangedPartitions(image, (topic, before) => {
     if (before.leaderId !== NO_LEADER || !before.replicas.includes(brokerId)) return null
     return { topic, before, canLead, election: 'online', settings: policy(topic.name) }
   })
 }
 
-/** Maximum number of elections per run, as in Kafka. The next run continues with the remaining partitions. */
+/**
+ * Maximum number of preferred leader elections in one round of leader balancing, as in Kafka. The next round continues
+ * with the remaining partitions.
+ */
 export const MAX_PREFERRED_ELECTIONS_PER_ROUND = 1_000
 
 /** Elects the preferred replicas as leaders if they are in sync. Source: auto.leader.rebalance.enable. */
 export function recordsForPreferredLeaders(image: ClusterImage, policy: ElectionPolicy): MetadataRecord[] {
-  const canLead = leaderCheck(image)
-  return changedPartitions(image, (topic, before) => {
+  const canLead = createLeaderEligibilityCheck(image)
+  return recordsForChangedPartitions(image, (topic, before) => {
     if (before.leaderId === before.replicas[0]) return null
     return { topic, before, canLead, election: 'preferred', settings: policy(topic.name) }
   }).slice(0, MAX_PREFERRED_ELECTIONS_PER_ROUND)
 }
 
-function changedPartitions(
+function recordsForChangedPartitions(
   image: ClusterImage,
-  change: (topic: TopicImage, before: PartitionImage) => PartitionChange | null,
+  decideChange: (topic: TopicImage, before: PartitionImage) => PartitionChange | null,
 ): MetadataRecord[] {
   const records: MetadataRecord[] = []
   for (const topic of image.topics.all()) {
     for (const partition of topic.partitions) {
-      const requested = change(topic, partition)
-      if (requested !== null) records.push(...partitionChangeRecords(requested))
+      const partitionChange = decideChange(topic, partition)
+      if (partitionChange !== null) records.push(...partitionChangeRecords(partitionChange))
     }
   }
   return records

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { FEATURES, type FeatureName, featureLevel, UPGRADE_TYPE } from '../metadata/features.ts'
 import { NO_LEADER } from '../metadata/topics.ts'
-import { createTopic, joinBroker, openController } from '../testing/controller-fixture.ts'
+import { createTopic, openController, registerAndUnfenceBroker } from '../testing/controller-fixture.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { fenceBroker } from './broker-commands.ts'
 import type { Controller } from './controller.ts'
@@ -10,16 +10,23 @@ import { updateFeatures } from './feature-commands.ts'
 const { UPGRADE, SAFE_DOWNGRADE, UNSAFE_DOWNGRADE } = UPGRADE_TYPE
 const ERROR_PREFIX = 'The update failed for all features since the following feature had an error: '
 
-type Change = readonly [feature: string, level: number, upgradeType?: number]
+type FeatureUpdate = readonly [feature: string, level: number, upgradeType?: number]
 
-/** Returns NONE for a valid update, and otherwise the error message without its common prefix. */
-async function change(controller: Controller, changes: readonly Change[], validateOnly = false) {
+/**
+ * Submits an UpdateFeatures command. Returns `NONE` if it succeeds, and otherwise the error message without
+ * `ERROR_PREFIX`.
+ */
+async function submitFeatureUpdates(
+  controller: Controller,
+  updates: readonly FeatureUpdate[],
+  validateOnly = false,
+) {
   try {
     await controller.submit((image) =>
       updateFeatures(
         image,
         {
-          featureUpdates: changes.map(([feature, maxVersionLevel, upgradeType = UPGRADE]) => ({
+          featureUpdates: updates.map(([feature, maxVersionLevel, upgradeType = UPGRADE]) => ({
             feature,
             maxVersionLevel,
             upgradeType,
@@ -49,21 +56,21 @@ describe('the controller', () => {
 
   it('downgrades and upgrades a feature', async () => {
     const { controller } = await openController()
-    expect(await change(controller, [['transaction.version', 0, SAFE_DOWNGRADE]])).toBe('NONE')
+    expect(await submitFeatureUpdates(controller, [['transaction.version', 0, SAFE_DOWNGRADE]])).toBe('NONE')
     expect(levelsOf(controller, 'transaction.version')).toEqual([0])
-    expect(await change(controller, [['transaction.version', 1]])).toBe('NONE')
+    expect(await submitFeatureUpdates(controller, [['transaction.version', 1]])).toBe('NONE')
     expect(levelsOf(controller, 'transaction.version')).toEqual([1])
   })
 
   it('keeps a feature disabled after a restart', async () => {
     const first = await openController()
-    expect(await change(first.controller, [['share.version', 0, SAFE_DOWNGRADE]])).toBe('NONE')
+    expect(await submitFeatureUpdates(first.controller, [['share.version', 0, SAFE_DOWNGRADE]])).toBe('NONE')
     const second = await openController({ disk: first.disk, clock: first.clock })
     await second.controller.submit(() => ({ records: [], response: null }))
     expect(levelsOf(second.controller, 'share.version', 'group.version')).toEqual([0, 1])
   })
 
-  it.each<readonly [string, Change, string]>([
+  it.each<readonly [string, FeatureUpdate, string]>([
     [
       'a level above the supported range',
       ['transaction.version', 9],
@@ -80,7 +87,7 @@ describe('the controller', () => {
       'Invalid update version 1 for feature bogus.version. Local controller 101 does not support this feature.',
     ],
     [
-      'a lower level with the upgrade type UPGRADE',
+      'a lower level if the upgrade type is `UPGRADE`',
       ['transaction.version', 1],
       "Invalid update version 1 for feature transaction.version. Can't downgrade the version of this feature without setting the upgrade type to either safe or unsafe downgrade.",
     ],
@@ -100,55 +107,57 @@ describe('the controller', () => {
       'Invalid update version 0 for feature metadata.version. Local controller 101 only supports versions 7-29',
     ],
     [
-      'a metadata downgrade that loses records',
+      'a metadata.version downgrade that could lose metadata',
       ['metadata.version', 21, SAFE_DOWNGRADE],
       'Unsupported metadata.version downgrade from 29 to 21. Refusing to perform the requested downgrade because it might delete metadata information.',
     ],
     [
-      'an unsafe metadata downgrade that loses records',
+      'an unsafe metadata.version downgrade that could lose metadata',
       ['metadata.version', 20, UNSAFE_DOWNGRADE],
       'Unsupported metadata.version downgrade from 29 to 20. Unsafe metadata downgrade is not supported in this version.',
     ],
-  ])('rejects %s', async (_what, wanted, message) => {
+  ])('rejects %s', async (_what, featureUpdate, message) => {
     const { controller } = await openController()
-    expect(await change(controller, [wanted])).toBe(message)
+    expect(await submitFeatureUpdates(controller, [featureUpdate])).toBe(message)
   })
 
   it('rejects a downgrade to a higher level', async () => {
     const { controller } = await openController()
-    await change(controller, [['transaction.version', 1, SAFE_DOWNGRADE]])
-    expect(await change(controller, [['transaction.version', 2, SAFE_DOWNGRADE]])).toBe(
+    await submitFeatureUpdates(controller, [['transaction.version', 1, SAFE_DOWNGRADE]])
+    expect(await submitFeatureUpdates(controller, [['transaction.version', 2, SAFE_DOWNGRADE]])).toBe(
       "Invalid update version 2 for feature transaction.version. Can't downgrade to a newer version.",
     )
   })
 
-  it('accepts a downgrade of metadata.version that loses no record', async () => {
+  it('accepts a metadata.version downgrade that cannot lose metadata', async () => {
     const { controller } = await openController()
-    expect(await change(controller, [['metadata.version', 23, SAFE_DOWNGRADE]])).toBe('NONE')
+    expect(await submitFeatureUpdates(controller, [['metadata.version', 23, SAFE_DOWNGRADE]])).toBe('NONE')
     expect(levelsOf(controller, 'metadata.version')).toEqual([23])
   })
 
-  it('changes no feature level if one of the updates is invalid', async () => {
+  it('does not change any feature level if one of the updates is invalid', async () => {
     const { controller } = await openController()
-    const changes: Change[] = [
+    const updates: FeatureUpdate[] = [
       ['transaction.version', 0, SAFE_DOWNGRADE],
       ['share.version', 7],
     ]
-    expect(await change(controller, changes)).toContain('share.version')
+    expect(await submitFeatureUpdates(controller, updates)).toContain('share.version')
     expect(levelsOf(controller, 'transaction.version')).toEqual([2])
   })
 
-  it('changes no feature level with validateOnly', async () => {
+  it('does not change any feature level if `validateOnly` is set', async () => {
     const { controller } = await openController()
-    expect(await change(controller, [['transaction.version', 0, SAFE_DOWNGRADE]], true)).toBe('NONE')
+    expect(await submitFeatureUpdates(controller, [['transaction.version', 0, SAFE_DOWNGRADE]], true)).toBe(
+      'NONE',
+    )
     expect(levelsOf(controller, 'transaction.version')).toEqual([2])
   })
 
   it('rejects a feature level that a registered broker does not support', async () => {
     const { controller } = await openController()
-    await joinBroker(controller, 1) // this broker registers without features
-    await change(controller, [['transaction.version', 0, SAFE_DOWNGRADE]])
-    expect(await change(controller, [['transaction.version', 1]])).toBe(
+    await registerAndUnfenceBroker(controller, 1) // this broker registers without features
+    await submitFeatureUpdates(controller, [['transaction.version', 0, SAFE_DOWNGRADE]])
+    expect(await submitFeatureUpdates(controller, [['transaction.version', 1]])).toBe(
       'Invalid update version 1 for feature transaction.version. Broker 1 does not support this feature.',
     )
   })
@@ -156,16 +165,16 @@ describe('the controller', () => {
   it('keeps the last replica in the ISR when eligible leader replicas are disabled', async () => {
     const fixture = await openController()
     const { controller } = fixture
-    await joinBroker(controller, 1)
+    await registerAndUnfenceBroker(controller, 1)
     await createTopic(fixture, { name: 'orders' })
-    await change(controller, [['eligible.leader.replicas.version', 0, SAFE_DOWNGRADE]])
-    await controller.submit((image) => fenceBroker(image, 1, controller.policy()))
+    await submitFeatureUpdates(controller, [['eligible.leader.replicas.version', 0, SAFE_DOWNGRADE]])
+    await controller.submit((image) => fenceBroker(image, 1, controller.electionPolicy()))
     expect(controller.image.topics.get('orders')?.partitions[0]).toMatchObject({
       leaderId: NO_LEADER,
       inSyncReplicas: [1],
       eligibleLeaderReplicas: [],
     })
-    await joinBroker(controller, 1, 'b')
+    await registerAndUnfenceBroker(controller, 1, 'b')
     expect(controller.image.topics.get('orders')?.partitions[0]).toMatchObject({ leaderId: 1 })
   })
 })

@@ -1,6 +1,6 @@
 /**
- * The UpdateFeatures command, and the feature levels of a new cluster. The functions are pure: they decide
- * based on the metadata image and the request.
+ * The UpdateFeatures command, and the feature levels of a new cluster. The functions are pure: their result depends
+ * only on the metadata image and the request.
  */
 import { assert } from '../base/assert.ts'
 import { initialFeatureLevel, type KafkaRelease } from '../base/kafka-releases.ts'
@@ -22,7 +22,7 @@ const UPGRADE_TYPES: ReadonlySet<number> = new Set(Object.values(UPGRADE_TYPE))
 
 /**
  * Returns records that initialize the features missing from the metadata log. Features are missing in a new cluster,
- * and after a Loupe update that adds one.
+ * and after a Loupe update that adds a feature.
  */
 export function initialFeatureRecords(image: ClusterImage, release: KafkaRelease): MetadataRecord[] {
   const records = FEATURES.filter(({ name }) => !image.features.has(name)).flatMap(({ name, min, max }) => {
@@ -39,7 +39,7 @@ type FeatureUpdate = Pick<
 
 /**
  * Changes feature levels. If one update is invalid, no level changes. @throws KafkaError
- * INVALID_UPDATE_VERSION with the first invalid feature.
+ * INVALID_UPDATE_VERSION; the message names the first invalid feature.
  */
 export function updateFeatures(
   image: ClusterImage,
@@ -48,9 +48,9 @@ export function updateFeatures(
 ): Decision<null> {
   // If the request contains a feature twice, the last update applies, as in Kafka.
   const updates = new Map(request.featureUpdates.map((update) => [update.feature, update]))
-  const proposed = new Map(image.features)
-  for (const { feature, maxVersionLevel } of updates.values()) proposed.set(feature, maxVersionLevel)
-  for (const update of updates.values()) checkUpdate(image, update, { ...context, proposed })
+  const proposedLevels = new Map(image.features)
+  for (const { feature, maxVersionLevel } of updates.values()) proposedLevels.set(feature, maxVersionLevel)
+  for (const update of updates.values()) checkUpdate(image, update, { ...context, proposedLevels })
   if (request.validateOnly) return { records: [], response: null }
   const records: MetadataRecord[] = [...updates.values()]
     .filter(({ feature, maxVersionLevel }) => (image.features.get(feature) ?? 0) !== maxVersionLevel)
@@ -65,7 +65,7 @@ export function updateFeatures(
 function checkUpdate(
   image: ClusterImage,
   update: FeatureUpdate,
-  context: { readonly controllerId: number; readonly proposed: ReadonlyMap<string, number> },
+  context: { readonly controllerId: number; readonly proposedLevels: ReadonlyMap<string, number> },
 ): void {
   const { feature: name, maxVersionLevel: level, upgradeType } = update
   const rejectUpdate = (reason: string): never => {
@@ -73,44 +73,51 @@ function checkUpdate(
   }
   if (!UPGRADE_TYPES.has(upgradeType)) rejectUpdate('The controller does not support the given upgrade type.')
   if (level < 0) rejectUpdate('A feature version cannot be less than 0.')
-  const reason = findUnsupportedNode(image, { name, level, controllerId: context.controllerId })
+  const reason = findNodeSupportProblem(image, { name, level, controllerId: context.controllerId })
   if (reason !== null) rejectUpdate(reason)
-  const current = image.features.get(name) ?? 0
+  const currentLevel = image.features.get(name) ?? 0
   const isUpgrade = upgradeType === UPGRADE_TYPE.UPGRADE
-  if (level < current && isUpgrade) {
+  if (level < currentLevel && isUpgrade) {
     rejectUpdate(
       "Can't downgrade the version of this feature without setting the upgrade type to either safe or unsafe downgrade.",
     )
   }
-  if (level > current && !isUpgrade) rejectUpdate("Can't downgrade to a newer version.")
-  if (name === 'metadata.version') return checkMetadataDowngrade(current, level, upgradeType)
-  const requires = FEATURES.find((feature) => feature.name === name)?.requires
-  if (requires !== undefined && level > 0 && (context.proposed.get(requires.name) ?? 0) < requires.level) {
+  if (level > currentLevel && !isUpgrade) rejectUpdate("Can't downgrade to a newer version.")
+  if (name === 'metadata.version') return checkMetadataDowngrade(currentLevel, level, upgradeType)
+  const dependency = FEATURES.find((feature) => feature.name === name)?.requires
+  if (
+    dependency !== undefined &&
+    level > 0 &&
+    (context.proposedLevels.get(dependency.name) ?? 0) < dependency.level
+  ) {
     rejectUpdate(
-      `${name} could not be set to ${level} because it depends on ${requires.name} level ${requires.level}`,
+      `${name} could not be set to ${level} because it depends on ${dependency.name} level ${dependency.level}`,
     )
   }
 }
 
 /** Returns the reason why a node does not support the level, or null if all nodes support it. */
-function findUnsupportedNode(
+function findNodeSupportProblem(
   image: ClusterImage,
-  requested: { readonly name: string; readonly level: number; readonly controllerId: number },
+  update: { readonly name: string; readonly level: number; readonly controllerId: number },
 ): string | null {
-  const { name, level, controllerId } = requested
-  const reasonOf = (node: string, range: { readonly min: number; readonly max: number } | undefined) => {
-    // A node that does not know the feature supports only level 0.
-    if (range === undefined) return level === 0 ? null : `${node} does not support this feature.`
+  const { name, level, controllerId } = update
+  const findProblem = (
+    nodeLabel: string,
+    range: { readonly min: number; readonly max: number } | undefined,
+  ) => {
+    // A node that does not list the feature supports only level 0 (disabled).
+    if (range === undefined) return level === 0 ? null : `${nodeLabel} does not support this feature.`
     if (level === 0 && range.min <= 1 && name !== 'metadata.version') return null
     if (level >= range.min && level <= range.max) return null
-    return `${node} only supports versions ${range.min}-${range.max}`
+    return `${nodeLabel} only supports versions ${range.min}-${range.max}`
   }
   const knownFeature = FEATURES.find((feature) => feature.name === name)
   if (knownFeature === undefined) return `Local controller ${controllerId} does not support this feature.`
-  const controllerProblem = reasonOf(`Local controller ${controllerId}`, knownFeature)
+  const controllerProblem = findProblem(`Local controller ${controllerId}`, knownFeature)
   if (controllerProblem !== null) return controllerProblem
   for (const broker of image.brokers.values()) {
-    const reason = reasonOf(
+    const reason = findProblem(
       `Broker ${broker.brokerId}`,
       broker.features.find((feature) => feature.name === name),
     )
@@ -120,9 +127,11 @@ function findUnsupportedNode(
 }
 
 /** Rejects a downgrade that would lose metadata. */
-function checkMetadataDowngrade(current: number, level: number, upgradeType: number): void {
-  if (level >= current) return
-  const isLossless = METADATA_CHANGING_LEVELS.every((changing) => changing <= level || changing > current)
+function checkMetadataDowngrade(currentLevel: number, level: number, upgradeType: number): void {
+  if (level >= currentLevel) return
+  const isLossless = METADATA_CHANGING_LEVELS.every(
+    (changingLevel) => changingLevel <= level || changingLevel > currentLevel,
+  )
   if (isLossless) return
   assert(upgradeType !== UPGRADE_TYPE.UPGRADE, 'a downgrade has a downgrade type')
   const explanation =
@@ -130,7 +139,7 @@ function checkMetadataDowngrade(current: number, level: number, upgradeType: num
       ? 'Unsafe metadata downgrade is not supported in this version.'
       : 'Refusing to perform the requested downgrade because it might delete metadata information.'
   throw updateFailedError(
-    `Unsupported metadata.version downgrade from ${current} to ${level}. ${explanation}`,
+    `Unsupported metadata.version downgrade from ${currentLevel} to ${level}. ${explanation}`,
   )
 }
 

@@ -1,6 +1,9 @@
-/** AlterPartition: a leader proposes new in-sync replicas. The functions are pure: they decide based on the metadata image and the request. */
+/**
+ * AlterPartition: a leader proposes new in-sync replicas. The functions are pure: their result depends only on the
+ * metadata image and the request.
+ */
 
-import { isDirectoryOnline, isEligible } from '../metadata/brokers.ts'
+import { isDirectoryOnline, isEligibleBroker } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { directoryOf, type PartitionImage } from '../metadata/topics.ts'
 import type {
@@ -13,15 +16,15 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import type { Decision } from './decision.ts'
-import { type ElectionPolicy, leaderCheck } from './elections.ts'
+import { createLeaderEligibilityCheck, type ElectionPolicy } from './elections.ts'
 import { partitionChangeRecords } from './partition-change.ts'
 
-/** Placeholder for request versions without broker epochs. It matches every epoch. */
+/** A wildcard that matches every broker epoch. It is used for request versions that do not contain broker epochs. */
 const ANY_EPOCH = -1
 
 /**
- * Checks and records the proposed in-sync replicas. Each partition has its own result. @throws KafkaError
- * STALE_BROKER_EPOCH if the broker has registered again since it sent the request.
+ * Validates and applies the proposed ISR changes. The response has a separate result for each partition. @throws
+ * KafkaError STALE_BROKER_EPOCH if the broker has registered again since it sent the request.
  */
 export function alterPartitions(
   image: ClusterImage,
@@ -40,28 +43,28 @@ export function alterPartitions(
     const topic = image.topics.getById(topicId)
     return {
       topicId,
-      partitions: partitions.map((requested): AlterPartitionResponsePartitionInput => {
-        const before = topic?.partitions[requested.partitionIndex]
-        if (topic === undefined) return rejectedProposal(requested, 'UNKNOWN_TOPIC_ID')
-        if (before === undefined) return rejectedProposal(requested, 'UNKNOWN_TOPIC_OR_PARTITION')
-        const error = checkProposal(image, before, { requested, leaderId: request.brokerId })
-        if (error !== null) return rejectedProposal(requested, error)
-        const change = partitionChangeRecords({
+      partitions: partitions.map((proposal): AlterPartitionResponsePartitionInput => {
+        const before = topic?.partitions[proposal.partitionIndex]
+        if (topic === undefined) return rejectedProposal(proposal, 'UNKNOWN_TOPIC_ID')
+        if (before === undefined) return rejectedProposal(proposal, 'UNKNOWN_TOPIC_OR_PARTITION')
+        const error = findProposalError(image, before, { proposal, leaderId: request.brokerId })
+        if (error !== null) return rejectedProposal(proposal, error)
+        const changeRecords = partitionChangeRecords({
           topic,
           before,
-          requested: { inSyncReplicas: proposedReplicas(requested).map(({ brokerId }) => brokerId) },
+          requestedFields: { inSyncReplicas: proposedReplicas(proposal).map(({ brokerId }) => brokerId) },
           election: 'online',
-          canLead: leaderCheck(image),
+          canLead: createLeaderEligibilityCheck(image),
           settings: policy(topic.name),
         })
-        records.push(...change)
+        records.push(...changeRecords)
         return {
           partitionIndex: before.partition,
           errorCode: 0,
           leaderId: before.leaderId,
           leaderEpoch: before.leaderEpoch,
-          isr: proposedReplicas(requested).map(({ brokerId }) => brokerId),
-          partitionEpoch: before.partitionEpoch + (change.length > 0 ? 1 : 0),
+          isr: proposedReplicas(proposal).map(({ brokerId }) => brokerId),
+          partitionEpoch: before.partitionEpoch + (changeRecords.length > 0 ? 1 : 0),
         }
       }),
     }
@@ -69,42 +72,44 @@ export function alterPartitions(
   return { records, response }
 }
 
-function checkProposal(
+function findProposalError(
   image: ClusterImage,
   before: PartitionImage,
-  { requested, leaderId }: { readonly requested: AlterPartitionRequestPartition; readonly leaderId: number },
+  { proposal, leaderId }: { readonly proposal: AlterPartitionRequestPartition; readonly leaderId: number },
 ): ErrorName | null {
   if (before.leaderId !== leaderId) return 'INVALID_REQUEST'
-  if (requested.leaderEpoch < before.leaderEpoch) return 'FENCED_LEADER_EPOCH'
-  if (requested.leaderEpoch > before.leaderEpoch) return 'NOT_CONTROLLER'
-  if (requested.partitionEpoch < before.partitionEpoch) return 'INVALID_UPDATE_VERSION'
-  if (requested.partitionEpoch > before.partitionEpoch) return 'NOT_CONTROLLER'
-  const members = proposedReplicas(requested)
-  const ids = members.map(({ brokerId }) => brokerId)
+  if (proposal.leaderEpoch < before.leaderEpoch) return 'FENCED_LEADER_EPOCH'
+  if (proposal.leaderEpoch > before.leaderEpoch) return 'NOT_CONTROLLER'
+  if (proposal.partitionEpoch < before.partitionEpoch) return 'INVALID_UPDATE_VERSION'
+  if (proposal.partitionEpoch > before.partitionEpoch) return 'NOT_CONTROLLER'
+  const proposedIsr = proposedReplicas(proposal)
+  const ids = proposedIsr.map(({ brokerId }) => brokerId)
   const hasNoDuplicates = new Set(ids).size === ids.length
   if (!hasNoDuplicates || !ids.includes(leaderId) || !ids.every((id) => before.replicas.includes(id))) {
     return 'INVALID_REQUEST'
   }
-  const isAllEligible = members.every(({ brokerId, brokerEpoch }) => {
+  const areAllReplicasEligible = proposedIsr.every(({ brokerId, brokerEpoch }) => {
     const broker = image.brokers.get(brokerId)
-    const isOnline = isEligible(broker) && isDirectoryOnline(broker, directoryOf(before, brokerId))
+    const isOnline = isEligibleBroker(broker) && isDirectoryOnline(broker, directoryOf(before, brokerId))
     return isOnline && (brokerEpoch === ANY_EPOCH || brokerEpoch === broker?.brokerEpoch)
   })
-  return isAllEligible ? null : 'INELIGIBLE_REPLICA'
+  return areAllReplicasEligible ? null : 'INELIGIBLE_REPLICA'
 }
 
-/** Returns the proposed in-sync replicas. Version 3 and later also contain their broker epochs. */
-function proposedReplicas(requested: AlterPartitionRequestPartition) {
-  if (requested.newIsrWithEpochs.length > 0) return requested.newIsrWithEpochs
-  return requested.newIsr.map((brokerId) => ({ brokerId, brokerEpoch: ANY_EPOCH }))
+/**
+ * Returns the proposed in-sync replicas. Since version 3, the request also contains the broker epoch of each replica.
+ */
+function proposedReplicas(proposal: AlterPartitionRequestPartition) {
+  if (proposal.newIsrWithEpochs.length > 0) return proposal.newIsrWithEpochs
+  return proposal.newIsr.map((brokerId) => ({ brokerId, brokerEpoch: ANY_EPOCH }))
 }
 
 function rejectedProposal(
-  requested: AlterPartitionRequestPartition,
+  proposal: AlterPartitionRequestPartition,
   error: ErrorName,
 ): AlterPartitionResponsePartitionInput {
   return {
-    partitionIndex: requested.partitionIndex,
+    partitionIndex: proposal.partitionIndex,
     errorCode: errorCode(error),
     leaderId: -1,
     leaderEpoch: -1,

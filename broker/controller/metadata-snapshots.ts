@@ -5,7 +5,8 @@
  * instead of downloading a snapshot.
  *
  * Invariant: the log never starts after the end of the newest snapshot. The steps run in this order, so that a crash
- * between them is safe: sync the snapshot, truncate the log, delete the old snapshot.
+ * between them is safe: flush the new snapshot to disk, truncate the log, delete the snapshots that end before the new
+ * log start.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -16,7 +17,7 @@ import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 
 /** Number of snapshots to keep. The log starts at the end of the oldest snapshot. */
-const KEPT_SNAPSHOTS = 2
+const RETAINED_SNAPSHOT_COUNT = 2
 
 /** A snapshot is written when one of these limits is reached. */
 export interface SnapshotLimits {
@@ -26,7 +27,7 @@ export interface SnapshotLimits {
   readonly maxIntervalMs: number
 }
 
-/** The position of the last committed record in the snapshot. */
+/** The log position and timestamp of the last committed record that a snapshot includes. */
 export interface SnapshotPosition extends SnapshotId {
   readonly timestampMs: number
 }
@@ -39,10 +40,13 @@ export class MetadataSnapshots {
     readonly limits: SnapshotLimits
     readonly logger: Logger
   }
-  #bytesSinceLast = 0
-  #lastMs: number
-  /** The size and monotonic time of the last snapshot. Initially 0 and the node's start time. */
-  lastWritten: { readonly sizeBytes: number; readonly atMs: number }
+  #bytesSinceLastSnapshot = 0
+  #lastSnapshotAttemptMs: number
+  /**
+   * The size of the last snapshot, and the monotonic time when it was written. Before the first snapshot, the size is 0
+   * and the time is the node's start time.
+   */
+  lastWrittenSnapshot: { readonly sizeBytes: number; readonly atMs: number }
 
   constructor(
     options: {
@@ -54,42 +58,42 @@ export class MetadataSnapshots {
     nowMs: number,
   ) {
     this.#options = options
-    this.#lastMs = nowMs
-    this.lastWritten = { sizeBytes: 0, atMs: nowMs }
+    this.#lastSnapshotAttemptMs = nowMs
+    this.lastWrittenSnapshot = { sizeBytes: 0, atMs: nowMs }
   }
 
-  /** Adds committed bytes of the log to the count since the last snapshot. */
-  addCommittedBytes(bytes: number): void {
-    this.#bytesSinceLast += bytes
+  /** Increases the number of log bytes that were committed since the last snapshot. */
+  addCommittedBytes(byteCount: number): void {
+    this.#bytesSinceLastSnapshot += byteCount
   }
 
   /** True if a snapshot must be written. */
   isDue(nowMs: number): boolean {
     const { maxBytesBetweenSnapshots, maxIntervalMs } = this.#options.limits
-    if (this.#bytesSinceLast === 0) return false
-    if (this.#bytesSinceLast >= maxBytesBetweenSnapshots) return true
-    return maxIntervalMs > 0 && nowMs - this.#lastMs >= maxIntervalMs
+    if (this.#bytesSinceLastSnapshot === 0) return false
+    if (this.#bytesSinceLastSnapshot >= maxBytesBetweenSnapshots) return true
+    return maxIntervalMs > 0 && nowMs - this.#lastSnapshotAttemptMs >= maxIntervalMs
   }
 
-  /** Writes a snapshot and truncates the start of the log. Logs disk errors. */
-  take(
+  /** Writes a snapshot and truncates the start of the log. Disk errors are logged, not thrown. */
+  takeSnapshot(
     records: readonly MetadataRecord[],
-    at: SnapshotPosition,
+    position: SnapshotPosition,
     now: { monotonicMs: number; wallMs: number },
   ): void {
     const { store, logger } = this.#options
-    this.#bytesSinceLast = 0
-    this.#lastMs = now.monotonicMs
-    const id: SnapshotId = { endOffset: at.endOffset, epoch: at.epoch }
+    this.#bytesSinceLastSnapshot = 0
+    this.#lastSnapshotAttemptMs = now.monotonicMs
+    const id: SnapshotId = { endOffset: position.endOffset, epoch: position.epoch }
     if (store.latest !== null && store.latest.endOffset >= id.endOffset) return
     const bytes = encodeSnapshot(id, {
       records,
       nowMs: now.wallMs,
-      lastContainedLogTimestampMs: at.timestampMs,
+      lastContainedLogTimestampMs: position.timestampMs,
     })
     try {
       store.write(id, bytes)
-      this.lastWritten = { sizeBytes: bytes.length, atMs: now.monotonicMs }
+      this.lastWrittenSnapshot = { sizeBytes: bytes.length, atMs: now.monotonicMs }
       logger.info('snapshot written', { ...id, sizeBytes: bytes.length })
       this.#truncateLog()
     } catch (error) {
@@ -100,10 +104,13 @@ export class MetadataSnapshots {
 
   #truncateLog(): void {
     const { log, store } = this.#options
-    const oldestKept = store.ids.at(-KEPT_SNAPSHOTS)
-    if (oldestKept === undefined) return
-    assert(oldestKept.endOffset <= log.highWatermark, 'a snapshot contains committed records only')
-    log.deleteRecordsBefore(oldestKept.endOffset)
-    store.removeBefore(oldestKept.endOffset)
+    const oldestRetainedSnapshot = store.ids.at(-RETAINED_SNAPSHOT_COUNT)
+    if (oldestRetainedSnapshot === undefined) return
+    assert(
+      oldestRetainedSnapshot.endOffset <= log.highWatermark,
+      'a snapshot contains committed records only',
+    )
+    log.deleteRecordsBefore(oldestRetainedSnapshot.endOffset)
+    store.removeBefore(oldestRetainedSnapshot.endOffset)
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Creates the record for a change of one partition. It follows the same steps as Kafka's PartitionChangeBuilder:
  * complete a reassignment, update the eligible leader replicas (KIP-966), and elect a leader. The functions are pure:
- * they return a record and do not change the image.
+ * they return a record and do not change the metadata image.
  */
 
 import { LEADER_UNCHANGED } from '../metadata/replay.ts'
@@ -10,8 +10,8 @@ import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Uuid } from '../wire/reader.ts'
 
 /**
- * `online` keeps the current leader if it can still lead. `preferred` elects the first replica. `unclean` can
- * elect any live replica.
+ * The type of a leader election. `online` keeps the current leader if it can still lead. `preferred` elects the first
+ * replica. `unclean` can elect any live replica.
  */
 export type Election = 'online' | 'preferred' | 'unclean'
 
@@ -28,7 +28,7 @@ export interface PartitionChange {
   readonly topic: TopicImage
   readonly before: PartitionImage
   /** The fields to change. All other fields keep their values. */
-  readonly requested?: {
+  readonly requestedFields?: {
     readonly inSyncReplicas?: readonly number[]
     readonly replicas?: readonly number[]
     readonly addingReplicas?: readonly number[]
@@ -45,7 +45,7 @@ export interface PartitionChange {
 /** A mutable copy of the partition, to which the change is applied step by step. */
 interface ChangedPartition {
   replicas: readonly number[]
-  /** The log directories before the change. */
+  /** The log directory of each replica, in the order of the replica list before the change. */
   readonly directories: readonly Uuid[]
   inSyncReplicas: readonly number[]
   addingReplicas: readonly number[]
@@ -58,26 +58,26 @@ interface ChangedPartition {
 /** Returns a PartitionChangeRecord, or an empty list if the partition does not change. */
 export function partitionChangeRecords(change: PartitionChange): MetadataRecord[] {
   const { before } = change
-  const target: ChangedPartition = { ...before, ...change.requested }
-  completeReassignment(target)
-  updateEligibleReplicas(target, change)
-  electLeader(target, change)
-  const directories = target.replicas.map((replica) =>
-    directoryOf({ replicas: before.replicas, directories: target.directories }, replica),
+  const after: ChangedPartition = { ...before, ...change.requestedFields }
+  completeReassignment(after)
+  updateEligibleReplicas(after, change)
+  electLeader(after, change)
+  const directories = after.replicas.map((replica) =>
+    directoryOf({ replicas: before.replicas, directories: after.directories }, replica),
   )
-  const hasLostReplica = before.replicas.some((replica) => !target.replicas.includes(replica))
-  const isSameLeader = target.leaderId === before.leaderId && !hasLostReplica
+  const hasRemovedReplica = before.replicas.some((replica) => !after.replicas.includes(replica))
+  const isSameLeader = after.leaderId === before.leaderId && !hasRemovedReplica
   const record: Extract<MetadataRecord, { type: 'PartitionChangeRecord' }> = {
     type: 'PartitionChangeRecord',
     topicId: change.topic.topicId,
     partitionId: before.partition,
-    isr: listIfChanged(before.inSyncReplicas, target.inSyncReplicas),
-    leader: isSameLeader ? LEADER_UNCHANGED : target.leaderId,
-    replicas: listIfChanged(before.replicas, target.replicas),
-    addingReplicas: listIfChanged(before.addingReplicas, target.addingReplicas),
-    removingReplicas: listIfChanged(before.removingReplicas, target.removingReplicas),
-    eligibleLeaderReplicas: listIfChanged(before.eligibleLeaderReplicas, target.eligibleLeaderReplicas),
-    lastKnownElr: listIfChanged(before.lastKnownLeaders, target.lastKnownLeaders),
+    isr: listIfChanged(before.inSyncReplicas, after.inSyncReplicas),
+    leader: isSameLeader ? LEADER_UNCHANGED : after.leaderId,
+    replicas: listIfChanged(before.replicas, after.replicas),
+    addingReplicas: listIfChanged(before.addingReplicas, after.addingReplicas),
+    removingReplicas: listIfChanged(before.removingReplicas, after.removingReplicas),
+    eligibleLeaderReplicas: listIfChanged(before.eligibleLeaderReplicas, after.eligibleLeaderReplicas),
+    lastKnownElr: listIfChanged(before.lastKnownLeaders, after.lastKnownLeaders),
     leaderRecoveryState: -1,
     directories: listIfChanged(before.directories, directories),
   }
@@ -93,90 +93,99 @@ export function partitionChangeRecords(change: PartitionChange): MetadataRecord[
   return isEmpty ? [] : [record]
 }
 
-/** A reassignment is complete when all added replicas are in sync. */
-function completeReassignment(target: ChangedPartition): void {
-  if (target.addingReplicas.length === 0 && target.removingReplicas.length === 0) return
-  const inSyncReplicas = target.inSyncReplicas.filter((replica) => !target.removingReplicas.includes(replica))
+/** Completes a running reassignment if all added replicas are in sync. */
+function completeReassignment(after: ChangedPartition): void {
+  if (after.addingReplicas.length === 0 && after.removingReplicas.length === 0) return
+  const inSyncReplicas = after.inSyncReplicas.filter((replica) => !after.removingReplicas.includes(replica))
   if (inSyncReplicas.length === 0) return
-  if (!target.addingReplicas.every((replica) => inSyncReplicas.includes(replica))) return
-  target.replicas = target.replicas.filter((replica) => !target.removingReplicas.includes(replica))
-  target.inSyncReplicas = inSyncReplicas
-  target.addingReplicas = []
-  target.removingReplicas = []
+  if (!after.addingReplicas.every((replica) => inSyncReplicas.includes(replica))) return
+  after.replicas = after.replicas.filter((replica) => !after.removingReplicas.includes(replica))
+  after.inSyncReplicas = inSyncReplicas
+  after.addingReplicas = []
+  after.removingReplicas = []
 }
 
 /**
- * While the ISR is smaller than min.insync.replicas, no write with acks=all is acknowledged. A replica that drops out
- * of such an ISR therefore still has all acknowledged records, and remains eligible as leader.
+ * Updates the eligible leader replicas (KIP-966). While the ISR is smaller than min.insync.replicas, no write with
+ * acks=all is acknowledged. A replica whose removal leaves the ISR below this minimum therefore still has all
+ * acknowledged records, and remains eligible as leader.
  */
-function updateEligibleReplicas(target: ChangedPartition, { before, settings }: PartitionChange): void {
-  const minInSync = Math.min(settings.minInSyncReplicas, target.replicas.length)
-  if (target.inSyncReplicas.length >= minInSync || !settings.isElrEnabled) {
-    target.eligibleLeaderReplicas = []
-    target.lastKnownLeaders = []
+function updateEligibleReplicas(after: ChangedPartition, { before, settings }: PartitionChange): void {
+  const minInSync = Math.min(settings.minInSyncReplicas, after.replicas.length)
+  if (after.inSyncReplicas.length >= minInSync || !settings.isElrEnabled) {
+    after.eligibleLeaderReplicas = []
+    after.lastKnownLeaders = []
     return
   }
-  const isOutside = (replica: number) =>
-    target.replicas.includes(replica) && !target.inSyncReplicas.includes(replica)
-  const eligible = new Set([...before.eligibleLeaderReplicas, ...before.inSyncReplicas].filter(isOutside))
-  target.eligibleLeaderReplicas = [...eligible]
-  if (target.inSyncReplicas.length === 0 && before.leaderId !== NO_LEADER) {
-    target.lastKnownLeaders = [before.leaderId]
+  const isReplicaOutsideIsr = (replica: number) =>
+    after.replicas.includes(replica) && !after.inSyncReplicas.includes(replica)
+  const eligibleReplicas = new Set(
+    [...before.eligibleLeaderReplicas, ...before.inSyncReplicas].filter(isReplicaOutsideIsr),
+  )
+  after.eligibleLeaderReplicas = [...eligibleReplicas]
+  if (after.inSyncReplicas.length === 0 && before.leaderId !== NO_LEADER) {
+    after.lastKnownLeaders = [before.leaderId]
   }
 }
 
-function electLeader(target: ChangedPartition, change: PartitionChange): void {
-  const canLead = replicaLeaderCheck(change)
-  const isValid = (replica: number) =>
+function electLeader(after: ChangedPartition, change: PartitionChange): void {
+  const canLead = createReplicaEligibilityCheck(change)
+  const isValidLeader = (replica: number) =>
     canLead(replica) &&
-    target.replicas.includes(replica) &&
-    (target.inSyncReplicas.length === 0
-      ? target.eligibleLeaderReplicas.includes(replica)
-      : target.inSyncReplicas.includes(replica))
-  const preferred = target.replicas[0]
-  if (change.election === 'preferred' && preferred !== undefined && isValid(preferred)) {
-    setLeader(target, preferred)
-  } else if (target.leaderId !== NO_LEADER && isValid(target.leaderId)) {
-    setLeader(target, target.leaderId)
+    after.replicas.includes(replica) &&
+    (after.inSyncReplicas.length === 0
+      ? after.eligibleLeaderReplicas.includes(replica)
+      : after.inSyncReplicas.includes(replica))
+  const preferredReplica = after.replicas[0]
+  if (change.election === 'preferred' && preferredReplica !== undefined && isValidLeader(preferredReplica)) {
+    setLeader(after, preferredReplica)
+  } else if (after.leaderId !== NO_LEADER && isValidLeader(after.leaderId)) {
+    setLeader(after, after.leaderId)
   } else {
-    setLeader(target, target.replicas.find(isValid) ?? selectUncleanLeader(target, change) ?? NO_LEADER)
+    setLeader(after, after.replicas.find(isValidLeader) ?? selectUncleanLeader(after, change) ?? NO_LEADER)
   }
 }
 
 /**
- * Selects a leader that might lack acknowledged records: any live replica if unclean elections are allowed, or else the
- * last known leader if both the ISR and the eligible leader replicas are empty.
+ * Selects a leader that might lack acknowledged records. If unclean elections are allowed, this is any live replica.
+ * Otherwise it is the last known leader, but only if both the ISR and the list of eligible leader replicas are empty.
  */
-function selectUncleanLeader(target: ChangedPartition, change: PartitionChange): number | undefined {
+function selectUncleanLeader(after: ChangedPartition, change: PartitionChange): number | undefined {
   const { election, settings } = change
-  const canLead = replicaLeaderCheck(change)
-  const isAllowed = settings.isUncleanLeaderElectionEnabled || election === 'unclean'
-  if (isAllowed) {
-    const anyReplica = target.replicas.find(canLead)
-    if (anyReplica !== undefined) {
-      target.inSyncReplicas = [anyReplica]
-      target.eligibleLeaderReplicas = []
-      target.lastKnownLeaders = []
+  const canLead = createReplicaEligibilityCheck(change)
+  const isUncleanElectionAllowed = settings.isUncleanLeaderElectionEnabled || election === 'unclean'
+  if (isUncleanElectionAllowed) {
+    const liveReplica = after.replicas.find(canLead)
+    if (liveReplica !== undefined) {
+      after.inSyncReplicas = [liveReplica]
+      after.eligibleLeaderReplicas = []
+      after.lastKnownLeaders = []
     }
-    return anyReplica
+    return liveReplica
   }
-  const hasNoCandidate = target.inSyncReplicas.length === 0 && target.eligibleLeaderReplicas.length === 0
-  const lastKnown = target.lastKnownLeaders[0]
-  return hasNoCandidate && lastKnown !== undefined && canLead(lastKnown) ? lastKnown : undefined
+  const hasNoCandidate = after.inSyncReplicas.length === 0 && after.eligibleLeaderReplicas.length === 0
+  const lastKnownLeader = after.lastKnownLeaders[0]
+  return hasNoCandidate && lastKnownLeader !== undefined && canLead(lastKnownLeader)
+    ? lastKnownLeader
+    : undefined
 }
 
 /** Returns a function that checks whether a replica's broker is active and its log directory is online. */
-function replicaLeaderCheck({ before, requested, canLead }: PartitionChange): (replica: number) => boolean {
-  const directories = requested?.directories ?? before.directories
+function createReplicaEligibilityCheck({
+  before,
+  requestedFields,
+  canLead,
+}: PartitionChange): (replica: number) => boolean {
+  const directories = requestedFields?.directories ?? before.directories
   return (replica) => canLead(replica, directoryOf({ replicas: before.replicas, directories }, replica))
 }
 
-function setLeader(target: ChangedPartition, leaderId: number): void {
-  target.leaderId = leaderId
-  if (leaderId === NO_LEADER || target.inSyncReplicas.includes(leaderId)) return
-  target.inSyncReplicas = [leaderId]
-  target.eligibleLeaderReplicas = target.eligibleLeaderReplicas.filter((replica) => replica !== leaderId)
-  target.lastKnownLeaders = []
+function setLeader(after: ChangedPartition, leaderId: number): void {
+  after.leaderId = leaderId
+  if (leaderId === NO_LEADER || after.inSyncReplicas.includes(leaderId)) return
+  after.inSyncReplicas = [leaderId]
+  after.eligibleLeaderReplicas = after.eligibleLeaderReplicas.filter((replica) => replica !== leaderId)
+  after.lastKnownLeaders = []
 }
 
 function listIfChanged<Value>(before: readonly Value[], after: readonly Value[]): Value[] | null {

@@ -17,9 +17,9 @@ export interface PlacementRequest {
 
 /**
  * Returns the list of replicas for each partition. The first replica is the preferred leader. The leaders are
- * assigned round-robin, starting with a random broker. The choice of followers varies, so that a failed broker's
- * leaderships are spread over several brokers. @throws KafkaError INVALID_REPLICATION_FACTOR if there are fewer brokers
- * than replicas.
+ * assigned round-robin, starting with a random broker. The choice of followers varies, so that several different
+ * brokers take over as leaders when one broker fails. @throws KafkaError INVALID_REPLICATION_FACTOR if there are fewer
+ * brokers than replicas.
  */
 export function placeReplicas(request: PlacementRequest): number[][] {
   const { replicationFactor, partitionCount, random } = request
@@ -30,29 +30,38 @@ export function placeReplicas(request: PlacementRequest): number[][] {
       `Replication factor ${replicationFactor} is larger than the number of available brokers (${request.brokers.length})`,
     )
   }
-  const order = alternateRacks(request.brokers)
-  const start = random.below(order.length)
-  let shift = order.length > 1 ? random.below(order.length - 1) : 0
+  const orderedBrokerIds = alternateRacks(request.brokers)
+  const startIndex = random.below(orderedBrokerIds.length)
+  let followerShift = orderedBrokerIds.length > 1 ? random.below(orderedBrokerIds.length - 1) : 0
   const assignments: number[][] = []
   for (let index = 0; index < partitionCount; index += 1) {
-    const position = request.firstPartition + index
-    if (position > 0 && position % order.length === 0) shift += 1
+    const partition = request.firstPartition + index
+    if (partition > 0 && partition % orderedBrokerIds.length === 0) followerShift += 1
     assignments.push(
-      replicasAt(order, { leaderAt: (start + position) % order.length, shift, replicationFactor }),
+      selectReplicas(orderedBrokerIds, {
+        leaderIndex: (startIndex + partition) % orderedBrokerIds.length,
+        followerShift,
+        replicationFactor,
+      }),
     )
   }
   return assignments
 }
 
-function replicasAt(
-  order: readonly number[],
-  options: { readonly leaderAt: number; readonly shift: number; readonly replicationFactor: number },
+function selectReplicas(
+  orderedBrokerIds: readonly number[],
+  options: {
+    readonly leaderIndex: number
+    readonly followerShift: number
+    readonly replicationFactor: number
+  },
 ): number[] {
-  const count = order.length
+  const brokerCount = orderedBrokerIds.length
   const replicas: number[] = []
-  for (let replica = 0; replica < options.replicationFactor; replica += 1) {
-    const distance = replica === 0 ? 0 : 1 + ((options.shift + replica - 1) % (count - 1))
-    const brokerId = order[(options.leaderAt + distance) % count]
+  for (let replicaIndex = 0; replicaIndex < options.replicationFactor; replicaIndex += 1) {
+    const distance =
+      replicaIndex === 0 ? 0 : 1 + ((options.followerShift + replicaIndex - 1) % (brokerCount - 1))
+    const brokerId = orderedBrokerIds[(options.leaderIndex + distance) % brokerCount]
     assert(brokerId !== undefined, 'every replica has a broker')
     replicas.push(brokerId)
   }
@@ -62,19 +71,19 @@ function replicasAt(
 
 /** Sorts the broker ids so that consecutive brokers are in different racks if possible. */
 function alternateRacks(brokers: readonly BrokerImage[]): number[] {
-  const byRack = new Map<string, number[]>()
+  const brokerIdsByRack = new Map<string, number[]>()
   for (const broker of [...brokers].sort((a, b) => a.brokerId - b.brokerId)) {
     const rack = broker.rack ?? ''
-    byRack.set(rack, [...(byRack.get(rack) ?? []), broker.brokerId])
+    brokerIdsByRack.set(rack, [...(brokerIdsByRack.get(rack) ?? []), broker.brokerId])
   }
-  const racks = [...byRack.values()]
-  const longest = Math.max(0, ...racks.map((rack) => rack.length))
-  const order: number[] = []
-  for (let index = 0; index < longest; index += 1) {
+  const racks = [...brokerIdsByRack.values()]
+  const largestRackSize = Math.max(0, ...racks.map((rack) => rack.length))
+  const orderedBrokerIds: number[] = []
+  for (let index = 0; index < largestRackSize; index += 1) {
     for (const rack of racks) {
       const brokerId = rack[index]
-      if (brokerId !== undefined) order.push(brokerId)
+      if (brokerId !== undefined) orderedBrokerIds.push(brokerId)
     }
   }
-  return order
+  return orderedBrokerIds
 }

@@ -13,7 +13,10 @@ export interface ProducerIdBlock {
   readonly length: number
 }
 
-/** @throws KafkaError STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED. */
+/**
+ * Allocates the next block of producer ids to a broker. @throws KafkaError STALE_BROKER_EPOCH,
+ * BROKER_ID_NOT_REGISTERED.
+ */
 export function allocateProducerIds(
   image: ClusterImage,
   request: { readonly brokerId: number; readonly brokerEpoch: number },

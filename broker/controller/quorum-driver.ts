@@ -3,11 +3,11 @@
  * class executes them: it writes the log and the vote file, sets timers and sends requests to the other voters. The
  * controller appends records to the quorum and receives committed records from it.
  *
- * Invariants: the vote file is written before the vote is sent to another node. Committed records are delivered to the
- * controller once and in order. An append resolves after its records are delivered, or rejects with NOT_CONTROLLER. A
- * snapshot replaces all records below its end offset.
+ * Invariants: this node writes its vote to the vote file before it sends the vote to another node. Committed records
+ * are delivered to the controller once and in order. An append resolves after its records are delivered, or rejects
+ * with NOT_CONTROLLER. A snapshot replaces all records below its end offset.
  *
- * This file is long, because the effects must run in order, in one place.
+ * All effects are executed in this class, because they must run in order.
  */
 
 import { assert } from '../base/assert.ts'
@@ -20,22 +20,28 @@ import type { PartitionLog } from '../log/partition-log.ts'
 import {
   decodeMetadataBatches,
   encodeMetadataBatch,
-  type OffsetMetadataRecord,
+  type MetadataLogEntry,
 } from '../metadata/metadata-batches.ts'
 import type { SnapshotId } from '../metadata/snapshot-format.ts'
 import { checkFetchPosition, type FetchPosition, type FetchPositionCheck } from '../raft/fetch-position.ts'
-import { Raft, type RaftEffect, type RaftVote, type VoteRequest, type VoteResponse } from '../raft/raft.ts'
+import {
+  type ElectionState,
+  Raft,
+  type RaftEffect,
+  type VoteRequest,
+  type VoteResponse,
+} from '../raft/raft.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import { ElectionMetrics } from './controller-metrics.ts'
 import { MetadataSnapshots, type SnapshotLimits } from './metadata-snapshots.ts'
-import { epochEndIn, QuorumFollower, startLogAtSnapshot } from './quorum-follower.ts'
+import { endOffsetForEpoch, QuorumFollower, startLogAtSnapshot } from './quorum-follower.ts'
 import type { QuorumPeers } from './quorum-peers.ts'
 import { QuorumWaiters } from './quorum-waiters.ts'
 import { type LoadedSnapshot, SnapshotStore } from './snapshot-store.ts'
 import { readVote, writeVote } from './vote-file.ts'
 
-/** Maximum size of the batches that are delivered in one step, in bytes. */
+/** Maximum number of log bytes that one `onCommitted` call delivers to the controller. */
 const LOAD_CHUNK_BYTES = 4 * MIB
 
 /** Maximum time to wait for the other voters when the leader shuts down. */
@@ -44,18 +50,18 @@ const RESIGN_TIMEOUT_MS = SECOND_MS
 /** The controller's callbacks. The driver calls them in log order. */
 export interface QuorumListener {
   /** Receives committed records. */
-  onCommitted(records: readonly OffsetMetadataRecord[]): void
+  onCommitted(records: readonly MetadataLogEntry[]): void
   /** Called when this node leads the quorum and all records of earlier epochs are delivered. */
   onActive(epoch: number): void
   onInactive(): void
-  /** Receives a snapshot. It replaces everything that was delivered before. */
+  /** Receives a snapshot, which replaces all state that was delivered before. */
   onSnapshot(snapshot: LoadedSnapshot): void
-  /** Returns the records for a snapshot of the current image. */
+  /** Returns the records for a snapshot of the current metadata image. */
   snapshotRecords(): readonly MetadataRecord[]
 }
 
 /** The timeouts of the quorum. */
-export interface QuorumTimers {
+export interface QuorumTimeouts {
   readonly electionTimeoutMs: number
   readonly fetchTimeoutMs: number
 }
@@ -68,7 +74,7 @@ export interface QuorumDriverOptions {
   readonly log: PartitionLog
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>
   readonly peers: QuorumPeers
-  readonly timers: QuorumTimers
+  readonly timers: QuorumTimeouts
   readonly snapshots: SnapshotLimits
   readonly logger: Logger
   /** Called after an unexpected error, which is a bug. */
@@ -83,27 +89,27 @@ interface PendingAppend {
 
 /** Runs Raft on this node. */
 export class QuorumDriver {
-  readonly elections: ElectionMetrics
+  readonly electionMetrics: ElectionMetrics
   readonly log: PartitionLog
-  /** Snapshots of the log, for replicas that are behind the start of the log. */
-  readonly store: SnapshotStore
+  /** The snapshot files. A replica needs a snapshot if its fetch offset is below the log start offset. */
+  readonly snapshotStore: SnapshotStore
   readonly #options: QuorumDriverOptions
   readonly #raft: Raft
-  readonly #stopped = new AbortController()
+  readonly #stopController = new AbortController()
   readonly #waiters: QuorumWaiters
   readonly #snapshots: MetadataSnapshots
   /** The snapshot that existed at startup. Null after it has been delivered. */
   #startupSnapshot: LoadedSnapshot | null
   #listener: QuorumListener | null = null
-  #pending: PendingAppend[] = []
+  #pendingAppends: PendingAppend[] = []
   #deliveredEndOffset: number
   #lastRecord = { epoch: 0, timestampMs: 0 }
   #activeEpoch: number | null = null
   /** Offset of the first record that this node appended as the leader of the current epoch. */
   #epochStartOffset = 0
-  #isSyncing = false
-  #cancelTimer: CancelTimer = () => {}
-  #cancelSnapshots: CancelTimer = () => {}
+  #isFlushing = false
+  #cancelTickTimer: CancelTimer = () => {}
+  #cancelSnapshotTimer: CancelTimer = () => {}
   readonly #follower: QuorumFollower
 
   /**
@@ -113,27 +119,30 @@ export class QuorumDriver {
   constructor(options: QuorumDriverOptions) {
     const { runtime, log, logger } = options
     this.#options = options
-    this.elections = new ElectionMetrics(options.runtime.clock)
+    this.electionMetrics = new ElectionMetrics(options.runtime.clock)
     this.log = log
     this.#waiters = new QuorumWaiters(runtime.clock)
-    this.store = new SnapshotStore(runtime.disk, log.directory)
+    this.snapshotStore = new SnapshotStore(runtime.disk, log.directory)
     this.#snapshots = new MetadataSnapshots(
-      { log, store: this.store, limits: options.snapshots, logger },
+      { log, store: this.snapshotStore, limits: options.snapshots, logger },
       this.#nowMs,
     )
-    this.#startupSnapshot = this.store.load(logger)
+    this.#startupSnapshot = this.snapshotStore.load(logger)
     if (this.#startupSnapshot !== null) startLogAtSnapshot(log, this.#startupSnapshot.id)
     this.#deliveredEndOffset = this.#startupSnapshot?.id.endOffset ?? 0
     if (log.logStartOffset > this.#deliveredEndOffset) {
-      throw new KafkaError('KAFKA_STORAGE_ERROR', `${log.directory} has no snapshot for the start of its log`)
+      throw new KafkaError(
+        'KAFKA_STORAGE_ERROR',
+        `${log.directory} has no snapshot that covers the records before its log start offset`,
+      )
     }
     this.#raft = new Raft({
       nodeId: options.nodeId,
       voters: options.voters,
       random: runtime.random,
       ...options.timers,
-      log: () => ({ endOffset: log.logEndOffset, lastEpoch: Math.max(0, log.latestLeaderEpoch) }),
-      syncedEnd: () => log.acknowledgeableEndOffset,
+      logEnd: () => ({ endOffset: log.logEndOffset, lastEpoch: Math.max(0, log.latestLeaderEpoch) }),
+      syncedEndOffset: () => log.acknowledgeableEndOffset,
       vote: readVote(runtime.disk, log.directory) ?? {
         epoch: Math.max(0, log.latestLeaderEpoch),
         votedFor: null,
@@ -145,17 +154,17 @@ export class QuorumDriver {
     this.#follower = new QuorumFollower({
       nodeId: options.nodeId,
       log,
-      store: this.store,
+      store: this.snapshotStore,
       raft: this.#raft,
       peers: options.peers,
       clock: runtime.clock,
       fetchTimeoutMs: options.timers.fetchTimeoutMs,
       logger,
-      stopped: this.#stopped.signal,
+      stopSignal: this.#stopController.signal,
       runEffects: (effects) => this.#runEffects(effects),
-      deliveredEnd: () => this.#deliveredEndOffset,
+      deliveredEndOffset: () => this.#deliveredEndOffset,
       deliverSnapshot: (snapshot) => this.#deliverSnapshot(snapshot),
-      handleError: (error, message) => this.#handleError(error, message),
+      handleRequestError: (error, message) => this.#handleRequestError(error, message),
     })
   }
 
@@ -167,7 +176,7 @@ export class QuorumDriver {
     if (this.#startupSnapshot !== null) this.#deliverSnapshot(this.#startupSnapshot)
     this.#startupSnapshot = null
     const { maxIntervalMs } = this.#options.snapshots
-    if (maxIntervalMs > 0) this.#cancelSnapshots = clock.every(maxIntervalMs, () => this.#snapshotIfDue())
+    if (maxIntervalMs > 0) this.#cancelSnapshotTimer = clock.every(maxIntervalMs, () => this.#snapshotIfDue())
     this.#follower.run().catch(this.#options.onFatal)
     this.#runEffects(this.#raft.tick(this.#nowMs))
   }
@@ -180,12 +189,12 @@ export class QuorumDriver {
     const isLeader = this.isLeader
     const { epoch } = this.#raft
     if (isLeader) this.#runEffects(this.#raft.resign(this.#nowMs))
-    this.#stopped.abort()
-    this.#cancelTimer()
-    this.#cancelSnapshots()
+    this.#stopController.abort()
+    this.#cancelTickTimer()
+    this.#cancelSnapshotTimer()
     this.#follower.wake()
-    this.#waiters.release()
-    if (isLeader && this.#otherVoters.length > 0) await this.#notifyResigned(epoch)
+    this.#waiters.completeAll()
+    if (isLeader && this.#otherVoters.length > 0) await this.#sendEndQuorumEpoch(epoch)
   }
 
   get nodeId(): number {
@@ -201,7 +210,7 @@ export class QuorumDriver {
     return this.#raft.leaderId
   }
 
-  /** Increases with every election. */
+  /** The epoch of the quorum. It increases with every election. */
   get epoch(): number {
     return this.#raft.epoch
   }
@@ -211,7 +220,7 @@ export class QuorumDriver {
   }
 
   get lastSnapshot() {
-    return this.#snapshots.lastWritten
+    return this.#snapshots.lastWrittenSnapshot
   }
 
   get isLeader(): boolean {
@@ -223,36 +232,36 @@ export class QuorumDriver {
     return this.#raft.highWatermark
   }
 
-  /** Returns the progress of another voter if this node is the leader, otherwise undefined. */
+  /** Returns the replication progress of another voter if this node is the leader, otherwise undefined. */
   progressOf(voterId: number) {
     return this.#raft.progressOf(voterId)
   }
 
-  /** Returns the progress of the observers by replica id. */
+  /** Returns the replication progress of the observers by replica id. */
   observers() {
     return this.#raft.observers(this.#nowMs)
   }
 
   /** Checks a replica's fetch offset and epoch: the replica can continue, must truncate, or needs a snapshot. */
-  checkFetchPosition(requested: FetchPosition): FetchPositionCheck {
-    const { log, store } = this
-    const idOf = (id: SnapshotId | null) => (id === null ? null : { ...id })
+  checkFetchPosition(position: FetchPosition): FetchPositionCheck {
+    const { log, snapshotStore } = this
+    const copySnapshotId = (id: SnapshotId | null) => (id === null ? null : { ...id })
     return checkFetchPosition(
       {
         startOffset: log.logStartOffset,
         endOffset: log.logEndOffset,
-        endOf: (epoch) => epochEndIn(log, epoch),
-        earliestSnapshot: idOf(store.earliest),
-        latestSnapshot: idOf(store.latest),
+        endOfEpoch: (epoch) => endOffsetForEpoch(log, epoch),
+        earliestSnapshot: copySnapshotId(snapshotStore.earliest),
+        latestSnapshot: copySnapshotId(snapshotStore.latest),
       },
-      requested,
+      position,
     )
   }
 
   /**
    * Appends one atomic batch. Resolves when its records are committed and delivered. Rejects with KafkaError
-   * NOT_CONTROLLER if this node is not the leader, or if it loses the leadership before the commit. In the
-   * second case, the new leader may still commit the records.
+   * NOT_CONTROLLER if this node is not the leader, or if it loses the leadership before the commit. If the leadership
+   * was lost, the new leader may still commit the records.
    */
   append(records: readonly MetadataRecord[]): Promise<void> {
     if (this.#activeEpoch === null) return Promise.reject(new KafkaError('NOT_CONTROLLER'))
@@ -263,7 +272,7 @@ export class QuorumDriver {
     })
     assert(lastOffset - firstOffset + 1 === records.length, 'every record has an offset')
     return new Promise((resolve, reject) => {
-      this.#pending.push({ lastOffset, resolve, reject })
+      this.#pendingAppends.push({ lastOffset, resolve, reject })
       this.#afterAppend()
     })
   }
@@ -276,7 +285,7 @@ export class QuorumDriver {
     isDone: () => boolean,
     { maxWaitMs, signal }: { readonly maxWaitMs: number; readonly signal: AbortSignal },
   ): Promise<void> {
-    if (this.#stopped.signal.aborted) return Promise.resolve()
+    if (this.#stopController.signal.aborted) return Promise.resolve()
     return this.#waiters.wait(isDone, { maxWaitMs, signal })
   }
 
@@ -317,29 +326,29 @@ export class QuorumDriver {
   }
 
   #runEffects(effects: readonly RaftEffect[]): void {
-    for (const effect of effects) this.#apply(effect)
-    this.#schedule()
+    for (const effect of effects) this.#runEffect(effect)
+    this.#scheduleNextTick()
   }
 
-  #apply(effect: RaftEffect): void {
+  #runEffect(effect: RaftEffect): void {
     switch (effect.type) {
       case 'persist':
-        return this.#persist(effect.vote)
+        return this.#persistVote(effect.vote)
       case 'requestVote':
         return this.#requestVote(effect.voterId, effect.request)
-      case 'notifyLeader':
-        return this.#notifyLeader(effect.voterId, effect.epoch)
+      case 'beginQuorumEpoch':
+        return this.#sendBeginQuorumEpoch(effect.voterId, effect.epoch)
       case 'startEpoch':
         return this.#startEpoch(effect.epoch)
       case 'stepDown':
         return this.#stepDown(effect.epoch)
       case 'committed':
-        return this.#commit(effect.highWatermark)
+        return this.#deliverCommittedRecords(effect.highWatermark)
     }
   }
 
-  #persist(vote: RaftVote): void {
-    this.elections.onVoteChanged(vote)
+  #persistVote(vote: ElectionState): void {
+    this.electionMetrics.onVoteChanged(vote)
     writeVote(this.#options.runtime.disk, this.log.directory, { vote, voters: this.#options.voters })
     this.#follower.wake()
   }
@@ -347,17 +356,17 @@ export class QuorumDriver {
   #requestVote(voterId: number, request: VoteRequest): void {
     this.#options.peers.vote(voterId, request).then(
       (response) => {
-        if (!this.#stopped.signal.aborted)
+        if (!this.#stopController.signal.aborted)
           this.#runEffects(this.#raft.onVoteResponse(voterId, request, response, this.#nowMs))
       },
-      (error: unknown) => this.#handleError(error, 'a voter did not respond'),
+      (error: unknown) => this.#handleRequestError(error, 'the Vote request to a voter failed'),
     )
   }
 
-  #notifyLeader(voterId: number, epoch: number): void {
+  #sendBeginQuorumEpoch(voterId: number, epoch: number): void {
     this.#options.peers
       .beginQuorumEpoch(voterId, epoch)
-      .catch((error: unknown) => this.#handleError(error, 'notifying a voter about the leader failed'))
+      .catch((error: unknown) => this.#handleRequestError(error, 'notifying a voter about the leader failed'))
   }
 
   /**
@@ -378,7 +387,7 @@ export class QuorumDriver {
     this.#options.logger.info('this controller no longer leads the quorum', { epoch })
     const wasActive = this.#activeEpoch !== null
     this.#activeEpoch = null
-    for (const { reject } of this.#pending.splice(0)) reject(new KafkaError('NOT_CONTROLLER'))
+    for (const { reject } of this.#pendingAppends.splice(0)) reject(new KafkaError('NOT_CONTROLLER'))
     if (wasActive) this.#listener?.onInactive()
     this.#waiters.recheck()
   }
@@ -386,30 +395,30 @@ export class QuorumDriver {
   #afterAppend(): void {
     this.#runEffects(this.#raft.onAppended())
     this.#waiters.recheck()
-    if (this.log.isSyncDue && !this.#isSyncing) this.#sync().catch(this.#options.onFatal)
+    if (this.log.isSyncDue && !this.#isFlushing) this.#flushLog().catch(this.#options.onFatal)
   }
 
   /**
-   * Syncs the log. The leader's own copy of a record counts towards the majority only after the sync. One sync includes
-   * all earlier appends.
+   * Flushes the log to disk. The leader counts itself towards the majority for a record only after that record is
+   * flushed. One flush covers all earlier appends.
    */
-  async #sync(): Promise<void> {
-    this.#isSyncing = true
+  async #flushLog(): Promise<void> {
+    this.#isFlushing = true
     try {
-      while (this.log.isSyncDue && !this.#stopped.signal.aborted) {
+      while (this.log.isSyncDue && !this.#stopController.signal.aborted) {
         await this.log.flush()
         if (this.isLeader) this.#runEffects(this.#raft.onAppended())
       }
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      this.#options.logger.error('the metadata log cannot be synced', { error: describeError(error) })
+      this.#options.logger.error('flushing the metadata log failed', { error: describeError(error) })
       if (this.isLeader) this.#runEffects(this.#raft.resign(this.#nowMs))
     } finally {
-      this.#isSyncing = false
+      this.#isFlushing = false
     }
   }
 
-  #commit(highWatermark: number): void {
+  #deliverCommittedRecords(highWatermark: number): void {
     this.log.advanceHighWatermark(Math.min(highWatermark, this.log.logEndOffset))
     while (this.#deliveredEndOffset < highWatermark) {
       const { records } = this.log.read({
@@ -418,22 +427,22 @@ export class QuorumDriver {
         upperBoundOffset: highWatermark,
         minOneMessage: true,
       })
-      const decoded = decodeMetadataBatches(records, this.#deliveredEndOffset)
-      const last = decoded.at(-1)
-      assert(last !== undefined, 'the committed log can be read')
-      this.#deliveredEndOffset = last.offset + 1
-      this.#lastRecord = last
+      const decodedRecords = decodeMetadataBatches(records, this.#deliveredEndOffset)
+      const lastRecord = decodedRecords.at(-1)
+      assert(lastRecord !== undefined, 'a read below the high watermark returns records')
+      this.#deliveredEndOffset = lastRecord.offset + 1
+      this.#lastRecord = lastRecord
       this.#snapshots.addCommittedBytes(records.length)
-      this.#listener?.onCommitted(decoded)
+      this.#listener?.onCommitted(decodedRecords)
     }
     this.#snapshotIfDue()
     if (this.isLeader && this.#activeEpoch === null && highWatermark > this.#epochStartOffset) {
       this.#activeEpoch = this.epoch
       this.#listener?.onActive(this.epoch)
     }
-    const settled = this.#pending.filter(({ lastOffset }) => lastOffset < highWatermark)
-    this.#pending = this.#pending.filter(({ lastOffset }) => lastOffset >= highWatermark)
-    for (const { resolve } of settled) resolve()
+    const committedAppends = this.#pendingAppends.filter(({ lastOffset }) => lastOffset < highWatermark)
+    this.#pendingAppends = this.#pendingAppends.filter(({ lastOffset }) => lastOffset >= highWatermark)
+    for (const { resolve } of committedAppends) resolve()
     this.#waiters.recheck()
   }
 
@@ -441,7 +450,7 @@ export class QuorumDriver {
     const listener = this.#listener
     if (listener === null || !this.#snapshots.isDue(this.#nowMs)) return
     const { epoch, timestampMs } = this.#lastRecord
-    this.#snapshots.take(
+    this.#snapshots.takeSnapshot(
       listener.snapshotRecords(),
       { endOffset: this.#deliveredEndOffset, epoch, timestampMs },
       { monotonicMs: this.#nowMs, wallMs: this.#options.runtime.clock.nowMs() },
@@ -455,28 +464,31 @@ export class QuorumDriver {
     this.#listener?.onSnapshot(snapshot)
   }
 
-  #schedule(): void {
-    this.#cancelTimer()
-    if (this.#stopped.signal.aborted) return
+  #scheduleNextTick(): void {
+    this.#cancelTickTimer()
+    if (this.#stopController.signal.aborted) return
     const waitMs = Math.max(1, this.#raft.nextDeadlineMs - this.#nowMs)
-    this.#cancelTimer = this.#options.runtime.clock.after(waitMs, () =>
+    this.#cancelTickTimer = this.#options.runtime.clock.after(waitMs, () =>
       this.#runEffects(this.#raft.tick(this.#nowMs)),
     )
   }
 
-  async #notifyResigned(epoch: number): Promise<void> {
+  async #sendEndQuorumEpoch(epoch: number): Promise<void> {
     const notifications = this.#otherVoters.map((voterId) =>
       this.#options.peers
         .endQuorumEpoch(voterId, epoch)
         .catch((error: unknown) =>
-          this.#handleError(error, 'notifying a voter about the resignation failed'),
+          this.#handleRequestError(error, 'notifying a voter about the resignation failed'),
         ),
     )
     await Promise.race([Promise.all(notifications), delay(this.#options.runtime.clock, RESIGN_TIMEOUT_MS)])
   }
 
-  /** Logs a KafkaError, which comes from another node. Any other error is a bug and is fatal. */
-  #handleError(error: unknown, message: string): void {
+  /**
+   * Handles a failed request to another node. A KafkaError is expected and is only logged. Any other error is a bug and
+   * is fatal.
+   */
+  #handleRequestError(error: unknown, message: string): void {
     if (error instanceof KafkaError) this.#options.logger.debug(message, { error: describeError(error) })
     else this.#options.onFatal(error)
   }

@@ -1,6 +1,6 @@
 /**
- * The follower side of a voter. It fetches from the leader and truncates the log where it diverges. If the
- * leader's log no longer contains the next offset, it loads a snapshot. Invariants: records that the controller has
+ * The follower side of a voter. It fetches from the leader and truncates the log where it diverges. If the leader's log
+ * no longer contains the fetch offset, the follower loads a snapshot. Invariants: records that the controller has
  * received are never truncated. Responses of previous leaders are ignored.
  */
 import { assert } from '../base/assert.ts'
@@ -12,7 +12,7 @@ import { decodeSnapshot, type SnapshotId } from '../metadata/snapshot-format.ts'
 import { truncationOffset } from '../raft/fetch-position.ts'
 import type { Raft, RaftEffect } from '../raft/raft.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import type { FetchedMetadata, QuorumPeers } from './quorum-peers.ts'
+import type { QuorumFetchResult, QuorumPeers } from './quorum-peers.ts'
 import type { LoadedSnapshot, SnapshotStore } from './snapshot-store.ts'
 
 /** Maximum time that the leader may hold a fetch (long poll). It must be much shorter than the fetch timeout. */
@@ -31,14 +31,14 @@ export interface QuorumFollowerOptions {
   readonly clock: Clock
   readonly fetchTimeoutMs: number
   readonly logger: Logger
-  readonly stopped: AbortSignal
+  readonly stopSignal: AbortSignal
   /** Runs the effects that Raft returns. */
   readonly runEffects: (effects: readonly RaftEffect[]) => void
   /** The first offset that the controller has not received yet. */
-  readonly deliveredEnd: () => number
+  readonly deliveredEndOffset: () => number
   readonly deliverSnapshot: (snapshot: LoadedSnapshot) => void
-  /** Logs errors that other nodes cause. Any other error is a bug. */
-  readonly handleError: (error: unknown, message: string) => void
+  /** Handles a failed request: logs a KafkaError, and treats any other error as a bug. */
+  readonly handleRequestError: (error: unknown, message: string) => void
 }
 
 /** Fetches the metadata log from the current leader. */
@@ -50,7 +50,7 @@ export class QuorumFollower {
     this.#options = options
   }
 
-  /** Cancels the current fetch, because the leader may have changed. */
+  /** Stops waiting for the current fetch and restarts the fetch loop. Call this when the leader may have changed. */
   wake(): void {
     this.#wake()
   }
@@ -60,16 +60,16 @@ export class QuorumFollower {
    * a bug.
    */
   async run(): Promise<void> {
-    const { raft, nodeId, stopped } = this.#options
-    while (!stopped.aborted) {
+    const { raft, nodeId, stopSignal } = this.#options
+    while (!stopSignal.aborted) {
       const { leaderId, epoch } = raft
       if (leaderId === null || leaderId === nodeId) {
-        await this.#untilWoken()
+        await this.#waitForWakeup()
         continue
       }
       // If the leader has changed, do not wait for the response of the previous leader. A late response is
       // ignored.
-      await Promise.race([this.#fetchOnce(leaderId, epoch), this.#untilWoken()])
+      await Promise.race([this.#fetchOnce(leaderId, epoch), this.#waitForWakeup()])
     }
   }
 
@@ -77,35 +77,39 @@ export class QuorumFollower {
     try {
       await this.#fetchFrom(leaderId, epoch)
     } catch (error) {
-      this.#options.handleError(error, 'fetching from the quorum leader failed')
-      await this.#pause()
+      this.#options.handleRequestError(error, 'fetching from the quorum leader failed')
+      await this.#backOff()
     }
   }
 
   async #fetchFrom(leaderId: number, epoch: number): Promise<void> {
     const { log, peers, raft, fetchTimeoutMs } = this.#options
-    // The fetch offset tells the leader which records this voter has stored. Sync these records first.
+    // Flush the log before the fetch, because the leader assumes that all records below the fetch offset are on this
+    // voter's disk.
     while (log.isSyncDue) await log.flush()
-    const fetched = await peers.fetch(leaderId, {
+    const fetchResult = await peers.fetch(leaderId, {
       epoch,
       fetchOffset: log.logEndOffset,
       lastFetchedEpoch: log.latestLeaderEpoch,
       maxWaitMs: Math.min(MAX_FETCH_WAIT_MS, fetchTimeoutMs / 3),
     })
     if (!this.#isFollowing(leaderId, epoch)) return
-    if (fetched.type === 'notLeader') {
-      this.#options.runEffects(raft.onLeaderHint(fetched, this.#nowMs))
-      return this.#pause()
+    if (fetchResult.type === 'notLeader') {
+      this.#options.runEffects(raft.onLeaderHint(fetchResult, this.#nowMs))
+      return this.#backOff()
     }
-    if (fetched.type === 'snapshot') await this.#loadSnapshot(leaderId, epoch, fetched.id)
-    else this.#apply(fetched, epoch)
+    if (fetchResult.type === 'snapshot') await this.#loadSnapshot(leaderId, epoch, fetchResult.id)
+    else this.#applyFetchResult(fetchResult, epoch)
   }
 
-  /** Loads a snapshot, because the leader's log no longer contains the next offset. */
+  /** Loads a snapshot, because the leader's log no longer contains the fetch offset. */
   async #loadSnapshot(leaderId: number, epoch: number, id: SnapshotId): Promise<void> {
-    const { log, store, peers, raft, logger, runEffects, deliveredEnd, deliverSnapshot } = this.#options
-    if (id.endOffset <= deliveredEnd()) {
-      throw new KafkaError('INVALID_REQUEST', 'The leader sent a snapshot that ends before the local log')
+    const { log, store, peers, raft, logger, runEffects, deliveredEndOffset, deliverSnapshot } = this.#options
+    if (id.endOffset <= deliveredEndOffset()) {
+      throw new KafkaError(
+        'INVALID_REQUEST',
+        'The snapshot of the leader contains only records that this node has already applied',
+      )
     }
     const bytes = await downloadSnapshot(async (position) => {
       const chunk = await peers.fetchSnapshot(leaderId, { epoch, id, position })
@@ -113,7 +117,7 @@ export class QuorumFollower {
       return chunk
     })
     // Another fetch may have appended newer records in the meantime.
-    if (!this.#isFollowing(leaderId, epoch) || id.endOffset <= deliveredEnd()) return
+    if (!this.#isFollowing(leaderId, epoch) || id.endOffset <= deliveredEndOffset()) return
     const records = decodeSnapshot(bytes)
     logger.info('snapshot loaded from the leader', { ...id, sizeBytes: bytes.length })
     store.write(id, bytes)
@@ -123,19 +127,25 @@ export class QuorumFollower {
     runEffects(raft.onSnapshotLoaded(id.endOffset, this.#nowMs))
   }
 
-  #apply(fetched: Extract<FetchedMetadata, { type: 'records' | 'diverging' }>, epoch: number): void {
-    const { log, raft, runEffects, deliveredEnd } = this.#options
-    if (fetched.type === 'diverging') {
-      const endOfMatchingLog = truncationOffset({ endOf: (wanted) => epochEndIn(log, wanted) }, fetched)
-      assert(endOfMatchingLog >= deliveredEnd(), 'committed records are never truncated', {
+  #applyFetchResult(
+    fetchResult: Extract<QuorumFetchResult, { type: 'records' | 'diverging' }>,
+    epoch: number,
+  ): void {
+    const { log, raft, runEffects, deliveredEndOffset } = this.#options
+    if (fetchResult.type === 'diverging') {
+      const endOfMatchingLog = truncationOffset(
+        { endOfEpoch: (requestedEpoch) => endOffsetForEpoch(log, requestedEpoch) },
+        fetchResult,
+      )
+      assert(endOfMatchingLog >= deliveredEndOffset(), 'committed records are never truncated', {
         endOfMatchingLog,
       })
       log.truncateTo(endOfMatchingLog)
       runEffects(raft.onFetchResponse({ epoch, highWatermark: 0 }, this.#nowMs))
       return
     }
-    if (fetched.records.length > 0) log.appendAsFollower(Buffer.from(fetched.records))
-    runEffects(raft.onFetchResponse({ epoch, highWatermark: fetched.highWatermark }, this.#nowMs))
+    if (fetchResult.records.length > 0) log.appendAsFollower(Buffer.from(fetchResult.records))
+    runEffects(raft.onFetchResponse({ epoch, highWatermark: fetchResult.highWatermark }, this.#nowMs))
   }
 
   get #nowMs(): number {
@@ -143,16 +153,16 @@ export class QuorumFollower {
   }
 
   #isFollowing(leaderId: number, epoch: number): boolean {
-    const { raft, stopped } = this.#options
-    return !stopped.aborted && raft.epoch === epoch && raft.leaderId === leaderId
+    const { raft, stopSignal } = this.#options
+    return !stopSignal.aborted && raft.epoch === epoch && raft.leaderId === leaderId
   }
 
-  #pause(): Promise<void> {
-    const { clock, stopped } = this.#options
-    return delay(clock, RETRY_BACKOFF_MS, stopped).catch(() => {}) // the delay rejects only when the driver stops
+  #backOff(): Promise<void> {
+    const { clock, stopSignal } = this.#options
+    return delay(clock, RETRY_BACKOFF_MS, stopSignal).catch(() => {}) // the delay rejects only when the driver stops
   }
 
-  #untilWoken(): Promise<void> {
+  #waitForWakeup(): Promise<void> {
     return new Promise((resolve) => {
       this.#wake = () => {
         this.#wake = () => {}
@@ -162,8 +172,11 @@ export class QuorumFollower {
   }
 }
 
-/** Returns the largest epoch in the log that is not above the given epoch, and its end offset. */
-export function epochEndIn(log: PartitionLog, epoch: number) {
+/**
+ * Returns the largest leader epoch in the log that is less than or equal to `epoch`, and the end offset of that leader
+ * epoch.
+ */
+export function endOffsetForEpoch(log: PartitionLog, epoch: number) {
   const { leaderEpoch, endOffset } = log.endOffsetForEpoch(epoch)
   return { epoch: leaderEpoch, endOffset }
 }

@@ -1,7 +1,7 @@
 /** Sends the quorum's requests to the other voters. */
 import { SECOND_MS } from '../base/units.ts'
 import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.ts'
-import { chunkOf, chunkRequest, type SnapshotChunk } from '../metadata/snapshot-download.ts'
+import { buildChunkRequest, extractChunk, type SnapshotChunk } from '../metadata/snapshot-download.ts'
 import type { SnapshotId } from '../metadata/snapshot-format.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import type { VoteRequest, VoteResponse } from '../raft/raft.ts'
@@ -18,30 +18,32 @@ const REQUEST_TIMEOUT_MS = 2 * SECOND_MS
 const MAX_FETCH_BYTES = 8 * 1024 * 1024
 
 /** The leader's response to a voter's fetch. */
-export type FetchedMetadata =
+export type QuorumFetchResult =
   | { readonly type: 'records'; readonly records: Buffer; readonly highWatermark: number }
   | { readonly type: 'diverging'; readonly epoch: number; readonly endOffset: number }
   | { readonly type: 'snapshot'; readonly id: SnapshotId }
   | { readonly type: 'notLeader'; readonly epoch: number; readonly leaderId: number | null }
 
-/** Every method rejects with KafkaError if the voter cannot be reached. */
+/**
+ * A client for the requests to the other voters. Every method rejects with KafkaError if the voter cannot be reached.
+ */
 export interface QuorumPeers {
   vote(voterId: number, request: VoteRequest): Promise<VoteResponse>
   beginQuorumEpoch(voterId: number, epoch: number): Promise<void>
   endQuorumEpoch(voterId: number, epoch: number): Promise<void>
   fetch(
     leaderId: number,
-    from: {
+    request: {
       readonly epoch: number
       readonly fetchOffset: number
       readonly lastFetchedEpoch: number
       readonly maxWaitMs: number
     },
-  ): Promise<FetchedMetadata>
-  /** Reads a part of a snapshot from the leader. */
+  ): Promise<QuorumFetchResult>
+  /** Fetches one chunk of a snapshot from the leader. */
   fetchSnapshot(
     leaderId: number,
-    from: { readonly epoch: number; readonly id: SnapshotId; readonly position: number },
+    request: { readonly epoch: number; readonly id: SnapshotId; readonly position: number },
   ): Promise<SnapshotChunk>
 }
 
@@ -80,8 +82,8 @@ export class TcpQuorumPeers implements QuorumPeers {
                 replicaId: request.candidateId,
                 replicaDirectoryId: METADATA_TOPIC_ID,
                 voterDirectoryId: METADATA_TOPIC_ID,
-                lastOffsetEpoch: request.log.lastEpoch,
-                lastOffset: request.log.endOffset,
+                lastOffsetEpoch: request.logEnd.lastEpoch,
+                lastOffset: request.logEnd.endOffset,
                 preVote: request.isPreVote,
               },
             ],
@@ -138,14 +140,14 @@ export class TcpQuorumPeers implements QuorumPeers {
     })
   }
 
-  async fetch(leaderId: number, from: Parameters<QuorumPeers['fetch']>[1]): Promise<FetchedMetadata> {
+  async fetch(leaderId: number, request: Parameters<QuorumPeers['fetch']>[1]): Promise<QuorumFetchResult> {
     const { nodeId, clusterId, fetchChannels } = this.#options
     const response = await fetchChannels.send(leaderId, fetch, {
       version: 17,
-      timeoutMs: from.maxWaitMs + REQUEST_TIMEOUT_MS,
+      timeoutMs: request.maxWaitMs + REQUEST_TIMEOUT_MS,
       body: {
         clusterId,
-        maxWaitMs: from.maxWaitMs,
+        maxWaitMs: request.maxWaitMs,
         minBytes: 1,
         maxBytes: MAX_FETCH_BYTES,
         sessionEpoch: -1,
@@ -156,9 +158,9 @@ export class TcpQuorumPeers implements QuorumPeers {
             partitions: [
               {
                 partition: 0,
-                currentLeaderEpoch: from.epoch,
-                fetchOffset: from.fetchOffset,
-                lastFetchedEpoch: from.lastFetchedEpoch,
+                currentLeaderEpoch: request.epoch,
+                fetchOffset: request.fetchOffset,
+                lastFetchedEpoch: request.lastFetchedEpoch,
                 partitionMaxBytes: MAX_FETCH_BYTES,
               },
             ],
@@ -190,15 +192,15 @@ export class TcpQuorumPeers implements QuorumPeers {
 
   async fetchSnapshot(
     leaderId: number,
-    from: Parameters<QuorumPeers['fetchSnapshot']>[1],
+    request: Parameters<QuorumPeers['fetchSnapshot']>[1],
   ): Promise<SnapshotChunk> {
     const { nodeId, clusterId, fetchChannels } = this.#options
     const response = await fetchChannels.send(leaderId, fetchSnapshot, {
       version: 1,
       timeoutMs: REQUEST_TIMEOUT_MS,
-      body: chunkRequest({ clusterId, replicaId: nodeId, ...from }),
+      body: buildChunkRequest({ clusterId, replicaId: nodeId, ...request }),
     })
-    return chunkOf(response)
+    return extractChunk(response)
   }
 }
 
@@ -208,7 +210,7 @@ const NOT_LEADER_ERRORS: ReadonlySet<string> = new Set([
   'UNKNOWN_LEADER_EPOCH',
 ])
 
-/** @throws KafkaError. */
+/** @throws KafkaError if `code` is not 0 (NONE). */
 function throwOnErrorCode(code: number): void {
   if (code !== 0) throw new KafkaError(errorNameOf(code))
 }

@@ -37,13 +37,13 @@ export class QuorumWaiters {
     })
   }
 
-  /** Checks all waiting requests. Call this after each change of the log. */
+  /** Completes each waiting request whose `isDone` returns true. Call this after each change of the log. */
   recheck(): void {
     for (const waiter of Array.from(this.#waiters)) if (waiter.isDone()) waiter.wake()
   }
 
   /** Completes all waiting requests. Call this at shutdown. */
-  release(): void {
+  completeAll(): void {
     for (const waiter of Array.from(this.#waiters)) waiter.wake()
   }
 }

@@ -8,10 +8,10 @@ import { errorNameOf } from '../wire/kafka-error.ts'
 
 let cluster: ClusterFixture | null = null
 
-async function start(controllers: number, brokers = 2): Promise<ClusterFixture> {
+async function startQuorumCluster(controllerCount: number, brokerCount = 2): Promise<ClusterFixture> {
   cluster = await ClusterFixture.start({
-    brokers,
-    controllers,
+    brokers: brokerCount,
+    controllers: controllerCount,
     configs: {
       'controller.quorum.election.timeout.ms': '150',
       'controller.quorum.fetch.timeout.ms': '300',
@@ -23,13 +23,16 @@ async function start(controllers: number, brokers = 2): Promise<ClusterFixture> 
 }
 
 afterEach(async () => {
-  for (const nodeId of [101, 102, 103]) cluster?.heal(nodeId)
+  for (const nodeId of [101, 102, 103]) cluster?.reconnect(nodeId)
   await cluster?.stop()
   cluster = null
 })
 
-/** Sends DescribeQuorum to a broker. Returns null if the leader is unknown. */
-async function quorumOf(fixture: ClusterFixture, broker = 1) {
+/**
+ * Sends DescribeQuorum to a broker. Returns the quorum state of the metadata partition, or null if the response has an
+ * error, for example because the leader is unknown.
+ */
+async function fetchQuorumState(fixture: ClusterFixture, broker = 1) {
   const response = await fixture.call(
     describeQuorum,
     { topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] },
@@ -39,32 +42,43 @@ async function quorumOf(fixture: ClusterFixture, broker = 1) {
 }
 
 describe('a quorum of controllers', () => {
-  it('describes its only controller', async () => {
-    const fixture = await start(1)
-    expect(await quorumOf(fixture)).toMatchObject({ leaderId: 101, currentVoters: [{ replicaId: 101 }] })
+  it('reports a single controller as the leader and the only voter', async () => {
+    const fixture = await startQuorumCluster(1)
+    expect(await fetchQuorumState(fixture)).toMatchObject({
+      leaderId: 101,
+      currentVoters: [{ replicaId: 101 }],
+    })
   })
 
-  it('elects a leader that all brokers know, and copies records to all voters', async () => {
-    const fixture = await start(3)
+  it('elects a leader that brokers return in DescribeQuorum, and replicates records to all voters', async () => {
+    const fixture = await startQuorumCluster(3)
     await fixture.topic('orders', { partitions: 3 })
-    const quorum = await quorumOf(fixture, 2)
+    const quorum = await fetchQuorumState(fixture, 2)
     expect([101, 102, 103]).toContain(quorum?.leaderId)
     await fixture.until(async () => {
-      const now = await quorumOf(fixture)
-      return now?.currentVoters.every(({ logEndOffset }) => logEndOffset === now.highWatermark) === true
+      const currentQuorum = await fetchQuorumState(fixture)
+      return (
+        currentQuorum?.currentVoters.every(
+          ({ logEndOffset }) => logEndOffset === currentQuorum.highWatermark,
+        ) === true
+      )
     })
   })
 
   it('replaces a failed leader without losing committed metadata', async () => {
-    const fixture = await start(3)
+    const fixture = await startQuorumCluster(3)
     for (const name of ['a', 'b', 'c']) {
       await fixture.topic(name, { partitions: 2 })
-      const before = await quorumOf(fixture)
-      if (before === null) throw new TypeError('the quorum has no leader')
-      fixture.cut(before.leaderId)
+      const quorumBefore = await fetchQuorumState(fixture)
+      if (quorumBefore === null) throw new TypeError('the quorum has no leader')
+      fixture.isolate(quorumBefore.leaderId)
       await fixture.until(async () => {
-        const now = await quorumOf(fixture).catch(() => null)
-        return now !== null && now.leaderId !== before.leaderId && now.leaderEpoch > before.leaderEpoch
+        const currentQuorum = await fetchQuorumState(fixture).catch(() => null)
+        return (
+          currentQuorum !== null &&
+          currentQuorum.leaderId !== quorumBefore.leaderId &&
+          currentQuorum.leaderEpoch > quorumBefore.leaderEpoch
+        )
       })
       await fixture.topic(`${name}-after`, { partitions: 1 })
       expect(
@@ -74,11 +88,13 @@ describe('a quorum of controllers', () => {
           { broker: (await fixture.partition(`${name}-after`, 0, 1)).leaderId },
         ),
       ).toMatchObject({ errorCode: 0 })
-      fixture.heal(before.leaderId)
+      fixture.reconnect(quorumBefore.leaderId)
       await fixture.until(async () => {
-        const now = await quorumOf(fixture)
-        const restartedVoter = now?.currentVoters.find(({ replicaId }) => replicaId === before.leaderId)
-        return now !== null && restartedVoter?.logEndOffset === now.highWatermark
+        const currentQuorum = await fetchQuorumState(fixture)
+        const reconnectedVoter = currentQuorum?.currentVoters.find(
+          ({ replicaId }) => replicaId === quorumBefore.leaderId,
+        )
+        return currentQuorum !== null && reconnectedVoter?.logEndOffset === currentQuorum.highWatermark
       })
     }
     for (const name of ['a', 'b', 'c', 'a-after', 'b-after', 'c-after']) {
@@ -87,27 +103,27 @@ describe('a quorum of controllers', () => {
   })
 
   it('restores the metadata after a restart of every controller', async () => {
-    const fixture = await start(3)
+    const fixture = await startQuorumCluster(3)
     await fixture.topic('orders', { partitions: 2 })
-    const before = await quorumOf(fixture)
+    const quorumBefore = await fetchQuorumState(fixture)
     for (const nodeId of [101, 102, 103]) await fixture.restart(nodeId)
-    await fixture.until(async () => (await quorumOf(fixture).catch(() => null)) !== null)
-    const after = await quorumOf(fixture)
-    expect(after?.leaderEpoch).toBeGreaterThan(before?.leaderEpoch ?? 0)
+    await fixture.until(async () => (await fetchQuorumState(fixture).catch(() => null)) !== null)
+    const quorumAfter = await fetchQuorumState(fixture)
+    expect(quorumAfter?.leaderEpoch).toBeGreaterThan(quorumBefore?.leaderEpoch ?? 0)
     await fixture.topic('payments', { partitions: 1 })
     expect((await fixture.partition('orders', 1, 2)).errorCode).toBe(0)
   })
 
   it('commits no metadata without a majority, and continues when a majority is available again', async () => {
-    const fixture = await start(3)
+    const fixture = await startQuorumCluster(3)
     await fixture.topic('orders')
-    fixture.cut(102)
-    fixture.cut(103)
+    fixture.isolate(102)
+    fixture.isolate(103)
     await expect(fixture.topic('unheard', { timeoutMs: 1_000 })).rejects.toThrow()
-    fixture.heal(102)
-    await fixture.until(async () => (await quorumOf(fixture).catch(() => null)) !== null)
+    fixture.reconnect(102)
+    await fixture.until(async () => (await fetchQuorumState(fixture).catch(() => null)) !== null)
     await fixture.topic('heard')
-    fixture.heal(103)
+    fixture.reconnect(103)
   })
 })
 
@@ -129,27 +145,27 @@ describe('a quorum with metadata snapshots', () => {
     return cluster
   }
 
-  it('sends a snapshot to a voter and a broker that are behind the start of the log', async () => {
+  it('sends a snapshot to a voter and a broker whose fetch offset is below the log start offset', async () => {
     const fixture = await startWithFrequentSnapshots()
-    const leaderId = (await quorumOf(fixture))?.leaderId
+    const leaderId = (await fetchQuorumState(fixture))?.leaderId
     const disconnectedId = [101, 102, 103].find((nodeId) => nodeId !== leaderId) ?? 0
-    fixture.cut(disconnectedId)
-    fixture.cut(2)
+    fixture.isolate(disconnectedId)
+    fixture.isolate(2)
     for (const name of TOPIC_NAMES) await fixture.topic(name, { assignment: [1], knownBy: [1] })
-    fixture.heal(disconnectedId)
-    fixture.heal(2)
+    fixture.reconnect(disconnectedId)
+    fixture.reconnect(2)
     await fixture.until(async () => {
-      const now = await quorumOf(fixture)
-      const voter = now?.currentVoters.find(({ replicaId }) => replicaId === disconnectedId)
-      return now !== null && voter?.logEndOffset === now.highWatermark
+      const currentQuorum = await fetchQuorumState(fixture)
+      const voter = currentQuorum?.currentVoters.find(({ replicaId }) => replicaId === disconnectedId)
+      return currentQuorum !== null && voter?.logEndOffset === currentQuorum.highWatermark
     })
     for (const name of TOPIC_NAMES) {
       await fixture.until(
         async () => (await fixture.partition(name, 0, 2).catch(() => null))?.errorCode === 0,
       )
     }
-    const loaded = fixture.logs.filter(({ message }) => message.includes('snapshot loaded'))
-    expect(loaded.map(({ source }) => source.replace(/\/.*/, ''))).toEqual(
+    const snapshotLoadedLogs = fixture.logs.filter(({ message }) => message.includes('snapshot loaded'))
+    expect(snapshotLoadedLogs.map(({ source }) => source.replace(/\/.*/, ''))).toEqual(
       expect.arrayContaining(['node-2', `node-${disconnectedId}`]),
     )
     expect(fixture.fatalErrors).toEqual([])
@@ -168,45 +184,45 @@ describe('a quorum with metadata snapshots', () => {
     expect(fixture.fatalErrors).toEqual([])
   })
 
-  it('returns the progress of observers', async () => {
-    const fixture = await start(1)
+  it('lists the brokers as observers, with the time when they last caught up', async () => {
+    const fixture = await startQuorumCluster(1)
     await fixture.until(async () => {
-      const now = await quorumOf(fixture)
-      const ids = now?.observers.map(({ replicaId }) => replicaId).sort()
+      const currentQuorum = await fetchQuorumState(fixture)
+      const ids = currentQuorum?.observers.map(({ replicaId }) => replicaId).sort()
       return (
         ids?.join() === '1,2' &&
-        now?.observers.every(({ lastCaughtUpTimestamp }) => lastCaughtUpTimestamp > 0) === true
+        currentQuorum?.observers.every(({ lastCaughtUpTimestamp }) => lastCaughtUpTimestamp > 0) === true
       )
     })
   })
 })
 
 describe('the leader of the quorum', () => {
-  it('syncs a metadata record before the record is visible', async () => {
-    const fixture = await start(1, 1)
+  it('syncs a metadata record to disk before the record becomes visible', async () => {
+    const fixture = await startQuorumCluster(1, 1)
     const disk = fixture.disks.get(101)
     assert(disk !== undefined, 'the controller has a disk')
     const syncBlocker = deferred<void>()
-    disk.holdSyncOf = (path) => (path.includes('__cluster_metadata') ? syncBlocker.promise : null)
+    disk.delaySync = (path) => (path.includes('__cluster_metadata') ? syncBlocker.promise : null)
     let isCreated = false
-    const created = fixture.topic('orders').then(() => {
+    const topicCreation = fixture.topic('orders').then(() => {
       isCreated = true
     })
     await new Promise((resolve) => setTimeout(resolve, 50))
     expect(isCreated).toBe(false)
-    disk.holdSyncOf = () => null
+    disk.delaySync = () => null
     syncBlocker.resolve()
-    await created
+    await topicCreation
   })
 
-  it('commits metadata records again after a temporary disk error', async () => {
-    const fixture = await start(1, 1)
+  it('resumes committing metadata records after a temporary disk error', async () => {
+    const fixture = await startQuorumCluster(1, 1)
     const disk = fixture.disks.get(101)
     assert(disk !== undefined, 'the controller has a disk')
-    disk.holdSyncOf = (path) =>
+    disk.delaySync = (path) =>
       path.includes('__cluster_metadata') ? Promise.reject(new DiskError('IO', path, 'injected')) : null
     await expect(fixture.topic('refused')).rejects.toThrow()
-    disk.holdSyncOf = () => null
+    disk.delaySync = () => null
     await fixture.until(async () => {
       try {
         await fixture.topic('taken')

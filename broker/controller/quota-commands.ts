@@ -1,4 +1,7 @@
-/** Sets and removes client quotas. Each entity has its own result. Source: ClientQuotaControlManager. */
+/**
+ * Sets and removes client quotas. The response has a separate result for each entity. Source:
+ * ClientQuotaControlManager.
+ */
 import { isIpAddress } from '../base/ip-address.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { QUOTAS } from '../quota/quota-definitions.ts'
@@ -13,7 +16,7 @@ import type { Decision } from './decision.ts'
 
 const ENTITY_TYPES: ReadonlySet<string> = new Set(['user', 'client-id', 'ip'])
 
-type Entry = AlterClientQuotasRequest['entries'][number]
+type QuotaAlteration = AlterClientQuotasRequest['entries'][number]
 
 /** Applies AlterClientQuotas. If one operation for an entity is invalid, none of that entity's quotas change. */
 export function alterClientQuotas(
@@ -25,8 +28,8 @@ export function alterClientQuotas(
     const entity = [...entry.entity]
     try {
       checkEntity(entity)
-      const changes = recordsOf(image, entry)
-      if (!validateOnly) records.push(...changes)
+      const alterationRecords = recordsForAlteration(image, entry)
+      if (!validateOnly) records.push(...alterationRecords)
       return { errorCode: 0, errorMessage: null, entity }
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
@@ -37,43 +40,50 @@ export function alterClientQuotas(
 }
 
 /** @throws KafkaError. */
-function recordsOf(image: ClusterImage, { entity, ops }: Entry): MetadataRecord[] {
+function recordsForAlteration(image: ClusterImage, { entity, ops }: QuotaAlteration): MetadataRecord[] {
   const isForIp = entity.some(({ entityType }) => entityType === 'ip')
-  const current = image.security.quotasOf(entity)?.values
-  if (new Set(ops.map(({ key }) => key)).size < ops.length) throw invalid('A quota appears more than once')
+  const currentQuotas = image.security.quotasOf(entity)?.values
+  if (new Set(ops.map(({ key }) => key)).size < ops.length)
+    throw invalidRequestError('A quota appears more than once')
   return ops.flatMap(({ key, value, remove }): MetadataRecord[] => {
     if (remove) {
-      if (current?.has(key) !== true) return []
+      if (currentQuotas?.has(key) !== true) return []
       return [{ type: 'ClientQuotaRecord', entity, key, value: 0, remove }]
     }
-    checkValue(key, value, isForIp)
-    return current?.get(key) === value ? [] : [{ type: 'ClientQuotaRecord', entity, key, value, remove }]
+    checkQuotaValue(key, value, isForIp)
+    return currentQuotas?.get(key) === value
+      ? []
+      : [{ type: 'ClientQuotaRecord', entity, key, value, remove }]
   })
 }
 
 /** @throws KafkaError. */
 function checkEntity(entity: readonly AlterClientQuotasRequestEntity[]): void {
   const types = new Set(entity.map(({ entityType }) => entityType))
-  if (types.size === 0) throw invalid('Invalid empty client quota entity')
-  if (types.size < entity.length) throw invalid('An entity type appears more than once')
-  if (types.has('ip') && types.size > 1) throw invalid('An ip cannot be combined with a user or client-id')
+  if (types.size === 0) throw invalidRequestError('Invalid empty client quota entity')
+  if (types.size < entity.length) throw invalidRequestError('An entity type appears more than once')
+  if (types.has('ip') && types.size > 1)
+    throw invalidRequestError('An ip cannot be combined with a user or client-id')
   for (const { entityType, entityName } of entity) {
-    if (!ENTITY_TYPES.has(entityType)) throw invalid(`Unhandled client quota entity type: ${entityType}`)
-    if (entityName === '') throw invalid(`Empty ${entityType} not supported`)
+    if (!ENTITY_TYPES.has(entityType))
+      throw invalidRequestError(`Unhandled client quota entity type: ${entityType}`)
+    if (entityName === '') throw invalidRequestError(`Empty ${entityType} not supported`)
     if (entityType === 'ip' && entityName !== null && !isIpAddress(entityName)) {
-      throw invalid(`${entityName} is not a valid IP address`)
+      throw invalidRequestError(`${entityName} is not a valid IP address`)
     }
   }
 }
 
 /** @throws KafkaError. */
-function checkValue(key: string, value: number, isForIp: boolean): void {
+function checkQuotaValue(key: string, value: number, isForIp: boolean): void {
   const quota = QUOTAS.get(key)
-  if (quota === undefined || quota.isForIp !== isForIp) throw invalid(`Invalid configuration key ${key}`)
-  if (!(value > 0)) throw invalid(`Quota ${key} must be greater than 0`)
-  if (quota.isWhole && !Number.isInteger(value)) throw invalid(`${key} cannot be a fractional value.`)
+  if (quota === undefined || quota.isForIp !== isForIp)
+    throw invalidRequestError(`Invalid configuration key ${key}`)
+  if (!(value > 0)) throw invalidRequestError(`Quota ${key} must be greater than 0`)
+  if (quota.isInteger && !Number.isInteger(value))
+    throw invalidRequestError(`${key} cannot be a fractional value.`)
 }
 
-function invalid(message: string): KafkaError {
+function invalidRequestError(message: string): KafkaError {
   return new KafkaError('INVALID_REQUEST', message)
 }

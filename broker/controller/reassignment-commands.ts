@@ -1,4 +1,7 @@
-/** The AlterPartitionReassignments command. The functions are pure: they decide based on the metadata image and the request. Each partition has its own result. */
+/**
+ * The AlterPartitionReassignments command. The functions are pure: their result depends only on the metadata image and
+ * the request. The response has a separate result for each partition.
+ */
 
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { PartitionImage, TopicImage } from '../metadata/topics.ts'
@@ -9,13 +12,12 @@ import type {
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Decision } from './decision.ts'
-import { type ElectionPolicy, leaderCheck } from './elections.ts'
+import { createLeaderEligibilityCheck, type ElectionPolicy } from './elections.ts'
 import { partitionChangeRecords } from './partition-change.ts'
 import { errorFields } from './topic-commands.ts'
 
 /**
- * Starts, replaces or cancels reassignments. If the replicas in the request are null, the reassignment is
- * cancelled.
+ * Starts, replaces or cancels reassignments. If `replicas` is null for a partition, its reassignment is cancelled.
  */
 export function alterReassignments(
   image: ClusterImage,
@@ -28,18 +30,18 @@ export function alterReassignments(
     partitions: partitions.map(({ partitionIndex, replicas }) => {
       try {
         const { topic, before } = findPartition(image, name, partitionIndex)
-        const allowsFactorChange = request.allowReplicationFactorChange
-        const requested =
+        const allowReplicationFactorChange = request.allowReplicationFactorChange
+        const requestedFields =
           replicas === null
-            ? cancelReassignment(before)
-            : startReassignment(image, before, { replicas, allowsFactorChange })
+            ? fieldsToCancelReassignment(before)
+            : fieldsToStartReassignment(image, before, { replicas, allowReplicationFactorChange })
         records.push(
           ...partitionChangeRecords({
             topic,
             before,
-            requested,
+            requestedFields,
             election: 'online',
-            canLead: leaderCheck(image),
+            canLead: createLeaderEligibilityCheck(image),
             settings: policy(topic.name),
           }),
         )
@@ -54,17 +56,17 @@ export function alterReassignments(
 
 function findPartition(
   image: ClusterImage,
-  name: string,
+  topicName: string,
   partitionIndex: number,
 ): { readonly topic: TopicImage; readonly before: PartitionImage } {
-  const topic = image.topics.get(name)
+  const topic = image.topics.get(topicName)
   const before = topic?.partitions[partitionIndex]
   if (topic === undefined || before === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
   return { topic, before }
 }
 
-/** Restores the replicas that the partition had before the reassignment. */
-function cancelReassignment(before: PartitionImage) {
+/** Returns the partition fields that restore the replicas from before the reassignment. */
+function fieldsToCancelReassignment(before: PartitionImage) {
   if (before.addingReplicas.length === 0 && before.removingReplicas.length === 0) {
     throw new KafkaError('NO_REASSIGNMENT_IN_PROGRESS')
   }
@@ -78,27 +80,28 @@ function cancelReassignment(before: PartitionImage) {
 }
 
 /**
- * Returns the new replicas in the requested order, followed by the replicas to remove. The replicas to remove
- * remain until the new replicas are in sync.
+ * Returns the partition fields that start a reassignment. The replica list contains the target replicas in the
+ * requested order, followed by the replicas that are being removed. The old replicas stay in the list until the target
+ * replicas are in sync.
  */
-function startReassignment(
+function fieldsToStartReassignment(
   image: ClusterImage,
   before: PartitionImage,
   {
     replicas,
-    allowsFactorChange,
-  }: { readonly replicas: readonly number[]; readonly allowsFactorChange: boolean },
+    allowReplicationFactorChange,
+  }: { readonly replicas: readonly number[]; readonly allowReplicationFactorChange: boolean },
 ) {
   if (replicas.length === 0) throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', 'The replica list is empty')
   if (new Set(replicas).size !== replicas.length) {
     throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', 'The replica list contains a broker more than once')
   }
-  const missing = replicas.find((brokerId) => !image.brokers.has(brokerId))
-  if (missing !== undefined) {
-    throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', `Broker ${missing} is not registered`)
+  const unregisteredBrokerId = replicas.find((brokerId) => !image.brokers.has(brokerId))
+  if (unregisteredBrokerId !== undefined) {
+    throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', `Broker ${unregisteredBrokerId} is not registered`)
   }
   const originalReplicas = before.replicas.filter((replica) => !before.addingReplicas.includes(replica))
-  if (!allowsFactorChange && replicas.length !== originalReplicas.length) {
+  if (!allowReplicationFactorChange && replicas.length !== originalReplicas.length) {
     throw new KafkaError(
       'INVALID_REPLICATION_FACTOR',
       `The partition has ${originalReplicas.length} replicas, but the request has ${replicas.length}`,

@@ -1,6 +1,6 @@
-/** Sets and removes SCRAM credentials. Each user has one result. Source: ScramControlManager. */
+/** Sets and removes SCRAM credentials. The response has one result for each user. Source: ScramControlManager. */
 import type { ClusterImage } from '../metadata/cluster-image.ts'
-import { SCRAM_ITERATIONS, scramKeys, scramNameOf } from '../security/sasl/scram.ts'
+import { deriveScramKeys, SCRAM_ITERATIONS, scramNameOf } from '../security/sasl/scram.ts'
 import type {
   AlterUserScramCredentialsRequest,
   AlterUserScramCredentialsResponseResult,
@@ -19,9 +19,12 @@ export function alterScramCredentials(
   const changes = [
     ...deletions.map((deletion) => ({
       user: deletion.name,
-      decide: () => recordOfDeletion(image, deletion),
+      decide: () => buildDeletionRecord(image, deletion),
     })),
-    ...upsertions.map((upsertion) => ({ user: upsertion.name, decide: () => recordOfUpsertion(upsertion) })),
+    ...upsertions.map((upsertion) => ({
+      user: upsertion.name,
+      decide: () => buildUpsertionRecord(upsertion),
+    })),
   ]
   const users = changes.map(({ user }) => user)
   const records: MetadataRecord[] = []
@@ -44,11 +47,11 @@ export function alterScramCredentials(
 }
 
 /** @throws KafkaError. */
-function recordOfDeletion(
+function buildDeletionRecord(
   image: ClusterImage,
   { name, mechanism }: Request['deletions'][number],
 ): MetadataRecord {
-  checkUser(name, mechanism)
+  validateUserAndGetMechanismName(name, mechanism)
   if (image.security.credential({ name, mechanism }) === undefined) {
     throw new KafkaError('RESOURCE_NOT_FOUND', 'Attempt to delete a user credential that does not exist')
   }
@@ -56,9 +59,9 @@ function recordOfDeletion(
 }
 
 /** @throws KafkaError. */
-function recordOfUpsertion(upsertion: Request['upsertions'][number]): MetadataRecord {
+function buildUpsertionRecord(upsertion: Request['upsertions'][number]): MetadataRecord {
   const { name, mechanism, iterations, salt, saltedPassword } = upsertion
-  const scramName = checkUser(name, mechanism)
+  const mechanismName = validateUserAndGetMechanismName(name, mechanism)
   if (iterations < SCRAM_ITERATIONS.min) throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'Too few iterations')
   if (iterations > SCRAM_ITERATIONS.max)
     throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'Too many iterations')
@@ -68,14 +71,14 @@ function recordOfUpsertion(upsertion: Request['upsertions'][number]): MetadataRe
     mechanism,
     salt,
     iterations,
-    ...scramKeys(scramName, saltedPassword),
+    ...deriveScramKeys(mechanismName, saltedPassword),
   }
 }
 
 /** @throws KafkaError. */
-function checkUser(name: string, mechanism: number) {
+function validateUserAndGetMechanismName(name: string, mechanism: number) {
   if (name === '') throw new KafkaError('UNACCEPTABLE_CREDENTIAL', 'Username must not be empty')
-  const scramName = scramNameOf(mechanism)
-  if (scramName === null) throw new KafkaError('UNSUPPORTED_SASL_MECHANISM', 'Unknown SCRAM mechanism')
-  return scramName
+  const mechanismName = scramNameOf(mechanism)
+  if (mechanismName === null) throw new KafkaError('UNSUPPORTED_SASL_MECHANISM', 'Unknown SCRAM mechanism')
+  return mechanismName
 }

@@ -10,7 +10,7 @@ import { decodeSnapshot, MAX_SNAPSHOT_BYTES, type SnapshotId } from '../metadata
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 
-const FILE_NAME = /^(\d{20})-(\d{10})\.checkpoint$/
+const FILE_NAME_PATTERN = /^(\d{20})-(\d{10})\.checkpoint$/
 const OFFSET_DIGITS = 20
 const EPOCH_DIGITS = 10
 
@@ -30,14 +30,14 @@ export interface LoadedSnapshot {
 export class SnapshotStore {
   readonly #disk: Disk
   readonly #directory: string
-  /** Oldest first. */
+  /** The ids of the snapshots, oldest first. */
   #ids: SnapshotId[]
 
   /** @throws DiskError. */
   constructor(disk: Disk, directory: string) {
     this.#disk = disk
     this.#directory = directory
-    this.#ids = disk.list(directory).flatMap(({ name }) => idFromName(name) ?? [])
+    this.#ids = disk.list(directory).flatMap(({ name }) => parseSnapshotFileName(name) ?? [])
     this.#ids.sort((a, b) => a.endOffset - b.endOffset)
   }
 
@@ -57,8 +57,8 @@ export class SnapshotStore {
   }
 
   /**
-   * Returns the newest valid snapshot, or null if there is no valid snapshot. Removes corrupt snapshots from
-   * the list.
+   * Returns the newest valid snapshot, or null if there is no valid snapshot. Removes corrupt snapshots from `ids`, but
+   * does not delete their files.
    */
   load(logger: Logger): LoadedSnapshot | null {
     for (const id of this.#ids.toReversed()) {
@@ -70,13 +70,15 @@ export class SnapshotStore {
           file: this.#pathOf(id),
           error: describeError(error),
         })
-        this.#ids = this.#ids.filter((other) => other !== id)
+        this.#ids = this.#ids.filter((otherId) => otherId !== id)
       }
     }
     return null
   }
 
-  /** Writes and syncs a snapshot. @throws KafkaError KAFKA_STORAGE_ERROR; the snapshot is then not stored. */
+  /**
+   * Writes a snapshot and flushes it to disk. @throws KafkaError KAFKA_STORAGE_ERROR; the snapshot is then not stored.
+   */
   write(id: SnapshotId, bytes: Buffer): void {
     const { latest } = this
     assert(latest === null || id.endOffset > latest.endOffset, 'a new snapshot ends after the previous one')
@@ -85,28 +87,28 @@ export class SnapshotStore {
   }
 
   /**
-   * Reads a part of a snapshot. Also returns the total size of the snapshot. @throws KafkaError
+   * Returns one chunk of a snapshot (`bytes`) and the size of the whole snapshot (`sizeBytes`). @throws KafkaError
    * SNAPSHOT_NOT_FOUND, POSITION_OUT_OF_RANGE, KAFKA_STORAGE_ERROR.
    */
   read(
     id: SnapshotId,
-    from: { readonly position: number; readonly maxBytes: number },
+    range: { readonly position: number; readonly maxBytes: number },
   ): { readonly sizeBytes: number; readonly bytes: Buffer } {
     const storedId = this.#ids.find(
       ({ endOffset, epoch }) => endOffset === id.endOffset && epoch === id.epoch,
     )
     if (storedId === undefined) throw new KafkaError('SNAPSHOT_NOT_FOUND')
-    return wrapDiskErrors('Reading a snapshot', () => this.#readFrom(storedId, from))
+    return wrapDiskErrors('Reading a snapshot', () => this.#readRange(storedId, range))
   }
 
-  #readFrom(id: SnapshotId, from: { readonly position: number; readonly maxBytes: number }) {
+  #readRange(id: SnapshotId, range: { readonly position: number; readonly maxBytes: number }) {
     const file = this.#disk.open(this.#pathOf(id), { create: false })
     try {
       const sizeBytes = file.sizeBytes()
       assert(sizeBytes <= MAX_SNAPSHOT_BYTES, 'a snapshot is within the size limit')
-      if (from.position < 0 || from.position >= sizeBytes) throw new KafkaError('POSITION_OUT_OF_RANGE')
-      const bytes = Buffer.alloc(Math.max(0, Math.min(from.maxBytes, sizeBytes - from.position)))
-      file.read(bytes, from.position)
+      if (range.position < 0 || range.position >= sizeBytes) throw new KafkaError('POSITION_OUT_OF_RANGE')
+      const bytes = Buffer.alloc(Math.max(0, Math.min(range.maxBytes, sizeBytes - range.position)))
+      file.read(bytes, range.position)
       return { sizeBytes, bytes }
     } finally {
       file.close()
@@ -122,7 +124,7 @@ export class SnapshotStore {
     for (const id of Array.from(this.#ids)) {
       if (id.endOffset >= offset || id === latest) continue
       wrapDiskErrors('Removing a snapshot', () => this.#disk.removeFile(this.#pathOf(id)))
-      this.#ids = this.#ids.filter((other) => other !== id)
+      this.#ids = this.#ids.filter((otherId) => otherId !== id)
     }
   }
 
@@ -131,8 +133,8 @@ export class SnapshotStore {
   }
 }
 
-function idFromName(name: string): SnapshotId | null {
-  const match = FILE_NAME.exec(name)
+function parseSnapshotFileName(name: string): SnapshotId | null {
+  const match = FILE_NAME_PATTERN.exec(name)
   if (match === null) return null
   const [endOffset, epoch] = [Number(match[1]), Number(match[2])]
   return Number.isSafeInteger(endOffset) ? { endOffset, epoch } : null

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
-import { recordsOfImage } from '../metadata/image-records.ts'
+import { imageToRecords } from '../metadata/image-records.ts'
 import { loadSnapshot } from '../metadata/load-snapshot.ts'
 import { decodeSnapshot, encodeSnapshot } from '../metadata/snapshot-format.ts'
 import {
   type ControllerFixture,
   createTopic,
-  joinBroker,
   openController,
+  registerAndUnfenceBroker,
 } from '../testing/controller-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
 import { testSeeds } from '../testing/run-counts.ts'
@@ -36,8 +36,8 @@ function contentOf(image: ClusterImage) {
 
 async function controllerWithTopics(): Promise<ControllerFixture> {
   const fixture = await openController()
-  const brokerEpoch = await joinBroker(fixture.controller, 1)
-  await joinBroker(fixture.controller, 2)
+  const brokerEpoch = await registerAndUnfenceBroker(fixture.controller, 1)
+  await registerAndUnfenceBroker(fixture.controller, 2)
   await createTopic(fixture, {
     name: 'orders',
     partitions: 3,
@@ -54,12 +54,13 @@ async function controllerWithTopics(): Promise<ControllerFixture> {
 
 const SNAPSHOT_LIMITS = { maxBytesBetweenSnapshots: 2_000, maxIntervalMs: 0 }
 
-const filesOf = (disk: MemoryDisk) => disk.list(DIRECTORY).map(({ name }) => name)
-const snapshotsOf = (disk: MemoryDisk) => filesOf(disk).filter((name) => name.endsWith('.checkpoint'))
+const listFileNames = (disk: MemoryDisk) => disk.list(DIRECTORY).map(({ name }) => name)
+const listSnapshotFileNames = (disk: MemoryDisk) =>
+  listFileNames(disk).filter((name) => name.endsWith('.checkpoint'))
 
 /** Creates up to `count` topics and stops at the first error. Returns the names of the created topics. */
-async function makeTopics(fixture: ControllerFixture, count: number): Promise<string[]> {
-  const created: string[] = []
+async function createTopicsUntilError(fixture: ControllerFixture, count: number): Promise<string[]> {
+  const createdTopicNames: string[] = []
   for (let index = 0; index < count; index += 1) {
     const name = `topic-${index}`
     try {
@@ -69,9 +70,9 @@ async function makeTopics(fixture: ControllerFixture, count: number): Promise<st
       if (!(error instanceof KafkaError)) throw error
       break
     }
-    created.push(name)
+    createdTopicNames.push(name)
   }
-  return created
+  return createdTopicNames
 }
 
 describe('a snapshot', () => {
@@ -80,37 +81,37 @@ describe('a snapshot', () => {
     const { image } = controller
     const id = { endOffset: image.lastOffset + 1, epoch: image.lastEpoch }
     const bytes = encodeSnapshot(id, {
-      records: recordsOfImage(image),
+      records: imageToRecords(image),
       nowMs: 5,
       lastContainedLogTimestampMs: 4,
     })
-    const other = new ClusterImage()
-    loadSnapshot(other, { records: decodeSnapshot(bytes), ...id }, new ImageChanges())
-    expect(contentOf(other)).toEqual(contentOf(image))
+    const restoredImage = new ClusterImage()
+    loadSnapshot(restoredImage, { records: decodeSnapshot(bytes), ...id }, new ImageChanges())
+    expect(contentOf(restoredImage)).toEqual(contentOf(image))
   })
 
   it('reports all differences when it is loaded into an older image', async () => {
     const { controller } = await controllerWithTopics()
-    const staleImage = new ClusterImage()
+    const updatedImage = new ClusterImage()
     const before = await openController()
-    await joinBroker(before.controller, 3)
-    // Test topic ids are sequential, so these topics get the same ids as different topics in the snapshot.
+    await registerAndUnfenceBroker(before.controller, 3)
+    // Test topic ids are sequential, so these topics get ids that the snapshot uses for other topics.
     for (const name of ['first', 'second']) await createTopic(before, { name })
     await createTopic(before, { name: 'older', configs: { 'retention.ms': '1' } })
-    const older = before.controller.image
+    const olderImage = before.controller.image
     loadSnapshot(
-      staleImage,
-      { records: recordsOfImage(older), endOffset: older.lastOffset + 1, epoch: 1 },
+      updatedImage,
+      { records: imageToRecords(olderImage), endOffset: olderImage.lastOffset + 1, epoch: 1 },
       new ImageChanges(),
     )
     const changes = new ImageChanges()
     const { image } = controller
-    loadSnapshot(staleImage, { records: recordsOfImage(image), endOffset: 900, epoch: 2 }, changes)
+    loadSnapshot(updatedImage, { records: imageToRecords(image), endOffset: 900, epoch: 2 }, changes)
     expect([...changes.topics]).toEqual([image.topics.get('orders')?.topicId])
     expect([...changes.removedTopics.values()].map(({ name }) => name)).toEqual(['second', 'older'])
     expect([...changes.brokers].sort((a, b) => a - b)).toEqual([1, 2, 3])
     expect(changes.configResources.map(({ name }) => name)).toEqual(['older', 'orders'])
-    expect(staleImage.lastOffset).toBe(899)
+    expect(updatedImage.lastOffset).toBe(899)
   })
 
   it.each([
@@ -125,13 +126,13 @@ describe('a snapshot', () => {
         return copy
       },
     ],
-  ])('rejects %s', async (_what, damage) => {
+  ])('rejects %s', async (_what, corrupt) => {
     const { controller } = await controllerWithTopics()
     const bytes = encodeSnapshot(
       { endOffset: 10, epoch: 1 },
-      { records: recordsOfImage(controller.image), nowMs: 5, lastContainedLogTimestampMs: 4 },
+      { records: imageToRecords(controller.image), nowMs: 5, lastContainedLogTimestampMs: 4 },
     )
-    expect(() => decodeSnapshot(damage(bytes))).toThrow(KafkaError)
+    expect(() => decodeSnapshot(corrupt(bytes))).toThrow(KafkaError)
   })
 
   it('names snapshot files as Kafka does', () => {
@@ -140,24 +141,24 @@ describe('a snapshot', () => {
 })
 
 describe('a controller with metadata snapshots', () => {
-  it('truncates the metadata log after a snapshot and can open the log again', async () => {
+  it('deletes old metadata log segments after a snapshot, and can open the log again', async () => {
     const first = await openController({ snapshots: SNAPSHOT_LIMITS })
-    await joinBroker(first.controller, 1)
-    await makeTopics(first, 60)
+    await registerAndUnfenceBroker(first.controller, 1)
+    await createTopicsUntilError(first, 60)
     const { log } = first.controller.quorum
-    expect(snapshotsOf(first.disk)).toHaveLength(2)
-    expect(log.logStartOffset).toBe(first.controller.quorum.store.earliest?.endOffset)
-    expect(filesOf(first.disk)).not.toContain('00000000000000000000.log')
+    expect(listSnapshotFileNames(first.disk)).toHaveLength(2)
+    expect(log.logStartOffset).toBe(first.controller.quorum.snapshotStore.earliest?.endOffset)
+    expect(listFileNames(first.disk)).not.toContain('00000000000000000000.log')
     const second = await openController({
       disk: first.disk.clone(),
       clock: first.clock,
       snapshots: SNAPSHOT_LIMITS,
     })
     const { lastEpoch: _, lastOffset, ...before } = contentOf(first.controller.image)
-    const after = contentOf(second.controller.image)
-    expect(after).toMatchObject(before)
-    expect(after.lastOffset).toBeGreaterThan(lastOffset) // the first record of the new epoch
-    expect(await makeTopics(second, 1)).toEqual([])
+    const contentAfterRestart = contentOf(second.controller.image)
+    expect(contentAfterRestart).toMatchObject(before)
+    expect(contentAfterRestart.lastOffset).toBeGreaterThan(lastOffset) // The restarted controller has appended the first record of its new epoch.
+    expect(await createTopicsUntilError(second, 1)).toEqual([])
     expect((await createTopic(second, { name: 'another' }))[0]?.errorCode).toBe(0)
   })
 
@@ -165,41 +166,41 @@ describe('a controller with metadata snapshots', () => {
     const { controller, clock, disk } = await openController({
       snapshots: { maxBytesBetweenSnapshots: 1e9, maxIntervalMs: 60_000 },
     })
-    await joinBroker(controller, 1)
+    await registerAndUnfenceBroker(controller, 1)
     clock.advance(60_000)
     await controller.submit(() => ({ records: [], response: null }))
-    const [name] = snapshotsOf(disk)
+    const [name] = listSnapshotFileNames(disk)
     expect(name).toMatch(/^\d{20}-0000000001\.checkpoint$/)
   })
 
   it('still accepts records when a snapshot cannot be written', async () => {
     const fixture = await openController({ snapshots: SNAPSHOT_LIMITS })
-    await joinBroker(fixture.controller, 1)
-    fixture.disk.failWriteOf = (path) => path.endsWith('.checkpoint')
-    expect(await makeTopics(fixture, 30)).toHaveLength(30)
-    expect(snapshotsOf(fixture.disk)).toEqual([])
+    await registerAndUnfenceBroker(fixture.controller, 1)
+    fixture.disk.shouldFailWrite = (path) => path.endsWith('.checkpoint')
+    expect(await createTopicsUntilError(fixture, 30)).toHaveLength(30)
+    expect(listSnapshotFileNames(fixture.disk)).toEqual([])
     expect(fixture.controller.quorum.log.logStartOffset).toBe(0)
-    fixture.disk.failWriteOf = () => false
+    fixture.disk.shouldFailWrite = () => false
     for (let index = 30; index < 60; index += 1) await createTopic(fixture, { name: `topic-${index}` })
-    expect(snapshotsOf(fixture.disk).length).toBeGreaterThan(0)
+    expect(listSnapshotFileNames(fixture.disk).length).toBeGreaterThan(0)
   })
 
   it('opens the metadata log with the older snapshot if the newest snapshot is corrupt', async () => {
     const first = await openController({ snapshots: SNAPSHOT_LIMITS })
-    await joinBroker(first.controller, 1)
-    await makeTopics(first, 60)
+    await registerAndUnfenceBroker(first.controller, 1)
+    await createTopicsUntilError(first, 60)
     const disk = first.disk.clone()
-    disk.overwrite(`${DIRECTORY}/${snapshotsOf(disk)[1]}`, Buffer.from('nothing'))
+    disk.overwrite(`${DIRECTORY}/${listSnapshotFileNames(disk)[1]}`, Buffer.from('nothing'))
     const second = await openController({ disk, clock: first.clock })
     expect([...second.controller.image.topics.all()]).toEqual([...first.controller.image.topics.all()])
   })
 
-  it('rejects a truncated metadata log without snapshots', async () => {
+  it('fails to start if the start of the metadata log was deleted and no snapshot exists', async () => {
     const first = await openController({ snapshots: SNAPSHOT_LIMITS })
-    await joinBroker(first.controller, 1)
-    await makeTopics(first, 60)
+    await registerAndUnfenceBroker(first.controller, 1)
+    await createTopicsUntilError(first, 60)
     const disk = first.disk.clone()
-    for (const name of snapshotsOf(disk)) disk.removeFile(`${DIRECTORY}/${name}`)
+    for (const name of listSnapshotFileNames(disk)) disk.removeFile(`${DIRECTORY}/${name}`)
     await expect(openController({ disk, clock: first.clock })).rejects.toThrow('has no snapshot')
   })
 
@@ -208,35 +209,35 @@ describe('a controller with metadata snapshots', () => {
     async (seed) => {
       const random = new SeededRandom(seed)
       const fixture = await openController({ snapshots: SNAPSHOT_LIMITS })
-      await joinBroker(fixture.controller, 1)
+      await registerAndUnfenceBroker(fixture.controller, 1)
       if (seed % 2 === 0) fixture.disk.bytesUntilKill = 3_000 + random.below(30_000)
-      else fixture.disk.changesUntilKill = 1 + random.below(30)
-      const created = await makeTopics(fixture, 80)
+      else fixture.disk.fileChangesUntilKill = 1 + random.below(30)
+      const createdTopicNames = await createTopicsUntilError(fixture, 80)
       const restartedFixture = await openController({ disk: fixture.disk.clone(), clock: fixture.clock })
       await restartedFixture.controller.submit(() => ({ records: [], response: null }))
       const names = [...restartedFixture.controller.image.topics.all()].map(({ name }) => name)
-      for (const name of created) expect(names).toContain(name)
+      for (const name of createdTopicNames) expect(names).toContain(name)
       expect(restartedFixture.controller.quorum.log.logStartOffset).toBeLessThanOrEqual(
-        restartedFixture.controller.quorum.store.latest?.endOffset ?? 0,
+        restartedFixture.controller.quorum.snapshotStore.latest?.endOffset ?? 0,
       )
     },
   )
 
   it.each(testSeeds(40))(
-    'keeps at least the records in the snapshot after a power failure, without gaps (seed %i)',
+    'recovers a prefix of the metadata log after a power failure, at least up to the newest snapshot (seed %i)',
     async (seed) => {
       const random = new SeededRandom(seed)
       const fixture = await openController({ snapshots: SNAPSHOT_LIMITS })
-      await joinBroker(fixture.controller, 1)
-      const created = await makeTopics(fixture, 20 + random.below(50))
+      await registerAndUnfenceBroker(fixture.controller, 1)
+      const createdTopicNames = await createTopicsUntilError(fixture, 20 + random.below(50))
       const disk = fixture.disk.afterPowerLoss(random)
-      const newest = new SnapshotStore(disk, DIRECTORY).load(silentLogger)
+      const newestSnapshot = new SnapshotStore(disk, DIRECTORY).load(silentLogger)
       const restartedFixture = await openController({ disk, clock: fixture.clock })
       await restartedFixture.controller.submit(() => ({ records: [], response: null }))
       const names = [...restartedFixture.controller.image.topics.all()].map(({ name }) => name)
-      expect(names).toEqual(created.slice(0, names.length))
+      expect(names).toEqual(createdTopicNames.slice(0, names.length))
       expect(restartedFixture.controller.image.lastOffset).toBeGreaterThanOrEqual(
-        (newest?.id.endOffset ?? 0) - 1,
+        (newestSnapshot?.id.endOffset ?? 0) - 1,
       )
     },
   )

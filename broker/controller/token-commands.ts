@@ -17,7 +17,10 @@ export interface TokenContext {
   readonly settings: DelegationTokenSettings
 }
 
-/** @throws KafkaError DELEGATION_TOKEN_AUTH_DISABLED. */
+/**
+ * Creates a token. If the request names no owner, the requester is the owner. @throws KafkaError
+ * DELEGATION_TOKEN_AUTH_DISABLED.
+ */
 export function createToken(
   request: Pick<
     CreateDelegationTokenRequest,
@@ -35,13 +38,13 @@ export function createToken(
     renewers: request.renewers.map(({ principalType, principalName }) => `${principalType}:${principalName}`),
     issueTimestamp: nowMs,
     maxTimestamp,
-    expirationTimestamp: Math.min(maxTimestamp, nowMs + settings.renewalMs),
+    expirationTimestamp: Math.min(maxTimestamp, nowMs + settings.renewalPeriodMs),
     tokenId,
   }
   return { records: [{ type: 'DelegationTokenRecord', ...token }], response: token }
 }
 
-/** Returns the new expiry time. @throws KafkaError. */
+/** Renews a token. The response is the new expiry time. @throws KafkaError. */
 export function renewToken(
   image: ClusterImage,
   { hmac, renewPeriodMs }: { readonly hmac: Buffer; readonly renewPeriodMs: Int64 },
@@ -49,10 +52,16 @@ export function renewToken(
 ): Decision<number> {
   const token = findToken(image, hmac, context)
   if (!isTokenValid(token, context.nowMs)) throw new KafkaError('DELEGATION_TOKEN_EXPIRED')
-  return changeExpiry(token, context.nowMs + cappedDurationMs(renewPeriodMs, context.settings.renewalMs))
+  return changeExpiry(
+    token,
+    context.nowMs + cappedDurationMs(renewPeriodMs, context.settings.renewalPeriodMs),
+  )
 }
 
-/** Returns the new expiry time. A negative period removes the token. @throws KafkaError. */
+/**
+ * Changes when a token expires. The response is the new expiry time. A negative `expiryTimePeriodMs` removes the token
+ * immediately. @throws KafkaError.
+ */
 export function expireToken(
   image: ClusterImage,
   { hmac, expiryTimePeriodMs }: { readonly hmac: Buffer; readonly expiryTimePeriodMs: Int64 },
@@ -74,15 +83,18 @@ export function expiredTokenRecords({ security }: ClusterImage, nowMs: number): 
     .map(({ tokenId }) => ({ type: 'RemoveDelegationTokenRecord', tokenId }))
 }
 
-function changeExpiry(token: DelegationTokenRecord, wantedMs: number): Decision<number> {
-  const expirationTimestamp = Math.min(token.maxTimestamp, wantedMs)
+function changeExpiry(token: DelegationTokenRecord, requestedExpiryMs: number): Decision<number> {
+  const expirationTimestamp = Math.min(token.maxTimestamp, requestedExpiryMs)
   return {
     records: [{ type: 'DelegationTokenRecord', ...token, expirationTimestamp }],
     response: expirationTimestamp,
   }
 }
 
-/** @throws KafkaError DELEGATION_TOKEN_NOT_FOUND, DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_AUTH_DISABLED. */
+/**
+ * Returns the token with this HMAC. The requester must be its owner or one of its renewers. @throws KafkaError
+ * DELEGATION_TOKEN_NOT_FOUND, DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_AUTH_DISABLED.
+ */
 function findToken(
   { security }: ClusterImage,
   hmac: Buffer,
@@ -102,8 +114,11 @@ function requireSecretKey({ secretKey }: DelegationTokenSettings): string {
   return secretKey
 }
 
-/** Caps a requested duration at the configured one. Zero or a negative value selects the configured duration. */
+/**
+ * Returns the requested duration, but at most `limitMs`. If the requested duration is zero or negative, returns
+ * `limitMs`.
+ */
 function cappedDurationMs(requestedMs: Int64, limitMs: number): number {
-  const requested = clampInt64(requestedMs)
-  return requested > 0 ? Math.min(requested, limitMs) : limitMs
+  const durationMs = clampInt64(requestedMs)
+  return durationMs > 0 ? Math.min(durationMs, limitMs) : limitMs
 }

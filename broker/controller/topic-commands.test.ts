@@ -2,8 +2,8 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import {
   type ControllerFixture,
   createTopic,
-  joinBroker,
   openController,
+  registerAndUnfenceBroker,
 } from '../testing/controller-fixture.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
@@ -13,17 +13,17 @@ import { createPartitions, createTopics, deleteTopics } from './topic-commands.t
 let fixture: ControllerFixture
 beforeEach(async () => {
   fixture = await openController()
-  for (const brokerId of [1, 2, 3]) await joinBroker(fixture.controller, brokerId)
+  for (const brokerId of [1, 2, 3]) await registerAndUnfenceBroker(fixture.controller, brokerId)
 })
 
-const errorOf = (result: { errorCode: number } | undefined) => errorNameOf(result?.errorCode ?? -1)
+const resultErrorName = (result: { errorCode: number } | undefined) => errorNameOf(result?.errorCode ?? -1)
 
 async function tryCreateTopic(topic: Parameters<typeof createTopic>[1]) {
   const [result] = await createTopic(fixture, topic)
   return result
 }
 
-function assign(
+function createTopicWithAssignments(
   name: string,
   assignments: readonly { partitionIndex: number; brokerIds: readonly number[] }[],
 ) {
@@ -50,44 +50,50 @@ describe('createTopics', () => {
   })
 
   it.each([
-    ['no name', '', 'INVALID_TOPIC_EXCEPTION'],
+    ['an empty string', '', 'INVALID_TOPIC_EXCEPTION'],
     ['a dot', '.', 'INVALID_TOPIC_EXCEPTION'],
     ['two dots', '..', 'INVALID_TOPIC_EXCEPTION'],
     ['a space', 'my topic', 'INVALID_TOPIC_EXCEPTION'],
     ['a slash', '../escape', 'INVALID_TOPIC_EXCEPTION'],
     ['250 characters', 'x'.repeat(250), 'INVALID_TOPIC_EXCEPTION'],
-  ])('rejects %s as a name', async (_what, name, error) => {
-    expect(errorOf(await tryCreateTopic({ name }))).toBe(error)
+  ])('rejects an invalid topic name: %s', async (_what, name, error) => {
+    expect(resultErrorName(await tryCreateTopic({ name }))).toBe(error)
     expect(fixture.controller.image.topics.count).toBe(0)
   })
 
-  it('rejects a name that exists or that differs only in dots and underscores', async () => {
+  it('rejects a name that already exists or that differs from an existing name only in dots and underscores', async () => {
     await tryCreateTopic({ name: 'shop.orders' })
-    expect(errorOf(await tryCreateTopic({ name: 'shop.orders' }))).toBe('TOPIC_ALREADY_EXISTS')
-    expect(errorOf(await tryCreateTopic({ name: 'shop_orders' }))).toBe('INVALID_TOPIC_EXCEPTION')
+    expect(resultErrorName(await tryCreateTopic({ name: 'shop.orders' }))).toBe('TOPIC_ALREADY_EXISTS')
+    expect(resultErrorName(await tryCreateTopic({ name: 'shop_orders' }))).toBe('INVALID_TOPIC_EXCEPTION')
   })
 
   it('rejects zero partitions, zero replicas and more replicas than brokers', async () => {
-    expect(errorOf(await tryCreateTopic({ name: 'a', partitions: 0 }))).toBe('INVALID_PARTITIONS')
-    expect(errorOf(await tryCreateTopic({ name: 'a', replicas: 0 }))).toBe('INVALID_REPLICATION_FACTOR')
-    expect(errorOf(await tryCreateTopic({ name: 'a', replicas: 4 }))).toBe('INVALID_REPLICATION_FACTOR')
+    expect(resultErrorName(await tryCreateTopic({ name: 'a', partitions: 0 }))).toBe('INVALID_PARTITIONS')
+    expect(resultErrorName(await tryCreateTopic({ name: 'a', replicas: 0 }))).toBe(
+      'INVALID_REPLICATION_FACTOR',
+    )
+    expect(resultErrorName(await tryCreateTopic({ name: 'a', replicas: 4 }))).toBe(
+      'INVALID_REPLICATION_FACTOR',
+    )
   })
 
   it('rejects too many partitions in one request and creates no topic', async () => {
-    expect(errorOf(await tryCreateTopic({ name: 'a', partitions: 2_000_000_000 }))).toBe('POLICY_VIOLATION')
+    expect(resultErrorName(await tryCreateTopic({ name: 'a', partitions: 2_000_000_000 }))).toBe(
+      'POLICY_VIOLATION',
+    )
   })
 
   it('rejects unknown configs and invalid values', async () => {
-    expect(errorOf(await tryCreateTopic({ name: 'a', configs: { 'no.such.config': '1' } }))).toBe(
+    expect(resultErrorName(await tryCreateTopic({ name: 'a', configs: { 'no.such.config': '1' } }))).toBe(
       'INVALID_CONFIG',
     )
-    expect(errorOf(await tryCreateTopic({ name: 'a', configs: { 'retention.ms': 'soon' } }))).toBe(
+    expect(resultErrorName(await tryCreateTopic({ name: 'a', configs: { 'retention.ms': 'soon' } }))).toBe(
       'INVALID_CONFIG',
     )
   })
 
   it('accepts a valid manual assignment and rejects an invalid one', async () => {
-    const [validTopic] = await assign('a', [
+    const [validTopic] = await createTopicWithAssignments('a', [
       { partitionIndex: 1, brokerIds: [3, 1] },
       { partitionIndex: 0, brokerIds: [2, 3] },
     ])
@@ -106,12 +112,12 @@ describe('createTopics', () => {
       ],
     ]
     for (const assignments of invalidAssignments) {
-      const [result] = await assign('b', assignments)
-      expect(errorOf(result)).toBe('INVALID_REPLICA_ASSIGNMENT')
+      const [result] = await createTopicWithAssignments('b', assignments)
+      expect(resultErrorName(result)).toBe('INVALID_REPLICA_ASSIGNMENT')
     }
   })
 
-  it('returns a result for each topic of the request, including duplicate topics', async () => {
+  it('returns INVALID_REQUEST for each occurrence of a topic that is in the request twice', async () => {
     const topicRequest = { name: 'a', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }
     const results = await fixture.controller.submit((image) =>
       createTopics(
@@ -120,10 +126,10 @@ describe('createTopics', () => {
         fixture.createSettings,
       ),
     )
-    expect(results.map(errorOf)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
+    expect(results.map(resultErrorName)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
   })
 
-  it('changes nothing with validateOnly', async () => {
+  it('does not create the topic if `validateOnly` is set', async () => {
     const topicRequest = { name: 'a', numPartitions: 3, replicationFactor: 1, assignments: [], configs: [] }
     const [result] = await fixture.controller.submit((image) =>
       createTopics(
@@ -138,58 +144,69 @@ describe('createTopics', () => {
 })
 
 describe('deleteTopics', () => {
-  const remove = (topics: { name: string | null; topicId: string }[], topicNames: string[] = []) =>
-    fixture.controller.submit((image) => deleteTopics(image, { topics, topicNames, timeoutMs: 1_000 }))
+  const submitDeleteTopics = (
+    topics: { name: string | null; topicId: string }[],
+    topicNames: string[] = [],
+  ) => fixture.controller.submit((image) => deleteTopics(image, { topics, topicNames, timeoutMs: 1_000 }))
 
   it('deletes topics by name and by id, and gives a re-created topic a new id', async () => {
-    const first = await tryCreateTopic({ name: 'a' })
-    await remove([], ['a'])
-    const second = await tryCreateTopic({ name: 'a' })
-    expect(second?.topicId).not.toBe(first?.topicId)
-    const [byId] = await remove([{ name: null, topicId: second?.topicId ?? '' }])
-    expect(byId).toMatchObject({ errorCode: 0, name: 'a' })
+    const originalTopic = await tryCreateTopic({ name: 'a' })
+    await submitDeleteTopics([], ['a'])
+    const recreatedTopic = await tryCreateTopic({ name: 'a' })
+    expect(recreatedTopic?.topicId).not.toBe(originalTopic?.topicId)
+    const [resultById] = await submitDeleteTopics([{ name: null, topicId: recreatedTopic?.topicId ?? '' }])
+    expect(resultById).toMatchObject({ errorCode: 0, name: 'a' })
     expect(fixture.controller.image.topics.count).toBe(0)
   })
 
   it('deletes the configs of the topic', async () => {
     await tryCreateTopic({ name: 'a', configs: { 'retention.ms': '1000' } })
-    await remove([], ['a'])
+    await submitDeleteTopics([], ['a'])
     await tryCreateTopic({ name: 'a' })
     expect(fixture.controller.image.configs.get(2, 'a').size).toBe(0)
   })
 
   it('rejects unknown topics', async () => {
-    const [byName] = await remove([], ['gone'])
-    const [byId] = await remove([{ name: null, topicId: 'gone-gone-gone-gone-go' }])
-    expect([byName, byId].map(errorOf)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', 'UNKNOWN_TOPIC_ID'])
+    const [resultByName] = await submitDeleteTopics([], ['gone'])
+    const [resultById] = await submitDeleteTopics([{ name: null, topicId: 'gone-gone-gone-gone-go' }])
+    expect([resultByName, resultById].map(resultErrorName)).toEqual([
+      'UNKNOWN_TOPIC_OR_PARTITION',
+      'UNKNOWN_TOPIC_ID',
+    ])
   })
 })
 
 describe('createPartitions', () => {
-  const addPartitions = (name: string, count: number, assignments: { brokerIds: number[] }[] | null = null) =>
+  const addPartitions = (
+    name: string,
+    totalCount: number,
+    assignments: { brokerIds: number[] }[] | null = null,
+  ) =>
     fixture.controller.submit((image) =>
       createPartitions(
         image,
-        { topics: [{ name, count, assignments }], timeoutMs: 1_000, validateOnly: false },
+        { topics: [{ name, count: totalCount, assignments }], timeoutMs: 1_000, validateOnly: false },
         fixture.createSettings,
       ),
     )
 
   it('adds partitions and keeps the existing partitions', async () => {
     await tryCreateTopic({ name: 'a', partitions: 2 })
-    const before = fixture.controller.image.topics.get('a')?.partitions
-    expect(errorOf((await addPartitions('a', 5))[0])).toBe('NONE')
-    const after = fixture.controller.image.topics.get('a')?.partitions
-    expect(after).toHaveLength(5)
-    expect(after?.slice(0, 2)).toEqual(before)
+    const partitionsBefore = fixture.controller.image.topics.get('a')?.partitions
+    expect(resultErrorName((await addPartitions('a', 5))[0])).toBe('NONE')
+    const partitionsAfter = fixture.controller.image.topics.get('a')?.partitions
+    expect(partitionsAfter).toHaveLength(5)
+    expect(partitionsAfter?.slice(0, 2)).toEqual(partitionsBefore)
   })
 
-  it('rejects a partition count that is not higher, and an unknown topic', async () => {
+  it('rejects an unknown topic, and a partition count that is not higher than the current count', async () => {
     await tryCreateTopic({ name: 'a', partitions: 2 })
-    expect(errorOf((await addPartitions('a', 1))[0])).toBe('INVALID_PARTITIONS')
-    expect(errorOf((await addPartitions('a', 2))[0])).toBe('INVALID_PARTITIONS')
-    expect(errorOf((await addPartitions('b', 2))[0])).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(errorOf((await addPartitions('a', 4, [{ brokerIds: [1] }]))[0])).toBe('INVALID_REPLICA_ASSIGNMENT')
+    expect(resultErrorName((await addPartitions('a', 1))[0])).toBe('INVALID_PARTITIONS')
+    expect(resultErrorName((await addPartitions('a', 2))[0])).toBe('INVALID_PARTITIONS')
+    expect(resultErrorName((await addPartitions('b', 2))[0])).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(resultErrorName((await addPartitions('a', 4, [{ brokerIds: [1] }]))[0])).toBe(
+      'INVALID_REPLICA_ASSIGNMENT',
+    )
   })
 })
 
@@ -206,7 +223,7 @@ describe('config commands', () => {
       ),
     )
 
-  it('sets and deletes overrides and appends values to them', async () => {
+  it('appends a value to a list config and deletes an override', async () => {
     await tryCreateTopic({ name: 'a', configs: { 'retention.ms': '1000' } })
     await alterIncrementally([
       { name: 'cleanup.policy', configOperation: 2, value: 'compact' },
@@ -234,13 +251,19 @@ describe('config commands', () => {
 
   it('rejects unknown topics, unknown configs and invalid values, and changes no config', async () => {
     await tryCreateTopic({ name: 'a' })
-    const set = (name: string, value: string) => [{ name, configOperation: 0, value }]
-    expect(errorOf((await alterIncrementally(set('retention.ms', '1'), 'b'))[0])).toBe(
+    const setOperation = (name: string, value: string) => [{ name, configOperation: 0, value }]
+    expect(resultErrorName((await alterIncrementally(setOperation('retention.ms', '1'), 'b'))[0])).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     )
-    expect(errorOf((await alterIncrementally(set('no.such', '1')))[0])).toBe('INVALID_CONFIG')
+    expect(resultErrorName((await alterIncrementally(setOperation('no.such', '1')))[0])).toBe(
+      'INVALID_CONFIG',
+    )
     expect(
-      errorOf((await alterIncrementally([...set('segment.ms', '5'), ...set('retention.ms', 'x')]))[0]),
+      resultErrorName(
+        (
+          await alterIncrementally([...setOperation('segment.ms', '5'), ...setOperation('retention.ms', 'x')])
+        )[0],
+      ),
     ).toBe('INVALID_CONFIG')
     expect(fixture.controller.image.configs.get(2, 'a').size).toBe(0)
   })

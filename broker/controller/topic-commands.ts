@@ -1,4 +1,7 @@
-/** Topic commands. The functions are pure: they decide based on the metadata image and the request. Each topic has its own result. */
+/**
+ * Topic commands. The functions are pure: their result depends only on the metadata image and the request. The response
+ * has a separate result for each topic.
+ */
 import { assert } from '../base/assert.ts'
 import type { Random } from '../base/random.ts'
 import { describeTopicConfigs } from '../config/resolve.ts'
@@ -26,7 +29,7 @@ import type {
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import { type Uuid, ZERO_UUID } from '../wire/reader.ts'
-import { brokerSources, checkConfigLength } from './config-commands.ts'
+import { brokerConfigSources, checkConfigLength } from './config-commands.ts'
 import type { Decision } from './decision.ts'
 import { placeReplicas } from './placement.ts'
 
@@ -34,7 +37,7 @@ import { placeReplicas } from './placement.ts'
 export const MAX_PARTITIONS_PER_REQUEST = 10_000
 
 /** The settings and functions that topic commands need in addition to the request. */
-export interface CreateSettings {
+export interface TopicCreationSettings {
   readonly defaultPartitionCount: number
   readonly defaultReplicationFactor: number
   readonly random: Random
@@ -52,32 +55,33 @@ export interface CreateSettings {
 export function createTopics(
   image: ClusterImage,
   request: CreateTopicsRequest,
-  settings: CreateSettings,
+  settings: TopicCreationSettings,
 ): Decision<readonly CreateTopicsResponseTopicInput[]> {
   const records: MetadataRecord[] = []
-  const seenNames = new Map<string, string>()
-  for (const topic of image.topics.all()) seenNames.set(collisionKey(topic.name), topic.name)
-  const counts = new Map<string, number>()
-  for (const topic of request.topics) counts.set(topic.name, (counts.get(topic.name) ?? 0) + 1)
+  const namesByCollisionKey = new Map<string, string>()
+  for (const topic of image.topics.all()) namesByCollisionKey.set(collisionKey(topic.name), topic.name)
+  const occurrencesByName = new Map<string, number>()
+  for (const topic of request.topics)
+    occurrencesByName.set(topic.name, (occurrencesByName.get(topic.name) ?? 0) + 1)
   let partitionBudget = MAX_PARTITIONS_PER_REQUEST
 
   const response = request.topics.map((topic): CreateTopicsResponseTopicInput => {
     try {
-      if ((counts.get(topic.name) ?? 0) > 1) {
+      if ((occurrencesByName.get(topic.name) ?? 0) > 1) {
         throw new KafkaError('INVALID_REQUEST', `Topic ${topic.name} appears more than once in the request`)
       }
-      const created = createTopic(topic, { image, settings, seenNames, partitionBudget })
-      seenNames.set(collisionKey(topic.name), topic.name)
-      partitionBudget -= created.partitionCount
-      if (!request.validateOnly) records.push(...created.records)
+      const createdTopic = createTopic(topic, { image, settings, namesByCollisionKey, partitionBudget })
+      namesByCollisionKey.set(collisionKey(topic.name), topic.name)
+      partitionBudget -= createdTopic.partitionCount
+      if (!request.validateOnly) records.push(...createdTopic.records)
       return {
         name: topic.name,
-        topicId: request.validateOnly ? ZERO_UUID : created.topicId,
+        topicId: request.validateOnly ? ZERO_UUID : createdTopic.topicId,
         errorCode: 0,
         errorMessage: null,
-        numPartitions: created.partitionCount,
-        replicationFactor: created.replicationFactor,
-        configs: effectiveConfigs(image, settings, created.configs),
+        numPartitions: createdTopic.partitionCount,
+        replicationFactor: createdTopic.replicationFactor,
+        configs: effectiveConfigs(image, settings, createdTopic.configs),
       }
     } catch (error) {
       return { name: topic.name, topicId: ZERO_UUID, ...errorFields(error), configs: [] }
@@ -89,16 +93,18 @@ export function createTopics(
 /** Returns all configs of a new topic, for the response of CreateTopics v5 and later (KIP-525). */
 function effectiveConfigs(
   image: ClusterImage,
-  settings: CreateSettings,
+  settings: TopicCreationSettings,
   overrides: ReadonlyMap<string, string>,
 ): CreateTopicsResponseConfigInput[] {
-  return describeTopicConfigs(overrides, brokerSources(image, settings.staticConfigs)).map((config) => ({
-    name: config.name,
-    value: config.value,
-    readOnly: config.isReadOnly,
-    configSource: config.source,
-    isSensitive: config.isSensitive,
-  }))
+  return describeTopicConfigs(overrides, brokerConfigSources(image, settings.staticConfigs)).map(
+    (config) => ({
+      name: config.name,
+      value: config.value,
+      readOnly: config.isReadOnly,
+      configSource: config.source,
+      isSensitive: config.isSensitive,
+    }),
+  )
 }
 
 interface CreatedTopic {
@@ -113,8 +119,8 @@ function createTopic(
   topic: CreateTopicsRequestTopic,
   context: {
     readonly image: ClusterImage
-    readonly settings: CreateSettings
-    readonly seenNames: ReadonlyMap<string, string>
+    readonly settings: TopicCreationSettings
+    readonly namesByCollisionKey: ReadonlyMap<string, string>
     readonly partitionBudget: number
   },
 ): CreatedTopic {
@@ -126,11 +132,11 @@ function createTopic(
   if (image.topics.get(topic.name) !== undefined) {
     throw new KafkaError('TOPIC_ALREADY_EXISTS', `Topic '${topic.name}' already exists.`)
   }
-  const collision = context.seenNames.get(collisionKey(topic.name))
-  if (collision !== undefined) {
+  const collidingName = context.namesByCollisionKey.get(collisionKey(topic.name))
+  if (collidingName !== undefined) {
     throw new KafkaError(
       'INVALID_TOPIC_EXCEPTION',
-      `Topic '${topic.name}' collides with existing topic: ${collision}`,
+      `Topic '${topic.name}' collides with existing topic: ${collidingName}`,
     )
   }
   const configs = validateConfigs(topic, settings)
@@ -158,7 +164,10 @@ function createTopic(
 }
 
 /** @throws KafkaError INVALID_REQUEST, INVALID_CONFIG. */
-function validateConfigs(topic: CreateTopicsRequestTopic, settings: CreateSettings): Map<string, string> {
+function validateConfigs(
+  topic: CreateTopicsRequestTopic,
+  settings: TopicCreationSettings,
+): Map<string, string> {
   const requestedConfigs = new Map(topic.configs.map((config) => [config.name, config.value]))
   if (requestedConfigs.size < topic.configs.length) {
     throw new KafkaError('INVALID_REQUEST', `A config of topic ${topic.name} appears more than once`)
@@ -166,7 +175,7 @@ function validateConfigs(topic: CreateTopicsRequestTopic, settings: CreateSettin
   settings.checkConfigs(requestedConfigs)
   const configs = new Map<string, string>()
   for (const [name, value] of requestedConfigs) {
-    assert(value !== null, 'null values are rejected')
+    assert(value !== null, 'checkConfigs has already rejected null values')
     checkConfigLength(name, value)
     configs.set(name, value)
   }
@@ -177,7 +186,7 @@ function assignReplicas(
   topic: CreateTopicsRequestTopic,
   context: {
     readonly image: ClusterImage
-    readonly settings: CreateSettings
+    readonly settings: TopicCreationSettings
     readonly partitionBudget: number
   },
 ): readonly (readonly number[])[] {
@@ -186,19 +195,19 @@ function assignReplicas(
     if (topic.numPartitions !== -1 || topic.replicationFactor !== -1) {
       throw new KafkaError(
         'INVALID_REQUEST',
-        'The request has both a replica assignment and a number of partitions or replicas',
+        'The request has a replica assignment, so it must not also set the number of partitions or the replication factor',
       )
     }
     if (topic.assignments.length > context.partitionBudget) throw tooManyPartitionsError()
-    const byIndex = [...topic.assignments].sort((a, b) => a.partitionIndex - b.partitionIndex)
-    byIndex.forEach((assignment, index) => {
+    const sortedAssignments = [...topic.assignments].sort((a, b) => a.partitionIndex - b.partitionIndex)
+    sortedAssignments.forEach((assignment, index) => {
       if (assignment.partitionIndex !== index) {
         throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', 'Partitions must be numbered from 0 without gaps')
       }
     })
     return validateAssignments(
       image,
-      byIndex.map((assignment) => assignment.brokerIds),
+      sortedAssignments.map((assignment) => assignment.brokerIds),
     )
   }
   const partitionCount = topic.numPartitions === -1 ? settings.defaultPartitionCount : topic.numPartitions
@@ -247,15 +256,15 @@ function validateAssignments(
         'The replica list of a partition contains a broker more than once',
       )
     }
-    const missing = replicas.find((brokerId) => !image.brokers.has(brokerId))
-    if (missing !== undefined) {
-      throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', `Broker ${missing} is not registered`)
+    const unregisteredBrokerId = replicas.find((brokerId) => !image.brokers.has(brokerId))
+    if (unregisteredBrokerId !== undefined) {
+      throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', `Broker ${unregisteredBrokerId} is not registered`)
     }
   }
   return assignments
 }
 
-/** Creates the record of a new partition. All live replicas start in the ISR, because the log is empty. */
+/** Creates the PartitionRecord for a new partition. All live replicas start in the ISR, because the log is empty. */
 function partitionRecord(
   image: ClusterImage,
   partition: { readonly topicId: Uuid; readonly partition: number; readonly replicas: readonly number[] },
@@ -290,18 +299,18 @@ export function deleteTopics(
   image: ClusterImage,
   request: DeleteTopicsRequest,
 ): Decision<readonly DeleteTopicsResponseResponseInput[]> {
-  const requested =
+  const requestedTopics =
     request.topics.length > 0
       ? request.topics
       : request.topicNames.map((name) => ({ name: name as string | null, topicId: ZERO_UUID }))
   const records: MetadataRecord[] = []
-  const seen = new Set<Uuid>()
-  const response = requested.map(({ name, topicId }): DeleteTopicsResponseResponseInput => {
+  const seenTopicIds = new Set<Uuid>()
+  const response = requestedTopics.map(({ name, topicId }): DeleteTopicsResponseResponseInput => {
     try {
       const topic = findTopic(image, name, topicId)
-      if (seen.has(topic.topicId))
+      if (seenTopicIds.has(topic.topicId))
         throw new KafkaError('INVALID_REQUEST', 'The request contains the topic more than once')
-      seen.add(topic.topicId)
+      seenTopicIds.add(topic.topicId)
       records.push({ type: 'RemoveTopicRecord', topicId: topic.topicId })
       return { name: topic.name, topicId: topic.topicId, errorCode: 0, errorMessage: null }
     } catch (error) {
@@ -329,20 +338,21 @@ function findTopic(image: ClusterImage, name: string | null, topicId: Uuid): Top
 export function createPartitions(
   image: ClusterImage,
   request: CreatePartitionsRequest,
-  settings: Pick<CreateSettings, 'random'>,
+  settings: Pick<TopicCreationSettings, 'random'>,
 ): Decision<readonly CreatePartitionsResponseResultInput[]> {
   const records: MetadataRecord[] = []
-  const counts = new Map<string, number>()
-  for (const topic of request.topics) counts.set(topic.name, (counts.get(topic.name) ?? 0) + 1)
+  const occurrencesByName = new Map<string, number>()
+  for (const topic of request.topics)
+    occurrencesByName.set(topic.name, (occurrencesByName.get(topic.name) ?? 0) + 1)
   let partitionBudget = MAX_PARTITIONS_PER_REQUEST
   const response = request.topics.map((topic): CreatePartitionsResponseResultInput => {
     try {
-      if ((counts.get(topic.name) ?? 0) > 1) {
+      if ((occurrencesByName.get(topic.name) ?? 0) > 1) {
         throw new KafkaError('INVALID_REQUEST', `Topic ${topic.name} appears more than once in the request`)
       }
-      const added = addPartitions(image, topic, { random: settings.random, partitionBudget })
-      partitionBudget -= added.length
-      if (!request.validateOnly) records.push(...added)
+      const newPartitionRecords = addPartitions(image, topic, { random: settings.random, partitionBudget })
+      partitionBudget -= newPartitionRecords.length
+      if (!request.validateOnly) records.push(...newPartitionRecords)
       return { name: topic.name, errorCode: 0, errorMessage: null }
     } catch (error) {
       return { name: topic.name, ...errorFields(error) }
@@ -368,32 +378,32 @@ function addPartitions(
       `The topic ${request.name} currently has ${currentCount} partition(s); ${request.count} would not be an increase.`,
     )
   }
-  const partitionCount = request.count - currentCount
-  if (partitionCount > partitionBudget) {
+  const addedCount = request.count - currentCount
+  if (addedCount > partitionBudget) {
     throw new KafkaError(
       'INVALID_PARTITIONS',
       `One request can add at most ${MAX_PARTITIONS_PER_REQUEST} partitions`,
     )
   }
-  const first = topic.partitions[0]
-  assert(first !== undefined, 'a topic has at least one partition')
+  const firstPartition = topic.partitions[0]
+  assert(firstPartition !== undefined, 'a topic has at least one partition')
   const assignments =
     request.assignments === null
       ? placeReplicas({
           brokers: image.unfencedBrokers(),
           firstPartition: currentCount,
-          partitionCount,
-          replicationFactor: first.replicas.length,
+          partitionCount: addedCount,
+          replicationFactor: firstPartition.replicas.length,
           random,
         })
       : validateAssignments(
           image,
           request.assignments.map((assignment) => assignment.brokerIds),
         )
-  if (assignments.length !== partitionCount) {
+  if (assignments.length !== addedCount) {
     throw new KafkaError(
       'INVALID_REPLICA_ASSIGNMENT',
-      `The request adds ${partitionCount} partitions, but assigns replicas to ${assignments.length}`,
+      `The request adds ${addedCount} partitions, but assigns replicas to ${assignments.length}`,
     )
   }
   return assignments.map((replicas, index) =>
@@ -401,7 +411,10 @@ function addPartitions(
   )
 }
 
-/** Returns the error fields of a result. Any error other than KafkaError is a bug and is rethrown. */
+/**
+ * Converts a KafkaError to the `errorCode` and `errorMessage` fields of a response. Any error other than KafkaError is
+ * a bug and is rethrown.
+ */
 export function errorFields(error: unknown): { readonly errorCode: number; readonly errorMessage: string } {
   if (!(error instanceof KafkaError)) throw error
   return { errorCode: errorCode(error.errorName), errorMessage: error.message }

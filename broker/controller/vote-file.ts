@@ -1,30 +1,33 @@
 /**
- * The file `quorum-state` contains the epoch and the vote of a voter, as JSON in Kafka's format. Each write
- * is synced.
+ * The file `quorum-state` contains the epoch and the vote of a voter, as JSON in Kafka's format. Each write is flushed
+ * to disk.
  */
 import type { Disk } from '../base/disk.ts'
-import type { RaftVote } from '../raft/raft.ts'
+import type { ElectionState } from '../raft/raft.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
 const FILE_NAME = 'quorum-state'
 const DATA_VERSION = 0
 const NO_ID = -1
 
-/** Returns null if the file does not exist. @throws KafkaError KAFKA_STORAGE_ERROR if the file is corrupt. */
-export function readVote(disk: Disk, directory: string): RaftVote | null {
+/**
+ * Reads the stored vote. Returns null if the file does not exist. @throws KafkaError KAFKA_STORAGE_ERROR if the file is
+ * corrupt.
+ */
+export function readVote(disk: Disk, directory: string): ElectionState | null {
   const path = disk.join(directory, FILE_NAME)
   if (!disk.exists(path)) return null
-  const vote = parse(Buffer.from(disk.readFile(path)).toString('utf8'))
+  const vote = parseVote(Buffer.from(disk.readFile(path)).toString('utf8'))
   // A corrupt file cannot be ignored: without the stored vote, this node could vote twice in the same epoch.
   if (vote === null) throw new KafkaError('KAFKA_STORAGE_ERROR', `${path} is corrupt`)
   return vote
 }
 
-/** @throws DiskError. */
+/** Replaces the stored vote atomically. @throws DiskError. */
 export function writeVote(
   disk: Disk,
   directory: string,
-  state: { readonly vote: RaftVote; readonly voters: readonly number[] },
+  state: { readonly vote: ElectionState; readonly voters: readonly number[] },
 ): void {
   const { vote, voters } = state
   const text = JSON.stringify({
@@ -38,11 +41,11 @@ export function writeVote(
   disk.replaceFile(disk.join(directory, FILE_NAME), Buffer.from(text))
 }
 
-function parse(text: string): RaftVote | null {
+function parseVote(text: string): ElectionState | null {
   try {
     const value: unknown = JSON.parse(text)
     if (typeof value !== 'object' || value === null) return null
-    const { leaderId, leaderEpoch, votedId } = value as Record<string, unknown> // any object can be indexed
+    const { leaderId, leaderEpoch, votedId } = value as Record<string, unknown> // The cast is safe: each field is validated below.
     if (!isId(leaderId) || !isId(votedId) || !isId(leaderEpoch) || leaderEpoch < 0) return null
     return {
       epoch: leaderEpoch,

@@ -12,8 +12,8 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { type BatchHeader, splitBatches } from '../wire/record-batch.ts'
 import { forEachRecord } from '../wire/record-batch-records.ts'
 
-/** Maximum number of bytes that one step replays. */
-const LOAD_STEP_BYTES = 256 * KIB
+/** Maximum number of bytes to read and replay at a time, so that loading does not block the event loop. */
+const LOAD_CHUNK_BYTES = 256 * KIB
 
 /** Receives the stored records in log order. */
 export interface RecordVisitor {
@@ -48,11 +48,11 @@ export function loadLog(options: LoadOptions): CancelTimer {
   const endOffset = log.logEndOffset
   let fetchOffset = log.logStartOffset
   let recordCount = 0
-  const step = () => {
+  const replayNextChunk = () => {
     try {
-      const result = replayStep(options, fetchOffset, endOffset)
-      fetchOffset = result.nextOffset
-      recordCount += result.recordCount
+      const replayedChunk = replayChunk(options, fetchOffset, endOffset)
+      fetchOffset = replayedChunk.nextOffset
+      recordCount += replayedChunk.recordCount
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       options.onFailed(error)
@@ -67,19 +67,19 @@ export function loadLog(options: LoadOptions): CancelTimer {
     return () => {}
   }
   let cancel = options.clock.after(0, () => {
-    cancel = runInSlices(options.clock, step)
+    cancel = runInSlices(options.clock, replayNextChunk)
   })
   return () => cancel()
 }
 
-function replayStep(
+function replayChunk(
   { partition, visitor, logger }: LoadOptions,
   fetchOffset: number,
   endOffset: number,
 ): { readonly nextOffset: number; readonly recordCount: number } {
   const { records } = partition.log.read({
     fetchOffset,
-    maxBytes: LOAD_STEP_BYTES,
+    maxBytes: LOAD_CHUNK_BYTES,
     upperBoundOffset: endOffset,
     minOneMessage: true,
   })
@@ -105,17 +105,17 @@ function replayBatch(
     return 0
   }
   let recordCount = 0
-  forEachRecord(records, header, (view) => {
-    const key = view.key()
-    if (view.offset < options.fromOffset || key === null) return
+  forEachRecord(records, header, (record) => {
+    const key = record.key()
+    if (record.offset < options.fromOffset || key === null) return
     try {
-      visitor.replayRecord(key, view.value(), header)
+      visitor.replayRecord(key, record.value(), header)
       recordCount += 1
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      // The partition must load even if one record has an unknown version.
+      // Skip the record: the partition must load even if one record has an unknown version.
       options.logger.warn('cannot read a stored record', {
-        offset: view.offset,
+        offset: record.offset,
         error: describeError(error),
       })
     }

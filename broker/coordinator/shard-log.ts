@@ -1,7 +1,8 @@
 /**
- * The log of one coordinator shard: a partition of an internal topic, such as `__consumer_offsets`, that this broker
- * leads. This class loads the stored records, appends new records and reports when they are committed. The shard serves
- * requests only after the log is loaded and before it is closed.
+ * The log of one coordinator shard. A shard corresponds to one partition of an internal topic, such as
+ * `__consumer_offsets`, and exists on the broker that leads this partition. This class loads the stored records,
+ * appends new records and reports when they are committed. The shard serves requests only while the log is loaded and
+ * not closed.
  */
 import { assert } from '../base/assert.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
@@ -15,7 +16,7 @@ import { loadLog, type RecordVisitor } from './log-loader.ts'
 /** The methods of the replica manager that coordinators use. */
 export type CoordinatorReplicas = Pick<ReplicaManager, 'append' | 'wait' | 'find'>
 
-/** The dependencies of the log. */
+/** The dependencies of a `ShardLog`. */
 export interface ShardLogOptions {
   readonly partition: Partition
   readonly replicas: CoordinatorReplicas
@@ -33,7 +34,7 @@ export class ShardLog {
   /** The leader epoch in which this broker coordinates the partition. */
   leaderEpoch: number
   readonly #options: ShardLogOptions
-  readonly #closed = new AbortController()
+  readonly #closeController = new AbortController()
   #cancelLoading: CancelTimer = () => {}
   #phase: ShardLogPhase = 'loading'
   #lastAppendedOffset = -1
@@ -46,7 +47,7 @@ export class ShardLog {
 
   /** Aborts when this broker no longer coordinates the partition. */
   get closeSignal(): AbortSignal {
-    return this.#closed.signal
+    return this.#closeController.signal
   }
 
   get isActive(): boolean {
@@ -90,7 +91,10 @@ export class ShardLog {
     })
   }
 
-  /** Appends batches. Returns after the records are written to the log. @throws KafkaError. */
+  /**
+   * Appends batches. Returns after the records are written to the local log, without waiting for replication (see
+   * `waitForCommit`). @throws KafkaError.
+   */
   append(records: Buffer): void {
     try {
       const options = { acks: -1, origin: 'coordinator' } as const
@@ -111,16 +115,18 @@ export class ShardLog {
     if (this.isCommitted) return Promise.resolve()
     const { partition } = this
     const lastOffset = this.#lastAppendedOffset
-    // Check against the current leader epoch, not the epoch of the append: if this broker is re-elected, no records are
-    // truncated. If another broker becomes the leader, `closeSignal` aborts.
-    const state = () => partition.commitState(partition.leaderEpoch, lastOffset)
+    // Check against the current leader epoch, not the epoch of the append: if this broker is re-elected, the epoch
+    // increases but no records are truncated, so the append can still be committed. If another broker becomes the
+    // leader, `closeSignal` is aborted instead.
+    const commitState = () => partition.commitState(partition.leaderEpoch, lastOffset)
     return new Promise((resolve, reject) => {
       this.#options.replicas.wait(
         {
-          check: () => state() !== 'waiting',
+          canComplete: () => commitState() !== 'waiting',
           complete: () => {
-            if (this.closeSignal.aborted || state() === 'notLeader') reject(new KafkaError('NOT_COORDINATOR'))
-            else if (state() === 'committed') resolve()
+            if (this.closeSignal.aborted || commitState() === 'notLeader')
+              reject(new KafkaError('NOT_COORDINATOR'))
+            else if (commitState() === 'committed') resolve()
             else reject(new KafkaError('COORDINATOR_NOT_AVAILABLE'))
           },
         },
@@ -134,7 +140,7 @@ export class ShardLog {
     assert(this.#phase !== 'closed', 'a shard is closed once')
     this.#phase = 'closed'
     this.#cancelLoading()
-    this.#closed.abort(new KafkaError('NOT_COORDINATOR'))
+    this.#closeController.abort(new KafkaError('NOT_COORDINATOR'))
   }
 }
 

@@ -33,7 +33,7 @@ class CountingShard implements CoordinatorShard {
   }
 }
 
-function start(survivesReelection = false, inSyncReplicas: readonly number[] = [1]) {
+function setUpShards(survivesReelection = false, inSyncReplicas: readonly number[] = [1]) {
   const fixture = new GroupFixture()
   let runCount = 0
   const shards = new Shards({
@@ -45,15 +45,15 @@ function start(survivesReelection = false, inSyncReplicas: readonly number[] = [
     commitTimeoutMs: () => 5_000,
     createShard: (log) => new CountingShard(log),
     survivesReelection,
-    housekeeping: [{ intervalMs: 100, run: () => (runCount += 1) }],
+    periodicTasks: [{ intervalMs: 100, run: () => (runCount += 1) }],
   })
   fixture.replicas.addListener(shards)
   const setPartitionState = (options: Parameters<typeof partitionImage>[1]) =>
     fixture.putPartitions(TOPIC, [partitionImage(0, { inSyncReplicas, ...options })])
-  return { fixture, shards, move: setPartitionState, runCount: () => runCount }
+  return { fixture, shards, setPartitionState, runCount: () => runCount }
 }
 
-function errorOf(action: () => unknown): string {
+function captureErrorName(action: () => unknown): string {
   try {
     action()
     return 'NONE'
@@ -65,30 +65,30 @@ function errorOf(action: () => unknown): string {
 
 describe('the coordinator shards', () => {
   it('reject keys whose partition is led by another broker', () => {
-    const { shards, move: setPartitionState } = start()
-    expect(errorOf(() => shards.require('key'))).toBe('NOT_COORDINATOR')
+    const { shards, setPartitionState } = setUpShards()
+    expect(captureErrorName(() => shards.require('key'))).toBe('NOT_COORDINATOR')
     setPartitionState({})
-    expect(errorOf(() => shards.require('key'))).toBe('NONE')
+    expect(captureErrorName(() => shards.require('key'))).toBe('NONE')
     const shard = shards.require('key')
     setPartitionState({ leaderId: 2, leaderEpoch: 1 })
-    expect(errorOf(() => shards.require('key'))).toBe('NOT_COORDINATOR')
+    expect(captureErrorName(() => shards.require('key'))).toBe('NOT_COORDINATOR')
     expect([shard.isClosed, shard.log.closeSignal.aborted]).toEqual([true, true])
   })
 
   it('replay the stored records before they serve requests', async () => {
-    const { fixture, shards, move: setPartitionState } = start()
+    const { fixture, shards, setPartitionState } = setUpShards()
     setPartitionState({})
     await shards.require('key').append()
     setPartitionState({ leaderId: 2, leaderEpoch: 1 })
     setPartitionState({ leaderEpoch: 2 })
-    expect(errorOf(() => shards.require('key'))).toBe('COORDINATOR_LOAD_IN_PROGRESS')
+    expect(captureErrorName(() => shards.require('key'))).toBe('COORDINATOR_LOAD_IN_PROGRESS')
     await fixture.advance(0)
     expect(shards.require('key').recordCount).toBe(1)
   })
 
   it('reload the stored records after a reelection, unless `survivesReelection` is set', () => {
     for (const survivesReelection of [true, false]) {
-      const { shards, move: setPartitionState } = start(survivesReelection)
+      const { shards, setPartitionState } = setUpShards(survivesReelection)
       setPartitionState({})
       const previousShard = shards.require('key')
       setPartitionState({ leaderEpoch: 1 })
@@ -99,16 +99,16 @@ describe('the coordinator shards', () => {
     }
   })
 
-  it('reject an append that is not committed when the leadership ends', async () => {
-    const { shards, move: setPartitionState } = start(false, [1, 2])
+  it('reject an uncommitted append with NOT_COORDINATOR when another broker becomes the leader', async () => {
+    const { shards, setPartitionState } = setUpShards(false, [1, 2])
     setPartitionState({})
-    const appended = shards.require('key').append()
+    const pendingAppend = shards.require('key').append()
     setPartitionState({ leaderId: 2, leaderEpoch: 1 })
-    await expect(appended).rejects.toMatchObject({ errorName: 'NOT_COORDINATOR' })
+    await expect(pendingAppend).rejects.toMatchObject({ errorName: 'NOT_COORDINATOR' })
   })
 
-  it('run periodic tasks until they are stopped', async () => {
-    const { fixture, shards, move: setPartitionState, runCount } = start()
+  it('run periodic tasks until `stop` is called', async () => {
+    const { fixture, shards, setPartitionState, runCount } = setUpShards()
     setPartitionState({})
     const shard = shards.require('key')
     await fixture.advance(250)

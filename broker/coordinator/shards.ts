@@ -3,7 +3,7 @@
  * an internal topic. A shard is the state of one partition of this topic. The broker loads the shard when it
  * becomes the leader of the partition, and closes the shard when another broker becomes the leader.
  *
- * Invariant: there is exactly one shard for each partition that this broker leads.
+ * Invariant: there is exactly one shard for each partition of the internal topic that this broker leads.
  */
 
 import type { CancelTimer } from '../base/clock.ts'
@@ -17,14 +17,14 @@ import { ShardLog, type ShardLogOptions } from './shard-log.ts'
 /** The state of one partition of a coordinator. The methods of `RecordVisitor` replay stored records. */
 export interface CoordinatorShard extends RecordVisitor {
   readonly log: ShardLog
-  /** Called after all stored records are replayed. Timers can start. */
+  /** Called after all stored records are replayed. The shard can start its timers here. */
   onLoaded?(recordCount: number): void
-  /** Called after this broker has lost the leadership. Timers must stop. */
+  /** Called after this broker has lost the leadership. The shard must cancel its timers here. */
   onClosed?(): void
 }
 
 /** A task that a coordinator repeats, for example to delete expired state. */
-export interface Housekeeping {
+export interface PeriodicTask {
   readonly intervalMs: number
   readonly run: () => void
 }
@@ -33,37 +33,39 @@ export interface Housekeeping {
 export interface ShardsOptions<Shard extends CoordinatorShard> extends Omit<ShardLogOptions, 'partition'> {
   /** The internal topic. */
   readonly topic: string
-  /** Returns the partition that stores a key, or -1 if the topic does not exist. */
+  /** Returns the partition that stores a key (such as a group id), or -1 if the topic does not exist. */
   readonly partitionOf: (key: string) => number
   readonly createShard: (log: ShardLog) => Shard
   /**
    * If true, a loaded shard is kept when this broker is re-elected as the partition's leader. If false, it is reloaded.
    */
   readonly survivesReelection: boolean
-  readonly housekeeping: readonly Housekeeping[]
+  readonly periodicTasks: readonly PeriodicTask[]
 }
 
 /** All shards of one coordinator on this broker. */
 export class Shards<Shard extends CoordinatorShard> implements LeadershipListener {
   readonly loadTimer: Timer
   readonly #options: ShardsOptions<Shard>
-  readonly #byPartition = new Map<number, Shard>()
-  readonly #timers: readonly CancelTimer[]
+  readonly #shardsByPartition = new Map<number, Shard>()
+  readonly #timerCancellers: readonly CancelTimer[]
   #isStopped = false
 
   constructor(options: ShardsOptions<Shard>) {
     this.#options = options
     this.loadTimer = new Timer(options.clock)
-    this.#timers = options.housekeeping.map(({ intervalMs, run }) => options.clock.every(intervalMs, run))
+    this.#timerCancellers = options.periodicTasks.map(({ intervalMs, run }) =>
+      options.clock.every(intervalMs, run),
+    )
   }
 
   onLeader(partition: Partition): void {
     if (partition.topic !== this.#options.topic || this.#isStopped) return
-    if (this.#isReelected(partition)) return
-    this.#close(partition.partition)
+    if (this.#tryKeepAfterReelection(partition)) return
+    this.#closeShard(partition.partition)
     const log = new ShardLog({ ...this.#options, partition })
     const shard = this.#options.createShard(log)
-    this.#byPartition.set(partition.partition, shard)
+    this.#shardsByPartition.set(partition.partition, shard)
     const stopTimer = this.loadTimer.start()
     log.load(shard, (recordCount) => {
       stopTimer()
@@ -72,29 +74,29 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
   }
 
   onNotLeader(topic: string, partition: number): void {
-    if (topic === this.#options.topic) this.#close(partition)
+    if (topic === this.#options.topic) this.#closeShard(partition)
   }
 
   /** Closes all shards and stops periodic tasks. */
   stop(): void {
     this.#isStopped = true
-    for (const cancel of this.#timers) cancel()
-    for (const partition of this.#byPartition.keys()) this.#close(partition)
+    for (const cancel of this.#timerCancellers) cancel()
+    for (const partition of this.#shardsByPartition.keys()) this.#closeShard(partition)
   }
 
   /** All shards, including shards that are loading or that failed to load. */
   all(): Iterable<Shard> {
-    return this.#byPartition.values()
+    return this.#shardsByPartition.values()
   }
 
   /** The loaded shards. */
   loadedShards(): Shard[] {
-    return [...this.#byPartition.values()].filter(({ log }) => log.isActive)
+    return [...this.#shardsByPartition.values()].filter(({ log }) => log.isActive)
   }
 
   /** The loaded shard of a partition, or undefined. */
   find(partition: number): Shard | undefined {
-    const shard = this.#byPartition.get(partition)
+    const shard = this.#shardsByPartition.get(partition)
     return shard?.log.isActive === true ? shard : undefined
   }
 
@@ -105,17 +107,17 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
     const { topic, replicas, partitionOf } = this.#options
     const partition = partitionOf(key)
     replicas.find(topic, partition) // Called for its side effect: it applies a pending leadership change.
-    const shard = this.#byPartition.get(partition)
+    const shard = this.#shardsByPartition.get(partition)
     if (shard === undefined) throw new KafkaError('NOT_COORDINATOR')
     shard.log.requireActive()
     return shard
   }
 
   /**
-   * Returns true if the shard can be kept because the leader epoch has increased by exactly one. No other broker was
-   * the leader in between, so the state in memory still matches the log.
+   * Keeps the loaded shard and returns true if `survivesReelection` is set and the leader epoch has increased by
+   * exactly one. In that case, no other broker was the leader in between, so the state in memory still matches the log.
    */
-  #isReelected(partition: Partition): boolean {
+  #tryKeepAfterReelection(partition: Partition): boolean {
     const log = this.find(partition.partition)?.log
     if (!this.#options.survivesReelection || log?.partition !== partition) return false
     if (partition.leaderEpoch !== log.leaderEpoch + 1) return false
@@ -123,9 +125,9 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
     return true
   }
 
-  #close(partition: number): void {
-    const shard = this.#byPartition.get(partition)
-    this.#byPartition.delete(partition)
+  #closeShard(partition: number): void {
+    const shard = this.#shardsByPartition.get(partition)
+    this.#shardsByPartition.delete(partition)
     shard?.log.close()
     shard?.onClosed?.()
   }

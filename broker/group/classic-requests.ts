@@ -36,25 +36,30 @@ export async function join(
     shard.removeEmptyConsumerGroup(groupId)
     if (consumer.has(groupId)) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
   }
-  const kind = shard.groupsContaining(groupId)
-  if (kind !== undefined && kind !== classic) return joinError('INCONSISTENT_GROUP_PROTOCOL', memberId)
+  const owningGroups = shard.groupsContaining(groupId)
+  if (owningGroups !== undefined && owningGroups !== classic)
+    return joinError('INCONSISTENT_GROUP_PROTOCOL', memberId)
   if (classic.find(groupId) === undefined && memberId !== '') return joinError('UNKNOWN_MEMBER_ID', memberId)
   checkGroupLimit()
   const group = classic.findOrCreate(groupId)
-  const answer = classic.joins.join(group, request, client)
+  const joinResponse = classic.joins.join(group, request, client)
   classic.removeIfUnused(group) // Removes a new group if its first member was rejected.
-  return answer
+  return joinResponse
 }
 
 /** Handles a SyncGroup request. Fails with a KafkaError, synchronously or asynchronously. */
 export function sync(
   shard: GroupShard,
   request: SyncGroupRequest,
-  closed: AbortSignal,
+  connectionClosed: AbortSignal,
 ): SyncResponse | Promise<SyncResponse> {
   const consumerGroup = shard.consumer.find(request.groupId)
   if (consumerGroup !== undefined) return shard.classicMembers.sync(consumerGroup, request)
-  return shard.classic.membership.sync(requireGroupOfMember(shard, request.groupId), request, closed)
+  return shard.classic.membership.sync(
+    requireGroupOfMember(shard, request.groupId),
+    request,
+    connectionClosed,
+  )
 }
 
 /** Handles a Heartbeat request. @throws KafkaError. */
@@ -75,18 +80,24 @@ export function leave(
 ): LeaveOutcome[] | Promise<LeaveOutcome[]> {
   const consumerGroup = shard.consumer.find(groupId)
   if (consumerGroup !== undefined) {
-    const whenCommitted = shard.classicMembers.leave(consumerGroup, members)
-    return whenCommitted.then((outcomes) => leaveOutcomes(members, outcomes))
+    const pendingErrorNames = shard.classicMembers.leave(consumerGroup, members)
+    return pendingErrorNames.then((errorNames) => buildLeaveOutcomes(members, errorNames))
   }
   const group = shard.groupsContaining(groupId) === shard.classic ? shard.classic.find(groupId) : undefined
-  return leaveOutcomes(members, group === undefined ? [] : shard.classic.membership.leave(group, members))
+  return buildLeaveOutcomes(
+    members,
+    group === undefined ? [] : shard.classic.membership.leave(group, members),
+  )
 }
 
-function leaveOutcomes(members: readonly LeavingMember[], outcomes: readonly ErrorName[]): LeaveOutcome[] {
+function buildLeaveOutcomes(
+  members: readonly LeavingMember[],
+  errorNames: readonly ErrorName[],
+): LeaveOutcome[] {
   return members.map(({ memberId, groupInstanceId }, index) => ({
     memberId,
     groupInstanceId,
-    errorCode: errorCode(outcomes[index] ?? 'UNKNOWN_MEMBER_ID'),
+    errorCode: errorCode(errorNames[index] ?? 'UNKNOWN_MEMBER_ID'),
   }))
 }
 

@@ -4,32 +4,36 @@ import { errorOf, GroupFixture, subscriptionOf } from '../testing/group-fixture.
 const UNUSED_MEMBER_ID = 'app-00000000-0000-4000-8000-000000000000'
 
 describe('joining', () => {
-  it('puts two members into the first generation after the initial delay', async () => {
+  it('puts two members into the first generation after the initial rebalance delay', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join()
+    const firstJoin = fixture.join()
     await fixture.advance(1_000)
-    const second = fixture.join()
+    const secondJoin = fixture.join()
     await fixture.advance(1_999)
-    expect(first.value).toBeNull()
+    expect(firstJoin.value).toBeNull()
     await fixture.advance(3_001) // Another member has joined in the meantime, which extends the delay once.
-    expect(first.value).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range' })
-    expect(first.value?.members).toHaveLength(2)
-    expect(first.value?.leader).toBe(first.value?.memberId)
-    expect(second.value).toMatchObject({ generationId: 1, leader: first.value?.memberId, members: [] })
+    expect(firstJoin.value).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range' })
+    expect(firstJoin.value?.members).toHaveLength(2)
+    expect(firstJoin.value?.leader).toBe(firstJoin.value?.memberId)
+    expect(secondJoin.value).toMatchObject({
+      generationId: 1,
+      leader: firstJoin.value?.memberId,
+      members: [],
+    })
     expect(fixture.state()).toBe('CompletingRebalance')
   })
 
-  it('does not extend the initial delay beyond the rebalance timeout', async () => {
+  it('does not extend the initial rebalance delay beyond the rebalance timeout', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join({ rebalanceTimeoutMs: 7_000 })
+    const firstJoin = fixture.join({ rebalanceTimeoutMs: 7_000 })
     for (let count = 0; count < 6; count += 1) {
       await fixture.advance(1_500)
       fixture.join({ rebalanceTimeoutMs: 7_000 })
     }
-    expect(first.value?.generationId).toBe(1)
+    expect(firstJoin.value?.generationId).toBe(1)
   })
 
-  it('creates member ids from the client id or the instance id, with a UUID', async () => {
+  it('creates a member id by appending a UUID to the client id or the instance id', async () => {
     const fixture = new GroupFixture()
     const dynamicJoin = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
@@ -45,22 +49,22 @@ describe('joining', () => {
 
   it('accepts a member that rejoins with the id from MEMBER_ID_REQUIRED', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join({}, { requiresKnownMemberId: true })
+    const firstJoin = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
-    const secondJoin = fixture.join(
-      { memberId: first.value?.memberId ?? '' },
+    const rejoin = fixture.join(
+      { memberId: firstJoin.value?.memberId ?? '' },
       { requiresKnownMemberId: true },
     )
     await fixture.advance(3_000)
-    expect(secondJoin.value).toMatchObject({ errorCode: 0, memberId: first.value?.memberId, generationId: 1 })
+    expect(rejoin.value).toMatchObject({ errorCode: 0, memberId: firstJoin.value?.memberId, generationId: 1 })
   })
 
-  it('removes a member id if no client uses it before the timeout, and deletes the empty group', async () => {
+  it('removes a pending member id if no client joins with it before the session timeout, and deletes the empty group', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join({}, { requiresKnownMemberId: true })
+    const firstJoin = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.advance(10_000)
     expect(fixture.coordinator.listGroups()).toEqual([])
-    const lateJoin = fixture.join({ memberId: first.value?.memberId ?? '' })
+    const lateJoin = fixture.join({ memberId: firstJoin.value?.memberId ?? '' })
     await fixture.settle()
     expect(errorOf(lateJoin.value)).toBe('UNKNOWN_MEMBER_ID')
   })
@@ -68,11 +72,11 @@ describe('joining', () => {
   it.each([
     ['a session timeout below the minimum', { sessionTimeoutMs: 5_999 }, 'INVALID_SESSION_TIMEOUT'],
     ['a session timeout above the maximum', { sessionTimeoutMs: 1_800_001 }, 'INVALID_SESSION_TIMEOUT'],
-    ['a group without a name', { groupId: '' }, 'INVALID_GROUP_ID'],
-    ['a group with a name that is too long', { groupId: 'g'.repeat(8_001) }, 'INVALID_GROUP_ID'],
-    ['a static member id that is too long', { groupInstanceId: 'i'.repeat(8_001) }, 'INVALID_REQUEST'],
-    ['no protocol', { protocols: [] }, 'INCONSISTENT_GROUP_PROTOCOL'],
-    ['no protocol type', { protocolType: '' }, 'INCONSISTENT_GROUP_PROTOCOL'],
+    ['an empty group id', { groupId: '' }, 'INVALID_GROUP_ID'],
+    ['a group id that is too long', { groupId: 'g'.repeat(8_001) }, 'INVALID_GROUP_ID'],
+    ['a group instance id that is too long', { groupInstanceId: 'i'.repeat(8_001) }, 'INVALID_REQUEST'],
+    ['an empty protocol list', { protocols: [] }, 'INCONSISTENT_GROUP_PROTOCOL'],
+    ['an empty protocol type', { protocolType: '' }, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['an unknown member id', { memberId: UNUSED_MEMBER_ID }, 'UNKNOWN_MEMBER_ID'],
     [
       'too many protocols',
@@ -102,39 +106,39 @@ describe('joining', () => {
     ['no protocol in common', { protocols: [{ name: 'sticky', metadata: Buffer.alloc(0) }] }],
   ])('rejects a member with %s', async (_what, request) => {
     const fixture = new GroupFixture()
-    await fixture.stablePair()
+    await fixture.createStableGroupOfTwo()
     const rejection = fixture.join(request)
     await fixture.settle()
     expect(errorOf(rejection.value)).toBe('INCONSISTENT_GROUP_PROTOCOL')
     expect(fixture.state()).toBe('Stable')
   })
 
-  it('rejects new members when the group has group.max.size members', async () => {
+  it('rejects new members when the group has reached `group.max.size`', async () => {
     const fixture = new GroupFixture({ settings: { maxSize: 2 } })
-    await fixture.stablePair()
-    const third = fixture.join()
+    await fixture.createStableGroupOfTwo()
+    const thirdJoin = fixture.join()
     await fixture.settle()
-    expect(errorOf(third.value)).toBe('GROUP_MAX_SIZE_REACHED')
+    expect(errorOf(thirdJoin.value)).toBe('GROUP_MAX_SIZE_REACHED')
   })
 
   it('selects the most preferred protocol that all members support', async () => {
     const fixture = new GroupFixture()
     const protocolsOf = (...names: string[]) => names.map((name) => ({ name, metadata: Buffer.from(name) }))
-    const first = fixture.join({ protocols: protocolsOf('sticky', 'range', 'only-mine') })
+    const firstJoin = fixture.join({ protocols: protocolsOf('sticky', 'range', 'only-mine') })
     fixture.join({ protocols: protocolsOf('range', 'sticky') })
     fixture.join({ protocols: protocolsOf('range', 'sticky') })
     await fixture.advance(10_000)
-    expect(first.value?.protocolName).toBe('range')
-    expect(first.value?.members?.map(({ metadata }) => metadata.toString())).toEqual([
+    expect(firstJoin.value?.protocolName).toBe('range')
+    expect(firstJoin.value?.members?.map(({ metadata }) => metadata.toString())).toEqual([
       'range',
       'range',
       'range',
     ])
   })
 
-  it('returns the current generation for a retried JoinGroup request, and rebalances if the metadata has changed', async () => {
+  it('returns the current generation for a retried JoinGroup request, and rebalances if the member’s subscription metadata has changed', async () => {
     const fixture = new GroupFixture()
-    const { b, generation } = await fixture.stablePair()
+    const { b, generation } = await fixture.createStableGroupOfTwo()
     const repeatedJoin = fixture.join({ memberId: b })
     await fixture.settle()
     expect(repeatedJoin.value).toMatchObject({ generationId: generation, memberId: b, members: [] })
@@ -150,58 +154,58 @@ describe('joining', () => {
 })
 
 describe('rebalancing', () => {
-  it('notifies members in heartbeat responses and starts the next generation when all have rejoined', async () => {
+  it('returns REBALANCE_IN_PROGRESS in heartbeat responses and starts the next generation when all members have rejoined', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
-    const third = fixture.join()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
+    const thirdJoin = fixture.join()
     await fixture.settle()
     expect(fixture.heartbeat(a, generation)).toBe('REBALANCE_IN_PROGRESS')
     expect(fixture.heartbeat(b, generation)).toBe('REBALANCE_IN_PROGRESS')
-    const secondJoins = [fixture.join({ memberId: a }), fixture.join({ memberId: b })]
+    const rejoins = [fixture.join({ memberId: a }), fixture.join({ memberId: b })]
     await fixture.settle()
-    expect(third.value).toMatchObject({ generationId: generation + 1, leader: a })
-    expect(secondJoins[0]?.value?.members).toHaveLength(3)
+    expect(thirdJoin.value).toMatchObject({ generationId: generation + 1, leader: a })
+    expect(rejoins[0]?.value?.members).toHaveLength(3)
   })
 
   it('removes members that have not rejoined within the rebalance timeout', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
-    const secondJoin = fixture.join({ memberId: a })
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
+    const rejoin = fixture.join({ memberId: a })
     for (let elapsedMs = 0; elapsedMs < 60_000; elapsedMs += 5_000) {
-      expect(secondJoin.value).toBeNull()
+      expect(rejoin.value).toBeNull()
       fixture.heartbeat(b, generation)
       await fixture.advance(5_000)
     }
-    expect(secondJoin.value).toMatchObject({ generationId: generation + 1 })
-    expect(secondJoin.value?.members).toHaveLength(1)
+    expect(rejoin.value).toMatchObject({ generationId: generation + 1 })
+    expect(rejoin.value?.members).toHaveLength(1)
     expect(fixture.heartbeat(b, generation + 1)).toBe('UNKNOWN_MEMBER_ID')
   })
 
-  it('elects a new leader when the leader leaves', async () => {
+  it('elects a new group leader when the current leader leaves', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     expect(fixture.leave([{ memberId: a }])).toEqual(['NONE'])
-    const secondJoin = fixture.join({ memberId: b })
+    const rejoin = fixture.join({ memberId: b })
     await fixture.settle()
-    expect(secondJoin.value).toMatchObject({ leader: b, memberId: b, generationId: generation + 1 })
+    expect(rejoin.value).toMatchObject({ leader: b, memberId: b, generationId: generation + 1 })
   })
 
   it('removes a member whose session expires, and rebalances the other members', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     await fixture.advance(9_000)
     expect(fixture.heartbeat(a, generation)).toBe('NONE')
     await fixture.advance(1_000)
     expect(fixture.state()).toBe('PreparingRebalance')
     expect(fixture.heartbeat(b, generation)).toBe('UNKNOWN_MEMBER_ID')
-    const secondJoin = fixture.join({ memberId: a })
+    const rejoin = fixture.join({ memberId: a })
     await fixture.settle()
-    expect(secondJoin.value?.members).toHaveLength(1)
+    expect(rejoin.value?.members).toHaveLength(1)
   })
 
   it('starts an empty generation when the last member leaves', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     expect(fixture.leave([{ memberId: a }, { memberId: b }, { memberId: UNUSED_MEMBER_ID }])).toEqual([
       'NONE',
       'NONE',
@@ -215,41 +219,41 @@ describe('rebalancing', () => {
 
   it('removes a new member if its JoinGroup request waits for five minutes', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
-    const third = fixture.join({ rebalanceTimeoutMs: 1_800_000 })
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
+    const thirdJoin = fixture.join({ rebalanceTimeoutMs: 1_800_000 })
     for (let elapsedMs = 0; elapsedMs < 300_000; elapsedMs += 5_000) {
       fixture.heartbeat(a, generation)
       fixture.heartbeat(b, generation)
       await fixture.advance(5_000)
     }
-    expect(errorOf(third.value)).toBe('UNKNOWN_MEMBER_ID')
+    expect(errorOf(thirdJoin.value)).toBe('UNKNOWN_MEMBER_ID')
   })
 
   it('removes a disconnected member when its session expires', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     const connection = new AbortController()
     fixture.join({}, { closed: connection.signal })
     await fixture.settle()
     connection.abort()
-    const secondJoins = [fixture.join({ memberId: a })]
+    const rejoins = [fixture.join({ memberId: a })]
     await fixture.advance(5_000)
     fixture.heartbeat(b, generation)
     await fixture.advance(5_000)
-    secondJoins.push(fixture.join({ memberId: b }))
+    rejoins.push(fixture.join({ memberId: b }))
     await fixture.settle()
-    expect(secondJoins[0]?.value?.members).toHaveLength(2)
+    expect(rejoins[0]?.value?.members).toHaveLength(2)
   })
 })
 
 describe('syncing', () => {
-  it('delays the response to a follower until the leader has sent the assignment', async () => {
+  it('delays the SyncGroup response to other members until the group leader has sent the assignment', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join()
-    const second = fixture.join()
+    const firstJoin = fixture.join()
+    const secondJoin = fixture.join()
     await fixture.advance(10_000)
-    const leader = first.value?.memberId ?? ''
-    const follower = second.value?.memberId ?? ''
+    const leader = firstJoin.value?.memberId ?? ''
+    const follower = secondJoin.value?.memberId ?? ''
     const followerSync = fixture.sync({ memberId: follower, generationId: 1 })
     await fixture.settle()
     expect(followerSync.value).toBeNull()
@@ -274,24 +278,24 @@ describe('syncing', () => {
 
   it('returns REBALANCE_IN_PROGRESS to waiting members when another member joins', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join()
-    const second = fixture.join()
+    const firstJoin = fixture.join()
+    const secondJoin = fixture.join()
     await fixture.advance(10_000)
-    const pendingSync = fixture.sync({ memberId: second.value?.memberId ?? '', generationId: 1 })
+    const pendingSync = fixture.sync({ memberId: secondJoin.value?.memberId ?? '', generationId: 1 })
     fixture.join()
     await fixture.settle()
     expect(errorOf(pendingSync.value)).toBe('REBALANCE_IN_PROGRESS')
-    const lateSync = fixture.sync({ memberId: first.value?.memberId ?? '', generationId: 1 })
+    const lateSync = fixture.sync({ memberId: firstJoin.value?.memberId ?? '', generationId: 1 })
     await fixture.settle()
     expect(lateSync.error).toBe('REBALANCE_IN_PROGRESS')
   })
 
   it('removes members that do not sync within the rebalance timeout', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join({ rebalanceTimeoutMs: 20_000 })
-    const second = fixture.join({ rebalanceTimeoutMs: 20_000 })
+    const firstJoin = fixture.join({ rebalanceTimeoutMs: 20_000 })
+    const secondJoin = fixture.join({ rebalanceTimeoutMs: 20_000 })
     await fixture.advance(10_000)
-    const [a, b] = [first.value?.memberId ?? '', second.value?.memberId ?? '']
+    const [a, b] = [firstJoin.value?.memberId ?? '', secondJoin.value?.memberId ?? '']
     fixture.sync({ memberId: a, generationId: 1 })
     for (let elapsedMs = 0; elapsedMs < 20_000; elapsedMs += 5_000) {
       await fixture.advance(5_000)
@@ -307,11 +311,11 @@ describe('syncing', () => {
     ['another protocol', { generationId: 1, protocolName: 'sticky' }, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['another protocol type', { generationId: 1, protocolType: 'connect' }, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['an unknown group', { groupId: 'other', generationId: 1 }, 'UNKNOWN_MEMBER_ID'],
-    ['a group without a name', { groupId: '', generationId: 1 }, 'INVALID_GROUP_ID'],
-    ['an unknown static id', { generationId: 1, groupInstanceId: 'till-9' }, 'UNKNOWN_MEMBER_ID'],
+    ['an empty group id', { groupId: '', generationId: 1 }, 'INVALID_GROUP_ID'],
+    ['an unknown group instance id', { generationId: 1, groupInstanceId: 'till-9' }, 'UNKNOWN_MEMBER_ID'],
   ])('rejects %s', async (_what, request, error) => {
     const fixture = new GroupFixture()
-    const { a } = await fixture.stablePair()
+    const { a } = await fixture.createStableGroupOfTwo()
     const rejection = fixture.sync({ memberId: a, ...request })
     await fixture.settle()
     expect(rejection.error).toBe(error)
@@ -319,12 +323,14 @@ describe('syncing', () => {
 
   it('rebalances again when the assignment cannot be stored', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join()
+    const firstJoin = fixture.join()
     await fixture.advance(3_000)
     const rejection = fixture.sync({
-      memberId: first.value?.memberId ?? '',
+      memberId: firstJoin.value?.memberId ?? '',
       generationId: 1,
-      assignments: [{ memberId: first.value?.memberId ?? '', assignment: Buffer.alloc(17 * 1024 * 1024) }],
+      assignments: [
+        { memberId: firstJoin.value?.memberId ?? '', assignment: Buffer.alloc(17 * 1024 * 1024) },
+      ],
     })
     await fixture.settle()
     expect(errorOf(rejection.value)).toBe('UNKNOWN_SERVER_ERROR')
@@ -335,35 +341,35 @@ describe('syncing', () => {
 describe('heartbeats', () => {
   it('are accepted while members wait for the assignment', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join()
+    const firstJoin = fixture.join()
     await fixture.advance(3_000)
-    expect(fixture.heartbeat(first.value?.memberId ?? '', 1)).toBe('NONE')
+    expect(fixture.heartbeat(firstJoin.value?.memberId ?? '', 1)).toBe('NONE')
   })
 
   it('are rejected for unknown members, groups and generations', async () => {
     const fixture = new GroupFixture()
     expect(fixture.heartbeat(UNUSED_MEMBER_ID, 1)).toBe('UNKNOWN_MEMBER_ID')
-    const { a, generation } = await fixture.stablePair()
+    const { a, generation } = await fixture.createStableGroupOfTwo()
     expect(fixture.heartbeat(UNUSED_MEMBER_ID, generation)).toBe('UNKNOWN_MEMBER_ID')
     expect(fixture.heartbeat(a, generation + 1)).toBe('ILLEGAL_GENERATION')
   })
 })
 
-describe('limits', () => {
-  it('reject a member if its metadata would exceed the limit of the group', async () => {
+describe('size limits', () => {
+  it('reject a new member if the total size of the member metadata would exceed the limit', async () => {
     const fixture = new GroupFixture()
     const largeProtocols = [{ name: 'range', metadata: Buffer.alloc(1024 * 1024) }]
     for (let count = 0; count < 16; count += 1) fixture.join({ protocols: largeProtocols })
-    const oneTooMany = fixture.join({ protocols: largeProtocols })
+    const rejectedJoin = fixture.join({ protocols: largeProtocols })
     await fixture.settle()
-    expect(errorOf(oneTooMany.value)).toBe('GROUP_MAX_SIZE_REACHED')
+    expect(errorOf(rejectedJoin.value)).toBe('GROUP_MAX_SIZE_REACHED')
   })
 })
 
 describe('stopping', () => {
   it('cancels all timers and rejects waiting requests', async () => {
     const fixture = new GroupFixture()
-    await fixture.stablePair()
+    await fixture.createStableGroupOfTwo()
     const pendingJoin = fixture.join()
     const memberIdResponse = fixture.join({ groupId: 'other' }, { requiresKnownMemberId: true })
     await fixture.settle()

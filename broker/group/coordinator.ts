@@ -36,10 +36,10 @@ import type { JoinResponse, SyncResponse } from './classic/member.ts'
 import type { LeavingMember } from './classic/membership.ts'
 import { heartbeat, join, type LeaveOutcome, leave, sync } from './classic-requests.ts'
 import { DeletedTopics } from './deleted-topics.ts'
-import { type DescribedGroup, describe } from './describe.ts'
-import type { Committer, Fetcher, ListedGroup } from './groups-of-type.ts'
+import { type DescribedGroup, describeClassicGroup } from './describe.ts'
+import type { Committer, ListedGroup, OffsetFetcher } from './groups-of-type.ts'
 import { DELETED_TOPICS_CHECK_INTERVAL_MS, MAX_GROUPS, MAX_NAME_LENGTH } from './limits.ts'
-import { memberIdSource } from './member-id.ts'
+import { createMemberIdGenerator } from './member-id.ts'
 import { type GroupClient, JOIN_EPOCH } from './modern/membership.ts'
 import {
   decideCommit,
@@ -71,7 +71,7 @@ export interface GroupCoordinatorOptions {
 /** An OffsetCommit request without the offsets. */
 export interface CommitRequest extends Committer {
   readonly groupId: string
-  /** -1 for the default retention time of the broker. */
+  /** How long the offsets are retained, in milliseconds. -1 means the broker's default. */
   readonly retentionTimeMs: number
 }
 
@@ -83,7 +83,7 @@ export class GroupCoordinator implements LeadershipListener {
   readonly #options: GroupCoordinatorOptions
   readonly #shards: Shards<GroupShard>
   readonly #deletedTopics: DeletedTopics
-  #isExpiring = false
+  #isExpiringOffsets = false
 
   constructor(options: GroupCoordinatorOptions) {
     const { clock, random } = options.runtime
@@ -92,8 +92,8 @@ export class GroupCoordinator implements LeadershipListener {
     this.commits = new Meter(clock)
     this.rebalances = new Meter(clock)
     this.#deletedTopics = new DeletedTopics(image.topics)
-    const newMemberId = memberIdSource(random)
-    const inBackground = (task: Promise<void>) => this.#inBackground(task)
+    const newMemberId = createMemberIdGenerator(random)
+    const inBackground = (task: Promise<void>) => this.#runInBackground(task)
     this.#shards = new Shards({
       topic: OFFSETS_TOPIC,
       partitionOf: (groupId) => partitionForKey(image, OFFSETS_TOPIC, groupId),
@@ -103,11 +103,11 @@ export class GroupCoordinator implements LeadershipListener {
       commitTimeoutMs: () => settings().offsetsCommitTimeoutMs,
       createShard: (log) => new GroupShard(log, { ...options, clock, newMemberId, inBackground }),
       survivesReelection: true,
-      housekeeping: [
-        { intervalMs: DELETED_TOPICS_CHECK_INTERVAL_MS, run: () => this.#findDeletedTopics() },
+      periodicTasks: [
+        { intervalMs: DELETED_TOPICS_CHECK_INTERVAL_MS, run: () => this.#checkForDeletedTopics() },
         {
           intervalMs: settings().offsetsRetentionCheckIntervalMs,
-          run: () => this.#inBackground(this.#expire()),
+          run: () => this.#runInBackground(this.#expireOffsets()),
         },
       ],
     })
@@ -126,7 +126,7 @@ export class GroupCoordinator implements LeadershipListener {
     this.#shards.stop()
   }
 
-  /** Measures how long the partitions take to load. */
+  /** Measures how long the partitions of `__consumer_offsets` take to load. */
   get loadTimer() {
     return this.#shards.loadTimer
   }
@@ -135,11 +135,11 @@ export class GroupCoordinator implements LeadershipListener {
   get offsetCount(): number {
     let count = 0
     for (const { state } of this.#shards.loadedShards())
-      for (const groupId of state.offsets.groups()) count += state.offsets.countOf(groupId)
+      for (const groupId of state.offsets.groups()) count += state.offsets.offsetCountOf(groupId)
     return count
   }
 
-  /** Joins a group; resolves when the rebalance is complete. Rejects with KafkaError for the whole request. */
+  /** Handles a JoinGroup request. Resolves when the rebalance is complete. Rejects with KafkaError. */
   async joinGroup(request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
     const shard = this.shardOf(request.groupId, 'named')
     return join(shard, request, {
@@ -149,12 +149,12 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Receives the assignment of the member. The group leader also sends the assignments of all members.
-   * Rejects with KafkaError.
+   * Handles a SyncGroup request and resolves with the member's assignment. The request of the group leader contains the
+   * assignments of all members. Rejects with KafkaError.
    */
-  async syncGroup(request: SyncGroupRequest, closed: AbortSignal): Promise<SyncResponse> {
-    const response = await sync(this.shardOf(request.groupId, 'named'), request, closed)
-    // Only the leader sends assignments, once per rebalance.
+  async syncGroup(request: SyncGroupRequest, connectionClosed: AbortSignal): Promise<SyncResponse> {
+    const response = await sync(this.shardOf(request.groupId, 'named'), request, connectionClosed)
+    // Only the group leader sends assignments, once per rebalance, so this counts each rebalance once.
     if (response.errorCode === 0 && request.assignments.length > 0) this.rebalances.mark()
     return response
   }
@@ -174,7 +174,8 @@ export class GroupCoordinator implements LeadershipListener {
 
   /**
    * Handles a heartbeat of a consumer group (KIP-848): a client joins the group, leaves it or remains a member. The
-   * caller has validated the request. Rejects with the KafkaError for the response.
+   * caller must validate the request first. Rejects with a KafkaError, whose error code the caller puts in the
+   * response.
    */
   async consumerHeartbeat(
     request: ConsumerGroupHeartbeatRequest,
@@ -190,14 +191,14 @@ export class GroupCoordinator implements LeadershipListener {
     return this.#options.settings().consumer.assignors
   }
 
-  /** A consumer group and its members. Rejects with KafkaError GROUP_ID_NOT_FOUND and others. */
+  /** Describes a consumer group and its members. Rejects with KafkaError GROUP_ID_NOT_FOUND and others. */
   async describeConsumerGroup(groupId: string): Promise<ConsumerGroupDescribeResponseGroupInput> {
     const shard = this.shardOf(groupId, 'named')
     return shard.read(() => shard.consumerRequests.describe(groupId))
   }
 
   /**
-   * Returns the share group request handler of the shard that stores a group.
+   * Returns the object that handles the requests of this share group.
    * @throws KafkaError NOT_COORDINATOR and others.
    */
   shareRequestsOf(groupId: string): ShareRequests {
@@ -205,8 +206,8 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Handles a heartbeat of a share group (KIP-932): a client joins the group, leaves it or remains a member. The
-   * caller has validated the request. Rejects with KafkaError.
+   * Handles a heartbeat of a share group (KIP-932): a client joins the group, leaves it or remains a member. The caller
+   * must validate the request first. Rejects with KafkaError.
    */
   async shareHeartbeat(
     request: ShareGroupHeartbeatRequest,
@@ -217,15 +218,15 @@ export class GroupCoordinator implements LeadershipListener {
     return shard.shareRequests.heartbeat(request, client)
   }
 
-  /** A share group and its members. Rejects with KafkaError GROUP_ID_NOT_FOUND and others. */
+  /** Describes a share group and its members. Rejects with KafkaError GROUP_ID_NOT_FOUND and others. */
   async describeShareGroup(groupId: string): Promise<ShareGroupDescribeResponseDescribedGroupInput> {
     const shard = this.shardOf(groupId, 'named')
     return shard.read(() => shard.shareRequests.describe(groupId))
   }
 
   /**
-   * Commits offsets. Returns one result for each offset. Rejects with KafkaError if the member is not allowed
-   * to commit.
+   * Commits offsets. Returns one error name for each offset (`NONE` on success). Rejects with KafkaError if the member
+   * is not allowed to commit.
    */
   async commitOffsets(
     request: CommitRequest,
@@ -233,7 +234,7 @@ export class GroupCoordinator implements LeadershipListener {
   ): Promise<readonly ErrorName[]> {
     const shard = this.shardOf(request.groupId)
     checkCommit(shard, request)
-    this.#removeDeletedTopics(new Set(offsets.map(({ topic }) => topic)))
+    this.#removeOffsetsOfDeletedTopics(new Set(offsets.map(({ topic }) => topic)))
     const { records, outcomes } = this.#decideCommit(shard, request, offsets)
     await shard.write(records)
     this.commits.mark(records.length)
@@ -241,8 +242,8 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Stores offsets that take effect when the producer commits its transaction. Returns one result for each offset.
-   * Rejects with KafkaError if the member is not allowed to commit.
+   * Stores offsets that take effect when the producer commits its transaction. Returns one error name for each offset
+   * (`NONE` on success). Rejects with KafkaError if the member is not allowed to commit.
    */
   async commitInTransaction(
     request: CommitRequest,
@@ -262,42 +263,44 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Commits or discards the offsets of a transaction in one partition of `__consumer_offsets`, after its
-   * marker was written.
+   * Commits or discards the offsets of a transaction in one partition of `__consumer_offsets`. Call this after the
+   * transaction marker is written.
    */
   endTransaction(partition: number, producerId: Int64, isCommit: boolean): void {
     this.#shards.find(partition)?.endTransaction(producerId, isCommit)
   }
 
   /**
-   * Returns the committed offsets of a group, for the requested topics or for all topics. Rejects with KafkaError.
+   * Returns the committed offsets of a group, for the requested topics, or for all topics if `topics` is null. Rejects
+   * with KafkaError.
    */
   async fetchOffsets(
     groupId: string,
     topics: readonly TopicPartitions[] | null,
-    options: { readonly requireStable: boolean; readonly fetcher?: Fetcher } = { requireStable: false },
+    options: { readonly requireStable: boolean; readonly fetcher?: OffsetFetcher } = { requireStable: false },
   ): Promise<FetchedTopic[]> {
     const shard = this.shardOf(groupId)
     const { fetcher } = options
-    if (fetcher !== undefined) shard.groupsContaining(groupId)?.checkFetch(groupId, fetcher)
-    const topicNames = topics?.map(({ name }) => name) ?? shard.state.offsets.of(groupId).keys()
-    this.#removeDeletedTopics(new Set(topicNames))
+    if (fetcher !== undefined) shard.groupsContaining(groupId)?.checkOffsetFetch(groupId, fetcher)
+    const topicNames = topics?.map(({ name }) => name) ?? shard.state.offsets.offsetsOf(groupId).keys()
+    this.#removeOffsetsOfDeletedTopics(new Set(topicNames))
     return shard.read(() => readOffsets(shard.state, groupId, { topics, ...options }))
   }
 
   /**
-   * Deletes committed offsets. Returns one result for each offset. Does not delete the group, even if it has
-   * no more offsets (KIP-496). Rejects with KafkaError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP and others.
+   * Deletes committed offsets. Returns one error name for each partition (`NONE` on success). Does not delete the
+   * group, even if it has no more offsets (KIP-496). Rejects with KafkaError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP and
+   * others.
    */
   async deleteOffsets(
     groupId: string,
     partitions: readonly { readonly topic: string; readonly partition: number }[],
   ): Promise<readonly ErrorName[]> {
     const shard = this.shardOf(groupId)
-    const kind = shard.groupsContaining(groupId)
-    if (kind === undefined) throw new KafkaError('GROUP_ID_NOT_FOUND')
-    kind.checkOffsetDelete(groupId)
-    const isSubscribed = (topic: string) => kind.isSubscribedTo(groupId, topic)
+    const owningGroups = shard.groupsContaining(groupId)
+    if (owningGroups === undefined) throw new KafkaError('GROUP_ID_NOT_FOUND')
+    owningGroups.checkOffsetDelete(groupId)
+    const isSubscribed = (topic: string) => owningGroups.isSubscribedTo(groupId, topic)
     const { records, outcomes } = decideOffsetDelete(shard.state, {
       group: groupId,
       partitions,
@@ -313,17 +316,17 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * A classic group and its members, or null. @throws KafkaError GROUP_ID_NOT_FOUND for a group of another
-   * type, NOT_COORDINATOR and others.
+   * Describes a classic group and its members. Returns null if the group does not exist. @throws KafkaError
+   * GROUP_ID_NOT_FOUND for a group of another type, NOT_COORDINATOR and others.
    */
   describeGroup(groupId: string): DescribedGroup | null {
     const shard = this.shardOf(groupId)
-    const kind = shard.groupsContaining(groupId)
-    if (kind !== undefined && kind !== shard.classic) {
+    const owningGroups = shard.groupsContaining(groupId)
+    if (owningGroups !== undefined && owningGroups !== shard.classic) {
       throw new KafkaError('GROUP_ID_NOT_FOUND', `Group ${groupId} is not a classic group.`)
     }
     const group = shard.classic.find(groupId)
-    return group === undefined ? null : describe(group)
+    return group === undefined ? null : describeClassicGroup(group)
   }
 
   /** All groups of this coordinator. @throws KafkaError COORDINATOR_LOAD_IN_PROGRESS while a partition is loading. */
@@ -339,16 +342,16 @@ export class GroupCoordinator implements LeadershipListener {
     for (const shard of this.#shards.all()) {
       if (shard.log.isLoading) continue
       for (const groupId of shard.groupIds()) {
-        const kind = shard.groupsContaining(groupId)
-        if (kind !== undefined) allGroups.push(kind.list(groupId))
+        const owningGroups = shard.groupsContaining(groupId)
+        if (owningGroups !== undefined) allGroups.push(owningGroups.list(groupId))
       }
     }
     return allGroups
   }
 
   /**
-   * Returns the shard that stores a group. With the `idRule` 'named', an empty group id is rejected. Only the offset
-   * APIs accept an empty group id.
+   * Returns the shard that stores a group. If `idRule` is `named`, an empty group id is rejected. The default is `any`,
+   * because some APIs, such as the offset APIs, accept an empty group id.
    * @throws KafkaError NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, INVALID_GROUP_ID.
    */
   shardOf(groupId: string, idRule: 'named' | 'any' = 'any'): GroupShard {
@@ -360,7 +363,7 @@ export class GroupCoordinator implements LeadershipListener {
 
   /** @throws KafkaError COORDINATOR_NOT_AVAILABLE when a new group would exceed `MAX_GROUPS`. */
   #checkGroupLimit(shard: GroupShard, groupId: string): void {
-    if (shard.consumer.has(groupId) || shard.share.has(groupId) || shard.classic.isLive(groupId)) return
+    if (shard.consumer.has(groupId) || shard.share.has(groupId) || shard.classic.isInMemory(groupId)) return
     let groupCount = 0
     for (const shard of this.#shards.all()) groupCount += shard.groupCount
     if (groupCount < MAX_GROUPS) return
@@ -381,45 +384,45 @@ export class GroupCoordinator implements LeadershipListener {
     })
   }
 
-  #findDeletedTopics(): void {
+  #checkForDeletedTopics(): void {
     const topics = new Set<string>()
     for (const shard of this.#shards.loadedShards()) {
       for (const topic of shard.state.offsets.topics()) topics.add(topic)
     }
-    this.#deletedTopics.retain(topics)
-    this.#removeDeletedTopics(topics)
+    this.#deletedTopics.retainOnly(topics)
+    this.#removeOffsetsOfDeletedTopics(topics)
   }
 
   /**
    * Removes the offsets of deleted topics, so that a new topic with the same name starts without committed
    * offsets.
    */
-  #removeDeletedTopics(topics: ReadonlySet<string>): void {
+  #removeOffsetsOfDeletedTopics(topics: ReadonlySet<string>): void {
     const nowMs = this.#options.runtime.clock.nowMs()
     for (const topic of topics) {
       if (!this.#deletedTopics.isDeleted(topic, nowMs)) continue
       this.#options.logger.info('removing committed offsets of a deleted topic', { topic })
       for (const shard of this.#shards.loadedShards()) {
-        this.#inBackground(shard.write(decideTopicRemoval(shard.state, topic)))
+        this.#runInBackground(shard.write(decideTopicRemoval(shard.state, topic)))
       }
     }
   }
 
-  async #expire(): Promise<void> {
-    if (this.#isExpiring) return
-    this.#isExpiring = true
+  async #expireOffsets(): Promise<void> {
+    if (this.#isExpiringOffsets) return
+    this.#isExpiringOffsets = true
     try {
-      for (const shard of this.#shards.all()) if (shard.log.isActive) await shard.expire()
+      for (const shard of this.#shards.all()) if (shard.log.isActive) await shard.expireOffsetsAndGroups()
     } finally {
-      this.#isExpiring = false
+      this.#isExpiringOffsets = false
     }
   }
 
   /**
    * Runs a background task. A KafkaError is logged, and the next periodic run retries. Any other error is a bug and
-   * ends the worker.
+   * crashes the broker's worker thread.
    */
-  #inBackground(task: Promise<void>): void {
+  #runInBackground(task: Promise<void>): void {
     task.catch((error: unknown) => {
       if (!(error instanceof KafkaError)) throw error
       this.#options.logger.warn('cannot update groups in the background', { error: describeError(error) })
@@ -432,8 +435,8 @@ export class GroupCoordinator implements LeadershipListener {
  * without a generation are valid. @throws KafkaError.
  */
 function checkCommit(shard: GroupShard, request: CommitRequest): void {
-  const kind = shard.groupsContaining(request.groupId)
-  if (kind !== undefined) kind.checkCommit(request.groupId, request)
+  const owningGroups = shard.groupsContaining(request.groupId)
+  if (owningGroups !== undefined) owningGroups.checkCommit(request.groupId, request)
   else if (request.generationId >= 0) {
     throw new KafkaError(request.supportsGroupErrorCodes ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION')
   }

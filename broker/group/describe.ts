@@ -14,7 +14,7 @@ export interface DescribedGroup {
  * Describes a group. As in Kafka, the metadata and assignments of members are included only for a stable
  * group.
  */
-export function describe(group: ClassicGroup): DescribedGroup {
+export function describeClassicGroup(group: ClassicGroup): DescribedGroup {
   const protocol = group.state === 'Stable' ? group.protocolName : null
   return {
     groupState: group.state,

@@ -31,11 +31,11 @@ export interface GroupsContext {
   /** Settings of one group: group configs override broker configs. */
   readonly groupSettings: (groupId: string) => GroupSettings
   readonly image: ClusterImage
-  /** A new member id: the prefix, a dash and a random UUID. */
+  /** Returns a new member id, which consists of the prefix, a dash and a random UUID. */
   readonly newMemberId: (prefix: string) => string
   /**
-   * Appends and replays records synchronously. Resolves when they are committed. Rejects with KafkaError
-   * if the append fails or the commit times out.
+   * Appends and replays the records before it returns. The promise resolves when they are committed. Rejects with
+   * KafkaError if the append fails or the commit times out.
    */
   readonly write: (records: readonly CoordinatorRecord[]) => Promise<void>
   /**
@@ -43,7 +43,7 @@ export interface GroupsContext {
    * the group does not exist.
    */
   readonly groupsContaining: (groupId: string) => GroupsOfType | undefined
-  /** Runs a task in the background. Logs a KafkaError. */
+  /** Lets a task run in the background. If the task rejects with a KafkaError, the error is logged. */
   readonly inBackground: (task: Promise<void>) => void
 }
 
@@ -53,23 +53,26 @@ export interface Committer {
   readonly groupInstanceId: string | null
   /** The generation or member epoch. Negative if the client is not a member. */
   readonly generationId: number
-  /** True for TxnOffsetCommit, where a member may omit its id. */
+  /** True for a TxnOffsetCommit request, in which the member id is optional. */
   readonly isTransactional: boolean
-  /** True if the client knows the error codes GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (v9 and later). */
+  /** True if the request version supports the error codes GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (v9 and later). */
   readonly supportsGroupErrorCodes: boolean
 }
 
 /** The sender of an OffsetFetch request. */
-export interface Fetcher {
+export interface OffsetFetcher {
   /** Null if the client is not a member. The member epoch is then negative. */
   readonly memberId: string | null
   readonly memberEpoch: number
 }
 
-/** The groups of one type in one shard. Except for `has`, all functions require a group id of this type. */
+/**
+ * The groups of one type in one shard. Except for `has`, every method that has a `groupId` parameter assumes that a
+ * group of this type with this id exists.
+ */
 export interface GroupsOfType {
   readonly type: GroupType
-  /** Groups in memory, with or without members. */
+  /** The number of groups in memory, including empty groups. */
   readonly count: number
   groupIds(): Iterable<string>
   /** True if a group of this type with this id exists. */
@@ -89,7 +92,10 @@ export interface GroupsOfType {
    * expires.
    */
   isUnused(groupId: string): boolean
-  /** @throws KafkaError NON_EMPTY_GROUP if the subscriptions of the members are unknown. */
+  /**
+   * Validates an OffsetDelete request. @throws KafkaError NON_EMPTY_GROUP if the subscriptions of the members are
+   * unknown.
+   */
   checkOffsetDelete(groupId: string): void
   /**
    * True if the group subscribes to the topic. The committed offsets of this topic must then not be deleted.
@@ -97,11 +103,11 @@ export interface GroupsOfType {
   isSubscribedTo(groupId: string, topic: string): boolean
   /** @throws KafkaError if the client is not allowed to commit offsets now. */
   checkCommit(groupId: string, committer: Committer): void
-  /** @throws KafkaError if the request has an unknown member or an old epoch. */
-  checkFetch(groupId: string, fetcher: Fetcher): void
+  /** Validates an OffsetFetch request. @throws KafkaError if the member is unknown or its epoch is stale. */
+  checkOffsetFetch(groupId: string, fetcher: OffsetFetcher): void
   /** The rule for the expiry of committed offsets, or null if they do not expire. */
   expiryRule(groupId: string): ExpiryRule | null
-  /** Returns the tombstones of the group, without the tombstones of committed offsets. */
+  /** Returns the tombstones that delete the group. They do not include the tombstones for its committed offsets. */
   decideRemoval(groupId: string): readonly CoordinatorRecord[]
   /** Called after the records of a group were deleted, to remove it from memory. */
   onRemoved(groupId: string): void

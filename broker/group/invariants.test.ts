@@ -13,36 +13,35 @@ interface Client {
   readonly instanceId: string | null
   memberId: string
   generation: number
-  join: TrackedPromise<JoinGroupResponseInput> | null
-  sync: TrackedPromise<SyncGroupResponseInput> | null
-  /** The partitions that the client owns, with their generation. */
-  owned: readonly number[]
+  pendingJoin: TrackedPromise<JoinGroupResponseInput> | null
+  pendingSync: TrackedPromise<SyncGroupResponseInput> | null
+  /** The partitions that were assigned to the client in `generation`. */
+  assignedPartitionIds: readonly number[]
 }
 
 /**
  * Sends random requests and simulates crashes and expired sessions. Checks the invariants after each step.
  */
-async function run(seed: number): Promise<void> {
+async function runSimulation(seed: number): Promise<void> {
   const random = new SeededRandom(seed)
   const fixture = new GroupFixture({ seed })
   const clients: Client[] = Array.from({ length: 5 }, (_, index) => ({
     instanceId: index < 2 ? `till-${index}` : null,
     memberId: '',
     generation: -1,
-    join: null,
-    sync: null,
-    owned: [],
+    pendingJoin: null,
+    pendingSync: null,
+    assignedPartitionIds: [],
   }))
-  let highestGeneration = 0
   for (let step = 0; step < STEP_COUNT; step += 1) {
     const client = clients[random.below(clients.length)]
     if (client === undefined) continue
     sendRandomRequest(fixture, client, random)
     await fixture.advance(random.below(4) === 0 ? random.below(8_000) : 10)
-    for (const otherClient of clients) collect(fixture, otherClient)
+    for (const otherClient of clients) handleResponses(fixture, otherClient)
     await fixture.settle()
-    for (const otherClient of clients) collect(fixture, otherClient)
-    highestGeneration = check(fixture, clients, highestGeneration)
+    for (const otherClient of clients) handleResponses(fixture, otherClient)
+    checkInvariants(fixture, clients)
   }
   await fixture.stop()
   expect(fixture.clock.pendingCount).toBe(0)
@@ -53,36 +52,36 @@ function sendRandomRequest(fixture: GroupFixture, client: Client, random: Seeded
   switch (random.below(6)) {
     case 0:
     case 1:
-      if (client.join === null) {
+      if (client.pendingJoin === null) {
         const request = { memberId, groupInstanceId: client.instanceId, rebalanceTimeoutMs: 20_000 }
-        client.join = fixture.join(request, { requiresKnownMemberId: true })
-        client.owned = []
+        client.pendingJoin = fixture.join(request, { requiresKnownMemberId: true })
+        client.assignedPartitionIds = []
       }
       return
     case 2:
       fixture.leave([{ memberId, groupInstanceId: client.instanceId }])
-      Object.assign(client, { memberId: '', owned: [], join: null, sync: null })
+      Object.assign(client, { memberId: '', assignedPartitionIds: [], pendingJoin: null, pendingSync: null })
       return
     case 3:
       // Simulates a crash: the client ignores pending responses, and a dynamic member loses its member id.
-      Object.assign(client, { memberId: '', owned: [], join: null, sync: null })
+      Object.assign(client, { memberId: '', assignedPartitionIds: [], pendingJoin: null, pendingSync: null })
       return
     default:
       if (memberId !== '' && fixture.heartbeat(memberId, generation, client.instanceId) !== 'NONE')
-        client.owned = []
+        client.assignedPartitionIds = []
   }
 }
 
-function collect(fixture: GroupFixture, client: Client): void {
-  const joinResponse = client.join?.value
+function handleResponses(fixture: GroupFixture, client: Client): void {
+  const joinResponse = client.pendingJoin?.value
   if (joinResponse !== undefined && joinResponse !== null) {
-    client.join = null
+    client.pendingJoin = null
     client.memberId = joinResponse.memberId
     if (joinResponse.errorCode === 0) {
       client.generation = joinResponse.generationId ?? -1
-      const assignments = joinResponse.skipAssignment === true ? [] : assign(joinResponse)
+      const assignments = joinResponse.skipAssignment === true ? [] : assignRoundRobin(joinResponse)
       const { memberId, generation, instanceId } = client
-      client.sync = fixture.sync({
+      client.pendingSync = fixture.sync({
         memberId,
         generationId: generation,
         groupInstanceId: instanceId,
@@ -90,15 +89,15 @@ function collect(fixture: GroupFixture, client: Client): void {
       })
     } else if (joinResponse.memberId === '' || joinResponse.errorCode !== 79) client.memberId = ''
   }
-  const syncResponse = client.sync?.value
+  const syncResponse = client.pendingSync?.value
   if (syncResponse !== undefined && syncResponse !== null) {
-    client.sync = null
-    client.owned = syncResponse.errorCode === 0 ? [...syncResponse.assignment] : []
+    client.pendingSync = null
+    client.assignedPartitionIds = syncResponse.errorCode === 0 ? [...syncResponse.assignment] : []
   }
-  if (client.sync?.error !== null && client.sync !== null) client.sync = null
+  if (client.pendingSync?.error !== null && client.pendingSync !== null) client.pendingSync = null
 }
 
-function assign(joinResponse: JoinGroupResponseInput) {
+function assignRoundRobin(joinResponse: JoinGroupResponseInput) {
   const members = joinResponse.members ?? []
   return members.map(({ memberId }, index) => ({
     memberId,
@@ -110,9 +109,9 @@ function assign(joinResponse: JoinGroupResponseInput) {
   }))
 }
 
-function check(fixture: GroupFixture, clients: readonly Client[], highestGeneration: number): number {
+function checkInvariants(fixture: GroupFixture, clients: readonly Client[]): void {
   const group = fixture.coordinator.describeGroup('shop')
-  if (group === null) return highestGeneration
+  if (group === null) return
   const memberIds = group.members.map(({ memberId }) => memberId)
   expect(new Set(memberIds).size).toBe(memberIds.length)
   const instanceIds = group.members.flatMap(({ groupInstanceId }) =>
@@ -124,24 +123,24 @@ function check(fixture: GroupFixture, clients: readonly Client[], highestGenerat
     const assignedPartitions = group.members.flatMap(({ memberAssignment }) => [...memberAssignment])
     expect(new Set(assignedPartitions).size).toBe(assignedPartitions.length)
   }
-  const generations = clients.filter(({ owned }) => owned.length > 0).map(({ generation }) => generation)
+  const generations = clients
+    .filter(({ assignedPartitionIds }) => assignedPartitionIds.length > 0)
+    .map(({ generation }) => generation)
   for (const generation of generations) {
     const ownedPartitions = clients
       .filter((client) => client.generation === generation)
-      .flatMap((client) => client.owned)
+      .flatMap((client) => client.assignedPartitionIds)
     expect(new Set(ownedPartitions).size).toBe(ownedPartitions.length)
   }
   const storedGenerations = fixture
     .storedRecords()
     .flatMap((record) => (record.type === 'group' && record.value !== null ? [record.value.generation] : []))
   expect(storedGenerations).toEqual(storedGenerations.toSorted((left, right) => left - right))
-  const generation = Math.max(highestGeneration, ...clients.map((client) => client.generation))
-  expect(generation).toBeGreaterThanOrEqual(highestGeneration)
-  return generation
 }
 
 describe('a group with random clients', () => {
-  it.each(testSeeds(25))('never decreases the generation or assigns a partition twice (seed %i)', (seed) =>
-    run(seed),
+  it.each(testSeeds(25))(
+    'never decreases the generation, and never assigns a partition to two members (seed %i)',
+    (seed) => runSimulation(seed),
   )
 })

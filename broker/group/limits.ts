@@ -14,8 +14,8 @@ export const MAX_GROUP_MEMBERS = 10_000
 export const MAX_PENDING_MEMBERS = 10_000
 
 /**
- * Maximum length of ids and names from clients, in characters. Records and old response versions store
- * strings of up to 32,767 bytes.
+ * Maximum length of ids and names from clients, in characters. The limit ensures that they fit into stored records and
+ * old response versions, where a string has at most 32,767 bytes.
  */
 export const MAX_NAME_LENGTH = 8_000
 
@@ -34,12 +34,12 @@ export const MAX_GROUP_ASSIGNMENT_BYTES = 16 * MIB
 /** Maximum number of committed offsets per group. */
 export const MAX_GROUP_OFFSETS = 1_000_000
 
-/** Target size of a record batch, in bytes. A larger record is written in a separate batch. */
+/** Target size of a record batch, in bytes. A record that exceeds this size is written in its own batch. */
 export const TARGET_BATCH_BYTES = 256 * KIB
 
 /**
- * Timeout for the first JoinGroup request of a member. During this request, the member cannot send
- * heartbeats.
+ * Session timeout of a new member while it waits for its first JoinGroup response. During this time, the member cannot
+ * send heartbeats.
  */
 export const NEW_MEMBER_JOIN_TIMEOUT_MS = 5 * MINUTE_MS
 
@@ -59,21 +59,22 @@ export const MAX_REGEX_LENGTH = 8_000
 export const MAX_REGEX_INSTRUCTIONS = 10_000
 
 /**
- * Maximum time to match one regular expression against all topic names. An expression that takes longer matches no
- * topics. Common expressions need about 0.1 s for 100,000 topics.
+ * Maximum time to match one regular expression against all topic names. An expression that takes longer is treated as
+ * matching no topics. Common expressions need about 0.1 s for 100,000 topics.
  */
-export const MAX_REGEX_MS = 3 * SECOND_MS
+export const MAX_REGEX_MATCH_MS = 3 * SECOND_MS
 
 /**
- * Maximum time to match all regular expressions of a group. Expressions that were not resolved by then match no topics.
+ * Maximum time to match all regular expressions of a group. Expressions that are not resolved within this time are
+ * treated as matching no topics.
  */
-export const MAX_LOOKUP_MS = 12 * SECOND_MS
+export const MAX_REGEX_LOOKUP_MS = 12 * SECOND_MS
 
 /**
  * Minimum time between two lookups of a group's regular expressions. Source: Kafka's
  * REGEX_BATCH_REFRESH_MIN_INTERVAL_MS.
  */
-export const REGEX_MIN_REFRESH_MS = 10 * SECOND_MS
+export const REGEX_MIN_REFRESH_INTERVAL_MS = 10 * SECOND_MS
 
 /** Backoff before the coordinator tries again to remove a member after a failed append. */
-export const FENCE_RETRY_MS = 500
+export const FENCE_RETRY_BACKOFF_MS = 500

@@ -1,6 +1,6 @@
 /**
- * The committed offsets of one shard by group, topic and partition, with an index of the groups by topic. Only replay
- * changes them.
+ * The committed offsets of one shard by group, topic and partition, with an index of the groups by topic. Only the code
+ * that replays records of `__consumer_offsets` may call `put`, `remove` and `removeGroup`.
  */
 import type { StoredOffset } from './records.ts'
 
@@ -14,7 +14,10 @@ export interface OffsetKey {
 /** Committed offsets of one group in one topic, by partition. */
 export type TopicOffsets = ReadonlyMap<number, StoredOffset>
 
-/** The offsets of one group. As in Kafka, the entry stays when its last offset is deleted, until `removeGroup`. */
+/**
+ * The offsets of one group. As in Kafka, the entry is kept after its last offset is deleted. Only `removeGroup` deletes
+ * the entry.
+ */
 interface GroupOffsets {
   readonly byTopic: Map<string, Map<number, StoredOffset>>
   count: number
@@ -25,45 +28,44 @@ const NO_GROUPS: ReadonlySet<string> = new Set()
 
 /** The committed offsets of one shard. */
 export class OffsetTable {
-  readonly #byGroup = new Map<string, GroupOffsets>()
+  readonly #offsetsByGroup = new Map<string, GroupOffsets>()
   readonly #groupsByTopic = new Map<string, Set<string>>()
 
-  /** True if the group has ever had committed offsets, even if none are left. */
+  /** True if the group has an entry in this table, even if all its offsets were deleted. */
   has(group: string): boolean {
-    return this.#byGroup.has(group)
+    return this.#offsetsByGroup.has(group)
   }
 
   groups(): IterableIterator<string> {
-    return this.#byGroup.keys()
+    return this.#offsetsByGroup.keys()
   }
 
   topics(): IterableIterator<string> {
     return this.#groupsByTopic.keys()
   }
 
-  groupsOf(topic: string): ReadonlySet<string> {
+  groupsWithOffsetsFor(topic: string): ReadonlySet<string> {
     return this.#groupsByTopic.get(topic) ?? NO_GROUPS
   }
 
   /** All committed offsets of a group, by topic. */
-  of(group: string): ReadonlyMap<string, TopicOffsets> {
-    return this.#byGroup.get(group)?.byTopic ?? NO_TOPICS
+  offsetsOf(group: string): ReadonlyMap<string, TopicOffsets> {
+    return this.#offsetsByGroup.get(group)?.byTopic ?? NO_TOPICS
   }
 
-  countOf(group: string): number {
-    return this.#byGroup.get(group)?.count ?? 0
+  offsetCountOf(group: string): number {
+    return this.#offsetsByGroup.get(group)?.count ?? 0
   }
 
   get(key: OffsetKey): StoredOffset | undefined {
-    return this.#byGroup.get(key.group)?.byTopic.get(key.topic)?.get(key.partition)
+    return this.#offsetsByGroup.get(key.group)?.byTopic.get(key.topic)?.get(key.partition)
   }
 
-  /** Called only by replay. */
   put(key: OffsetKey, value: StoredOffset): void {
-    let group = this.#byGroup.get(key.group)
+    let group = this.#offsetsByGroup.get(key.group)
     if (group === undefined) {
       group = { byTopic: new Map(), count: 0 }
-      this.#byGroup.set(key.group, group)
+      this.#offsetsByGroup.set(key.group, group)
     }
     let topic = group.byTopic.get(key.topic)
     if (topic === undefined) {
@@ -76,9 +78,8 @@ export class OffsetTable {
     topic.set(key.partition, value)
   }
 
-  /** Called only by replay. */
   remove(key: OffsetKey): void {
-    const group = this.#byGroup.get(key.group)
+    const group = this.#offsetsByGroup.get(key.group)
     const topic = group?.byTopic.get(key.topic)
     if (group === undefined || topic === undefined || !topic.delete(key.partition)) return
     group.count -= 1
@@ -89,8 +90,11 @@ export class OffsetTable {
     if (groups?.size === 0) this.#groupsByTopic.delete(key.topic)
   }
 
-  /** Called by replay when a group was deleted. A group with committed offsets remains. */
+  /**
+   * Deletes the entry of a group, unless the group still has committed offsets. Call this when the group's tombstone is
+   * replayed.
+   */
   removeGroup(group: string): void {
-    if (this.countOf(group) === 0) this.#byGroup.delete(group)
+    if (this.offsetCountOf(group) === 0) this.#offsetsByGroup.delete(group)
   }
 }

@@ -11,7 +11,7 @@ import type { TopicOffsets } from './offset-table.ts'
 import { type ClassicRecord, NO_EXPIRY, type StoredOffset } from './records.ts'
 import { isUnstable, type ShardState } from './replay.ts'
 
-/** One offset to commit. The caller has checked that the partition exists. */
+/** One offset to commit. The caller must check that the partition exists. */
 export interface OffsetToCommit {
   readonly topic: string
   readonly partition: number
@@ -41,16 +41,19 @@ export interface FetchedTopic {
   readonly partitions: readonly FetchedPartition[]
 }
 
-/** Records to append, and one result for each item of the request. */
+/** Records to append, and one error name for each partition in the request (`NONE` on success). */
 export interface OffsetDecision {
   readonly records: readonly ClassicRecord[]
   readonly outcomes: readonly ErrorName[]
 }
 
-/** With this value in OffsetCommit v2 to v4, the default retention time of the broker applies. */
+/** The value of `retentionTimeMs` in OffsetCommit v2 to v4 that selects the broker's default retention time. */
 const DEFAULT_RETENTION = -1
 
-/** Commits offsets. Returns one result for each offset. The caller has checked the group. */
+/**
+ * Returns the records that commit offsets, and one result for each offset. The caller must first check that the client
+ * is allowed to commit offsets for the group.
+ */
 export function decideCommit(
   state: ShardState,
   command: {
@@ -63,16 +66,17 @@ export function decideCommit(
 ): OffsetDecision {
   const { group, nowMs, retentionTimeMs } = command
   const expireTimestamp =
-    retentionTimeMs === DEFAULT_RETENTION ? NO_EXPIRY : clampedTime(nowMs + retentionTimeMs)
+    retentionTimeMs === DEFAULT_RETENTION ? NO_EXPIRY : clampTimestamp(nowMs + retentionTimeMs)
   const records: ClassicRecord[] = []
-  let count = state.offsets.countOf(group)
+  let offsetCount = state.offsets.offsetCountOf(group)
   const outcomes = command.offsets.map(({ topic, partition, ...committed }): ErrorName => {
     if (committed.metadata.length > command.maxMetadataBytes) return 'OFFSET_METADATA_TOO_LARGE'
     if (state.offsets.get({ group, topic, partition }) === undefined) {
-      if (count >= MAX_GROUP_OFFSETS) return 'INVALID_COMMIT_OFFSET_SIZE'
-      count += 1
+      if (offsetCount >= MAX_GROUP_OFFSETS) return 'INVALID_COMMIT_OFFSET_SIZE'
+      offsetCount += 1
     }
-    // An expiry time needs record version 1, which has no leader epoch. Drop the epoch, so that memory matches the log.
+    // An offset with an expiry time must be stored in record version 1, which has no leader epoch field. Drop the epoch
+    // here too, so that the state in memory matches the log.
     const leaderEpoch = expireTimestamp === NO_EXPIRY ? committed.leaderEpoch : -1
     const value = { ...committed, leaderEpoch, commitTimestamp: nowMs, expireTimestamp, topicId: ZERO_UUID }
     records.push({ type: 'offset', group, topic, partition, value })
@@ -81,7 +85,10 @@ export function decideCommit(
   return { records, outcomes }
 }
 
-/** Deletes committed offsets, except in topics that the group subscribes to. A missing offset is not an error. */
+/**
+ * Returns the tombstones that delete committed offsets, except in topics that the group subscribes to. A missing offset
+ * is not an error.
+ */
 export function decideOffsetDelete(
   state: ShardState,
   command: {
@@ -102,18 +109,19 @@ export function decideOffsetDelete(
   return { records, outcomes }
 }
 
-/** Deletes all committed offsets of a group. */
+/** Returns the tombstones for all committed offsets of a group. */
 export function decideOffsetsRemoval(state: ShardState, group: string): ClassicRecord[] {
   const records: ClassicRecord[] = []
-  for (const [topic, offsets] of state.offsets.of(group)) records.push(...tombstones(group, topic, offsets))
+  for (const [topic, offsets] of state.offsets.offsetsOf(group))
+    records.push(...tombstones(group, topic, offsets))
   return records
 }
 
-/** Deletes the committed offsets of all groups in a deleted topic. */
+/** Returns the tombstones for all offsets that any group has committed for a deleted topic. */
 export function decideTopicRemoval(state: ShardState, topic: string): ClassicRecord[] {
   const records: ClassicRecord[] = []
-  for (const group of state.offsets.groupsOf(topic)) {
-    const offsets = state.offsets.of(group).get(topic)
+  for (const group of state.offsets.groupsWithOffsetsFor(topic)) {
+    const offsets = state.offsets.offsetsOf(group).get(topic)
     if (offsets !== undefined) records.push(...tombstones(group, topic, offsets))
   }
   return records
@@ -130,7 +138,10 @@ export interface ExpiryRule {
   readonly isSubscribed: (topic: string) => boolean
 }
 
-/** Deletes the expired offsets of a group. If the rule is null, offsets do not expire. Source: KIP-211. */
+/**
+ * Returns the tombstones for the expired offsets of a group. If the rule is null, offsets do not expire. Source:
+ * KIP-211.
+ */
 export function decideExpiry(
   state: ShardState,
   command: {
@@ -142,7 +153,7 @@ export function decideExpiry(
 ): ClassicRecord[] {
   const { group, rule, nowMs, retentionMs } = command
   const records: ClassicRecord[] = []
-  for (const [topic, offsets] of state.offsets.of(group)) {
+  for (const [topic, offsets] of state.offsets.offsetsOf(group)) {
     for (const [partition, storedOffset] of offsets) {
       if (isExpired(storedOffset, { topic, rule, nowMs, retentionMs })) {
         records.push({ type: 'offset', group, topic, partition, value: null })
@@ -163,13 +174,13 @@ function isExpired(
 ): boolean {
   if (context.rule === null || context.rule.isSubscribed(context.topic)) return false
   if (storedOffset.expireTimestamp !== NO_EXPIRY) return context.nowMs >= storedOffset.expireTimestamp
-  const sinceMs = context.rule.emptySinceMs ?? storedOffset.commitTimestamp
-  return context.nowMs - sinceMs >= context.retentionMs
+  const retentionStartMs = context.rule.emptySinceMs ?? storedOffset.commitTimestamp
+  return context.nowMs - retentionStartMs >= context.retentionMs
 }
 
 /**
- * Returns the committed offsets of a group, for the requested topics or for all topics. If the group does not
- * exist, the result is empty.
+ * Returns the committed offsets of a group, for the requested topics, or for all topics if `request.topics` is null. A
+ * group that does not exist is treated as having no committed offsets.
  */
 export function readOffsets(
   state: ShardState,
@@ -192,7 +203,7 @@ export function readOffsets(
       ),
     }))
   }
-  return [...state.offsets.of(group)].map(([name, offsets]) => ({
+  return [...state.offsets.offsetsOf(group)].map(([name, offsets]) => ({
     name,
     partitions: [...offsets].map(([partition, storedOffset]) =>
       toFetchedPartition(name, partition, storedOffset),
@@ -219,6 +230,6 @@ function tombstones(group: string, topic: string, offsets: TopicOffsets): Classi
 }
 
 /** Clamps a client-supplied time, which can be any int64. The result is a safe integer and not equal to `NO_EXPIRY`. */
-function clampedTime(timeMs: number): number {
+function clampTimestamp(timeMs: number): number {
   return Math.min(Math.max(0, timeMs), Number.MAX_SAFE_INTEGER)
 }

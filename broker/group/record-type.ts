@@ -1,6 +1,6 @@
 /**
- * Records of consumer and share groups. Each group type has a table of its record types. The shard uses it to
- * encode, decode and replay records. The key starts with an int16 that identifies the type.
+ * Records of consumer and share groups. Each group type has a table of its record types. The shard uses this table to
+ * encode, decode and replay records. A record's key starts with an int16 that identifies the record type.
  */
 import type { RecordCodec } from '../wire/codec.ts'
 import { Reader } from '../wire/reader.ts'
@@ -18,13 +18,13 @@ export type AnyGroupRecord = GroupRecord<string, { readonly groupId: string }, u
 
 /** The format of one record type. */
 export interface RecordType<Key, Value> {
-  /** The version of the key. It identifies the type. */
+  /** The int16 at the start of the key. Kafka calls it the key version, but it identifies the record type. */
   readonly keyVersion: number
   readonly key: RecordCodec<Key, Key>
   readonly value: RecordCodec<Value, Value>
   /**
-   * Copies the buffers of a decoded value. Without the copy, they would keep large buffers of the log in
-   * memory.
+   * Copies the buffers of a decoded value. Decoded buffers are slices of the large buffer that was read from the log,
+   * and would otherwise prevent it from being garbage collected.
    */
   readonly detach?: (value: Value) => Value
 }
@@ -39,7 +39,7 @@ export type RecordTypes<Record extends AnyGroupRecord> = {
 
 /** The only version of record values. */
 const VALUE_VERSION = 0
-const CHUNK_BYTES = 256
+const WRITER_CHUNK_BYTES = 256
 
 /** Encodes a record. */
 export function encodeGroupRecord<Key, Value>(
@@ -52,7 +52,10 @@ export function encodeGroupRecord<Key, Value>(
   }
 }
 
-/** Decodes a record. `key` starts with the version. @throws KafkaError INVALID_REQUEST, UNSUPPORTED_VERSION. */
+/**
+ * Decodes a record. `bytes.key` must start with the int16 key version. @throws KafkaError INVALID_REQUEST,
+ * UNSUPPORTED_VERSION.
+ */
 export function decodeGroupRecord<Key, Value>(
   { keyVersion, key, value, detach }: RecordType<Key, Value>,
   bytes: { readonly key: Buffer; readonly value: Buffer | null },
@@ -67,7 +70,7 @@ export function decodeGroupRecord<Key, Value>(
 }
 
 function encodeVersioned<Value>(codec: RecordCodec<Value, Value>, value: Value, version: number): Buffer {
-  const writer = new Writer(CHUNK_BYTES)
+  const writer = new Writer(WRITER_CHUNK_BYTES)
   writer.int16(version)
   codec.encode(writer, value, version)
   return writer.toBuffer()

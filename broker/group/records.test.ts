@@ -40,7 +40,7 @@ function offset(
   }
 }
 
-const GROUP: ClassicRecord = {
+const GROUP_RECORD: ClassicRecord = {
   type: 'group',
   group: 'shop',
   value: {
@@ -67,11 +67,11 @@ const GROUP: ClassicRecord = {
 describe('records', () => {
   it('are the same after encoding and decoding, including tombstones and expiry times', () => {
     const records = [
-      GROUP,
+      GROUP_RECORD,
       offset(0, {}),
       offset(1, { expireTimestamp: 99 }),
       offset(0, null),
-      { ...GROUP, value: null },
+      { ...GROUP_RECORD, value: null },
     ]
     expect(roundTrip(records)).toEqual(records)
   })
@@ -94,9 +94,9 @@ describe('records', () => {
 })
 
 describe('replay', () => {
-  it('builds the same state from live records and from records that are reloaded from the log', () => {
+  it('builds the same state from the original records and from records that were encoded and decoded', () => {
     const records = [
-      GROUP,
+      GROUP_RECORD,
       offset(0, { offset: 1 }),
       offset(0, { offset: 2 }),
       offset(1, {}),
@@ -108,25 +108,25 @@ describe('replay', () => {
     for (const record of roundTrip(records))
       if (record !== null && isClassicRecord(record)) replay(loadedState, record)
     expect(loadedState).toEqual(incrementalState)
-    expect(incrementalState.offsets.countOf('shop')).toBe(1)
+    expect(incrementalState.offsets.offsetCountOf('shop')).toBe(1)
     expect([...incrementalState.offsets.topics()]).toEqual(['orders'])
   })
 
   it('ignores tombstones of unknown keys', () => {
     const state = new ShardState()
     replay(state, offset(0, null))
-    replay(state, { ...GROUP, value: null })
+    replay(state, { ...GROUP_RECORD, value: null })
     expect(state).toEqual(new ShardState())
   })
 
-  it('removes a group completely after its tombstones', () => {
-    for (const decide of [
-      (state: ShardState) => [...decideOffsetsRemoval(state, 'shop'), { ...GROUP, value: null }],
-      (state: ShardState) => [...decideTopicRemoval(state, 'orders'), { ...GROUP, value: null }],
+  it('leaves no state of a group after the tombstones of the group and its offsets are replayed', () => {
+    for (const createTombstones of [
+      (state: ShardState) => [...decideOffsetsRemoval(state, 'shop'), { ...GROUP_RECORD, value: null }],
+      (state: ShardState) => [...decideTopicRemoval(state, 'orders'), { ...GROUP_RECORD, value: null }],
     ]) {
       const state = new ShardState()
-      for (const record of [GROUP, offset(0, {}), offset(1, {})]) replay(state, record)
-      for (const record of decide(state)) replay(state, record)
+      for (const record of [GROUP_RECORD, offset(0, {}), offset(1, {})]) replay(state, record)
+      for (const record of createTombstones(state)) replay(state, record)
       expect(state).toEqual(new ShardState())
     }
   })
@@ -135,13 +135,13 @@ describe('replay', () => {
 describe('decideCommit', () => {
   it('changes no state and returns results in the order of the request', () => {
     const state = new ShardState()
-    const position = { topic: 'orders', offset: 1, leaderEpoch: 4, metadata: '' }
+    const offsetFields = { topic: 'orders', offset: 1, leaderEpoch: 4, metadata: '' }
     const { records, outcomes } = decideCommit(state, {
       group: 'shop',
       offsets: [
-        { ...position, partition: 0 },
-        { ...position, partition: 1, metadata: 'long' },
-        { ...position, partition: 2 },
+        { ...offsetFields, partition: 0 },
+        { ...offsetFields, partition: 1, metadata: 'long' },
+        { ...offsetFields, partition: 2 },
       ],
       retentionTimeMs: -1,
       nowMs: 10,

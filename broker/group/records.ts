@@ -31,7 +31,7 @@ export type StoredGroup = GroupMetadataValue
 /** The stored form of a committed offset. */
 export type StoredOffset = OffsetCommitValue
 
-/** Records of consumer and share groups. A new group type must be added here and to the table below. */
+/** Records of consumer and share groups. A new group type must be added here and to `RECORD_TYPES`. */
 export type ConsumerOrShareRecord = ConsumerRecord | ShareRecord
 
 const RECORD_TYPES: RecordTypes<ConsumerOrShareRecord> = { ...consumerRecordTypes, ...shareRecordTypes }
@@ -50,13 +50,16 @@ export type ClassicRecord =
       readonly value: StoredOffset | null
     }
 
-/** An offset with this expiry time uses the broker's `offsets.retention.minutes`. */
+/**
+ * The `expireTimestamp` of an offset that has no expiry time of its own. Such an offset expires according to the
+ * broker's `offsets.retention.minutes`.
+ */
 export const NO_EXPIRY = -1
 
-/** The only version of an offset record with an expiry time. It has no leader epoch. */
+/** The only offset record version that has an expiry time field. This version has no leader epoch field. */
 const EXPIRY_VERSION = 1
 
-const VALUE_CHUNK_BYTES = 128
+const WRITER_CHUNK_BYTES = 128
 
 /** The producer of a transaction that commits offsets. */
 export interface TransactionalProducer {
@@ -65,29 +68,29 @@ export interface TransactionalProducer {
 }
 
 /**
- * Encodes records into at least one batch. If there is a producer, the batches are part of its transaction.
+ * Encodes records into one or more batches. If `producer` is set, the batches are part of its transaction.
  */
 export function encodeRecords(
   records: readonly CoordinatorRecord[],
   timestampMs: number,
   producer?: TransactionalProducer,
 ): Buffer {
-  const owner = producer === undefined ? {} : { ...producer, isTransactional: true }
+  const producerFields = producer === undefined ? {} : { ...producer, isTransactional: true }
   const batches: Buffer[] = []
   let batch: RecordInput[] = []
-  let sizeBytes = 0
+  let batchSizeBytes = 0
   for (const record of records) {
     const { key, value } = encodeRecord(record)
     const recordBytes = key.length + (value?.length ?? 0)
-    if (batch.length > 0 && sizeBytes + recordBytes > TARGET_BATCH_BYTES) {
-      batches.push(encodeBatch({ records: batch, ...owner }))
+    if (batch.length > 0 && batchSizeBytes + recordBytes > TARGET_BATCH_BYTES) {
+      batches.push(encodeBatch({ records: batch, ...producerFields }))
       batch = []
-      sizeBytes = 0
+      batchSizeBytes = 0
     }
     batch.push({ timestampMs, key, value })
-    sizeBytes += recordBytes
+    batchSizeBytes += recordBytes
   }
-  batches.push(encodeBatch({ records: batch, ...owner }))
+  batches.push(encodeBatch({ records: batch, ...producerFields }))
   return Buffer.concat(batches)
 }
 
@@ -110,23 +113,26 @@ export function isClassicRecord(record: CoordinatorRecord): record is ClassicRec
 
 function encodeRecord(record: CoordinatorRecord): { readonly key: Buffer; readonly value: Buffer | null } {
   if (isClassicRecord(record)) return { key: encodeCoordinatorKey(record), value: encodeValue(record) }
-  return encodeGroupRecord(recordTypeOf(record.type), record)
+  return encodeGroupRecord(recordCodecsOf(record.type), record)
 }
 
 function decodeConsumerOrShareRecord(key: Buffer, value: Buffer | null): ConsumerOrShareRecord | null {
   const type = TYPE_OF_KEY_VERSION.get(new Reader(key).int16())
   if (type === undefined) return null
   // The cast is safe, because the codecs of this type have decoded the key and the value.
-  return { type, ...decodeGroupRecord(recordTypeOf(type), { key, value }) } as ConsumerOrShareRecord
+  return { type, ...decodeGroupRecord(recordCodecsOf(type), { key, value }) } as ConsumerOrShareRecord
 }
 
-/** The cast is safe, because the declaration of the table checks each type. */
-function recordTypeOf(type: ConsumerOrShareRecord['type']): RecordType<AnyGroupRecord['key'], unknown> {
+/**
+ * Returns the codecs of a record type. The cast is safe, because the compiler checks each entry where `RECORD_TYPES` is
+ * declared.
+ */
+function recordCodecsOf(type: ConsumerOrShareRecord['type']): RecordType<AnyGroupRecord['key'], unknown> {
   return RECORD_TYPES[type] as RecordType<AnyGroupRecord['key'], unknown>
 }
 
 const TYPE_OF_KEY_VERSION: ReadonlyMap<number, ConsumerOrShareRecord['type']> = new Map(
-  // The cast is safe, because the table has only these keys.
+  // The cast is safe, because every key of `RECORD_TYPES` is a record type.
   (Object.keys(RECORD_TYPES) as ConsumerOrShareRecord['type'][]).map((type) => [
     RECORD_TYPES[type].keyVersion,
     type,
@@ -142,13 +148,16 @@ function encodeValue(record: ClassicRecord): Buffer | null {
 }
 
 function encodeWithExpiry(value: StoredOffset): Buffer {
-  const writer = new Writer(VALUE_CHUNK_BYTES)
+  const writer = new Writer(WRITER_CHUNK_BYTES)
   writer.int16(EXPIRY_VERSION)
   offsetCommitValue.encode(writer, value, EXPIRY_VERSION)
   return writer.toBuffer()
 }
 
-/** Copies the buffers of members. Without the copy, they would keep large buffers of the log in memory. */
+/**
+ * Copies the subscription and assignment of each member. They are slices of the large buffer that was read from the
+ * log, and would otherwise prevent it from being garbage collected.
+ */
 function copyBuffers(group: StoredGroup): StoredGroup {
   return {
     ...group,

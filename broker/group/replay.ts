@@ -1,6 +1,7 @@
 /**
- * The committed offsets and classic groups of one shard. They change only by replay, both when the shard
- * loads and when it serves a request. `GroupsOfType.replay` replays the records of consumer and share groups.
+ * The committed offsets and classic groups of one shard. They change only when a record is replayed, which happens both
+ * when the shard loads its log and after it appends a record for a request. `GroupsOfType.replay` replays the records
+ * of consumer and share groups.
  */
 
 import { assert, assertNever } from '../base/assert.ts'
@@ -16,14 +17,14 @@ export class ShardState {
   readonly transactionRecords = new Map<Int64, ClassicRecord[]>()
 }
 
-/** Adds a record of an open transaction. It takes effect when the transaction commits. */
+/** Stores a record that belongs to an open transaction. The record takes effect when the transaction commits. */
 export function replayInTransaction(state: ShardState, producerId: Int64, record: ClassicRecord): void {
   const records = state.transactionRecords.get(producerId)
   if (records === undefined) state.transactionRecords.set(producerId, [record])
   else records.push(record)
 }
 
-/** Applies the records of a transaction, or drops them. */
+/** Applies the records of a committed transaction, or discards the records of an aborted transaction. */
 export function endTransaction(state: ShardState, producerId: Int64, isCommit: boolean): void {
   const records = state.transactionRecords.get(producerId)
   if (records === undefined) return

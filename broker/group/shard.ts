@@ -54,14 +54,17 @@ export class GroupShard implements CoordinatorShard {
   readonly state = new ShardState()
   readonly classic: ClassicGroups
   readonly consumer: ConsumerGroups
-  /** Consumer protocol requests. */
+  /** Handles consumer protocol requests. */
   readonly consumerRequests: ConsumerRequests
-  /** Classic protocol requests to consumer groups. */
+  /** Handles classic protocol requests to consumer groups. */
   readonly classicMembers: ClassicMembers
   readonly share: ShareGroups
-  /** Requests to share groups. */
+  /** Handles requests to share groups. */
   readonly shareRequests: ShareRequests
-  /** The classic groups are last, because groups that have only committed offsets belong to them. */
+  /**
+   * The group collections in lookup order. The classic groups must be last, because they match every group id that has
+   * committed offsets.
+   */
   readonly groupsByType: readonly GroupsOfType[]
   readonly #options: GroupShardOptions
 
@@ -100,7 +103,7 @@ export class GroupShard implements CoordinatorShard {
   }
 
   onLoaded(recordCount: number): void {
-    for (const kind of this.groupsByType) kind.onLoaded()
+    for (const groups of this.groupsByType) groups.onLoaded()
     if (recordCount === 0) return
     this.#options.logger.info('loaded groups', {
       partition: this.log.partition.partition,
@@ -110,10 +113,10 @@ export class GroupShard implements CoordinatorShard {
   }
 
   onClosed(): void {
-    for (const kind of this.groupsByType) kind.close()
+    for (const groups of this.groupsByType) groups.close()
   }
 
-  /** Groups in memory, with or without members. */
+  /** The number of groups in memory, including empty groups. */
   get groupCount(): number {
     return this.groupsByType.reduce((sum, { count }) => sum + count, 0)
   }
@@ -121,7 +124,7 @@ export class GroupShard implements CoordinatorShard {
   /** The ids of all groups, including groups that have only committed offsets. */
   *groupIds(): Generator<string> {
     const listedIds = new Set<string>()
-    for (const groupId of this.#allGroupIds()) {
+    for (const groupId of this.#groupIdsWithDuplicates()) {
       if (listedIds.has(groupId)) continue
       listedIds.add(groupId)
       yield groupId
@@ -133,7 +136,7 @@ export class GroupShard implements CoordinatorShard {
    * the group does not exist.
    */
   groupsContaining(groupId: string): GroupsOfType | undefined {
-    return this.groupsByType.find((kind) => kind.has(groupId))
+    return this.groupsByType.find((groups) => groups.has(groupId))
   }
 
   /**
@@ -162,12 +165,12 @@ export class GroupShard implements CoordinatorShard {
     if (!this.log.isCommitted) await this.log.waitForCommit()
   }
 
-  /** Applies or drops the records of a transaction whose marker is in the log. */
+  /** Applies or discards the records of a transaction. Call this after the transaction marker is written to the log. */
   endTransaction(producerId: Int64, isCommit: boolean): void {
     endTransaction(this.state, producerId, isCommit)
   }
 
-  /** Calls `readState` and returns its value after all appended records are committed. */
+  /** Calls `readState` immediately, but resolves with its value only after all appended records are committed. */
   async read<Value>(readState: () => Value): Promise<Value> {
     this.log.requireActive()
     const value = readState()
@@ -185,39 +188,39 @@ export class GroupShard implements CoordinatorShard {
 
   /** Deletes an empty group and its committed offsets. @throws KafkaError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP. */
   async delete(groupId: string): Promise<void> {
-    const kind = this.groupsContaining(groupId)
-    if (kind === undefined) throw new KafkaError('GROUP_ID_NOT_FOUND')
-    if (!kind.isEmpty(groupId)) throw new KafkaError('NON_EMPTY_GROUP')
-    if (kind === this.share) {
-      await this.share.removeStates(groupId)
+    const groups = this.groupsContaining(groupId)
+    if (groups === undefined) throw new KafkaError('GROUP_ID_NOT_FOUND')
+    if (!groups.isEmpty(groupId)) throw new KafkaError('NON_EMPTY_GROUP')
+    if (groups === this.share) {
+      await this.share.removeShareStates(groupId)
       // A member may have joined in the meantime, or another request may have deleted the group.
       if (!this.share.has(groupId)) throw new KafkaError('GROUP_ID_NOT_FOUND')
       if (!this.share.isEmpty(groupId)) throw new KafkaError('NON_EMPTY_GROUP')
     }
-    await this.#remove(kind, groupId)
+    await this.#removeGroup(groups, groupId)
   }
 
   /** Deletes expired offsets. Also deletes empty groups without committed offsets. */
-  async expire(): Promise<void> {
+  async expireOffsetsAndGroups(): Promise<void> {
     const { settings } = this.#options
     const groupIds = [...this.groupIds()]
     for (const groupId of groupIds) {
-      const kind = this.groupsContaining(groupId)
-      if (!this.log.isActive || kind === undefined) continue
+      const groups = this.groupsContaining(groupId)
+      if (!this.log.isActive || groups === undefined) continue
       const records = decideExpiry(this.state, {
         group: groupId,
-        rule: kind.expiryRule(groupId),
+        rule: groups.expiryRule(groupId),
         nowMs: this.#options.clock.nowMs(),
         retentionMs: settings().offsetsRetentionMs,
       })
-      const allExpired = records.length === this.state.offsets.countOf(groupId)
-      if (allExpired && kind.isUnused(groupId)) await this.#remove(kind, groupId)
+      const haveAllOffsetsExpired = records.length === this.state.offsets.offsetCountOf(groupId)
+      if (haveAllOffsetsExpired && groups.isUnused(groupId)) await this.#removeGroup(groups, groupId)
       else if (records.length > 0) await this.write(records)
     }
   }
 
-  *#allGroupIds(): Generator<string> {
-    for (const kind of this.groupsByType) yield* kind.groupIds()
+  *#groupIdsWithDuplicates(): Generator<string> {
+    for (const groups of this.groupsByType) yield* groups.groupIds()
     yield* this.state.offsets.groups()
   }
 
@@ -226,17 +229,17 @@ export class GroupShard implements CoordinatorShard {
       replay(this.state, record)
       return
     }
-    const isReplayed = this.groupsByType.some((kind) => kind.replay(record))
+    const isReplayed = this.groupsByType.some((groups) => groups.replay(record))
     assert(isReplayed, 'every record type belongs to a group type')
     const { groupId } = record.key
     if (record.value === null && this.groupsContaining(groupId) === this.classic)
       this.state.offsets.removeGroup(groupId)
   }
 
-  async #remove(kind: GroupsOfType, groupId: string): Promise<void> {
-    const offsets = decideOffsetsRemoval(this.state, groupId)
-    const whenCommitted = this.write([...offsets, ...kind.decideRemoval(groupId)])
-    kind.onRemoved(groupId)
-    await whenCommitted
+  async #removeGroup(groups: GroupsOfType, groupId: string): Promise<void> {
+    const offsetTombstones = decideOffsetsRemoval(this.state, groupId)
+    const pendingCommit = this.write([...offsetTombstones, ...groups.decideRemoval(groupId)])
+    groups.onRemoved(groupId)
+    await pendingCommit
   }
 }

@@ -25,7 +25,7 @@ describe('committed offsets', () => {
     ])
   })
 
-  it('are rejected for a single partition when the metadata exceeds offset.metadata.max.bytes', async () => {
+  it('are rejected only for the partition whose metadata exceeds `offset.metadata.max.bytes`', async () => {
     const fixture = new GroupFixture()
     const validCommit = fixture.commit({ metadata: 'x'.repeat(4_096) })
     const invalidCommit = fixture.commit({ partition: 1, metadata: 'x'.repeat(4_097) })
@@ -36,8 +36,8 @@ describe('committed offsets', () => {
 
   it('are only accepted from members of the current generation', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
-    const attempts = [
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
+    const commits = [
       fixture.commit({ memberId: a, generationId: generation }),
       fixture.commit({ memberId: a, generationId: generation - 1 }),
       fixture.commit({ memberId: 'unknown', generationId: generation }),
@@ -45,7 +45,7 @@ describe('committed offsets', () => {
       fixture.commit({ memberId: a, generationId: generation, groupInstanceId: 'till-1' }),
     ]
     await fixture.settle()
-    expect(attempts.map(({ value, error }) => error ?? value?.[0])).toEqual([
+    expect(commits.map(({ value, error }) => error ?? value?.[0])).toEqual([
       'NONE',
       'ILLEGAL_GENERATION',
       'UNKNOWN_MEMBER_ID',
@@ -53,27 +53,30 @@ describe('committed offsets', () => {
       'UNKNOWN_MEMBER_ID',
     ])
     fixture.join({ memberId: a })
-    const whilePreparing = fixture.commit({ memberId: b, generationId: generation, offset: 7 })
+    const commitWhilePreparing = fixture.commit({ memberId: b, generationId: generation, offset: 7 })
     await fixture.settle()
-    expect(whilePreparing.value).toEqual(['NONE'])
+    expect(commitWhilePreparing.value).toEqual(['NONE'])
     fixture.join({ memberId: b })
     await fixture.settle()
-    const whileCompleting = fixture.commit({ memberId: b, generationId: generation + 1 })
+    const commitWhileCompleting = fixture.commit({ memberId: b, generationId: generation + 1 })
     await fixture.settle()
-    expect(whileCompleting.error).toBe('REBALANCE_IN_PROGRESS')
+    expect(commitWhileCompleting.error).toBe('REBALANCE_IN_PROGRESS')
   })
 
   it('are rejected with a version-specific error if the commit has a generation but the group does not exist', async () => {
     const fixture = new GroupFixture()
-    const oldCommit = fixture.commit({ generationId: 3, memberId: 'a' })
+    const oldClientCommit = fixture.commit({ generationId: 3, memberId: 'a' })
     const newClientCommit = fixture.commit({ generationId: 3, memberId: 'a', supportsGroupErrorCodes: true })
     await fixture.settle()
-    expect([oldCommit.error, newClientCommit.error]).toEqual(['ILLEGAL_GENERATION', 'GROUP_ID_NOT_FOUND'])
+    expect([oldClientCommit.error, newClientCommit.error]).toEqual([
+      'ILLEGAL_GENERATION',
+      'GROUP_ID_NOT_FOUND',
+    ])
   })
 
   it('renew the session of the member', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     for (let count = 0; count < 4; count += 1) {
       await fixture.advance(6_000)
       fixture.commit({ memberId: a, generationId: generation })
@@ -85,7 +88,7 @@ describe('committed offsets', () => {
   it('expire when the group has been empty for the retention time', async () => {
     const offsetsRetentionMs = 3_600_000
     const fixture = new GroupFixture({ settings: { offsetsRetentionMs } })
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation, offset: 5 })
     await fixture.settle()
     fixture.leave([{ memberId: a }, { memberId: b }])
@@ -97,13 +100,13 @@ describe('committed offsets', () => {
     expect(fixture.storedRecords().at(-1)).toEqual({ type: 'group', group: 'shop', value: null })
   })
 
-  it('expire only in topics that the group does not subscribe to', async () => {
+  it('of a group with members expire only for topics that the group does not subscribe to', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation, offset: 5 })
     fixture.commit({ memberId: a, generationId: generation, offset: 6, topic: 'clicks' })
     for (let elapsedMs = 0; elapsedMs < 7 * DAY_MS + 600_000; elapsedMs += 1_800_000) {
-      // Heartbeats keep the members alive.
+      // Send heartbeats, so that the sessions of the members do not expire.
       for (let step = 0; step < 300; step += 1) {
         fixture.heartbeat(a, generation)
         fixture.heartbeat(b, generation)
@@ -115,15 +118,15 @@ describe('committed offsets', () => {
     expect(await fixture.committedOffset(0, 'clicks')).toBe(-1)
   })
 
-  it('expire after the retention time in the request, even after a restart', async () => {
+  it('expire after the retention time that the OffsetCommit request specifies, even after a restart', async () => {
     const fixture = new GroupFixture()
     fixture.commit({ retentionTimeMs: 3_600_000, offset: 9 })
     await fixture.settle()
-    const nextCoordinator = await fixture.restart()
-    await nextCoordinator.advance(3_000_000)
-    expect(await nextCoordinator.committedOffset()).toBe(9)
-    await nextCoordinator.advance(1_200_000)
-    expect(await nextCoordinator.committedOffset()).toBe(-1)
+    const restartedFixture = await fixture.restart()
+    await restartedFixture.advance(3_000_000)
+    expect(await restartedFixture.committedOffset()).toBe(9)
+    await restartedFixture.advance(1_200_000)
+    expect(await restartedFixture.committedOffset()).toBe(-1)
   })
 
   it.each([Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER])(
@@ -151,16 +154,16 @@ describe('committed offsets', () => {
     expect(await fixture.committedOffset(0, 'clicks')).toBe(-1)
   })
 
-  it('are kept if their topic is not yet in the metadata image', async () => {
+  it('are kept after a restart if their topic is not in the metadata image yet', async () => {
     const fixture = new GroupFixture()
     fixture.commit({ offset: 5 })
     await fixture.settle()
     await fixture.stop()
-    const next = new GroupFixture({ disk: fixture.disk, clock: fixture.clock })
-    next.removeTopic('orders')
-    await next.advance(60_000)
-    next.putTopic('orders', 3)
-    expect(await next.committedOffset()).toBe(5)
+    const newFixture = new GroupFixture({ disk: fixture.disk, clock: fixture.clock })
+    newFixture.removeTopic('orders')
+    await newFixture.advance(60_000)
+    newFixture.putTopic('orders', 3)
+    expect(await newFixture.committedOffset()).toBe(5)
   })
 })
 
@@ -170,7 +173,7 @@ describe('a group coordinator', () => {
     await expect(fixture.coordinator.deleteGroup('shop')).rejects.toMatchObject({
       errorName: 'GROUP_ID_NOT_FOUND',
     })
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation })
     await fixture.settle()
     await expect(fixture.coordinator.deleteGroup('shop')).rejects.toMatchObject({
@@ -180,13 +183,13 @@ describe('a group coordinator', () => {
     await fixture.coordinator.deleteGroup('shop')
     expect(fixture.coordinator.describeGroup('shop')).toBeNull()
     expect(await fixture.committedOffset()).toBe(-1)
-    const nextCoordinator = await fixture.restart()
-    expect(nextCoordinator.coordinator.listGroups()).toEqual([])
+    const restartedFixture = await fixture.restart()
+    expect(restartedFixture.coordinator.listGroups()).toEqual([])
   })
 
   it('rejects deleting committed offsets of subscribed topics', async () => {
     const fixture = new GroupFixture()
-    const { a, generation } = await fixture.stablePair()
+    const { a, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation, offset: 5 })
     fixture.commit({ memberId: a, generationId: generation, offset: 6, topic: 'clicks' })
     await fixture.settle()
@@ -208,15 +211,15 @@ describe('a group coordinator', () => {
     await fixture.settle()
     await fixture.coordinator.deleteOffsets('shop', [{ topic: 'orders', partition: 0 }])
     expect(fixture.state()).toBe('Empty')
-    const nextCoordinator = await fixture.restart()
-    expect(nextCoordinator.state()).toBe('Empty')
-    await nextCoordinator.advance(600_000)
-    expect(nextCoordinator.coordinator.listGroups()).toEqual([])
-    const thirdCoordinator = await nextCoordinator.restart()
-    expect(thirdCoordinator.coordinator.listGroups()).toEqual([])
+    const restartedFixture = await fixture.restart()
+    expect(restartedFixture.state()).toBe('Empty')
+    await restartedFixture.advance(600_000)
+    expect(restartedFixture.coordinator.listGroups()).toEqual([])
+    const twiceRestartedFixture = await restartedFixture.restart()
+    expect(twiceRestartedFixture.coordinator.listGroups()).toEqual([])
   })
 
-  it('deletes an empty group at the next retention check, once its only topic is deleted', async () => {
+  it('deletes an empty group at the next retention check after the only topic with committed offsets was deleted', async () => {
     const fixture = new GroupFixture()
     fixture.commit({ offset: 5 })
     await fixture.advance(1_000)
@@ -253,41 +256,41 @@ describe('a group coordinator', () => {
 describe('a restarted group coordinator', () => {
   it('restores groups, members, assignments and committed offsets after a restart', async () => {
     const fixture = new GroupFixture()
-    const { a, b, generation } = await fixture.stablePair()
+    const { a, b, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation, offset: 5, metadata: 'm' })
     fixture.commit({ groupId: 'simple', offset: 8 })
     await fixture.settle()
     const previousState = {
       group: fixture.coordinator.describeGroup('shop'),
-      listed: fixture.coordinator.listGroups(),
+      groups: fixture.coordinator.listGroups(),
       offsets: await fixture.coordinator.fetchOffsets('shop', null),
     }
-    const nextCoordinator = await fixture.restart()
+    const restartedFixture = await fixture.restart()
     expect({
-      group: nextCoordinator.coordinator.describeGroup('shop'),
-      listed: nextCoordinator.coordinator.listGroups(),
-      offsets: await nextCoordinator.coordinator.fetchOffsets('shop', null),
+      group: restartedFixture.coordinator.describeGroup('shop'),
+      groups: restartedFixture.coordinator.listGroups(),
+      offsets: await restartedFixture.coordinator.fetchOffsets('shop', null),
     }).toEqual(previousState)
-    expect(nextCoordinator.heartbeat(a, generation)).toBe('NONE')
-    expect(nextCoordinator.heartbeat(b, generation)).toBe('NONE')
-    await nextCoordinator.advance(10_000)
-    expect(nextCoordinator.state()).toBe('Empty')
+    expect(restartedFixture.heartbeat(a, generation)).toBe('NONE')
+    expect(restartedFixture.heartbeat(b, generation)).toBe('NONE')
+    await restartedFixture.advance(10_000)
+    expect(restartedFixture.state()).toBe('Empty')
   })
 
   it('keeps the assignment of a static member that rejoins after a restart', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join({ groupInstanceId: 'till-1' })
+    const firstJoin = fixture.join({ groupInstanceId: 'till-1' })
     await fixture.advance(3_000)
-    const memberId = first.value?.memberId ?? ''
+    const memberId = firstJoin.value?.memberId ?? ''
     const assignments = [{ memberId, assignment: Buffer.from('p0') }]
     fixture.sync({ memberId, generationId: 1, groupInstanceId: 'till-1', assignments })
     await fixture.settle()
-    const nextCoordinator = await fixture.restart()
-    const rejoinResponse = nextCoordinator.join({ groupInstanceId: 'till-1' })
-    await nextCoordinator.settle()
+    const restartedFixture = await fixture.restart()
+    const rejoinResponse = restartedFixture.join({ groupInstanceId: 'till-1' })
+    await restartedFixture.settle()
     expect(rejoinResponse.value).toMatchObject({ generationId: 1, skipAssignment: true })
-    const thirdCoordinator = await nextCoordinator.restart()
-    expect(thirdCoordinator.coordinator.describeGroup('shop')?.members).toMatchObject([
+    const twiceRestartedFixture = await restartedFixture.restart()
+    expect(twiceRestartedFixture.coordinator.describeGroup('shop')?.members).toMatchObject([
       {
         memberId: rejoinResponse.value?.memberId,
         groupInstanceId: 'till-1',
@@ -301,23 +304,23 @@ describe('a restarted group coordinator', () => {
     for (let partition = 0; partition < 3; partition += 1) fixture.commit({ partition, offset: partition })
     await fixture.settle()
     await fixture.stop()
-    const next = new GroupFixture({ disk: fixture.disk, clock: fixture.clock })
-    expect(next.heartbeat('a', 1)).toBe('COORDINATOR_LOAD_IN_PROGRESS')
-    expect(() => next.coordinator.listGroups()).toThrow(
+    const newFixture = new GroupFixture({ disk: fixture.disk, clock: fixture.clock })
+    expect(newFixture.heartbeat('a', 1)).toBe('COORDINATOR_LOAD_IN_PROGRESS')
+    expect(() => newFixture.coordinator.listGroups()).toThrow(
       expect.objectContaining({ errorName: 'COORDINATOR_LOAD_IN_PROGRESS' }),
     )
-    const rejection = next.commit({})
-    await next.settle()
+    const rejection = newFixture.commit({})
+    await newFixture.settle()
     expect(rejection.error).toBe('COORDINATOR_LOAD_IN_PROGRESS')
-    await next.advance(0)
-    expect(await next.committedOffset(2)).toBe(2)
+    await newFixture.advance(0)
+    expect(await newFixture.committedOffset(2)).toBe(2)
   })
 })
 
-describe('a change of the partition leader', () => {
+describe('a leader change of the offsets partition', () => {
   it('rejects waiting and new requests with NOT_COORDINATOR on the old leader', async () => {
     const fixture = new GroupFixture()
-    const { a, generation } = await fixture.stablePair()
+    const { a, generation } = await fixture.createStableGroupOfTwo()
     const pendingJoin = fixture.join()
     await fixture.settle()
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
@@ -332,14 +335,14 @@ describe('a change of the partition leader', () => {
 
   it('does not affect members if this broker remains the leader in a new leader epoch', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join()
+    const firstJoin = fixture.join()
     await fixture.settle()
     fixture.moveCoordinator({ leaderEpoch: 1, partitionEpoch: 1 })
     await fixture.advance(3_000)
-    expect(first.value).toMatchObject({ errorCode: 0, generationId: 1 })
+    expect(firstJoin.value).toMatchObject({ errorCode: 0, generationId: 1 })
   })
 
-  it('makes followers reject group requests with NOT_COORDINATOR', async () => {
+  it('causes NOT_COORDINATOR errors on a broker that no longer hosts the offsets partition', async () => {
     const fixture = new GroupFixture()
     fixture.removeTopic(OFFSETS_TOPIC)
     const rejection = fixture.join()
@@ -349,21 +352,21 @@ describe('a change of the partition leader', () => {
 })
 
 describe('a replicated offsets partition', () => {
-  it('completes commits and reads after the high watermark has advanced', async () => {
+  it('completes offset commits and offset fetches only after the high watermark has advanced', async () => {
     const fixture = new GroupFixture({ inSyncReplicas: [1, 2] })
     const response = fixture.commit({ offset: 5 })
-    let position: Int64 | null = null
-    void fixture.committedOffset().then((value) => (position = value))
+    let fetchedOffset: Int64 | null = null
+    void fixture.committedOffset().then((value) => (fetchedOffset = value))
     await fixture.advance(1_000)
-    expect([response.value, position]).toEqual([null, null])
+    expect([response.value, fetchedOffset]).toEqual([null, null])
     fixture.moveCoordinator({ inSyncReplicas: [1], partitionEpoch: 1 })
     // Without the follower in the ISR, the next append advances the high watermark.
     fixture.commit({ offset: 6 })
     await fixture.settle()
-    expect([response.value, position]).toEqual([['NONE'], 5])
+    expect([response.value, fetchedOffset]).toEqual([['NONE'], 5])
   })
 
-  it('returns COORDINATOR_NOT_AVAILABLE after a timeout, and NOT_COORDINATOR when the leader moves', async () => {
+  it('returns COORDINATOR_NOT_AVAILABLE after a timeout, and NOT_COORDINATOR when another broker becomes the leader', async () => {
     const fixture = new GroupFixture({ inSyncReplicas: [1, 2] })
     const pendingCommit = fixture.commit({ offset: 5 })
     await fixture.advance(5_000)

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { produce } from '../wire/generated/produce.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
-import { BATCH_OFFSETS, writeCrc } from '../wire/record-batch.ts'
+import { BATCH_FIELD_POSITIONS, writeCrc } from '../wire/record-batch.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 
 const NOW_MS = Date.now()
@@ -13,8 +13,8 @@ const record = (value: string, key: string | null = null) => ({
 })
 const validBatch = () => encodeBatch({ records: [record('a'), record('b')] })
 
-/** A valid batch with one changed field and an updated checksum. */
-function altered(change: (batch: Buffer) => void, batch = validBatch()): Buffer {
+/** Applies `change` to a valid batch and recomputes its checksum. */
+function modifiedBatch(change: (batch: Buffer) => void, batch = validBatch()): Buffer {
   change(batch)
   writeCrc(batch, 0, batch.length)
   return batch
@@ -30,7 +30,7 @@ describe('Produce', () => {
   })
   afterAll(() => cluster.stop())
 
-  const errorOf = async (batch: Buffer, options: Parameters<ClusterFixture['produce']>[2] = {}) =>
+  const produceErrorName = async (batch: Buffer, options: Parameters<ClusterFixture['produce']>[2] = {}) =>
     errorNameOf((await cluster.produce('t', batch, options)).errorCode)
 
   it.each([3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
@@ -38,8 +38,8 @@ describe('Produce', () => {
     async (version) => {
       await cluster.topic(`v${version}`, { assignment: [1] })
       await cluster.produce(`v${version}`, validBatch(), { version })
-      const second = await cluster.produce(`v${version}`, validBatch(), { version })
-      expect(second).toMatchObject({ errorCode: 0, baseOffset: 2, logAppendTimeMs: -1 })
+      const secondResponse = await cluster.produce(`v${version}`, validBatch(), { version })
+      expect(secondResponse).toMatchObject({ errorCode: 0, baseOffset: 2, logAppendTimeMs: -1 })
     },
   )
 
@@ -47,48 +47,56 @@ describe('Produce', () => {
     const topicId = await cluster.topic('by-id', { assignment: [1] })
     expect(await cluster.produce('', validBatch(), { version: 13, topicId })).toMatchObject({ errorCode: 0 })
     const unknownId = 'AAAAAAAAAAAAAAAAAAAAZQ'
-    expect(await errorOf(validBatch(), { version: 13, topicId: unknownId })).toBe('UNKNOWN_TOPIC_ID')
+    expect(await produceErrorName(validBatch(), { version: 13, topicId: unknownId })).toBe('UNKNOWN_TOPIC_ID')
   })
 
   it.each([
-    ['a wrong checksum', () => altered(() => {}).fill(0xff, 17, 21), 'CORRUPT_MESSAGE'],
-    ['magic 1', () => altered((b) => b.writeInt8(1, BATCH_OFFSETS.magic)), 'UNSUPPORTED_FOR_MESSAGE_FORMAT'],
-    ['magic 9', () => altered((b) => b.writeInt8(9, BATCH_OFFSETS.magic)), 'CORRUPT_MESSAGE'],
+    ['a wrong checksum', () => modifiedBatch(() => {}).fill(0xff, 17, 21), 'CORRUPT_MESSAGE'],
+    [
+      'magic 1',
+      () => modifiedBatch((b) => b.writeInt8(1, BATCH_FIELD_POSITIONS.magic)),
+      'UNSUPPORTED_FOR_MESSAGE_FORMAT',
+    ],
+    ['magic 9', () => modifiedBatch((b) => b.writeInt8(9, BATCH_FIELD_POSITIONS.magic)), 'CORRUPT_MESSAGE'],
     [
       'a length that exceeds the data',
-      () => altered((b) => b.writeInt32BE(9_999, BATCH_OFFSETS.batchLength)),
+      () => modifiedBatch((b) => b.writeInt32BE(9_999, BATCH_FIELD_POSITIONS.batchLength)),
       'CORRUPT_MESSAGE',
     ],
     [
       'a negative length',
-      () => altered((b) => b.writeInt32BE(-1, BATCH_OFFSETS.batchLength)),
+      () => modifiedBatch((b) => b.writeInt32BE(-1, BATCH_FIELD_POSITIONS.batchLength)),
       'CORRUPT_MESSAGE',
     ],
     [
-      'a last offset delta that is not count - 1',
-      () => altered((b) => b.writeInt32BE(7, BATCH_OFFSETS.lastOffsetDelta)),
+      'a last offset delta that does not match the record count',
+      () => modifiedBatch((b) => b.writeInt32BE(7, BATCH_FIELD_POSITIONS.lastOffsetDelta)),
       'CORRUPT_MESSAGE',
     ],
-    ['no records', () => altered((b) => b.writeInt32BE(0, BATCH_OFFSETS.recordCount)), 'INVALID_RECORD'],
+    [
+      'a batch without records',
+      () => modifiedBatch((b) => b.writeInt32BE(0, BATCH_FIELD_POSITIONS.recordCount)),
+      'INVALID_RECORD',
+    ],
     ['a control batch', () => encodeBatch({ records: [record('a')], isControl: true }), 'INVALID_RECORD'],
     ['two batches', () => Buffer.concat([validBatch(), validBatch()]), 'INVALID_RECORD'],
-    ['noise', () => Buffer.alloc(100, 7), 'CORRUPT_MESSAGE'],
-    ['nothing', () => Buffer.alloc(0), 'INVALID_RECORD'],
+    ['bytes that are not a batch', () => Buffer.alloc(100, 7), 'CORRUPT_MESSAGE'],
+    ['an empty buffer', () => Buffer.alloc(0), 'INVALID_RECORD'],
     ['an incomplete batch', () => validBatch().subarray(0, 70), 'CORRUPT_MESSAGE'],
     [
-      'an unknown compression',
-      () => altered((b) => b.writeInt16BE(7, BATCH_OFFSETS.attributes)),
+      'an unknown compression codec',
+      () => modifiedBatch((b) => b.writeInt16BE(7, BATCH_FIELD_POSITIONS.attributes)),
       'CORRUPT_MESSAGE',
     ],
   ])('rejects %s', async (_what, batch, error) => {
     const before = await cluster.fetch('t', 0)
-    expect(await errorOf(batch())).toBe(error)
+    expect(await produceErrorName(batch())).toBe(error)
     expect((await cluster.fetch('t', 0)).highWatermark).toBe(before.highWatermark)
   })
 
   it('rejects a missing topic, a missing partition and a partition that another broker leads', async () => {
-    expect(await errorOf(validBatch(), { partition: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(await errorOf(validBatch(), { partition: -1 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(await produceErrorName(validBatch(), { partition: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(await produceErrorName(validBatch(), { partition: -1 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     expect(errorNameOf((await cluster.produce('nowhere', validBatch())).errorCode)).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     )
@@ -97,23 +105,23 @@ describe('Produce', () => {
     expect(nonLeaderResponse.currentLeader.leaderId).toBe(2)
   })
 
-  it('allows only the admin client to write to internal topics', async () => {
+  it('rejects a write to an internal topic from an ordinary client', async () => {
     const produceAs = (clientId: string) =>
       cluster.produce('__consumer_offsets', encodeBatch({ records: [record('v', 'k')] }), { clientId })
     expect(errorNameOf((await produceAs('me')).errorCode)).toBe('INVALID_TOPIC_EXCEPTION')
   })
 
   it.each([7, 2, -2, 32_767])('rejects acks=%i', async (acks) => {
-    expect(await errorOf(validBatch(), { acks })).toBe('INVALID_REQUIRED_ACKS')
+    expect(await produceErrorName(validBatch(), { acks })).toBe('INVALID_REQUIRED_ACKS')
   })
 
   it.each([8, 9, 12])(
     'lists the records without a key when it rejects a batch for a compacted topic in v%i',
     async (version) => {
       const batch = encodeBatch({ records: [record('a', 'k'), record('b'), record('c')] })
-      const rejected = await cluster.produce('compacted', batch, { version })
-      expect(errorNameOf(rejected.errorCode)).toBe('INVALID_RECORD')
-      expect(rejected.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1, 2])
+      const rejectionResponse = await cluster.produce('compacted', batch, { version })
+      expect(errorNameOf(rejectionResponse.errorCode)).toBe('INVALID_RECORD')
+      expect(rejectionResponse.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual([1, 2])
     },
   )
 
@@ -124,7 +132,7 @@ describe('Produce', () => {
 
   it('sends no response with acks=0, and closes the connection after an error', async () => {
     const client = await cluster.connect()
-    const oneWay = (records: Buffer) =>
+    const produceWithoutAcks = (records: Buffer) =>
       client.sendOneWay(
         produce,
         {
@@ -136,31 +144,31 @@ describe('Produce', () => {
         9,
       )
     const before = (await cluster.fetch('t', 0)).highWatermark
-    oneWay(validBatch())
+    produceWithoutAcks(validBatch())
     await expect.poll(async () => (await cluster.fetch('t', 0)).highWatermark).toBe(before + 2)
     expect(client.isClosed).toBe(false)
-    oneWay(Buffer.from('noise'))
+    produceWithoutAcks(Buffer.from('noise'))
     await expect.poll(() => client.isClosed).toBe(true)
   })
 
   it.each([0, 1, 2])(
-    'rejects v%i, although the broker advertises it (librdkafka needs this to enable compression)',
+    'rejects v%i, although the broker advertises this version (librdkafka enables compression only if old versions are advertised)',
     async (version) => {
-      expect(await errorOf(validBatch(), { version })).toBe('UNSUPPORTED_VERSION')
+      expect(await produceErrorName(validBatch(), { version })).toBe('UNSUPPORTED_VERSION')
     },
   )
 
   it('keeps acknowledged records when the disk is full, and accepts records again when space is available', async () => {
     await cluster.topic('full', { assignment: [1] })
     const disk = cluster.disks.get(1)
-    if (disk === undefined) throw new TypeError('broker 1 has a disk')
+    if (disk === undefined) throw new TypeError('broker 1 has no disk')
     expect(await cluster.produce('full', validBatch())).toMatchObject({ errorCode: 0, baseOffset: 0 })
     disk.freeBytes = 40
     expect(errorNameOf((await cluster.produce('full', validBatch())).errorCode)).toBe('KAFKA_STORAGE_ERROR')
     disk.freeBytes = Number.POSITIVE_INFINITY
     expect(await cluster.produce('full', validBatch())).toMatchObject({ errorCode: 0, baseOffset: 2 })
-    const fetched = await cluster.fetch('full', 0)
-    expect(fetched).toMatchObject({ errorCode: 0, highWatermark: 4 })
-    expect(fetched.records?.length).toBe(2 * validBatch().length)
+    const fetchResponse = await cluster.fetch('full', 0)
+    expect(fetchResponse).toMatchObject({ errorCode: 0, highWatermark: 4 })
+    expect(fetchResponse.records?.length).toBe(2 * validBatch().length)
   })
 })

@@ -15,15 +15,15 @@ import { recordErrorsOf } from './produce/record-errors.ts'
 import {
   findRejectedBatches,
   type RejectedBatches,
-  topicsWithSchemas,
-  type ValidatedTopic,
+  type TopicToValidate,
+  topicsWithSchemaValidation,
 } from './produce/schema-validation.ts'
 import {
   NOTHING_VERIFIED,
   rejectTransactional,
   requireVerified,
   topicNameOf,
-  type Verified,
+  type VerificationResults,
   verifyTransaction,
 } from './produce/verification.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
@@ -36,91 +36,107 @@ const INTERNAL_CLIENT_ID = '__admin_client'
 interface AppendedPartition {
   readonly partitionResponse: ProduceResponsePartitionInput
   /** The append whose replication the response must wait for (acks=all), or null. */
-  readonly pending: PendingCommit | null
+  readonly pendingCommit: PendingCommit | null
 }
 
 /**
- * Produce (key 0), v3-v13, advertised from v0.
+ * Produce (key 0). The broker supports v3-v13, but advertises v0-v13.
  *
- * Batches are appended in the order in which their requests arrive. With acks=all, the response waits for the high
- * watermark. While a request waits for the verification of its transaction or of its schemas, later requests of the
- * connection also wait. With acks=0 there is no response, and an error closes the connection.
+ * Batches are appended in the order in which their requests arrive. With acks=all, the broker responds after the high
+ * watermark passes the appended records. While a request waits for the verification of its transaction or of its
+ * schemas, later requests on the same connection also wait. With acks=0 there is no response, and an error closes the
+ * connection.
  *
- * v0-v2 contain the message sets of Kafka before 0.11 and return UNSUPPORTED_VERSION. The broker advertises
- * them because librdkafka disables compression if the minimum version is above 0 (KAFKA-18659).
+ * v0-v2 use the message format from before Kafka 0.11, and the broker rejects them with UNSUPPORTED_VERSION. It still
+ * advertises these versions, because librdkafka disables compression if the minimum version is above 0 (KAFKA-18659).
  */
 export const produceHandler = brokerHandler({
   api: produce,
   versions: { min: 0, max: 13 },
   handle(request, context) {
     const { order } = context.services.verifier
-    const checked = topicsWithSchemas(request, context)
-    if (request.transactionalId === null && checked.length === 0 && !order.isWaiting(context.session)) {
-      return process(request, context, NO_CHECKS)
+    const topicsToValidate = topicsWithSchemaValidation(request, context)
+    if (
+      request.transactionalId === null &&
+      topicsToValidate.length === 0 &&
+      !order.isWaiting(context.session)
+    ) {
+      return appendAndRespond(request, context, NO_CHECKS)
     }
     return order.run(
       context.session,
-      () => check(request, context, checked),
-      (checks) => process(request, context, checks),
+      () => runChecks(request, context, topicsToValidate),
+      (checks) => appendAndRespond(request, context, checks),
     )
   },
 })
 
-/** The results of the checks before the append. */
-interface Checks {
-  readonly verified: Verified
-  readonly refused: RejectedBatches
+/** The results of transaction verification and schema validation, which run before the append. */
+interface PreAppendChecks {
+  readonly verification: VerificationResults
+  readonly rejectedBatches: RejectedBatches
 }
 
-const NO_CHECKS: Checks = { verified: NOTHING_VERIFIED, refused: new Map() }
+const NO_CHECKS: PreAppendChecks = { verification: NOTHING_VERIFIED, rejectedBatches: new Map() }
 
-function check(
+function runChecks(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
-  checkedTopics: readonly ValidatedTopic[],
-): Checks | Promise<Checks> {
-  const verified = verifyTransaction(request, context)
-  if (checkedTopics.length === 0 && !(verified instanceof Promise)) return { ...NO_CHECKS, verified }
-  return Promise.all([verified, findRejectedBatches(checkedTopics, context)]).then(([result, refused]) => ({
-    verified: result,
-    refused,
-  }))
+  topicsToValidate: readonly TopicToValidate[],
+): PreAppendChecks | Promise<PreAppendChecks> {
+  const verification = verifyTransaction(request, context)
+  if (topicsToValidate.length === 0 && !(verification instanceof Promise))
+    return { ...NO_CHECKS, verification }
+  return Promise.all([verification, findRejectedBatches(topicsToValidate, context)]).then(
+    ([verificationResults, rejectedBatches]) => ({
+      verification: verificationResults,
+      rejectedBatches,
+    }),
+  )
 }
 
-function process(
+function appendAndRespond(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
-  checks: Checks,
+  checks: PreAppendChecks,
 ): ProduceResponseInput | null | Promise<ProduceResponseInput> {
   const partitions: AppendedPartition[] = []
   const topics = request.topicData.map((topic) => {
     const name = topicNameOf(topic, context)
-    const appended = topic.partitionData.map((data) => append(request, context, { name, data, checks }))
-    for (const partition of appended) partitions.push(partition)
-    return { topic, appended }
+    const appendedPartitions = topic.partitionData.map((data) =>
+      append(request, context, { name, data, checks }),
+    )
+    for (const partition of appendedPartitions) partitions.push(partition)
+    return { topic, appendedPartitions }
   })
   const respond = () => ({
-    responses: topics.map(({ topic, appended }) => ({
+    responses: topics.map(({ topic, appendedPartitions }) => ({
       name: topic.name,
       topicId: topic.topicId,
-      partitionResponses: appended.map(({ partitionResponse, pending }) =>
-        pending === null
+      partitionResponses: appendedPartitions.map(({ partitionResponse, pendingCommit }) =>
+        pendingCommit === null
           ? partitionResponse
-          : responseAfterReplication(partitionResponse, pending, context.services),
+          : responseAfterReplication(partitionResponse, pendingCommit, context.services),
       ),
     })),
     nodeEndpoints: leaderEndpoints(partitions, context),
   })
   if (request.acks === 0) return closeOnError(partitions, context)
-  if (partitions.every((one) => one.pending === null)) return respond()
-  const pending = partitions.flatMap((one) => one.pending ?? [])
+  if (partitions.every((partitionAppend) => partitionAppend.pendingCommit === null)) return respond()
+  const pendingCommits = partitions.flatMap((partitionAppend) => partitionAppend.pendingCommit ?? [])
   return new Promise((resolve) => {
     context.services.replicas.wait(
       {
-        check: () => pending.every((one) => context.services.replicas.commitState(one) !== 'waiting'),
+        canComplete: () =>
+          pendingCommits.every(
+            (partitionAppend) => context.services.replicas.commitState(partitionAppend) !== 'waiting',
+          ),
         complete: () => resolve(respond()),
       },
-      { partitions: pending.map((one) => one.partition), maxWaitMs: request.timeoutMs },
+      {
+        partitions: pendingCommits.map((partitionAppend) => partitionAppend.partition),
+        maxWaitMs: request.timeoutMs,
+      },
     )
   })
 }
@@ -128,56 +144,62 @@ function process(
 function append(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
-  target: {
+  partitionRequest: {
     readonly name: string | undefined
     readonly data: { readonly index: number; readonly records: Buffer | null }
-    readonly checks: Checks
+    readonly checks: PreAppendChecks
   },
 ): AppendedPartition {
   const { version, services, clientId, session } = context
-  const { index, records } = target.data
+  const { index, records } = partitionRequest.data
   try {
     if (version < FIRST_SUPPORTED_VERSION) throw new KafkaError('UNSUPPORTED_VERSION')
     if (![-1, 0, 1].includes(request.acks)) throw new KafkaError('INVALID_REQUIRED_ACKS')
     if (request.transactionalId !== null)
       session.require('WRITE', 'TRANSACTIONAL_ID', request.transactionalId)
-    if (target.name === undefined) throw new KafkaError('UNKNOWN_TOPIC_ID')
-    session.require('WRITE', 'TOPIC', target.name)
-    if (isInternalTopic(target.name) && clientId !== INTERNAL_CLIENT_ID)
+    if (partitionRequest.name === undefined) throw new KafkaError('UNKNOWN_TOPIC_ID')
+    session.require('WRITE', 'TOPIC', partitionRequest.name)
+    if (isInternalTopic(partitionRequest.name) && clientId !== INTERNAL_CLIENT_ID)
       throw new KafkaError('INVALID_TOPIC_EXCEPTION')
     if (records === null || records.length === 0) {
       throw new KafkaError('INVALID_RECORD', 'A produce request requires a record batch for each partition')
     }
-    const partition = services.replicas.get(target.name, index)
+    const partition = services.replicas.get(partitionRequest.name, index)
     if (request.transactionalId === null) rejectTransactional(records)
-    else requireVerified(target.checks.verified, partition, version)
-    const refused = target.checks.refused.get(records)
-    if (refused !== undefined) throw refused
-    const result = services.replicas.append(partition, records, { acks: request.acks, origin: 'client' })
-    context.temporaryBytes = (context.temporaryBytes ?? 0) + result.temporaryBytes
+    else requireVerified(partitionRequest.checks.verification, partition, version)
+    const rejection = partitionRequest.checks.rejectedBatches.get(records)
+    if (rejection !== undefined) throw rejection
+    const appendResult = services.replicas.append(partition, records, {
+      acks: request.acks,
+      origin: 'client',
+    })
+    context.temporaryBytes = (context.temporaryBytes ?? 0) + appendResult.temporaryBytes
     const commit = {
       partition,
       acks: request.acks,
       leaderEpoch: partition.leaderEpoch,
-      lastOffset: result.lastOffset,
+      lastOffset: appendResult.lastOffset,
     }
-    const isWaiting = request.acks !== 0 && services.replicas.commitState(commit) !== 'committed'
+    const mustWaitForCommit = request.acks !== 0 && services.replicas.commitState(commit) !== 'committed'
     return {
       partitionResponse: {
         index,
         errorCode: 0,
-        baseOffset: result.firstOffset,
-        logAppendTimeMs: result.logAppendTimeMs,
-        logStartOffset: result.logStartOffset,
+        baseOffset: appendResult.firstOffset,
+        logAppendTimeMs: appendResult.logAppendTimeMs,
+        logStartOffset: appendResult.logStartOffset,
       },
-      pending: isWaiting ? commit : null,
+      pendingCommit: mustWaitForCommit ? commit : null,
     }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
-    logRejectedBatch(error, { topic: target.name, ...target.data }, services)
-    const topic = services.image.topics.get(target.name ?? '')?.name ?? null
+    logRejectedBatch(error, { topic: partitionRequest.name, ...partitionRequest.data }, services)
+    const topic = services.image.topics.get(partitionRequest.name ?? '')?.name ?? null
     countRejectedBatch(error, { topic, sizeBytes: records?.length ?? 0 }, services.replicas.metrics.topics)
-    return { partitionResponse: errorResponse(index, error, target.name, services), pending: null }
+    return {
+      partitionResponse: errorResponse(index, error, partitionRequest.name, services),
+      pendingCommit: null,
+    }
   }
 }
 
@@ -187,8 +209,8 @@ function errorResponse(
   topic: string | undefined,
   services: BrokerServices,
 ): ProduceResponsePartitionInput {
-  const image = topic === undefined ? undefined : services.image.topics.get(topic)?.partitions[index]
-  const hasOtherLeader = error.errorName === 'NOT_LEADER_OR_FOLLOWER' && image !== undefined
+  const partitionImage = topic === undefined ? undefined : services.image.topics.get(topic)?.partitions[index]
+  const hasOtherLeader = error.errorName === 'NOT_LEADER_OR_FOLLOWER' && partitionImage !== undefined
   return {
     index,
     errorCode: error.code,
@@ -197,22 +219,22 @@ function errorResponse(
     errorMessage: error.message,
     recordErrors: recordErrorsOf(error),
     ...(hasOtherLeader
-      ? { currentLeader: { leaderId: image.leaderId, leaderEpoch: image.leaderEpoch } }
+      ? { currentLeader: { leaderId: partitionImage.leaderId, leaderEpoch: partitionImage.leaderEpoch } }
       : {}),
   }
 }
 
 function responseAfterReplication(
   partitionResponse: ProduceResponsePartitionInput,
-  pending: PendingCommit,
+  pendingCommit: PendingCommit,
   services: BrokerServices,
 ): ProduceResponsePartitionInput {
-  const state = services.replicas.commitState(pending)
+  const state = services.replicas.commitState(pendingCommit)
   if (state === 'committed') return partitionResponse
   return { ...partitionResponse, errorCode: errorCode(COMMIT_ERRORS[state]), baseOffset: -1 }
 }
 
-/** Errors for batches that the leader has appended, but that are not replicated. */
+/** The error for each state of a batch that the leader has appended but not committed. */
 const COMMIT_ERRORS = {
   waiting: 'REQUEST_TIMED_OUT',
   tooFewReplicas: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
@@ -220,14 +242,15 @@ const COMMIT_ERRORS = {
   notSynced: 'KAFKA_STORAGE_ERROR',
 } as const
 
-/** The addresses of the leaders in error responses (KIP-951). */
+/** Returns the endpoints of the current leaders that the partition errors refer to (KIP-951). */
 function leaderEndpoints(
-  appended: readonly AppendedPartition[],
+  appendedPartitions: readonly AppendedPartition[],
   { services, session }: RequestContext<BrokerServices>,
 ) {
-  if (appended.every(({ partitionResponse }) => partitionResponse.currentLeader === undefined)) return []
+  if (appendedPartitions.every(({ partitionResponse }) => partitionResponse.currentLeader === undefined))
+    return []
   const leaderIds = new Set(
-    appended.flatMap(({ partitionResponse }) =>
+    appendedPartitions.flatMap(({ partitionResponse }) =>
       partitionResponse.currentLeader?.leaderId === undefined
         ? []
         : [partitionResponse.currentLeader.leaderId],
@@ -241,9 +264,9 @@ function leaderEndpoints(
 
 /** With acks=0 there is no response, so an error closes the connection. */
 function closeOnError(
-  appended: readonly AppendedPartition[],
+  appendedPartitions: readonly AppendedPartition[],
   { session }: RequestContext<BrokerServices>,
 ): null {
-  if (appended.some(({ partitionResponse }) => partitionResponse.errorCode !== 0)) session.close()
+  if (appendedPartitions.some(({ partitionResponse }) => partitionResponse.errorCode !== 0)) session.close()
   return null
 }

@@ -16,23 +16,23 @@ describe('Fetch', () => {
   })
   afterAll(() => cluster.stop())
 
-  const offsetsOf = (records: Buffer | null) =>
+  const baseOffsetsOf = (records: Buffer | null) =>
     splitBatches(records ?? Buffer.alloc(0), 'tolerant').map(({ baseOffset }) => baseOffset)
 
   it.each([4, 5, 6, 7, 8, 9, 10, 11, 12])(
     'returns the whole batch for an offset inside the batch in v%i',
     async (version) => {
-      const inFirst = await cluster.fetch('t', 1, { version })
-      expect(offsetsOf(inFirst.records)).toEqual([0, 3])
-      const inLast = await cluster.fetch('t', 4, { version })
-      expect(offsetsOf(inLast.records)).toEqual([3])
-      expect(inLast).toMatchObject({ errorCode: 0, highWatermark: 5, lastStableOffset: 5 })
+      const firstBatchFetch = await cluster.fetch('t', 1, { version })
+      expect(baseOffsetsOf(firstBatchFetch.records)).toEqual([0, 3])
+      const lastBatchFetch = await cluster.fetch('t', 4, { version })
+      expect(baseOffsetsOf(lastBatchFetch.records)).toEqual([3])
+      expect(lastBatchFetch).toMatchObject({ errorCode: 0, highWatermark: 5, lastStableOffset: 5 })
     },
   )
 
-  it('returns the whole first batch even if it exceeds the limits', async () => {
-    const fetched = await cluster.fetch('t', 0, { maxBytes: 1 })
-    expect(offsetsOf(fetched.records)).toEqual([0])
+  it('returns the whole first batch even if it exceeds `maxBytes`', async () => {
+    const fetchResult = await cluster.fetch('t', 0, { maxBytes: 1 })
+    expect(baseOffsetsOf(fetchResult.records)).toEqual([0])
   })
 
   it.each([
@@ -58,11 +58,11 @@ describe('Fetch', () => {
     expect(response.responses[0]?.partitions.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([error])
   })
 
-  it('waits for new records until the requested time has passed', async () => {
+  it('waits up to `maxWaitMs` for new records', async () => {
     await cluster.topic('slow', { assignment: [1] })
-    const waiting = cluster.fetch('slow', 0, { maxWaitMs: 4_000 })
+    const pendingFetch = cluster.fetch('slow', 0, { maxWaitMs: 4_000 })
     await cluster.produce('slow', { records: [record('late')] })
-    expect(offsetsOf((await waiting).records)).toEqual([0])
+    expect(baseOffsetsOf((await pendingFetch).records)).toEqual([0])
     const emptyResponse = await cluster.fetch('slow', 1, { maxWaitMs: 20 })
     expect(emptyResponse).toMatchObject({ errorCode: 0, records: Buffer.alloc(0) })
   })
@@ -70,17 +70,17 @@ describe('Fetch', () => {
   it('rejects topics with compression.type=zstd in requests before v10', async () => {
     await cluster.topic('z', { assignment: [1], configs: { 'compression.type': 'zstd' } })
     await cluster.produce('z', { records: [record('z')] })
-    const rejected = await cluster.fetch('z', 0, { version: 9 })
-    expect(errorNameOf(rejected.errorCode)).toBe('UNSUPPORTED_COMPRESSION_TYPE')
-    expect(offsetsOf(rejected.records)).toEqual([])
+    const rejectedFetch = await cluster.fetch('z', 0, { version: 9 })
+    expect(errorNameOf(rejectedFetch.errorCode)).toBe('UNSUPPORTED_COMPRESSION_TYPE')
+    expect(baseOffsetsOf(rejectedFetch.records)).toEqual([])
     expect((await cluster.fetch('z', 0, { version: 10 })).errorCode).toBe(0)
   })
 
-  it('returns zstd batches of other topics in all versions', async () => {
+  it('returns zstd batches in all versions if the topic does not set compression.type=zstd', async () => {
     await cluster.topic('mixed', { assignment: [1] })
     await cluster.produce('mixed', { records: [record('z')], compression: 'zstd' })
-    const fetched = await cluster.fetch('mixed', 0, { version: 4 })
-    expect([fetched.errorCode, offsetsOf(fetched.records)]).toEqual([0, [0]])
+    const fetchResult = await cluster.fetch('mixed', 0, { version: 4 })
+    expect([fetchResult.errorCode, baseOffsetsOf(fetchResult.records)]).toEqual([0, [0]])
   })
 
   describe('sessions', () => {
@@ -96,26 +96,29 @@ describe('Fetch', () => {
       { topic: 't', partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000_000 }] },
     ]
 
-    it.each([7, 9, 11, 12])('returns a partition again only after it has changed in v%i', async (version) => {
-      const full = await send({ sessionEpoch: 0, topics: target(0) }, version)
-      expect(full.sessionId).toBeGreaterThan(0)
-      expect(full.responses).toHaveLength(1)
-      const { sessionId } = full
-      const moved = await send({ sessionId, sessionEpoch: 1, topics: target(5) }, version)
-      expect(moved).toMatchObject({ errorCode: 0, sessionId, responses: [] })
-      const idle = await send({ sessionId, sessionEpoch: 2 }, version)
-      expect(idle).toMatchObject({ errorCode: 0, responses: [] })
-    })
+    it.each([7, 9, 11, 12])(
+      'omits unchanged partitions from incremental responses in v%i',
+      async (version) => {
+        const fullResponse = await send({ sessionEpoch: 0, topics: target(0) }, version)
+        expect(fullResponse.sessionId).toBeGreaterThan(0)
+        expect(fullResponse.responses).toHaveLength(1)
+        const { sessionId } = fullResponse
+        const responseAtLogEnd = await send({ sessionId, sessionEpoch: 1, topics: target(5) }, version)
+        expect(responseAtLogEnd).toMatchObject({ errorCode: 0, sessionId, responses: [] })
+        const idleResponse = await send({ sessionId, sessionEpoch: 2 }, version)
+        expect(idleResponse).toMatchObject({ errorCode: 0, responses: [] })
+      },
+    )
 
-    it('rejects an unexpected epoch and an unknown session', async () => {
+    it('rejects an unexpected session epoch and an unknown session id', async () => {
       const { sessionId } = await send({ sessionEpoch: 0, topics: target(0) })
-      const skipped = await send({ sessionId, sessionEpoch: 5 })
-      expect(errorNameOf(skipped.errorCode)).toBe('INVALID_FETCH_SESSION_EPOCH')
-      const unknown = await send({ sessionId: 2_147_483_647, sessionEpoch: 1 })
-      expect(errorNameOf(unknown.errorCode)).toBe('FETCH_SESSION_ID_NOT_FOUND')
+      const wrongEpochResponse = await send({ sessionId, sessionEpoch: 5 })
+      expect(errorNameOf(wrongEpochResponse.errorCode)).toBe('INVALID_FETCH_SESSION_EPOCH')
+      const unknownSessionResponse = await send({ sessionId: 2_147_483_647, sessionEpoch: 1 })
+      expect(errorNameOf(unknownSessionResponse.errorCode)).toBe('FETCH_SESSION_ID_NOT_FOUND')
     })
 
-    it('removes the session when a request with epoch -1 closes it', async () => {
+    it('removes the session when a request with session epoch -1 closes it', async () => {
       const { sessionId } = await send({ sessionEpoch: 0, topics: target(0) })
       expect(await send({ sessionId, sessionEpoch: -1, topics: target(0) })).toMatchObject({ sessionId: 0 })
       expect(errorNameOf((await send({ sessionId, sessionEpoch: 1 })).errorCode)).toBe(
@@ -123,14 +126,14 @@ describe('Fetch', () => {
       )
     })
 
-    it('removes a forgotten partition from the session', async () => {
+    it('removes a partition from the session if it is listed in `forgottenTopicsData`', async () => {
       const { sessionId } = await send({ sessionEpoch: 0, topics: target(0) })
-      const next = await send({
+      const nextResponse = await send({
         sessionId,
         sessionEpoch: 1,
         forgottenTopicsData: [{ topic: 't', partitions: [0] }],
       })
-      expect(next.responses).toEqual([])
+      expect(nextResponse.responses).toEqual([])
     })
   })
 })

@@ -3,7 +3,13 @@ import { MIB } from '../base/units.ts'
 import type { IsolationLevel, Partition } from '../replication/partition.ts'
 import { type FetchRequest, type FetchResponseInput, fetch } from '../wire/generated/fetch.ts'
 import { errorCode } from '../wire/kafka-error.ts'
-import { endpointsOf, groupResponses, isRedirect, readTargets, type TargetResult } from './fetch/read.ts'
+import {
+  buildTopicResponses,
+  leaderEndpoints,
+  needsImmediateResponse,
+  type PartitionReadResult,
+  readPartitions,
+} from './fetch/read.ts'
 import { type FetchPlan, NO_SESSION_ID } from './fetch/sessions.ts'
 import type { RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
@@ -31,44 +37,48 @@ const FIRST_VERSION_WITH_STORAGE_ERROR = 6
 /**
  * Fetch (key 1), v4-v18.
  *
- * This is a long poll: the broker responds when enough records are available, or when the requested time has passed.
- * Batches are always complete, and the first batch may exceed all limits (KIP-74). The broker sends records in their
- * stored format. Requests before v10 get an error for topics with `compression.type=zstd` (KIP-110).
+ * This is a long poll: the broker responds when enough records are available, or when `maxWaitMs` has passed.
+ * The broker never returns a partial batch, and it returns the first batch even if that batch exceeds the size limits
+ * (KIP-74). The broker sends records in their stored format. Requests before v10 get an error for topics with
+ * `compression.type=zstd` (KIP-110).
  *
- * A request with a replica id comes from a follower. The follower reads up to the log end offset. Its fetch offset
- * shows the leader which records the follower has. From v11 onwards, consumers can also read from followers, up to the
- * high watermark that the follower knows (KIP-392).
+ * A request with a replica id comes from a follower. The follower reads up to the log end offset. The leader uses the
+ * fetch offset to track which records the follower has replicated. From v11 onwards, consumers can also read from
+ * followers, up to the follower's high watermark (KIP-392).
  */
 export const fetchHandler = brokerHandler({
   api: fetch,
   versions: { min: 4, max: 18 },
   handle(request, context) {
-    const throttled = throttledResponse(request, context)
-    if (throttled !== null) return throttled
+    const quotaResponse = throttledResponse(request, context)
+    if (quotaResponse !== null) return quotaResponse
     const plan = context.services.fetchSessions.plan(request, context.version)
-    const first = attemptFetch(request, plan, context, { isFirst: true })
-    if (canRespond(request, first.results)) return respond(plan, first, context)
-    const watched = first.results.flatMap(({ partition }) => (partition === null ? [] : [partition]))
-    const appendedBytes = trackAppendedBytes(watched, isolationOf(request))
-    const hasLeaderChanged = trackLeadership(watched)
-    const firstBytes = bytesOf(first.results)
-    first.lease.release()
+    const firstAttempt = attemptFetch(request, plan, context, { isFirst: true })
+    if (canRespond(request, firstAttempt.results)) return respond(plan, firstAttempt, context)
+    const watchedPartitions = firstAttempt.results.flatMap(({ partition }) =>
+      partition === null ? [] : [partition],
+    )
+    const appendedBytes = trackAppendedBytes(watchedPartitions, isolationOf(request))
+    const hasLeaderChanged = trackLeadership(watchedPartitions)
+    const firstAttemptSizeBytes = totalSizeBytes(firstAttempt.results)
+    firstAttempt.lease.release()
     return new Promise<FetchResponseInput>((resolve) => {
-      let sufficientRead: FetchAttempt | null = null
+      let readyAttempt: FetchAttempt | null = null
       context.services.replicas.wait(
         {
-          check: () => {
-            const shouldRead = firstBytes + appendedBytes() >= request.minBytes || hasLeaderChanged()
+          canComplete: () => {
+            const shouldRead =
+              firstAttemptSizeBytes + appendedBytes() >= request.minBytes || hasLeaderChanged()
             if (!shouldRead) return false
-            const latest = attemptFetch(request, plan, context)
-            if (canRespond(request, latest.results)) sufficientRead = latest
-            else latest.lease.release()
-            return sufficientRead !== null
+            const latestAttempt = attemptFetch(request, plan, context)
+            if (canRespond(request, latestAttempt.results)) readyAttempt = latestAttempt
+            else latestAttempt.lease.release()
+            return readyAttempt !== null
           },
           complete: () =>
-            resolve(respond(plan, sufficientRead ?? attemptFetch(request, plan, context), context)),
+            resolve(respond(plan, readyAttempt ?? attemptFetch(request, plan, context), context)),
         },
-        { partitions: watched, maxWaitMs: request.maxWaitMs, signal: context.session.closed },
+        { partitions: watchedPartitions, maxWaitMs: request.maxWaitMs, signal: context.session.closed },
       )
     })
   },
@@ -76,9 +86,9 @@ export const fetchHandler = brokerHandler({
 })
 
 /**
- * Returns an empty response if the consumer exceeds its quota, even on a new connection. Otherwise, returns null. Kafka
- * also discards the response that first exceeds the quota. Loupe sends it, so that a batch larger than the quota cannot
- * block the consumer.
+ * Returns an empty response if the consumer exceeds its quota, and null otherwise. Reconnecting does not reset the
+ * quota. Unlike Kafka, Loupe still sends the first response that exceeds the quota, so that a batch larger than the
+ * quota cannot block the consumer.
  */
 function throttledResponse(
   request: FetchRequest,
@@ -102,7 +112,7 @@ function throttledResponse(
  * is sent, they are released immediately.
  */
 interface FetchAttempt {
-  readonly results: readonly TargetResult[]
+  readonly results: readonly PartitionReadResult[]
   readonly lease: BufferLease
   /** Null for a consumer. */
   readonly followerId: number | null
@@ -120,7 +130,7 @@ function attemptFetch(
     follower === null && services.quotas.isActive
       ? services.quotas.maxFetchBytes({ user: session.principal.name, clientId })
       : Number.POSITIVE_INFINITY
-  const results = readTargets(
+  const results = readPartitions(
     plan,
     {
       maxBytes: Math.min(
@@ -130,12 +140,12 @@ function attemptFetch(
         Math.max(0, MAX_UNSENT_FETCH_BYTES - buffers.leasedBytes),
       ),
       isolation: isolationOf(request),
-      follower: isFirst ? follower : null,
+      follower,
+      isFirstRead: isFirst,
       rack: follower === null ? rackOf(request, services) : null,
-      mayReadFollower: follower === null && version >= FIRST_VERSION_WITH_FOLLOWER_FETCH,
-      allocate: lease.take,
+      allowsFetchFromFollower: follower === null && version >= FIRST_VERSION_WITH_FOLLOWER_FETCH,
+      allocate: lease.allocate,
       session,
-      isFromFollower: follower !== null,
     },
     services,
   )
@@ -166,21 +176,22 @@ function isolationOf(request: FetchRequest): IsolationLevel {
 }
 
 /**
- * Returns true if the broker can respond immediately: after an error, if the maximum wait time is 0, or when the
- * requested number of bytes is available.
+ * Returns true if the broker can respond immediately: after an error or a redirect to another replica, if the maximum
+ * wait time is 0, or when the requested number of bytes is available.
  */
-function canRespond(request: FetchRequest, results: readonly TargetResult[]): boolean {
+function canRespond(request: FetchRequest, results: readonly PartitionReadResult[]): boolean {
   if (request.maxWaitMs <= 0 || results.length === 0) return true
   if (
     results.some(
-      ({ partitionResponse }) => partitionResponse.errorCode !== 0 || isRedirect(partitionResponse),
+      ({ partitionResponse }) =>
+        partitionResponse.errorCode !== 0 || needsImmediateResponse(partitionResponse),
     )
   )
     return true
-  return bytesOf(results) >= request.minBytes
+  return totalSizeBytes(results) >= request.minBytes
 }
 
-function bytesOf(results: readonly TargetResult[]): number {
+function totalSizeBytes(results: readonly PartitionReadResult[]): number {
   return results.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
 }
 
@@ -191,17 +202,17 @@ function bytesOf(results: readonly TargetResult[]): number {
 function trackAppendedBytes(partitions: readonly Partition[], isolation: IsolationLevel): () => number {
   const before = partitions.map((partition) => ({
     sizeBytes: partition.log.sizeBytes,
-    visibleEnd: partition.visibleEnd(isolation),
+    visibleEndOffset: partition.visibleEndOffset(isolation),
     // Records above the high watermark or the last stable offset have an unknown size. When they become visible, only a
     // read can measure them.
-    hasHidden: partition.visibleEnd(isolation) < partition.log.logEndOffset,
+    hasHiddenRecords: partition.visibleEndOffset(isolation) < partition.log.logEndOffset,
   }))
   return () => {
     let bytes = 0
     partitions.forEach((partition, index) => {
       const previous = before[index]
-      if (previous === undefined || partition.visibleEnd(isolation) <= previous.visibleEnd) return
-      bytes += previous.hasHidden
+      if (previous === undefined || partition.visibleEndOffset(isolation) <= previous.visibleEndOffset) return
+      bytes += previous.hasHiddenRecords
         ? Number.POSITIVE_INFINITY
         : Math.max(1, partition.log.sizeBytes - previous.sizeBytes)
     })
@@ -235,17 +246,17 @@ function respond(
   return {
     errorCode: 0,
     sessionId: plan.sessionId,
-    responses: groupResponses(plan, results),
-    nodeEndpoints: endpointsOf(results, services, session),
+    responses: buildTopicResponses(plan, results),
+    nodeEndpoints: leaderEndpoints(results, services, session),
   }
 }
 
-/** Converts the result for requests before v10. */
-function convertForOldClient(result: TargetResult, version: number): TargetResult {
+/** Adapts the result to requests before v10, which do not support zstd (or, before v6, KAFKA_STORAGE_ERROR). */
+function convertForOldClient(result: PartitionReadResult, version: number): PartitionReadResult {
   const { partitionResponse, partition } = result
   if (partition?.log.config.compressionType === 'zstd') {
-    const unsupported = { errorCode: errorCode('UNSUPPORTED_COMPRESSION_TYPE'), records: Buffer.alloc(0) }
-    return { ...result, partitionResponse: { ...partitionResponse, ...unsupported }, sizeBytes: 0 }
+    const errorFields = { errorCode: errorCode('UNSUPPORTED_COMPRESSION_TYPE'), records: Buffer.alloc(0) }
+    return { ...result, partitionResponse: { ...partitionResponse, ...errorFields }, sizeBytes: 0 }
   }
   if (
     version >= FIRST_VERSION_WITH_STORAGE_ERROR ||

@@ -10,21 +10,26 @@ describe('ListOffsets', () => {
   beforeAll(async () => {
     cluster = await ClusterFixture.start()
     await cluster.topic('t', { partitions: 2 })
-    // The highest timestamp, 500, is in the middle. The records with 300 and 400 follow it.
-    for (const times of [[0, 100], [500, 300], [400]]) {
+    // The record with the highest timestamp (500) is in the middle of the log. The records with timestamps 300 and 400
+    // follow it.
+    for (const timestampDeltasMs of [[0, 100], [500, 300], [400]]) {
       await cluster.produce('t', {
-        records: times.map((ms) => ({ timestampMs: BASE_MS + ms, key: null, value: Buffer.from('v') })),
+        records: timestampDeltasMs.map((ms) => ({
+          timestampMs: BASE_MS + ms,
+          key: null,
+          value: Buffer.from('v'),
+        })),
       })
     }
   })
   afterAll(() => cluster.stop())
 
-  const offsetAt = async (timestamp: number, version: number, partition: object = {}) => {
+  const offsetAt = async (timestamp: number, version: number, partitionFields: object = {}) => {
     const { topics } = await cluster.call(
       listOffsets,
       {
         replicaId: -1,
-        topics: [{ name: 't', partitions: [{ partitionIndex: 0, timestamp, ...partition }] }],
+        topics: [{ name: 't', partitions: [{ partitionIndex: 0, timestamp, ...partitionFields }] }],
       },
       { version },
     )
@@ -32,7 +37,7 @@ describe('ListOffsets', () => {
     return response?.errorCode === 0 ? response.offset : errorNameOf(response?.errorCode ?? -1)
   }
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])('finds offsets by time in v%i', async (version) => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])('finds offsets by timestamp in v%i', async (version) => {
     expect(await offsetAt(-1, version)).toBe(5)
     expect(await offsetAt(-2, version)).toBe(0)
     expect(await offsetAt(BASE_MS + 1, version)).toBe(1)
@@ -46,21 +51,24 @@ describe('ListOffsets', () => {
     [-4, 8, 0],
     [-5, 9, -1],
     [-6, 11, -1],
-  ])('supports timestamp %i from v%i on', async (timestamp, since, offset) => {
-    expect(await offsetAt(timestamp, since)).toBe(offset)
-    expect(await offsetAt(timestamp, since - 1)).toBe('UNSUPPORTED_VERSION')
-  })
+  ])(
+    'supports the special timestamp %i in v%i, but not in the previous version',
+    async (timestamp, firstVersion, offset) => {
+      expect(await offsetAt(timestamp, firstVersion)).toBe(offset)
+      expect(await offsetAt(timestamp, firstVersion - 1)).toBe('UNSUPPORTED_VERSION')
+    },
+  )
 
   it('rejects an unknown negative timestamp', async () => {
     expect(await offsetAt(-7, 11)).toBe('UNSUPPORTED_VERSION')
   })
 
-  it('rejects a missing partition and an old leader epoch', async () => {
+  it('rejects a missing partition and an unknown leader epoch', async () => {
     expect(await offsetAt(-1, 7, { partitionIndex: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     expect(await offsetAt(-1, 7, { currentLeaderEpoch: 3 })).toBe('UNKNOWN_LEADER_EPOCH')
   })
 
-  it('returns -1 for an empty partition', async () => {
+  it('returns offset -1 for a timestamp search in an empty partition', async () => {
     expect(await offsetAt(BASE_MS, 7, { partitionIndex: 1 })).toBe(-1)
     expect(await offsetAt(-3, 7, { partitionIndex: 1 })).toBe(-1)
   })

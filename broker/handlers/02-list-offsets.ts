@@ -19,11 +19,11 @@ import type { Session } from './session.ts'
 
 const READ_COMMITTED = 1
 
-/** The value of timestamp, offset and leader epoch in a response without a result. */
+/** The value of timestamp, offset and leader epoch in the response if no offset is found. */
 const NOT_FOUND = -1
 
 /** First version that supports each special timestamp. */
-const SPECIAL_TIMESTAMPS: ReadonlyMap<Int64, number> = new Map([
+const FIRST_VERSION_BY_SPECIAL_TIMESTAMP: ReadonlyMap<Int64, number> = new Map([
   [LATEST_TIMESTAMP, 1],
   [EARLIEST_TIMESTAMP, 1],
   [MAX_TIMESTAMP, 7],
@@ -38,9 +38,9 @@ const SPECIAL_TIMESTAMPS: ReadonlyMap<Int64, number> = new Map([
  * - -2: earliest
  * - -3: the record with the highest timestamp
  * - -4: earliest local; the same as -2
- * - -5 and -6: offsets in tiered storage. This cluster has no tiered storage, so there is no result.
+ * - -5 and -6: offsets in tiered storage. This cluster has no tiered storage, so no offset is found.
  *
- * A special value that the request version does not support returns UNSUPPORTED_VERSION.
+ * If the request version does not support the special value, the broker returns UNSUPPORTED_VERSION.
  */
 export const listOffsetsHandler = brokerHandler({
   api: listOffsets,
@@ -80,18 +80,21 @@ function findOffset(
   const { partitionIndex, timestamp, currentLeaderEpoch } = query.partition
   try {
     query.session.require('DESCRIBE', 'TOPIC', query.topic)
-    if (timestamp < 0 && query.version < (SPECIAL_TIMESTAMPS.get(timestamp) ?? Number.POSITIVE_INFINITY)) {
+    if (
+      timestamp < 0 &&
+      query.version < (FIRST_VERSION_BY_SPECIAL_TIMESTAMP.get(timestamp) ?? Number.POSITIVE_INFINITY)
+    ) {
       throw new KafkaError('UNSUPPORTED_VERSION')
     }
     const partition = services.replicas.get(query.topic, partitionIndex)
     partition.checkLeadership(currentLeaderEpoch)
-    const found = partition.offsetFor(timestamp, query.isolation)
+    const match = partition.offsetForTimestamp(timestamp, query.isolation)
     return {
       partitionIndex,
       errorCode: 0,
-      timestamp: found?.timestampMs ?? NOT_FOUND,
-      offset: found?.offset ?? NOT_FOUND,
-      leaderEpoch: found?.leaderEpoch ?? NOT_FOUND,
+      timestamp: match?.timestampMs ?? NOT_FOUND,
+      offset: match?.offset ?? NOT_FOUND,
+      leaderEpoch: match?.leaderEpoch ?? NOT_FOUND,
     }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error

@@ -2,7 +2,7 @@ import type { BrokerImage } from '../metadata/brokers.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { isLegalTopicName } from '../metadata/topic-name.ts'
 import { NO_LEADER, offlineReplicas, type TopicImage } from '../metadata/topics.ts'
-import { CLUSTER_NAME } from '../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME } from '../security/acl.ts'
 import {
   type MetadataRequest,
   type MetadataResponsePartitionInput,
@@ -11,23 +11,29 @@ import {
 } from '../wire/generated/metadata.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
-import { authorizedOperations, clusterOperations, OPERATIONS_NOT_REQUESTED } from './authorized-operations.ts'
+import {
+  authorizedClusterOperations,
+  authorizedOperations,
+  OPERATIONS_NOT_REQUESTED,
+} from './authorized-operations.ts'
 import type { RequestContext } from './handler.ts'
 import { isInternalTopic } from './internal-topics.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
-/** In v0, an empty list selects all topics. */
+/** First version in which null selects all topics. In v0, an empty list selects all topics. */
 const FIRST_VERSION_WITH_NULL_TOPICS = 1
 
-/** v10 and v11 have a field for topic ids, but brokers ignore it. */
+/**
+ * First version that can look up topics by id. v10 and v11 have a field for topic ids, but brokers do not support it.
+ */
 const FIRST_VERSION_WITH_TOPIC_IDS = 12
 
 /**
- * Metadata (key 3), v0-v13. Reads this broker's metadata image. With null topics (v0: an empty list), the
- * response contains all topics. With an empty list, it contains no topics. If the client and the broker allow
- * it, the controller creates missing topics. The client then receives UNKNOWN_TOPIC_OR_PARTITION and retries,
- * as in Apache Kafka.
+ * Metadata (key 3), v0-v13. Reads this broker's metadata image. If `topics` is null (or empty in v0), the response
+ * contains all topics. In later versions, an empty list selects no topics. If the client and the broker allow it, the
+ * controller creates missing topics. The client then receives UNKNOWN_TOPIC_OR_PARTITION and retries, as in Apache
+ * Kafka.
  */
 export const metadataHandler = brokerHandler({
   api: metadata,
@@ -37,10 +43,10 @@ export const metadataHandler = brokerHandler({
     return {
       brokers: reachableBrokers(services).map((broker) => endpointOf(broker, session.listener)),
       clusterId: services.clusterId,
-      controllerId: anyBrokerId(services),
-      topics: topicsFor(request, context),
+      controllerId: controllerIdToReport(services),
+      topics: describeRequestedTopics(request, context),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
-        ? clusterOperations(session)
+        ? authorizedClusterOperations(session)
         : OPERATIONS_NOT_REQUESTED,
     }
   },
@@ -48,22 +54,22 @@ export const metadataHandler = brokerHandler({
 
 /**
  * Returns all brokers that are not fenced. If all brokers are fenced, for example after the computer was
- * suspended, returns this broker. With an empty list, clients would fail instead of retrying.
+ * suspended, returns this broker. If the response listed no brokers, clients would fail instead of retrying.
  */
 export function reachableBrokers({
   image,
   brokerId,
 }: Pick<BrokerServices, 'image' | 'brokerId'>): BrokerImage[] {
-  const unfenced = image.unfencedBrokers()
+  const unfencedBrokers = image.unfencedBrokers()
   const localBroker = image.brokers.get(brokerId)
-  return unfenced.length > 0 || localBroker === undefined ? unfenced : [localBroker]
+  return unfencedBrokers.length > 0 || localBroker === undefined ? unfencedBrokers : [localBroker]
 }
 
 /**
- * The controller in the response is any live broker, as in Kafka with KRaft, because clients cannot connect
- * to the real controller.
+ * Returns the id of a live broker to report as the controller. Kafka with KRaft does the same, because clients cannot
+ * connect to the real controller.
  */
-function anyBrokerId({ image, brokerId }: BrokerServices): number {
+function controllerIdToReport({ image, brokerId }: BrokerServices): number {
   return image.brokers.get(brokerId)?.isFenced === false
     ? brokerId
     : (image.unfencedBrokers()[0]?.brokerId ?? -1)
@@ -83,64 +89,70 @@ export function endpointOf(
   return { nodeId: broker.brokerId, host: endpoint?.host ?? '', port: endpoint?.port ?? 0, rack: broker.rack }
 }
 
-function topicsFor(
+function describeRequestedTopics(
   request: MetadataRequest,
   { services, session, version }: RequestContext<BrokerServices>,
 ): MetadataResponseTopicInput[] {
   const { image } = services
-  const isAll =
+  const selectsAllTopics =
     request.topics === null || (version < FIRST_VERSION_WITH_NULL_TOPICS && request.topics.length === 0)
-  const operationsOn = ({ name }: TopicImage) =>
+  const authorizedOperationsOf = ({ name }: TopicImage) =>
     request.includeTopicAuthorizedOperations
       ? authorizedOperations(session, 'TOPIC', name)
       : OPERATIONS_NOT_REQUESTED
-  const mayDescribe = (name: string) => session.authorize('DESCRIBE', 'TOPIC', name)
-  if (isAll) {
+  const isAuthorizedToDescribe = (name: string) => session.authorize('DESCRIBE', 'TOPIC', name)
+  if (selectsAllTopics) {
     return Array.from(image.topics.all())
-      .filter(({ name }) => mayDescribe(name))
-      .map((topic) => describe(image, topic, operationsOn(topic)))
+      .filter(({ name }) => isAuthorizedToDescribe(name))
+      .map((topic) => describeTopic(image, topic, authorizedOperationsOf(topic)))
   }
-  const requested = request.topics ?? []
-  const ids = new Set(requested.map(({ topicId }) => topicId).filter((topicId) => topicId !== ZERO_UUID))
+  const requestedTopics = request.topics ?? []
+  const ids = new Set(
+    requestedTopics.map(({ topicId }) => topicId).filter((topicId) => topicId !== ZERO_UUID),
+  )
   if (version >= FIRST_VERSION_WITH_TOPIC_IDS && ids.size > 0) {
-    // If any requested topic has an id, the broker reads only the ids. Clients then send null or empty names.
+    // If any requested topic has an id, the broker ignores all topic names. In such a request, clients send null or
+    // empty names.
     return Array.from(ids, (topicId) => {
       const topic = image.topics.getById(topicId)
       if (topic === undefined) return topicError({ name: null, topicId, error: 'UNKNOWN_TOPIC_ID' })
-      if (!mayDescribe(topic.name))
+      if (!isAuthorizedToDescribe(topic.name))
         return topicError({ name: null, topicId, error: 'TOPIC_AUTHORIZATION_FAILED' })
-      return describe(image, topic, operationsOn(topic))
+      return describeTopic(image, topic, authorizedOperationsOf(topic))
     })
   }
-  const mayCreate = request.allowAutoTopicCreation && services.configs.broker.autoCreateTopics
-  const missing: string[] = []
-  const responses = requested.map(({ name, topicId }) => {
+  const isAutoCreationEnabled = request.allowAutoTopicCreation && services.configs.broker.autoCreateTopics
+  const missingTopics: string[] = []
+  const responses = requestedTopics.map(({ name, topicId }) => {
     if (name === null || topicId !== ZERO_UUID) {
       return topicError({ name: name ?? '', topicId, error: 'INVALID_REQUEST' })
     }
     // An unauthorized client gets the same error for existing and missing topics, so it cannot learn which topics
     // exist.
-    if (!mayDescribe(name))
+    if (!isAuthorizedToDescribe(name))
       return topicError({ name, topicId: ZERO_UUID, error: 'TOPIC_AUTHORIZATION_FAILED' })
     const topic = image.topics.get(name)
-    if (topic !== undefined) return describe(image, topic, operationsOn(topic))
+    if (topic !== undefined) return describeTopic(image, topic, authorizedOperationsOf(topic))
     if (!isLegalTopicName(name))
       return topicError({ name, topicId: ZERO_UUID, error: 'INVALID_TOPIC_EXCEPTION' })
-    if (mayCreate && !isCreatable(name, session))
+    if (isAutoCreationEnabled && !isAuthorizedToCreate(name, session))
       return topicError({ name, topicId: ZERO_UUID, error: 'TOPIC_AUTHORIZATION_FAILED' })
-    missing.push(name)
+    missingTopics.push(name)
     return topicError({ name, topicId: ZERO_UUID, error: 'UNKNOWN_TOPIC_OR_PARTITION' })
   })
-  if (mayCreate && missing.length > 0) services.requestTopics(missing)
+  if (isAutoCreationEnabled && missingTopics.length > 0) services.requestTopicCreation(missingTopics)
   return responses
 }
 
 /** Returns true if the client is authorized to create the topic. */
-function isCreatable(name: string, session: Session): boolean {
-  return session.authorize('CREATE', 'CLUSTER', CLUSTER_NAME) || session.authorize('CREATE', 'TOPIC', name)
+function isAuthorizedToCreate(name: string, session: Session): boolean {
+  return (
+    session.authorize('CREATE', 'CLUSTER', CLUSTER_RESOURCE_NAME) ||
+    session.authorize('CREATE', 'TOPIC', name)
+  )
 }
 
-function topicError(failed: {
+function topicError(failure: {
   readonly name: string | null
   readonly topicId: string
   readonly error:
@@ -151,16 +163,20 @@ function topicError(failed: {
     | 'TOPIC_AUTHORIZATION_FAILED'
 }): MetadataResponseTopicInput {
   return {
-    errorCode: errorCode(failed.error),
-    name: failed.name,
-    topicId: failed.topicId,
-    isInternal: failed.name !== null && isInternalTopic(failed.name),
+    errorCode: errorCode(failure.error),
+    name: failure.name,
+    topicId: failure.topicId,
+    isInternal: failure.name !== null && isInternalTopic(failure.name),
     partitions: [],
     topicAuthorizedOperations: OPERATIONS_NOT_REQUESTED,
   }
 }
 
-function describe(image: ClusterImage, topic: TopicImage, operations: number): MetadataResponseTopicInput {
+function describeTopic(
+  image: ClusterImage,
+  topic: TopicImage,
+  operations: number,
+): MetadataResponseTopicInput {
   return {
     errorCode: 0,
     name: topic.name,

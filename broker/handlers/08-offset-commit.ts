@@ -11,7 +11,7 @@ import { type BrokerServices, brokerHandler } from './services.ts'
 
 const FIRST_VERSION_WITH_TOPIC_IDS = 10
 
-/** First version with different errors for an unknown group and an old generation. */
+/** First version that supports the error codes GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH. */
 const FIRST_VERSION_WITH_GROUP_ERRORS = 9
 
 type Context = RequestContext<BrokerServices>
@@ -23,7 +23,7 @@ type CheckedPartition =
 
 /**
  * OffsetCommit (key 8), v2-v10: commits offsets of a group. Each partition has its own error. The response has no field
- * for a group-level error, so it is repeated for each partition.
+ * for a group-level error, so the broker repeats such an error for each partition.
  */
 export const offsetCommitHandler = brokerHandler({
   api: offsetCommit,
@@ -32,20 +32,22 @@ export const offsetCommitHandler = brokerHandler({
     const isGroupAllowed = context.session.check('READ', 'GROUP', request.groupId)
     const topics = request.topics.map((topic) => ({
       topic,
-      checked: isGroupAllowed ? checkTopic(topic, context) : deny(topic, 'GROUP_AUTHORIZATION_FAILED'),
+      checkedPartitions: isGroupAllowed
+        ? checkTopic(topic, context)
+        : failAllPartitions(topic, 'GROUP_AUTHORIZATION_FAILED'),
     }))
-    const offsets = topics.flatMap(({ checked }) =>
-      checked.flatMap(({ offset }) => (offset === null ? [] : [offset])),
+    const offsets = topics.flatMap(({ checkedPartitions }) =>
+      checkedPartitions.flatMap(({ offset }) => (offset === null ? [] : [offset])),
     )
     const outcomes = await commit(request, offsets, context)
-    let next = 0
+    let outcomeIndex = 0
     return {
-      topics: topics.map(({ topic, checked }) => ({
+      topics: topics.map(({ topic, checkedPartitions }) => ({
         name: topic.name,
         topicId: topic.topicId,
         partitions: topic.partitions.map(({ partitionIndex }, index) => ({
           partitionIndex,
-          errorCode: errorCode(checked[index]?.error ?? outcomes[next++] ?? 'NONE'),
+          errorCode: errorCode(checkedPartitions[index]?.error ?? outcomes[outcomeIndex++] ?? 'NONE'),
         })),
       })),
     }
@@ -77,7 +79,7 @@ async function commit(
   }
 }
 
-function deny({ partitions }: OffsetCommitRequestTopic, error: ErrorName): CheckedPartition[] {
+function failAllPartitions({ partitions }: OffsetCommitRequestTopic, error: ErrorName): CheckedPartition[] {
   return partitions.map(() => ({ error, offset: null }))
 }
 
@@ -85,14 +87,14 @@ function checkTopic(
   topic: OffsetCommitRequestTopic,
   { services, session, version }: Context,
 ): CheckedPartition[] {
-  const isById = version >= FIRST_VERSION_WITH_TOPIC_IDS
-  const name = isById ? services.replicas.topicName(topic.topicId) : topic.name
+  const usesTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS
+  const name = usesTopicIds ? services.replicas.topicName(topic.topicId) : topic.name
   if (name !== undefined && !session.check('READ', 'TOPIC', name))
-    return deny(topic, 'TOPIC_AUTHORIZATION_FAILED')
+    return failAllPartitions(topic, 'TOPIC_AUTHORIZATION_FAILED')
   const topicImage = name === undefined ? undefined : services.image.topics.get(name)
   return topic.partitions.map((partition): CheckedPartition => {
     if (topicImage?.partitions[partition.partitionIndex] === undefined) {
-      const isUnknownId = isById && topicImage === undefined
+      const isUnknownId = usesTopicIds && topicImage === undefined
       return { error: isUnknownId ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION', offset: null }
     }
     return {

@@ -17,7 +17,7 @@ function request(
   return { groups: groups.map((groupId) => ({ groupId, topics })), requireStable: true }
 }
 
-function offsetsIn(response: OffsetFetchResponse, version: number) {
+function committedOffsetsOf(response: OffsetFetchResponse, version: number) {
   const topics = version < 8 ? response.topics : (response.groups[0]?.topics ?? [])
   return topics.flatMap(({ partitions }) => partitions.map(({ committedOffset }) => committedOffset))
 }
@@ -38,19 +38,19 @@ describe('OffsetFetch', () => {
         version,
         request: request(version, [1, 0]),
       })
-      expect(offsetsIn(response, version)).toEqual([42, -1])
+      expect(committedOffsetsOf(response, version)).toEqual([42, -1])
     },
   )
 
   it.each(VERSIONS.filter((version) => version >= 2))(
-    'returns all committed offsets if the request contains no topics in v%i',
+    'returns all committed offsets if `topics` is null in v%i',
     async (version) => {
       const fixture = await fixtureWithCommittedOffset()
       const response = await fixture.call(offsetFetchHandler, offsetFetch, {
         version,
         request: request(version, null),
       })
-      expect(offsetsIn(response, version)).toEqual([42])
+      expect(committedOffsetsOf(response, version)).toEqual([42])
     },
   )
 
@@ -85,11 +85,16 @@ describe('OffsetFetch', () => {
   it('returns a group-level error in the correct field for each version', async () => {
     const fixture = await fixtureWithCommittedOffset()
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
-    const code = errorCode('NOT_COORDINATOR')
+    const notCoordinatorCode = errorCode('NOT_COORDINATOR')
     const call = (version: number) =>
       fixture.call(offsetFetchHandler, offsetFetch, { version, request: request(version, [1]) })
-    expect((await call(1)).topics[0]?.partitions[0]).toMatchObject({ errorCode: code, committedOffset: -1 })
-    expect(await call(7)).toMatchObject({ errorCode: code, topics: [] })
-    expect((await call(8)).groups).toMatchObject([{ groupId: 'shop', errorCode: code, topics: [] }])
+    expect((await call(1)).topics[0]?.partitions[0]).toMatchObject({
+      errorCode: notCoordinatorCode,
+      committedOffset: -1,
+    })
+    expect(await call(7)).toMatchObject({ errorCode: notCoordinatorCode, topics: [] })
+    expect((await call(8)).groups).toMatchObject([
+      { groupId: 'shop', errorCode: notCoordinatorCode, topics: [] },
+    ])
   })
 })

@@ -62,10 +62,15 @@ async function fetchGroup(
   const { groupId } = group
   try {
     if (context.version >= FIRST_VERSION_WITH_TOPIC_IDS)
-      return { groupId, topics: await fetchById(group, requireStable, context), errorCode: 0 }
+      return { groupId, topics: await fetchByTopicId(group, requireStable, context), errorCode: 0 }
     return {
       groupId,
-      topics: await fetchAuthorizedOffsets(groupId, group.topics, optionsOf(group, requireStable), context),
+      topics: await fetchAuthorizedOffsets(
+        groupId,
+        group.topics,
+        buildFetchOptions(group, requireStable),
+        context,
+      ),
       errorCode: 0,
     }
   } catch (error) {
@@ -74,12 +79,17 @@ async function fetchGroup(
   }
 }
 
-async function fetchById(group: OffsetFetchRequestGroup, requireStable: boolean, context: Context) {
+async function fetchByTopicId(group: OffsetFetchRequestGroup, requireStable: boolean, context: Context) {
   const { services } = context
   const { groupId, topics } = group
   if (topics === null) {
-    const found = await fetchAuthorizedOffsets(groupId, null, optionsOf(group, requireStable), context)
-    return found.flatMap((topic) => {
+    const fetchedTopics = await fetchAuthorizedOffsets(
+      groupId,
+      null,
+      buildFetchOptions(group, requireStable),
+      context,
+    )
+    return fetchedTopics.flatMap((topic) => {
       const topicId = services.image.topics.get(topic.name)?.topicId
       return topicId === undefined ? [] : [{ ...topic, topicId }]
     })
@@ -88,11 +98,16 @@ async function fetchById(group: OffsetFetchRequestGroup, requireStable: boolean,
   const knownTopics = namedTopics.flatMap(({ topic, name }) =>
     name === undefined ? [] : [{ name, partitionIndexes: topic.partitionIndexes }],
   )
-  const found = await fetchAuthorizedOffsets(groupId, knownTopics, optionsOf(group, requireStable), context)
-  let next = 0
+  const fetchedTopics = await fetchAuthorizedOffsets(
+    groupId,
+    knownTopics,
+    buildFetchOptions(group, requireStable),
+    context,
+  )
+  let resultIndex = 0
   return namedTopics.map(({ topic, name }) => {
-    const result = name === undefined ? unknownTopic(topic) : found[next++]
-    return { topicId: topic.topicId ?? ZERO_UUID, partitions: result?.partitions ?? [] }
+    const fetchedTopic = name === undefined ? unknownTopic(topic) : fetchedTopics[resultIndex++]
+    return { topicId: topic.topicId ?? ZERO_UUID, partitions: fetchedTopic?.partitions ?? [] }
   })
 }
 
@@ -109,18 +124,18 @@ async function fetchAuthorizedOffsets(
   session.require('DESCRIBE', 'GROUP', groupId)
   const isAllowed = ({ name }: { readonly name: string }) => session.authorize('DESCRIBE', 'TOPIC', name)
   if (topics === null) return (await services.groups.fetchOffsets(groupId, null, options)).filter(isAllowed)
-  const denied = new Set(topics.filter((topic) => !isAllowed(topic)))
-  const allowed = topics.filter((topic) => !denied.has(topic))
-  const found = await services.groups.fetchOffsets(groupId, allowed, options)
-  let next = 0
+  const deniedTopics = new Set(topics.filter((topic) => !isAllowed(topic)))
+  const allowedTopics = topics.filter((topic) => !deniedTopics.has(topic))
+  const fetchedTopics = await services.groups.fetchOffsets(groupId, allowedTopics, options)
+  let resultIndex = 0
   return topics.flatMap((topic) => {
-    if (denied.has(topic)) return [failedTopic(topic, errorCode('TOPIC_AUTHORIZATION_FAILED'))]
-    return found[next++] ?? []
+    if (deniedTopics.has(topic)) return [failedTopic(topic, errorCode('TOPIC_AUTHORIZATION_FAILED'))]
+    return fetchedTopics[resultIndex++] ?? []
   })
 }
 
-/** From v9 onwards, members send their member id and epoch. */
-function optionsOf({ memberId, memberEpoch }: OffsetFetchRequestGroup, requireStable: boolean) {
+/** Returns the options for `fetchOffsets`. From v9 onwards, members send their member id and epoch. */
+function buildFetchOptions({ memberId, memberEpoch }: OffsetFetchRequestGroup, requireStable: boolean) {
   return { requireStable, fetcher: { memberId, memberEpoch } }
 }
 

@@ -3,9 +3,9 @@ import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { findCoordinator } from '../wire/generated/find-coordinator.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-const GROUP = 0
-const TRANSACTION = 1
-const SHARE = 2
+const KEY_TYPE_GROUP = 0
+const KEY_TYPE_TRANSACTION = 1
+const KEY_TYPE_SHARE = 2
 
 describe('FindCoordinator', () => {
   let cluster: ClusterFixture
@@ -14,18 +14,18 @@ describe('FindCoordinator', () => {
   })
   afterAll(() => cluster.stop())
 
-  const single = (key: string, version: number, keyType = GROUP) =>
+  const findSingleCoordinator = (key: string, version: number, keyType = KEY_TYPE_GROUP) =>
     cluster.call(findCoordinator, { key, ...(version > 0 ? { keyType } : {}) }, { version })
 
-  it('creates the internal topic on the first request and then returns a live broker', async () => {
-    const first = await single('g', 3)
+  it('creates `__consumer_offsets` on the first request and then returns a live broker', async () => {
+    const first = await findSingleCoordinator('g', 3)
     expect(errorNameOf(first.errorCode)).toBe('COORDINATOR_NOT_AVAILABLE')
-    await expect.poll(async () => (await single('g', 3)).errorCode).toBe(0)
+    await expect.poll(async () => (await findSingleCoordinator('g', 3)).errorCode).toBe(0)
   })
 
   it.each([0, 1, 2, 3])('returns the same coordinator from every broker in v%i', async (version) => {
-    await expect.poll(async () => (await single('g', version)).errorCode).toBe(0)
-    const firstResponse = await single('g', version)
+    await expect.poll(async () => (await findSingleCoordinator('g', version)).errorCode).toBe(0)
+    const firstResponse = await findSingleCoordinator('g', version)
     const otherBrokerResponse = await cluster.call(findCoordinator, { key: 'g' }, { version, broker: 2 })
     expect([firstResponse.nodeId, firstResponse.port]).toEqual([
       otherBrokerResponse.nodeId,
@@ -36,7 +36,7 @@ describe('FindCoordinator', () => {
   it.each([4, 5, 6])('returns a result for every key of a request in v%i', async (version) => {
     const { coordinators } = await cluster.call(
       findCoordinator,
-      { keyType: GROUP, coordinatorKeys: ['a', 'b', 'c', ''] },
+      { keyType: KEY_TYPE_GROUP, coordinatorKeys: ['a', 'b', 'c', ''] },
       { version },
     )
     expect(coordinators.map(({ key, errorCode }) => [key, errorCode])).toEqual([
@@ -47,8 +47,10 @@ describe('FindCoordinator', () => {
     ])
   })
 
-  it('creates the transaction topic on the first request', async () => {
-    await expect.poll(async () => (await single('t', 2, TRANSACTION)).errorCode).toBe(0)
+  it('creates `__transaction_state` on the first request for a transactional id', async () => {
+    await expect
+      .poll(async () => (await findSingleCoordinator('t', 2, KEY_TYPE_TRANSACTION)).errorCode)
+      .toBe(0)
   })
 
   it('returns the coordinators of share partitions from v6 onwards', async () => {
@@ -56,17 +58,19 @@ describe('FindCoordinator', () => {
     const send = async (version: number) => {
       const { coordinators } = await cluster.call(
         findCoordinator,
-        { keyType: SHARE, coordinatorKeys: [validKey, 'g'] },
+        { keyType: KEY_TYPE_SHARE, coordinatorKeys: [validKey, 'g'] },
         { version },
       )
       return coordinators.map(({ errorCode }) => errorNameOf(errorCode))
     }
     await expect.poll(() => send(6)).toEqual(['NONE', 'INVALID_REQUEST'])
     expect(await send(5)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
-    expect(errorNameOf((await single(validKey, 3, SHARE)).errorCode)).toBe('INVALID_REQUEST')
+    expect(errorNameOf((await findSingleCoordinator(validKey, 3, KEY_TYPE_SHARE)).errorCode)).toBe(
+      'INVALID_REQUEST',
+    )
   })
 
   it('rejects unsupported key types', async () => {
-    expect(errorNameOf((await single('t', 2, 77)).errorCode)).toBe('INVALID_REQUEST')
+    expect(errorNameOf((await findSingleCoordinator('t', 2, 77)).errorCode)).toBe('INVALID_REQUEST')
   })
 })

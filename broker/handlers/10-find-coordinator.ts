@@ -14,7 +14,7 @@ import type { Session } from './session.ts'
 /** First version in which one request can contain several keys. */
 const FIRST_VERSION_WITH_KEY_LIST = 4
 
-/** Key type of groups. */
+/** The key type for group ids. */
 const GROUP_KEY_TYPE = 0
 
 /** Key type of share partitions. A key consists of a group id, a topic id and a partition (KIP-932). */
@@ -30,9 +30,9 @@ const TOPIC_BY_KEY_TYPE: ReadonlyMap<number, string> = new Map([
 ])
 
 /**
- * FindCoordinator (key 10), v0-v6. The coordinator of a key is the leader of its partition in the internal
- * topic. The first request creates the internal topic. Until the partition has a leader, the response is
- * COORDINATOR_NOT_AVAILABLE and clients retry, as in Apache Kafka.
+ * FindCoordinator (key 10), v0-v6. Each key type has an internal topic, and each key maps to one partition of that
+ * topic. The leader of this partition is the coordinator. The first request creates the internal topic. Until the
+ * partition has a leader, the response is COORDINATOR_NOT_AVAILABLE and clients retry, as in Apache Kafka.
  */
 export const findCoordinatorHandler = brokerHandler({
   api: findCoordinator,
@@ -59,12 +59,12 @@ function findCoordinatorOf(
       throw new KafkaError('INVALID_REQUEST', `Key type ${keyType} is not supported`)
     }
     if (keyType === SHARE_KEY_TYPE && (version < FIRST_VERSION_WITH_SHARE_KEYS || !isCoordinatorKey(key))) {
-      throw new KafkaError('INVALID_REQUEST', 'The key is not a share partition')
+      throw new KafkaError('INVALID_REQUEST', 'The key does not identify a share partition')
     }
     requireAccess(session, keyType, key)
     const topic = services.image.topics.get(topicName)
     if (topic === undefined) {
-      services.requestTopics([topicName])
+      services.requestTopicCreation([topicName])
       throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
     }
     const partition = topic.partitions[partitionForKey(services.image, topicName, key)]
@@ -78,7 +78,7 @@ function findCoordinatorOf(
   }
 }
 
-/** @throws KafkaError for a group or transactional id that the client is not authorized to describe. */
+/** @throws KafkaError if the client is not authorized to look up the coordinator of this key. */
 function requireAccess(session: Session, keyType: number, key: string): void {
   if (keyType === SHARE_KEY_TYPE) session.requireCluster('CLUSTER_ACTION')
   else session.require('DESCRIBE', keyType === GROUP_KEY_TYPE ? 'GROUP' : 'TRANSACTIONAL_ID', key)

@@ -18,27 +18,29 @@ function request(memberId = '') {
 
 describe('JoinGroup', () => {
   it.each(VERSIONS)(
-    'adds a member, which must join again with its assigned id from v4 on (v%i)',
+    'adds a member in v%i (v4 and later require a second join with the assigned member id)',
     async (version) => {
       const fixture = new GroupFixture()
-      const first = track(fixture.call(joinGroupHandler, joinGroup, { version, request: request() }))
+      const firstJoin = track(fixture.call(joinGroupHandler, joinGroup, { version, request: request() }))
       await fixture.advance(version < 4 ? 3_000 : 0)
       if (version < 4) {
-        expect(first.value).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range' })
+        expect(firstJoin.value).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range' })
         return
       }
-      expect(errorNameOf(first.value?.errorCode ?? 0)).toBe('MEMBER_ID_REQUIRED')
-      expect(first.value?.protocolName).toBe(version < 7 ? '' : null)
-      const memberId = first.value?.memberId ?? ''
-      const second = track(fixture.call(joinGroupHandler, joinGroup, { version, request: request(memberId) }))
+      expect(errorNameOf(firstJoin.value?.errorCode ?? 0)).toBe('MEMBER_ID_REQUIRED')
+      expect(firstJoin.value?.protocolName).toBe(version < 7 ? '' : null)
+      const memberId = firstJoin.value?.memberId ?? ''
+      const secondJoin = track(
+        fixture.call(joinGroupHandler, joinGroup, { version, request: request(memberId) }),
+      )
       await fixture.advance(3_000)
-      expect(second.value).toMatchObject({ errorCode: 0, leader: memberId, memberId })
-      expect(second.value?.protocolType).toBe(version < 7 ? null : 'consumer')
+      expect(secondJoin.value).toMatchObject({ errorCode: 0, leader: memberId, memberId })
+      expect(secondJoin.value?.protocolType).toBe(version < 7 ? null : 'consumer')
       expect(fixture.coordinator.describeGroup('shop')?.members[0]?.clientHost).toBe('/10.0.0.1')
     },
   )
 
-  it.each(VERSIONS)('returns an error for the whole request in v%i', async (version) => {
+  it.each(VERSIONS)('returns a top-level error for an invalid session timeout in v%i', async (version) => {
     const fixture = new GroupFixture()
     const call = { version, request: { ...request('a'), sessionTimeoutMs: 1 } }
     const response = await fixture.call(joinGroupHandler, joinGroup, call)

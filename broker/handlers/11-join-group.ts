@@ -23,7 +23,7 @@ export const joinGroupHandler = brokerHandler({
     const response = await services.groups.joinGroup(request, {
       clientId,
       clientHost: session.clientHost,
-      closed: session.closed,
+      connectionClosed: session.closed,
       requiresKnownMemberId: version >= FIRST_VERSION_WITH_REQUIRED_MEMBER_ID,
       canSkipAssignment: version >= FIRST_VERSION_WITH_SKIP_ASSIGNMENT,
     })
@@ -32,8 +32,8 @@ export const joinGroupHandler = brokerHandler({
   fail: (error, request, version) => convertToVersion(errorResponse(error, request.memberId), version),
 })
 
-function errorResponse(error: KafkaError, requestedId: string): JoinGroupResponseInput {
-  const memberId = error.errorName === 'GROUP_AUTHORIZATION_FAILED' ? '' : requestedId // as in Kafka
+function errorResponse(error: KafkaError, requestMemberId: string): JoinGroupResponseInput {
+  const memberId = error.errorName === 'GROUP_AUTHORIZATION_FAILED' ? '' : requestMemberId // Kafka also omits the member id for this error.
   return { errorCode: error.code, protocolName: null, leader: '', memberId, members: [] }
 }
 

@@ -9,7 +9,7 @@ describe('Heartbeat', () => {
     'accepts a heartbeat from a member and rejects an unknown member in v%i',
     async (version) => {
       const fixture = new GroupFixture()
-      const { a, generation } = await fixture.stablePair()
+      const { a, generation } = await fixture.createStableGroupOfTwo()
       const sendHeartbeat = async (memberId: string) => {
         const request = { groupId: 'shop', generationId: generation, memberId }
         return errorNameOf((await fixture.call(heartbeatHandler, heartbeat, { version, request })).errorCode)

@@ -7,7 +7,7 @@ import { leaveGroupHandler } from './13-leave-group.ts'
 describe('LeaveGroup', () => {
   it.each([0, 1, 2])('removes one member in v%i', async (version) => {
     const fixture = new GroupFixture()
-    const { a } = await fixture.stablePair()
+    const { a } = await fixture.createStableGroupOfTwo()
     const leave = async () => {
       const call = { version, request: { groupId: 'shop', memberId: a } }
       return errorNameOf((await fixture.call(leaveGroupHandler, leaveGroup, call)).errorCode)
@@ -19,7 +19,7 @@ describe('LeaveGroup', () => {
     'removes several members and returns a result for each member in v%i',
     async (version) => {
       const fixture = new GroupFixture()
-      const { a, b } = await fixture.stablePair()
+      const { a, b } = await fixture.createStableGroupOfTwo()
       const members = [a, 'stranger', b].map((memberId) => ({ memberId }))
       const response = await fixture.call(leaveGroupHandler, leaveGroup, {
         version,
@@ -35,11 +35,11 @@ describe('LeaveGroup', () => {
     },
   )
 
-  it('returns an error for a missing group and for a group with another coordinator', async () => {
+  it('returns an error for a missing group and for a group that another broker coordinates', async () => {
     const fixture = new GroupFixture()
     const call = { version: 5, request: { groupId: 'shop', members: [{ memberId: 'a' }] } }
-    const unknown = await fixture.call(leaveGroupHandler, leaveGroup, call)
-    expect(errorNameOf(unknown.members[0]?.errorCode ?? 0)).toBe('UNKNOWN_MEMBER_ID')
+    const missingGroupResponse = await fixture.call(leaveGroupHandler, leaveGroup, call)
+    expect(errorNameOf(missingGroupResponse.members[0]?.errorCode ?? 0)).toBe('UNKNOWN_MEMBER_ID')
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
     const wrongCoordinatorResponse = await fixture.call(leaveGroupHandler, leaveGroup, call)
     expect([errorNameOf(wrongCoordinatorResponse.errorCode), wrongCoordinatorResponse.members]).toEqual([

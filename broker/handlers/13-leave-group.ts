@@ -6,7 +6,7 @@ const FIRST_VERSION_WITH_MEMBER_LIST = 3
 
 /**
  * LeaveGroup (key 13), v0-v5: removes members from a classic group. Up to v2, the request contains one
- * member, and the error of this member is the error of the response.
+ * member, and the response reports that member's error as the top-level error.
  */
 export const leaveGroupHandler = brokerHandler({
   api: leaveGroup,

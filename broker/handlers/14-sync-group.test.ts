@@ -9,7 +9,7 @@ describe('SyncGroup', () => {
     'returns the assignment and rejects an old generation in v%i',
     async (version) => {
       const fixture = new GroupFixture()
-      const { b, generation } = await fixture.stablePair()
+      const { b, generation } = await fixture.createStableGroupOfTwo()
       const sync = (generationId: number) =>
         fixture.call(syncGroupHandler, syncGroup, {
           version,
@@ -18,8 +18,10 @@ describe('SyncGroup', () => {
       const response = await sync(generation)
       expect(response.assignment.toString()).toBe('p1')
       expect(response.protocolName).toBe(version < 5 ? null : 'range')
-      const rejected = await sync(generation - 1)
-      expect([errorNameOf(rejected.errorCode), rejected.assignment.length]).toEqual(['ILLEGAL_GENERATION', 0])
+      const oldGenerationResponse = await sync(generation - 1)
+      expect([errorNameOf(oldGenerationResponse.errorCode), oldGenerationResponse.assignment.length]).toEqual(
+        ['ILLEGAL_GENERATION', 0],
+      )
     },
   )
 })

@@ -5,7 +5,7 @@ const NO_ASSIGNMENT = Buffer.alloc(0)
 
 /**
  * SyncGroup (key 14), v0-v5: the leader of the group sends the assignment, and every member receives its own
- * partitions. The requests of the other members wait for the request of the leader.
+ * partitions. The responses to the other members are delayed until the leader's request arrives.
  */
 export const syncGroupHandler = brokerHandler({
   api: syncGroup,

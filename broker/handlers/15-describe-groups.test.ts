@@ -4,7 +4,7 @@ import { describeGroups } from '../wire/generated/describe-groups.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { describeGroupsHandler } from './15-describe-groups.ts'
 
-const NOT_REQUESTED = -2_147_483_648
+const AUTHORIZED_OPERATIONS_OMITTED = -2_147_483_648
 
 function send(fixture: GroupFixture, version: number, includeAuthorizedOperations = false) {
   const request = { groups: ['shop', 'other'], includeAuthorizedOperations }
@@ -13,17 +13,17 @@ function send(fixture: GroupFixture, version: number, includeAuthorizedOperation
 
 describe('DescribeGroups', () => {
   it.each([0, 1, 2, 3, 4, 5, 6])(
-    'returns the members of a group, and Dead or an error for an unknown group, in v%i',
+    'describes a group and reports an unknown group as `Dead` (with GROUP_ID_NOT_FOUND from v6 onwards) in v%i',
     async (version) => {
       const fixture = new GroupFixture()
-      const { a, b } = await fixture.stablePair()
+      const { a, b } = await fixture.createStableGroupOfTwo()
       const { groups } = await send(fixture, version)
       expect(groups[0]).toMatchObject({
         errorCode: 0,
         groupState: 'Stable',
         protocolType: 'consumer',
         protocolData: 'range',
-        authorizedOperations: NOT_REQUESTED,
+        authorizedOperations: AUTHORIZED_OPERATIONS_OMITTED,
         members: [
           { memberId: a, clientId: 'app', clientHost: '/10.0.0.1', memberAssignment: Buffer.from('p0') },
           { memberId: b, memberAssignment: Buffer.from('p1') },
@@ -37,7 +37,7 @@ describe('DescribeGroups', () => {
 
   it('omits the metadata of members during a rebalance, and returns the authorized operations on request', async () => {
     const fixture = new GroupFixture()
-    await fixture.stablePair()
+    await fixture.createStableGroupOfTwo()
     fixture.join()
     await fixture.settle()
     const { groups } = await send(fixture, 6, true)
@@ -49,7 +49,7 @@ describe('DescribeGroups', () => {
     expect(groups[0]?.members.every(({ memberMetadata }) => memberMetadata.length === 0)).toBe(true)
   })
 
-  it('returns an error for a group with another coordinator', async () => {
+  it('returns an error for a group that another broker coordinates', async () => {
     const fixture = new GroupFixture()
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
     const { groups } = await send(fixture, 6)

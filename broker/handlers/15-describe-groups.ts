@@ -9,7 +9,7 @@ const FIRST_VERSION_WITH_UNKNOWN_GROUP_ERROR = 6
 
 /**
  * DescribeGroups (key 15), v0-v6: returns the state and the members of classic groups. Before v6, the
- * response contains unknown groups and groups of other types as Dead without an error, because older clients
+ * response reports unknown and non-classic groups with the state `Dead` and no error, because older clients
  * expect this.
  */
 export const describeGroupsHandler = brokerHandler({
@@ -17,7 +17,7 @@ export const describeGroupsHandler = brokerHandler({
   versions: { min: 0, max: 6 },
   handle: (request, context) => ({
     groups: request.groups.map((groupId) => ({
-      ...describe(groupId, context),
+      ...describeGroup(groupId, context),
       ...(request.includeAuthorizedOperations
         ? { authorizedOperations: authorizedOperations(context.session, 'GROUP', groupId) }
         : {}),
@@ -25,7 +25,7 @@ export const describeGroupsHandler = brokerHandler({
   }),
 })
 
-function describe(
+function describeGroup(
   groupId: string,
   { services, session, version }: RequestContext<BrokerServices>,
 ): DescribeGroupsResponseGroupInput {

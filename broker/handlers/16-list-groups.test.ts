@@ -4,15 +4,15 @@ import { listGroups } from '../wire/generated/list-groups.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { listGroupsHandler } from './16-list-groups.ts'
 
-async function fixtureWithTwo(): Promise<GroupFixture> {
+async function fixtureWithTwoGroups(): Promise<GroupFixture> {
   const fixture = new GroupFixture()
-  await fixture.stablePair()
+  await fixture.createStableGroupOfTwo()
   fixture.commit({ groupId: 'simple' })
   await fixture.settle()
   return fixture
 }
 
-async function namesOf(fixture: GroupFixture, version: number, filters: object = {}): Promise<string[]> {
+async function listGroupIds(fixture: GroupFixture, version: number, filters: object = {}): Promise<string[]> {
   const request = { statesFilter: [], typesFilter: [], ...filters }
   const { groups } = await fixture.call(listGroupsHandler, listGroups, { version, request })
   return groups.map(({ groupId }) => groupId)
@@ -20,9 +20,9 @@ async function namesOf(fixture: GroupFixture, version: number, filters: object =
 
 describe('ListGroups', () => {
   it.each([0, 1, 2, 3, 4, 5])(
-    'lists groups with members and groups that have only offsets in v%i',
+    'lists groups with members and groups that have only committed offsets in v%i',
     async (version) => {
-      const fixture = await fixtureWithTwo()
+      const fixture = await fixtureWithTwoGroups()
       const request = { statesFilter: [], typesFilter: [] }
       const { groups } = await fixture.call(listGroupsHandler, listGroups, { version, request })
       expect(groups).toEqual([
@@ -37,20 +37,23 @@ describe('ListGroups', () => {
     },
   )
 
-  it('filters by state and type and ignores case', async () => {
-    const fixture = await fixtureWithTwo()
-    expect(await namesOf(fixture, 4, { statesFilter: ['stable'] })).toEqual(['shop'])
-    expect(await namesOf(fixture, 5, { statesFilter: ['Empty', 'Dead'] })).toEqual(['simple'])
-    expect(await namesOf(fixture, 5, { typesFilter: ['Classic'] })).toEqual(['shop', 'simple'])
-    expect(await namesOf(fixture, 5, { typesFilter: ['consumer', 'share'] })).toEqual([])
+  it('filters by state and by type, case-insensitively', async () => {
+    const fixture = await fixtureWithTwoGroups()
+    expect(await listGroupIds(fixture, 4, { statesFilter: ['stable'] })).toEqual(['shop'])
+    expect(await listGroupIds(fixture, 5, { statesFilter: ['Empty', 'Dead'] })).toEqual(['simple'])
+    expect(await listGroupIds(fixture, 5, { typesFilter: ['Classic'] })).toEqual(['shop', 'simple'])
+    expect(await listGroupIds(fixture, 5, { typesFilter: ['consumer', 'share'] })).toEqual([])
   })
 
   it('returns an error while the coordinator loads groups', async () => {
-    const fixture = await fixtureWithTwo()
+    const fixture = await fixtureWithTwoGroups()
     await fixture.stop()
-    const next = new GroupFixture({ disk: fixture.disk, clock: fixture.clock })
+    const restartedFixture = new GroupFixture({ disk: fixture.disk, clock: fixture.clock })
     const request = { statesFilter: [], typesFilter: [] }
-    const { errorCode, groups } = await next.call(listGroupsHandler, listGroups, { version: 5, request })
+    const { errorCode, groups } = await restartedFixture.call(listGroupsHandler, listGroups, {
+      version: 5,
+      request,
+    })
     expect([errorNameOf(errorCode), groups]).toEqual(['COORDINATOR_LOAD_IN_PROGRESS', []])
   })
 })

@@ -1,4 +1,4 @@
-import { CLUSTER_NAME } from '../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME } from '../security/acl.ts'
 import { listGroups } from '../wire/generated/list-groups.ts'
 import { brokerHandler } from './services.ts'
 
@@ -10,22 +10,22 @@ export const listGroupsHandler = brokerHandler({
   api: listGroups,
   versions: { min: 0, max: 5 },
   handle(request, { services, session }) {
-    const mayDescribeAll = session.authorize('DESCRIBE', 'CLUSTER', CLUSTER_NAME)
-    const matchesState = filterOf(request.statesFilter)
-    const matchesType = filterOf(request.typesFilter)
+    const canDescribeAllGroups = session.authorize('DESCRIBE', 'CLUSTER', CLUSTER_RESOURCE_NAME)
+    const matchesState = createMatcher(request.statesFilter)
+    const matchesType = createMatcher(request.typesFilter)
     return {
       errorCode: 0,
       groups: services.groups
         .listGroups()
         .filter(({ groupState, groupType }) => matchesState(groupState) && matchesType(groupType))
-        .filter(({ groupId }) => mayDescribeAll || session.authorize('DESCRIBE', 'GROUP', groupId)),
+        .filter(({ groupId }) => canDescribeAllGroups || session.authorize('DESCRIBE', 'GROUP', groupId)),
     }
   },
   fail: (error) => ({ errorCode: error.code, groups: [] }),
 })
 
-function filterOf(filter: readonly string[]): (value: string) => boolean {
+function createMatcher(filter: readonly string[]): (value: string) => boolean {
   if (filter.length === 0) return () => true
-  const lowerCase = new Set(filter.map((value) => value.toLowerCase()))
-  return (value) => lowerCase.has(value.toLowerCase())
+  const lowerCaseValues = new Set(filter.map((value) => value.toLowerCase()))
+  return (value) => lowerCaseValues.has(value.toLowerCase())
 }

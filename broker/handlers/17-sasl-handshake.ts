@@ -3,10 +3,13 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { RequestContext } from './handler.ts'
 import { brokerHandler } from './services.ts'
 
-/** Before v1, the client sends raw SASL tokens instead of SaslAuthenticate requests. */
+/**
+ * First version after which the client sends SaslAuthenticate requests. After a v0 handshake, it sends raw SASL tokens,
+ * which this broker does not support.
+ */
 const FIRST_VERSION_WITH_SASL_AUTHENTICATE = 1
 
-/** SaslHandshake (key 17), v0-v1: selects the SASL mechanism. Brokers and controllers use this definition. */
+/** SaslHandshake (key 17), v0-v1: selects the SASL mechanism. Brokers and controllers share this handler definition. */
 export const saslHandshakeDefinition = {
   api: saslHandshake,
   versions: { min: 0, max: 1 },
@@ -15,16 +18,19 @@ export const saslHandshakeDefinition = {
     { session: { authentication }, version }: Pick<RequestContext<unknown>, 'session' | 'version'>,
   ) {
     if (authentication === null) return { errorCode: errorCode('ILLEGAL_SASL_STATE'), mechanisms: [] }
-    const { mechanisms } = authentication
+    const { mechanismNames } = authentication
     if (version < FIRST_VERSION_WITH_SASL_AUTHENTICATE) {
-      return { errorCode: errorCode('UNSUPPORTED_VERSION'), mechanisms }
+      return { errorCode: errorCode('UNSUPPORTED_VERSION'), mechanisms: mechanismNames }
     }
     try {
       authentication.selectMechanism(mechanism)
-      return { errorCode: 0, mechanisms }
+      return { errorCode: 0, mechanisms: mechanismNames }
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      return { errorCode: error.code, mechanisms: error.errorName === 'ILLEGAL_SASL_STATE' ? [] : mechanisms }
+      return {
+        errorCode: error.code,
+        mechanisms: error.errorName === 'ILLEGAL_SASL_STATE' ? [] : mechanismNames,
+      }
     }
   },
 }

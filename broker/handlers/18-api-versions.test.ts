@@ -5,7 +5,7 @@ import { apiByKey } from '../wire/generated/table.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { brokerTable, controllerTable } from './table.ts'
 
-const CONTROLLER = 101
+const CONTROLLER_ID = 101
 
 describe('ApiVersions', () => {
   let cluster: ClusterFixture
@@ -30,7 +30,7 @@ describe('ApiVersions', () => {
     },
   )
 
-  it('advertises Produce from v0 for librdkafka', async () => {
+  it('advertises Produce v0 as the minimum version, because librdkafka requires it', async () => {
     const { apiKeys } = await send(0)
     expect(apiKeys.find(({ apiKey }) => apiKey === 0)).toMatchObject({ minVersion: 0 })
   })
@@ -45,8 +45,8 @@ describe('ApiVersions', () => {
     }
   })
 
-  it('returns the versions of the controller on the controller’s listener', async () => {
-    const { apiKeys } = await send(4, {}, CONTROLLER)
+  it('returns the controller APIs on the controller listener', async () => {
+    const { apiKeys } = await send(4, {}, CONTROLLER_ID)
     expect(apiKeys.map(({ apiKey }) => apiKey)).toEqual([...controllerTable.keys()].sort((a, b) => a - b))
   })
 
@@ -58,13 +58,16 @@ describe('ApiVersions', () => {
     ['an empty version', { clientSoftwareVersion: '' }],
     ['a version with a line break', { clientSoftwareVersion: '1\n' }],
     ['a version with characters outside ASCII', { clientSoftwareVersion: 'é' }],
-  ])('rejects %s', async (_what, request) => {
+  ])('rejects client software that has %s', async (_what, request) => {
     for (const version of [3, 4]) {
       expect(errorNameOf((await send(version, request)).errorCode)).toBe('INVALID_REQUEST')
     }
   })
 
-  it.each(['a', 'a-b.c', 'A1', 'librdkafka', '1.0.0-SNAPSHOT'])('accepts %s', async (text) => {
-    expect((await send(3, { clientSoftwareName: text, clientSoftwareVersion: text })).errorCode).toBe(0)
-  })
+  it.each(['a', 'a-b.c', 'A1', 'librdkafka', '1.0.0-SNAPSHOT'])(
+    'accepts %s as the client software name and version',
+    async (text) => {
+      expect((await send(3, { clientSoftwareName: text, clientSoftwareVersion: text })).errorCode).toBe(0)
+    },
+  )
 })

@@ -22,10 +22,10 @@ export const API_VERSIONS_RANGE: VersionRange = { min: 0, max: 4 }
 const FIRST_VERSION_WITH_LEVEL_ZERO = 4
 
 /**
- * ApiVersions (key 18), v0-v4. Reads the handler table of the listener, so it advertises only supported
- * versions. If the cluster emulates an older Kafka release (`--kafka-version`), clients see fewer versions, but nodes
- * can still use all of them. For an unknown version of this request, the request loop responds in version 0 with error
- * 35 (UNSUPPORTED_VERSION).
+ * ApiVersions (key 18), v0-v4. The response is built from the listener's handler table, so it lists only the API
+ * versions that the broker implements. If the cluster emulates an older Kafka release (`--kafka-version`), clients see
+ * fewer versions, but brokers and controllers can still use all versions with each other. For an unknown version of
+ * this request, the request loop responds in version 0 with error 35 (UNSUPPORTED_VERSION).
  */
 export const apiVersionsHandler = brokerHandler({
   api: apiVersions,
@@ -38,7 +38,7 @@ export const apiVersionsHandler = brokerHandler({
     }),
 })
 
-/** Creates the response for the listener with this handler table. */
+/** Builds the ApiVersions response from the handler table of a listener. */
 export function apiVersionsResponse(
   request: ApiVersionsRequest,
   context: Pick<RequestContext<unknown>, 'version' | 'session'>,
@@ -57,7 +57,7 @@ export function apiVersionsResponse(
   }
   return {
     errorCode: 0,
-    apiKeys: advertisedKeys(source.handlers, source.release),
+    apiKeys: advertisedApiVersions(source.handlers, source.release),
     supportedFeatures: supportedFeatures(source.release)
       .filter(({ min }) => min > 0 || context.version >= FIRST_VERSION_WITH_LEVEL_ZERO)
       .map(({ name, min, max }) => ({ name, minVersion: min, maxVersion: max })),
@@ -71,7 +71,7 @@ export function apiVersionsResponse(
 }
 
 /** Returns the version range of each API that the release supports, sorted by API key. */
-export function advertisedKeys(
+export function advertisedApiVersions(
   handlers: HandlerTable<never>,
   release: KafkaRelease,
 ): { apiKey: number; minVersion: number; maxVersion: number }[] {

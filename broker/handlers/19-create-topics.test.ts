@@ -4,8 +4,8 @@ import { type CreateTopicsRequestTopicInput, createTopics } from '../wire/genera
 import { metadata } from '../wire/generated/metadata.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-const DYNAMIC_TOPIC = 1
-const DEFAULT = 5
+const SOURCE_DYNAMIC_TOPIC = 1
+const SOURCE_DEFAULT = 5
 
 describe('CreateTopics', () => {
   let cluster: ClusterFixture
@@ -16,7 +16,9 @@ describe('CreateTopics', () => {
   })
   afterAll(() => cluster.stop())
 
-  const specOf = (topic: Partial<CreateTopicsRequestTopicInput>): CreateTopicsRequestTopicInput => ({
+  const withTopicDefaults = (
+    topic: Partial<CreateTopicsRequestTopicInput>,
+  ): CreateTopicsRequestTopicInput => ({
     name: 'fresh',
     numPartitions: 1,
     replicationFactor: 1,
@@ -24,18 +26,23 @@ describe('CreateTopics', () => {
     configs: [],
     ...topic,
   })
-  const create = (
+  const sendCreateTopics = (
     topics: readonly Partial<CreateTopicsRequestTopicInput>[],
     version = 7,
     validateOnly = false,
-  ) => cluster.call(createTopics, { topics: topics.map(specOf), timeoutMs: 1_000, validateOnly }, { version })
-  const outcome = async (topic: Partial<CreateTopicsRequestTopicInput>) => {
-    const { topics } = await create([topic])
+  ) =>
+    cluster.call(
+      createTopics,
+      { topics: topics.map(withTopicDefaults), timeoutMs: 1_000, validateOnly },
+      { version },
+    )
+  const createAndGetError = async (topic: Partial<CreateTopicsRequestTopicInput>) => {
+    const { topics } = await sendCreateTopics([topic])
     return errorNameOf(topics[0]?.errorCode ?? -1)
   }
 
   it.each([2, 3, 4, 5, 6, 7])('returns a result for every topic of the request in v%i', async (version) => {
-    const { topics } = await create(
+    const { topics } = await sendCreateTopics(
       [{ name: `a${version}` }, { name: 'taken' }, { name: `b${version}` }],
       version,
     )
@@ -46,24 +53,33 @@ describe('CreateTopics', () => {
     ])
   })
 
-  it.each([5, 6, 7])('returns partitions, replicas and all configs in v%i', async (version) => {
-    const configs = [{ name: 'retention.ms', value: '1000' }]
-    const { topics } = await create(
-      [{ name: `c${version}`, numPartitions: -1, replicationFactor: -1, configs }],
-      version,
-    )
-    expect(topics[0]).toMatchObject({ errorCode: 0, numPartitions: 3, replicationFactor: 1 })
-    const returnedConfigs = new Map((topics[0]?.configs ?? []).map((config) => [config.name, config]))
-    expect(returnedConfigs.get('retention.ms')).toMatchObject({ value: '1000', configSource: DYNAMIC_TOPIC })
-    expect(returnedConfigs.get('cleanup.policy')).toMatchObject({ value: 'delete', configSource: DEFAULT })
-    expect(returnedConfigs.size).toBeGreaterThan(25)
-  })
+  it.each([5, 6, 7])(
+    'returns the partition count, the replication factor and all configs in v%i',
+    async (version) => {
+      const configs = [{ name: 'retention.ms', value: '1000' }]
+      const { topics } = await sendCreateTopics(
+        [{ name: `c${version}`, numPartitions: -1, replicationFactor: -1, configs }],
+        version,
+      )
+      expect(topics[0]).toMatchObject({ errorCode: 0, numPartitions: 3, replicationFactor: 1 })
+      const returnedConfigs = new Map((topics[0]?.configs ?? []).map((config) => [config.name, config]))
+      expect(returnedConfigs.get('retention.ms')).toMatchObject({
+        value: '1000',
+        configSource: SOURCE_DYNAMIC_TOPIC,
+      })
+      expect(returnedConfigs.get('cleanup.policy')).toMatchObject({
+        value: 'delete',
+        configSource: SOURCE_DEFAULT,
+      })
+      expect(returnedConfigs.size).toBeGreaterThan(25)
+    },
+  )
 
   it.each([
     ['an empty name', { name: '' }, 'INVALID_TOPIC_EXCEPTION'],
     ['the name ".."', { name: '..' }, 'INVALID_TOPIC_EXCEPTION'],
     ['a name with a slash', { name: '../../etc' }, 'INVALID_TOPIC_EXCEPTION'],
-    ['250 characters', { name: 'x'.repeat(250) }, 'INVALID_TOPIC_EXCEPTION'],
+    ['a name with 250 characters', { name: 'x'.repeat(250) }, 'INVALID_TOPIC_EXCEPTION'],
     ['a name that collides with an existing topic', { name: 'dotted_name' }, 'INVALID_TOPIC_EXCEPTION'],
     ['the metadata topic', { name: '__cluster_metadata' }, 'INVALID_REQUEST'],
     ['an existing name', { name: 'taken' }, 'TOPIC_ALREADY_EXISTS'],
@@ -100,38 +116,38 @@ describe('CreateTopics', () => {
       'INVALID_REQUEST',
     ],
     [
-      'a missing broker',
+      'an assignment with an unknown broker',
       { numPartitions: -1, replicationFactor: -1, assignments: [{ partitionIndex: 0, brokerIds: [9] }] },
       'INVALID_REPLICA_ASSIGNMENT',
     ],
     [
-      'a duplicate broker',
+      'an assignment with a duplicate broker',
       { numPartitions: -1, replicationFactor: -1, assignments: [{ partitionIndex: 0, brokerIds: [1, 1] }] },
       'INVALID_REPLICA_ASSIGNMENT',
     ],
     [
-      'a missing partition number',
+      'an assignment that skips a partition number',
       { numPartitions: -1, replicationFactor: -1, assignments: [{ partitionIndex: 1, brokerIds: [1] }] },
       'INVALID_REPLICA_ASSIGNMENT',
     ],
   ] satisfies [string, Partial<CreateTopicsRequestTopicInput>, string][])(
     'rejects %s',
     async (_what, topic, error) => {
-      expect(await outcome(topic)).toBe(error)
+      expect(await createAndGetError(topic)).toBe(error)
     },
   )
 
-  it('creates nothing with validateOnly', async () => {
-    const { topics } = await create([{ name: 'checked' }], 7, true)
+  it('does not create the topic if `validateOnly` is set', async () => {
+    const { topics } = await sendCreateTopics([{ name: 'checked' }], 7, true)
     expect(topics[0]).toMatchObject({ errorCode: 0, numPartitions: 1 })
-    const found = await cluster.call(metadata, { topics: [{ name: 'checked' }] }, { version: 12 })
-    expect(errorNameOf(found.topics[0]?.errorCode ?? 0)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    const metadataResponse = await cluster.call(metadata, { topics: [{ name: 'checked' }] }, { version: 12 })
+    expect(errorNameOf(metadataResponse.topics[0]?.errorCode ?? 0)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
-  it('rejects a duplicate topic in all versions, even with a very long name', async () => {
+  it('rejects duplicate topic names, including very long names', async () => {
     for (const name of ['double', 'x'.repeat(32_000)]) {
       for (const version of [2, 4, 7]) {
-        const { topics } = await create([{ name }, { name }], version)
+        const { topics } = await sendCreateTopics([{ name }, { name }], version)
         expect(topics.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([
           'INVALID_REQUEST',
           'INVALID_REQUEST',

@@ -5,33 +5,34 @@ import { brokerHandler } from './services.ts'
 import { splitBy } from './split-by.ts'
 
 /**
- * CreateTopics (key 19), v2-v7. The broker forwards the topics that the client is authorized to create to the
- * controller. The response contains the configs of a topic only if the client is authorized to describe them.
+ * CreateTopics (key 19), v2-v7. The broker forwards the request to the controller, without the topics that the client
+ * is not authorized to create. The response contains the configs of a topic only if the client is authorized to
+ * describe them.
  */
 export const createTopicsHandler = brokerHandler({
   api: createTopics,
   versions: { min: 2, max: 7 },
   async handle(request, { services, session }) {
     if (!session.hasAuthorizer) return services.controller.send(createTopics, request)
-    const [allowed, denied] = splitBy(request.topics, ({ name }) =>
+    const [allowedTopics, deniedTopics] = splitBy(request.topics, ({ name }) =>
       session.checkTopicOrCluster('CREATE', name),
     )
-    const { topics: created } =
-      allowed.length === 0
+    const { topics: controllerResults } =
+      allowedTopics.length === 0
         ? { topics: [] }
-        : await services.controller.send(createTopics, { ...request, topics: allowed })
-    const failed = failCreateTopics(new KafkaError('TOPIC_AUTHORIZATION_FAILED'), {
+        : await services.controller.send(createTopics, { ...request, topics: allowedTopics })
+    const deniedResponse = failCreateTopics(new KafkaError('TOPIC_AUTHORIZATION_FAILED'), {
       ...request,
-      topics: denied,
+      topics: deniedTopics,
     })
     return {
       topics: [
-        ...created.map((topic) =>
+        ...controllerResults.map((topic) =>
           topic.errorCode !== 0 || session.authorize('DESCRIBE_CONFIGS', 'TOPIC', topic.name)
             ? topic
             : { ...topic, ...HIDDEN_CONFIGS },
         ),
-        ...failed.topics,
+        ...deniedResponse.topics,
       ],
     }
   },

@@ -11,7 +11,7 @@ describe('DeleteTopics', () => {
   })
   afterAll(() => cluster.stop())
 
-  const remove = async (request: object, version: number) => {
+  const sendDeleteTopics = async (request: object, version: number) => {
     const { responses } = await cluster.call(
       deleteTopics,
       { topics: [], topicNames: [], timeoutMs: 1_000, ...request },
@@ -19,7 +19,7 @@ describe('DeleteTopics', () => {
     )
     return responses.map(({ name, errorCode }) => [name, errorNameOf(errorCode)])
   }
-  const exists = async (name: string) => {
+  const topicExists = async (name: string) => {
     const { topics } = await cluster.call(metadata, { topics: null }, { version: 12 })
     return topics.some((topic) => topic.name === name)
   }
@@ -27,36 +27,41 @@ describe('DeleteTopics', () => {
   it.each([1, 2, 3, 4, 5])('deletes topics by name in v%i', async (version) => {
     const name = `named-${version}`
     await cluster.topic(name)
-    expect(await remove({ topicNames: [name] }, version)).toEqual([[name, 'NONE']])
-    await expect.poll(() => exists(name)).toBe(false)
+    expect(await sendDeleteTopics({ topicNames: [name] }, version)).toEqual([[name, 'NONE']])
+    await expect.poll(() => topicExists(name)).toBe(false)
   })
 
   it('deletes topics by name and by id in v6', async () => {
     await cluster.topic('by-name')
     const topicId = await cluster.topic('by-id')
-    expect(await remove({ topics: [{ name: 'by-name' }] }, 6)).toEqual([['by-name', 'NONE']])
-    expect(await remove({ topics: [{ name: null, topicId }] }, 6)).toEqual([['by-id', 'NONE']])
-    await expect.poll(() => exists('by-id')).toBe(false)
+    expect(await sendDeleteTopics({ topics: [{ name: 'by-name' }] }, 6)).toEqual([['by-name', 'NONE']])
+    expect(await sendDeleteTopics({ topics: [{ name: null, topicId }] }, 6)).toEqual([['by-id', 'NONE']])
+    await expect.poll(() => topicExists('by-id')).toBe(false)
   })
 
-  it.each([1, 5])('rejects a missing topic and a duplicate topic in v%i', async (version) => {
-    const name = `twice-${version}`
-    await cluster.topic(name)
-    const request = { topicNames: ['nowhere', name, name] }
-    expect(await remove(request, version)).toEqual([
-      ['nowhere', 'UNKNOWN_TOPIC_OR_PARTITION'],
-      [name, 'NONE'],
-      [name, 'INVALID_REQUEST'],
-    ])
-  })
+  it.each([1, 5])(
+    'rejects an unknown topic and the second occurrence of a topic name in v%i',
+    async (version) => {
+      const name = `twice-${version}`
+      await cluster.topic(name)
+      const request = { topicNames: ['nowhere', name, name] }
+      expect(await sendDeleteTopics(request, version)).toEqual([
+        ['nowhere', 'UNKNOWN_TOPIC_OR_PARTITION'],
+        [name, 'NONE'],
+        [name, 'INVALID_REQUEST'],
+      ])
+    },
+  )
 
   it('rejects an unknown topic id, and a topic with both an id and a name', async () => {
     const topicId = await cluster.topic('both')
-    expect(await remove({ topics: [{ name: null, topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' }] }, 6)).toEqual([
-      [null, 'UNKNOWN_TOPIC_ID'],
+    expect(
+      await sendDeleteTopics({ topics: [{ name: null, topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' }] }, 6),
+    ).toEqual([[null, 'UNKNOWN_TOPIC_ID']])
+    expect(await sendDeleteTopics({ topics: [{ name: 'both', topicId }] }, 6)).toEqual([
+      ['both', 'INVALID_REQUEST'],
     ])
-    expect(await remove({ topics: [{ name: 'both', topicId }] }, 6)).toEqual([['both', 'INVALID_REQUEST']])
-    expect(await exists('both')).toBe(true)
+    expect(await topicExists('both')).toBe(true)
   })
 })
 

@@ -11,12 +11,13 @@ describe('DeleteRecords', () => {
     cluster = await ClusterFixture.start({ brokers: 2 })
     await cluster.topic('t', { assignment: [1, 2] })
     await cluster.topic('compacted', { assignment: [1], configs: { 'cleanup.policy': 'compact' } })
-    for (let time = 0; time < 5; time += 1) await cluster.produce('t', { records: [record, record] })
+    for (let batchIndex = 0; batchIndex < 5; batchIndex += 1)
+      await cluster.produce('t', { records: [record, record] })
   })
   afterAll(() => cluster.stop())
 
-  const remove = async (offset: number, where: object = {}, version = 2) => {
-    const { name, partitionIndex } = { name: 't', partitionIndex: 0, ...where }
+  const deleteRecordsBefore = async (offset: number, partitionOverrides: object = {}, version = 2) => {
+    const { name, partitionIndex } = { name: 't', partitionIndex: 0, ...partitionOverrides }
     const { topics } = await cluster.call(
       deleteRecords,
       { topics: [{ name, partitions: [{ partitionIndex, offset }] }], timeoutMs: 1_000 },
@@ -26,10 +27,10 @@ describe('DeleteRecords', () => {
     return response?.errorCode === 0 ? response.lowWatermark : errorNameOf(response?.errorCode ?? -1)
   }
 
-  it('increases the log start offset in every version and never decreases it', async () => {
-    expect(await remove(1, {}, 0)).toBe(1)
-    expect(await remove(3, {}, 1)).toBe(3)
-    expect(await remove(2, {}, 2)).toBe(3)
+  it('advances the log start offset in every API version, and never moves it back', async () => {
+    expect(await deleteRecordsBefore(1, {}, 0)).toBe(1)
+    expect(await deleteRecordsBefore(3, {}, 1)).toBe(3)
+    expect(await deleteRecordsBefore(2, {}, 2)).toBe(3)
     expect(errorNameOf((await cluster.fetch('t', 2)).errorCode)).toBe('OFFSET_OUT_OF_RANGE')
     expect((await cluster.fetch('t', 3)).logStartOffset).toBe(3)
   })
@@ -42,12 +43,12 @@ describe('DeleteRecords', () => {
     ['a partition that another broker leads', 0, { partitionIndex: 1 }, 'NOT_LEADER_OR_FOLLOWER'],
     ['an internal topic', 0, { name: '__consumer_offsets' }, 'INVALID_TOPIC_EXCEPTION'],
     ['a topic with cleanup.policy=compact', 0, { name: 'compacted' }, 'POLICY_VIOLATION'],
-  ])('rejects %s', async (_what, offset, where, error) => {
-    expect(await remove(offset, where)).toBe(error)
+  ])('rejects %s', async (_what, offset, partitionOverrides, error) => {
+    expect(await deleteRecordsBefore(offset, partitionOverrides)).toBe(error)
   })
 
   it('deletes all records up to the high watermark for offset -1', async () => {
-    expect(await remove(-1)).toBe(10)
+    expect(await deleteRecordsBefore(-1)).toBe(10)
     expect(await cluster.fetch('t', 10)).toMatchObject({
       errorCode: 0,
       logStartOffset: 10,

@@ -36,7 +36,7 @@ export const deleteRecordsHandler = brokerHandler({
 
 async function deleteRecordsBefore(
   services: BrokerServices,
-  target: {
+  deletion: {
     readonly session: Session
     readonly name: string
     readonly partitionIndex: number
@@ -44,19 +44,19 @@ async function deleteRecordsBefore(
     readonly timeoutMs: number
   },
 ) {
-  const { partitionIndex } = target
+  const { partitionIndex } = deletion
   try {
-    target.session.require('DELETE', 'TOPIC', target.name)
-    if (isInternalTopic(target.name)) {
+    deletion.session.require('DELETE', 'TOPIC', deletion.name)
+    if (isInternalTopic(deletion.name)) {
       throw new KafkaError(
         'INVALID_TOPIC_EXCEPTION',
-        `Records of internal topic ${target.name} cannot be deleted`,
+        `Records of internal topic ${deletion.name} cannot be deleted`,
       )
     }
-    const partition = services.replicas.get(target.name, partitionIndex)
-    const start = partition.deleteRecordsBefore(target.offset)
-    await waitForFollowers(services, { partition, start, timeoutMs: target.timeoutMs })
-    return { partitionIndex, lowWatermark: start, errorCode: 0 }
+    const partition = services.replicas.get(deletion.name, partitionIndex)
+    const logStartOffset = partition.deleteRecordsBefore(deletion.offset)
+    await waitForFollowers(services, { partition, logStartOffset, timeoutMs: deletion.timeoutMs })
+    return { partitionIndex, lowWatermark: logStartOffset, errorCode: 0 }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return { partitionIndex, lowWatermark: NO_LOW_WATERMARK, errorCode: error.code }
@@ -70,20 +70,20 @@ function waitForFollowers(
   services: BrokerServices,
   {
     partition,
-    start,
+    logStartOffset,
     timeoutMs,
-  }: { readonly partition: Partition; readonly start: number; readonly timeoutMs: number },
+  }: { readonly partition: Partition; readonly logStartOffset: number; readonly timeoutMs: number },
 ): Promise<void> {
   const { leaderEpoch } = partition
   const hasLeaderChanged = () => !partition.isLeader || partition.leaderEpoch !== leaderEpoch
-  if (partition.lowWatermark >= start) return Promise.resolve()
+  if (partition.lowWatermark >= logStartOffset) return Promise.resolve()
   return new Promise((resolve, reject) => {
     services.replicas.wait(
       {
-        check: () => partition.lowWatermark >= start || hasLeaderChanged(),
+        canComplete: () => partition.lowWatermark >= logStartOffset || hasLeaderChanged(),
         complete: () => {
           if (hasLeaderChanged()) reject(new KafkaError('NOT_LEADER_OR_FOLLOWER'))
-          else if (partition.lowWatermark >= start) resolve()
+          else if (partition.lowWatermark >= logStartOffset) resolve()
           else reject(new KafkaError('REQUEST_TIMED_OUT', 'Not all replicas have deleted the records yet'))
         },
       },

@@ -17,20 +17,20 @@ describe('InitProducerId', () => {
       { version, broker },
     )
 
-  it.each([0, 1, 2, 3, 4, 5])('returns an id with epoch 0 in v%i', async (version) => {
+  it.each([0, 1, 2, 3, 4, 5])('returns a producer id with epoch 0 in v%i', async (version) => {
     const response = await send({}, version)
     expect(response).toMatchObject({ errorCode: 0, producerEpoch: 0 })
     expect(response.producerId).toBeGreaterThanOrEqual(0)
   })
 
-  it('returns different ids from all brokers', async () => {
+  it('returns ids that are unique across brokers', async () => {
     const responses = await Promise.all(
       Array.from({ length: 40 }, (_, index) => send({}, 4, 1 + (index % 2))),
     )
     expect(new Set(responses.map(({ producerId }) => producerId)).size).toBe(40)
   })
 
-  it('returns a new id to a producer that reconnects (KIP-360)', async () => {
+  it('returns a new producer id to an idempotent producer that sends its current id and epoch (KIP-360)', async () => {
     const first = await send({}, 3)
     const second = await send({ producerId: first.producerId, producerEpoch: first.producerEpoch }, 3)
     expect(second).toMatchObject({ errorCode: 0, producerEpoch: 0 })
@@ -42,11 +42,11 @@ describe('InitProducerId', () => {
   })
 
   it('rejects a producer id without an epoch', async () => {
-    const half = { transactionalId: 'tx', producerId: 5 }
-    expect(errorNameOf((await send(half, 4)).errorCode)).toBe('INVALID_REQUEST')
+    const requestWithoutEpoch = { transactionalId: 'tx', producerId: 5 }
+    expect(errorNameOf((await send(requestWithoutEpoch, 4)).errorCode)).toBe('INVALID_REQUEST')
   })
 
-  it('rejects transactional ids', async () => {
+  it('rejects an empty transactional id, and returns no producer id while the transaction coordinator is unavailable', async () => {
     expect(errorNameOf((await send({ transactionalId: '' }, 4)).errorCode)).toBe('INVALID_REQUEST')
     expect(await send({ transactionalId: 'tx' }, 4)).toMatchObject({ producerId: -1, producerEpoch: -1 })
   })

@@ -23,7 +23,7 @@ export const initProducerIdHandler = brokerHandler({
       return { errorCode: 0, producerId: await services.producerIds.next(), producerEpoch: 0 }
     }
     session.require('WRITE', 'TRANSACTIONAL_ID', transactionalId)
-    // A client sends both the producer id and the epoch, or neither.
+    // A client must send both the producer id and the epoch, or neither.
     if ((request.producerId === -1) !== (request.producerEpoch === -1))
       throw new KafkaError('INVALID_REQUEST')
     const producer = await services.transactions.initProducer({

@@ -1,4 +1,4 @@
-import { CLUSTER_NAME } from '../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME } from '../security/acl.ts'
 import {
   type OffsetForLeaderEpochRequestPartition,
   offsetForLeaderEpoch,
@@ -7,7 +7,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
-/** The epoch and end offset in a response without a result. */
+/** The value of the leader epoch and the end offset in an error response. */
 const UNKNOWN = -1
 
 /**
@@ -38,17 +38,17 @@ function findEndOffset(
   },
 ) {
   try {
-    // Followers have CLUSTER_ACTION, so they need no permission on the topic.
-    if (!session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_NAME))
+    // Followers have the CLUSTER_ACTION permission, so they need no permission on the topic.
+    if (!session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_RESOURCE_NAME))
       session.require('DESCRIBE', 'TOPIC', topic)
     const partition = services.replicas.get(topic, query.partition)
     partition.checkLeadership(query.currentLeaderEpoch)
-    const found = partition.log.endOffsetForEpoch(query.leaderEpoch)
+    const epochEnd = partition.log.endOffsetForEpoch(query.leaderEpoch)
     return {
       errorCode: 0,
       partition: query.partition,
-      leaderEpoch: found.leaderEpoch,
-      endOffset: found.endOffset,
+      leaderEpoch: epochEnd.leaderEpoch,
+      endOffset: epochEnd.endOffset,
     }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error

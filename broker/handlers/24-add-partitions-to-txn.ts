@@ -13,17 +13,17 @@ const FIRST_VERSION_WITH_TRANSACTION_LIST = 4
 /** First version whose clients support PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2
 
-/** The transaction protocol of producers that add partitions themselves. */
+/** The transaction protocol version in which the producer, not the broker, adds partitions to the transaction. */
 const TRANSACTION_PROTOCOL_V1 = 1
 
 type Topics = readonly { readonly name: string; readonly partitions: readonly number[] }[]
 
 /** Returns the error of one partition of a transaction, or NONE. */
-type PartitionErrors = (topic: string, partition: number) => ErrorName
+type PartitionErrorLookup = (topic: string, partition: number) => ErrorName
 
 /**
  * AddPartitionsToTxn (key 24), v0-v5. Up to v3, clients add partitions to their transaction. From v4 onwards, brokers
- * add partitions to several transactions, or verify them.
+ * send this request to add partitions to several transactions, or to verify that the partitions were added.
  */
 export const addPartitionsToTxnHandler = brokerHandler({
   api: addPartitionsToTxn,
@@ -33,18 +33,21 @@ export const addPartitionsToTxnHandler = brokerHandler({
       session.requireCluster('CLUSTER_ACTION')
       const responses = request.transactions.map(async (transaction) => ({
         transactionalId: transaction.transactionalId,
-        topicResults: resultsOf(transaction.topics, await addOrVerify(services, transaction)),
+        topicResults: buildTopicResults(transaction.topics, await addOrVerify(services, transaction)),
       }))
       return { errorCode: 0, resultsByTransaction: await Promise.all(responses) } // one promise per requested transaction
     }
     session.require('WRITE', 'TRANSACTIONAL_ID', request.v3AndBelowTransactionalId)
     const isAllowed = (topic: string) => session.check('WRITE', 'TOPIC', topic)
     if (!request.v3AndBelowTopics.every(({ name }) => isAllowed(name))) {
-      const deniedErrors: PartitionErrors = (topic) =>
+      const errorAfterDenial: PartitionErrorLookup = (topic) =>
         isAllowed(topic) ? 'OPERATION_NOT_ATTEMPTED' : 'TOPIC_AUTHORIZATION_FAILED'
-      return { errorCode: 0, resultsByTopicV3AndBelow: resultsOf(request.v3AndBelowTopics, deniedErrors) }
+      return {
+        errorCode: 0,
+        resultsByTopicV3AndBelow: buildTopicResults(request.v3AndBelowTopics, errorAfterDenial),
+      }
     }
-    const errorsOf = await addOrVerify(services, {
+    const errorOf = await addOrVerify(services, {
       transactionalId: request.v3AndBelowTransactionalId,
       producerId: request.v3AndBelowProducerId,
       producerEpoch: request.v3AndBelowProducerEpoch,
@@ -52,32 +55,40 @@ export const addPartitionsToTxnHandler = brokerHandler({
       verifyOnly: false,
       clientVersion: TRANSACTION_PROTOCOL_V1,
     })
-    const partitionErrors: PartitionErrors = (topic, partition) => {
-      const error = errorsOf(topic, partition)
+    const errorForClient: PartitionErrorLookup = (topic, partition) => {
+      const error = errorOf(topic, partition)
       return error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED
         ? 'INVALID_PRODUCER_EPOCH'
         : error
     }
-    return { errorCode: 0, resultsByTopicV3AndBelow: resultsOf(request.v3AndBelowTopics, partitionErrors) }
+    return {
+      errorCode: 0,
+      resultsByTopicV3AndBelow: buildTopicResults(request.v3AndBelowTopics, errorForClient),
+    }
   },
   fail: (error, request) => ({
     errorCode: error.code,
-    resultsByTopicV3AndBelow: resultsOf(request.v3AndBelowTopics, () => error.errorName),
+    resultsByTopicV3AndBelow: buildTopicResults(request.v3AndBelowTopics, () => error.errorName),
   }),
 })
 
-/** Adds all partitions or none, or verifies which partitions are in the transaction. */
+/**
+ * Adds the partitions to the transaction atomically. With `verifyOnly`, only checks which of them are already in the
+ * transaction.
+ */
 async function addOrVerify(
   services: BrokerServices,
   transaction: AddPartitionsToTxnRequestTransaction & { readonly clientVersion?: number },
-): Promise<PartitionErrors> {
+): Promise<PartitionErrorLookup> {
   const { transactionalId, topics, producerId, producerEpoch } = transaction
   const producer = { producerId, producerEpoch }
-  const isKnown = (topic: string, partition: number) =>
+  const partitionExists = (topic: string, partition: number) =>
     services.image.topics.get(topic)?.partitions[partition] !== undefined
-  if (topics.some(({ name, partitions }) => !partitions.every((partition) => isKnown(name, partition)))) {
+  if (
+    topics.some(({ name, partitions }) => !partitions.every((partition) => partitionExists(name, partition)))
+  ) {
     return (topic, partition) =>
-      isKnown(topic, partition) ? 'OPERATION_NOT_ATTEMPTED' : 'UNKNOWN_TOPIC_OR_PARTITION'
+      partitionExists(topic, partition) ? 'OPERATION_NOT_ATTEMPTED' : 'UNKNOWN_TOPIC_OR_PARTITION'
   }
   try {
     if (transaction.verifyOnly) {
@@ -87,7 +98,7 @@ async function addOrVerify(
     }
     await services.transactions.addPartitions(transactionalId, producer, {
       partitions: new Map(topics.map(({ name, partitions }) => [name, new Set(partitions)])),
-      clientVersion: transaction.clientVersion ?? TRANSACTION_V2,
+      clientTransactionVersion: transaction.clientVersion ?? TRANSACTION_V2,
     })
     return () => 'NONE'
   } catch (error) {
@@ -96,12 +107,12 @@ async function addOrVerify(
   }
 }
 
-function resultsOf(topics: Topics, errorsOf: PartitionErrors) {
+function buildTopicResults(topics: Topics, errorOf: PartitionErrorLookup) {
   return topics.map(({ name, partitions }) => ({
     name,
     resultsByPartition: partitions.map((partitionIndex) => ({
       partitionIndex,
-      partitionErrorCode: errorCode(errorsOf(name, partitionIndex)),
+      partitionErrorCode: errorCode(errorOf(name, partitionIndex)),
     })),
   }))
 }

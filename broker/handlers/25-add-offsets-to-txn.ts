@@ -24,7 +24,7 @@ export const addOffsetsToTxnHandler = brokerHandler({
       { producerId: request.producerId, producerEpoch: request.producerEpoch },
       {
         partitions: new Map([[OFFSETS_TOPIC, new Set([partition])]]),
-        clientVersion: TRANSACTION_PROTOCOL_V1,
+        clientTransactionVersion: TRANSACTION_PROTOCOL_V1,
       },
     )
     return { errorCode: 0 }

@@ -4,7 +4,7 @@ import { brokerHandler } from './services.ts'
 import { fencedErrorCode } from './transaction-errors.ts'
 
 /** First version in which each transaction increases the producer epoch (KIP-890). */
-const FIRST_VERSION_WITH_NEW_EPOCH = 5
+const FIRST_VERSION_WITH_EPOCH_BUMP = 5
 
 /** First version whose clients support PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2
@@ -13,23 +13,24 @@ const TRANSACTION_PROTOCOL_V1 = 1
 
 /**
  * EndTxn (key 26), v0-v5: commits or aborts a transaction. The response is sent when the coordinator has stored the
- * decision. The coordinator writes the markers afterwards. From v5 onwards, the response contains the next producer
- * epoch (KIP-890).
+ * decision. The coordinator writes the transaction markers afterwards. From v5 onwards, the response contains the next
+ * producer epoch (KIP-890).
  */
 export const endTxnHandler = brokerHandler({
   api: endTxn,
   versions: { min: 0, max: 5 },
   async handle(request, { services, session, version }) {
     session.require('WRITE', 'TRANSACTIONAL_ID', request.transactionalId)
-    const next = await services.transactions.endTransaction(
+    const nextProducer = await services.transactions.endTransaction(
       request.transactionalId,
       { producerId: request.producerId, producerEpoch: request.producerEpoch },
       {
         isCommit: request.committed,
-        clientVersion: version >= FIRST_VERSION_WITH_NEW_EPOCH ? TRANSACTION_V2 : TRANSACTION_PROTOCOL_V1,
+        clientTransactionVersion:
+          version >= FIRST_VERSION_WITH_EPOCH_BUMP ? TRANSACTION_V2 : TRANSACTION_PROTOCOL_V1,
       },
     )
-    return version >= FIRST_VERSION_WITH_NEW_EPOCH ? { errorCode: 0, ...next } : { errorCode: 0 }
+    return version >= FIRST_VERSION_WITH_EPOCH_BUMP ? { errorCode: 0, ...nextProducer } : { errorCode: 0 }
   },
   fail: (error, _request, version) => ({
     errorCode: fencedErrorCode(error, version >= FIRST_VERSION_WITH_PRODUCER_FENCED),

@@ -1,4 +1,4 @@
-import { CLUSTER_NAME } from '../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME } from '../security/acl.ts'
 import { TRANSACTION_V2 } from '../transaction/transaction.ts'
 import { encodeMarkerBatch } from '../wire/control-record.ts'
 import { type WriteTxnMarkersRequestMarker, writeTxnMarkers } from '../wire/generated/write-txn-markers.ts'
@@ -7,18 +7,19 @@ import type { ErrorName } from '../wire/schema/errors.ts'
 import { OFFSETS_TOPIC } from './internal-topics.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 
-/** Maximum time to wait for the in-sync replicas. */
+/** Maximum time to wait until a marker is replicated to the ISR. */
 const COMMIT_TIMEOUT_MS = 15_000
 
 /**
- * WriteTxnMarkers (key 27), v1-v2: writes transaction markers to partitions. Coordinators send it. Operators also use
- * it to abort a hanging transaction. The response is sent when all in-sync replicas have the markers.
+ * WriteTxnMarkers (key 27), v1-v2: writes transaction markers to partitions. Transaction coordinators send this
+ * request. Operators also use it to abort a hanging transaction. The response is sent when all in-sync replicas have
+ * the markers.
  */
 export const writeTxnMarkersHandler = brokerHandler({
   api: writeTxnMarkers,
   versions: { min: 1, max: 2 },
   async handle({ markers }, { services, session }) {
-    const isOperator = session.authorize('ALTER', 'CLUSTER', CLUSTER_NAME)
+    const isOperator = session.authorize('ALTER', 'CLUSTER', CLUSTER_RESOURCE_NAME)
     if (!isOperator) session.requireCluster('CLUSTER_ACTION')
     const responses = markers.map(async (marker) => ({
       producerId: marker.producerId,
@@ -28,7 +29,9 @@ export const writeTxnMarkersHandler = brokerHandler({
           partitions: await Promise.all(
             partitionIndexes.map(async (partitionIndex) => ({
               partitionIndex,
-              errorCode: errorCode(await write(services, marker, { topic: name, partition: partitionIndex })),
+              errorCode: errorCode(
+                await writeMarker(services, marker, { topic: name, partition: partitionIndex }),
+              ),
             })),
           ),
         })),
@@ -47,15 +50,19 @@ export const writeTxnMarkersHandler = brokerHandler({
   }),
 })
 
-async function write(
+async function writeMarker(
   services: BrokerServices,
   marker: WriteTxnMarkersRequestMarker,
-  target: { readonly topic: string; readonly partition: number },
+  topicPartition: { readonly topic: string; readonly partition: number },
 ): Promise<ErrorName> {
   try {
-    const isOffsets = target.topic === OFFSETS_TOPIC
-    const partition = services.replicas.get(target.topic, target.partition)
-    if (isOffsets && partition.isLeader && !services.groups.canEndTransaction(target.partition)) {
+    const isOffsetsTopic = topicPartition.topic === OFFSETS_TOPIC
+    const partition = services.replicas.get(topicPartition.topic, topicPartition.partition)
+    if (
+      isOffsetsTopic &&
+      partition.isLeader &&
+      !services.groups.canEndTransaction(topicPartition.partition)
+    ) {
       return 'COORDINATOR_LOAD_IN_PROGRESS'
     }
     if (marker.transactionVersion >= TRANSACTION_V2) partition.log.producers.rejectLateMarker(marker)
@@ -66,13 +73,17 @@ async function write(
       coordinatorEpoch: marker.coordinatorEpoch,
       timestampMs: services.runtime.clock.nowMs(),
     })
-    const result = services.replicas.append(partition, batch, { acks: -1, origin: 'coordinator' })
-    if (isOffsets)
-      services.groups.endTransaction(target.partition, marker.producerId, marker.transactionResult)
-    const pending = { partition, leaderEpoch: partition.leaderEpoch, lastOffset: result.lastOffset }
+    const appendResult = services.replicas.append(partition, batch, { acks: -1, origin: 'coordinator' })
+    if (isOffsetsTopic)
+      services.groups.endTransaction(topicPartition.partition, marker.producerId, marker.transactionResult)
+    const pendingCommit = {
+      partition,
+      leaderEpoch: partition.leaderEpoch,
+      lastOffset: appendResult.lastOffset,
+    }
     return await new Promise<ErrorName>((resolve) => {
       const finish = () => {
-        const state = services.replicas.commitState(pending)
+        const state = services.replicas.commitState(pendingCommit)
         resolve(
           state === 'committed'
             ? 'NONE'
@@ -83,10 +94,10 @@ async function write(
                 : 'REQUEST_TIMED_OUT',
         )
       }
-      if (services.replicas.commitState(pending) !== 'waiting') finish()
+      if (services.replicas.commitState(pendingCommit) !== 'waiting') finish()
       else {
         services.replicas.wait(
-          { check: () => services.replicas.commitState(pending) !== 'waiting', complete: finish },
+          { canComplete: () => services.replicas.commitState(pendingCommit) !== 'waiting', complete: finish },
           { partitions: [partition], maxWaitMs: COMMIT_TIMEOUT_MS },
         )
       }

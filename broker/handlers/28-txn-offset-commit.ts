@@ -19,7 +19,7 @@ const DEFAULT_RETENTION = -1
 const NO_SEQUENCE = -1
 
 /** Verification errors after which the client retries with the same group coordinator. */
-const RETRIABLE: ReadonlySet<ErrorName> = new Set([
+const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
   'CONCURRENT_TRANSACTIONS',
   'COORDINATOR_NOT_AVAILABLE',
   'NOT_COORDINATOR',
@@ -37,12 +37,12 @@ export const txnOffsetCommitHandler = brokerHandler({
   api: txnOffsetCommit,
   versions: { min: 0, max: 5 },
   async handle(request, { services, session, version }) {
-    const denied = deniedError(request, session)
-    const errorOf = (topic: string, index: number): ErrorName | null => {
-      if (denied !== null) return denied
+    const authorizationError = findAuthorizationError(request, session)
+    const errorOf = (topic: string, partitionIndex: number): ErrorName | null => {
+      if (authorizationError !== null) return authorizationError
       if (!session.check('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
-      const isKnown = services.image.topics.get(topic)?.partitions[index] !== undefined
-      return isKnown ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
+      const partitionExists = services.image.topics.get(topic)?.partitions[partitionIndex] !== undefined
+      return partitionExists ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
     }
     const offsets = request.topics.flatMap(({ name, partitions }) =>
       partitions
@@ -55,22 +55,24 @@ export const txnOffsetCommitHandler = brokerHandler({
           metadata: partition.committedMetadata ?? '',
         })),
     )
-    const outcomes = denied === null ? await commit(services, request, { offsets, version }) : []
-    let next = 0
+    const outcomes = authorizationError === null ? await commit(services, request, { offsets, version }) : []
+    let outcomeIndex = 0
     return {
       topics: request.topics.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map(({ partitionIndex }) => ({
           partitionIndex,
-          errorCode: errorCode(errorOf(name, partitionIndex) ?? outcomes[next++] ?? 'NONE'),
+          errorCode: errorCode(errorOf(name, partitionIndex) ?? outcomes[outcomeIndex++] ?? 'NONE'),
         })),
       })),
     }
   },
 })
 
-/** Returns the error if the client is not authorized to use the transaction or the group, or null. */
-function deniedError(
+/**
+ * Returns an error if the client is not authorized to use the transactional id or the group. Otherwise, returns null.
+ */
+function findAuthorizationError(
   { transactionalId, groupId }: TxnOffsetCommitRequest,
   session: Session,
 ): ErrorName | null {
@@ -89,7 +91,7 @@ async function commit(
 ): Promise<readonly ErrorName[]> {
   const producer = { producerId: request.producerId, producerEpoch: request.producerEpoch }
   try {
-    const checkVerified = await verify(services, request, input.version)
+    const checkVerified = await addOrVerifyOffsetsPartition(services, request, input.version)
     checkVerified()
     return await services.groups.commitInTransaction(
       {
@@ -111,49 +113,52 @@ async function commit(
 }
 
 /**
- * Adds the group's offsets partition to the transaction, or verifies it. Resolves with a function to call
- * immediately before the append. The function throws KafkaError if the transaction has ended since the
- * verification.
+ * Adds the group's offsets partition to the transaction (v5), or verifies that the client has added it. Resolves with a
+ * function that the caller must call immediately before the append. That function throws KafkaError if the transaction
+ * has ended since the verification.
  */
-async function verify(
+async function addOrVerifyOffsetsPartition(
   services: BrokerServices,
   request: TxnOffsetCommitRequest,
   version: number,
 ): Promise<() => void> {
   const isVerifyOnly = version < FIRST_VERSION_THAT_ADDS_PARTITION
   if (isVerifyOnly && !services.configs.broker.isTransactionVerificationEnabled) return () => {}
-  const index = partitionForKey(services.image, OFFSETS_TOPIC, request.groupId)
-  if (index < 0) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
-  const partition = services.replicas.find(OFFSETS_TOPIC, index)
+  const partitionIndex = partitionForKey(services.image, OFFSETS_TOPIC, request.groupId)
+  if (partitionIndex < 0) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
+  const partition = services.replicas.find(OFFSETS_TOPIC, partitionIndex)
   if (partition?.isLeader !== true) throw new KafkaError('NOT_COORDINATOR')
   const { producerId, producerEpoch } = request
   const batch = { producerId, producerEpoch, baseSequence: NO_SEQUENCE }
-  const options = { increasesEpoch: !isVerifyOnly, nowMs: services.runtime.clock.nowMs() }
-  const [result = null] = await services.verifier.verify({
+  const options = { bumpsEpoch: !isVerifyOnly, nowMs: services.runtime.clock.nowMs() }
+  const [verificationResult = null] = await services.verifier.verify({
     transactionalId: request.transactionalId,
     producer: { producerId: clampInt64(producerId), producerEpoch },
     isVerifyOnly,
     candidates: [
       {
         topic: OFFSETS_TOPIC,
-        partition: index,
+        partition: partitionIndex,
         begin: () => partition.log.producers.beginVerification(batch, options),
       },
     ],
   })
-  if (result instanceof KafkaError) throw asCommitError(result, version)
-  return () => partition.log.producers.checkVerified(batch, result)
+  if (verificationResult instanceof KafkaError) throw toGroupCoordinatorError(verificationResult, version)
+  return () => partition.log.producers.checkVerified(batch, verificationResult)
 }
 
 /**
- * Converts an error of the transaction coordinator. Without the conversion, clients would handle it as an
- * error of the group coordinator.
+ * Converts an error from the transaction coordinator to an error for the TxnOffsetCommit response. Without the
+ * conversion, clients would assume that an error such as NOT_COORDINATOR refers to the group coordinator.
  */
-function asCommitError(error: KafkaError, version: number): KafkaError {
+function toGroupCoordinatorError(error: KafkaError, version: number): KafkaError {
   if (error.errorName === 'TRANSACTION_ABORTABLE' && version < FIRST_VERSION_WITH_TRANSACTION_ABORTABLE) {
-    return new KafkaError('INVALID_TXN_STATE', 'The group was not added to the transaction')
+    return new KafkaError(
+      'INVALID_TXN_STATE',
+      'The offsets partition of the group was not added to the transaction',
+    )
   }
   if (error.errorName === 'PRODUCER_FENCED') return new KafkaError('INVALID_PRODUCER_EPOCH', error.message)
-  if (!RETRIABLE.has(error.errorName)) return error
+  if (!RETRIABLE_ERRORS.has(error.errorName)) return error
   return new KafkaError('COORDINATOR_LOAD_IN_PROGRESS', error.message)
 }

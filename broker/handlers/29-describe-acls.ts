@@ -1,4 +1,4 @@
-import { isKnownFilter, matchesFilter } from '../security/acl.ts'
+import { isValidFilter, matchesFilter } from '../security/acl.ts'
 import { type DescribeAclsResponseResource, describeAcls } from '../wire/generated/describe-acls.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { requireAuthorizer } from './require-authorizer.ts'
@@ -11,7 +11,11 @@ export const describeAclsHandler = brokerHandler({
   handle(filter, { services, session }) {
     session.requireCluster('DESCRIBE')
     requireAuthorizer(session)
-    if (!isKnownFilter(filter)) throw new KafkaError('INVALID_REQUEST', 'The filter has an unknown value')
+    if (!isValidFilter(filter))
+      throw new KafkaError(
+        'INVALID_REQUEST',
+        'The filter has an unknown resource type, pattern type, operation or permission type',
+      )
     const resources = new Map<string, DescribeAclsResponseResource & { readonly acls: object[] }>()
     for (const acl of services.image.security.acls.values()) {
       if (!matchesFilter(filter, acl)) continue

@@ -4,10 +4,10 @@ import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { describeConfigs } from '../wire/generated/describe-configs.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-const DYNAMIC_TOPIC = 1
-const STATIC_BROKER = 4
-const DEFAULT = 5
-const INT = 3
+const SOURCE_DYNAMIC_TOPIC = 1
+const SOURCE_STATIC_BROKER = 4
+const SOURCE_DEFAULT = 5
+const TYPE_INT = 3
 
 describe('DescribeConfigs', () => {
   let cluster: ClusterFixture
@@ -37,7 +37,7 @@ describe('DescribeConfigs', () => {
       { version },
     )
     const result = results[0]
-    if (result === undefined) throw new TypeError('one result per resource')
+    if (result === undefined) throw new TypeError('expected one result per resource')
     return { ...result, byName: new Map(result.configs.map((config) => [config.name, config])) }
   }
 
@@ -47,25 +47,25 @@ describe('DescribeConfigs', () => {
     expect(byName.size).toBeGreaterThan(25)
     expect(byName.get('cleanup.policy')).toMatchObject({
       value: 'compact,delete',
-      configSource: DYNAMIC_TOPIC,
+      configSource: SOURCE_DYNAMIC_TOPIC,
     })
     const retention = byName.get('retention.ms')
-    expect(retention).toMatchObject({ value: '7200000', configSource: STATIC_BROKER })
+    expect(retention).toMatchObject({ value: '7200000', configSource: SOURCE_STATIC_BROKER })
     expect(retention?.synonyms[0]).toMatchObject({
       name: 'log.retention.hours',
       value: '2',
-      source: STATIC_BROKER,
+      source: SOURCE_STATIC_BROKER,
     })
-    expect(byName.get('max.message.bytes')).toMatchObject({ configSource: DEFAULT })
-    expect(byName.get('max.message.bytes')?.configType).toBe(version >= 3 ? INT : 0)
+    expect(byName.get('max.message.bytes')).toMatchObject({ configSource: SOURCE_DEFAULT })
+    expect(byName.get('max.message.bytes')?.configType).toBe(version >= 3 ? TYPE_INT : 0)
   })
 
   it('returns the broker’s own configs, with documentation if the request asks for it', async () => {
     const { byName } = await send(CONFIG_RESOURCE.BROKER, '1', { flags: { includeDocumentation: true } })
-    expect(byName.get('num.partitions')).toMatchObject({ value: '7', configSource: STATIC_BROKER })
+    expect(byName.get('num.partitions')).toMatchObject({ value: '7', configSource: SOURCE_STATIC_BROKER })
     expect(byName.get('num.partitions')?.documentation?.length).toBeGreaterThan(10)
-    const plain = await send(CONFIG_RESOURCE.BROKER, '1')
-    expect(plain.byName.get('num.partitions')?.documentation).toBeNull()
+    const defaultResult = await send(CONFIG_RESOURCE.BROKER, '1')
+    expect(defaultResult.byName.get('num.partitions')?.documentation).toBeNull()
   })
 
   it('returns the broker’s id, listeners and data directories', async () => {
@@ -82,7 +82,7 @@ describe('DescribeConfigs', () => {
       'log.dirs': '/node-1',
     }
     for (const [name, value] of Object.entries(nodeConfigs))
-      expect(byName.get(name)).toMatchObject({ name, value, configSource: STATIC_BROKER })
+      expect(byName.get(name)).toMatchObject({ name, value, configSource: SOURCE_STATIC_BROKER })
   })
 
   it('returns synonyms only if the request asks for them', async () => {
@@ -102,16 +102,16 @@ describe('DescribeConfigs', () => {
     ['broker', CONFIG_RESOURCE.BROKER, '1'],
     ['group', CONFIG_RESOURCE.GROUP, 'shop'],
     ['client metrics subscription', CONFIG_RESOURCE.CLIENT_METRICS, 'latency'],
-  ])('returns all configs of a %s if the list of names is empty', async (_what, type, name) => {
-    const all = await send(type, name)
-    expect(all.configs.length).toBeGreaterThan(0)
-    expect((await send(type, name, { keys: [] })).configs).toEqual(all.configs)
+  ])('returns all configs of a %s if `configurationKeys` is empty', async (_what, type, name) => {
+    const fullResult = await send(type, name)
+    expect(fullResult.configs.length).toBeGreaterThan(0)
+    expect((await send(type, name, { keys: [] })).configs).toEqual(fullResult.configs)
   })
 
   it.each([
     ['a missing topic', CONFIG_RESOURCE.TOPIC, 'nowhere', 'UNKNOWN_TOPIC_OR_PARTITION'],
     ['an illegal topic name', CONFIG_RESOURCE.TOPIC, 'a/b', 'INVALID_TOPIC_EXCEPTION'],
-    ['another broker', CONFIG_RESOURCE.BROKER, '2', 'INVALID_REQUEST'],
+    ['the id of another broker', CONFIG_RESOURCE.BROKER, '2', 'INVALID_REQUEST'],
     ['an invalid broker id', CONFIG_RESOURCE.BROKER, 'one', 'INVALID_REQUEST'],
     ['a group without a name', CONFIG_RESOURCE.GROUP, '', 'INVALID_REQUEST'],
     ['an unknown resource type', 77, 'x', 'INVALID_REQUEST'],

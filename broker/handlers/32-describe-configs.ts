@@ -21,18 +21,18 @@ import { type BrokerServices, brokerHandler } from './services.ts'
 
 /**
  * DescribeConfigs (key 32), v1-v4: returns the configs of a topic, broker, group or client metrics
- * subscription with values, sources, synonyms, types and documentation. As in Apache Kafka, a broker returns
- * only its own broker configs.
+ * subscription. Each config includes its value, source, synonyms, type and documentation. As in Apache Kafka, a broker
+ * returns only its own broker configs.
  */
 export const describeConfigsHandler = brokerHandler({
   api: describeConfigs,
   versions: { min: 1, max: 4 },
   handle: (request, context) => ({
-    results: request.resources.map((resource) => describe(context, request, resource)),
+    results: request.resources.map((resource) => describeResource(context, request, resource)),
   }),
 })
 
-function describe(
+function describeResource(
   { services, session }: RequestContext<BrokerServices>,
   request: DescribeConfigsRequest,
   resource: DescribeConfigsRequestResource,
@@ -40,7 +40,7 @@ function describe(
   const { resourceType, resourceName } = resource
   try {
     requireConfigAccess(session, 'DESCRIBE_CONFIGS', resource)
-    const configs = configsOf(services, resource).map((config) => ({
+    const configs = describeResourceConfigs(services, resource).map((config) => ({
       name: config.name,
       value: config.value,
       readOnly: config.isReadOnly,
@@ -58,7 +58,7 @@ function describe(
   }
 }
 
-function configsOf(
+function describeResourceConfigs(
   services: BrokerServices,
   resource: DescribeConfigsRequestResource,
 ): readonly DescribedConfig[] {

@@ -19,7 +19,7 @@ describe('AlterConfigs', () => {
       readonly version?: number
       readonly type?: number
       readonly name?: string
-      readonly dry?: boolean
+      readonly validateOnly?: boolean
     } = {},
   ) => {
     const resource = {
@@ -32,14 +32,14 @@ describe('AlterConfigs', () => {
         resources: [
           { ...resource, configs: Object.entries(configs).map(([name, value]) => ({ name, value })) },
         ],
-        validateOnly: options.dry ?? false,
+        validateOnly: options.validateOnly ?? false,
       },
       { version: options.version ?? 2 },
     )
     expect(responses[0]).toMatchObject(resource)
     return errorNameOf(responses[0]?.errorCode ?? -1)
   }
-  const valueOf = async (name: string) => {
+  const topicConfigValue = async (name: string) => {
     const { results } = await cluster.call(
       describeConfigs,
       { resources: [{ resourceType: CONFIG_RESOURCE.TOPIC, resourceName: 't', configurationKeys: [name] }] },
@@ -50,14 +50,14 @@ describe('AlterConfigs', () => {
 
   it.each([0, 1, 2])('replaces all overrides of a resource in v%i', async (version) => {
     expect(await alter({ 'retention.ms': `10${version}` }, { version })).toBe('NONE')
-    await expect.poll(() => valueOf('retention.ms')).toBe(`10${version}`)
-    expect(await valueOf('segment.bytes')).toBe('1073741824')
+    await expect.poll(() => topicConfigValue('retention.ms')).toBe(`10${version}`)
+    expect(await topicConfigValue('segment.bytes')).toBe('1073741824')
   })
 
-  it('changes nothing with validateOnly', async () => {
-    const before = await valueOf('retention.ms')
-    expect(await alter({ 'retention.ms': '77' }, { dry: true })).toBe('NONE')
-    expect(await valueOf('retention.ms')).toBe(before)
+  it('changes nothing if `validateOnly` is true', async () => {
+    const originalValue = await topicConfigValue('retention.ms')
+    expect(await alter({ 'retention.ms': '77' }, { validateOnly: true })).toBe('NONE')
+    expect(await topicConfigValue('retention.ms')).toBe(originalValue)
   })
 
   it('accepts an unknown broker config, and does not return its value', async () => {

@@ -4,8 +4,8 @@ import { failAlterConfigs } from './failures.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * AlterConfigs (key 33), v0-v2. The broker forwards the resources that the client is authorized to change to the
- * controller, which replaces all overrides of a resource.
+ * AlterConfigs (key 33), v0-v2. The broker forwards the request to the controller, without the resources that the
+ * client is not authorized to change. The controller replaces all overrides of each resource.
  */
 export const alterConfigsHandler = brokerHandler({
   api: alterConfigs,

@@ -9,12 +9,15 @@ export const alterReplicaLogDirsHandler = brokerHandler({
   handle(request, { services, session }) {
     session.requireCluster('ALTER')
     const topics = new Map<string, { partitionIndex: number; errorCode: number }[]>()
-    for (const { path, topics: requested } of request.dirs) {
-      for (const { name, partitions } of requested) {
-        const results = topics.get(name) ?? []
-        topics.set(name, results)
+    for (const { path, topics: requestedTopics } of request.dirs) {
+      for (const { name, partitions } of requestedTopics) {
+        const partitionResults = topics.get(name) ?? []
+        topics.set(name, partitionResults)
         for (const partitionIndex of partitions) {
-          results.push({ partitionIndex, errorCode: move(services, { name, partitionIndex, path }) })
+          partitionResults.push({
+            partitionIndex,
+            errorCode: moveReplica(services, { name, partitionIndex, path }),
+          })
         }
       }
     }
@@ -30,12 +33,12 @@ export const alterReplicaLogDirsHandler = brokerHandler({
   }),
 })
 
-function move(
+function moveReplica(
   { replicas }: BrokerServices,
-  requested: { readonly name: string; readonly partitionIndex: number; readonly path: string },
+  replica: { readonly name: string; readonly partitionIndex: number; readonly path: string },
 ): number {
   try {
-    replicas.move(requested.name, requested.partitionIndex, requested.path)
+    replicas.moveToDirectory(replica.name, replica.partitionIndex, replica.path)
     return 0
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error

@@ -28,7 +28,7 @@ describe('DescribeLogDirs', () => {
     expect(partitions[1]).toMatchObject({ partitionSize: 0, offsetLag: 0, isFutureKey: false })
   })
 
-  it('returns all replicas if topics is null, and no replicas for missing partitions', async () => {
+  it('returns all replicas if `topics` is null, and no replicas for missing partitions', async () => {
     expect((await send(null, 4))?.topics.map(({ name }) => name)).toEqual(['t'])
     expect((await send([], 4))?.topics).toEqual([])
     expect(

@@ -18,17 +18,18 @@ export const describeLogDirsHandler = brokerHandler({
   versions: { min: 1, max: 5 },
   async handle(request, { services, session }) {
     session.requireCluster('DESCRIBE')
-    // The log of a new partition may not be open yet. `find` opens it without waiting for other partitions.
+    // The log of a new partition might not be open yet. A request for all topics waits until all logs are open. For a
+    // requested partition, `find` opens the log without waiting for other partitions.
     if (request.topics === null) await services.replicas.whenUpToDate()
     for (const { topic, partitions } of request.topics ?? []) {
       for (const partition of partitions) services.replicas.find(topic, partition)
     }
-    const requested =
+    const requestedPartitions =
       request.topics === null
         ? null
         : new Map(request.topics.map(({ topic, partitions }) => [topic, new Set(partitions)]))
     const isRequested = ({ topic, partition }: PartitionLog) =>
-      requested === null || requested.get(topic)?.has(partition) === true
+      requestedPartitions === null || requestedPartitions.get(topic)?.has(partition) === true
     return {
       errorCode: 0,
       results: services.logs.all.map((directory) => describeDirectory(directory, services, isRequested)),
@@ -42,37 +43,47 @@ function describeDirectory(
   services: BrokerServices,
   isRequested: (log: PartitionLog) => boolean,
 ): DescribeLogDirsResponseResultInput {
-  const failed = { errorCode: errorCode('KAFKA_STORAGE_ERROR'), logDir: path, topics: [] }
-  if (manager === null) return failed
+  const storageErrorResult = { errorCode: errorCode('KAFKA_STORAGE_ERROR'), logDir: path, topics: [] }
+  if (manager === null) return storageErrorResult
   try {
     const { totalBytes, usableBytes } = manager.space()
     const topics = new Map<string, DescribeLogDirsResponsePartitionInput[]>()
-    const add = (log: PartitionLog, isFutureKey: boolean) => {
+    const addReplica = (log: PartitionLog, isFutureKey: boolean) => {
       const partitions = topics.get(log.topic) ?? []
       topics.set(log.topic, partitions)
       partitions.push({
         partitionIndex: log.partition,
         partitionSize: log.sizeBytes,
-        offsetLag: isFutureKey ? lagOf(log, services) : Math.max(0, log.highWatermark - log.logEndOffset),
+        offsetLag: isFutureKey
+          ? futureReplicaLag(log, services)
+          : Math.max(0, log.highWatermark - log.logEndOffset),
         isFutureKey,
       })
     }
-    for (const log of manager.logs()) if (isRequested(log)) add(log, false)
-    for (const log of manager.futures.logs()) if (isRequested(log)) add(log, true)
-    return { errorCode: 0, logDir: path, topics: [...topics].map(sorted), totalBytes, usableBytes }
+    for (const log of manager.logs()) if (isRequested(log)) addReplica(log, false)
+    for (const log of manager.futures.logs()) if (isRequested(log)) addReplica(log, true)
+    return {
+      errorCode: 0,
+      logDir: path,
+      topics: [...topics].map(toSortedTopicResult),
+      totalBytes,
+      usableBytes,
+    }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
-    return failed
+    return storageErrorResult
   }
 }
 
 /** The number of records that the future replica has not copied yet. */
-function lagOf(future: PartitionLog, { replicas }: BrokerServices): number {
-  const current = replicas.find(future.topic, future.partition)
-  return current === undefined ? 0 : Math.max(0, current.log.logEndOffset - future.logEndOffset)
+function futureReplicaLag(futureLog: PartitionLog, { replicas }: BrokerServices): number {
+  const currentReplica = replicas.find(futureLog.topic, futureLog.partition)
+  return currentReplica === undefined
+    ? 0
+    : Math.max(0, currentReplica.log.logEndOffset - futureLog.logEndOffset)
 }
 
-function sorted([name, partitions]: [
+function toSortedTopicResult([name, partitions]: [
   string,
   DescribeLogDirsResponsePartitionInput[],
 ]): DescribeLogDirsResponseTopicInput {

@@ -5,7 +5,7 @@ import { brokerHandler } from './services.ts'
 
 /**
  * SaslAuthenticate (key 36), v0-v2: processes one message of the SASL mechanism. After a failure, the broker sends
- * the reason and closes the connection. Brokers and controllers use this definition.
+ * the reason and closes the connection. Brokers and controllers share this handler definition.
  */
 export const saslAuthenticateDefinition = {
   api: saslAuthenticate,
@@ -31,5 +31,5 @@ export const saslAuthenticateDefinition = {
   },
 }
 
-/** SaslAuthenticate on the listeners of a broker. */
+/** The SaslAuthenticate handler for broker listeners. */
 export const saslAuthenticateHandler = brokerHandler(saslAuthenticateDefinition)

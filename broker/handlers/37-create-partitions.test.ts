@@ -13,7 +13,7 @@ describe('CreatePartitions', () => {
   })
   afterAll(() => cluster.stop())
 
-  const raise = async (
+  const increasePartitions = async (
     topics: readonly {
       readonly name: string
       readonly count: number
@@ -32,7 +32,7 @@ describe('CreatePartitions', () => {
     )
     return results.map(({ name, errorCode }) => [name, errorNameOf(errorCode)])
   }
-  const countOf = async (name: string) => {
+  const partitionCountOf = async (name: string) => {
     const { topics } = await cluster.call(metadata, { topics: [{ name }] }, { version: 12 })
     return topics[0]?.partitions.length
   }
@@ -41,7 +41,7 @@ describe('CreatePartitions', () => {
     const name = `v${version}`
     await cluster.topic(name)
     expect(
-      await raise(
+      await increasePartitions(
         [
           { name, count: 3 },
           { name: 'nowhere', count: 3 },
@@ -52,30 +52,34 @@ describe('CreatePartitions', () => {
       [name, 'NONE'],
       ['nowhere', 'UNKNOWN_TOPIC_OR_PARTITION'],
     ])
-    await expect.poll(() => countOf(name)).toBe(3)
+    await expect.poll(() => partitionCountOf(name)).toBe(3)
   })
 
   it.each([
-    ['the current count', { count: 2 }, 'INVALID_PARTITIONS'],
-    ['fewer', { count: 1 }, 'INVALID_PARTITIONS'],
-    ['none', { count: 0 }, 'INVALID_PARTITIONS'],
+    ['the current partition count', { count: 2 }, 'INVALID_PARTITIONS'],
+    ['a lower partition count', { count: 1 }, 'INVALID_PARTITIONS'],
+    ['a count of 0', { count: 0 }, 'INVALID_PARTITIONS'],
     ['a negative count', { count: -5 }, 'INVALID_PARTITIONS'],
-    ['2^31-1', { count: 2_147_483_647 }, 'INVALID_PARTITIONS'],
+    ['a count of 2^31-1', { count: 2_147_483_647 }, 'INVALID_PARTITIONS'],
     [
-      'an assignment with a different length',
+      'an assignment that does not match the number of new partitions',
       { count: 4, assignments: [{ brokerIds: [1] }] },
       'INVALID_REPLICA_ASSIGNMENT',
     ],
-    ['a missing broker', { count: 3, assignments: [{ brokerIds: [8] }] }, 'INVALID_REPLICA_ASSIGNMENT'],
+    [
+      'an assignment with an unknown broker',
+      { count: 3, assignments: [{ brokerIds: [8] }] },
+      'INVALID_REPLICA_ASSIGNMENT',
+    ],
     ['an empty assignment', { count: 3, assignments: [{ brokerIds: [] }] }, 'INVALID_REPLICA_ASSIGNMENT'],
   ])('rejects %s', async (_what, spec, error) => {
-    expect(await raise([{ name: 't', ...spec }])).toEqual([['t', error]])
-    expect(await countOf('t')).toBe(2)
+    expect(await increasePartitions([{ name: 't', ...spec }])).toEqual([['t', error]])
+    expect(await partitionCountOf('t')).toBe(2)
   })
 
   it('limits the total number of new partitions in one request', async () => {
     expect(
-      await raise([
+      await increasePartitions([
         { name: 't', count: 10_003 },
         { name: 'u', count: 10_002 },
       ]),
@@ -87,7 +91,7 @@ describe('CreatePartitions', () => {
 
   it('rejects a topic that is in the request twice', async () => {
     expect(
-      await raise([
+      await increasePartitions([
         { name: 't', count: 5 },
         { name: 't', count: 6 },
       ]),

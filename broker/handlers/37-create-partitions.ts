@@ -5,22 +5,27 @@ import { brokerHandler } from './services.ts'
 import { splitBy } from './split-by.ts'
 
 /**
- * CreatePartitions (key 37), v0-v3. The broker forwards the topics that the client is authorized to alter to the
- * controller.
+ * CreatePartitions (key 37), v0-v3. The broker forwards the request to the controller, without the topics that the
+ * client is not authorized to alter.
  */
 export const createPartitionsHandler = brokerHandler({
   api: createPartitions,
   versions: { min: 0, max: 3 },
   async handle(request, { services, session }) {
-    const [allowed, denied] = splitBy(request.topics, ({ name }) => session.check('ALTER', 'TOPIC', name))
-    if (denied.length === 0) return services.controller.send(createPartitions, request)
-    const failed = failCreatePartitions(new KafkaError('TOPIC_AUTHORIZATION_FAILED'), {
+    const [allowedTopics, deniedTopics] = splitBy(request.topics, ({ name }) =>
+      session.check('ALTER', 'TOPIC', name),
+    )
+    if (deniedTopics.length === 0) return services.controller.send(createPartitions, request)
+    const deniedResponse = failCreatePartitions(new KafkaError('TOPIC_AUTHORIZATION_FAILED'), {
       ...request,
-      topics: denied,
+      topics: deniedTopics,
     })
-    if (allowed.length === 0) return failed
-    const { results } = await services.controller.send(createPartitions, { ...request, topics: allowed })
-    return { results: [...results, ...failed.results] }
+    if (allowedTopics.length === 0) return deniedResponse
+    const { results } = await services.controller.send(createPartitions, {
+      ...request,
+      topics: allowedTopics,
+    })
+    return { results: [...results, ...deniedResponse.results] }
   },
   fail: failCreatePartitions,
 })

@@ -3,7 +3,7 @@ import { ClientConnection } from '../net/client-connection.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { authenticateWithScram } from '../testing/scram-client.ts'
-import { PATIENCE_MS } from '../testing/time-limits.ts'
+import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { createDelegationToken } from '../wire/generated/create-delegation-token.ts'
 import { describeDelegationToken } from '../wire/generated/describe-delegation-token.ts'
 import { expireDelegationToken } from '../wire/generated/expire-delegation-token.ts'
@@ -35,7 +35,7 @@ describe('delegation tokens', () => {
   })
   afterAll(() => cluster.stop())
 
-  const createAs = async (user: string, ownerPrincipalName: string | null = null) => {
+  const createTokenAs = async (user: string, ownerPrincipalName: string | null = null) => {
     const owner = { ownerPrincipalType: 'User', ownerPrincipalName }
     const renewers = [{ principalType: 'User', principalName: 'bob' }]
     return cluster.call(
@@ -44,21 +44,21 @@ describe('delegation tokens', () => {
       { version: 3, user },
     )
   }
-  const tokensOf = async (user: string) =>
+  const tokensVisibleTo = async (user: string) =>
     (await cluster.call(describeDelegationToken, { owners: null }, { version: 3, user })).tokens
 
   /** Authenticates with a token and returns the connection. */
-  async function scramUserForToken(tokenId: string, hmac: Buffer): Promise<ClientConnection> {
+  async function connectWithToken(tokenId: string, hmac: Buffer): Promise<ClientConnection> {
     const connection = await ClientConnection.open(
       { clock: systemClock, network: cluster.network },
-      { host: '127.0.0.1', port: cluster.portOf(1), clientId: 'token', connectTimeoutMs: PATIENCE_MS },
+      { host: '127.0.0.1', port: cluster.portOf(1), clientId: 'token', connectTimeoutMs: WAIT_TIMEOUT_MS },
     )
-    await connection.send(saslHandshake, { mechanism: MECHANISM }, { version: 1, timeoutMs: PATIENCE_MS })
+    await connection.send(saslHandshake, { mechanism: MECHANISM }, { version: 1, timeoutMs: WAIT_TIMEOUT_MS })
     const exchange = async (authBytes: Buffer) => {
       const reply = await connection.send(
         saslAuthenticate,
         { authBytes },
-        { version: 2, timeoutMs: PATIENCE_MS },
+        { version: 2, timeoutMs: WAIT_TIMEOUT_MS },
       )
       expect(reply.errorMessage).toBeNull()
       return reply.authBytes
@@ -67,47 +67,55 @@ describe('delegation tokens', () => {
       mechanism: MECHANISM,
       username: tokenId,
       password: hmac.toString('base64'),
-      isToken: true,
+      isDelegationToken: true,
     } as const
     expect(await authenticateWithScram(exchange, user)).toBe(true)
     return connection
   }
 
-  it('lets a client authenticate as the owner, but not create further tokens', async () => {
-    const token = await createAs('alice')
+  it('authenticates a token holder as the token’s owner, but does not let the holder create more tokens', async () => {
+    const token = await createTokenAs('alice')
     expect(token).toMatchObject({
       errorCode: 0,
       principalName: 'alice',
       tokenRequesterPrincipalName: 'alice',
     })
-    await cluster.until(async () => (await tokensOf('alice')).length === 1)
-    expect(await tokensOf('bob')).toMatchObject([{ principalName: 'alice', tokenId: token.tokenId }])
-    const connection = await scramUserForToken(token.tokenId, token.hmac)
+    await cluster.until(async () => (await tokensVisibleTo('alice')).length === 1)
+    expect(await tokensVisibleTo('bob')).toMatchObject([{ principalName: 'alice', tokenId: token.tokenId }])
+    const connection = await connectWithToken(token.tokenId, token.hmac)
     const request = { renewers: [], maxLifetimeMs: -1 }
-    const denied = await connection.send(createDelegationToken, request, {
+    const deniedResponse = await connection.send(createDelegationToken, request, {
       version: 2,
-      timeoutMs: PATIENCE_MS,
+      timeoutMs: WAIT_TIMEOUT_MS,
     })
-    expect(errorNameOf(denied.errorCode)).toBe('DELEGATION_TOKEN_REQUEST_NOT_ALLOWED')
+    expect(errorNameOf(deniedResponse.errorCode)).toBe('DELEGATION_TOKEN_REQUEST_NOT_ALLOWED')
     connection.close()
   })
 
-  it('lets only the owner and the renewers change a token', async () => {
-    const { hmac, maxTimestampMs } = await createAs('bob')
-    const renew = { hmac, renewPeriodMs: 1_000 }
-    const denied = await cluster.call(renewDelegationToken, renew, { version: 2, user: 'alice' })
-    expect(errorNameOf(denied.errorCode)).toBe('DELEGATION_TOKEN_OWNER_MISMATCH')
-    const renewed = await cluster.call(renewDelegationToken, renew, { version: 2, user: 'bob' })
-    expect(renewed.errorCode).toBe(0)
-    expect(renewed.expiryTimestampMs).toBeLessThan(Number(maxTimestampMs))
-    const expire = { hmac, expiryTimePeriodMs: -1 }
-    expect((await cluster.call(expireDelegationToken, expire, { version: 2, user: 'bob' })).errorCode).toBe(0)
-    const missing = await cluster.call(expireDelegationToken, expire, { version: 2, user: 'bob' })
-    expect(errorNameOf(missing.errorCode)).toBe('DELEGATION_TOKEN_NOT_FOUND')
+  it('lets only the owner and the renewers renew or expire a token', async () => {
+    const { hmac, maxTimestampMs } = await createTokenAs('bob')
+    const renewRequest = { hmac, renewPeriodMs: 1_000 }
+    const deniedResponse = await cluster.call(renewDelegationToken, renewRequest, {
+      version: 2,
+      user: 'alice',
+    })
+    expect(errorNameOf(deniedResponse.errorCode)).toBe('DELEGATION_TOKEN_OWNER_MISMATCH')
+    const renewResponse = await cluster.call(renewDelegationToken, renewRequest, { version: 2, user: 'bob' })
+    expect(renewResponse.errorCode).toBe(0)
+    expect(renewResponse.expiryTimestampMs).toBeLessThan(Number(maxTimestampMs))
+    const expireRequest = { hmac, expiryTimePeriodMs: -1 }
+    expect(
+      (await cluster.call(expireDelegationToken, expireRequest, { version: 2, user: 'bob' })).errorCode,
+    ).toBe(0)
+    const secondExpireResponse = await cluster.call(expireDelegationToken, expireRequest, {
+      version: 2,
+      user: 'bob',
+    })
+    expect(errorNameOf(secondExpireResponse.errorCode)).toBe('DELEGATION_TOKEN_NOT_FOUND')
   })
 
-  it('requires CREATE_TOKENS for a token of another user', async () => {
-    const { errorCode } = await createAs('alice', 'bob')
+  it('requires the CREATE_TOKENS permission to create a token for another user', async () => {
+    const { errorCode } = await createTokenAs('alice', 'bob')
     expect(errorNameOf(errorCode)).toBe('DELEGATION_TOKEN_AUTHORIZATION_FAILED')
   })
 })

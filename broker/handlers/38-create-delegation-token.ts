@@ -2,17 +2,20 @@ import { sendInEnvelope } from '../wire/envelope.ts'
 import { createDelegationToken } from '../wire/generated/create-delegation-token.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { brokerHandler } from './services.ts'
-import { failCreateToken, requireTokenAccess } from './token-errors.ts'
+import { checkTokenRequestsAllowed, failCreateToken } from './token-errors.ts'
 
-/** CreateDelegationToken (key 38), v1-v3. A token for another user requires CREATE_TOKENS for this user (KIP-373). */
+/**
+ * CreateDelegationToken (key 38), v1-v3. To create a token for another user, the client needs the CREATE_TOKENS
+ * permission on that user (KIP-373).
+ */
 export const createDelegationTokenHandler = brokerHandler({
   api: createDelegationToken,
   versions: { min: 1, max: 3 },
   handle(request, { services, session }) {
-    requireTokenAccess(session)
+    checkTokenRequestsAllowed(session)
     const { ownerPrincipalType: type, ownerPrincipalName: name, renewers } = request
-    const isForOther = name !== null && name !== '' && name !== session.principal.name
-    if (isForOther) session.require('CREATE_TOKENS', 'USER', `${type}:${name}`)
+    const isForOtherUser = name !== null && name !== '' && name !== session.principal.name
+    if (isForOtherUser) session.require('CREATE_TOKENS', 'USER', `${type}:${name}`)
     if (renewers.some(({ principalType }) => principalType !== 'User'))
       throw new KafkaError('INVALID_PRINCIPAL_TYPE')
     return sendInEnvelope((...args) => services.controller.send(...args), session.principal, {

@@ -1,14 +1,14 @@
 import { sendInEnvelope } from '../wire/envelope.ts'
 import { renewDelegationToken } from '../wire/generated/renew-delegation-token.ts'
 import { brokerHandler } from './services.ts'
-import { failTokenChange, requireTokenAccess } from './token-errors.ts'
+import { checkTokenRequestsAllowed, failTokenChange } from './token-errors.ts'
 
 /** RenewDelegationToken (key 39), v1-v2. The controller checks whether the client is authorized to change the token. */
 export const renewDelegationTokenHandler = brokerHandler({
   api: renewDelegationToken,
   versions: { min: 1, max: 2 },
   handle(request, { services, session }) {
-    requireTokenAccess(session)
+    checkTokenRequestsAllowed(session)
     return sendInEnvelope((...args) => services.controller.send(...args), session.principal, {
       api: renewDelegationToken,
       request,

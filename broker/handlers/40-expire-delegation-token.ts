@@ -1,7 +1,7 @@
 import { sendInEnvelope } from '../wire/envelope.ts'
 import { expireDelegationToken } from '../wire/generated/expire-delegation-token.ts'
 import { brokerHandler } from './services.ts'
-import { failTokenChange, requireTokenAccess } from './token-errors.ts'
+import { checkTokenRequestsAllowed, failTokenChange } from './token-errors.ts'
 
 /**
  * ExpireDelegationToken (key 40), v1-v2. The controller checks whether the client is authorized to change the token.
@@ -10,7 +10,7 @@ export const expireDelegationTokenHandler = brokerHandler({
   api: expireDelegationToken,
   versions: { min: 1, max: 2 },
   handle(request, { services, session }) {
-    requireTokenAccess(session)
+    checkTokenRequestsAllowed(session)
     return sendInEnvelope((...args) => services.controller.send(...args), session.principal, {
       api: expireDelegationToken,
       request,

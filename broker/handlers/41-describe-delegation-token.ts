@@ -4,7 +4,7 @@ import { describeDelegationToken } from '../wire/generated/describe-delegation-t
 import { KafkaError } from '../wire/kafka-error.ts'
 import { brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
-import { requireTokenAccess } from './token-errors.ts'
+import { checkTokenRequestsAllowed } from './token-errors.ts'
 
 /**
  * DescribeDelegationToken (key 41), v1-v3: returns the tokens that the client owns, or is authorized to renew or
@@ -14,7 +14,7 @@ export const describeDelegationTokenHandler = brokerHandler({
   api: describeDelegationToken,
   versions: { min: 1, max: 3 },
   handle({ owners }, { services, session }) {
-    requireTokenAccess(session)
+    checkTokenRequestsAllowed(session)
     const { tokenSecretKey: secretKey } = services
     if (secretKey === null) throw new KafkaError('DELEGATION_TOKEN_AUTH_DISABLED')
     const requestedOwners = owners?.map(
@@ -24,12 +24,14 @@ export const describeDelegationTokenHandler = brokerHandler({
       (token) =>
         (requestedOwners === undefined || requestedOwners.includes(token.owner)) && isVisible(token, session),
     )
-    return { errorCode: 0, tokens: tokens.map((token) => describe(token, secretKey)) }
+    return { errorCode: 0, tokens: tokens.map((token) => describeToken(token, secretKey)) }
   },
   fail: (error) => ({ errorCode: error.code, tokens: [] }),
 })
 
-/** Source: DelegationTokenManager.filterToken. */
+/**
+ * Returns true if the client is authorized to describe the token. Follows Kafka's `DelegationTokenManager.filterToken`.
+ */
 function isVisible(
   { owner, requester, renewers, tokenId }: DelegationTokenRecord,
   session: Session,
@@ -42,7 +44,7 @@ function isVisible(
   )
 }
 
-function describe(token: DelegationTokenRecord, secretKey: string) {
+function describeToken(token: DelegationTokenRecord, secretKey: string) {
   const requester = parsePrincipal(token.requester)
   return {
     ...parsePrincipal(token.owner),

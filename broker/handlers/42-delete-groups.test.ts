@@ -7,7 +7,7 @@ import { deleteGroupsHandler } from './42-delete-groups.ts'
 describe('DeleteGroups', () => {
   it.each([0, 1, 2])('deletes empty groups and returns a result for each group in v%i', async (version) => {
     const fixture = new GroupFixture()
-    await fixture.stablePair()
+    await fixture.createStableGroupOfTwo()
     fixture.commit({ groupId: 'simple' })
     await fixture.settle()
     const { results } = await fixture.call(deleteGroupsHandler, deleteGroups, {

@@ -3,7 +3,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
-/** DeleteGroups (key 42), v0-v2: deletes groups that have no members, and their offsets. */
+/** DeleteGroups (key 42), v0-v2: deletes empty groups and their offsets. */
 export const deleteGroupsHandler = brokerHandler({
   api: deleteGroups,
   versions: { min: 0, max: 2 },

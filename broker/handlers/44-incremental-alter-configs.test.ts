@@ -40,7 +40,7 @@ describe('IncrementalAlterConfigs', () => {
     )
     return errorNameOf(responses[0]?.errorCode ?? -1)
   }
-  const valueOf = async (name: string) => {
+  const topicConfigValue = async (name: string) => {
     const { results } = await cluster.call(
       describeConfigs,
       { resources: [{ resourceType: CONFIG_RESOURCE.TOPIC, resourceName: 't', configurationKeys: [name] }] },
@@ -51,21 +51,21 @@ describe('IncrementalAlterConfigs', () => {
 
   it.each([0, 1])('sets and deletes one config and keeps the other configs in v%i', async (version) => {
     expect(await alter([['max.message.bytes', SET, '5000']], { version })).toBe('NONE')
-    await expect.poll(() => valueOf('max.message.bytes')).toBe('5000')
-    expect(await valueOf('retention.ms')).toBe('1')
+    await expect.poll(() => topicConfigValue('max.message.bytes')).toBe('5000')
+    expect(await topicConfigValue('retention.ms')).toBe('1')
     expect(await alter([['max.message.bytes', DELETE, null]], { version })).toBe('NONE')
-    await expect.poll(() => valueOf('max.message.bytes')).toBe('1048588')
+    await expect.poll(() => topicConfigValue('max.message.bytes')).toBe('1048588')
   })
 
   it('appends values to a list and subtracts values from it', async () => {
     expect(await alter([['cleanup.policy', APPEND, 'compact']])).toBe('NONE')
-    await expect.poll(() => valueOf('cleanup.policy')).toBe('delete,compact')
+    await expect.poll(() => topicConfigValue('cleanup.policy')).toBe('delete,compact')
     expect(await alter([['cleanup.policy', SUBTRACT, 'delete']])).toBe('NONE')
-    await expect.poll(() => valueOf('cleanup.policy')).toBe('compact')
+    await expect.poll(() => topicConfigValue('cleanup.policy')).toBe('compact')
   })
 
   it.each([
-    ['an append to a number', [['retention.ms', APPEND, '1']], 'INVALID_CONFIG'],
+    ['APPEND on a numeric config', [['retention.ms', APPEND, '1']], 'INVALID_CONFIG'],
     ['an unknown operation', [['retention.ms', 9, '1']], 'INVALID_REQUEST'],
     [
       'a duplicate config',

@@ -4,8 +4,8 @@ import { failAlterConfigs } from './failures.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * IncrementalAlterConfigs (key 44), v0-v1. The operations are set, delete, append and subtract. The broker forwards
- * the resources that the client is authorized to change to the controller.
+ * IncrementalAlterConfigs (key 44), v0-v1. The operations are SET, DELETE, APPEND and SUBTRACT. The broker forwards the
+ * request to the controller, without the resources that the client is not authorized to change.
  */
 export const incrementalAlterConfigsHandler = brokerHandler({
   api: incrementalAlterConfigs,

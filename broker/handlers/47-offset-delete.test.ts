@@ -14,14 +14,16 @@ function deleteOffsets(fixture: GroupFixture, groupId: string) {
 }
 
 describe('OffsetDelete', () => {
-  it('deletes offsets of topics without subscribers and returns a result for each partition', async () => {
+  it('deletes only the offsets of topics that the group is not subscribed to, and returns a result for each partition', async () => {
     const fixture = new GroupFixture()
-    const { a, generation } = await fixture.stablePair()
+    const { a, generation } = await fixture.createStableGroupOfTwo()
     fixture.commit({ memberId: a, generationId: generation, topic: 'clicks', partition: 1, offset: 4 })
     await fixture.settle()
     const { errorCode, topics } = await deleteOffsets(fixture, 'shop')
     expect(errorCode).toBe(0)
-    expect(topics.map(({ partitions }) => partitions.map((each) => errorNameOf(each.errorCode)))).toEqual([
+    expect(
+      topics.map(({ partitions }) => partitions.map((partition) => errorNameOf(partition.errorCode))),
+    ).toEqual([
       ['GROUP_SUBSCRIBED_TO_TOPIC', 'UNKNOWN_TOPIC_OR_PARTITION'],
       ['UNKNOWN_TOPIC_OR_PARTITION'],
       ['NONE'],
@@ -36,7 +38,9 @@ describe('OffsetDelete', () => {
     await fixture.advance(3_000)
     const { errorCode, topics } = await deleteOffsets(fixture, 'shop')
     expect(errorCode).toBe(0)
-    expect(topics.map(({ partitions }) => partitions.map((each) => errorNameOf(each.errorCode)))).toEqual([
+    expect(
+      topics.map(({ partitions }) => partitions.map((partition) => errorNameOf(partition.errorCode))),
+    ).toEqual([
       ['GROUP_SUBSCRIBED_TO_TOPIC', 'UNKNOWN_TOPIC_OR_PARTITION'],
       ['UNKNOWN_TOPIC_OR_PARTITION'],
       ['NONE'],
@@ -49,12 +53,12 @@ describe('OffsetDelete', () => {
     await fixture.advance(3_000)
     const { errorCode, topics } = await deleteOffsets(fixture, 'shop')
     expect(errorCode).toBe(0)
-    expect(topics.at(-1)?.partitions.map((each) => errorNameOf(each.errorCode))).toEqual([
+    expect(topics.at(-1)?.partitions.map((partition) => errorNameOf(partition.errorCode))).toEqual([
       'GROUP_SUBSCRIBED_TO_TOPIC',
     ])
   })
 
-  it('returns one error for the whole request if the group is missing', async () => {
+  it('returns a top-level GROUP_ID_NOT_FOUND if the group does not exist', async () => {
     const { errorCode, topics } = await deleteOffsets(new GroupFixture(), 'missing')
     expect([errorNameOf(errorCode), topics]).toEqual(['GROUP_ID_NOT_FOUND', []])
   })

@@ -4,33 +4,35 @@ import type { ErrorName } from '../wire/schema/errors.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * OffsetDelete (key 47), v0: deletes committed offsets of a group. The group must not be subscribed to the
- * topics.
+ * OffsetDelete (key 47), v0: deletes committed offsets of a group. The offsets of a topic cannot be deleted while the
+ * group is subscribed to that topic.
  */
 export const offsetDeleteHandler = brokerHandler({
   api: offsetDelete,
   versions: { min: 0, max: 0 },
   async handle(request, { services, session }) {
     session.require('DELETE', 'GROUP', request.groupId)
-    const errorOf = (topic: string, partition: number): ErrorName | null => {
+    const validatePartition = (topic: string, partition: number): ErrorName | null => {
       if (!session.check('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
-      const isKnown = services.image.topics.get(topic)?.partitions[partition] !== undefined
-      return isKnown ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
+      const partitionExists = services.image.topics.get(topic)?.partitions[partition] !== undefined
+      return partitionExists ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
     }
-    const requested = request.topics.flatMap(({ name, partitions }) =>
+    const partitionsToDelete = request.topics.flatMap(({ name, partitions }) =>
       partitions
-        .filter(({ partitionIndex }) => errorOf(name, partitionIndex) === null)
+        .filter(({ partitionIndex }) => validatePartition(name, partitionIndex) === null)
         .map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
     )
-    const outcomes = await services.groups.deleteOffsets(request.groupId, requested)
-    let next = 0
+    const deletionErrors = await services.groups.deleteOffsets(request.groupId, partitionsToDelete)
+    let deletionIndex = 0
     return {
       errorCode: 0,
       topics: request.topics.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map(({ partitionIndex }) => ({
           partitionIndex,
-          errorCode: errorCode(errorOf(name, partitionIndex) ?? outcomes[next++] ?? 'NONE'),
+          errorCode: errorCode(
+            validatePartition(name, partitionIndex) ?? deletionErrors[deletionIndex++] ?? 'NONE',
+          ),
         })),
       })),
     }

@@ -20,7 +20,7 @@ export const describeClientQuotasHandler = brokerHandler({
     session.requireCluster('DESCRIBE_CONFIGS')
     checkFilter(request)
     const entries = [...services.image.security.quotas]
-      .filter(({ entity }) => matches(request, entity))
+      .filter(({ entity }) => matchesFilter(request, entity))
       .map(({ entity, values }) => ({
         entity,
         values: Array.from(values, ([key, value]) => ({ key, value })),
@@ -30,21 +30,27 @@ export const describeClientQuotasHandler = brokerHandler({
   fail: (error) => ({ errorCode: error.code, errorMessage: error.message, entries: null }),
 })
 
-/** With `strict`, the entity must have only the types in the filter. */
-function matches(
+/**
+ * Returns true if the entity matches the filter. With `strict`, the entity must not have entity types that the filter
+ * omits.
+ */
+function matchesFilter(
   { components, strict }: DescribeClientQuotasRequest,
   entity: ClientQuotas['entity'],
 ): boolean {
   if (strict && entity.length !== components.length) return false
   return components.every(({ entityType, matchType, match }) => {
-    const part = entity.find((one) => one.entityType === entityType)
-    if (part === undefined) return false
-    if (matchType === MATCH_SPECIFIED) return part.entityName !== null
-    return part.entityName === (matchType === MATCH_DEFAULT ? null : match)
+    const entityComponent = entity.find((component) => component.entityType === entityType)
+    if (entityComponent === undefined) return false
+    if (matchType === MATCH_SPECIFIED) return entityComponent.entityName !== null
+    return entityComponent.entityName === (matchType === MATCH_DEFAULT ? null : match)
   })
 }
 
-/** @throws KafkaError INVALID_REQUEST, or UNSUPPORTED_VERSION for an unknown entity type. */
+/**
+ * @throws KafkaError UNSUPPORTED_VERSION for an unknown entity type, or INVALID_REQUEST if the filter is invalid in any
+ * other way.
+ */
 function checkFilter({ components }: DescribeClientQuotasRequest): void {
   const types = new Set<string>()
   for (const { entityType, matchType, match } of components) {
@@ -70,6 +76,9 @@ function checkFilter({ components }: DescribeClientQuotasRequest): void {
     types.add(entityType)
   }
   if (types.has('ip') && types.size > 1) {
-    throw new KafkaError('INVALID_REQUEST', 'A filter by ip cannot have other components')
+    throw new KafkaError(
+      'INVALID_REQUEST',
+      'A filter with the entity type ip cannot contain other entity types',
+    )
   }
 }

@@ -4,8 +4,8 @@ import { errorCode } from '../wire/kafka-error.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * DescribeUserScramCredentials (key 50), v0: returns the mechanisms and iterations of users. Without a list of
- * users, it returns all users with credentials.
+ * DescribeUserScramCredentials (key 50), v0: returns the SCRAM mechanisms and iteration counts of each user. If the
+ * request lists no users, the broker returns all users with credentials.
  */
 export const describeUserScramCredentialsHandler = brokerHandler({
   api: describeUserScramCredentials,
@@ -13,17 +13,18 @@ export const describeUserScramCredentialsHandler = brokerHandler({
   handle({ users }, { services, session }) {
     session.requireCluster('DESCRIBE')
     const byUser = credentialsByUser(services.image.security.credentials)
-    const names = users === null || users.length === 0 ? [...byUser.keys()] : users.map(({ name }) => name)
+    const userNames =
+      users === null || users.length === 0 ? [...byUser.keys()] : users.map(({ name }) => name)
     return {
       errorCode: 0,
       errorMessage: null,
-      results: Array.from(new Set(names), (user) => {
-        if (names.indexOf(user) !== names.lastIndexOf(user)) {
-          return failed(user, 'DUPLICATE_RESOURCE', `User ${user} appears more than once in the request`)
+      results: Array.from(new Set(userNames), (user) => {
+        if (userNames.indexOf(user) !== userNames.lastIndexOf(user)) {
+          return errorResult(user, 'DUPLICATE_RESOURCE', `User ${user} appears more than once in the request`)
         }
         const credentialInfos = byUser.get(user)
         if (credentialInfos === undefined) {
-          return failed(user, 'RESOURCE_NOT_FOUND', `User ${user} has no SCRAM credentials`)
+          return errorResult(user, 'RESOURCE_NOT_FOUND', `User ${user} has no SCRAM credentials`)
         }
         return { user, errorCode: 0, errorMessage: null, credentialInfos }
       }),
@@ -46,6 +47,6 @@ function credentialsByUser(credentials: Iterable<UserScramCredentialRecord>) {
   return byUser
 }
 
-function failed(user: string, error: 'DUPLICATE_RESOURCE' | 'RESOURCE_NOT_FOUND', errorMessage: string) {
+function errorResult(user: string, error: 'DUPLICATE_RESOURCE' | 'RESOURCE_NOT_FOUND', errorMessage: string) {
   return { user, errorCode: errorCode(error), errorMessage, credentialInfos: [] }
 }

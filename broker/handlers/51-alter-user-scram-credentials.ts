@@ -8,7 +8,7 @@ export const alterUserScramCredentialsHandler = createForwardingHandler({
   api: alterUserScramCredentials,
   versions: { min: 0, max: 0 },
   authorize(session) {
-    if (session.usesToken) {
+    if (session.usesDelegationToken) {
       throw new KafkaError(
         'DELEGATION_TOKEN_REQUEST_NOT_ALLOWED',
         'A client that uses a delegation token cannot change credentials',

@@ -4,7 +4,7 @@ import { brokerHandler } from './services.ts'
 
 /**
  * UpdateFeatures (key 57), v0-v2. The broker forwards the request to the controller. In v0, the request has
- * the field `allowDowngrade` instead of the upgrade type. Up to v1, the response lists the changed features.
+ * the field `allowDowngrade` instead of the upgrade type. Only v0 and v1 responses list the updated features.
  */
 export const updateFeaturesHandler = brokerHandler({
   api: updateFeatures,
@@ -24,11 +24,11 @@ export const updateFeaturesHandler = brokerHandler({
       },
       { timeoutMs: Math.max(1, timeoutMs) },
     )
-    const changed = response.errorCode === 0 ? featureUpdates : []
+    const appliedUpdates = response.errorCode === 0 ? featureUpdates : []
     return {
       errorCode: response.errorCode,
       errorMessage: response.errorMessage,
-      results: changed.map(({ feature }) => ({ feature, errorCode: 0, errorMessage: null })),
+      results: appliedUpdates.map(({ feature }) => ({ feature, errorCode: 0, errorMessage: null })),
     }
   },
   fail: (error) => ({ errorCode: error.code, errorMessage: error.message, results: [] }),

@@ -23,11 +23,11 @@ describe('DescribeCluster', () => {
 
   it('returns the authorized operations only if the request asks for them', async () => {
     expect((await send({}, 1)).clusterAuthorizedOperations).toBe(-2_147_483_648)
-    const requested = await send({ includeClusterAuthorizedOperations: true }, 1)
-    expect(requested.clusterAuthorizedOperations).toBe(8_096)
+    const response = await send({ includeClusterAuthorizedOperations: true }, 1)
+    expect(response.clusterAuthorizedOperations).toBe(8_096)
   })
 
-  it('rejects the endpoint type of controllers and unknown endpoint types', async () => {
+  it('rejects the controller endpoint type and unknown endpoint types', async () => {
     expect(errorNameOf((await send({ endpointType: 2 }, 1)).errorCode)).toBe('MISMATCHED_ENDPOINT_TYPE')
     expect(errorNameOf((await send({ endpointType: 9 }, 2)).errorCode)).toBe('UNSUPPORTED_ENDPOINT_TYPE')
   })

@@ -1,7 +1,7 @@
 import { describeCluster } from '../wire/generated/describe-cluster.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 import { endpointOf } from './03-metadata.ts'
-import { clusterOperations, OPERATIONS_NOT_REQUESTED } from './authorized-operations.ts'
+import { authorizedClusterOperations, OPERATIONS_NOT_REQUESTED } from './authorized-operations.ts'
 import { brokerHandler } from './services.ts'
 
 const BROKER_ENDPOINTS = 1
@@ -16,9 +16,9 @@ export const describeClusterHandler = brokerHandler({
   handle(request, { services, session }) {
     const { image, clusterId, brokerId } = services
     if (request.endpointType !== BROKER_ENDPOINTS) {
-      const isKnown = request.endpointType === CONTROLLER_ENDPOINTS
+      const isKnownType = request.endpointType === CONTROLLER_ENDPOINTS
       return {
-        errorCode: errorCode(isKnown ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE'),
+        errorCode: errorCode(isKnownType ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE'),
         errorMessage: 'This is a broker: use endpoint type 1',
         clusterId,
         brokers: [],
@@ -38,7 +38,7 @@ export const describeClusterHandler = brokerHandler({
         return { brokerId: broker.brokerId, host, port, rack, isFenced: broker.isFenced }
       }),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
-        ? clusterOperations(session)
+        ? authorizedClusterOperations(session)
         : OPERATIONS_NOT_REQUESTED,
     }
   },

@@ -12,7 +12,7 @@ export const describeTransactionsHandler = brokerHandler({
     transactionStates: transactionalIds.map((transactionalId) => {
       try {
         session.require('DESCRIBE', 'TRANSACTIONAL_ID', transactionalId)
-        return stateOf(services.transactions.describe(transactionalId), session)
+        return describeTransaction(services.transactions.describe(transactionalId), session)
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
         return {
@@ -30,14 +30,14 @@ export const describeTransactionsHandler = brokerHandler({
   }),
 })
 
-/** The partitions of topics that the client is not authorized to describe are not in the result. */
-function stateOf(transaction: Transaction, session: Session) {
+/** Builds the result for one transaction. It omits the topics that the client is not authorized to describe. */
+function describeTransaction(transaction: Transaction, session: Session) {
   return {
     errorCode: 0,
     transactionalId: transaction.transactionalId,
     transactionState: transaction.state,
     transactionTimeoutMs: transaction.timeoutMs,
-    transactionStartTimeMs: transaction.startedMs,
+    transactionStartTimeMs: transaction.startedAtMs,
     producerId: transaction.producerId,
     producerEpoch: transaction.producerEpoch,
     topics: [...transaction.partitions]

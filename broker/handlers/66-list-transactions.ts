@@ -16,19 +16,21 @@ export const listTransactionsHandler = brokerHandler({
   versions: { min: 0, max: 2 },
   handle(request, { services, session }) {
     const knownStates = new Set<string>(TRANSACTION_STATES)
-    const states = new Set(
+    const requestedStates = new Set(
       request.stateFilters.filter((state) => knownStates.has(state)) as TransactionState[],
-    ) // `knownStates` has only these states
+    ) // safe: `knownStates` contains only valid states
     const producerIds = new Set(request.producerIdFilters)
-    const pattern = patternOf(request.transactionalIdPattern)
+    const pattern = compilePattern(request.transactionalIdPattern)
     const nowMs = services.runtime.clock.nowMs()
-    const isLongEnough = (startedMs: number) =>
+    const matchesDurationFilter = (startedMs: number) =>
       request.durationFilter < 0 || nowMs - startedMs > request.durationFilter
     const transactionStates = services.transactions
       .list()
-      .filter(({ state }) => state !== 'Dead' && (request.stateFilters.length === 0 || states.has(state)))
+      .filter(
+        ({ state }) => state !== 'Dead' && (request.stateFilters.length === 0 || requestedStates.has(state)),
+      )
       .filter(({ producerId }) => producerIds.size === 0 || producerIds.has(producerId))
-      .filter(({ startedMs }) => isLongEnough(startedMs))
+      .filter(({ startedAtMs }) => matchesDurationFilter(startedAtMs))
       .filter(({ transactionalId }) => pattern === null || pattern.testExact(transactionalId))
       .filter(({ transactionalId }) => session.authorize('DESCRIBE', 'TRANSACTIONAL_ID', transactionalId))
       .map(({ transactionalId, producerId, state }) => ({
@@ -45,8 +47,11 @@ export const listTransactionsHandler = brokerHandler({
   fail: (error) => ({ errorCode: error.code, unknownStateFilters: [], transactionStates: [] }),
 })
 
-/** Uses RE2, as Kafka does, so that matching takes linear time. @throws KafkaError INVALID_REGULAR_EXPRESSION. */
-function patternOf(text: string | null): RE2JS | null {
+/**
+ * Compiles the pattern with RE2, as Kafka does, so that matching takes linear time. @throws KafkaError
+ * INVALID_REGULAR_EXPRESSION.
+ */
+function compilePattern(text: string | null): RE2JS | null {
   if (text === null || text === '') return null
   if (text.length > MAX_PATTERN_LENGTH)
     throw new KafkaError('INVALID_REGULAR_EXPRESSION', 'The pattern is too long')

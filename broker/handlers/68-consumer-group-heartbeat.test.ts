@@ -11,7 +11,7 @@ import { listGroupsHandler } from './16-list-groups.ts'
 import { consumerGroupHeartbeatHandler } from './68-consumer-group-heartbeat.ts'
 import { consumerGroupDescribeHandler } from './69-consumer-group-describe.ts'
 
-const NOT_REQUESTED = -2_147_483_648
+const AUTHORIZED_OPERATIONS_OMITTED = -2_147_483_648
 const VERSIONS = [0, 1]
 
 const joinRequest = {
@@ -56,7 +56,7 @@ describe('ConsumerGroupHeartbeat', () => {
 
 describe('ConsumerGroupDescribe', () => {
   it.each(VERSIONS)(
-    'returns members with both assignments, and an error for missing groups, in v%i',
+    'returns the current and target assignment of each member, and an error for missing groups, in v%i',
     async (version) => {
       const fixture = await fixtureWithMember()
       const { groups } = await fixture.call(consumerGroupDescribeHandler, consumerGroupDescribe, {
@@ -90,14 +90,14 @@ describe('ConsumerGroupDescribe', () => {
       expect(
         groups.slice(1).map((group) => [errorOf(group), group.errorMessage, group.authorizedOperations]),
       ).toEqual([
-        ['GROUP_ID_NOT_FOUND', 'Group other not found.', NOT_REQUESTED],
-        ['INVALID_GROUP_ID', null, NOT_REQUESTED],
+        ['GROUP_ID_NOT_FOUND', 'Group other not found.', AUTHORIZED_OPERATIONS_OMITTED],
+        ['INVALID_GROUP_ID', null, AUTHORIZED_OPERATIONS_OMITTED],
       ])
     },
   )
 })
 
-describe('a request of the classic protocol for a consumer group', () => {
+describe('older group APIs with a KIP-848 consumer group', () => {
   it('lists the group with its type', async () => {
     const fixture = await fixtureWithMember()
     const listGroupsOfType = async (typesFilter: string[]) => {
@@ -114,7 +114,7 @@ describe('a request of the classic protocol for a consumer group', () => {
   it.each([
     [5, 'NONE', null],
     [6, 'GROUP_ID_NOT_FOUND', 'Group shop is not a classic group.'],
-  ])('returns an error for the group, as if it was missing, in v%i', async (version, error, message) => {
+  ])('reports the group as `Dead` in DescribeGroups v%i', async (version, error, message) => {
     const fixture = await fixtureWithMember()
     const request = { groups: ['shop'], includeAuthorizedOperations: false }
     const { groups } = await fixture.call(describeGroupsHandler, describeGroups, { version, request })
@@ -122,9 +122,9 @@ describe('a request of the classic protocol for a consumer group', () => {
     expect(groups[0]).toMatchObject({ errorMessage: message, groupState: 'Dead', members: [] })
   })
 
-  it('returns committed offsets to members with the correct epoch', async () => {
+  it('accepts OffsetFetch only with the current member epoch', async () => {
     const fixture = await fixtureWithMember()
-    const fetch = async (memberEpoch: number) => {
+    const offsetFetchError = async (memberEpoch: number) => {
       const group = { groupId: 'shop', memberId: 'a', memberEpoch, topics: null }
       const { groups } = await fixture.call(offsetFetchHandler, offsetFetch, {
         version: 9,
@@ -132,7 +132,7 @@ describe('a request of the classic protocol for a consumer group', () => {
       })
       return errorOf(groups[0])
     }
-    expect(await fetch(1)).toBe('NONE')
-    expect(await fetch(0)).toBe('STALE_MEMBER_EPOCH')
+    expect(await offsetFetchError(1)).toBe('NONE')
+    expect(await offsetFetchError(0)).toBe('STALE_MEMBER_EPOCH')
   })
 })

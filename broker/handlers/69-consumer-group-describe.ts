@@ -18,7 +18,7 @@ export const consumerGroupDescribeHandler = brokerHandler({
   handle: async (request, { services, session }) => ({
     groups: await Promise.all(
       request.groupIds.map(async (groupId) => {
-        const group = await describe(services, session, groupId)
+        const group = await describeGroup(services, session, groupId)
         const includesOperations = request.includeAuthorizedOperations && group.errorCode === 0
         return includesOperations
           ? { ...group, authorizedOperations: authorizedOperations(session, 'GROUP', groupId) }
@@ -28,7 +28,7 @@ export const consumerGroupDescribeHandler = brokerHandler({
   }),
 })
 
-async function describe(
+async function describeGroup(
   services: BrokerServices,
   session: Session,
   groupId: string,

@@ -2,7 +2,7 @@ import { pushTelemetry } from '../wire/generated/push-telemetry.ts'
 import { brokerHandler } from './services.ts'
 import { telemetryClientOf } from './telemetry-client.ts'
 
-/** PushTelemetry (key 72), v0: validates the metrics of clients and keeps their latest values. */
+/** PushTelemetry (key 72), v0: validates client metrics and stores the latest value of each metric. */
 export const pushTelemetryHandler = brokerHandler({
   api: pushTelemetry,
   versions: { min: 0, max: 0 },

@@ -4,7 +4,7 @@ import { listConfigResources } from '../wire/generated/list-config-resources.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { brokerHandler } from './services.ts'
 
-const LISTED_TYPES: readonly number[] = Object.values(CONFIG_RESOURCE)
+const SUPPORTED_RESOURCE_TYPES: readonly number[] = Object.values(CONFIG_RESOURCE)
 
 const FIRST_VERSION_WITH_RESOURCE_TYPES = 1
 
@@ -17,20 +17,26 @@ export const listConfigResourcesHandler = brokerHandler({
   versions: { min: 0, max: 1 },
   handle(request, { services, session, version }) {
     session.requireCluster('DESCRIBE_CONFIGS')
-    const all = request.resourceTypes.length === 0 ? LISTED_TYPES : request.resourceTypes
-    const types = version < FIRST_VERSION_WITH_RESOURCE_TYPES ? [CONFIG_RESOURCE.CLIENT_METRICS] : all
-    if (!types.every((type) => LISTED_TYPES.includes(type))) throw new KafkaError('UNSUPPORTED_VERSION')
+    const requestedTypes =
+      request.resourceTypes.length === 0 ? SUPPORTED_RESOURCE_TYPES : request.resourceTypes
+    const types =
+      version < FIRST_VERSION_WITH_RESOURCE_TYPES ? [CONFIG_RESOURCE.CLIENT_METRICS] : requestedTypes
+    if (!types.every((type) => SUPPORTED_RESOURCE_TYPES.includes(type)))
+      throw new KafkaError('UNSUPPORTED_VERSION')
     return {
       errorCode: 0,
       configResources: types.flatMap((resourceType) =>
-        namesOf(services.image, resourceType).map((resourceName) => ({ resourceName, resourceType })),
+        listResourceNames(services.image, resourceType).map((resourceName) => ({
+          resourceName,
+          resourceType,
+        })),
       ),
     }
   },
   fail: (error) => ({ errorCode: error.code, configResources: [] }),
 })
 
-function namesOf(image: ClusterImage, resourceType: number): string[] {
+function listResourceNames(image: ClusterImage, resourceType: number): string[] {
   switch (resourceType) {
     case CONFIG_RESOURCE.TOPIC:
       return Array.from(image.topics.all(), ({ name }) => name)

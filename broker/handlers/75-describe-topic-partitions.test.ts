@@ -16,7 +16,7 @@ afterAll(() => cluster.stop())
 
 describe('DescribeTopicPartitions', () => {
   it('returns topics in pages sorted by name, and each partition exactly once', async () => {
-    const seen: string[] = []
+    const returnedPartitions: string[] = []
     let cursor: { topicName: string; partitionIndex: number } | null = null
     for (let page = 0; page < 10; page += 1) {
       const response: {
@@ -28,12 +28,12 @@ describe('DescribeTopicPartitions', () => {
         { version: 0 },
       )
       for (const { name, partitions } of response.topics) {
-        seen.push(...partitions.map(({ partitionIndex }) => `${name}-${partitionIndex}`))
+        returnedPartitions.push(...partitions.map(({ partitionIndex }) => `${name}-${partitionIndex}`))
       }
       cursor = response.nextCursor
       if (cursor === null) break
     }
-    expect(seen).toEqual(['a-0', 'a-1', 'a-2', 'b-0', 'b-1'])
+    expect(returnedPartitions).toEqual(['a-0', 'a-1', 'a-2', 'b-0', 'b-1'])
   })
 
   it('returns different errors for a missing topic and an invalid name', async () => {
@@ -60,7 +60,7 @@ describe('ListConfigResources', () => {
 })
 
 describe('UnregisterBroker', () => {
-  it('rejects a missing broker', async () => {
+  it('rejects a broker id that is not registered', async () => {
     const { errorCode } = await cluster.call(unregisterBroker, { brokerId: 77 }, { version: 0 })
     expect(errorNameOf(errorCode)).toBe('BROKER_ID_NOT_REGISTERED')
   })

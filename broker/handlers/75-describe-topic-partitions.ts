@@ -15,9 +15,9 @@ import { brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 
 /**
- * DescribeTopicPartitions (key 75), v0: returns topics in pages, sorted by name, with the eligible leader
- * replicas (KIP-966). The request and the broker limit the number of partitions per page. The cursor contains
- * the first partition of the next page.
+ * DescribeTopicPartitions (key 75), v0: returns topics in pages, sorted by name. Each partition includes its eligible
+ * leader replicas (KIP-966). Both the request and a broker config limit the number of partitions per page. The cursor
+ * points to the first partition of the next page.
  */
 export const describeTopicPartitionsHandler = brokerHandler({
   api: describeTopicPartitions,
@@ -25,12 +25,15 @@ export const describeTopicPartitionsHandler = brokerHandler({
   handle(request, { services: { image, configs }, session }) {
     const { cursor } = request
     if (cursor !== null && cursor.partitionIndex < 0) {
-      throw new KafkaError('INVALID_REQUEST', 'The cursor has a negative partition')
+      throw new KafkaError('INVALID_REQUEST', 'The cursor has a negative partition index')
     }
-    let budget = Math.max(1, Math.min(request.responsePartitionLimit, configs.broker.maxDescribedPartitions))
+    let remainingPartitions = Math.max(
+      1,
+      Math.min(request.responsePartitionLimit, configs.broker.maxDescribedPartitions),
+    )
     const topics: DescribeTopicPartitionsResponseTopicInput[] = []
-    for (const name of namesFor(image, request)) {
-      const from = name === cursor?.topicName ? cursor.partitionIndex : 0
+    for (const name of topicNamesToDescribe(image, request)) {
+      const firstPartition = name === cursor?.topicName ? cursor.partitionIndex : 0
       if (!session.authorize('DESCRIBE', 'TOPIC', name)) {
         // If the client asks for all topics, the response contains only the topics that it is authorized to describe.
         if (request.topics.length > 0) topics.push(failedTopic(name, 'TOPIC_AUTHORIZATION_FAILED'))
@@ -42,16 +45,17 @@ export const describeTopicPartitionsHandler = brokerHandler({
         topics.push(failedTopic(name, error))
         continue
       }
-      if (budget === 0) return { topics, nextCursor: { topicName: name, partitionIndex: from } }
-      const partitions = topic.partitions.slice(from, from + budget)
-      budget -= partitions.length
+      if (remainingPartitions === 0)
+        return { topics, nextCursor: { topicName: name, partitionIndex: firstPartition } }
+      const partitions = topic.partitions.slice(firstPartition, firstPartition + remainingPartitions)
+      remainingPartitions -= partitions.length
       topics.push({
-        ...describe(topic, session),
-        partitions: partitions.map((one) => describePartition(image, one)),
+        ...describeTopic(topic, session),
+        partitions: partitions.map((partition) => describePartition(image, partition)),
       })
-      const next = from + partitions.length
-      if (next < topic.partitions.length)
-        return { topics, nextCursor: { topicName: name, partitionIndex: next } }
+      const nextPartition = firstPartition + partitions.length
+      if (nextPartition < topic.partitions.length)
+        return { topics, nextCursor: { topicName: name, partitionIndex: nextPartition } }
     }
     return { topics, nextCursor: null }
   },
@@ -59,14 +63,14 @@ export const describeTopicPartitionsHandler = brokerHandler({
 })
 
 /** Returns the requested topic names, or all topic names, starting at the cursor. */
-function namesFor(
+function topicNamesToDescribe(
   image: ClusterImage,
   { topics, cursor }: DescribeTopicPartitionsRequest,
 ): readonly string[] {
   const names =
     topics.length > 0 ? topics.map(({ name }) => name) : Array.from(image.topics.all(), ({ name }) => name)
-  const sorted = [...new Set(names)].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
-  return cursor === null ? sorted : sorted.filter((name) => name >= cursor.topicName)
+  const sortedNames = [...new Set(names)].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
+  return cursor === null ? sortedNames : sortedNames.filter((name) => name >= cursor.topicName)
 }
 
 function failedTopic(name: string, error: ErrorName): DescribeTopicPartitionsResponseTopicInput {
@@ -79,7 +83,7 @@ function failedTopic(name: string, error: ErrorName): DescribeTopicPartitionsRes
   }
 }
 
-function describe(topic: TopicImage, session: Session) {
+function describeTopic(topic: TopicImage, session: Session) {
   return {
     errorCode: 0,
     name: topic.name,

@@ -45,7 +45,7 @@ const heartbeat = (groupId: string, request: Partial<ShareGroupHeartbeatRequestI
     { version: 1 },
   )
 
-/** Creates a group with one member. The member has all partitions. */
+/** Creates a group with one member, waits until the member has an assignment, and returns the member epoch. */
 async function createStableGroup(groupId: string): Promise<number> {
   let epoch = 0
   await cluster.until(async () => {
@@ -65,7 +65,7 @@ const describeGroup = async (groupId: string) => {
   return groups[0]
 }
 
-const offsetsOf = async (groupId: string, version = 1) => {
+const describeOffsets = async (groupId: string, version = 1) => {
   const { groups } = await cluster.call(
     describeShareGroupOffsets,
     { groups: [{ groupId, topics: null }] },
@@ -130,11 +130,11 @@ describe('ShareGroupDescribe', () => {
   })
 })
 
-describe('the requests for start offsets of a share group', () => {
-  it('set, return and delete start offsets, so that the group can be deleted', async () => {
+describe('share group offset APIs', () => {
+  it('alter, describe and delete the start offsets of an empty group, which can then be deleted', async () => {
     const groupId = 'moved'
     await createStableGroup(groupId)
-    const alter = () =>
+    const alterOffsets = () =>
       cluster.call(
         alterShareGroupOffsets,
         {
@@ -151,15 +151,15 @@ describe('the requests for start offsets of a share group', () => {
         },
         { version: 0 },
       )
-    expect(errorNameOf((await alter()).errorCode)).toBe('NON_EMPTY_GROUP')
+    expect(errorNameOf((await alterOffsets()).errorCode)).toBe('NON_EMPTY_GROUP')
     await heartbeat(groupId, { memberEpoch: -1 })
-    const { responses } = await alter()
+    const { responses } = await alterOffsets()
     expect(responses).toMatchObject([{ topicName: 'jobs', topicId }])
     expect(responses[0]?.partitions.map(({ errorCode }) => errorNameOf(errorCode))).toEqual([
       'NONE',
       'UNKNOWN_TOPIC_OR_PARTITION',
     ])
-    expect(await offsetsOf(groupId)).toMatchObject({
+    expect(await describeOffsets(groupId)).toMatchObject({
       errorCode: 0,
       topics: [
         {
@@ -171,7 +171,7 @@ describe('the requests for start offsets of a share group', () => {
         },
       ],
     })
-    const remove = async (topicName: string) => {
+    const deleteTopicOffsets = async (topicName: string) => {
       const response = await cluster.call(
         deleteShareGroupOffsets,
         { groupId, topics: [{ topicName }] },
@@ -179,17 +179,17 @@ describe('the requests for start offsets of a share group', () => {
       )
       return response.responses.map(({ errorCode }) => errorNameOf(errorCode))
     }
-    expect(await remove('jobs')).toEqual(['NONE'])
-    expect(await remove('jobs')).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
-    expect(await remove('nowhere')).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
-    expect((await offsetsOf(groupId))?.topics).toEqual([])
+    expect(await deleteTopicOffsets('jobs')).toEqual(['NONE'])
+    expect(await deleteTopicOffsets('jobs')).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
+    expect(await deleteTopicOffsets('nowhere')).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
+    expect((await describeOffsets(groupId))?.topics).toEqual([])
     const { results } = await cluster.call(deleteGroups, { groupsNames: [groupId] }, { version: 2 })
     expect(results).toEqual([{ groupId, errorCode: 0 }])
     expect(errorNameOf((await describeGroup(groupId))?.errorCode ?? 0)).toBe('GROUP_ID_NOT_FOUND')
   })
 
   it('return start offset -1 and no error for a missing group', async () => {
-    expect(await offsetsOf('missing')).toMatchObject({ errorCode: 0, topics: [] })
+    expect(await describeOffsets('missing')).toMatchObject({ errorCode: 0, topics: [] })
     const topics = [{ topicName: 'nowhere', partitions: [0] }]
     const { groups } = await cluster.call(
       describeShareGroupOffsets,
@@ -202,16 +202,24 @@ describe('the requests for start offsets of a share group', () => {
   })
 
   it('reject an empty group id', async () => {
-    const altered = await cluster.call(alterShareGroupOffsets, { groupId: '', topics: [] }, { version: 0 })
-    expect(errorNameOf(altered.errorCode)).toBe('INVALID_GROUP_ID')
-    const deleted = await cluster.call(deleteShareGroupOffsets, { groupId: '', topics: [] }, { version: 0 })
-    expect(errorNameOf(deleted.errorCode)).toBe('INVALID_GROUP_ID')
+    const alterResponse = await cluster.call(
+      alterShareGroupOffsets,
+      { groupId: '', topics: [] },
+      { version: 0 },
+    )
+    expect(errorNameOf(alterResponse.errorCode)).toBe('INVALID_GROUP_ID')
+    const deleteResponse = await cluster.call(
+      deleteShareGroupOffsets,
+      { groupId: '', topics: [] },
+      { version: 0 },
+    )
+    expect(errorNameOf(deleteResponse.errorCode)).toBe('INVALID_GROUP_ID')
   })
 })
 
 describe('share.version at level 0', () => {
   it('rejects all requests for share groups', async () => {
-    const level = async (maxVersionLevel: number) => {
+    const setShareVersion = async (maxVersionLevel: number) => {
       const { errorCode } = await cluster.call(
         updateFeatures,
         {
@@ -223,10 +231,10 @@ describe('share.version at level 0', () => {
       )
       expect(errorCode).toBe(0)
     }
-    await level(0)
+    await setShareVersion(0)
     await cluster.until(async () => errorNameOf((await heartbeat('off')).errorCode) === 'UNSUPPORTED_VERSION')
     expect(errorNameOf((await describeGroup('off'))?.errorCode ?? 0)).toBe('UNSUPPORTED_VERSION')
-    expect(errorNameOf((await offsetsOf('off'))?.errorCode ?? 0)).toBe('UNSUPPORTED_VERSION')
-    await level(1)
+    expect(errorNameOf((await describeOffsets('off'))?.errorCode ?? 0)).toBe('UNSUPPORTED_VERSION')
+    await setShareVersion(1)
   })
 })

@@ -15,7 +15,7 @@ export const shareGroupDescribeHandler = brokerHandler({
   handle: async (request, { services, session }) => ({
     groups: await Promise.all(
       request.groupIds.map(async (groupId) => {
-        const group = await describe(services, session, groupId)
+        const group = await describeGroup(services, session, groupId)
         const includesOperations = request.includeAuthorizedOperations && group.errorCode === 0
         return includesOperations
           ? { ...group, authorizedOperations: authorizedOperations(session, 'GROUP', groupId) }
@@ -25,7 +25,7 @@ export const shareGroupDescribeHandler = brokerHandler({
   }),
 })
 
-async function describe(
+async function describeGroup(
   services: BrokerServices,
   session: Session,
   groupId: string,

@@ -4,13 +4,13 @@ import {
   ACK,
   initializeState,
   loadSharePartition,
+  readStoredState,
   ShareMember,
-  storedState,
 } from '../testing/share-fixture.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 
 let cluster: ClusterFixture
-let count = 0
+let groupCount = 0
 
 beforeAll(async () => {
   cluster = await ClusterFixture.start({
@@ -20,20 +20,20 @@ beforeAll(async () => {
 afterAll(() => cluster.stop())
 
 /** Creates a topic with records, and a share group that starts at offset 0. */
-async function createGroup(records: readonly number[] = [10]) {
-  count += 1
-  const name = `shared-${count}`
-  const groupId = `group-${count}`
+async function createGroup(batchSizes: readonly number[] = [10]) {
+  groupCount += 1
+  const name = `shared-${groupCount}`
+  const groupId = `group-${groupCount}`
   const topicId = await cluster.topic(name)
-  for (const size of records) await produce(name, size)
+  for (const recordCount of batchSizes) await produce(name, recordCount)
   await initializeState(cluster, { groupId, topicId })
   await loadSharePartition(cluster, { groupId, topicId })
   const join = (memberId: string) => ShareMember.join(cluster, { groupId, memberId, topicId })
   return { name, groupId, topicId, join }
 }
 
-async function produce(name: string, size: number): Promise<void> {
-  const records = Array.from({ length: size }, (_, index) => ({
+async function produce(name: string, recordCount: number): Promise<void> {
+  const records = Array.from({ length: recordCount }, (_, index) => ({
     timestampMs: Date.now(),
     key: null,
     value: Buffer.from(`value ${index}`),
@@ -57,18 +57,18 @@ describe('ShareFetch', () => {
     const member = await join('a')
     const { responses } = await member.fetch({ maxRecords: 1 })
     const first = responses[0]?.partitions[0]?.records?.length ?? 0
-    const { responses: rest } = await member.fetch()
-    expect(rest[0]?.partitions[0]?.records?.length).toBe(2 * first)
+    const { responses: secondResponses } = await member.fetch()
+    expect(secondResponses[0]?.partitions[0]?.records?.length).toBe(2 * first)
   })
 
-  it('returns at most the maximum number of records in strict mode', async () => {
+  it('returns at most `maxRecords` records in `record_limit` mode', async () => {
     const { join } = await createGroup([4, 4])
     const member = await join('a')
     expect(await member.acquire({ maxRecords: 3, shareAcquireMode: 1 })).toEqual([[0, 2, 1]])
     expect(await member.acquire({ maxRecords: 3, shareAcquireMode: 1 })).toEqual([[3, 5, 1]])
   })
 
-  it('starts a new range of records when the previous range has the requested batch size', async () => {
+  it('splits the acquired records into ranges of `batchSize` records', async () => {
     const { join } = await createGroup([4, 4, 4])
     const member = await join('a')
     expect(await member.acquire({ batchSize: 4 })).toEqual([
@@ -92,42 +92,42 @@ describe('ShareFetch', () => {
   it('waits for new records and for records that another member releases', async () => {
     const { join, name } = await createGroup([])
     const [first, second] = [await join('a'), await join('b')]
-    const waiting = first.acquire({ maxWaitMs: 4_000 })
+    const pendingAcquire = first.acquire({ maxWaitMs: 4_000 })
     await produce(name, 1)
-    expect(await waiting).toEqual([[0, 0, 1]])
+    expect(await pendingAcquire).toEqual([[0, 0, 1]])
     await second.acquire()
-    const again = second.acquire({ maxWaitMs: 4_000 })
+    const pendingRedelivery = second.acquire({ maxWaitMs: 4_000 })
     expect(await first.acknowledge([{ first: 0, last: 0, types: [ACK.release] }])).toBe(0)
-    expect(await again).toEqual([[0, 0, 2]])
+    expect(await pendingRedelivery).toEqual([[0, 0, 2]])
   })
 
   it('waits until the requested number of bytes is available', async () => {
     const { join, name } = await createGroup([1])
     const member = await join('a')
-    const waiting = member.acquire({ maxWaitMs: 4_000, minBytes: 100 })
+    const pendingAcquire = member.acquire({ maxWaitMs: 4_000, minBytes: 100 })
     await produce(name, 1)
-    expect(await waiting).toEqual([[0, 1, 1]])
+    expect(await pendingAcquire).toEqual([[0, 1, 1]])
   })
 
-  it('releases records when the connection ends, and increases their delivery count', async () => {
+  it('releases the records of a member that disconnects, and redelivers them with a higher delivery count', async () => {
     const { join } = await createGroup([2])
     const [first, second] = [await join('a'), await join('b')]
     expect(await first.acquire()).toEqual([[0, 1, 1]])
-    const waiting = second.acquire({ maxWaitMs: 4_000 })
+    const pendingAcquire = second.acquire({ maxWaitMs: 4_000 })
     first.disconnect()
-    expect(await waiting).toEqual([[0, 1, 2]])
+    expect(await pendingAcquire).toEqual([[0, 1, 2]])
   })
 
   it('archives a record after the maximum number of deliveries', async () => {
     const { join, groupId, topicId } = await createGroup([2])
     const member = await join('a')
-    const release = [{ first: 0, last: 1, types: [ACK.release] }]
+    const releaseAcks = [{ first: 0, last: 1, types: [ACK.release] }]
     expect(await member.acquire()).toEqual([[0, 1, 1]])
-    expect(await member.acknowledge(release)).toBe(0)
+    expect(await member.acknowledge(releaseAcks)).toBe(0)
     expect(await member.acquire()).toEqual([[0, 1, 2]])
-    expect(await member.acknowledge(release)).toBe(0)
+    expect(await member.acknowledge(releaseAcks)).toBe(0)
     expect(await member.acquire()).toEqual([])
-    expect(await storedState(cluster, { groupId, topicId })).toMatchObject({
+    expect(await readStoredState(cluster, { groupId, topicId })).toMatchObject({
       stateBatches: [{ firstOffset: 0, lastOffset: 1, deliveryState: 4, deliveryCount: 2 }],
     })
   })
@@ -137,7 +137,7 @@ describe('ShareFetch', () => {
     const member = await join('a')
     expect(await member.acquire({ maxRecords: 1 })).toEqual([[0, 1, 1]])
     expect(await member.acknowledge([{ first: 0, last: 1, types: [ACK.release] }])).toBe(0)
-    await deleteBefore(name, 3)
+    await deleteRecordsBefore(name, 3)
     expect(await member.acquire()).toEqual([[3, 3, 1]])
   })
 
@@ -146,18 +146,18 @@ describe('ShareFetch', () => {
     ['an empty member id', { memberId: null }, 'INVALID_REQUEST'],
     ['an empty group id', { groupId: '' }, 'INVALID_REQUEST'],
     ['a member id that is too long', { memberId: 'm'.repeat(37) }, 'INVALID_REQUEST'],
-    ['a renewal of locks that also requests records', { isRenewAck: true }, 'INVALID_REQUEST'],
+    ['a lock renewal that also requests records', { isRenewAck: true }, 'INVALID_REQUEST'],
     ['an unknown session', { memberId: 'z', shareSessionEpoch: 1 }, 'SHARE_SESSION_NOT_FOUND'],
     [
       'a request that closes an unknown session',
       { memberId: 'z', shareSessionEpoch: -1 },
       'SHARE_SESSION_NOT_FOUND',
     ],
-  ] as const)('rejects %s', async (_, change, error) => {
+  ] as const)('rejects %s', async (_, overrides, error) => {
     const { join } = await createGroup([])
     const member = await join('a')
     await member.fetch()
-    expect((await member.fetch(change)).errorCode).toBe(errorCode(error))
+    expect((await member.fetch(overrides)).errorCode).toBe(errorCode(error))
   })
 
   it('rejects acknowledgements in the first request of a session', async () => {
@@ -206,7 +206,7 @@ describe('ShareFetch', () => {
   })
 })
 
-async function deleteBefore(name: string, offset: number): Promise<void> {
+async function deleteRecordsBefore(name: string, offset: number): Promise<void> {
   const { deleteRecords } = await import('../wire/generated/delete-records.ts')
   await cluster.call(
     deleteRecords,

@@ -23,25 +23,29 @@ import type { RequestContext } from './handler.ts'
 import { type BrokerServices, brokerHandler } from './services.ts'
 import { acknowledgeReadable, splitByReadAccess } from './share/access.ts'
 import { memberOf, partitionsOf } from './share/member.ts'
-import { byTopic, endpointsOfLeaders, leaderHint, NO_LEADER_HINT } from './share/partition-responses.ts'
+import { byTopicId, endpointsOfLeaders, leaderHint, NO_LEADER_HINT } from './share/partition-responses.ts'
 
 type Context = RequestContext<BrokerServices>
 
-/** Limit for the unsent responses of a broker, in bytes. Above this limit, a fetch returns only one batch. */
+/**
+ * The limit for the total size of a broker's unsent responses, in bytes. Above this limit, a fetch returns only one
+ * batch.
+ */
 const MAX_UNSENT_FETCH_BYTES = 256 * MIB
 
-/** The value of share.acquire.mode in requests that must not exceed the record limit. */
+/** The wire value for `share.acquire.mode=record_limit`, in which the broker acquires at most `maxRecords` records. */
 const RECORD_LIMIT_MODE = 1
 
 /**
  * ShareFetch (key 78), v1-v2.
  *
  * This is a long poll that acquires records for a member of a share group. First, it applies the
- * acknowledgements in the request. A session stores the partitions of the member (KIP-932). v2 adds the
- * strict record limit (KIP-1206) and the renewal of locks (KIP-1222).
+ * acknowledgements in the request. A share session stores the partitions that the member fetches (KIP-932). v2 adds the
+ * `record_limit` acquire mode (KIP-1206) and lock renewal (KIP-1222).
  *
- * There are two differences from Apache Kafka. An unknown topic id returns UNKNOWN_TOPIC_ID for its partition, whereas
- * Kafka ends the session. A null group or member returns INVALID_REQUEST, whereas Kafka returns UNKNOWN_SERVER_ERROR.
+ * There are two differences from Apache Kafka. For an unknown topic id, this broker returns UNKNOWN_TOPIC_ID for the
+ * partition, whereas Kafka closes the session. For a null group id or member id, it returns INVALID_REQUEST, whereas
+ * Kafka returns UNKNOWN_SERVER_ERROR.
  */
 export const shareFetchHandler = brokerHandler({
   api: shareFetch,
@@ -52,33 +56,33 @@ export const shareFetchHandler = brokerHandler({
     const member = memberOf(request)
     context.session.require('READ', 'GROUP', member.groupId)
     const requestedPartitions = partitionsOf(request.topics)
-    const acknowledged = requestedPartitions.filter(({ batches }) => batches.length > 0)
+    const partitionsWithAcks = requestedPartitions.filter(({ batches }) => batches.length > 0)
     checkRenewal(request)
-    if (request.shareSessionEpoch === INITIAL_EPOCH && acknowledged.length > 0) {
+    if (request.shareSessionEpoch === INITIAL_EPOCH && partitionsWithAcks.length > 0) {
       throw new KafkaError(
         'INVALID_REQUEST',
         'The first request of a session cannot contain acknowledgements',
       )
     }
-    const session = sessionFor(request, { member, requestedPartitions }, context)
+    const session = openOrUpdateSession(request, { member, requestedPartitions }, context)
     const pendingAcknowledgements = acknowledgeReadable(context, {
       member,
-      acknowledged,
-      mayRenew: request.isRenewAck,
+      partitionsWithAcks,
+      allowsRenew: request.isRenewAck,
     })
     if (session === null) {
-      const results = await pendingAcknowledgements
+      const acknowledgeResults = await pendingAcknowledgements
       await services.share.closeSession(member)
-      return respond(member, { fetched: [], acknowledged: results, isFull: false }, context)
+      return buildResponse(member, { fetched: [], acknowledgeResults, isFullResponse: false }, context)
     }
     const lease = context.buffers.lease()
     context.onSent(lease.release)
-    const [fetched, results] = await Promise.all([
+    const [fetched, acknowledgeResults] = await Promise.all([
       request.isRenewAck ? [] : acquireRecords(request, { session, lease }, context),
       pendingAcknowledgements,
     ])
-    const isFull = request.shareSessionEpoch === INITIAL_EPOCH && request.maxRecords !== 0
-    return respond(member, { fetched, acknowledged: results, isFull }, context)
+    const isFullResponse = request.shareSessionEpoch === INITIAL_EPOCH && request.maxRecords !== 0
+    return buildResponse(member, { fetched, acknowledgeResults, isFullResponse }, context)
   },
   fail: (error) => ({
     errorCode: error.code,
@@ -89,19 +93,19 @@ export const shareFetchHandler = brokerHandler({
   }),
 })
 
-/** A request that renews locks must not read records. @throws KafkaError INVALID_REQUEST. */
+/** Checks that a request that renews locks does not also fetch records. @throws KafkaError INVALID_REQUEST. */
 function checkRenewal(request: ShareFetchRequest): void {
   const { isRenewAck, maxBytes, minBytes, maxRecords, maxWaitMs } = request
   if (isRenewAck && (maxBytes > 0 || minBytes > 0 || maxRecords > 0 || maxWaitMs > 0)) {
-    throw new KafkaError('INVALID_REQUEST', 'A request that renews locks cannot read records')
+    throw new KafkaError('INVALID_REQUEST', 'A request that renews locks cannot fetch records')
   }
 }
 
 /**
- * Applies the request to the session and returns the session. Returns null if the request closes the session.
+ * Opens or updates the share session and returns it. Returns null if the request closes the session.
  * @throws KafkaError.
  */
-function sessionFor(
+function openOrUpdateSession(
   request: ShareFetchRequest,
   {
     member,
@@ -110,18 +114,18 @@ function sessionFor(
   { services, session: clientSession }: Context,
 ): ShareSession | null {
   const { sessions } = services.share
-  const added = requestedPartitions.map(({ topicId, partition }) => ({ topicId, partition }))
+  const addedPartitions = requestedPartitions.map(({ topicId, partition }) => ({ topicId, partition }))
   switch (request.shareSessionEpoch) {
     case INITIAL_EPOCH:
-      return sessions.open(member, added, clientSession)
+      return sessions.open(member, addedPartitions, clientSession)
     case FINAL_EPOCH:
       sessions.require(member)
       return null
     default: {
-      const removed = request.forgottenTopicsData.flatMap(({ topicId, partitions }) =>
+      const removedPartitions = request.forgottenTopicsData.flatMap(({ topicId, partitions }) =>
         partitions.map((partition) => ({ topicId, partition })),
       )
-      return sessions.advance(member, request.shareSessionEpoch, { added, removed })
+      return sessions.update(member, request.shareSessionEpoch, { addedPartitions, removedPartitions })
     }
   }
 }
@@ -132,58 +136,61 @@ async function acquireRecords(
   context: Context,
 ): Promise<ShareFetchResult[]> {
   const { services, buffers } = context
-  const [readable, denied] = splitByReadAccess([...session.partitions.values()], context)
-  // Each request starts with another partition, so that no partition is always last.
-  const rotation = readable.length === 0 ? 0 : request.shareSessionEpoch % readable.length
-  const limit = Math.min(request.maxBytes, services.configs.broker.fetchMaxBytes)
-  const fetched = await services.share.fetch({
+  const [readablePartitions, deniedPartitions] = splitByReadAccess([...session.partitions.values()], context)
+  // Rotate the partition order with each request, so that no partition is always read last.
+  const rotation = readablePartitions.length === 0 ? 0 : request.shareSessionEpoch % readablePartitions.length
+  const maxResponseBytes = Math.min(request.maxBytes, services.configs.broker.fetchMaxBytes)
+  const fetchResults = await services.share.fetch({
     member: session,
-    partitions: [...readable.slice(rotation), ...readable.slice(0, rotation)],
+    partitions: [...readablePartitions.slice(rotation), ...readablePartitions.slice(0, rotation)],
     maxWaitMs: request.maxWaitMs,
     minBytes: request.minBytes,
-    maxBytes: () => Math.min(limit, Math.max(0, MAX_UNSENT_FETCH_BYTES - buffers.leasedBytes)),
+    maxBytes: () => Math.min(maxResponseBytes, Math.max(0, MAX_UNSENT_FETCH_BYTES - buffers.leasedBytes)),
     maxRecords: request.maxRecords,
     batchSize: Math.max(1, request.batchSize),
     isRecordLimitMode: request.shareAcquireMode === RECORD_LIMIT_MODE,
-    allocate: lease.take,
+    allocate: lease.allocate,
     signal: context.session.closed,
   })
   const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
-  return [...fetched, ...denied.map((partition) => ({ ...NO_RECORDS, partition, error }))]
+  return [...fetchResults, ...deniedPartitions.map((partition) => ({ ...NO_RECORDS, partition, error }))]
 }
 
 /**
- * Creates one result per partition. It contains the acquired records, the result of the acknowledgements, or
- * both.
+ * Builds the response with one result per partition. Each result contains the acquired records, the result of the
+ * acknowledgements, or both.
  */
-function respond(
+function buildResponse(
   member: SessionMember,
   results: {
     readonly fetched: readonly ShareFetchResult[]
-    readonly acknowledged: readonly AcknowledgeResult[]
-    /** True to include partitions without a result. */
-    readonly isFull: boolean
+    readonly acknowledgeResults: readonly AcknowledgeResult[]
+    /** True to also include partitions that have no records, no error and no acknowledgements. */
+    readonly isFullResponse: boolean
   },
   context: Context,
 ): ShareFetchResponseInput {
   const { services } = context
-  const outcomes = new Map(
-    results.acknowledged.map((result) => [partitionKeyOf(result.partition), result] as const),
+  const acknowledgeResultsByPartition = new Map(
+    results.acknowledgeResults.map((result) => [partitionKeyOf(result.partition), result] as const),
   )
   const leaders: ({ leaderId: number; leaderEpoch: number } | null)[] = []
-  const partOf = (fetched: ShareFetchResult, outcome: AcknowledgeResult | undefined) => {
-    const { partition, error, records, acquired } = fetched
-    const leader = leaderHint(partition, error ?? outcome?.error ?? null, services)
+  const toPartitionEntry = (
+    fetchResult: ShareFetchResult,
+    acknowledgeResult: AcknowledgeResult | undefined,
+  ) => {
+    const { partition, error, records, acquiredRanges } = fetchResult
+    const leader = leaderHint(partition, error ?? acknowledgeResult?.error ?? null, services)
     leaders.push(leader)
     const partitionResponse: ShareFetchResponsePartitionDataInput = {
       partitionIndex: partition.partition,
       errorCode: error?.code ?? 0,
       errorMessage: error?.message ?? null,
-      acknowledgeErrorCode: outcome?.error?.code ?? 0,
-      acknowledgeErrorMessage: outcome?.error?.message ?? null,
+      acknowledgeErrorCode: acknowledgeResult?.error?.code ?? 0,
+      acknowledgeErrorMessage: acknowledgeResult?.error?.message ?? null,
       currentLeader: leader ?? NO_LEADER_HINT,
       records,
-      acquiredRecords: acquired.map(({ first, last, deliveryCount }) => ({
+      acquiredRecords: acquiredRanges.map(({ first, last, deliveryCount }) => ({
         firstOffset: first,
         lastOffset: last,
         deliveryCount,
@@ -191,20 +198,26 @@ function respond(
     }
     return { partition, partitionResponse }
   }
-  const parts = results.fetched.flatMap((fetched) => {
+  const partitionEntries = results.fetched.flatMap((fetched) => {
     const key = partitionKeyOf(fetched.partition)
-    const outcome = outcomes.get(key)
-    outcomes.delete(key)
-    const isUnchanged = fetched.error === null && fetched.acquired.length === 0 && outcome === undefined
-    return isUnchanged && !results.isFull ? [] : [partOf(fetched, outcome)]
+    const acknowledgeResult = acknowledgeResultsByPartition.get(key)
+    acknowledgeResultsByPartition.delete(key)
+    const isUnchanged =
+      fetched.error === null && fetched.acquiredRanges.length === 0 && acknowledgeResult === undefined
+    return isUnchanged && !results.isFullResponse ? [] : [toPartitionEntry(fetched, acknowledgeResult)]
   })
-  for (const outcome of outcomes.values()) {
-    parts.push(partOf({ ...NO_RECORDS, partition: outcome.partition, error: null }, outcome))
+  for (const acknowledgeResult of acknowledgeResultsByPartition.values()) {
+    partitionEntries.push(
+      toPartitionEntry(
+        { ...NO_RECORDS, partition: acknowledgeResult.partition, error: null },
+        acknowledgeResult,
+      ),
+    )
   }
   return {
     errorCode: 0,
     acquisitionLockTimeoutMs: services.share.config(member.groupId).recordLockDurationMs,
-    responses: byTopic(parts),
+    responses: byTopicId(partitionEntries),
     nodeEndpoints: endpointsOfLeaders(leaders, context),
   }
 }

@@ -5,11 +5,12 @@ import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
 import { acknowledgeReadable } from './share/access.ts'
 import { memberOf, partitionsOf } from './share/member.ts'
-import { byTopic, endpointsOfLeaders, leaderHint, NO_LEADER_HINT } from './share/partition-responses.ts'
+import { byTopicId, endpointsOfLeaders, leaderHint, NO_LEADER_HINT } from './share/partition-responses.ts'
 
 /**
- * ShareAcknowledge (key 79), v1-v2: a member of a share group acknowledges records. The response is sent when
- * the new state is stored. If one acknowledgement of a partition is invalid, the partition does not change.
+ * ShareAcknowledge (key 79), v1-v2: a member of a share group acknowledges records. The broker responds after the new
+ * delivery state is stored. If any acknowledgement for a partition is invalid, the broker applies none of the
+ * acknowledgements for that partition.
  */
 export const shareAcknowledgeHandler = brokerHandler({
   api: shareAcknowledge,
@@ -22,16 +23,16 @@ export const shareAcknowledgeHandler = brokerHandler({
     const { shareSessionEpoch: epoch } = request
     if (epoch === INITIAL_EPOCH) throw new KafkaError('INVALID_SHARE_SESSION_EPOCH')
     if (epoch === FINAL_EPOCH) services.share.sessions.require(member)
-    else services.share.sessions.advance(member, epoch, { added: [], removed: [] })
+    else services.share.sessions.update(member, epoch, { addedPartitions: [], removedPartitions: [] })
     // The response contains only partitions with acknowledgements.
-    const acknowledged = partitionsOf(request.topics).filter(({ batches }) => batches.length > 0)
+    const partitionsWithAcks = partitionsOf(request.topics).filter(({ batches }) => batches.length > 0)
     const results = await acknowledgeReadable(context, {
       member,
-      acknowledged,
-      mayRenew: request.isRenewAck,
+      partitionsWithAcks,
+      allowsRenew: request.isRenewAck,
     })
     if (epoch === FINAL_EPOCH) await services.share.closeSession(member)
-    const parts = results.map(({ partition, error }) => {
+    const partitionEntries = results.map(({ partition, error }) => {
       const leader = leaderHint(partition, error, services)
       return {
         partition,
@@ -47,9 +48,9 @@ export const shareAcknowledgeHandler = brokerHandler({
     return {
       errorCode: 0,
       acquisitionLockTimeoutMs: services.share.config(member.groupId).recordLockDurationMs,
-      responses: byTopic(parts),
+      responses: byTopicId(partitionEntries),
       nodeEndpoints: endpointsOfLeaders(
-        parts.map(({ leader }) => leader),
+        partitionEntries.map(({ leader }) => leader),
         context,
       ),
     }

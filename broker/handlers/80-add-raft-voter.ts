@@ -3,8 +3,8 @@ import { fixedVotersError } from './fixed-voters.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * AddRaftVoter (key 80), v0-v1. The broker always rejects the request, because the voters are fixed with
- * `kraft.version` 0 (KIP-853).
+ * AddRaftVoter (key 80), v0-v1. The broker always rejects the request, because `kraft.version` 0 supports only a static
+ * quorum (KIP-853).
  */
 export const addRaftVoterHandler = brokerHandler({
   api: addRaftVoter,

@@ -3,8 +3,8 @@ import { fixedVotersError } from './fixed-voters.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * RemoveRaftVoter (key 81), v0. The broker always rejects the request, because the voters are fixed with
- * `kraft.version` 0 (KIP-853).
+ * RemoveRaftVoter (key 81), v0. The broker always rejects the request, because `kraft.version` 0 supports only a static
+ * quorum (KIP-853).
  */
 export const removeRaftVoterHandler = brokerHandler({
   api: removeRaftVoter,

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { initializeState, storedState } from '../testing/share-fixture.ts'
+import { initializeState, readStoredState } from '../testing/share-fixture.ts'
 import { deleteShareGroupState } from '../wire/generated/delete-share-group-state.ts'
 import { readShareGroupState } from '../wire/generated/read-share-group-state.ts'
 import { readShareGroupStateSummary } from '../wire/generated/read-share-group-state-summary.ts'
 import { writeShareGroupState } from '../wire/generated/write-share-group-state.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-const GROUP = 'g'
+const GROUP_ID = 'g'
 const batch = { firstOffset: 0, lastOffset: 4, deliveryState: 2, deliveryCount: 1 }
 
 let cluster: ClusterFixture
@@ -16,11 +16,11 @@ let topicId: string
 beforeAll(async () => {
   cluster = await ClusterFixture.start()
   topicId = await cluster.topic('t', { partitions: 3 })
-  await initializeState(cluster, { groupId: GROUP, topicId, partition: 2 })
+  await initializeState(cluster, { groupId: GROUP_ID, topicId, partition: 2 })
 })
 afterAll(() => cluster.stop())
 
-const read = async (partition: number, leaderEpoch = 0, groupId = GROUP) => {
+const readState = async (partition: number, leaderEpoch = 0, groupId = GROUP_ID) => {
   const { results } = await cluster.call(
     readShareGroupState,
     { groupId, topics: [{ topicId, partitions: [{ partition, leaderEpoch }] }] },
@@ -29,11 +29,14 @@ const read = async (partition: number, leaderEpoch = 0, groupId = GROUP) => {
   return errorNameOf(results[0]?.partitions[0]?.errorCode ?? -1)
 }
 
-const write = async (partition: number, change: { leaderEpoch?: number; stateEpoch?: number } = {}) => {
+const writeState = async (
+  partition: number,
+  overrides: { leaderEpoch?: number; stateEpoch?: number } = {},
+) => {
   const { results } = await cluster.call(
     writeShareGroupState,
     {
-      groupId: GROUP,
+      groupId: GROUP_ID,
       topics: [
         {
           topicId,
@@ -45,7 +48,7 @@ const write = async (partition: number, change: { leaderEpoch?: number; stateEpo
               startOffset: 0,
               deliveryCompleteCount: 5,
               stateBatches: [batch],
-              ...change,
+              ...overrides,
             },
           ],
         },
@@ -56,24 +59,24 @@ const write = async (partition: number, change: { leaderEpoch?: number; stateEpo
   return errorNameOf(results[0]?.partitions[0]?.errorCode ?? -1)
 }
 
-describe('requests for the state of a share partition', () => {
-  it('return no state before the state is initialized', async () => {
-    expect(await read(0)).toBe('INVALID_REQUEST')
-    expect(await write(0)).toBe('INVALID_REQUEST')
+describe('share group state APIs', () => {
+  it('reject reads and writes before the state is initialized', async () => {
+    expect(await readState(0)).toBe('INVALID_REQUEST')
+    expect(await writeState(0)).toBe('INVALID_REQUEST')
   })
 
   it('write, read and delete a state, and read its summary', async () => {
-    const key = { groupId: GROUP, topicId, partition: 0 }
+    const key = { groupId: GROUP_ID, topicId, partition: 0 }
     await initializeState(cluster, key)
-    expect(await write(0)).toBe('NONE')
-    expect(await storedState(cluster, key)).toMatchObject({
+    expect(await writeState(0)).toBe('NONE')
+    expect(await readStoredState(cluster, key)).toMatchObject({
       stateEpoch: 0,
       startOffset: 0,
       stateBatches: [batch],
     })
     const { results } = await cluster.call(
       readShareGroupStateSummary,
-      { groupId: GROUP, topics: [{ topicId, partitions: [{ partition: 0, leaderEpoch: 0 }] }] },
+      { groupId: GROUP_ID, topics: [{ topicId, partitions: [{ partition: 0, leaderEpoch: 0 }] }] },
       { version: 1 },
     )
     expect(results[0]?.partitions[0]).toMatchObject({
@@ -81,29 +84,29 @@ describe('requests for the state of a share partition', () => {
       deliveryCompleteCount: 5,
       errorCode: 0,
     })
-    const remove = () =>
+    const deleteState = () =>
       cluster.call(
         deleteShareGroupState,
-        { groupId: GROUP, topics: [{ topicId, partitions: [{ partition: 0 }] }] },
+        { groupId: GROUP_ID, topics: [{ topicId, partitions: [{ partition: 0 }] }] },
         { version: 0 },
       )
-    expect((await remove()).results[0]?.partitions[0]?.errorCode).toBe(0)
-    expect(await read(0)).toBe('INVALID_REQUEST')
-    expect((await remove()).results[0]?.partitions[0]?.errorCode).toBe(0)
+    expect((await deleteState()).results[0]?.partitions[0]?.errorCode).toBe(0)
+    expect(await readState(0)).toBe('INVALID_REQUEST')
+    expect((await deleteState()).results[0]?.partitions[0]?.errorCode).toBe(0)
   })
 
   it('reject an older leader epoch and an older state epoch', async () => {
-    const key = { groupId: GROUP, topicId, partition: 1 }
+    const key = { groupId: GROUP_ID, topicId, partition: 1 }
     await initializeState(cluster, key, { stateEpoch: 4 })
-    expect(await read(1, 3)).toBe('NONE')
-    expect(await read(1, 2)).toBe('FENCED_LEADER_EPOCH')
-    expect(await write(1, { leaderEpoch: 2, stateEpoch: 4 })).toBe('FENCED_LEADER_EPOCH')
-    expect(await write(1, { leaderEpoch: 3, stateEpoch: 3 })).toBe('FENCED_STATE_EPOCH')
-    expect(await write(1, { leaderEpoch: 3, stateEpoch: 4 })).toBe('NONE')
+    expect(await readState(1, 3)).toBe('NONE')
+    expect(await readState(1, 2)).toBe('FENCED_LEADER_EPOCH')
+    expect(await writeState(1, { leaderEpoch: 2, stateEpoch: 4 })).toBe('FENCED_LEADER_EPOCH')
+    expect(await writeState(1, { leaderEpoch: 3, stateEpoch: 3 })).toBe('FENCED_STATE_EPOCH')
+    expect(await writeState(1, { leaderEpoch: 3, stateEpoch: 4 })).toBe('NONE')
   })
 
   it('reject invalid values', async () => {
-    expect(await read(-1)).toBe('INVALID_REQUEST')
-    expect(await read(0, 0, '')).toBe('UNKNOWN_SERVER_ERROR') // the response is empty
+    expect(await readState(-1)).toBe('INVALID_REQUEST')
+    expect(await readState(0, 0, '')).toBe('UNKNOWN_SERVER_ERROR') // the response has no results, so the helper falls back to error code -1
   })
 })

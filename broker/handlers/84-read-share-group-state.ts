@@ -1,6 +1,6 @@
 import { readShareGroupState } from '../wire/generated/read-share-group-state.ts'
 import { brokerHandler } from './services.ts'
-import { forEachState } from './share/state-results.ts'
+import { processSharePartitions } from './share/state-results.ts'
 
 /**
  * ReadShareGroupState (key 84), v0. The leader of a share partition sends it to load the state of the
@@ -10,11 +10,11 @@ export const readShareGroupStateHandler = brokerHandler({
   api: readShareGroupState,
   versions: { min: 0, max: 0 },
   handle: (request, { services, session }) =>
-    forEachState(request, session, {
+    processSharePartitions(request, session, {
       process: async (key, { partition, leaderEpoch }) => {
         const { stateEpoch, startOffset, batches } = await services.share.coordinator.read(key, leaderEpoch)
         return { partition, stateEpoch, startOffset, stateBatches: batches }
       },
-      failed: (partition) => ({ partition, stateEpoch: 0, startOffset: 0, stateBatches: [] }),
+      errorResult: (partition) => ({ partition, stateEpoch: 0, startOffset: 0, stateBatches: [] }),
     }),
 })

@@ -1,6 +1,6 @@
 import { writeShareGroupState } from '../wire/generated/write-share-group-state.ts'
 import { brokerHandler } from './services.ts'
-import { forEachState } from './share/state-results.ts'
+import { processSharePartitions } from './share/state-results.ts'
 
 /**
  * WriteShareGroupState (key 85), v0-v1. The leader of a share partition sends it to store acknowledgements.
@@ -9,11 +9,11 @@ export const writeShareGroupStateHandler = brokerHandler({
   api: writeShareGroupState,
   versions: { min: 0, max: 1 },
   handle: (request, { services, session }) =>
-    forEachState(request, session, {
+    processSharePartitions(request, session, {
       process: async (key, { partition, stateBatches, ...change }) => {
         await services.share.coordinator.write(key, { ...change, batches: stateBatches })
         return { partition }
       },
-      failed: (partition) => ({ partition }),
+      errorResult: (partition) => ({ partition }),
     }),
 })

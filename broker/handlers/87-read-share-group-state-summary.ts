@@ -1,6 +1,6 @@
 import { readShareGroupStateSummary } from '../wire/generated/read-share-group-state-summary.ts'
 import { brokerHandler } from './services.ts'
-import { forEachState } from './share/state-results.ts'
+import { processSharePartitions } from './share/state-results.ts'
 
 /**
  * ReadShareGroupStateSummary (key 87), v0-v1. A broker sends it to read the start offsets of a share group.
@@ -9,11 +9,11 @@ export const readShareGroupStateSummaryHandler = brokerHandler({
   api: readShareGroupStateSummary,
   versions: { min: 0, max: 1 },
   handle: (request, { services, session }) =>
-    forEachState(request, session, {
+    processSharePartitions(request, session, {
       process: async (key, { partition }) => ({
         partition,
         ...(await services.share.coordinator.summarize(key)),
       }),
-      failed: (partition) => ({ partition, stateEpoch: 0, leaderEpoch: 0, startOffset: 0 }),
+      errorResult: (partition) => ({ partition, stateEpoch: 0, leaderEpoch: 0, startOffset: 0 }),
     }),
 })

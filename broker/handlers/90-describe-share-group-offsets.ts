@@ -22,8 +22,8 @@ type RequestedTopics =
  * DescribeShareGroupOffsets (key 90), v0-v1: returns the start offsets of share groups, and their lag: the number of
  * records that are not yet processed.
  *
- * The lag is -1 before the first fetch of the group, or if the leader of the partition does not respond. A missing
- * group returns no offsets and no error. Source: KIP-932, KIP-1226.
+ * The lag is -1 before the first fetch of the group, or if the leader of the partition does not respond. If the group
+ * does not exist, the broker returns no offsets and no error. Source: KIP-932, KIP-1226.
  */
 export const describeShareGroupOffsetsHandler = brokerHandler({
   api: describeShareGroupOffsets,
@@ -32,7 +32,7 @@ export const describeShareGroupOffsetsHandler = brokerHandler({
     groups: await Promise.all(
       request.groups.map(async ({ groupId, topics }) => {
         try {
-          return { groupId, errorCode: 0, topics: await describe(groupId, topics, context) }
+          return { groupId, errorCode: 0, topics: await describeGroupOffsets(groupId, topics, context) }
         } catch (error) {
           if (!(error instanceof KafkaError)) throw error
           return { groupId, errorCode: error.code, errorMessage: error.message, topics: [] }
@@ -42,36 +42,36 @@ export const describeShareGroupOffsetsHandler = brokerHandler({
   }),
 })
 
-async function describe(
+async function describeGroupOffsets(
   groupId: string,
   topics: RequestedTopics,
   { services, session }: RequestContext<BrokerServices>,
 ) {
   requireFeature(services.image, 'share.version')
   session.require('DESCRIBE', 'GROUP', groupId)
-  const [authorized, denied] = splitBy(
+  const [authorizedPartitions, deniedPartitions] = splitBy(
     services.groups.shareRequestsOf(groupId).partitionsToDescribe(groupId, topics),
     ({ topicName }) => session.authorize('DESCRIBE', 'TOPIC', topicName),
   )
   const describedPartitions = await Promise.all(
-    authorized.map(async (each) => ({
-      ...each,
-      partitionResponse: await describeOne(groupId, each, services),
+    authorizedPartitions.map(async (namedPartition) => ({
+      ...namedPartition,
+      partitionResponse: await describePartitionOffset(groupId, namedPartition, services),
     })),
   ) // concurrency is bounded by the number of partitions
   // If the client asks for all topics, the response contains only the topics that it is authorized to describe.
-  const failed = topics === null ? [] : denied
+  const reportedDeniedPartitions = topics === null ? [] : deniedPartitions
   return byTopicName([
     ...describedPartitions,
-    ...failed.map((each) => ({
-      ...each,
+    ...reportedDeniedPartitions.map((namedPartition) => ({
+      ...namedPartition,
       topicId: ZERO_UUID,
-      partitionResponse: deniedPartition(each.partition),
+      partitionResponse: deniedPartitionResponse(namedPartition.partition),
     })),
   ])
 }
 
-function deniedPartition(partitionIndex: number): DescribeShareGroupOffsetsResponsePartitionInput {
+function deniedPartitionResponse(partitionIndex: number): DescribeShareGroupOffsetsResponsePartitionInput {
   const { code, message } = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
   return {
     partitionIndex,
@@ -83,7 +83,7 @@ function deniedPartition(partitionIndex: number): DescribeShareGroupOffsetsRespo
   }
 }
 
-async function describeOne(
+async function describePartitionOffset(
   groupId: string,
   { topicName, topicId, partition }: NamedPartition,
   services: BrokerServices,
@@ -99,9 +99,9 @@ async function describeOne(
   try {
     const summary = await services.share.store.summarize({ groupId, topicId, partition })
     const { startOffset, leaderEpoch, deliveryCompleteCount } = summary
-    const hasBegun = startOffset !== NO_START_OFFSET && deliveryCompleteCount !== UNKNOWN_COUNT
-    const lag = hasBegun
-      ? await lagOf(
+    const hasGroupFetched = startOffset !== NO_START_OFFSET && deliveryCompleteCount !== UNKNOWN_COUNT
+    const lag = hasGroupFetched
+      ? await fetchLag(
           { topicName, partition, completedOffsetCount: startOffset + deliveryCompleteCount },
           services,
         )
@@ -113,7 +113,7 @@ async function describeOne(
   }
 }
 
-async function lagOf(
+async function fetchLag(
   {
     topicName,
     partition,
@@ -122,7 +122,10 @@ async function lagOf(
   services: BrokerServices,
 ): Promise<number> {
   try {
-    return Math.max(0, (await services.share.ends.endOf(topicName, partition)) - completedOffsetCount)
+    return Math.max(
+      0,
+      (await services.share.highWatermarks.highWatermarkOf(topicName, partition)) - completedOffsetCount,
+    )
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return UNKNOWN_LAG // the partition has no leader, for example during an election

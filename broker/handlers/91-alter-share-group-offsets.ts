@@ -7,8 +7,8 @@ import { partitionsByTopic, requireGroupId } from './share/offset-outcomes.ts'
 import { splitBy } from './split-by.ts'
 
 /**
- * AlterShareGroupOffsets (key 91), v0: sets the start offsets of a share group that has no members. If the
- * group is missing, it is created, as in Kafka.
+ * AlterShareGroupOffsets (key 91), v0: sets the start offsets of a share group that has no members. If the group does
+ * not exist, the broker creates it, as Kafka does.
  */
 export const alterShareGroupOffsetsHandler = brokerHandler({
   api: alterShareGroupOffsets,
@@ -17,8 +17,10 @@ export const alterShareGroupOffsetsHandler = brokerHandler({
     requireFeature(services.image, 'share.version')
     requireGroupId(groupId)
     session.require('READ', 'GROUP', groupId)
-    const [readable, denied] = splitBy(topics, ({ topicName }) => session.check('READ', 'TOPIC', topicName))
-    const offsets = readable.flatMap(({ topicName, partitions }) =>
+    const [readableTopics, deniedTopics] = splitBy(topics, ({ topicName }) =>
+      session.check('READ', 'TOPIC', topicName),
+    )
+    const offsets = readableTopics.flatMap(({ topicName, partitions }) =>
       partitions.map(({ partitionIndex, startOffset }) => ({
         topicName,
         partition: partitionIndex,
@@ -27,7 +29,7 @@ export const alterShareGroupOffsetsHandler = brokerHandler({
     )
     const outcomes = await services.groups.shareRequestsOf(groupId).setStartOffsets(groupId, offsets)
     const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
-    const failed = denied.flatMap(({ topicName, partitions }) =>
+    const deniedOutcomes = deniedTopics.flatMap(({ topicName, partitions }) =>
       partitions.map(({ partitionIndex }) => ({
         topicName,
         topicId: ZERO_UUID,
@@ -35,7 +37,7 @@ export const alterShareGroupOffsetsHandler = brokerHandler({
         error,
       })),
     )
-    return { errorCode: 0, responses: partitionsByTopic([...outcomes, ...failed]) }
+    return { errorCode: 0, responses: partitionsByTopic([...outcomes, ...deniedOutcomes]) }
   },
   fail: (error) => ({ errorCode: error.code, errorMessage: error.message, responses: [] }),
 })

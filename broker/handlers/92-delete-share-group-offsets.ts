@@ -3,7 +3,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { requireFeature } from './feature-check.ts'
 import { brokerHandler } from './services.ts'
-import { fieldsOf, requireGroupId } from './share/offset-outcomes.ts'
+import { errorFields, requireGroupId } from './share/offset-outcomes.ts'
 import { splitBy } from './split-by.ts'
 
 /** DeleteShareGroupOffsets (key 92), v0: deletes the offsets of a share group that has no members. */
@@ -14,19 +14,19 @@ export const deleteShareGroupOffsetsHandler = brokerHandler({
     requireFeature(services.image, 'share.version')
     requireGroupId(groupId)
     session.require('DELETE', 'GROUP', groupId)
-    const [names, denied] = splitBy(
+    const [allowedNames, deniedNames] = splitBy(
       topics.map(({ topicName }) => topicName),
       (name) => session.check('READ', 'TOPIC', name),
     )
-    const outcomes = await services.groups.shareRequestsOf(groupId).deleteStartOffsets(groupId, names)
+    const outcomes = await services.groups.shareRequestsOf(groupId).deleteStartOffsets(groupId, allowedNames)
     const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
-    const failed = denied.map((topicName) => ({ topicName, topicId: ZERO_UUID, error }))
+    const deniedOutcomes = deniedNames.map((topicName) => ({ topicName, topicId: ZERO_UUID, error }))
     return {
       errorCode: 0,
-      responses: [...outcomes, ...failed].map(({ topicName, topicId, error }) => ({
+      responses: [...outcomes, ...deniedOutcomes].map(({ topicName, topicId, error }) => ({
         topicName,
         topicId,
-        ...fieldsOf(error),
+        ...errorFields(error),
       })),
     }
   },

@@ -1,11 +1,21 @@
-/** Sends every API to a secured cluster: without permission, and with exactly the ACLs that Apache Kafka requires. */
+/**
+ * Sends a request for every API to a secured cluster twice: first without ACLs, then with exactly the ACLs that Apache
+ * Kafka requires.
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClientConnection } from '../net/client-connection.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { PATTERN } from '../security/acl.ts'
-import { aclOf, denialsIn, type Permission, ROWS, type Row, TOPIC } from '../testing/access-table.ts'
+import {
+  ACCESS_CASES,
+  type AccessCase,
+  authorizationErrorsIn,
+  type Permission,
+  TOPIC,
+  toAllowAcl,
+} from '../testing/access-table.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { PATIENCE_MS } from '../testing/time-limits.ts'
+import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import type { AnyApiCodec } from '../wire/codec.ts'
 import { createAcls } from '../wire/generated/create-acls.ts'
 import { deleteAcls } from '../wire/generated/delete-acls.ts'
@@ -17,10 +27,15 @@ import { ZERO_UUID } from '../wire/reader.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { brokerTable } from './table.ts'
 
-/** APIs that return no authorization error: they either filter their results or need no permission. */
-const WITHOUT_ERROR: ReadonlySet<number> = new Set([16, 17, 18, 36, 38, 39, 40, 41, 60, 66, 71, 72, 88, 89])
+/**
+ * The keys of the APIs that return no authorization error. These APIs either filter their results or need no
+ * permission.
+ */
+const APIS_WITHOUT_AUTHORIZATION_ERROR: ReadonlySet<number> = new Set([
+  16, 17, 18, 36, 38, 39, 40, 41, 60, 66, 71, 72, 88, 89,
+])
 
-/** The cluster with one user, alice, who has no permissions at the start. */
+/** A secured cluster. The tests act as the user `alice`, who initially has no permissions. */
 let fixture: ClusterFixture
 let topicId = ''
 
@@ -47,7 +62,7 @@ afterAll(() => fixture?.stop())
 const ALICE = 'User:alice'
 
 async function setPermissions(permissions: readonly Permission[]): Promise<void> {
-  const all = {
+  const aliceAclFilter = {
     resourceNameFilter: null,
     patternTypeFilter: 1,
     principalFilter: ALICE,
@@ -55,70 +70,79 @@ async function setPermissions(permissions: readonly Permission[]): Promise<void>
     operation: 1,
     permissionType: 1,
   }
-  await fixture.call(deleteAcls, { filters: [{ resourceTypeFilter: 1, ...all }] }, { version: 3 })
+  await fixture.call(deleteAcls, { filters: [{ resourceTypeFilter: 1, ...aliceAclFilter }] }, { version: 3 })
   await fixture.call(
     createAcls,
     {
       creations: permissions.map((permission) => ({
-        ...aclOf(ALICE, permission),
+        ...toAllowAcl(ALICE, permission),
         resourcePatternType: PATTERN.LITERAL,
       })),
     },
     { version: 3 },
   )
   await fixture.until(async () => {
-    const { resources } = await fixture.call(describeAcls, { resourceTypeFilter: 1, ...all }, { version: 3 })
+    const { resources } = await fixture.call(
+      describeAcls,
+      { resourceTypeFilter: 1, ...aliceAclFilter },
+      { version: 3 },
+    )
     return resources.flatMap(({ acls }) => acls).length === permissions.length
   })
 }
 
 /** Returns the names of all authorization errors in the response. */
-async function authorizationErrors({ key, request, version }: Row): Promise<Set<ErrorName>> {
+async function authorizationErrors({ key, request, version }: AccessCase): Promise<Set<ErrorName>> {
   const handler = brokerTable.get(key)
   const api = handler?.api as AnyApiCodec // the test fails below if the API does not exist
   const response = await fixture.call(api as never, request(topicId) as never, {
     version: version ?? handler?.versions.max ?? -1,
     user: 'alice',
   })
-  return denialsIn(response)
+  return authorizationErrorsIn(response)
 }
 
 describe('access to every API', () => {
-  it('is in this table', () => {
-    const testedKeys = new Set([...ROWS.map(({ key }) => key), ...WITHOUT_ERROR])
+  it('is covered by a case in `ACCESS_CASES`, unless the API returns no authorization error', () => {
+    const testedKeys = new Set([...ACCESS_CASES.map(({ key }) => key), ...APIS_WITHOUT_AUTHORIZATION_ERROR])
     expect([...brokerTable.keys()].filter((key) => !testedKeys.has(key))).toEqual([])
   })
 
-  it.each(ROWS.map((row) => [`${brokerTable.get(row.key)?.api.name} ${row.version ?? ''}`, row] as const))(
-    '%s: denied without permission, allowed with it',
-    async (_name, row) => {
-      await setPermissions([])
-      expect(await authorizationErrors(row)).toContain(row.denied)
-      await setPermissions(row.needs)
-      expect([...(await authorizationErrors(row))]).toEqual([])
-    },
-  )
-
-  it('hides groups and topics that the client is not authorized to describe', async () => {
+  it.each(
+    ACCESS_CASES.map(
+      (accessCase) =>
+        [`${brokerTable.get(accessCase.key)?.api.name} ${accessCase.version ?? ''}`, accessCase] as const,
+    ),
+  )('%s: denied without permission, allowed with it', async (_name, accessCase) => {
     await setPermissions([])
-    const metadata = brokerTable.get(3)
-    const all = { topics: null } as never
-    const denied = await fixture.call(metadata?.api as never, all, { version: 12, user: 'alice' })
-    expect(denied).toMatchObject({ topics: [] })
+    expect(await authorizationErrors(accessCase)).toContain(accessCase.deniedError)
+    await setPermissions(accessCase.requiredPermissions)
+    expect([...(await authorizationErrors(accessCase))]).toEqual([])
   })
 
-  it('hides the id of a denied topic in the offsets of a share group', async () => {
+  it('hides topics that the client is not authorized to describe', async () => {
+    await setPermissions([])
+    const metadataHandler = brokerTable.get(3)
+    const allTopicsRequest = { topics: null } as never
+    const response = await fixture.call(metadataHandler?.api as never, allTopicsRequest, {
+      version: 12,
+      user: 'alice',
+    })
+    expect(response).toMatchObject({ topics: [] })
+  })
+
+  it('hides the id of an unauthorized topic in DescribeShareGroupOffsets', async () => {
     await setPermissions([['DESCRIBE', 'GROUP', 'shop']])
     const groups = [{ groupId: 'shop', topics: [{ topicName: 'hidden', partitions: [0] }] }]
     await fixture.topic('hidden')
     await expect
       .poll(() => fixture.call(describeShareGroupOffsets, { groups }, { version: 1, user: 'alice' }), {
-        timeout: PATIENCE_MS,
+        timeout: WAIT_TIMEOUT_MS,
       })
       .toMatchObject({ groups: [{ topics: [{ topicId: ZERO_UUID }] }] })
   })
 
-  it('closes the connection of a client that is not authenticated, and rejects a wrong password', async () => {
+  it('fails to connect as a user without a password', async () => {
     await expect(fixture.connect({ user: 'bob' })).rejects.toThrow('the password is empty')
   })
 
@@ -127,12 +151,12 @@ describe('access to every API', () => {
     const groups = ['x'.repeat(30_000)]
     const connection = await ClientConnection.open(
       { clock: systemClock, network: fixture.network },
-      { host: '127.0.0.1', port: fixture.portOf(1), clientId: 'large', connectTimeoutMs: PATIENCE_MS },
+      { host: '127.0.0.1', port: fixture.portOf(1), clientId: 'large', connectTimeoutMs: WAIT_TIMEOUT_MS },
     )
-    const options = { version: 2, timeoutMs: PATIENCE_MS }
+    const options = { version: 2, timeoutMs: WAIT_TIMEOUT_MS }
     await expect(connection.send(saslAuthenticate, { authBytes: message }, options)).rejects.toThrow('closed')
     const request = { groups: Array.from({ length: 40 }, () => groups[0] ?? '') }
-    const large = await fixture.call(describeGroups, request, { version: 4, user: 'admin' })
-    expect(large.groups).toHaveLength(40)
+    const largeResponse = await fixture.call(describeGroups, request, { version: 4, user: 'admin' })
+    expect(largeResponse.groups).toHaveLength(40)
   })
 })

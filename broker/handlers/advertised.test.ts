@@ -26,7 +26,7 @@ describe('API versions by Kafka release', () => {
     }
   })
 
-  it('returns the same versions as the original releases', () => {
+  it('returns the same versions as the corresponding Apache Kafka releases', () => {
     expect(advertisedVersions('2.8', 0, supportedVersions(0))).toEqual({ min: 0, max: 9 })
     expect(advertisedVersions('3.7', 0, supportedVersions(0))).toEqual({ min: 0, max: 10 })
     expect(advertisedVersions('3.5', 1, supportedVersions(1))).toEqual({ min: 4, max: 15 })

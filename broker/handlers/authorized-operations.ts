@@ -1,14 +1,14 @@
 /**
- * The operations that a client is allowed to use on a resource. Each operation is one bit, at the position of
- * its ACL operation id (KIP-430).
+ * Computes the bit field of the operations that a client is authorized to perform on a resource. The bit position of an
+ * operation is its ACL operation id (KIP-430).
  */
-import { CLUSTER_NAME, OPERATION, type Operation, type ResourceType } from '../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME, OPERATION, type Operation, type ResourceType } from '../security/acl.ts'
 import type { Session } from './session.ts'
 
-/** The value in the response if the request does not ask for the operations. */
+/** The value of the bit field if the client does not request the authorized operations. */
 export const OPERATIONS_NOT_REQUESTED = -2_147_483_648
 
-/** The operations that exist for a resource type. Source: AclEntry. */
+/** The ACL operations that each resource type supports. Source: Kafka's `AclEntry`. */
 const OPERATIONS_BY_RESOURCE = {
   TOPIC: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
   GROUP: ['READ', 'DELETE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
@@ -23,7 +23,7 @@ const OPERATIONS_BY_RESOURCE = {
   ],
 } as const satisfies Partial<Record<ResourceType, readonly Operation[]>>
 
-/** Returns the allowed operations on a topic or group. */
+/** Returns the bit field of the client's authorized operations on a resource. */
 export function authorizedOperations(
   session: Session,
   type: keyof typeof OPERATIONS_BY_RESOURCE,
@@ -36,8 +36,11 @@ export function authorizedOperations(
   return bits
 }
 
-/** Returns the allowed operations on the cluster, or 0 if the client is not authorized to describe the cluster. */
-export function clusterOperations(session: Session): number {
-  if (!session.authorize('DESCRIBE', 'CLUSTER', CLUSTER_NAME)) return 0
-  return authorizedOperations(session, 'CLUSTER', CLUSTER_NAME)
+/**
+ * Returns the bit field of the client's authorized operations on the cluster, or 0 if the client is not authorized to
+ * describe the cluster.
+ */
+export function authorizedClusterOperations(session: Session): number {
+  if (!session.authorize('DESCRIBE', 'CLUSTER', CLUSTER_RESOURCE_NAME)) return 0
+  return authorizedOperations(session, 'CLUSTER', CLUSTER_RESOURCE_NAME)
 }

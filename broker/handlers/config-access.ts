@@ -9,7 +9,10 @@ interface ConfigResource {
   readonly resourceName: string
 }
 
-/** @throws KafkaError, for example TOPIC_AUTHORIZATION_FAILED. */
+/**
+ * Checks that the client is authorized to describe or alter the configs of the resource. @throws KafkaError, for
+ * example TOPIC_AUTHORIZATION_FAILED.
+ */
 export function requireConfigAccess(
   session: Session,
   operation: 'DESCRIBE_CONFIGS' | 'ALTER_CONFIGS',
@@ -22,7 +25,7 @@ export function requireConfigAccess(
 
 /**
  * Returns the resources whose configs the client is authorized to change, and an error result for each denied resource.
- * With no denied resource, `allowed` is the same list.
+ *
  */
 export function splitByConfigAccess<Resource extends ConfigResource>(
   resources: readonly Resource[],

@@ -5,15 +5,15 @@ import { brokerTable, controllerTable } from './table.ts'
 
 describe('the list of differences from Apache Kafka', () => {
   it('refers only to existing APIs', () => {
-    const known = new Set([...brokerTable.keys(), ...controllerTable.keys()])
-    for (const { key, text } of DIFFERENCES) expect(key === null || known.has(key), text).toBe(true)
+    const supportedKeys = new Set([...brokerTable.keys(), ...controllerTable.keys()])
+    for (const { key, text } of DIFFERENCES) expect(key === null || supportedKeys.has(key), text).toBe(true)
   })
 
   it('contains each difference once', () => {
     expect(new Set(DIFFERENCES.map(({ text }) => text)).size).toBe(DIFFERENCES.length)
   })
 
-  it('contains no missing API, because the cluster supports all client APIs', () => {
+  it('does not need to list unsupported APIs, because the cluster supports all client APIs', () => {
     expect(API_HISTORY.filter(({ key }) => !brokerTable.has(key))).toEqual([])
   })
 })

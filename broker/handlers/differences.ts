@@ -1,9 +1,9 @@
 /**
- * An intentional difference from Apache Kafka, for `docs/reference/protocol.md`. Any other difference is a
- * bug.
+ * An intentional difference from Apache Kafka. These differences are listed in `docs/reference/protocol.md`. Any other
+ * difference is a bug.
  */
 export interface Difference {
-  /** The affected API, or null for general differences. */
+  /** The key of the affected API, or null for general differences. */
   readonly key: number | null
   readonly text: string
 }
@@ -12,11 +12,11 @@ export interface Difference {
 export const DIFFERENCES: readonly Difference[] = [
   {
     key: 0,
-    text: 'The broker validates the batch header (length, checksum, magic, counts, producer and timestamps). It decompresses records only if the topic has another codec, is compacted or uses LogAppendTime. Otherwise, it stores a batch with a valid checksum even if its records are invalid. Kafka returns INVALID_RECORD.',
+    text: 'The broker validates the batch header (length, checksum, magic, counts, producer and timestamps). It decompresses records only if the topic requires a different codec, is compacted or uses LogAppendTime. Otherwise, it stores a batch with a valid checksum even if its records are invalid. Kafka returns INVALID_RECORD.',
   },
   {
     key: 0,
-    text: 'The broker reads the next Produce requests of a connection before it has sent the previous response. Kafka processes one request at a time. In both cases, the broker processes requests in order and responds in the same order.',
+    text: 'The broker reads further Produce requests from a connection before it has sent the response to the previous one. Kafka processes one request at a time. In both cases, the broker processes requests in order and responds in the same order.',
   },
   {
     key: 0,
@@ -28,11 +28,11 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 10,
-    text: 'In clusters that were created before version 0.1.0, half of all group ids and transactional ids belong to other partitions of the internal topics than in Kafka: the ids whose hash code is negative. This affects only tools that calculate the partition. Clients ask the broker.',
+    text: 'In clusters that were created before Loupe 0.1.0, group ids and transactional ids with a negative hash code (half of all ids) map to a different partition of the internal topics than in Kafka. This affects only tools that calculate the partition themselves. Clients use FindCoordinator and are not affected.',
   },
   {
     key: 17,
-    text: 'The broker does not support v0, in which SASL messages are not Kafka requests. It returns UNSUPPORTED_VERSION. GSSAPI (Kerberos) is not supported.',
+    text: 'The broker does not support v0, in which the client sends raw SASL tokens instead of SaslAuthenticate requests. It returns UNSUPPORTED_VERSION. GSSAPI (Kerberos) is not supported.',
   },
   {
     key: 24,
@@ -40,7 +40,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 32,
-    text: 'The broker accepts and returns configs that have no effect in this cluster. Their documentation says so.',
+    text: 'The broker accepts and returns configs that have no effect in this cluster. The documentation of each such config states that it has no effect.',
   },
   {
     key: 44,
@@ -52,11 +52,11 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 49,
-    text: 'The name of an ip entity must be an IP address; Kafka also accepts host names. Connections above connection_creation_rate are closed; Kafka delays them. The quota controller_mutation_rate applies to each broker, not to the whole cluster.',
+    text: 'The name of an ip entity must be an IP address; Kafka also accepts host names. Connections that exceed connection_creation_rate are closed; Kafka delays them. The quota controller_mutation_rate applies to each broker, not to the whole cluster.',
   },
   {
     key: 57,
-    text: 'kraft.version is always 0, so the voters of the quorum are fixed. The controller checks whether it and all registered brokers support a feature level. It does not check the other controllers, because they do not register.',
+    text: 'kraft.version is always 0, so the voters of the quorum are fixed. The controller checks that a feature level is supported by itself and by all registered brokers. It does not check the other controllers, because they do not register.',
   },
   {
     key: 58,
@@ -68,19 +68,19 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 63,
-    text: 'If the connection from a broker to the controller ends, the controller fences the broker when its next heartbeat is late. Kafka waits for the session timeout.',
+    text: 'If the connection from a broker to the controller is closed, the controller fences the broker as soon as its next heartbeat is late. Kafka waits for the session timeout.',
   },
   {
     key: 66,
-    text: 'Patterns of transactional ids can have at most 256 characters. Kafka has no such limit.',
+    text: 'A transactional id pattern can have at most 256 characters. Kafka has no such limit.',
   },
   {
     key: 68,
-    text: 'If several assignments are equally balanced and move the same number of partitions, the uniform assignor may select another assignment than Kafka. The hash that detects topic changes is also different.',
+    text: 'If several assignments are equally balanced and move the same number of partitions, the uniform assignor may select a different assignment than Kafka does. The hash that detects topic changes is also different.',
   },
   {
     key: 68,
-    text: 'A regular expression for topics can have at most 8,000 characters, 10,000 instructions and 1,000 copies through nested repetitions, as in `(a{10}){100}`. An expression that takes too long matches no topics. Kafka has no such limits.',
+    text: 'A subscription regular expression can have at most 8,000 characters and must compile to at most 10,000 instructions. Its nested repetitions can produce at most 1,000 copies, as in `(a{10}){100}`. If matching takes too long, the expression matches no topics. Kafka has no such limits.',
   },
   {
     key: 71,
@@ -92,15 +92,15 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 78,
-    text: 'An unknown topic id returns UNKNOWN_TOPIC_ID for its partition. Kafka 4.2 returns UNKNOWN_SERVER_ERROR for the whole request and for all later requests of the session. A null or empty group or member returns INVALID_REQUEST.',
+    text: 'For an unknown topic id, the broker returns UNKNOWN_TOPIC_ID for the partition. Kafka 4.2 returns UNKNOWN_SERVER_ERROR for the whole request and for all later requests of the session. For a null or empty group id or member id, the broker returns INVALID_REQUEST.',
   },
   {
     key: 79,
-    text: 'If the broker cannot store the state because of a temporary error, the response is always COORDINATOR_NOT_AVAILABLE. For some errors, Kafka returns UNKNOWN_SERVER_ERROR.',
+    text: 'If the broker cannot store the share partition state because of a temporary error, the response is always COORDINATOR_NOT_AVAILABLE. For some errors, Kafka returns UNKNOWN_SERVER_ERROR.',
   },
   {
     key: 85,
-    text: 'Within a state epoch, the start offset of a share partition never decreases, regardless of the written value.',
+    text: 'Within a state epoch, the start offset of a share partition never decreases, even if a request contains a lower start offset.',
   },
   {
     key: 88,
@@ -108,11 +108,11 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 90,
-    text: 'The response for a missing partition is the same as for a partition without a state. Kafka 4.2 does not respond.',
+    text: 'The response for a partition that does not exist is the same as for a partition without share state. Kafka 4.2 does not respond.',
   },
   {
     key: null,
-    text: 'After a broker was killed, its replicas can still become leader (KIP-966). The operating system still writes the acknowledged records to disk when a process is killed. Kafka removes the replicas from the eligible leader replicas after an unclean shutdown.',
+    text: 'After a broker is killed, its replicas can still become leader (KIP-966). This is safe because the operating system still writes the acknowledged records to disk when a process is killed. Kafka removes the replicas from the eligible leader replicas after an unclean shutdown.',
   },
   {
     key: null,
@@ -124,6 +124,6 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: null,
-    text: 'The lowest versions are always the versions of Kafka 4. With `--kafka-version 3.9` and earlier, the cluster does not advertise the versions that Kafka 4 removed.',
+    text: 'The minimum API versions are never lower than in Kafka 4. Even with `--kafka-version 3.9` or earlier, the cluster does not advertise the versions that Kafka 4 removed.',
   },
 ]

@@ -1,6 +1,6 @@
 /**
- * Creates error responses for requests that the controller processes. Every item of the request gets the same
- * error. Brokers and controllers use these functions.
+ * Creates error responses for requests that the controller processes. Every topic, partition or resource in the request
+ * receives the same error. Brokers and controllers use these functions.
  */
 import type { AlterConfigsResponseResponse } from '../wire/generated/alter-configs.ts'
 import type { AlterPartitionReassignmentsResponseInput } from '../wire/generated/alter-partition-reassignments.ts'
@@ -16,13 +16,13 @@ import { ZERO_UUID } from '../wire/reader.ts'
 
 /** Creates the error response of CreateTopics. */
 export function failCreateTopics(error: KafkaError, request: CreateTopicsRequest): CreateTopicsResponseInput {
-  return { topics: request.topics.map(({ name }) => ({ name, ...fieldsOf(error), configs: [] })) }
+  return { topics: request.topics.map(({ name }) => ({ name, ...errorFields(error), configs: [] })) }
 }
 
 /** Creates the error response of DeleteTopics. */
 export function failDeleteTopics(error: KafkaError, request: DeleteTopicsRequest): DeleteTopicsResponseInput {
   return {
-    responses: topicsToDelete(request).map(({ name, topicId }) => ({ name, topicId, ...fieldsOf(error) })),
+    responses: topicsToDelete(request).map(({ name, topicId }) => ({ name, topicId, ...errorFields(error) })),
   }
 }
 
@@ -31,7 +31,7 @@ export function failCreatePartitions(
   error: KafkaError,
   request: CreatePartitionsRequest,
 ): CreatePartitionsResponseInput {
-  return { results: request.topics.map(({ name }) => ({ name, ...fieldsOf(error) })) }
+  return { results: request.topics.map(({ name }) => ({ name, ...errorFields(error) })) }
 }
 
 /** Creates the error response of AlterConfigs and IncrementalAlterConfigs. */
@@ -45,14 +45,14 @@ export function failAlterConfigs(
     responses: request.resources.map(({ resourceType, resourceName }) => ({
       resourceType,
       resourceName,
-      ...fieldsOf(error),
+      ...errorFields(error),
     })),
   }
 }
 
 /** Creates the error response of ElectLeaders, which has a field for a request-level error. */
 export function failElectLeaders(error: KafkaError, request: ElectLeadersRequest): ElectLeadersResponseInput {
-  const { errorCode, errorMessage } = fieldsOf(error)
+  const { errorCode, errorMessage } = errorFields(error)
   return {
     errorCode,
     replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
@@ -64,17 +64,17 @@ export function failElectLeaders(error: KafkaError, request: ElectLeadersRequest
 
 /** Creates the error response of AlterPartitionReassignments. */
 export function failAlterReassignments(error: KafkaError): AlterPartitionReassignmentsResponseInput {
-  return { ...fieldsOf(error), responses: [] }
+  return { ...errorFields(error), responses: [] }
 }
 
 /**
- * Returns all topics of a DeleteTopics request. Up to v5, the request contains a list of names, which v6 does
- * not have.
+ * Returns all topics of a DeleteTopics request. Up to v5, the request lists them in `topicNames`. v6 lists them in
+ * `topics`.
  */
 export function topicsToDelete(request: DeleteTopicsRequest): { name: string | null; topicId: string }[] {
   return [...request.topics, ...request.topicNames.map((name) => ({ name, topicId: ZERO_UUID }))]
 }
 
-function fieldsOf(error: KafkaError): { errorCode: number; errorMessage: string } {
+function errorFields(error: KafkaError): { errorCode: number; errorMessage: string } {
   return { errorCode: error.code, errorMessage: error.message }
 }

@@ -1,19 +1,21 @@
 import { describe, expect, it } from 'vitest'
-import type { Fields } from '../wire/schema/vocabulary.ts'
+import type { Fields } from '../wire/schema/schema-dsl.ts'
 import { loadApis } from '../wire/testing/load-schemas.ts'
-import { includes } from '../wire/testing/schema-arbitrary.ts'
+import { includesVersion } from '../wire/testing/schema-arbitrary.ts'
 import { brokerTable, controllerTable } from './table.ts'
 
 /**
- * Returns the fields that exist only in older versions. They would be lost, because brokers forward requests
- * in the newest version.
+ * Returns the fields that exist only in older versions. Brokers forward requests in the newest version, so these fields
+ * are lost unless a handler converts them.
  */
-function fieldsOnlyInOlderVersions(fields: Fields, newest: number, path = ''): string[] {
+function fieldsOnlyInOlderVersions(fields: Fields, newestVersion: number, path = ''): string[] {
   return Object.entries(fields).flatMap(([name, field]) => {
     const fieldPath = `${path}${name}`
-    if (!includes(field.versions, newest)) return [fieldPath]
-    const inner = field.kind === 'array' ? field.of : field
-    return inner.kind === 'struct' ? fieldsOnlyInOlderVersions(inner.fields, newest, `${fieldPath}.`) : []
+    if (!includesVersion(field.versions, newestVersion)) return [fieldPath]
+    const valueType = field.kind === 'array' ? field.elementType : field
+    return valueType.kind === 'struct'
+      ? fieldsOnlyInOlderVersions(valueType.fields, newestVersion, `${fieldPath}.`)
+      : []
   })
 }
 
@@ -22,13 +24,13 @@ describe('requests that brokers forward', () => {
     const apis = await loadApis()
     const droppedFields = apis
       .filter(({ codec }) => brokerTable.has(codec.key) && controllerTable.has(codec.key))
-      .filter(({ codec }) => codec.name !== 'Fetch' && codec.name !== 'ApiVersions') // both listeners handle this request themselves
+      .filter(({ codec }) => codec.name !== 'Fetch' && codec.name !== 'ApiVersions') // brokers never forward these requests
       .flatMap(({ schema, codec }) =>
         fieldsOnlyInOlderVersions(schema.request, codec.maxVersion).map((field) => `${codec.name}.${field}`),
       )
     expect(droppedFields).toEqual([
-      'DeleteTopics.topicNames', // 20-delete-topics.ts converts the names to topics
-      'UpdateFeatures.featureUpdates.allowDowngrade', // 57-update-features.ts converts it to the upgrade type
+      'DeleteTopics.topicNames', // 20-delete-topics.ts converts it to the `topics` field
+      'UpdateFeatures.featureUpdates.allowDowngrade', // 57-update-features.ts converts it to `upgradeType`
     ])
   })
 

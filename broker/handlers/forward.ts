@@ -1,7 +1,7 @@
 /**
- * Forwards requests to the controller. The broker checks the client's permissions first. Kafka sends the client's
- * principal to the controller in an Envelope request, and the controller checks the permissions. Loupe does this only
- * for delegation tokens, which store the principal.
+ * Forwards requests to the controller. The broker checks the client's permissions first. In contrast, Kafka sends the
+ * client's principal to the controller in an Envelope request, and the controller checks the permissions. Loupe uses an
+ * Envelope only for delegation token requests, because a token stores the principal.
  */
 import type { ApiCodec } from '../wire/codec.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'

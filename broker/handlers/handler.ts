@@ -1,6 +1,6 @@
 /**
  * The types of request handlers. A handler validates a request, calls a service and creates the response.
- * Handlers have no state and no algorithms. These belong in `replication`, `group` and `controller`.
+ * Handlers are stateless. State and algorithms belong in `replication`, `group` and `controller`.
  */
 import type { BufferPool } from '../base/buffer-pool.ts'
 import type { AnyApiCodec, ApiCodec } from '../wire/codec.ts'
@@ -21,12 +21,15 @@ export interface RequestContext<Services> {
   /** The original client, if a broker has forwarded the request in an Envelope. */
   readonly forwardedFor?: Principal
   readonly services: Services
-  /** Memory for large byte fields of the response. */
+  /** The buffer pool for large byte fields of the response. */
   readonly buffers: BufferPool
-  /** The handler adds the memory that it used to convert records, for the metric `TemporaryMemoryBytes`. */
+  /**
+   * The number of bytes that the handler used to convert records. It is reported as the metric `TemporaryMemoryBytes`.
+   */
   temporaryBytes?: number
   /**
-   * Registers a task that runs once: after the response was sent or dropped, or if no response was created.
+   * Registers a task that runs once, after the response is sent or dropped. The task also runs if the handler creates
+   * no response.
    */
   readonly onSent: (task: () => void) => void
 }
@@ -46,7 +49,7 @@ export interface AnyHandler<Services> {
 /** The handlers of one listener by API key. ApiVersions uses this table. */
 export type HandlerTable<Services> = ReadonlyMap<number, AnyHandler<Services>>
 
-/** Declares a handler with types from the codec. */
+/** Returns a function that declares a handler and infers its request and response types from the codec. */
 export function defineHandler<Services>() {
   return <Request, RequestInput, Response, ResponseInput>(handler: {
     readonly api: ApiCodec<Request, RequestInput, Response, ResponseInput>

@@ -7,7 +7,7 @@ export { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC }
 
 const INTERNAL_TOPICS: ReadonlySet<string> = new Set([OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_STATE_TOPIC])
 
-/** True for topics that clients can read, but cannot write. */
+/** Returns true for an internal topic. Clients can consume from these topics, but cannot produce to them. */
 export function isInternalTopic(name: string): boolean {
   return INTERNAL_TOPICS.has(name)
 }

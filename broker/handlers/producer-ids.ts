@@ -4,15 +4,17 @@ import { allocateProducerIds } from '../wire/generated/allocate-producer-ids.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { ControllerChannel } from './controller-channel.ts'
 
-/** The producer ids of one broker. */
+/**
+ * Generates producer ids on one broker. Requests a new block from the controller when the current block is exhausted.
+ */
 export class ProducerIds {
   readonly #controller: ControllerChannel
   readonly #identity: () => { readonly brokerId: number; readonly brokerEpoch: number }
-  #next = 0
-  #end = 0
-  #pendingFetch: Promise<void> | null = null
+  #nextId = 0
+  #blockEnd = 0
+  #pendingBlockRequest: Promise<void> | null = null
 
-  /** @param identity this broker's id and current epoch. */
+  /** @param identity Returns this broker's id and current epoch. */
   constructor(
     controller: ControllerChannel,
     identity: () => { readonly brokerId: number; readonly brokerEpoch: number },
@@ -26,11 +28,11 @@ export class ProducerIds {
    * respond.
    */
   async next(): Promise<number> {
-    while (this.#next >= this.#end) {
-      this.#pendingFetch ??= this.#fetchBlock().finally(() => (this.#pendingFetch = null))
-      await this.#pendingFetch
+    while (this.#nextId >= this.#blockEnd) {
+      this.#pendingBlockRequest ??= this.#fetchBlock().finally(() => (this.#pendingBlockRequest = null))
+      await this.#pendingBlockRequest
     }
-    return this.#next++
+    return this.#nextId++
   }
 
   async #fetchBlock(): Promise<void> {
@@ -42,8 +44,8 @@ export class ProducerIds {
         })
       })
     if (response.errorCode !== 0) throw new KafkaError('COORDINATOR_LOAD_IN_PROGRESS')
-    assert(response.producerIdLen > 0, 'a block has ids')
-    this.#next = response.producerIdStart
-    this.#end = response.producerIdStart + response.producerIdLen
+    assert(response.producerIdLen > 0, 'a producer id block must not be empty')
+    this.#nextId = response.producerIdStart
+    this.#blockEnd = response.producerIdStart + response.producerIdLen
   }
 }

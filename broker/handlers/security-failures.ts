@@ -1,4 +1,7 @@
-/** Creates error responses for requests that change ACLs, SCRAM credentials and quotas. Every item gets the same error. */
+/**
+ * Creates error responses for requests that change ACLs, SCRAM credentials and quotas. Every entry in the request
+ * receives the same error.
+ */
 import type {
   AlterClientQuotasRequest,
   AlterClientQuotasResponseInput,
@@ -13,12 +16,12 @@ import type { KafkaError } from '../wire/kafka-error.ts'
 
 /** Creates the error response of CreateAcls. */
 export function failCreateAcls(error: KafkaError, { creations }: CreateAclsRequest): CreateAclsResponseInput {
-  return { results: creations.map(() => fieldsOf(error)) }
+  return { results: creations.map(() => errorFields(error)) }
 }
 
 /** Creates the error response of DeleteAcls. */
 export function failDeleteAcls(error: KafkaError, { filters }: DeleteAclsRequest): DeleteAclsResponseInput {
-  return { filterResults: filters.map(() => ({ ...fieldsOf(error), matchingAcls: [] })) }
+  return { filterResults: filters.map(() => ({ ...errorFields(error), matchingAcls: [] })) }
 }
 
 /** Creates the error response of AlterClientQuotas. */
@@ -26,7 +29,7 @@ export function failAlterClientQuotas(
   error: KafkaError,
   { entries }: AlterClientQuotasRequest,
 ): AlterClientQuotasResponseInput {
-  return { entries: entries.map(({ entity }) => ({ ...fieldsOf(error), entity })) }
+  return { entries: entries.map(({ entity }) => ({ ...errorFields(error), entity })) }
 }
 
 /** Creates the error response of AlterUserScramCredentials. */
@@ -35,9 +38,9 @@ export function failAlterScramCredentials(
   { deletions, upsertions }: AlterUserScramCredentialsRequest,
 ): AlterUserScramCredentialsResponseInput {
   const users = new Set([...deletions, ...upsertions].map(({ name }) => name))
-  return { results: Array.from(users, (user) => ({ user, ...fieldsOf(error) })) }
+  return { results: Array.from(users, (user) => ({ user, ...errorFields(error) })) }
 }
 
-function fieldsOf(error: KafkaError): { errorCode: number; errorMessage: string } {
+function errorFields(error: KafkaError): { errorCode: number; errorMessage: string } {
   return { errorCode: error.code, errorMessage: error.message }
 }

@@ -44,8 +44,8 @@ export interface BrokerServices {
   readonly telemetry: ClientTelemetry
   /** The schema registry of the cluster, for topics with broker-side schema validation. */
   readonly schemas: SchemaLookup
-  /** Asks the controller to create missing topics and does not wait for the result. */
-  readonly requestTopics: (topics: readonly string[]) => void
+  /** Asks the controller to auto-create the topics with a CreateTopics request, without waiting for the result. */
+  readonly requestTopicCreation: (topics: readonly string[]) => void
   /** Returns this broker's handler table, for ApiVersions. */
   readonly handlers: () => HandlerTable<BrokerServices>
 }

@@ -5,7 +5,7 @@
 import { toPlainIpv4 } from '../base/ip-address.ts'
 import type { ServerConnection } from '../net/server-connection.ts'
 import type { AccessControl } from '../security/access-control.ts'
-import { CLUSTER_NAME, type Operation, type ResourceType } from '../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME, type Operation, type ResourceType } from '../security/acl.ts'
 import type { Requester } from '../security/authorizer.ts'
 import type { PrincipalMapping } from '../security/principal-mapping.ts'
 import { SaslAuthentication, type SaslSettings } from '../security/sasl/authentication.ts'
@@ -27,17 +27,17 @@ export interface ClientSoftware {
   readonly version: string
 }
 
-/** How the clients of a listener authenticate, and what they may do. */
+/** How the clients of a listener authenticate, and what they are authorized to do. */
 export interface SessionSecurity {
-  /** Null without SASL. */
+  /** Null if the listener does not use SASL. */
   readonly sasl: SaslSettings | null
-  /** Null without an authorizer. */
+  /** Null if no authorizer is configured. */
   readonly access: AccessControl | null
   /** Maps the name in a client certificate to a user name. */
   readonly mapPrincipal: PrincipalMapping
 }
 
-/** Every client is ANONYMOUS and has full access. */
+/** The settings of an unsecured listener: every client is ANONYMOUS and has full access. */
 export const NO_SECURITY: SessionSecurity = { sasl: null, access: null, mapPrincipal: (name) => name }
 
 /** The error of a denied request for each resource type. */
@@ -50,7 +50,7 @@ const AUTHORIZATION_ERRORS: Readonly<Record<ResourceType, ErrorName>> = {
   USER: 'DELEGATION_TOKEN_AUTHORIZATION_FAILED',
 }
 
-/** Represents one client connection, and ends with it. */
+/** The state of one client connection. A session lives as long as its connection. */
 export class Session {
   /** Name of the listener that accepted the connection, for example `PLAINTEXT`. */
   readonly listener: string
@@ -80,8 +80,8 @@ export class Session {
   }
 
   /** True if the client has authenticated with a delegation token. */
-  get usesToken(): boolean {
-    return this.authentication?.identity?.isToken === true
+  get usesDelegationToken(): boolean {
+    return this.authentication?.identity?.isDelegationToken === true
   }
 
   /** False if the broker has no authorizer. */
@@ -89,14 +89,14 @@ export class Session {
     return this.#access !== null
   }
 
-  /** Returns true if the client may perform the operation on the resource. */
+  /** Returns true if the client is authorized to perform the operation on the resource. */
   authorize(operation: Operation, type: ResourceType, name: string): boolean {
     return this.#access === null || this.#access.allows(this.#requester, operation, { type, name })
   }
 
   /**
-   * Like `authorize`, but also logs the decision. Use it for resources that the client names. Use `authorize` to filter
-   * lists.
+   * Like `authorize`, but also logs the decision. Use `check` for resources that the request names explicitly. Use
+   * `authorize` to filter lists.
    */
   check(operation: Operation, type: ResourceType, name: string): boolean {
     return this.#access === null || this.#access.check(this.#requester, operation, { type, name })
@@ -104,20 +104,21 @@ export class Session {
 
   /** Like `check`, but accepts a permission on either the topic or the cluster. */
   checkTopicOrCluster(operation: 'CREATE' | 'DELETE', topic: string): boolean {
-    const needsCluster =
-      !this.authorize(operation, 'TOPIC', topic) && this.authorize(operation, 'CLUSTER', CLUSTER_NAME)
-    return needsCluster
-      ? this.check(operation, 'CLUSTER', CLUSTER_NAME)
+    const isAuthorizedOnlyByCluster =
+      !this.authorize(operation, 'TOPIC', topic) &&
+      this.authorize(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
+    return isAuthorizedOnlyByCluster
+      ? this.check(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
       : this.check(operation, 'TOPIC', topic)
   }
 
-  /** Returns true if the client may perform the operation on at least one resource of this type. */
+  /** Returns true if the client is authorized to perform the operation on at least one resource of this type. */
   authorizeAny(operation: Operation, type: ResourceType): boolean {
     return this.#access === null || this.#access.allowsAny(this.#requester, operation, type)
   }
 
   /**
-   * Throws unless the client may perform the operation on the resource.
+   * Throws unless the client is authorized to perform the operation on the resource.
    * @throws KafkaError, for example TOPIC_AUTHORIZATION_FAILED.
    */
   require(operation: Operation, type: ResourceType, name: string): void {
@@ -125,11 +126,11 @@ export class Session {
   }
 
   /**
-   * Throws unless the client may perform the operation on the cluster.
+   * Throws unless the client is authorized to perform the operation on the cluster.
    * @throws KafkaError CLUSTER_AUTHORIZATION_FAILED.
    */
   requireCluster(operation: Operation): void {
-    if (this.#access !== null) this.require(operation, 'CLUSTER', CLUSTER_NAME)
+    if (this.#access !== null) this.require(operation, 'CLUSTER', CLUSTER_RESOURCE_NAME)
   }
 
   /** IP address of the client. */
@@ -141,17 +142,20 @@ export class Session {
     return this.#connection.remotePort
   }
 
-  /** The address in the format that Kafka uses in descriptions of group members. */
+  /** The client address in the format that Kafka uses in DescribeGroups, for example `/10.0.0.1`. */
   get clientHost(): string {
     return `/${this.clientAddress}`
   }
 
-  /** Aborts when the connection ends, to cancel long polls. */
+  /** A signal that aborts when the connection closes. Handlers use it to cancel long polls. */
   get closed(): AbortSignal {
-    return this.#connection.closed
+    return this.#connection.closeSignal
   }
 
-  /** Call this when the client is authenticated. */
+  /**
+   * Removes the stricter request size limit that applies before authentication. Call this after the client has
+   * authenticated.
+   */
   allowLargeRequests(): void {
     this.#connection.allowLargeRequests()
   }
@@ -166,7 +170,7 @@ export class Session {
     this.#connection.destroy()
   }
 
-  /** Sends the responses that are complete, and then closes the connection. No further request starts. */
+  /** Sends the responses that are complete, and then closes the connection. No further requests are processed. */
   end(): void {
     this.#connection.end()
   }

@@ -110,12 +110,12 @@ import { type ControllerServices, controllerHandler } from './controller/service
 import type { AnyHandler, HandlerTable } from './handler.ts'
 import type { BrokerServices } from './services.ts'
 
-function tableOf<Services>(handlers: readonly AnyHandler<Services>[]): HandlerTable<Services> {
+function createHandlerTable<Services>(handlers: readonly AnyHandler<Services>[]): HandlerTable<Services> {
   return new Map(handlers.map((handler) => [handler.api.key, handler]))
 }
 
-/** The handlers of a broker's listener, for clients. */
-export const brokerTable: HandlerTable<BrokerServices> = tableOf([
+/** The handlers for requests to a broker's listener. */
+export const brokerTable: HandlerTable<BrokerServices> = createHandlerTable([
   produceHandler,
   fetchHandler,
   listOffsetsHandler,
@@ -195,8 +195,8 @@ export const brokerTable: HandlerTable<BrokerServices> = tableOf([
   deleteShareGroupOffsetsHandler,
 ])
 
-/** The handlers of a controller's listener, for nodes. */
-export const controllerTable: HandlerTable<ControllerServices> = tableOf([
+/** The handlers for requests to a controller's listener, which brokers and other controllers use. */
+export const controllerTable: HandlerTable<ControllerServices> = createHandlerTable([
   controllerFetchHandler,
   controllerHandler(saslHandshakeDefinition),
   controllerApiVersionsHandler,

@@ -1,15 +1,15 @@
-/** Errors of requests about delegation tokens. */
+/** The access check and the error responses of the delegation token APIs. */
 import { KafkaError } from '../wire/kafka-error.ts'
 import { ANONYMOUS, type Session } from './session.ts'
 
 const NO_TIME = -1
 
 /**
- * Throws if the client is not authenticated, or if it has authenticated with a token itself.
+ * Throws if the client is not authenticated, or if it has authenticated with a delegation token.
  * @throws KafkaError DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.
  */
-export function requireTokenAccess({ principal, usesToken }: Session): void {
-  if (usesToken || principal.name === ANONYMOUS.name)
+export function checkTokenRequestsAllowed({ principal, usesDelegationToken }: Session): void {
+  if (usesDelegationToken || principal.name === ANONYMOUS.name)
     throw new KafkaError('DELEGATION_TOKEN_REQUEST_NOT_ALLOWED')
 }
 

@@ -1,6 +1,9 @@
 import { errorCode, type KafkaError } from '../wire/kafka-error.ts'
 
-/** Returns the code of an error. Clients that do not know PRODUCER_FENCED get INVALID_PRODUCER_EPOCH. */
+/**
+ * Returns the code of an error. Replaces PRODUCER_FENCED with INVALID_PRODUCER_EPOCH if the client does not support
+ * PRODUCER_FENCED.
+ */
 export function fencedErrorCode(error: KafkaError, supportsProducerFenced: boolean): number {
   return error.errorName === 'PRODUCER_FENCED' && !supportsProducerFenced
     ? errorCode('INVALID_PRODUCER_EPOCH')

@@ -14,22 +14,22 @@ describe('a broker with disabled features', () => {
   })
   afterAll(() => cluster.stop())
 
-  it('rejects changes of the voters of the quorum', async () => {
+  it('rejects AddRaftVoter and RemoveRaftVoter', async () => {
     const voter = { clusterId: null, voterId: 102, voterDirectoryId: ZERO_UUID }
-    const added = await cluster.call(
+    const addResponse = await cluster.call(
       addRaftVoter,
       { ...voter, timeoutMs: 1_000, listeners: [{ name: 'CONTROLLER', host: 'h', port: 1 }] },
       { version: 1 },
     )
-    const removed = await cluster.call(removeRaftVoter, voter, { version: 0 })
-    for (const response of [added, removed]) {
+    const removeResponse = await cluster.call(removeRaftVoter, voter, { version: 0 })
+    for (const response of [addResponse, removeResponse]) {
       expect(errorNameOf(response.errorCode)).toBe('UNSUPPORTED_VERSION')
       expect(response.errorMessage).toContain('kraft.version 0')
     }
   })
 
-  it('rejects members of Streams groups and describes no Streams groups', async () => {
-    const joined = await cluster.call(
+  it('rejects StreamsGroupHeartbeat and StreamsGroupDescribe', async () => {
+    const heartbeatResponse = await cluster.call(
       streamsGroupHeartbeat,
       {
         groupId: 'app',
@@ -42,7 +42,10 @@ describe('a broker with disabled features', () => {
       },
       { version: 0 },
     )
-    expect([errorNameOf(joined.errorCode), joined.memberId]).toEqual(['UNSUPPORTED_VERSION', ''])
+    expect([errorNameOf(heartbeatResponse.errorCode), heartbeatResponse.memberId]).toEqual([
+      'UNSUPPORTED_VERSION',
+      '',
+    ])
     const { groups } = await cluster.call(
       streamsGroupDescribe,
       { groupIds: ['app', 'other'], includeAuthorizedOperations: false },

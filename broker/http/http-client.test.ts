@@ -11,67 +11,69 @@ async function serve(listener: http.RequestListener): Promise<string> {
   const server = http.createServer(listener)
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => server.close().closeAllConnections())
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}` // the server uses TCP
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}` // a TCP server always returns an AddressInfo
 }
 
-const clientOf = (url: string) =>
+const createClient = (url: string) =>
   new HttpClient({ network: tcpNetwork, clock: systemClock }, { url, authorization: 'Bearer secret' })
-const GET = { method: 'GET', signal: new AbortController().signal }
+const GET_REQUEST = { method: 'GET', signal: new AbortController().signal }
 
 it('reuses connections', async () => {
-  const client = clientOf(await serve(({ socket }, response) => response.end(String(socket.remotePort))))
+  const client = createClient(await serve(({ socket }, response) => response.end(String(socket.remotePort))))
   const ports = new Set<string>()
-  for (let count = 0; count < 12; count += 1) ports.add((await client.send(GET)).text)
+  for (let count = 0; count < 12; count += 1) ports.add((await client.send(GET_REQUEST)).text)
   expect(ports.size).toBeLessThan(4)
 })
 
-it('follows a limited number of redirects, and sends credentials only to its own server', async () => {
-  const other = await serve(({ headers }, response) => response.end(headers.authorization ?? 'anonymous'))
-  const client = clientOf(
+it('follows a limited number of redirects, and sends credentials only to the origin of its endpoint', async () => {
+  const otherUrl = await serve(({ headers }, response) => response.end(headers.authorization ?? 'anonymous'))
+  const client = createClient(
     await serve(({ url }, response) =>
-      response.writeHead(302, { location: url === '/loop' ? url : other }).end(),
+      response.writeHead(302, { location: url === '/loop' ? url : otherUrl }).end(),
     ),
   )
-  expect((await clientOf(other).send(GET)).text).toBe('Bearer secret')
-  expect((await client.send(GET)).text).toBe('anonymous')
-  expect(await client.send({ ...GET, path: 'loop' })).toMatchObject({ status: 302, isOk: false })
+  expect((await createClient(otherUrl).send(GET_REQUEST)).text).toBe('Bearer secret')
+  expect((await client.send(GET_REQUEST)).text).toBe('anonymous')
+  expect(await client.send({ ...GET_REQUEST, path: 'loop' })).toMatchObject({ status: 302, isOk: false })
 })
 
-it('offers the client certificate only to its own server', async () => {
-  const other = (await serve((_, response) => response.end())).replace('http', 'https')
-  const own = await serve((_, response) => response.writeHead(302, { location: other }).end())
-  const offered: unknown[] = []
+it('offers the client certificate only to the origin of its endpoint', async () => {
+  const otherUrl = (await serve((_, response) => response.end())).replace('http', 'https')
+  const endpointUrl = await serve((_, response) => response.writeHead(302, { location: otherUrl }).end())
+  const offeredCertificates: unknown[] = []
   const network: Network = {
     listen: (options) => tcpNetwork.listen(options),
     connect: ({ tls, ...options }) => {
-      offered.push([tls?.pem, tls?.trusted])
+      offeredCertificates.push([tls?.pem, tls?.trustedCertificates])
       return tcpNetwork.connect(options)
     },
   }
   const endpoint = {
-    url: own.replace('http', 'https'),
+    url: endpointUrl.replace('http', 'https'),
     authorization: null,
-    tls: { pem: 'key', trusted: 'CA' },
+    tls: { pem: 'key', trustedCertificates: 'CA' },
   }
-  await new HttpClient({ network, clock: systemClock }, endpoint).send(GET)
-  expect(offered).toEqual([
+  await new HttpClient({ network, clock: systemClock }, endpoint).send(GET_REQUEST)
+  expect(offeredCertificates).toEqual([
     ['key', 'CA'],
     [undefined, 'CA'],
   ])
 })
 
-it('reads a large response that ends with the connection', async () => {
+it('reads a large response without a content length until the connection closes', async () => {
   const url = await serve(({ socket }) => socket.end(`HTTP/1.0 200 OK\r\n\r\n${'x'.repeat(500_000)}`))
-  expect((await clientOf(url).send(GET)).text).toHaveLength(500_000)
+  expect((await createClient(url).send(GET_REQUEST)).text).toHaveLength(500_000)
 })
 
 it('rejects an incomplete response, a closed port and a cancelled request', async () => {
   const truncatingUrl = await serve(({ socket }) =>
     socket.end('HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\nx'),
   )
-  await expect(clientOf(truncatingUrl).send(GET)).rejects.toThrow('aborted')
-  await expect(clientOf('http://127.0.0.1:1').send(GET)).rejects.toThrow('refused the connection')
-  const cancel = new AbortController()
-  const silent = clientOf(await serve(() => cancel.abort()))
-  await expect(silent.send({ ...GET, signal: cancel.signal })).rejects.toThrow('aborted')
+  await expect(createClient(truncatingUrl).send(GET_REQUEST)).rejects.toThrow('aborted')
+  await expect(createClient('http://127.0.0.1:1').send(GET_REQUEST)).rejects.toThrow('refused the connection')
+  const abortController = new AbortController()
+  const clientOfSilentServer = createClient(await serve(() => abortController.abort()))
+  await expect(clientOfSilentServer.send({ ...GET_REQUEST, signal: abortController.signal })).rejects.toThrow(
+    'aborted',
+  )
 })

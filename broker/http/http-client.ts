@@ -1,6 +1,6 @@
 /**
- * An HTTP client for schema registries and token endpoints. Unlike `fetch`, it can use the proxy, the SSH tunnel and the
- * certificates of a connection.
+ * An HTTP client for schema registries and token endpoints. Unlike `fetch`, it can use the proxy, the SSH tunnel and
+ * the certificates that are configured for a Kafka connection.
  */
 import type http from 'node:http'
 import { Duplex } from 'node:stream'
@@ -19,7 +19,7 @@ import { nodeHttp } from './node-http.ts'
 const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
 /** Shorter than typical server idle timeouts, so that the client closes an idle connection first. */
 const IDLE_TIMEOUT_MS = 3 * SECOND_MS
-/** By default, an SSH server rejects more than 10 parallel logins. */
+/** The limit is low because the proxy can be an SSH server, which by default rejects more than 10 parallel logins. */
 const MAX_PROXY_CONNECTIONS = 4
 const MAX_CONNECTIONS = 64
 const MAX_RESPONSE_BYTES = 64 * MIB
@@ -30,7 +30,7 @@ export interface HttpEndpoint {
   readonly url: string
   /** The value of the `Authorization` header; null without authentication. */
   readonly authorization: string | null
-  /** The client certificate, and certificates to trust in addition to the public authorities. */
+  /** The client certificate, and certificates to trust in addition to the public CAs. */
   readonly tls?: TlsIdentity | undefined
   readonly proxy?: ProxyServer | undefined
 }
@@ -42,7 +42,7 @@ interface HttpRuntime {
 
 interface OutgoingRequest {
   readonly method: string
-  /** Relative to the URL of the endpoint. Default: this URL. */
+  /** Relative to the URL of the endpoint. By default, the request goes to the endpoint URL itself. */
   readonly path?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string | undefined
@@ -73,29 +73,32 @@ export class HttpClient {
     this.#agent = new EndpointAgent(runtime, endpoint)
   }
 
-  /** Follows redirects that keep the method. Rejects if the connection fails or the response is larger than 64 MiB. */
+  /**
+   * Sends the request and follows redirects that do not change the HTTP method. Rejects if the connection fails or the
+   * response is larger than 64 MiB.
+   */
   async send(request: OutgoingRequest): Promise<HttpResponse> {
     const base = this.#endpoint.url
     let url = new URL(request.path === undefined ? base : `${base.replace(/\/+$/, '')}/${request.path}`)
-    for (let redirects = 0; ; redirects += 1) {
-      const response = await this.#start(url, request)
+    for (let redirectCount = 0; ; redirectCount += 1) {
+      const response = await this.#sendOnce(url, request)
       const text = await readText(response)
       const { statusCode: status = 0, headers } = response
       const isRedirect =
         request.method === 'GET' ? status >= 300 && status < 400 : status === 307 || status === 308
-      if (!isRedirect || headers.location === undefined || redirects === MAX_REDIRECTS)
+      if (!isRedirect || headers.location === undefined || redirectCount === MAX_REDIRECTS)
         return { status, isOk: status >= 200 && status < 300, text }
       url = new URL(headers.location, url)
     }
   }
 
-  #start(url: URL, { method, headers, body, signal }: OutgoingRequest): Promise<http.IncomingMessage> {
-    const isOwnOrigin = url.origin === new URL(this.#endpoint.url).origin
-    const authorization = isOwnOrigin ? this.#endpoint.authorization : null
+  #sendOnce(url: URL, { method, headers, body, signal }: OutgoingRequest): Promise<http.IncomingMessage> {
+    const isSameOrigin = url.origin === new URL(this.#endpoint.url).origin
+    const authorization = isSameOrigin ? this.#endpoint.authorization : null
     return new Promise((resolve, reject) => {
       signal.throwIfAborted()
       const options = {
-        agent: isOwnOrigin
+        agent: isSameOrigin
           ? this.#agent
           : new EndpointAgent(this.#runtime, withoutCredentials(this.#endpoint, url)),
         method,
@@ -108,7 +111,7 @@ export class HttpClient {
         },
         signal,
       }
-      // Node reports an abort only after the request has a connection.
+      // Listen for the abort here, because Node reports an abort only after the request has a connection.
       const onAbort = () => reject(signal.reason)
       signal.addEventListener('abort', onAbort, { once: true })
       nodeHttp
@@ -123,8 +126,16 @@ export class HttpClient {
 /**
  * Returns the endpoint for a redirect to another origin, without the `Authorization` header and the client certificate.
  */
-function withoutCredentials({ proxy, tls: { trusted } = {} }: HttpEndpoint, url: URL): HttpEndpoint {
-  return { url: url.href, authorization: null, proxy, tls: trusted === undefined ? {} : { trusted } }
+function withoutCredentials(
+  { proxy, tls: { trustedCertificates } = {} }: HttpEndpoint,
+  url: URL,
+): HttpEndpoint {
+  return {
+    url: url.href,
+    authorization: null,
+    proxy,
+    tls: trustedCertificates === undefined ? {} : { trustedCertificates },
+  }
 }
 
 async function readText(response: AsyncIterable<Buffer>): Promise<string> {
@@ -172,9 +183,9 @@ async function connect(network: Network, { url, proxy, tls: identity = {} }: Htt
   const { protocol, hostname, port } = new URL(url)
   const hasTls = protocol === 'https:'
   // A service often uses a public CA even if the brokers use a private one.
-  const needsPublicAuthorities = identity.trusted !== undefined && hostname !== '127.0.0.1'
-  const trust = needsPublicAuthorities
-    ? { trusted: [identity.trusted, ...tls.rootCertificates].join('\n') }
+  const needsPublicCas = identity.trustedCertificates !== undefined && hostname !== '127.0.0.1'
+  const trust = needsPublicCas
+    ? { trustedCertificates: [identity.trustedCertificates, ...tls.rootCertificates].join('\n') }
     : {}
   return network.connect({
     host: hostname.replace(/^\[|\]$/g, ''),
@@ -185,16 +196,16 @@ async function connect(network: Network, { url, proxy, tls: identity = {} }: Htt
   })
 }
 
-/** Adapts a connection to the stream that `node:http` expects. Writes wait until the connection is open. */
+/** Adapts a connection to the stream that `node:http` expects. A write is delayed until the connection is open. */
 class ConnectionStream extends Duplex {
   cancelIdleTimer = () => {}
-  readonly #opened: Promise<NetworkConnection | null>
+  readonly #pendingConnection: Promise<NetworkConnection | null>
 
-  constructor(opening: Promise<NetworkConnection>) {
+  constructor(pendingConnection: Promise<NetworkConnection>) {
     super({ allowHalfOpen: false })
-    this.#opened = opening.then(
+    this.#pendingConnection = pendingConnection.then(
       (connection) => {
-        connection.handle({
+        connection.setHandler({
           onData: (chunk) => this.push(chunk),
           onDrain: () => {},
           onClose: (error) => (error === null ? this.push(null) : this.#fail(error)),
@@ -211,7 +222,7 @@ class ConnectionStream extends Duplex {
   override _read(): void {}
 
   override _write(chunk: Buffer, _encoding: string, onFlushed: () => void): void {
-    void this.#opened.then((connection) => connection?.write([chunk], () => onFlushed()))
+    void this.#pendingConnection.then((connection) => connection?.write([chunk], () => onFlushed()))
   }
 
   override _final(): void {
@@ -219,7 +230,7 @@ class ConnectionStream extends Duplex {
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    void this.#opened.then((connection) => connection?.destroy())
+    void this.#pendingConnection.then((connection) => connection?.destroy())
     this.cancelIdleTimer()
     done(error)
   }

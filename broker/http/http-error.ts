@@ -1,4 +1,7 @@
-/** A rejected request: sent as a JSON response `{"error":"…"}` with `status`. */
+/**
+ * A handler throws this error to reject a request. The server responds with `status` and a JSON body whose `error`
+ * field contains the message.
+ */
 export class HttpError extends Error {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>

@@ -24,8 +24,8 @@ export function jsonReply(
 }
 
 /**
- * Resolves when the body has been written. Rejects when a stream fails, or when the client disconnects during a
- * stream.
+ * Sends the response, and resolves when the body has been written. For a streamed body, rejects if the stream fails or
+ * the client disconnects.
  */
 export async function sendReply(response: http.ServerResponse, reply: HttpReply): Promise<void> {
   response.writeHead(reply.status ?? 200, reply.headers)

@@ -6,7 +6,7 @@ import { HttpError } from './http-error.ts'
 export class HttpRequest {
   readonly query: URLSearchParams
   readonly headers: http.IncomingHttpHeaders
-  /** Aborts when the connection closes, to stop streams and long operations. */
+  /** Aborts when the connection closes. Handlers use this signal to stop streams and long operations. */
   readonly signal: AbortSignal
   readonly #message: http.IncomingMessage
   readonly #params: ReadonlyMap<string, string>
@@ -37,11 +37,11 @@ export class HttpRequest {
   /** Returns the decoded value of the path parameter `{name}`. */
   param(name: string): string {
     const value = this.#params.get(name)
-    assert(value !== undefined, 'the path of the route has this parameter', { name })
+    assert(value !== undefined, 'the route path must contain this parameter', { name })
     return value
   }
 
-  /** Returns a copy with other parameters, to pass the request to another route. */
+  /** Returns a copy of the request for another route. Adds `params` to the path parameters and replaces the query. */
   rewrite(params: Readonly<Record<string, string>>, query: URLSearchParams): HttpRequest {
     return new HttpRequest(this.#message, {
       params: new Map([...this.#params, ...Object.entries(params)]),
@@ -67,13 +67,14 @@ export class HttpRequest {
   async #readBody(): Promise<Buffer> {
     const chunks: Buffer[] = []
     let sizeBytes = 0
-    // Destroying the stream would close the connection before the client receives the error.
+    // Do not destroy the stream when the loop throws. That would close the connection before the client receives the
+    // 413 response.
     for await (const chunk of this.#message.iterator({ destroyOnReturn: false })) {
       const bytes = chunk as Buffer // no encoding is set, so the chunks are buffers
       sizeBytes += bytes.length
       if (sizeBytes > this.#maxBodyBytes) {
-        const limit = `The request body is larger than ${this.#maxBodyBytes} bytes.`
-        throw new HttpError(413, limit, { connection: 'close' })
+        const errorMessage = `The request body is larger than ${this.#maxBodyBytes} bytes.`
+        throw new HttpError(413, errorMessage, { connection: 'close' })
       }
       chunks.push(bytes)
     }

@@ -17,7 +17,7 @@ export interface HttpRoute {
    * accepted.
    */
   readonly query?: readonly string[]
-  /** May throw an `HttpError`. */
+  /** Handles a request. Throws an `HttpError` to reject it. */
   readonly handle: (request: HttpRequest) => HttpReply | Promise<HttpReply>
 }
 
@@ -37,8 +37,8 @@ export function matchRoute(
     return params === null ? [] : [{ route, params }]
   })
   if (matches.length === 0) {
-    const available = routes.map(({ method, path }) => `${method} ${path}`).join(', ')
-    throw new HttpError(404, `${target.path} does not exist. Available: ${available}.`)
+    const availableRoutes = routes.map(({ method, path }) => `${method} ${path}`).join(', ')
+    throw new HttpError(404, `${target.path} does not exist. Available: ${availableRoutes}.`)
   }
   const method = target.method === 'HEAD' ? 'GET' : target.method
   const match = matches.find(({ route }) => route.method === method)
@@ -57,26 +57,31 @@ export function matchRoute(
  * they are decoded, so a value may contain `%2F`.
  */
 function matchPath(pattern: string, path: string): ReadonlyMap<string, string> | null {
-  const expected = pattern.split('/')
+  const patternSegments = pattern.split('/')
   const segments = path.split('/')
-  const hasRest = expected.at(-1) === '*'
-  if (hasRest) segments.splice(expected.length - 1, Infinity, segments.slice(expected.length - 1).join('/'))
-  if (segments.length !== expected.length) return null
+  const hasWildcard = patternSegments.at(-1) === '*'
+  if (hasWildcard)
+    segments.splice(
+      patternSegments.length - 1,
+      Infinity,
+      segments.slice(patternSegments.length - 1).join('/'),
+    )
+  if (segments.length !== patternSegments.length) return null
   const params = new Map<string, string>()
   for (const [index, segment] of segments.entries()) {
-    const name = expected[index] ?? ''
+    const name = patternSegments[index] ?? ''
     if (name !== '*' && !name.startsWith('{')) {
       if (name !== segment) return null
       continue
     }
-    const value = decode(segment)
+    const value = tryDecodeSegment(segment)
     if (value === null) return null
     params.set(name === '*' ? name : name.slice(1, -1), value)
   }
   return params
 }
 
-function decode(text: string): string | null {
+function tryDecodeSegment(text: string): string | null {
   try {
     return decodeURIComponent(text)
   } catch {

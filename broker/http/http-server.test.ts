@@ -14,7 +14,10 @@ let server: HttpServer
 let logRecords: LogRecord[] = []
 afterEach(() => server.close())
 
-async function open(routes: readonly HttpRoute[], options: Partial<HttpServerOptions> = {}): Promise<void> {
+async function startServer(
+  routes: readonly HttpRoute[],
+  options: Partial<HttpServerOptions> = {},
+): Promise<void> {
   logRecords = []
   const logger = createLogger({
     source: 'http',
@@ -58,13 +61,13 @@ function send(
   })
 }
 
-const subject: HttpRoute = {
+const subjectRoute: HttpRoute = {
   method: 'GET',
   path: '/subjects/{name}/versions',
   query: ['deleted'],
   handle: (request) => jsonReply([request.param('name'), request.query.get('deleted')]),
 }
-const echo: HttpRoute = {
+const echoRoute: HttpRoute = {
   method: 'POST',
   path: '/echo',
   handle: async (request) => jsonReply({ received: await request.json() }, { status: 201 }),
@@ -72,7 +75,7 @@ const echo: HttpRoute = {
 
 describe('openHttpServer: routes', () => {
   it('decodes path parameters and query parameters', async () => {
-    await open([subject])
+    await startServer([subjectRoute])
     const response = await send('GET', '/subjects/a%2Fb%20c/versions?deleted=true')
     expect([response.status, response.text]).toEqual([200, '["a/b c","true"]\n'])
     expect(response.headers).toMatchObject({
@@ -92,7 +95,7 @@ describe('openHttpServer: routes', () => {
     ['DELETE', '/echo', 405, 'Use POST.'],
     ['GET', '/subjects/a/versions?delete=1', 400, 'Unknown query parameter \\"delete\\".'],
   ])('rejects %s %s with status %i', async (method, path, status, message) => {
-    await open([subject, echo])
+    await startServer([subjectRoute, echoRoute])
     const response = await send(method, path)
     expect(response.status).toBe(status)
     expect(response.text).toContain(message)
@@ -100,27 +103,27 @@ describe('openHttpServer: routes', () => {
   })
 
   it('responds to HEAD without a body, even if GET returns a stream', async () => {
-    async function* endless() {
+    async function* endlessStream() {
       while (true) yield 'x'
     }
-    await open([{ method: 'GET', path: '/*', handle: () => ({ body: endless() }) }])
+    await startServer([{ method: 'GET', path: '/*', handle: () => ({ body: endlessStream() }) }])
     expect(await send('HEAD', '/any/path')).toMatchObject({ status: 200, text: '' })
   })
 })
 
 describe('openHttpServer: request bodies', () => {
   it('parses a JSON body', async () => {
-    await open([echo])
+    await startServer([echoRoute])
     const response = await send('POST', '/echo', { body: '{"a":1}' })
     expect([response.status, response.text]).toEqual([201, '{"received":{"a":1}}\n'])
     expect((await send('POST', '/echo', { body: '{' })).status).toBe(400)
   })
 
   it('rejects a body above the limit and closes the connection', async () => {
-    await open([echo])
-    const atLimit = JSON.stringify('x'.repeat(MAX_BODY_BYTES - 2))
-    expect((await send('POST', '/echo', { body: atLimit })).status).toBe(201)
-    const rejection = await send('POST', '/echo', { body: `${atLimit} ` })
+    await startServer([echoRoute])
+    const bodyAtLimit = JSON.stringify('x'.repeat(MAX_BODY_BYTES - 2))
+    expect((await send('POST', '/echo', { body: bodyAtLimit })).status).toBe(201)
+    const rejection = await send('POST', '/echo', { body: `${bodyAtLimit} ` })
     expect(rejection.status).toBe(413)
     expect(rejection.headers.connection).toBe('close')
   })
@@ -128,42 +131,42 @@ describe('openHttpServer: request bodies', () => {
 
 describe('openHttpServer: access control', () => {
   it.each([
-    ['a different Host', { host: 'rebound.example.org' }],
+    ['a Host that is not a loopback address', { host: 'rebound.example.org' }],
     ['a Host that only starts with a loopback address', { host: '127.0.0.1.example.org:80' }],
-    ['an Origin', { origin: 'http://example.org' }],
-    ['the Origin null', { origin: 'null' }],
+    ['an Origin header', { origin: 'http://example.org' }],
+    ['the header `Origin: null`', { origin: 'null' }],
   ])('rejects a request with %s', async (_what, headers) => {
-    await open([echo])
+    await startServer([echoRoute])
     expect((await send('POST', '/echo', { headers, body: '{}' })).status).toBe(403)
   })
 
   it('accepts requests from pages of this server if `origins` is `own`', async () => {
-    await open([echo], { origins: 'own' })
+    await startServer([echoRoute], { origins: 'own' })
     const sendFrom = (origin: string) => send('POST', '/echo', { headers: { origin }, body: '{}' })
     expect((await sendFrom(`http://127.0.0.1:${server.port}`)).status).toBe(201)
     expect((await sendFrom('http://127.0.0.1:1')).status).toBe(403)
   })
 
   it('rejects requests without the configured token', async () => {
-    await open([echo], { token: 'secret' })
-    const withToken = (authorization: string) =>
+    await startServer([echoRoute], { token: 'secret' })
+    const sendWithAuthorization = (authorization: string) =>
       send('POST', '/echo', { headers: { authorization }, body: '{}' })
     expect((await send('POST', '/echo', { body: '{}' })).status).toBe(401)
-    expect((await withToken('Bearer guess!')).status).toBe(401)
-    expect((await withToken('Bearer secret')).status).toBe(201)
+    expect((await sendWithAuthorization('Bearer guess!')).status).toBe(401)
+    expect((await sendWithAuthorization('Bearer secret')).status).toBe(201)
   })
 })
 
 describe('openHttpServer: errors', () => {
   it('returns the message of an HttpError, and logs other errors without returning their details', async () => {
-    const fail = (path: string, error: Error): HttpRoute => ({
+    const failingRoute = (path: string, error: Error): HttpRoute => ({
       method: 'GET',
       path,
       handle: () => Promise.reject(error),
     })
-    await open([
-      fail('/refused', new HttpError(409, 'Not now.')),
-      fail('/broken', new TypeError('secret path')),
+    await startServer([
+      failingRoute('/refused', new HttpError(409, 'Not now.')),
+      failingRoute('/broken', new TypeError('secret path')),
     ])
     expect(await send('GET', '/refused')).toMatchObject({ status: 409, text: '{"error":"Not now."}\n' })
     expect(logRecords).toEqual([])
@@ -174,23 +177,23 @@ describe('openHttpServer: errors', () => {
   })
 
   it('closes the connection when a stream fails after its first bytes', async () => {
-    async function* broken() {
+    async function* failingStream() {
       yield 'first'
       throw new TypeError('the source failed')
     }
-    await open([{ method: 'GET', path: '/', handle: () => ({ body: broken() }) }])
+    await startServer([{ method: 'GET', path: '/', handle: () => ({ body: failingStream() }) }])
     await expect(send('GET', '/')).rejects.toThrow('aborted')
     expect(logRecords).toMatchObject([{ fields: { error: 'the source failed' } }])
   })
 
   it('stops a stream when the client disconnects', async () => {
-    const stopped = deferred<void>()
-    await open([
+    const streamStopped = deferred<void>()
+    await startServer([
       {
         method: 'GET',
         path: '/',
         handle: ({ signal }) => {
-          signal.addEventListener('abort', () => stopped.resolve())
+          signal.addEventListener('abort', () => streamStopped.resolve())
           return { body: untilAborted(signal) }
         },
       },
@@ -199,7 +202,7 @@ describe('openHttpServer: errors', () => {
       response.once('data', () => request.destroy()),
     )
     request.on('error', () => {})
-    await stopped.promise
+    await streamStopped.promise
     expect(logRecords).toEqual([])
   })
 })
@@ -210,9 +213,9 @@ async function* untilAborted(signal: AbortSignal) {
 }
 
 describe('openHttpServer: ports and connections', () => {
-  it('closes idle, incomplete and upgraded connections when it closes', async () => {
-    const upgraded = deferred<void>()
-    await open([], { upgrade: () => upgraded.resolve() })
+  it('closes idle connections, upgraded connections and connections with an incomplete request on shutdown', async () => {
+    const connectionUpgraded = deferred<void>()
+    await startServer([], { upgrade: () => connectionUpgraded.resolve() })
     const address = `127.0.0.1:${server.port}`
     const upgrade = `GET / HTTP/1.1\r\nHost: ${address}\r\nOrigin: http://${address}\r\nConnection: Upgrade\r\nUpgrade: x\r\n\r\n`
     const closedSockets = ['', 'GET / HTTP/1.1\r\n', upgrade].map(
@@ -225,14 +228,19 @@ describe('openHttpServer: ports and connections', () => {
           socket.on('end', () => socket.end())
         }),
     )
-    await upgraded.promise
+    await connectionUpgraded.promise
     await server.close()
     await Promise.all(closedSockets)
   })
 
-  it('rejects when the port is in use', async () => {
-    await open([])
-    const second = openHttpServer({ port: server.port, routes: [], origins: 'none', logger: silentLogger })
-    await expect(second).rejects.toMatchObject({ code: 'EADDRINUSE' })
+  it('fails with EADDRINUSE if the port is in use', async () => {
+    await startServer([])
+    const secondServer = openHttpServer({
+      port: server.port,
+      routes: [],
+      origins: 'none',
+      logger: silentLogger,
+    })
+    await expect(secondServer).rejects.toMatchObject({ code: 'EADDRINUSE' })
   })
 })

@@ -1,7 +1,7 @@
 /**
- * A small HTTP server on 127.0.0.1. It serves the control port, the UI, and services such as the schema registry. Other
- * web sites cannot reach it: the `Host` header must contain a loopback address, which prevents DNS rebinding, and the
- * `Origin` header must be allowed. Errors are JSON.
+ * A small HTTP server on 127.0.0.1. It serves the control port, the UI, and services such as the schema registry. Pages
+ * of other web sites cannot send requests to it: the `Host` header must contain a loopback address, which prevents DNS
+ * rebinding, and the `Origin` header must be allowed. Error responses have a JSON body.
  */
 import { timingSafeEqual } from 'node:crypto'
 import type http from 'node:http'
@@ -34,8 +34,8 @@ export interface HttpServerOptions {
   /** The token that clients send as `Authorization: Bearer …`. If undefined, no token is required. */
   readonly token?: string
   /**
-   * Serves HTTPS, and asks clients for an optional certificate. The function is called for each connection, and must
-   * return the same object until the certificates change.
+   * If set, the server uses HTTPS and requests an optional client certificate. This function is called for each
+   * connection, and must return the same object until the certificates change.
    */
   readonly certificates?: (() => SecureContextOptions) | undefined
   /** Headers added to every response. */
@@ -66,8 +66,8 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
   server.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS
   const sockets = new Set<Socket>()
   server.on('connection', (socket: Socket) => {
-    // Node removes the error listener of a socket before the upgrade. An error without a listener would end
-    // the process.
+    // Node removes the error listener of a socket before the upgrade. An error without a listener would crash the
+    // process.
     socket.on('error', () => socket.destroy())
     socket.once('close', () => sockets.delete(socket))
     sockets.add(socket)
@@ -76,7 +76,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
     server.on('upgrade', (message, socket: Socket, head) => {
       try {
         checkHost(message)
-        if (!isOwnOrigin(message)) throw new HttpError(403, 'The Origin is not this server.')
+        if (!isOwnOrigin(message)) throw new HttpError(403, 'The Origin header does not match this server.')
         upgrade(message, socket, head)
       } catch (error) {
         const { status, message: reason } = errorForClient(error, logger)
@@ -105,17 +105,17 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
 }
 
 function createHttpsServer(certificates: () => SecureContextOptions): http.Server {
-  let current = certificates()
+  let currentCertificates = certificates()
   const server = https.createServer({
-    ...current,
+    ...currentCertificates,
     requestCert: true,
     rejectUnauthorized: false,
     handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
   })
   return server.prependListener('connection', () => {
-    const latest = certificates()
-    if (latest !== current) server.setSecureContext(latest)
-    current = latest
+    const latestCertificates = certificates()
+    if (latestCertificates !== currentCertificates) server.setSecureContext(latestCertificates)
+    currentCertificates = latestCertificates
   })
 }
 
@@ -131,22 +131,22 @@ async function respond(
     checkHost(message)
     checkOrigin(message, options.origins)
     checkToken(message, options.token)
-    const { path, query } = targetOf(message)
+    const { path, query } = parsePathAndQuery(message)
     const { route, params } = matchRoute(options.routes, { method: message.method ?? 'GET', path, query })
     const { maxBodyBytes = DEFAULT_MAX_BODY_BYTES } = options
     const request = new HttpRequest(message, { params, query, signal: connectionClosed.signal, maxBodyBytes })
     await sendReply(response, await route.handle(request))
   } catch (error) {
     if (message.socket.destroyed && isDisconnect(error)) return
-    const failure = errorForClient(error, options.logger)
+    const httpError = errorForClient(error, options.logger)
     const { errorBody = ({ message }) => ({ error: message }) } = options
     if (response.headersSent) response.destroy()
-    else await sendReply(response, jsonReply(errorBody(failure), failure))
+    else await sendReply(response, jsonReply(errorBody(httpError), httpError))
   }
 }
 
 /** Returns the path, still encoded, and the query parameters of a request. */
-export function targetOf(message: http.IncomingMessage): {
+export function parsePathAndQuery(message: http.IncomingMessage): {
   readonly path: string
   readonly query: URLSearchParams
 } {
@@ -154,17 +154,17 @@ export function targetOf(message: http.IncomingMessage): {
   return { path, query: new URLSearchParams(query) }
 }
 
-/** Compares in constant time, so that response times reveal nothing about the secret. */
+/** Compares two secrets in constant time, so that response times reveal nothing about the secret. */
 export function isSameSecret(actual: string, expected: string): boolean {
-  const left = Buffer.from(actual)
-  const right = Buffer.from(expected)
-  return left.length === right.length && timingSafeEqual(left, right)
+  const actualBytes = Buffer.from(actual)
+  const expectedBytes = Buffer.from(expected)
+  return actualBytes.length === expectedBytes.length && timingSafeEqual(actualBytes, expectedBytes)
 }
 
 function checkHost({ headers }: http.IncomingMessage): void {
-  const name = headers.host?.replace(/:\d+$/, '')
-  if (name === undefined || !LOOPBACK_NAMES.has(name)) {
-    throw new HttpError(403, 'The Host must be 127.0.0.1 or localhost.')
+  const hostName = headers.host?.replace(/:\d+$/, '')
+  if (hostName === undefined || !LOOPBACK_NAMES.has(hostName)) {
+    throw new HttpError(403, 'The Host header must be 127.0.0.1 or localhost.')
   }
 }
 
@@ -186,10 +186,10 @@ function checkToken({ headers }: http.IncomingMessage, token: string | undefined
 function errorForClient(error: unknown, logger: Logger): HttpError {
   if (error instanceof HttpError) return error
   logger.error('HTTP request failed', { error: describeError(error) })
-  return new HttpError(500, 'The request failed unexpectedly. The log has the reason.')
+  return new HttpError(500, 'The request failed unexpectedly. See the log for details.')
 }
 
-/** Returns true for errors that a disconnected client causes. */
+/** Returns true if the error means that the client has disconnected. */
 function isDisconnect(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   const code = 'code' in error ? error.code : null

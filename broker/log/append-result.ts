@@ -2,9 +2,8 @@ import { type Int64, maxInt64 } from '../base/int64.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 import type { AppendResult } from './log-types.ts'
 import type { ProducedBatch } from './producer-state.ts'
-import { MAX_RELATIVE_OFFSET } from './segment.ts'
 
-/** Returns the result of appending the batches of `headers`. The offsets are -1 when `headers` is empty. */
+/** Returns the result of appending the batches that `headers` describes. The offsets are -1 when `headers` is empty. */
 export function appendResult(
   headers: readonly BatchHeader[],
   log: { readonly logAppendTimeMs: number; readonly logStartOffset: number },
@@ -28,39 +27,19 @@ export function appendResult(
   }
 }
 
-/** Returns the result for a duplicate batch, with the offsets of the first append. */
+/** Returns the result for a duplicate batch, with the offsets at which the batch was originally appended. */
 export function duplicateResult(
   batch: ProducedBatch,
-  log: { readonly isBrokerTime: boolean; readonly logStartOffset: number },
+  log: { readonly usesLogAppendTime: boolean; readonly logStartOffset: number },
 ): AppendResult {
   return {
     firstOffset: batch.firstOffset,
     lastOffset: batch.lastOffset,
-    logAppendTimeMs: log.isBrokerTime ? batch.timestampMs : -1,
+    logAppendTimeMs: log.usesLogAppendTime ? batch.timestampMs : -1,
     logStartOffset: log.logStartOffset,
     isDuplicate: true,
     maxTimestampMs: batch.timestampMs,
     sizeBytes: 0,
     temporaryBytes: 0,
   }
-}
-
-/** Splits consecutive batches into groups. Each group fits into one segment. */
-export function groupBySegment(headers: readonly BatchHeader[], segmentBytes: number): BatchHeader[][] {
-  const groups: BatchHeader[][] = []
-  let group: BatchHeader[] = []
-  let groupBytes = 0
-  for (const header of headers) {
-    const first = group[0] ?? header
-    const exceedsOffsetRange = header.lastOffset - first.baseOffset > MAX_RELATIVE_OFFSET
-    if (group.length > 0 && (groupBytes + header.sizeBytes > segmentBytes || exceedsOffsetRange)) {
-      groups.push(group)
-      group = []
-      groupBytes = 0
-    }
-    group.push(header)
-    groupBytes += header.sizeBytes
-  }
-  if (group.length > 0) groups.push(group)
-  return groups
 }

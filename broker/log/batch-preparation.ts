@@ -12,7 +12,7 @@ import {
   writePartitionLeaderEpoch,
 } from '../wire/record-batch.ts'
 import { forEachRecord, recompressBatch } from '../wire/record-batch-records.ts'
-import { validateProducedBatches } from '../wire/record-batch-validation.ts'
+import { validateProducedBatch } from '../wire/record-batch-validation.ts'
 import { type AppendOrigin, type AppendResult, forcedCompression } from './log-types.ts'
 
 /**
@@ -49,7 +49,7 @@ export interface PreparationOptions {
   readonly isStrict: boolean
 }
 
-/** Returns the headers of the batches to append on the leader. @throws KafkaError; see `validateProducedBatches`. */
+/** Returns the headers of the batches to append on the leader. @throws KafkaError; see `validateProducedBatch`. */
 export function validateForAppend(
   records: Buffer,
   origin: AppendOrigin,
@@ -57,11 +57,11 @@ export function validateForAppend(
 ): BatchHeader[] {
   if (origin === 'coordinator') {
     const headers = splitBatches(records, 'strict')
-    assert(headers.length > 0, 'a coordinator appends at least one batch')
+    assert(headers.length > 0, 'a coordinator must append at least one batch')
     return headers
   }
   const { config, nowMs } = options
-  const header = validateProducedBatches(records, {
+  const header = validateProducedBatch(records, {
     maxMessageBytes: config.maxMessageBytes,
     nowMs,
     timestampType: config.messageTimestampType,
@@ -78,8 +78,8 @@ export interface PreparedBatches {
 }
 
 /**
- * Validates the records if the topic requires it. Converts the batches to the compression and timestamp type of
- * the topic.
+ * Validates the records if the topic requires it. Converts the batches to the topic's compression type and timestamp
+ * type.
  * @throws InvalidRecordsError; KafkaError CORRUPT_MESSAGE, MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE,
  * UNSUPPORTED_COMPRESSION_TYPE.
  */
@@ -98,40 +98,42 @@ export function convertForAppend(
   const forcedType = forcedCompression(config)
   const needsRecompression =
     forcedType !== null && headers.some((header) => mustRecompress(header, forcedType))
-  const converted = needsRecompression
+  const convertedBatches = needsRecompression
     ? recompressAll(bytes, headers, config, forcedType)
     : { bytes, headers }
-  if (converted.bytes.length > config.segmentBytes) {
+  if (convertedBatches.bytes.length > config.segmentBytes) {
     throw new KafkaError(
       'RECORD_LIST_TOO_LARGE',
-      `${converted.bytes.length} bytes do not fit into a segment of ${config.segmentBytes}`,
+      `${convertedBatches.bytes.length} bytes do not fit into a segment of ${config.segmentBytes} bytes`,
     )
   }
-  if (needsRecompression) temporaryBytes += converted.bytes.length
-  const result =
-    config.messageTimestampType === 'CreateTime' ? converted : setAppendTimes(converted, options.nowMs)
-  return { bytes: result.bytes, headers: result.headers, temporaryBytes }
+  if (needsRecompression) temporaryBytes += convertedBatches.bytes.length
+  const finalBatches =
+    config.messageTimestampType === 'CreateTime'
+      ? convertedBatches
+      : setAppendTimes(convertedBatches, options.nowMs)
+  return { bytes: finalBatches.bytes, headers: finalBatches.headers, temporaryBytes }
 }
 
 /** Writes consecutive offsets and the leader epoch into the batches. Changes the buffer in place. */
 export function assignBatchOffsets(
   bytes: Buffer,
   headers: readonly BatchHeader[],
-  position: { readonly baseOffset: number; readonly leaderEpoch: number },
+  start: { readonly baseOffset: number; readonly leaderEpoch: number },
 ): BatchHeader[] {
-  let nextOffset = position.baseOffset
+  let nextOffset = start.baseOffset
   return headers.map((header) => {
     const baseOffset = nextOffset
     nextOffset += header.lastOffsetDelta + 1
     writeBaseOffset(bytes, header.position, baseOffset)
-    writePartitionLeaderEpoch(bytes, header.position, position.leaderEpoch)
-    return { ...header, baseOffset, lastOffset: nextOffset - 1, partitionLeaderEpoch: position.leaderEpoch }
+    writePartitionLeaderEpoch(bytes, header.position, start.leaderEpoch)
+    return { ...header, baseOffset, lastOffset: nextOffset - 1, partitionLeaderEpoch: start.leaderEpoch }
   })
 }
 
 /**
- * Returns the headers of the complete batches that a follower received from the leader. The log of the
- * follower ends at `endOffset`.
+ * Returns the headers of the complete batches that a follower received from the leader. `endOffset` is the follower's
+ * log end offset.
  * @throws KafkaError CORRUPT_MESSAGE; OFFSET_OUT_OF_RANGE when the batches begin before `endOffset`.
  */
 export function checkFetchedBatches(records: Buffer, endOffset: number): BatchHeader[] {
@@ -167,9 +169,9 @@ function checkRecords(bytes: Buffer, header: BatchHeader, options: PreparationOp
       reject('The offset delta of the record is not equal to its index')
     index += 1
   })
-  const first = errors[0]
-  if (first === undefined) return decompressedBytes
-  throw new InvalidRecordsError(`One or more records were rejected: ${first.message}`, errors)
+  const firstError = errors[0]
+  if (firstError === undefined) return decompressedBytes
+  throw new InvalidRecordsError(`One or more records were rejected: ${firstError.message}`, errors)
 }
 
 function mustRecompress(header: BatchHeader, forcedType: CompressionName): boolean {

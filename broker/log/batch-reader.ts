@@ -1,7 +1,13 @@
 import { KIB } from '../base/units.ts'
 import { decompress, MAX_DECOMPRESSED_BATCH_BYTES } from '../wire/compression/codec.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { corruptRecord, type RecordContext, RecordCursor, RecordView, readRecord } from '../wire/record.ts'
+import {
+  corruptRecordError,
+  type RecordContext,
+  RecordCursor,
+  RecordView,
+  readRecord,
+} from '../wire/record.ts'
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
@@ -16,8 +22,8 @@ import type { Segment } from './segment.ts'
 const READ_WINDOW_BYTES = 512 * KIB
 
 /**
- * Reads the batches of a closed segment in order, and validates each batch. The read buffer is reused. The caller pulls
- * one batch at a time, so it can pause between batches.
+ * Reads the batches of an inactive segment in order, and validates each batch. The read buffer is reused. The caller
+ * pulls one batch at a time, so it can pause between batches.
  */
 export class BatchReader {
   /** Number of bytes read from the disk. */
@@ -35,8 +41,8 @@ export class BatchReader {
   }
 
   /**
-   * Returns the next batch, or null at the end of the segment. The batch begins at `header.position` of `bytes`
-   * and is valid until the next call.
+   * Returns the next batch, or null at the end of the segment. The batch begins at `header.position` in `bytes`. The
+   * next call can overwrite `bytes`.
    * @throws KafkaError CORRUPT_MESSAGE, DiskError.
    */
   next(): { readonly header: BatchHeader; readonly bytes: Buffer } | null {
@@ -45,7 +51,8 @@ export class BatchReader {
     const { sizeBytes } = readBatchHeader(this.#bytes, this.#position - this.#windowStart)
     this.#ensureBuffered(sizeBytes)
     const header = readBatchHeader(this.#bytes, this.#position - this.#windowStart)
-    if (!isCrcValid(this.#bytes, header)) throw this.#corrupt('the checksum of a batch does not match')
+    if (!isCrcValid(this.#bytes, header))
+      throw this.#corruptionError('the checksum of a batch does not match')
     this.#position += sizeBytes
     return { header, bytes: this.#bytes }
   }
@@ -59,35 +66,36 @@ export class BatchReader {
     return this.#window.subarray(0, this.#windowBytes)
   }
 
-  /** Loads `count` bytes from the current position into the window. */
-  #ensureBuffered(count: number): void {
-    if (this.#position + count <= this.#windowStart + this.#windowBytes) return
+  /** Ensures that the read buffer contains `byteCount` bytes from the current position. */
+  #ensureBuffered(byteCount: number): void {
+    if (this.#position + byteCount <= this.#windowStart + this.#windowBytes) return
     const remainingBytes = this.#segment.sizeBytes - this.#position
-    if (count > remainingBytes || count > MAX_STORED_BATCH_BYTES) throw this.#corrupt('a batch is incomplete')
-    if (count > this.#window.length) this.#window = Buffer.allocUnsafe(count)
+    if (byteCount > remainingBytes || byteCount > MAX_STORED_BATCH_BYTES)
+      throw this.#corruptionError('a batch is incomplete')
+    if (byteCount > this.#window.length) this.#window = Buffer.allocUnsafe(byteCount)
     const length = Math.min(this.#window.length, remainingBytes)
     const readBytes = this.#segment.read({ position: this.#position, length }, () =>
       this.#window.subarray(0, length),
     )
-    if (readBytes.length < count) throw this.#corrupt('the file was truncated')
+    if (readBytes.length < byteCount) throw this.#corruptionError('the file was truncated')
     this.bytesRead += readBytes.length
     this.#windowStart = this.#position
     this.#windowBytes = readBytes.length
   }
 
-  #corrupt(problem: string): KafkaError {
+  #corruptionError(problem: string): KafkaError {
     return new KafkaError('CORRUPT_MESSAGE', `${this.#segment.path} at ${this.#position}: ${problem}`)
   }
 }
 
 /** Reads the records of a batch in order, with their positions. The caller pulls one record at a time. */
-export class BatchRecords {
+export class BatchRecordReader {
   /** The decompressed records. */
   readonly payload: Buffer
   /** The current record. */
   readonly view = new RecordView()
   /** Start of the record's length prefix in the payload. The record ends at `view.end`. */
-  start = 0
+  recordStart = 0
   readonly #cursor: RecordCursor
   readonly #context: RecordContext
   #remainingCount: number
@@ -103,7 +111,7 @@ export class BatchRecords {
         ? storedRecords
         : decompress(header.compression, storedRecords, MAX_DECOMPRESSED_BATCH_BYTES)
     if (header.recordCount < 0 || header.recordCount * MIN_RECORD_BYTES > this.payload.length) {
-      throw corruptRecord(`${this.payload.length} bytes cannot hold ${header.recordCount} records`)
+      throw corruptRecordError(`${this.payload.length} bytes cannot hold ${header.recordCount} records`)
     }
     this.#cursor = new RecordCursor(this.payload, 0, this.payload.length)
     this.#remainingCount = header.recordCount
@@ -119,7 +127,7 @@ export class BatchRecords {
   next(): boolean {
     if (this.#remainingCount === 0) return false
     this.#remainingCount -= 1
-    this.start = this.#cursor.position
+    this.recordStart = this.#cursor.position
     readRecord(this.#cursor, this.#context, this.view)
     return true
   }

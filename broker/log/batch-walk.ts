@@ -8,8 +8,8 @@ const HEADER_WINDOW_BYTES = 4 * KIB
 /** Bytes per read when complete batches are needed. */
 const SCAN_WINDOW_BYTES = MIB
 /**
- * Maximum size of a stored batch. A larger size means that the header is corrupt, because no request can
- * contain a larger batch (socket.request.max.bytes, with a margin for recompression).
+ * Maximum size of a stored batch. The value is `socket.request.max.bytes` plus a margin for recompression. No request
+ * can produce a larger batch, so a header that declares a larger size is corrupt.
  */
 export const MAX_STORED_BATCH_BYTES = 256 * MIB
 
@@ -41,17 +41,18 @@ export function walkHeaders(
     }
     const header = readBatchHeader(window.subarray(0, windowBytes), position - windowStart)
     if (position + header.sizeBytes > range.to) break
-    const isDone = visit(header, position) === false
+    const shouldStop = visit(header, position) === false
     position += header.sizeBytes
-    if (isDone) break
+    if (shouldStop) break
   }
   return position
 }
 
 /**
  * Reads every batch of `range` completely and validates its format, checksum and offsets. The offsets must increase and
- * be at least `minOffset`. `visit` can return false to reject a batch. The batch begins at `header.position` of the
- * buffer. The buffer is valid only during the call.
+ * be at least `minOffset`. Calls `visit` for each valid batch. If `visit` returns false, the scan treats the batch as
+ * invalid and stops. The batch begins at `header.position` in the buffer that `visit` receives. This buffer is valid
+ * only during the call.
  * @returns the position after the last valid batch. The bytes after this position are corrupt or incomplete.
  * @throws DiskError.
  */
@@ -64,8 +65,8 @@ export function scanBatches(
   let position = range.from
   let nextOffset = range.minOffset
   while (position < range.to) {
-    const wantedBytes = Math.min(window.length, range.to - position)
-    const windowBytes = file.read(window.subarray(0, wantedBytes), position)
+    const bytesToRead = Math.min(window.length, range.to - position)
+    const windowBytes = file.read(window.subarray(0, bytesToRead), position)
     let validBytes = 0
     let neededBytes = BATCH_HEADER_BYTES
     while (validBytes + BATCH_HEADER_BYTES <= windowBytes) {
@@ -82,7 +83,7 @@ export function scanBatches(
     }
     position += validBytes
     if (position + neededBytes > range.to || neededBytes > MAX_STORED_BATCH_BYTES) return position
-    if (validBytes === 0 && windowBytes < wantedBytes) return position // the file is shorter than expected
+    if (validBytes === 0 && windowBytes < bytesToRead) return position // the file is shorter than expected
     if (neededBytes > window.length) window = Buffer.allocUnsafe(neededBytes)
   }
   return position

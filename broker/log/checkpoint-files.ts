@@ -18,7 +18,10 @@ export interface CheckpointFilesOptions {
   readonly disk: Disk
   readonly directory: string
   readonly logger: Logger
-  /** Called before a missing checkpoint is created. @throws DiskError if the directory is the wrong one. */
+  /**
+   * Called before a missing checkpoint is created. @throws DiskError if the path no longer points to the expected log
+   * directory.
+   */
   readonly checkDirectory: () => void
 }
 
@@ -34,61 +37,68 @@ export class CheckpointFiles {
     this.#options = options
   }
 
-  /** Returns true if the checkpoint was read or written. */
-  has(file: string): boolean {
-    return this.#contents.has(file)
+  /** Returns true if this instance has already read or written the checkpoint. */
+  has(fileName: string): boolean {
+    return this.#contents.has(fileName)
   }
 
-  /** Returns no offsets if the checkpoint is missing or corrupt. */
-  read(file: string): Map<string, number> {
+  /** Reads a checkpoint. Returns an empty map if the file is missing or corrupt. */
+  read(fileName: string): Map<string, number> {
     const { disk, directory, logger } = this.#options
-    const text = readTextIfExists(disk, disk.join(directory, file))
+    const text = readTextIfExists(disk, disk.join(directory, fileName))
     if (text === null) return new Map()
-    this.#contents.set(file, text)
+    this.#contents.set(fileName, text)
     const offsets = parseOffsetCheckpoint(text)
-    if (offsets === null) logger.warn('ignored a corrupt checkpoint', { file })
+    if (offsets === null) logger.warn('ignored a corrupt checkpoint', { file: fileName })
     return offsets ?? new Map()
   }
 
-  /** Cancels a background write of the same file, because it has older offsets. */
-  write(file: string, offsets: Offsets): void {
+  /**
+   * Writes a checkpoint synchronously. Cancels any background write of the same file, because that write contains older
+   * offsets.
+   */
+  write(fileName: string, offsets: Offsets): void {
     const { disk, directory } = this.#options
-    const backgroundWrite = this.#backgroundWrites.get(file)
+    const backgroundWrite = this.#backgroundWrites.get(fileName)
     if (backgroundWrite !== undefined) backgroundWrite.isCancelled = true
-    const content = this.#changedContent(file, offsets)
+    const content = this.#changedContent(fileName, offsets)
     if (content === null) return
-    replaceWithoutSync(disk, disk.join(directory, file), content)
-    this.#contents.set(file, content)
+    replaceWithoutSync(disk, disk.join(directory, fileName), content)
+    this.#contents.set(fileName, content)
   }
 
-  /** Like `write`, but a slow disk does not delay requests. Has no effect while the previous write is in progress. */
-  async writeInBackground(file: string, offsets: Offsets): Promise<void> {
+  /**
+   * Like `write`, but asynchronous, so that a slow disk does not delay requests. Has no effect while another background
+   * write of the same file is in progress.
+   */
+  async writeInBackground(fileName: string, offsets: Offsets): Promise<void> {
     const { disk, directory } = this.#options
-    const content = this.#backgroundWrites.has(file) ? null : this.#changedContent(file, offsets)
+    const content = this.#backgroundWrites.has(fileName) ? null : this.#changedContent(fileName, offsets)
     if (content === null) return
     const backgroundWrite = { isCancelled: false }
-    const temporary = disk.join(directory, `${file}.next`) // `write` can use `.tmp` at the same time
-    this.#backgroundWrites.set(file, backgroundWrite)
+    const temporaryPath = disk.join(directory, `${fileName}.next`) // not `.tmp`, because a concurrent `write` uses that suffix
+    this.#backgroundWrites.set(fileName, backgroundWrite)
     try {
-      await disk.writeFile(temporary, Buffer.from(content))
+      await disk.writeFile(temporaryPath, Buffer.from(content))
     } finally {
-      this.#backgroundWrites.delete(file)
+      this.#backgroundWrites.delete(fileName)
     }
     if (backgroundWrite.isCancelled) return
-    disk.rename(temporary, disk.join(directory, file))
-    this.#contents.set(file, content)
+    disk.rename(temporaryPath, disk.join(directory, fileName))
+    this.#contents.set(fileName, content)
   }
 
-  /** The background writes in progress do not replace their checkpoints. */
+  /** Cancels the background writes in progress, so that they do not replace the checkpoint files. */
   cancelBackgroundWrites(): void {
     for (const backgroundWrite of this.#backgroundWrites.values()) backgroundWrite.isCancelled = true
   }
 
-  /** Returns null if the file already contains these offsets. */
-  #changedContent(file: string, offsets: Offsets): string | null {
+  /** Returns the new file content, or null if the file already contains these offsets. */
+  #changedContent(fileName: string, offsets: Offsets): string | null {
     const { disk, directory, checkDirectory } = this.#options
     const content = formatOffsetCheckpoint(offsets)
-    if (disk.exists(disk.join(directory, file))) return this.#contents.get(file) === content ? null : content
+    if (disk.exists(disk.join(directory, fileName)))
+      return this.#contents.get(fileName) === content ? null : content
     checkDirectory()
     return content
   }

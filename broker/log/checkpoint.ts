@@ -3,26 +3,26 @@ import { DiskError } from '../base/disk.ts'
 import { PARTITION_METADATA_FILE } from './segment-names.ts'
 
 /**
- * The small text files of a log directory in Kafka's format: offset checkpoints, leader epochs,
+ * Reads and writes the small text files of a log directory. They use Kafka's format: offset checkpoints, leader epochs,
  * `partition.metadata` and `meta.properties`. The broker ignores a corrupt file. This is safe, because the log
  * itself contains all acknowledged data.
  */
 
 const CHECKPOINT_VERSION = 0
-/** Maximum lines of a checkpoint file. The file has one line per replica on the broker. */
+/** Maximum number of lines in a checkpoint file. The file has one line per replica on the broker. */
 const MAX_CHECKPOINT_LINES = 1_000_000
 
-/** Recovery points of the partitions: all records below them are synced. */
+/** The file with the recovery point of each partition. All records below the recovery point are synced to disk. */
 export const RECOVERY_POINT_FILE = 'recovery-point-offset-checkpoint'
-/** Log start offsets of the partitions. */
+/** The file with the log start offset of each partition. */
 export const LOG_START_OFFSET_FILE = 'log-start-offset-checkpoint'
-/** For each partition, the first offset that is not compacted yet. */
+/** The file with the first dirty (not yet compacted) offset of each partition. */
 export const CLEANER_OFFSET_FILE = 'cleaner-offset-checkpoint'
-/** High watermarks of the partitions. */
+/** The file with the high watermark of each partition. */
 export const HIGH_WATERMARK_FILE = 'replication-offset-checkpoint'
 /** This file exists only after a clean shutdown. */
 export const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown'
-/** The ids of the node and the cluster to which the log directory belongs. */
+/** The file with the ids of the node and the cluster to which the log directory belongs. */
 export const META_PROPERTIES_FILE = 'meta.properties'
 
 /** Returns the content of an offset checkpoint. */
@@ -60,7 +60,10 @@ export function formatEpochCheckpoint(entries: readonly EpochEntry[]): string {
   return `${CHECKPOINT_VERSION}\n${lines.length}\n${lines.join('')}`
 }
 
-/** Parses the entries. Returns null when the text is corrupt or the entries do not increase. */
+/**
+ * Parses `leader-epoch-checkpoint`. Returns null if the text is corrupt, or if the epochs or start offsets do not
+ * increase.
+ */
 export function parseEpochCheckpoint(text: string): EpochEntry[] | null {
   const rows = parseRows(text, 2)
   if (rows === null) return null
@@ -69,8 +72,12 @@ export function parseEpochCheckpoint(text: string): EpochEntry[] | null {
     const epoch = parseWholeNumber(row[0])
     const startOffset = parseWholeNumber(row[1])
     if (epoch === null || startOffset === null) return null
-    const last = entries.at(-1)
-    if (last !== undefined && (last.epoch >= epoch || last.startOffset >= startOffset)) return null
+    const previousEntry = entries.at(-1)
+    if (
+      previousEntry !== undefined &&
+      (previousEntry.epoch >= epoch || previousEntry.startOffset >= startOffset)
+    )
+      return null
     entries.push({ epoch, startOffset })
   }
   return entries
@@ -104,7 +111,7 @@ export function writeMetaProperties(disk: Disk, directory: string, properties: M
 }
 
 /**
- * Reads the properties. Returns null when the file or one of the properties is missing.
+ * Reads `meta.properties`. Returns null when the file or one of the properties is missing.
  * @throws DiskError other than NOT_FOUND.
  */
 export function readMetaProperties(disk: Disk, directory: string): MetaProperties | null {
@@ -134,26 +141,26 @@ export function readTextIfExists(disk: Disk, path: string): string | null {
 }
 
 /**
- * Replaces a file without a sync. After a power failure, the file may be corrupt. Use it only for files that the broker
- * can rebuild. Syncing one file per partition would make startup much slower.
+ * Replaces a file without an fsync. After a power failure, the file can be corrupt. Use this function only for files
+ * that the broker can rebuild. Syncing one file per partition would make startup much slower.
  */
 export function replaceWithoutSync(disk: Disk, path: string, content: string | Uint8Array): void {
-  const temporary = `${path}.tmp`
-  disk.removeFile(temporary)
-  const file = disk.open(temporary, { create: true })
+  const temporaryPath = `${path}.tmp`
+  disk.removeFile(temporaryPath)
+  const file = disk.open(temporaryPath, { create: true })
   try {
     file.write([typeof content === 'string' ? Buffer.from(content) : content], 0)
   } finally {
     file.close()
   }
-  disk.rename(temporary, path)
+  disk.rename(temporaryPath, path)
 }
 
 function parseRows(text: string, columnCount: number): string[][] | null {
   const lines = text.split(/\r?\n/)
   if (lines[0] !== String(CHECKPOINT_VERSION)) return null
-  const count = parseWholeNumber(lines[1])
-  if (count === null || count > MAX_CHECKPOINT_LINES) return null
+  const declaredRowCount = parseWholeNumber(lines[1])
+  if (declaredRowCount === null || declaredRowCount > MAX_CHECKPOINT_LINES) return null
   const rows: string[][] = []
   for (const line of lines.slice(2)) {
     if (line === '') continue
@@ -161,7 +168,7 @@ function parseRows(text: string, columnCount: number): string[][] | null {
     if (row.length !== columnCount) return null
     rows.push(row)
   }
-  return rows.length === count ? rows : null
+  return rows.length === declaredRowCount ? rows : null
 }
 
 function parseWholeNumber(text: string | undefined): number | null {

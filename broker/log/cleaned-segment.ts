@@ -7,7 +7,7 @@ import type { FileHandles } from './file-handles.ts'
 import { syncFile } from './group-flush.ts'
 import { SEGMENT_FILE_KINDS, Segment } from './segment.ts'
 import { CLEANED_SUFFIX } from './segment-names.ts'
-import { commitSwap, discardCleaned } from './segment-swap.ts'
+import { commitSwap, discardCleanedFiles } from './segment-swap.ts'
 import { type AbortedTransaction, encodeTransactionEntries } from './transaction-index.ts'
 
 /** Number of bytes that are buffered before they are written to the file. */
@@ -17,7 +17,7 @@ const MAX_POSITION = 0x7fff_ffff
 
 /**
  * The segment that a compaction pass writes. After it is synced, it replaces the old segments. If the pass is
- * interrupted, it is deleted.
+ * interrupted, this segment is deleted.
  */
 export class CleanedSegment {
   readonly baseOffset: number
@@ -28,7 +28,7 @@ export class CleanedSegment {
   readonly #indexIntervalBytes: number
   readonly #segment: Segment
   readonly #buffer = Buffer.allocUnsafe(WRITE_BUFFER_BYTES)
-  #buffered: BatchHeader[] = []
+  #bufferedHeaders: BatchHeader[] = []
   #bufferedBytes = 0
   #isCommitted = false
 
@@ -47,7 +47,7 @@ export class CleanedSegment {
     this.#handles = handles
     this.#directory = directory
     this.#indexIntervalBytes = options.indexIntervalBytes
-    discardCleaned({ disk, directory, baseOffset })
+    discardCleanedFiles({ disk, directory, baseOffset })
     const suffix = CLEANED_SUFFIX
     this.#segment = new Segment({ directory, baseOffset, disk, handles, createdMs, sizeBytes: 0, suffix })
   }
@@ -65,7 +65,7 @@ export class CleanedSegment {
     if (this.sizeBytes + batch.length > MAX_POSITION) {
       throw new KafkaError('CORRUPT_MESSAGE', 'A cleaned segment is larger than its index can address')
     }
-    if (this.#bufferedBytes + batch.length > this.#buffer.length) this.#write()
+    if (this.#bufferedBytes + batch.length > this.#buffer.length) this.#flushBuffer()
     if (batch.length > this.#buffer.length) {
       this.#segment.append(batch, [readBatchHeader(batch, 0)], this.#indexIntervalBytes)
       return
@@ -73,7 +73,7 @@ export class CleanedSegment {
     const position = this.#bufferedBytes
     batch.copy(this.#buffer, position)
     this.#bufferedBytes += batch.length
-    this.#buffered.push(readBatchHeader(this.#buffer, position))
+    this.#bufferedHeaders.push(readBatchHeader(this.#buffer, position))
   }
 
   /**
@@ -82,8 +82,8 @@ export class CleanedSegment {
    * @throws DiskError.
    */
   *finish(abortedTransactions: readonly AbortedTransaction[] | null): Generator<Promise<void>, void, void> {
-    this.#write()
-    assert(this.#segment.sizeBytes > 0, 'a cleaned segment contains a batch')
+    this.#flushBuffer()
+    assert(this.#segment.sizeBytes > 0, 'a cleaned segment must contain at least one batch')
     this.#segment.finishTimeIndex()
     this.#segment.persist()
     if (abortedTransactions !== null) {
@@ -98,26 +98,26 @@ export class CleanedSegment {
   }
 
   /**
-   * Commits the replacement. After that, the files belong to the log.
-   * @throws DiskError when the replacement is not committed.
+   * Commits this segment as the replacement for the old segments. After that, its files belong to the log. @throws
+   * DiskError if the commit fails.
    */
   commit(): void {
     commitSwap({ disk: this.#disk, directory: this.#directory, baseOffset: this.baseOffset })
     this.#isCommitted = true
   }
 
-  /** Deletes the files if they do not belong to the log yet. @throws DiskError. */
+  /** Deletes the segment's files, unless the segment has been committed. @throws DiskError. */
   discard(): void {
     if (this.#isCommitted) return
     this.#segment.closeFiles()
-    discardCleaned({ disk: this.#disk, directory: this.#directory, baseOffset: this.baseOffset })
+    discardCleanedFiles({ disk: this.#disk, directory: this.#directory, baseOffset: this.baseOffset })
   }
 
-  #write(): void {
+  #flushBuffer(): void {
     if (this.#bufferedBytes === 0) return
     const bytes = this.#buffer.subarray(0, this.#bufferedBytes)
-    this.#segment.append(bytes, this.#buffered, this.#indexIntervalBytes)
-    this.#buffered = []
+    this.#segment.append(bytes, this.#bufferedHeaders, this.#indexIntervalBytes)
+    this.#bufferedHeaders = []
     this.#bufferedBytes = 0
   }
 }

@@ -1,12 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { DiskError } from '../base/disk.ts'
 import { SeededRandom } from '../base/random.ts'
-import { COMPACTED, compactNow, endTransaction, put, readBatches } from '../testing/compaction-fixture.ts'
+import {
+  appendKeyed,
+  COMPACTED_LOG_CONFIG,
+  compactNow,
+  endTransaction,
+  readBatches,
+} from '../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
 import { CASE_STEP } from '../testing/run-counts.ts'
 
-const CONFIG = { ...COMPACTED, segmentBytes: 700, indexIntervalBytes: 100 }
+const CONFIG = { ...COMPACTED_LOG_CONFIG, segmentBytes: 700, indexIntervalBytes: 100 }
 
 /**
  * Creates a synced log with several segments. The log contains repeated keys, tombstones, batches of an
@@ -16,14 +22,23 @@ async function createLog() {
   const testLog = openTestLog({ config: CONFIG })
   const { log } = testLog
   for (let round = 0; round < 12; round += 1) {
-    put(log, [
+    appendKeyed(log, [
       ['a', `${round}`],
       ['b', round % 3 === 0 ? null : `${round}`],
     ])
-    const inTransaction = { producerId: 1, producerEpoch: 0, isTransactional: true, baseSequence: round }
-    put(log, [[`t${round % 2}`, `${round}`]], inTransaction)
+    const transactionalBatchOptions = {
+      producerId: 1,
+      producerEpoch: 0,
+      isTransactional: true,
+      baseSequence: round,
+    }
+    appendKeyed(log, [[`t${round % 2}`, `${round}`]], transactionalBatchOptions)
     endTransaction(log, 1, round % 2 === 0)
-    put(log, [[`p${round % 4}`, `${round}`]], { producerId: 2, producerEpoch: 0, baseSequence: round })
+    appendKeyed(log, [[`p${round % 4}`, `${round}`]], {
+      producerId: 2,
+      producerEpoch: 0,
+      baseSequence: round,
+    })
   }
   await log.flush()
   return testLog
@@ -33,7 +48,7 @@ async function createLog() {
 function committedValues(log: ReturnType<typeof openTestLog>['log']): Record<string, string> {
   log.advanceHighWatermark(log.logEndOffset)
   const batches = readBatches(log)
-  const abortedIds = new Set(
+  const abortedBatchOffsets = new Set(
     log.abortedTransactions(0, log.logEndOffset).flatMap(({ producerId, firstOffset, lastOffset }) =>
       batches
         .filter(({ header }) => header.producerId === producerId && header.isTransactional)
@@ -43,7 +58,7 @@ function committedValues(log: ReturnType<typeof openTestLog>['log']): Record<str
   )
   const state: Record<string, string> = {}
   for (const { header, records } of batches) {
-    if (header.isControl || abortedIds.has(header.baseOffset)) continue
+    if (header.isControl || abortedBatchOffsets.has(header.baseOffset)) continue
     for (const { key, value } of records) state[String(key)] = value === null ? 'deleted' : String(value)
   }
   return state
@@ -61,7 +76,7 @@ function expectIndexed(log: ReturnType<typeof openTestLog>['log'], context: stri
   expect(indexedOffsets.join(), context).toBe(scannedOffsets.join())
 }
 
-function unfinishedFiles(disk: MemoryDisk): string[] {
+function temporaryFiles(disk: MemoryDisk): string[] {
   return disk
     .list(TEST_LOG_DIRECTORY)
     .map(({ name }) => name)
@@ -77,9 +92,13 @@ async function checkAfterCrash(
   expect(log.logEndOffset, context).toBe(expected.end)
   expect(log.logStartOffset, context).toBe(0)
   expect(committedValues(log), context).toEqual(expected.state)
-  expect(unfinishedFiles(disk), context).toEqual([])
+  expect(temporaryFiles(disk), context).toEqual([])
   expectIndexed(log, context)
-  const repeatedAppend = put(log, [['p3', '11']], { producerId: 2, producerEpoch: 0, baseSequence: 11 })
+  const repeatedAppend = appendKeyed(log, [['p3', '11']], {
+    producerId: 2,
+    producerEpoch: 0,
+    baseSequence: 11,
+  })
   expect(repeatedAppend.isDuplicate, context).toBe(true)
   // Compacting the log again must give the same result.
   await compactNow(log)
@@ -88,10 +107,10 @@ async function checkAfterCrash(
 
 /** Wraps `rename` so that it fails once, at call number `failAt`. */
 function failingRename(rename: MemoryDisk['rename'], failAt: number): MemoryDisk['rename'] {
-  let count = 0
+  let callCount = 0
   return (from, to) => {
-    count += 1
-    if (count === failAt) throw new DiskError('IO', from, 'injected rename failure')
+    callCount += 1
+    if (callCount === failAt) throw new DiskError('IO', from, 'injected rename failure')
     rename(from, to)
   }
 }
@@ -100,20 +119,20 @@ describe('a log after a crash during compaction', () => {
   it('contains either the old or the new segments after a crash at any file operation', async () => {
     const { log, disk } = await createLog()
     const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
-    disk.changesUntilKill = 1_000_000
-    const previousBytes = log.sizeBytes
+    disk.fileChangesUntilKill = 1_000_000
+    const sizeBeforeCompaction = log.sizeBytes
     await compactNow(log)
-    const changeCount = 1_000_000 - disk.changesUntilKill
+    const changeCount = 1_000_000 - disk.fileChangesUntilKill
     expect(changeCount).toBeGreaterThan(20)
-    expect(log.sizeBytes).toBeLessThan(previousBytes)
+    expect(log.sizeBytes).toBeLessThan(sizeBeforeCompaction)
     expect(committedValues(log)).toEqual(expected.state)
     for (let killAt = 0; killAt < changeCount; killAt += CASE_STEP) {
-      const crashed = await createLog()
-      crashed.disk.changesUntilKill = killAt
-      await compactNow(crashed.log).catch(() => null)
-      await checkAfterCrash(crashed.disk.clone(), expected, `killed at change ${killAt}`)
+      const testLog = await createLog()
+      testLog.disk.fileChangesUntilKill = killAt
+      await compactNow(testLog.log).catch(() => null)
+      await checkAfterCrash(testLog.disk.clone(), expected, `killed at change ${killAt}`)
       for (let seed = 0; seed < 4; seed += 1) {
-        const crashedDisk = crashed.disk.afterPowerLoss(new SeededRandom(seed))
+        const crashedDisk = testLog.disk.afterPowerLoss(new SeededRandom(seed))
         await checkAfterCrash(crashedDisk, expected, `power lost at change ${killAt}, seed ${seed}`)
       }
     }
@@ -126,12 +145,12 @@ describe('a log after a crash during compaction', () => {
     await compactNow(log)
     const byteCount = 1_000_000 - disk.bytesUntilKill
     for (let killAt = 0; killAt < byteCount; killAt += 37 * CASE_STEP) {
-      const crashed = await createLog()
-      crashed.disk.bytesUntilKill = killAt
-      await compactNow(crashed.log).catch(() => null)
-      await checkAfterCrash(crashed.disk.clone(), expected, `killed at byte ${killAt}`)
+      const testLog = await createLog()
+      testLog.disk.bytesUntilKill = killAt
+      await compactNow(testLog.log).catch(() => null)
+      await checkAfterCrash(testLog.disk.clone(), expected, `killed at byte ${killAt}`)
       await checkAfterCrash(
-        crashed.disk.afterPowerLoss(new SeededRandom(killAt)),
+        testLog.disk.afterPowerLoss(new SeededRandom(killAt)),
         expected,
         `power lost at byte ${killAt}`,
       )
@@ -141,19 +160,23 @@ describe('a log after a crash during compaction', () => {
   it('loses no data if the recovery also crashes', async () => {
     const { log } = await createLog()
     const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
-    for (let first = 0; first < 60; first += CASE_STEP) {
-      const crashed = await createLog()
-      crashed.disk.changesUntilKill = first
-      await compactNow(crashed.log).catch(() => null)
-      for (let second = 0; second < 12; second += 1) {
-        const secondCrash = crashed.disk.clone()
-        secondCrash.changesUntilKill = second
+    for (let firstKillAt = 0; firstKillAt < 60; firstKillAt += CASE_STEP) {
+      const testLog = await createLog()
+      testLog.disk.fileChangesUntilKill = firstKillAt
+      await compactNow(testLog.log).catch(() => null)
+      for (let secondKillAt = 0; secondKillAt < 12; secondKillAt += 1) {
+        const recoveryDisk = testLog.disk.clone()
+        recoveryDisk.fileChangesUntilKill = secondKillAt
         try {
-          openTestLog({ disk: secondCrash, config: CONFIG, recoveryPoint: expected.point })
+          openTestLog({ disk: recoveryDisk, config: CONFIG, recoveryPoint: expected.point })
         } catch {
-          // The crash happened while the broker was starting.
+          // Expected: the second crash can interrupt the recovery.
         }
-        await checkAfterCrash(secondCrash.clone(), expected, `killed at change ${first}, then at ${second}`)
+        await checkAfterCrash(
+          recoveryDisk.clone(),
+          expected,
+          `killed at change ${firstKillAt}, then at ${secondKillAt}`,
+        )
       }
     }
   })
@@ -174,9 +197,9 @@ describe('a log after a crash during compaction', () => {
         expect(error).toMatchObject({ errorName: 'KAFKA_STORAGE_ERROR' })
         closedCount += 1
       }
-      const reopened = openTestLog({ disk, config: CONFIG }).log
-      expect(reopened.logEndOffset).toBe(end)
-      expect(committedValues(reopened)).toEqual(state)
+      const reopenedLog = openTestLog({ disk, config: CONFIG }).log
+      expect(reopenedLog.logEndOffset).toBe(end)
+      expect(committedValues(reopenedLog)).toEqual(state)
     }
     expect(closedCount).toBeGreaterThan(0)
   })

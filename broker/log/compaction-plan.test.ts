@@ -9,22 +9,22 @@ import {
 } from './compaction-plan.ts'
 import { DEFAULT_LOG_CONFIG } from './log-types.ts'
 
-const NOW = 1_700_000_000_000
+const NOW_MS = 1_700_000_000_000
 const COMPACTED = { isDelete: false, isCompact: true }
 
 function segment(
   baseOffset: number,
   options: Partial<PlannedSegment> & { readonly firstMs?: number | null } = {},
 ): PlannedSegment {
-  const { firstMs = NOW - 10_000, ...rest } = options
+  const { firstMs = NOW_MS - 10_000, ...overrides } = options
   return {
     baseOffset,
     nextOffset: baseOffset + 10,
     sizeBytes: 100,
-    maxTimestampMs: NOW - 5_000,
-    createdMs: NOW - 5_000,
+    maxTimestampMs: NOW_MS - 5_000,
+    createdMs: NOW_MS - 5_000,
     firstTimestampMs: () => firstMs,
-    ...rest,
+    ...overrides,
   }
 }
 
@@ -32,7 +32,7 @@ function plan(input: Partial<PlanInput<PlannedSegment>> = {}, config: Partial<Lo
   return planCompaction({
     closedSegments: [segment(0), segment(10), segment(20)],
     config: { ...DEFAULT_LOG_CONFIG, cleanupPolicy: COMPACTED, ...config },
-    nowMs: NOW,
+    nowMs: NOW_MS,
     cleanedOffset: 0,
     logStartOffset: 0,
     stableOffset: 1_000,
@@ -40,7 +40,7 @@ function plan(input: Partial<PlanInput<PlannedSegment>> = {}, config: Partial<Lo
   })
 }
 
-const basesOf = (compactionPlan: ReturnType<typeof plan>) =>
+const baseOffsetsOf = (compactionPlan: ReturnType<typeof plan>) =>
   compactionPlan?.segments.map(({ baseOffset }) => baseOffset)
 
 describe('planCompaction', () => {
@@ -49,31 +49,34 @@ describe('planCompaction', () => {
     expect(plan({ closedSegments: [] })).toBeNull()
   })
 
-  it('starts at the end of the last pass, and calculates the dirty ratio from there', () => {
-    expect(plan({ cleanedOffset: 10 })).toMatchObject({ dirtyFrom: 10, dirtyRatio: 2 / 3 })
+  it('starts at the offset where the last compaction pass ended, and calculates the dirty ratio from that offset', () => {
+    expect(plan({ cleanedOffset: 10 })).toMatchObject({ firstDirtyOffset: 10, dirtyRatio: 2 / 3 })
     expect(plan({ cleanedOffset: 30 })).toBeNull()
-    expect(plan({ cleanedOffset: 5, logStartOffset: 12 })).toMatchObject({ dirtyFrom: 12, dirtyRatio: 2 / 3 })
+    expect(plan({ cleanedOffset: 5, logStartOffset: 12 })).toMatchObject({
+      firstDirtyOffset: 12,
+      dirtyRatio: 2 / 3,
+    })
   })
 
   it('stops before the first segment with records above the last stable offset', () => {
-    expect(basesOf(plan({ stableOffset: 29 }))).toEqual([0, 10])
-    expect(basesOf(plan({ stableOffset: 30 }))).toEqual([0, 10, 20])
+    expect(baseOffsetsOf(plan({ stableOffset: 29 }))).toEqual([0, 10])
+    expect(baseOffsetsOf(plan({ stableOffset: 30 }))).toEqual([0, 10, 20])
     expect(plan({ stableOffset: 9 })).toBeNull()
   })
 
   it('stops before the first segment that is younger than min.compaction.lag.ms', () => {
-    const young = segment(10, { maxTimestampMs: NOW - 100 })
-    const withoutTimestamp = segment(10, { maxTimestampMs: -1, createdMs: NOW - 100 })
-    for (const candidate of [young, withoutTimestamp]) {
+    const youngSegment = segment(10, { maxTimestampMs: NOW_MS - 100 })
+    const segmentWithoutTimestamp = segment(10, { maxTimestampMs: -1, createdMs: NOW_MS - 100 })
+    for (const candidate of [youngSegment, segmentWithoutTimestamp]) {
       expect(
-        basesOf(
+        baseOffsetsOf(
           plan({ closedSegments: [segment(0), candidate, segment(20)] }, { minCompactionLagMs: 1_000 }),
         ),
       ).toEqual([0])
     }
   })
 
-  it('requires a pass when the dirty ratio reaches min.cleanable.dirty.ratio', () => {
+  it('requires compaction when the dirty ratio reaches min.cleanable.dirty.ratio', () => {
     const config = { ...DEFAULT_LOG_CONFIG, cleanupPolicy: COMPACTED }
     const compactionPlan = plan({ cleanedOffset: 20 })
     expect(compactionPlan?.dirtyRatio).toBeCloseTo(1 / 3)
@@ -85,10 +88,10 @@ describe('planCompaction', () => {
     ).toBe(true)
   })
 
-  it('requires a pass when a record that is not compacted is older than max.compaction.lag.ms', () => {
+  it('requires compaction when an uncompacted record is older than max.compaction.lag.ms', () => {
     const closedSegments = [
-      segment(0, { firstMs: NOW - 90_000 }),
-      segment(10, { firstMs: NOW - 50_000 }),
+      segment(0, { firstMs: NOW_MS - 90_000 }),
+      segment(10, { firstMs: NOW_MS - 50_000 }),
       segment(20),
     ]
     expect(plan({ closedSegments, cleanedOffset: 10 }, { maxCompactionLagMs: 49_999 })?.isOverdue).toBe(true)
@@ -100,12 +103,13 @@ describe('planCompaction', () => {
 })
 
 describe('groupSegments', () => {
-  const sizes = (groups: readonly (readonly PlannedSegment[])[]) => groups.map((group) => group.length)
+  const segmentsPerGroup = (groups: readonly (readonly PlannedSegment[])[]) =>
+    groups.map((group) => group.length)
   const config = { ...DEFAULT_LOG_CONFIG, segmentBytes: 250 }
 
   it('merges adjacent segments that fit into one segment', () => {
     expect(
-      sizes(
+      segmentsPerGroup(
         groupSegments(
           [0, 10, 20, 30, 40].map((base) => segment(base)),
           config,
@@ -116,10 +120,12 @@ describe('groupSegments', () => {
 
   it('does not merge segments when the size, the index or the offset range would be too large', () => {
     const largeSegment = segment(10, { sizeBytes: 1_000 })
-    expect(sizes(groupSegments([segment(0), largeSegment, segment(20)], config))).toEqual([1, 1, 1])
+    expect(segmentsPerGroup(groupSegments([segment(0), largeSegment, segment(20)], config))).toEqual([
+      1, 1, 1,
+    ])
     const smallIndexConfig = { ...config, segmentIndexBytes: 24, indexIntervalBytes: 50 }
-    expect(sizes(groupSegments([segment(0), segment(10)], smallIndexConfig))).toEqual([1, 1])
+    expect(segmentsPerGroup(groupSegments([segment(0), segment(10)], smallIndexConfig))).toEqual([1, 1])
     const distantSegment = segment(3_000_000_000)
-    expect(sizes(groupSegments([segment(0), distantSegment], config))).toEqual([1, 1])
+    expect(segmentsPerGroup(groupSegments([segment(0), distantSegment], config))).toEqual([1, 1])
   })
 })

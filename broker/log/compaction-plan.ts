@@ -15,9 +15,9 @@ export interface PlannedSegment {
 }
 
 /** The state of a log for which a compaction pass is planned. */
-export interface PlanInput<Closed extends PlannedSegment> {
+export interface PlanInput<ClosedSegment extends PlannedSegment> {
   /** All closed segments, oldest first. */
-  readonly closedSegments: readonly Closed[]
+  readonly closedSegments: readonly ClosedSegment[]
   readonly config: LogConfig
   readonly nowMs: number
   /** The first offset that is not compacted yet. */
@@ -27,15 +27,15 @@ export interface PlanInput<Closed extends PlannedSegment> {
   readonly stableOffset: number
 }
 
-/** The work of a compaction pass over one log. */
-export interface CompactionPlan<Closed extends PlannedSegment = PlannedSegment> {
-  /** The first offset that is not compacted. The pass collects keys from here. */
-  readonly dirtyFrom: number
-  /** Segments that the pass may rewrite, starting with the first segment of the log. */
-  readonly segments: readonly Closed[]
-  /** Bytes that are not compacted, divided by all bytes: 0 to 1. */
+/** Describes which part of a log a compaction pass processes. */
+export interface CompactionPlan<ClosedSegment extends PlannedSegment = PlannedSegment> {
+  /** The first offset that is not compacted. The pass starts to collect keys at this offset. */
+  readonly firstDirtyOffset: number
+  /** The segments that the pass can rewrite, starting with the first segment of the log. */
+  readonly segments: readonly ClosedSegment[]
+  /** The fraction of the bytes in `segments` that is not compacted yet, from 0 to 1. */
   readonly dirtyRatio: number
-  /** Whether max.compaction.lag.ms requires a pass, although the dirty ratio is low. */
+  /** True if `max.compaction.lag.ms` requires a pass, regardless of the dirty ratio. */
   readonly isOverdue: boolean
 }
 
@@ -44,34 +44,35 @@ export interface CompactionPlan<Closed extends PlannedSegment = PlannedSegment> 
  * segments. It ends before the first segment with records that are above the last stable offset or younger than
  * min.compaction.lag.ms. Source: Kafka's LogCleanerManager.cleanableOffsets, maxCompactionDelay.
  */
-export function planCompaction<Closed extends PlannedSegment>(
-  input: PlanInput<Closed>,
-): CompactionPlan<Closed> | null {
+export function planCompaction<ClosedSegment extends PlannedSegment>(
+  input: PlanInput<ClosedSegment>,
+): CompactionPlan<ClosedSegment> | null {
   const { config, nowMs } = input
   if (!config.cleanupPolicy.isCompact) return null
-  const dirtyFrom = Math.max(input.cleanedOffset, input.logStartOffset)
-  const segments: Closed[] = []
+  const firstDirtyOffset = Math.max(input.cleanedOffset, input.logStartOffset)
+  const segments: ClosedSegment[] = []
   let dirtyBytes = 0
   let totalBytes = 0
-  let oldestDirtyMs: Int64 = Number.POSITIVE_INFINITY
+  let oldestDirtyTimestampMs: Int64 = Number.POSITIVE_INFINITY
   for (const segment of input.closedSegments) {
     if (segment.nextOffset > input.stableOffset) break
-    if (segment.nextOffset > dirtyFrom) {
-      const latestMs = segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs
-      if (config.minCompactionLagMs > 0 && latestMs > nowMs - config.minCompactionLagMs) break
+    if (segment.nextOffset > firstDirtyOffset) {
+      const latestTimestampMs = segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs
+      if (config.minCompactionLagMs > 0 && latestTimestampMs > nowMs - config.minCompactionLagMs) break
       dirtyBytes += segment.sizeBytes
-      const firstMs = segment.firstTimestampMs() ?? -1
-      if (firstMs >= 0 && firstMs < oldestDirtyMs) oldestDirtyMs = firstMs
+      const firstTimestampMs = segment.firstTimestampMs() ?? -1
+      if (firstTimestampMs >= 0 && firstTimestampMs < oldestDirtyTimestampMs)
+        oldestDirtyTimestampMs = firstTimestampMs
     }
     totalBytes += segment.sizeBytes
     segments.push(segment)
   }
   if (dirtyBytes === 0) return null
   return {
-    dirtyFrom,
+    firstDirtyOffset,
     segments,
     dirtyRatio: dirtyBytes / totalBytes,
-    isOverdue: oldestDirtyMs < nowMs - config.maxCompactionLagMs,
+    isOverdue: oldestDirtyTimestampMs < nowMs - config.maxCompactionLagMs,
   }
 }
 
@@ -80,29 +81,29 @@ export function isCompactionDue(plan: CompactionPlan, config: LogConfig): boolea
   return plan.isOverdue || plan.dirtyRatio > config.minCleanableDirtyRatio
 }
 
-/** Size of a time index entry. The entries of the offset index are smaller. */
+/** The size of the largest kind of index entry, a time index entry. Offset index entries are smaller. */
 const MAX_INDEX_ENTRY_BYTES = 12
 
 /**
  * Groups adjacent segments that together fit into one segment. Compaction merges the segments of a group.
  * Source: Kafka's Cleaner.groupSegmentsBySize.
  */
-export function groupSegments<Closed extends PlannedSegment>(
-  segments: readonly Closed[],
+export function groupSegments<ClosedSegment extends PlannedSegment>(
+  segments: readonly ClosedSegment[],
   config: LogConfig,
-): Closed[][] {
+): ClosedSegment[][] {
   const maxIndexEntries = Math.max(1, Math.floor(config.segmentIndexBytes / MAX_INDEX_ENTRY_BYTES))
-  const groups: Closed[][] = []
-  let group: Closed[] = []
+  const groups: ClosedSegment[][] = []
+  let group: ClosedSegment[] = []
   let sizeBytes = 0
   let indexEntries = 0
   for (const segment of segments) {
-    const entries = Math.ceil(segment.sizeBytes / Math.max(1, config.indexIntervalBytes))
-    const first = group[0] ?? segment
+    const segmentIndexEntries = Math.ceil(segment.sizeBytes / Math.max(1, config.indexIntervalBytes))
+    const firstSegment = group[0] ?? segment
     const exceedsLimits =
       sizeBytes + segment.sizeBytes > config.segmentBytes ||
-      indexEntries + entries > maxIndexEntries ||
-      segment.nextOffset - 1 - first.baseOffset > MAX_RELATIVE_OFFSET
+      indexEntries + segmentIndexEntries > maxIndexEntries ||
+      segment.nextOffset - 1 - firstSegment.baseOffset > MAX_RELATIVE_OFFSET
     if (exceedsLimits && group.length > 0) {
       groups.push(group)
       group = []
@@ -111,7 +112,7 @@ export function groupSegments<Closed extends PlannedSegment>(
     }
     group.push(segment)
     sizeBytes += segment.sizeBytes
-    indexEntries += entries
+    indexEntries += segmentIndexEntries
   }
   if (group.length > 0) groups.push(group)
   return groups

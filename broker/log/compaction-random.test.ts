@@ -6,7 +6,7 @@ import type { Int64 } from '../base/int64.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
-import { COMPACTED, compactNow, readBatches } from '../testing/compaction-fixture.ts'
+import { COMPACTED_LOG_CONFIG, compactNow, readBatches } from '../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
 import { runCount } from '../testing/run-counts.ts'
@@ -21,17 +21,17 @@ import type { PartitionLog } from './partition-log.ts'
  * test prints its seed and its last steps.
  */
 
-const SEEDS = runCount(100)
-const STEPS = 120
+const SEED_COUNT = runCount(100)
+const STEP_COUNT = 120
 const DELETE_RETENTION_MS = 1_000
-const IDEMPOTENT_PRODUCER = 100
-const TRANSACTIONAL_PRODUCERS = [1, 2]
+const IDEMPOTENT_PRODUCER_ID = 100
+const TRANSACTIONAL_PRODUCER_IDS = [1, 2]
 
 interface ModelRecord {
   readonly offset: number
   readonly key: string
   readonly value: string | null
-  readonly writtenMs: number
+  readonly writtenAtMs: number
 }
 
 interface ModelBatch {
@@ -41,12 +41,12 @@ interface ModelBatch {
   readonly baseSequence: number
   readonly bytes: Buffer
   readonly records: readonly ModelRecord[]
-  /** Whether the marker commits or aborts the transaction. Null for data records. */
+  /** The marker type of a control batch; null for a data batch. */
   readonly marker: 'commit' | 'abort' | null
   readonly isTransactional: boolean
 }
 
-class History {
+class RandomScenario {
   readonly random: SeededRandom
   readonly clock = new ManualClock()
   readonly config: Partial<LogConfig>
@@ -58,20 +58,20 @@ class History {
   constructor(seed: number) {
     this.random = new SeededRandom(seed)
     this.config = {
-      ...COMPACTED,
+      ...COMPACTED_LOG_CONFIG,
       segmentBytes: 300 + this.random.below(1_200),
       indexIntervalBytes: 64 + this.random.below(400),
       deleteRetentionMs: DELETE_RETENTION_MS,
       fileDeleteDelayMs: 50,
     }
-    this.log = this.#open(false)
+    this.log = this.#openLog(false)
   }
 
   /** Executes one random step and returns its description. */
   async step(): Promise<string> {
     const choice = this.random.below(100)
     if (choice < 30) return this.#append({ producerId: -1 })
-    if (choice < 42) return this.#append({ producerId: IDEMPOTENT_PRODUCER })
+    if (choice < 42) return this.#append({ producerId: IDEMPOTENT_PRODUCER_ID })
     if (choice < 58) return this.#append({ producerId: this.#randomTransactionalProducer() })
     if (choice < 68)
       return this.#endTransaction(this.#randomTransactionalProducer(), this.random.below(2) === 0)
@@ -85,29 +85,29 @@ class History {
     return this.#crashDuringCompaction()
   }
 
-  #open(hadCleanShutdown: boolean): PartitionLog {
+  #openLog(hadCleanShutdown: boolean): PartitionLog {
     const { disk, clock, config } = this
     const { log } = openTestLog({ disk, clock, config, hadCleanShutdown, ...this.checkpoint })
     return log
   }
 
   #randomTransactionalProducer(): number {
-    return TRANSACTIONAL_PRODUCERS[this.random.below(TRANSACTIONAL_PRODUCERS.length)] ?? 1
+    return TRANSACTIONAL_PRODUCER_IDS[this.random.below(TRANSACTIONAL_PRODUCER_IDS.length)] ?? 1
   }
 
   #append({ producerId }: { readonly producerId: number }): string {
-    const isTransactional = producerId > 0 && producerId !== IDEMPOTENT_PRODUCER
-    const writtenMs = this.clock.nowMs()
+    const isTransactional = producerId > 0 && producerId !== IDEMPOTENT_PRODUCER_ID
+    const writtenAtMs = this.clock.nowMs()
     const count = 1 + this.random.below(4)
-    const plain = Array.from({ length: count }, () => ({
+    const keyValues = Array.from({ length: count }, () => ({
       key: `k${this.random.below(8)}`,
       value: this.random.below(5) === 0 ? null : `v${this.random.below(1_000_000)}`,
     }))
     const baseSequence = producerId < 0 ? -1 : this.#nextSequence(producerId)
     const compression = (['none', 'none', 'gzip', 'lz4'] as const)[this.random.below(4)] ?? 'none'
     const bytes = encodeBatch({
-      records: plain.map(({ key, value }) => ({
-        timestampMs: writtenMs,
+      records: keyValues.map(({ key, value }) => ({
+        timestampMs: writtenAtMs,
         key: Buffer.from(key),
         value: value === null ? null : Buffer.from(value),
       })),
@@ -117,18 +117,18 @@ class History {
       isTransactional,
       compression,
     })
-    const copy = Buffer.from(bytes)
+    const originalBytes = Buffer.from(bytes)
     const result = this.log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
     expect(result.isDuplicate).toBe(false)
     const baseOffset = result.firstOffset
-    const records = plain.map((record, index) => ({ ...record, offset: baseOffset + index, writtenMs }))
+    const records = keyValues.map((record, index) => ({ ...record, offset: baseOffset + index, writtenAtMs }))
     const { lastOffset } = result
     this.batches.push({
       baseOffset,
       lastOffset,
       producerId,
       baseSequence,
-      bytes: copy,
+      bytes: originalBytes,
       records,
       marker: null,
       isTransactional,
@@ -138,8 +138,10 @@ class History {
   }
 
   #nextSequence(producerId: number): number {
-    const last = this.batches.findLast((batch) => batch.producerId === producerId && batch.marker === null)
-    return last === undefined ? 0 : last.baseSequence + last.records.length
+    const lastBatch = this.batches.findLast(
+      (batch) => batch.producerId === producerId && batch.marker === null,
+    )
+    return lastBatch === undefined ? 0 : lastBatch.baseSequence + lastBatch.records.length
   }
 
   #endTransaction(producerId: number, isCommit: boolean): string {
@@ -175,14 +177,14 @@ class History {
   }
 
   async #compact(): Promise<string> {
-    const stopAfter = this.random.below(3) === 0 ? this.random.below(60) : Number.POSITIVE_INFINITY
-    let pauses = 0
+    const maxPauses = this.random.below(3) === 0 ? this.random.below(60) : Number.POSITIVE_INFINITY
+    let pauseCount = 0
     const throttle = {
       addBytes: () => {},
       mustPause: () => true,
       pause: () => {
-        pauses += 1
-        if (pauses > stopAfter) this.log.compaction.interrupt()
+        pauseCount += 1
+        if (pauseCount > maxPauses) this.log.compaction.interrupt()
         return Promise.resolve()
       },
     }
@@ -209,7 +211,7 @@ class History {
   async #shutDown(): Promise<string> {
     await this.log.close()
     this.#takeCheckpoint()
-    // A power failure can follow immediately, because all records are synced.
+    // A clean shutdown syncs all records, so a power failure immediately afterwards must not lose any.
     if (this.random.below(2) === 0) this.disk = this.disk.afterPowerLoss(this.random)
     this.#reopen(true, this.log.logEndOffset)
     return 'clean shutdown'
@@ -234,7 +236,7 @@ class History {
   async #crashDuringCompaction(): Promise<string> {
     const { logEndOffset } = this.log
     const { recoveryPoint } = this.log
-    if (this.random.below(2) === 0) this.disk.changesUntilKill = this.random.below(60)
+    if (this.random.below(2) === 0) this.disk.fileChangesUntilKill = this.random.below(60)
     else this.disk.bytesUntilKill = this.random.below(1_500)
     await compactNow(this.log, this.#passOptions(undefined)).catch(() => null)
     if (this.random.below(2) === 0) {
@@ -247,9 +249,9 @@ class History {
     return 'power loss during compaction'
   }
 
-  #reopen(hadCleanShutdown: boolean, atLeast: number): void {
-    this.log = this.#open(hadCleanShutdown)
-    expect(this.log.logEndOffset, 'all synced records exist').toBeGreaterThanOrEqual(atLeast)
+  #reopen(hadCleanShutdown: boolean, minLogEndOffset: number): void {
+    this.log = this.#openLog(hadCleanShutdown)
+    expect(this.log.logEndOffset, 'no synced record may be lost').toBeGreaterThanOrEqual(minLogEndOffset)
     expect(this.log.logStartOffset).toBe(0)
     this.batches = this.batches.filter(({ lastOffset }) => lastOffset < this.log.logEndOffset)
     this.log.advanceHighWatermark(this.log.logEndOffset)
@@ -260,34 +262,39 @@ class History {
   /** Compares the log with the model. */
   check(): void {
     expect(this.log.logEndOffset).toBe((this.batches.at(-1)?.lastOffset ?? -1) + 1)
-    expect(this.log.lastStableOffset).toBe(this.#stableOffset())
-    const latest = this.#latestCommitted()
+    expect(this.log.lastStableOffset).toBe(this.#expectedLastStableOffset())
+    const expectedRecords = this.#expectedLatestRecords()
     const latestRecords = this.#readCommitted()
-    for (const [key, record] of latest) {
-      const last = latestRecords.get(key)
-      if (record.value === null && last === undefined) {
-        const ageMs = this.clock.nowMs() - record.writtenMs
+    for (const [key, record] of expectedRecords) {
+      const lastRecord = latestRecords.get(key)
+      if (record.value === null && lastRecord === undefined) {
+        const ageMs = this.clock.nowMs() - record.writtenAtMs
         assert.ok(ageMs >= DELETE_RETENTION_MS, `the tombstone of ${key} was removed too early`)
-      } else assert.deepEqual(last, record)
+      } else assert.deepEqual(lastRecord, record)
     }
-    for (const key of latestRecords.keys()) assert.ok(latest.has(key), `${key} was not committed`)
+    for (const key of latestRecords.keys()) assert.ok(expectedRecords.has(key), `${key} was not committed`)
   }
 
-  /** Checks that the last batch of each producer is detected as a duplicate. */
+  /** Appends the last batch of each producer again, and checks that the log detects it as a duplicate. */
   checkDuplicates(): void {
-    for (const producerId of [IDEMPOTENT_PRODUCER, ...TRANSACTIONAL_PRODUCERS]) {
-      const last = this.batches.findLast((batch) => batch.producerId === producerId && batch.marker === null)
-      if (last === undefined) continue
-      const duplicate = this.log.appendAsLeader(Buffer.from(last.bytes), { leaderEpoch: 0, origin: 'client' })
+    for (const producerId of [IDEMPOTENT_PRODUCER_ID, ...TRANSACTIONAL_PRODUCER_IDS]) {
+      const lastBatch = this.batches.findLast(
+        (batch) => batch.producerId === producerId && batch.marker === null,
+      )
+      if (lastBatch === undefined) continue
+      const duplicate = this.log.appendAsLeader(Buffer.from(lastBatch.bytes), {
+        leaderEpoch: 0,
+        origin: 'client',
+      })
       expect(duplicate).toMatchObject({
         isDuplicate: true,
-        firstOffset: last.baseOffset,
-        lastOffset: last.lastOffset,
+        firstOffset: lastBatch.baseOffset,
+        lastOffset: lastBatch.lastOffset,
       })
     }
   }
 
-  #stableOffset(): number {
+  #expectedLastStableOffset(): number {
     const openTransactions = new Map<number, number>()
     for (const { producerId, marker, isTransactional, baseOffset } of this.batches) {
       if (marker !== null) openTransactions.delete(producerId)
@@ -297,17 +304,17 @@ class History {
     return Math.min(this.log.logEndOffset, ...openTransactions.values())
   }
 
-  #latestCommitted(): Map<string, ModelRecord> {
-    const stableOffset = this.#stableOffset()
-    const latest = new Map<string, ModelRecord>()
+  #expectedLatestRecords(): Map<string, ModelRecord> {
+    const stableOffset = this.#expectedLastStableOffset()
+    const expectedRecords = new Map<string, ModelRecord>()
     for (const [index, { records, producerId, isTransactional }] of this.batches.entries()) {
-      const end = this.batches
+      const endMarker = this.batches
         .slice(index)
         .find((candidate) => candidate.producerId === producerId && candidate.marker !== null)
-      if (isTransactional && end?.marker !== 'commit') continue
-      for (const record of records) if (record.offset < stableOffset) latest.set(record.key, record)
+      if (isTransactional && endMarker?.marker !== 'commit') continue
+      for (const record of records) if (record.offset < stableOffset) expectedRecords.set(record.key, record)
     }
-    return latest
+    return expectedRecords
   }
 
   /**
@@ -322,31 +329,31 @@ class History {
     const abortedTransactions = this.log
       .abortedTransactions(0, this.log.logEndOffset)
       .toSorted((a, b) => a.firstOffset - b.firstOffset)
-    const aborting = new Set<Int64>()
+    const abortedProducerIds = new Set<Int64>()
     const latestRecords = new Map<string, { offset: number; value: string | null }>()
     let lastOffset = -1
     for (const { header, records } of readBatches(this.log)) {
-      assert.ok(header.baseOffset > lastOffset, 'batches are in offset order')
+      assert.ok(header.baseOffset > lastOffset, 'batches must be in offset order')
       lastOffset = header.lastOffset
       for (
-        let next = abortedTransactions[0];
-        next !== undefined && next.firstOffset <= header.lastOffset;
-        next = abortedTransactions[0]
+        let nextTransaction = abortedTransactions[0];
+        nextTransaction !== undefined && nextTransaction.firstOffset <= header.lastOffset;
+        nextTransaction = abortedTransactions[0]
       ) {
-        aborting.add(next.producerId)
+        abortedProducerIds.add(nextTransaction.producerId)
         abortedTransactions.shift()
       }
       if (header.isControl) {
-        aborting.delete(header.producerId)
+        abortedProducerIds.delete(header.producerId)
         continue
       }
-      if (header.isTransactional && aborting.has(header.producerId)) continue
+      if (header.isTransactional && abortedProducerIds.has(header.producerId)) continue
       for (const { offset, key, value, timestampMs } of records) {
         const record = {
           offset,
           key: String(key),
           value: value === null ? null : String(value),
-          writtenMs: timestampMs,
+          writtenAtMs: timestampMs,
         }
         assert.deepEqual(record, writtenRecords.get(offset))
         if (offset < stableOffset) latestRecords.set(record.key, record)
@@ -357,19 +364,19 @@ class History {
 }
 
 async function runRandomSteps(seed: number): Promise<Record<string, number>> {
-  const history = new History(seed)
+  const scenario = new RandomScenario(seed)
   const recentSteps: string[] = []
   const counts: Record<string, number> = {}
   try {
-    for (let step = 0; step < STEPS; step += 1) {
-      const description = await history.step()
+    for (let step = 0; step < STEP_COUNT; step += 1) {
+      const description = await scenario.step()
       recentSteps.push(description)
       const kind = description.replace(/ of -?\d+$/, '')
       counts[kind] = (counts[kind] ?? 0) + 1
-      if (!/^(append|wait|flush|checkpoint)/.test(description)) history.check()
+      if (!/^(append|wait|flush|checkpoint)/.test(description)) scenario.check()
     }
-    history.check()
-    history.checkDuplicates()
+    scenario.check()
+    scenario.checkDuplicates()
   } catch (error) {
     const context = `seed ${seed}, step ${recentSteps.length}: ${recentSteps.slice(-6).join(', ')}`
     throw new AssertionError(context, { reason: describeError(error) })
@@ -378,9 +385,9 @@ async function runRandomSteps(seed: number): Promise<Record<string, number>> {
 }
 
 describe('a compacted log', () => {
-  it(`has the same latest records as a log without compaction, in ${SEEDS} random runs`, async () => {
+  it(`has the same latest records as a log without compaction, in ${SEED_COUNT} random runs`, async () => {
     const totalCounts: Record<string, number> = {}
-    for (let seed = 1; seed <= SEEDS; seed += 1) {
+    for (let seed = 1; seed <= SEED_COUNT; seed += 1) {
       for (const [kind, count] of Object.entries(await runRandomSteps(seed)))
         totalCounts[kind] = (totalCounts[kind] ?? 0) + count
     }
@@ -392,7 +399,7 @@ describe('a compacted log', () => {
       'crash during compaction',
       'power loss during compaction',
     ]) {
-      expect(totalCounts[kind] ?? 0, kind).toBeGreaterThan(SEEDS)
+      expect(totalCounts[kind] ?? 0, kind).toBeGreaterThan(SEED_COUNT)
     }
   })
 })

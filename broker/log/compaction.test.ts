@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { LogConfig } from '../base/log-config.ts'
 import {
-  COMPACTED,
+  appendKeyed,
+  COMPACTED_LOG_CONFIG,
   compactNow,
   endTransaction,
-  put,
   readBatches,
   readKeyed,
 } from '../testing/compaction-fixture.ts'
@@ -14,65 +14,65 @@ import type { PartitionLog } from './partition-log.ts'
 const T0 = 1_700_000_000_000
 const DAY_MS = 86_400_000
 
-function openCompacted(config: Partial<LogConfig> = {}) {
-  return openTestLog({ config: { ...COMPACTED, ...config } })
+function openCompactedLog(config: Partial<LogConfig> = {}) {
+  return openTestLog({ config: { ...COMPACTED_LOG_CONFIG, ...config } })
 }
 
 /** Appends a large record. This closes the previous segment, so that its records can be compacted. */
 function closeSegment(log: PartitionLog): void {
-  put(log, [['filler', 'x'.repeat(220)]])
+  appendKeyed(log, [['filler', 'x'.repeat(220)]])
 }
 
 describe('PartitionLog.compaction', () => {
   it('keeps the last record of each key at its offset, and removes the earlier records', async () => {
-    const { log } = openCompacted()
-    put(log, [
+    const { log } = openCompactedLog()
+    appendKeyed(log, [
       ['a', '1'],
       ['b', '1'],
       ['a', '2'],
     ])
-    put(log, [
+    appendKeyed(log, [
       ['a', '3'],
       ['c', '1'],
     ])
     closeSegment(log)
-    const end = log.logEndOffset
+    const logEndOffset = log.logEndOffset
     const result = await compactNow(log)
-    expect(result).toMatchObject({ endOffset: 5, keys: 3 })
+    expect(result).toMatchObject({ endOffset: 5, keyCount: 3 })
     expect(readKeyed(log).slice(0, 3)).toEqual(['1:b=1', '3:a=3', '4:c=1'])
-    expect(log).toMatchObject({ logStartOffset: 0, logEndOffset: end })
+    expect(log).toMatchObject({ logStartOffset: 0, logEndOffset })
     expect(log.compaction.cleanedOffset).toBe(5)
   })
 
   it('leaves the active segment and logs with cleanup.policy=delete unchanged', async () => {
-    const { log } = openCompacted()
-    put(log, [
+    const { log } = openCompactedLog()
+    appendKeyed(log, [
       ['a', '1'],
       ['a', '2'],
     ])
     expect(await compactNow(log)).toBeNull()
-    const otherLog = openTestLog({ config: { segmentBytes: 300 } }).log
-    put(otherLog, [
+    const deletePolicyLog = openTestLog({ config: { segmentBytes: 300 } }).log
+    appendKeyed(deletePolicyLog, [
       ['a', '1'],
       ['a', '2'],
     ])
-    closeSegment(otherLog)
-    expect(await compactNow(otherLog)).toBeNull()
-    expect(readKeyed(otherLog).slice(0, 2)).toEqual(['0:a=1', '1:a=2'])
+    closeSegment(deletePolicyLog)
+    expect(await compactNow(deletePolicyLog)).toBeNull()
+    expect(readKeyed(deletePolicyLog).slice(0, 2)).toEqual(['0:a=1', '1:a=2'])
   })
 
-  it('merges small adjacent segments and deletes their files after the delay', async () => {
-    const { log, disk, clock } = openCompacted({ fileDeleteDelayMs: 1_000 })
-    for (let round = 0; round < 20; round += 1) put(log, [['a', `${round}-${'x'.repeat(100)}`]])
-    const previousCount = log.segmentCount
+  it('merges small adjacent segments and deletes their files after file.delete.delay.ms', async () => {
+    const { log, disk, clock } = openCompactedLog({ fileDeleteDelayMs: 1_000 })
+    for (let round = 0; round < 20; round += 1) appendKeyed(log, [['a', `${round}-${'x'.repeat(100)}`]])
+    const previousSegmentCount = log.segmentCount
     await compactNow(log)
     await compactNow(log)
-    expect(previousCount).toBeGreaterThan(8)
+    expect(previousSegmentCount).toBeGreaterThan(8)
     clock.advance(1_001)
     // Segments that were compacted once are merged in the next pass.
-    for (let round = 0; round < 20; round += 1) put(log, [['a', `${round}-${'y'.repeat(100)}`]])
+    for (let round = 0; round < 20; round += 1) appendKeyed(log, [['a', `${round}-${'y'.repeat(100)}`]])
     await compactNow(log)
-    expect(log.segmentCount).toBeLessThan(previousCount + 10)
+    expect(log.segmentCount).toBeLessThan(previousSegmentCount + 10)
     clock.advance(1_001)
     const names = disk.list(TEST_LOG_DIRECTORY).map(({ name }) => name)
     expect(names.filter((name) => /deleted|cleaned|swap/.test(name))).toEqual([])
@@ -82,8 +82,8 @@ describe('PartitionLog.compaction', () => {
   it('removes records without a key that were written before compaction was enabled', async () => {
     const { log } = openTestLog({ config: { segmentBytes: 300 } })
     append(log, ['old'])
-    log.applyConfig({ ...log.config, ...COMPACTED })
-    put(log, [['a', '1']])
+    log.applyConfig({ ...log.config, ...COMPACTED_LOG_CONFIG })
+    appendKeyed(log, [['a', '1']])
     closeSegment(log)
     await compactNow(log)
     expect(readKeyed(log)[0]).toBe('1:a=1')
@@ -92,8 +92,8 @@ describe('PartitionLog.compaction', () => {
   it.each(['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const)(
     'keeps the compression type %s',
     async (compression) => {
-      const { log } = openCompacted({ segmentBytes: 400 })
-      put(
+      const { log } = openCompactedLog({ segmentBytes: 400 })
+      appendKeyed(
         log,
         [
           ['a', 'x'.repeat(50)],
@@ -101,8 +101,8 @@ describe('PartitionLog.compaction', () => {
         ],
         { compression },
       )
-      put(log, [['a', 'z']], { compression })
-      put(log, [['filler', 'x'.repeat(320)]])
+      appendKeyed(log, [['a', 'z']], { compression })
+      appendKeyed(log, [['filler', 'x'.repeat(320)]])
       await compactNow(log)
       const [first] = readBatches(log)
       expect(first?.header).toMatchObject({ compression, baseOffset: 0, lastOffset: 1, recordCount: 1 })
@@ -111,9 +111,9 @@ describe('PartitionLog.compaction', () => {
   )
 
   it('keeps the offsets, the producer id and the epochs of a batch', async () => {
-    const { log } = openCompacted()
+    const { log } = openCompactedLog()
     const producer = { producerId: 9, producerEpoch: 3, baseSequence: 0 }
-    put(
+    appendKeyed(
       log,
       [
         ['a', '1'],
@@ -133,11 +133,11 @@ describe('PartitionLog.compaction', () => {
     })
   })
 
-  it('finds only the timestamps of retained records', async () => {
-    const { log } = openCompacted()
-    put(log, [['a', '1']], { timestampMs: T0 + 50 })
-    put(log, [['b', '1']], { timestampMs: T0 + 20 })
-    put(log, [['a', '2']], { timestampMs: T0 + 10 })
+  it('finds only retained records in lookups by timestamp', async () => {
+    const { log } = openCompactedLog()
+    appendKeyed(log, [['a', '1']], { timestampMs: T0 + 50 })
+    appendKeyed(log, [['b', '1']], { timestampMs: T0 + 20 })
+    appendKeyed(log, [['a', '2']], { timestampMs: T0 + 10 })
     closeSegment(log)
     await compactNow(log)
     expect(log.findOffsetByTimestamp(T0 + 15)).toMatchObject({ offset: 1, timestampMs: T0 + 20 })
@@ -146,10 +146,10 @@ describe('PartitionLog.compaction', () => {
   })
 
   it('finds the record with the latest timestamp when an empty batch has a later timestamp', async () => {
-    const { log } = openCompacted()
-    put(log, [['b', '1']], { timestampMs: T0 + 20 })
-    put(log, [['a', 'x'.repeat(130)]], { timestampMs: T0 + 50 })
-    put(log, [['a', 'x'.repeat(220)]], { timestampMs: T0 + 10 })
+    const { log } = openCompactedLog()
+    appendKeyed(log, [['b', '1']], { timestampMs: T0 + 20 })
+    appendKeyed(log, [['a', 'x'.repeat(130)]], { timestampMs: T0 + 50 })
+    appendKeyed(log, [['a', 'x'.repeat(220)]], { timestampMs: T0 + 10 })
     closeSegment(log)
     await compactNow(log)
     expect(
@@ -159,9 +159,9 @@ describe('PartitionLog.compaction', () => {
   })
 
   it('lets consumers read across offset gaps', async () => {
-    const { log } = openCompacted()
+    const { log } = openCompactedLog()
     for (let round = 0; round < 12; round += 1)
-      put(log, [
+      appendKeyed(log, [
         ['a', String(round)],
         ['b', String(round)],
       ])
@@ -176,14 +176,14 @@ describe('PartitionLog.compaction', () => {
   })
 
   it('lets a follower replicate the whole log', async () => {
-    const { log } = openCompacted()
-    put(log, [['a', '1']])
-    put(log, [['a', null]])
+    const { log } = openCompactedLog()
+    appendKeyed(log, [['a', '1']])
+    appendKeyed(log, [['a', null]])
     closeSegment(log)
-    put(log, [['filler', 'y'.repeat(220)]])
+    appendKeyed(log, [['filler', 'y'.repeat(220)]])
     await compactNow(log)
     await compactNow(log, { nowMs: T0 + 2 * DAY_MS })
-    const follower = openCompacted().log
+    const follower = openCompactedLog().log
     for (let round = 0; follower.logEndOffset < log.logEndOffset && round < 50; round += 1) {
       const { records } = log.read({
         fetchOffset: follower.logEndOffset,
@@ -198,46 +198,46 @@ describe('PartitionLog.compaction', () => {
   })
 
   it('needs several passes when the keys do not fit in memory', async () => {
-    const { log } = openCompacted({ segmentBytes: 2_000 })
+    const { log } = openCompactedLog({ segmentBytes: 2_000 })
     const keys = Array.from({ length: 60 }, (_, index) => `key-${index}`)
-    for (const value of ['1', '2']) for (const key of keys) put(log, [[key, value]])
-    put(log, [['filler', 'x'.repeat(1_900)]])
-    let passes = 0
-    while (log.compaction.plan(T0) !== null && passes < 50) {
+    for (const value of ['1', '2']) for (const key of keys) appendKeyed(log, [[key, value]])
+    appendKeyed(log, [['filler', 'x'.repeat(1_900)]])
+    let passCount = 0
+    while (log.compaction.plan(T0) !== null && passCount < 50) {
       await compactNow(log, { offsetMapBytes: 24 * 24 })
-      passes += 1
+      passCount += 1
     }
-    expect(passes).toBeGreaterThan(3)
+    expect(passCount).toBeGreaterThan(3)
     const records = readKeyed(log)
     for (const key of keys) expect(records.filter((record) => record.includes(`:${key}=`))).toHaveLength(1)
     expect(records.filter((record) => record.endsWith('=2'))).toHaveLength(60)
   })
 
   it('rejects a batch with more keys than fit in memory', async () => {
-    const { log } = openCompacted({ segmentBytes: 4_000 })
-    put(
+    const { log } = openCompactedLog({ segmentBytes: 4_000 })
+    appendKeyed(
       log,
       Array.from({ length: 50 }, (_, index) => [`key-${index}`, 'v'] as const),
     )
-    put(log, [['filler', 'x'.repeat(3_900)]])
+    appendKeyed(log, [['filler', 'x'.repeat(3_900)]])
     await expect(compactNow(log, { offsetMapBytes: 24 * 8 })).rejects.toMatchObject({
       errorName: 'CORRUPT_MESSAGE',
     })
   })
 
-  it('also removes old records from the cache of recent appends', async () => {
-    const { log } = openCompacted()
-    put(log, [['a', '1']])
-    put(log, [['a', '2']])
+  it('removes compacted records from the cache of recent appends', async () => {
+    const { log } = openCompactedLog()
+    appendKeyed(log, [['a', '1']])
+    appendKeyed(log, [['a', '2']])
     closeSegment(log)
     expect(readKeyed(log)[0]).toBe('0:a=1')
     await compactNow(log)
     expect(readKeyed(log)[0]).toBe('1:a=2')
   })
 
-  it('starts when all records of a segment are older than min.compaction.lag.ms', async () => {
-    const { log } = openCompacted({ minCompactionLagMs: 1_000 })
-    put(
+  it('compacts a segment only when all its records are older than min.compaction.lag.ms', async () => {
+    const { log } = openCompactedLog({ minCompactionLagMs: 1_000 })
+    appendKeyed(
       log,
       [
         ['a', '1'],
@@ -250,14 +250,14 @@ describe('PartitionLog.compaction', () => {
     expect(await compactNow(log, { nowMs: T0 + 1_001 })).not.toBeNull()
   })
 
-  it('does not change records above the high watermark', async () => {
-    const { log } = openCompacted()
-    put(log, [
+  it('does not compact records above the high watermark', async () => {
+    const { log } = openCompactedLog()
+    appendKeyed(log, [
       ['a', '1'],
       ['a', '2'],
     ])
     closeSegment(log)
-    const reopened = openTestLog({ config: COMPACTED }).log
+    const reopenedLog = openTestLog({ config: COMPACTED_LOG_CONFIG }).log
     for (const { header } of readBatches(log)) {
       const { records } = log.read({
         fetchOffset: header.baseOffset,
@@ -265,36 +265,36 @@ describe('PartitionLog.compaction', () => {
         upperBoundOffset: log.logEndOffset,
         minOneMessage: true,
       })
-      reopened.appendAsFollower(Buffer.from(records))
+      reopenedLog.appendAsFollower(Buffer.from(records))
     }
-    expect(reopened.highWatermark).toBe(0)
-    expect(await compactNow(reopened)).toBeNull()
-    reopened.advanceHighWatermark(reopened.logEndOffset)
-    expect(await compactNow(reopened)).not.toBeNull()
+    expect(reopenedLog.highWatermark).toBe(0)
+    expect(await compactNow(reopenedLog)).toBeNull()
+    reopenedLog.advanceHighWatermark(reopenedLog.logEndOffset)
+    expect(await compactNow(reopenedLog)).not.toBeNull()
   })
 })
 
 describe('compaction of tombstones', () => {
-  async function withTombstone(config: Partial<LogConfig> = {}) {
-    const testLog = openCompacted({ deleteRetentionMs: DAY_MS, ...config })
-    put(testLog.log, [
+  async function createLogWithTombstone(config: Partial<LogConfig> = {}) {
+    const testLog = openCompactedLog({ deleteRetentionMs: DAY_MS, ...config })
+    appendKeyed(testLog.log, [
       ['a', '1'],
       ['b', '1'],
     ])
-    put(testLog.log, [['a', null]])
+    appendKeyed(testLog.log, [['a', null]])
     closeSegment(testLog.log)
     await compactNow(testLog.log, { nowMs: T0 })
     return testLog.log
   }
 
-  /** Adds records until the log is due for another pass. */
+  /** Appends enough records to make the log due for another compaction pass. */
   function makeCompactionDue(log: PartitionLog): void {
-    put(log, [['other', 'x'.repeat(200)]])
-    put(log, [['other', 'x'.repeat(200)]])
+    appendKeyed(log, [['other', 'x'.repeat(200)]])
+    appendKeyed(log, [['other', 'x'.repeat(200)]])
   }
 
-  it('keeps a tombstone until delete.retention.ms has passed since the first pass', async () => {
-    const log = await withTombstone()
+  it('keeps a tombstone until delete.retention.ms has elapsed since the tombstone was first compacted', async () => {
+    const log = await createLogWithTombstone()
     expect(readKeyed(log).slice(0, 2)).toEqual(['1:b=1', '2:a'])
     const batch = readBatches(log).find(({ header }) => header.baseOffset === 2)
     expect(batch?.header).toMatchObject({ hasDeleteHorizon: true, baseTimestampMs: T0 + DAY_MS })
@@ -308,8 +308,8 @@ describe('compaction of tombstones', () => {
     expect(readKeyed(log)).toContain('1:b=1')
   })
 
-  it('keeps the delete horizon of a tombstone in later passes', async () => {
-    const log = await withTombstone()
+  it('does not change the delete horizon of a tombstone in later passes', async () => {
+    const log = await createLogWithTombstone()
     makeCompactionDue(log)
     await compactNow(log, { nowMs: T0 + 1_000 })
     const batch = readBatches(log).find(({ header }) => header.baseOffset === 2)
@@ -317,8 +317,8 @@ describe('compaction of tombstones', () => {
   })
 
   it('removes a tombstone when a later record has the same key', async () => {
-    const log = await withTombstone()
-    put(log, [['a', '9']])
+    const log = await createLogWithTombstone()
+    appendKeyed(log, [['a', '9']])
     closeSegment(log)
     await compactNow(log, { nowMs: T0 })
     expect(readKeyed(log)).not.toContain('2:a')
@@ -327,11 +327,11 @@ describe('compaction of tombstones', () => {
 })
 
 describe('compaction of producer state', () => {
-  it('keeps the last sequence number of a producer when all records of the producer were removed', async () => {
-    const { log, disk } = openCompacted()
-    put(log, [['a', '1']], { producerId: 5, producerEpoch: 0, baseSequence: 0 })
-    put(log, [['a', '2']], { producerId: 5, producerEpoch: 0, baseSequence: 1 })
-    put(log, [['a', '3']])
+  it('keeps the last sequence number of a producer even if all its records were removed', async () => {
+    const { log, disk } = openCompactedLog()
+    appendKeyed(log, [['a', '1']], { producerId: 5, producerEpoch: 0, baseSequence: 0 })
+    appendKeyed(log, [['a', '2']], { producerId: 5, producerEpoch: 0, baseSequence: 1 })
+    appendKeyed(log, [['a', '3']])
     closeSegment(log)
     closeSegment(log)
     await compactNow(log)
@@ -343,18 +343,22 @@ describe('compaction of producer state', () => {
     for (const { name } of disk.list(TEST_LOG_DIRECTORY)) {
       if (name.endsWith('.snapshot')) disk.removeFile(`${TEST_LOG_DIRECTORY}/${name}`)
     }
-    const reopened = openTestLog({ disk, config: COMPACTED }).log
-    const duplicate = put(reopened, [['a', '2']], { producerId: 5, producerEpoch: 0, baseSequence: 1 })
+    const reopenedLog = openTestLog({ disk, config: COMPACTED_LOG_CONFIG }).log
+    const duplicate = appendKeyed(reopenedLog, [['a', '2']], {
+      producerId: 5,
+      producerEpoch: 0,
+      baseSequence: 1,
+    })
     expect(duplicate).toMatchObject({ isDuplicate: true, firstOffset: 1 })
-    expect(() => put(reopened, [['a', '4']], { producerId: 5, producerEpoch: 0, baseSequence: 3 })).toThrow(
-      expect.objectContaining({ errorName: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }),
-    )
+    expect(() =>
+      appendKeyed(reopenedLog, [['a', '4']], { producerId: 5, producerEpoch: 0, baseSequence: 3 }),
+    ).toThrow(expect.objectContaining({ errorName: 'OUT_OF_ORDER_SEQUENCE_NUMBER' }))
   })
 
   it('removes the last batch of an expired producer', async () => {
-    const { log } = openCompacted()
-    put(log, [['a', '1']], { producerId: 5, producerEpoch: 0, baseSequence: 0 })
-    put(log, [['a', '3']])
+    const { log } = openCompactedLog()
+    appendKeyed(log, [['a', '1']], { producerId: 5, producerEpoch: 0, baseSequence: 0 })
+    appendKeyed(log, [['a', '3']])
     closeSegment(log)
     closeSegment(log)
     log.expireProducers(T0 + DAY_MS, DAY_MS)
@@ -372,22 +376,22 @@ describe('compaction of transactions', () => {
   })
 
   it('removes aborted records, and keeps earlier records with the same keys', async () => {
-    const { log } = openCompacted({ segmentBytes: 400 })
-    put(log, [['a', 'good']])
-    put(log, [['a', 'bad']], inTransaction(1, 0))
+    const { log } = openCompactedLog({ segmentBytes: 400 })
+    appendKeyed(log, [['a', 'good']])
+    appendKeyed(log, [['a', 'bad']], inTransaction(1, 0))
     endTransaction(log, 1, false)
-    put(log, [['filler', 'x'.repeat(320)]])
-    put(log, [['filler', 'x'.repeat(320)]])
+    appendKeyed(log, [['filler', 'x'.repeat(320)]])
+    appendKeyed(log, [['filler', 'x'.repeat(320)]])
     await compactNow(log)
     expect(readKeyed(log)).toContain('0:a=good')
     expect(readKeyed(log).some((record) => record.includes('bad'))).toBe(false)
   })
 
   it('does not compact an open transaction or later records', async () => {
-    const { log } = openCompacted()
-    put(log, [['a', '1']], inTransaction(1, 0))
-    put(log, [['b', '1']])
-    put(log, [['b', '2']])
+    const { log } = openCompactedLog()
+    appendKeyed(log, [['a', '1']], inTransaction(1, 0))
+    appendKeyed(log, [['b', '1']])
+    appendKeyed(log, [['b', '2']])
     closeSegment(log)
     expect(await compactNow(log)).toBeNull()
     endTransaction(log, 1, true)
@@ -397,15 +401,15 @@ describe('compaction of transactions', () => {
     expect(readKeyed(log).some((record) => record.endsWith(':b=1'))).toBe(false)
   })
 
-  it('does not reopen a transaction whose marker was removed, even when an older snapshot is loaded', async () => {
-    const { log, disk } = openCompacted({ deleteRetentionMs: 0 })
+  it('does not reopen a transaction whose marker was removed, even when an older producer snapshot is loaded', async () => {
+    const { log, disk } = openCompactedLog({ deleteRetentionMs: 0 })
     // The segments between the transaction and its marker are too full to be merged, so their producer snapshots
     // survive.
-    put(log, [['a', 'bad']], inTransaction(1, 0))
-    put(log, [['k0', 'x'.repeat(100)]])
-    put(log, [['k1', 'x'.repeat(220)]])
+    appendKeyed(log, [['a', 'bad']], inTransaction(1, 0))
+    appendKeyed(log, [['k0', 'x'.repeat(100)]])
+    appendKeyed(log, [['k1', 'x'.repeat(220)]])
     endTransaction(log, 1, false)
-    put(log, [['k2', 'x'.repeat(220)]])
+    appendKeyed(log, [['k2', 'x'.repeat(220)]])
     log.expireProducers(T0 + DAY_MS, DAY_MS)
     for (let pass = 1; pass <= 8; pass += 1) {
       closeSegment(log)
@@ -415,22 +419,22 @@ describe('compaction of transactions', () => {
     expect(readBatches(log).some(({ header }) => header.isControl && header.recordCount > 0)).toBe(false)
     log.closeWithoutWriting()
     for (let recoveryPoint = 0; recoveryPoint <= log.logEndOffset; recoveryPoint += 1) {
-      const reopened = openTestLog({ disk: disk.clone(), config: COMPACTED, recoveryPoint }).log
-      reopened.advanceHighWatermark(reopened.logEndOffset)
-      expect(reopened.lastStableOffset, `from ${recoveryPoint}`).toBe(log.logEndOffset)
+      const reopenedLog = openTestLog({ disk: disk.clone(), config: COMPACTED_LOG_CONFIG, recoveryPoint }).log
+      reopenedLog.advanceHighWatermark(reopenedLog.logEndOffset)
+      expect(reopenedLog.lastStableOffset, `from ${recoveryPoint}`).toBe(log.logEndOffset)
     }
   })
 
   it('removes a marker when the transaction has no records and the delete horizon has passed', async () => {
-    const { log } = openCompacted({ segmentBytes: 400, deleteRetentionMs: 1_000 })
-    put(log, [['a', 'bad']], inTransaction(1, 0))
+    const { log } = openCompactedLog({ segmentBytes: 400, deleteRetentionMs: 1_000 })
+    appendKeyed(log, [['a', 'bad']], inTransaction(1, 0))
     endTransaction(log, 1, false)
-    put(log, [['b', '1']], inTransaction(1, 1))
+    appendKeyed(log, [['b', '1']], inTransaction(1, 1))
     endTransaction(log, 1, true)
     const markers = () => readBatches(log).filter(({ header }) => header.isControl && header.recordCount > 0)
     const pass = async (nowMs: number) => {
-      put(log, [['filler', 'x'.repeat(320)]])
-      put(log, [['filler', 'x'.repeat(320)]])
+      appendKeyed(log, [['filler', 'x'.repeat(320)]])
+      appendKeyed(log, [['filler', 'x'.repeat(320)]])
       await compactNow(log, { nowMs })
     }
     await pass(T0)
@@ -449,7 +453,7 @@ describe('compaction of transactions', () => {
 })
 
 describe('a compaction pass', () => {
-  const pauseAt = (action: () => void) => {
+  const throttleWithActionAtFifthPause = (action: () => void) => {
     let pauseCount = 0
     return {
       addBytes: () => {},
@@ -463,24 +467,24 @@ describe('a compaction pass', () => {
   }
 
   it.each([
-    ['close', (log: PartitionLog) => void log.close()],
-    ['close without writing', (log: PartitionLog) => log.closeWithoutWriting()],
+    ['closing the log', (log: PartitionLog) => void log.close()],
+    ['closing the log without writing', (log: PartitionLog) => log.closeWithoutWriting()],
     ['truncation', (log: PartitionLog) => log.truncateTo(3)],
     ['full truncation', (log: PartitionLog) => log.truncateFullyAndStartAt(2)],
     [
-      'change to a topic without compaction',
+      'a change to cleanup.policy=delete',
       (log: PartitionLog) =>
         log.applyConfig({ ...log.config, cleanupPolicy: { isDelete: true, isCompact: false } }),
     ],
   ])('stops on %s, and deletes the unfinished files', async (_, action) => {
-    const { log, disk } = openCompacted()
+    const { log, disk } = openCompactedLog()
     for (let round = 0; round < 20; round += 1)
-      put(log, [
+      appendKeyed(log, [
         ['a', `${round}`],
         ['b', `${round}`],
       ])
     await log.flush()
-    expect(await compactNow(log, { throttle: pauseAt(() => action(log)) })).toBeNull()
+    expect(await compactNow(log, { throttle: throttleWithActionAtFifthPause(() => action(log)) })).toBeNull()
     await Promise.resolve()
     const names = disk.list(TEST_LOG_DIRECTORY).map(({ name }) => name)
     expect(names.filter((name) => /cleaned|swap/.test(name))).toEqual([])
@@ -489,20 +493,20 @@ describe('a compaction pass', () => {
   })
 
   it('continues while records are appended and segments are created', async () => {
-    const { log } = openCompacted()
-    for (let round = 0; round < 20; round += 1) put(log, [['a', `${round}`]])
+    const { log } = openCompactedLog()
+    for (let round = 0; round < 20; round += 1) appendKeyed(log, [['a', `${round}`]])
     const throttle = {
       addBytes: () => {},
       mustPause: () => true,
-      pause: () => Promise.resolve(void put(log, [['a', 'x'.repeat(100)]])),
+      pause: () => Promise.resolve(void appendKeyed(log, [['a', 'x'.repeat(100)]])),
     }
     expect(await compactNow(log, { throttle })).not.toBeNull()
     expect(readKeyed(log).at(-1)).toBe(`${log.logEndOffset - 1}:a=${'x'.repeat(100)}`)
   })
 
-  it('does not rewrite segments whose records all remain', async () => {
-    const { log, disk } = openCompacted()
-    put(log, [['a', '1']])
+  it('does not rewrite a segment if no record is removed from it', async () => {
+    const { log, disk } = openCompactedLog()
+    appendKeyed(log, [['a', '1']])
     closeSegment(log)
     const previousContent = disk.contentOf(`${TEST_LOG_DIRECTORY}/00000000000000000000.log`)
     await compactNow(log)
@@ -512,9 +516,9 @@ describe('a compaction pass', () => {
   })
 
   it('throws CORRUPT_MESSAGE for a corrupt batch, and changes nothing', async () => {
-    const { log, disk } = openCompacted()
-    put(log, [['a', '1']])
-    put(log, [['a', '2']])
+    const { log, disk } = openCompactedLog()
+    appendKeyed(log, [['a', '1']])
+    appendKeyed(log, [['a', '2']])
     closeSegment(log)
     const path = `${TEST_LOG_DIRECTORY}/00000000000000000000.log`
     const bytes = disk.contentOf(path)
@@ -526,9 +530,9 @@ describe('a compaction pass', () => {
   })
 
   it('stops when the disk is full, and succeeds when the disk has space again', async () => {
-    const { log, disk } = openCompacted()
+    const { log, disk } = openCompactedLog()
     for (let round = 0; round < 10; round += 1)
-      put(log, [
+      appendKeyed(log, [
         ['a', `${round}`],
         ['b', 'kept'],
       ])

@@ -1,16 +1,17 @@
 /**
- * Reports disk faults to the owner of a log directory. It passes every call to the wrapped disk. It reports
- * IO and DENIED errors and rethrows them. A full disk, or an error such as NOT_FOUND, is usually not a fault
- * of the directory, so it is not reported here. `LogManager` and `LogDirectories` handle the cases in which it is.
+ * A disk wrapper that reports faults to the owner of a log directory. It delegates every call to the wrapped disk, and
+ * reports and rethrows errors with the code `IO` or `DENIED`. It does not report other errors, such as `DISK_FULL` or
+ * `NOT_FOUND`, because they usually do not mean that the directory has failed. `LogManager` and `LogDirectories` handle
+ * the cases in which these errors do mean a failure.
  */
 import { type Disk, DiskError, type DiskFile } from '../base/disk.ts'
 
-/** Wraps a disk. `onFault` may be called many times. */
+/** Wraps a disk. Calls `onFault` for every fault, not only for the first one. */
 export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError) => void): Disk {
   const report = (error: unknown) => {
     if (error instanceof DiskError && (error.code === 'IO' || error.code === 'DENIED')) onFault(error)
   }
-  const watch = <Value>(operation: () => Value): Value => {
+  const runAndReportErrors = <Value>(operation: () => Value): Value => {
     try {
       return operation()
     } catch (error) {
@@ -19,27 +20,28 @@ export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError)
     }
   }
   return {
-    open: (path, options) => watch(() => new WatchedFile(disk.open(path, options), report)),
-    readFile: (path) => watch(() => disk.readFile(path)),
-    replaceFile: (path, content) => watch(() => disk.replaceFile(path, content)),
+    open: (path, options) =>
+      runAndReportErrors(() => new FaultReportingFile(disk.open(path, options), report)),
+    readFile: (path) => runAndReportErrors(() => disk.readFile(path)),
+    replaceFile: (path, content) => runAndReportErrors(() => disk.replaceFile(path, content)),
     writeFile: (path, content) =>
       disk.writeFile(path, content).catch((error: unknown) => {
         report(error)
         throw error
       }),
-    exists: (path) => watch(() => disk.exists(path)),
-    list: (path) => watch(() => disk.list(path)),
-    makeDirectory: (path) => watch(() => disk.makeDirectory(path)),
-    rename: (from, to) => watch(() => disk.rename(from, to)),
-    removeFile: (path) => watch(() => disk.removeFile(path)),
-    removeTree: (path) => watch(() => disk.removeTree(path)),
+    exists: (path) => runAndReportErrors(() => disk.exists(path)),
+    list: (path) => runAndReportErrors(() => disk.list(path)),
+    makeDirectory: (path) => runAndReportErrors(() => disk.makeDirectory(path)),
+    rename: (from, to) => runAndReportErrors(() => disk.rename(from, to)),
+    removeFile: (path) => runAndReportErrors(() => disk.removeFile(path)),
+    removeTree: (path) => runAndReportErrors(() => disk.removeTree(path)),
     join: (...parts) => disk.join(...parts),
-    space: (path) => watch(() => disk.space(path)),
+    space: (path) => runAndReportErrors(() => disk.space(path)),
   }
 }
 
 /** Reports the errors of one file. Errors after `close`, for example of a pending sync, are not disk faults. */
-class WatchedFile implements DiskFile {
+class FaultReportingFile implements DiskFile {
   readonly path: string
   readonly #file: DiskFile
   readonly #onError: (error: unknown) => void
@@ -52,19 +54,19 @@ class WatchedFile implements DiskFile {
   }
 
   sizeBytes(): number {
-    return this.#watch(() => this.#file.sizeBytes())
+    return this.#runAndReportErrors(() => this.#file.sizeBytes())
   }
 
   read(target: Uint8Array, position: number): number {
-    return this.#watch(() => this.#file.read(target, position))
+    return this.#runAndReportErrors(() => this.#file.read(target, position))
   }
 
   write(chunks: readonly Uint8Array[], position: number): void {
-    this.#watch(() => this.#file.write(chunks, position))
+    this.#runAndReportErrors(() => this.#file.write(chunks, position))
   }
 
   truncate(sizeBytes: number): void {
-    this.#watch(() => this.#file.truncate(sizeBytes))
+    this.#runAndReportErrors(() => this.#file.truncate(sizeBytes))
   }
 
   async sync(): Promise<void> {
@@ -77,7 +79,7 @@ class WatchedFile implements DiskFile {
   }
 
   syncNow(): void {
-    this.#watch(() => this.#file.syncNow())
+    this.#runAndReportErrors(() => this.#file.syncNow())
   }
 
   close(): void {
@@ -85,7 +87,7 @@ class WatchedFile implements DiskFile {
     this.#file.close()
   }
 
-  #watch<Value>(operation: () => Value): Value {
+  #runAndReportErrors<Value>(operation: () => Value): Value {
     try {
       return operation()
     } catch (error) {

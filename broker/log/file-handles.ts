@@ -13,10 +13,10 @@ export class FileHandles {
   readonly #disk: Disk
   readonly #capacity: number
   readonly #openFiles = new Map<string, DiskFile>()
-  #latest: DiskFile | null = null
+  #mostRecentFile: DiskFile | null = null
 
   constructor(disk: Disk, capacity = DEFAULT_MAX_OPEN_FILES) {
-    assert(capacity >= 1, 'at least one file may be open')
+    assert(capacity >= 1, 'the capacity must be at least 1')
     this.#disk = disk
     this.#capacity = capacity
   }
@@ -30,14 +30,14 @@ export class FileHandles {
    * @throws DiskError.
    */
   get(path: string): DiskFile {
-    if (this.#latest !== null && this.#latest.path === path) return this.#latest
+    if (this.#mostRecentFile !== null && this.#mostRecentFile.path === path) return this.#mostRecentFile
     const openFile = this.#openFiles.get(path)
-    if (openFile === undefined && this.#openFiles.size >= this.#capacity) this.#closeOldest()
+    if (openFile === undefined && this.#openFiles.size >= this.#capacity) this.#closeLeastRecentlyUsed()
     const file = openFile ?? this.#disk.open(path, { create: true })
     // Re-insert the entry to mark it as most recently used.
     this.#openFiles.delete(path)
     this.#openFiles.set(path, file)
-    this.#latest = file
+    this.#mostRecentFile = file
     return file
   }
 
@@ -46,7 +46,7 @@ export class FileHandles {
     const file = this.#openFiles.get(path)
     if (file === undefined) return
     this.#openFiles.delete(path)
-    this.#latest = null
+    this.#mostRecentFile = null
     file.close()
   }
 
@@ -54,7 +54,7 @@ export class FileHandles {
     for (const path of this.#openFiles.keys()) this.close(path)
   }
 
-  #closeOldest(): void {
+  #closeLeastRecentlyUsed(): void {
     for (const path of this.#openFiles.keys()) {
       this.close(path)
       return

@@ -4,8 +4,8 @@ import type { Logger } from '../base/logger.ts'
 import { MIB } from '../base/units.ts'
 
 /**
- * Number of bytes that one step truncates. Deleting a file of 1 GiB in one call would block the event loop for
- * a long time.
+ * A large file is deleted in steps, and each step truncates it by this number of bytes. Deleting a file of 1 GiB in one
+ * call would block the event loop for a long time.
  */
 export const REMOVAL_STEP_BYTES = 8 * MIB
 /** Milliseconds between two steps. */
@@ -61,7 +61,10 @@ export class FileRemovals {
     }
   }
 
-  /** Truncates the file by one step. Returns false when the file is small enough to be deleted in one call. */
+  /**
+   * Truncates the file by `REMOVAL_STEP_BYTES`. Does nothing and returns false if the file is small enough to be
+   * deleted in one call.
+   */
   #shrink(path: string): boolean {
     if (!this.#disk.exists(path)) return false
     const file = this.#disk.open(path, { create: false })

@@ -2,23 +2,23 @@ import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
 import { append, openTestLog, readAll } from '../testing/log-fixture.ts'
 
-const SYNCED = { flushMessages: 1, segmentBytes: 400 }
+const SYNC_EVERY_RECORD_CONFIG = { flushMessages: 1, segmentBytes: 400 }
 
 describe('flush.messages', () => {
   it('syncs an append before it is acknowledged, so that it survives a power failure', async () => {
     for (let seed = 0; seed < 40; seed += 1) {
-      const { log, disk } = openTestLog({ config: SYNCED })
+      const { log, disk } = openTestLog({ config: SYNC_EVERY_RECORD_CONFIG })
       for (let index = 0; index < 12; index += 1) {
         append(log, [`value-${index}`])
         expect(log.acknowledgeableEndOffset).toBeLessThanOrEqual(index)
         while (log.isSyncDue) await log.flush()
         expect(log.acknowledgeableEndOffset).toBe(index + 1)
       }
-      const { log: reopened } = openTestLog({
+      const { log: reopenedLog } = openTestLog({
         disk: disk.afterPowerLoss(new SeededRandom(seed)),
-        config: SYNCED,
+        config: SYNC_EVERY_RECORD_CONFIG,
       })
-      expect(readAll(reopened), `seed ${seed}`).toHaveLength(12)
+      expect(readAll(reopenedLog), `seed ${seed}`).toHaveLength(12)
     }
   })
 
@@ -33,22 +33,24 @@ describe('flush.messages', () => {
   })
 
   it('shares one sync among all waiting callers', async () => {
-    const { log, disk } = openTestLog({ config: SYNCED })
+    const { log, disk } = openTestLog({ config: SYNC_EVERY_RECORD_CONFIG })
     expect(log.isSyncDue).toBe(false)
     append(log, ['a'])
     expect([log.isSyncDue, log.recoveryPoint]).toEqual([true, 0])
-    const first = log.flush()
+    const firstFlush = log.flush()
     append(log, ['b'])
     append(log, ['c'])
-    const [second, third] = [log.flush(), log.flush()]
-    expect(second).toBe(third)
-    await first
+    const [secondFlush, thirdFlush] = [log.flush(), log.flush()]
+    expect(secondFlush).toBe(thirdFlush)
+    await firstFlush
     expect([log.isSyncDue, log.recoveryPoint]).toEqual([true, 1])
-    await second
+    await secondFlush
     expect([log.isSyncDue, log.recoveryPoint]).toEqual([false, 3])
     for (let seed = 0; seed < 20; seed += 1) {
       const crashedDisk = disk.afterPowerLoss(new SeededRandom(seed))
-      expect(readAll(openTestLog({ disk: crashedDisk, config: SYNCED }).log)).toHaveLength(3)
+      expect(readAll(openTestLog({ disk: crashedDisk, config: SYNC_EVERY_RECORD_CONFIG }).log)).toHaveLength(
+        3,
+      )
     }
   })
 })
@@ -58,23 +60,23 @@ describe('a log after a power failure', () => {
     for (let seed = 0; seed < 200; seed += 1) {
       const random = new SeededRandom(seed)
       const { log, disk } = openTestLog({ config: { segmentBytes: 300, indexIntervalBytes: 64 } })
-      const syncAt = random.below(20)
+      const syncAtIndex = random.below(20)
       for (let index = 0; index < 20; index += 1) {
         append(log, [`value-${index}`], { producerId: 7, producerEpoch: 0, baseSequence: index })
-        if (index === syncAt) await log.flush()
+        if (index === syncAtIndex) await log.flush()
       }
       const { recoveryPoint } = log
       const crashedDisk = disk.afterPowerLoss(random)
-      const { log: reopened } = openTestLog({
+      const { log: reopenedLog } = openTestLog({
         disk: crashedDisk,
         recoveryPoint: random.below(recoveryPoint + 1),
       })
-      const values = readAll(reopened)
-      expect(values.length, `seed ${seed}`).toBeGreaterThanOrEqual(recoveryPoint)
-      expect(values.map(({ value }) => value)).toEqual(values.map((_, index) => `value-${index}`))
-      expect(reopened.logEndOffset).toBe(values.length)
-      append(reopened, ['next'], { producerId: 7, producerEpoch: 0, baseSequence: values.length })
-      expect(readAll(reopened).at(-1)).toEqual({ offset: values.length, value: 'next' })
+      const records = readAll(reopenedLog)
+      expect(records.length, `seed ${seed}`).toBeGreaterThanOrEqual(recoveryPoint)
+      expect(records.map(({ value }) => value)).toEqual(records.map((_, index) => `value-${index}`))
+      expect(reopenedLog.logEndOffset).toBe(records.length)
+      append(reopenedLog, ['next'], { producerId: 7, producerEpoch: 0, baseSequence: records.length })
+      expect(readAll(reopenedLog).at(-1)).toEqual({ offset: records.length, value: 'next' })
     }
   })
 
@@ -85,9 +87,9 @@ describe('a log after a power failure', () => {
         append(log, [`value-${index}`], { timestampMs: 1_700_000_000_000 + index })
       await log.close()
       const crashedDisk = disk.afterPowerLoss(new SeededRandom(seed))
-      const { log: reopened } = openTestLog({ disk: crashedDisk, hadCleanShutdown: true })
-      expect(readAll(reopened), `seed ${seed}`).toHaveLength(20)
-      expect(reopened.findOffsetByTimestamp(1_700_000_000_019)?.offset).toBe(19)
+      const { log: reopenedLog } = openTestLog({ disk: crashedDisk, hadCleanShutdown: true })
+      expect(readAll(reopenedLog), `seed ${seed}`).toHaveLength(20)
+      expect(reopenedLog.findOffsetByTimestamp(1_700_000_000_019)?.offset).toBe(19)
     }
   })
 })

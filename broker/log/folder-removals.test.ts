@@ -3,20 +3,20 @@ import { ManualClock } from '../base/clock.ts'
 import { FolderRemovals } from './folder-removals.ts'
 
 /** Creates a `FolderRemovals` whose removals take one millisecond each. */
-function removals() {
+function createRemovals() {
   const clock = new ManualClock()
   const removedPaths: string[] = []
-  const folders = new FolderRemovals(clock, (path) => {
+  const folderRemovals = new FolderRemovals(clock, (path) => {
     clock.advance(1)
     removedPaths.push(path)
   })
-  return { clock, removedPaths, folders }
+  return { clock, removedPaths, folderRemovals }
 }
 
 describe('FolderRemovals', () => {
   it('removes folders in time slices after the delay', () => {
-    const { clock, removedPaths, folders } = removals()
-    for (let index = 0; index < 20; index += 1) folders.removeAfter(1_000, `/${index}`)
+    const { clock, removedPaths, folderRemovals } = createRemovals()
+    for (let index = 0; index < 20; index += 1) folderRemovals.removeAfter(1_000, `/${index}`)
     clock.advance(999)
     expect(removedPaths).toEqual([])
     clock.advance(1)
@@ -28,17 +28,17 @@ describe('FolderRemovals', () => {
   })
 
   it('removes all folders immediately when the broker stops', () => {
-    const { clock, removedPaths, folders } = removals()
-    for (const path of ['/a', '/b']) folders.removeAfter(60_000, path)
-    folders.removeAll()
+    const { clock, removedPaths, folderRemovals } = createRemovals()
+    for (const path of ['/a', '/b']) folderRemovals.removeAfter(60_000, path)
+    folderRemovals.removeAll()
     expect(removedPaths).toEqual(['/a', '/b'])
     expect(clock.pendingCount).toBe(0)
   })
 
-  it('leaves the folders for the next start when the broker crashes', () => {
-    const { clock, removedPaths, folders } = removals()
-    folders.removeAfter(10, '/a')
-    folders.close()
+  it('removes no folders after `close`, and leaves them for the next startup', () => {
+    const { clock, removedPaths, folderRemovals } = createRemovals()
+    folderRemovals.removeAfter(10, '/a')
+    folderRemovals.close()
     clock.advance(1_000)
     expect(removedPaths).toEqual([])
   })

@@ -2,8 +2,8 @@ import { runInSlices } from '../base/background-work.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
 
 /**
- * Removes the folders of deleted partitions. Works in short time slices, because thousands of folders can be due at
- * the same time.
+ * Removes the folders of deleted partitions. Works in short time slices, because the removal delay of thousands of
+ * folders can expire at the same time.
  */
 export class FolderRemovals {
   readonly #clock: Clock
@@ -12,7 +12,7 @@ export class FolderRemovals {
   readonly #duePaths = new Set<string>()
   #cancelWork: CancelTimer = () => {}
 
-  /** @param remove removes one folder; it never throws. */
+  /** @param remove Removes one folder. It must not throw. */
   constructor(clock: Clock, remove: (path: string) => void) {
     this.#clock = clock
     this.#remove = remove
@@ -28,7 +28,7 @@ export class FolderRemovals {
     this.#timers.set(path, cancel)
   }
 
-  /** Removes all waiting folders immediately. */
+  /** Immediately removes all folders that are scheduled for removal. */
   removeAll(): void {
     const paths = [...this.#duePaths, ...this.#timers.keys()]
     this.close()

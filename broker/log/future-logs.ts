@@ -1,8 +1,8 @@
 /**
- * The future replicas in one log directory. A future replica is a copy in a folder `topic-P.<uuid>-future`.
- * It will replace the replica in another log directory of the same broker. This class opens, finds and
- * deletes future replicas. The callers copy the records and decide when the future replica replaces the
- * current replica. Source: KIP-113.
+ * The future replicas in one log directory. A future replica is a copy of a replica that is being moved here from
+ * another log directory of the same broker. It is stored in a folder `topic-P.<uuid>-future`. This class opens, finds
+ * and deletes future replicas. The callers copy the records and decide when the future replica replaces the current
+ * replica. Source: KIP-113.
  */
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -43,7 +43,7 @@ export class FutureLogs {
 
   /** Names of the partitions with a future replica on disk. @throws KafkaError KAFKA_STORAGE_ERROR. */
   storedPartitions(): Set<string> {
-    return new Set(this.#folders().map(({ name }) => name))
+    return new Set(this.#listFutureFolders().map(({ name }) => name))
   }
 
   get(topic: string, partition: number): PartitionLog | undefined {
@@ -71,12 +71,12 @@ export class FutureLogs {
     const openFuture = this.#openLogs.get(name)
     if (openFuture?.log.topicId === topicId) return openFuture.log
     const { disk, random } = this.#runtime
-    const existingFolder = this.#folders().find(
+    const existingFolder = this.#listFutureFolders().find(
       (folder) => folder.name === name && readPartitionMetadata(disk, folder.path) === topicId,
     )
-    const uniqueName = Buffer.from(random.bytes(16)).toString('hex')
-    const folder = existingFolder?.path ?? disk.join(this.#directory, `${name}.${uniqueName}-future`)
-    this.#removeAllBut(name, existingFolder?.path ?? null)
+    const uniqueId = Buffer.from(random.bytes(16)).toString('hex')
+    const folder = existingFolder?.path ?? disk.join(this.#directory, `${name}.${uniqueId}-future`)
+    this.#removeFutureFolders(name, existingFolder?.path ?? null)
     wrapDiskErrors(`Preparing a future replica of ${name}`, () => {
       disk.makeDirectory(folder)
       if (existingFolder === undefined) writePartitionMetadata(disk, folder, topicId)
@@ -94,7 +94,7 @@ export class FutureLogs {
 
   /** Deletes the future replica of a partition, if it exists. @throws KafkaError KAFKA_STORAGE_ERROR. */
   remove(topic: string, partition: number): void {
-    this.#removeAllBut(partitionDirectoryName(topic, partition), null)
+    this.#removeFutureFolders(partitionDirectoryName(topic, partition), null)
   }
 
   /**
@@ -110,7 +110,7 @@ export class FutureLogs {
     return future.folder
   }
 
-  /** Closes all future logs. Copying continues after the next start. Never throws. */
+  /** Closes all future logs. The copying of replicas resumes after the next broker start. Never throws. */
   async close(): Promise<void> {
     for (const { log } of this.#openLogs.values()) {
       await log.close().catch((error: unknown) => {
@@ -120,23 +120,23 @@ export class FutureLogs {
     this.#openLogs.clear()
   }
 
-  /** Releases all files without writing. */
+  /** Closes all future logs without writing anything to disk. */
   closeWithoutWriting(): void {
     for (const { log } of this.#openLogs.values()) log.closeWithoutWriting()
     this.#openLogs.clear()
   }
 
-  #removeAllBut(name: string, keptPath: string | null): void {
+  #removeFutureFolders(name: string, pathToKeep: string | null): void {
     this.#openLogs.get(name)?.log.closeWithoutWriting()
     this.#openLogs.delete(name)
     wrapDiskErrors(`Removing future replicas of ${name}`, () => {
-      for (const folder of this.#folders()) {
-        if (folder.name === name && folder.path !== keptPath) this.#runtime.disk.removeTree(folder.path)
+      for (const folder of this.#listFutureFolders()) {
+        if (folder.name === name && folder.path !== pathToKeep) this.#runtime.disk.removeTree(folder.path)
       }
     })
   }
 
-  #folders(): { readonly name: string; readonly path: string }[] {
+  #listFutureFolders(): { readonly name: string; readonly path: string }[] {
     const { disk } = this.#runtime
     return wrapDiskErrors('Listing future replicas', () =>
       disk.list(this.#directory).flatMap((entry) => {

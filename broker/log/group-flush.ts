@@ -3,8 +3,9 @@ import type { Timer } from '../metrics/histogram.ts'
 import type { Segment } from './segment.ts'
 
 /**
- * Group commit: only one sync runs at a time. All callers that arrive during a sync wait for the same next
- * sync. That next sync covers all records that were appended before it starts.
+ * Combines concurrent flush requests into one fsync (the group commit technique, unrelated to consumer groups). Only
+ * one sync runs at a time. All callers that arrive during a sync wait for the same next sync. That next sync covers all
+ * records that were appended before it starts.
  */
 export class GroupFlush {
   readonly #sync: () => Promise<void>
@@ -18,7 +19,7 @@ export class GroupFlush {
   /** Resolves when all records that were appended before the call are synced. Rejects with the error of `sync`. */
   flush(): Promise<void> {
     if (this.#currentSync === null) return this.#start()
-    this.#nextSync ??= this.#afterRunning(this.#currentSync)
+    this.#nextSync ??= this.#flushAfterCurrentSync(this.#currentSync)
     return this.#nextSync
   }
 
@@ -30,7 +31,7 @@ export class GroupFlush {
     return currentSync
   }
 
-  async #afterRunning(currentSync: Promise<void>): Promise<void> {
+  async #flushAfterCurrentSync(currentSync: Promise<void>): Promise<void> {
     try {
       await currentSync
     } catch {
@@ -72,7 +73,7 @@ export async function syncFile(disk: Disk, path: string): Promise<void> {
   }
 }
 
-/** Records the duration of a flush that has just started. */
+/** Measures the duration of `flush` with `timer`. Call it immediately after the flush has started. */
 export function timeFlush(timer: Timer | undefined, flush: Promise<void>): Promise<void> {
   return timer === undefined ? flush : flush.then(timer.start())
 }

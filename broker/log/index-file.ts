@@ -5,7 +5,7 @@ import type { FileHandles } from './file-handles.ts'
 const INITIAL_BYTES = 512
 
 /**
- * The entries of an index in memory, in the same format as in the file. An append changes only the memory.
+ * The entries of an index in memory, in the same format as in the file. An append changes only the in-memory copy.
  * `persist` writes the new entries. A crash before `persist` loses no data, because recovery can rebuild the
  * index. The file is created with the first entry.
  */
@@ -43,7 +43,7 @@ export class IndexFile {
     return this.#sizeBytes / this.entryBytes
   }
 
-  /** The bytes of all entries, read-only. @throws DiskError. */
+  /** The buffer that contains all entries. It can have unused space at the end. @throws DiskError. */
   get bytes(): Buffer {
     this.#load()
     return this.#bytes
@@ -68,7 +68,7 @@ export class IndexFile {
   /** Keeps the first `count` entries and removes all later entries. */
   truncate(count: number): void {
     this.#load()
-    assert(count >= 0, 'the number of entries is not negative')
+    assert(count >= 0, 'the number of entries must not be negative')
     const sizeBytes = count * this.entryBytes
     if (sizeBytes >= this.#sizeBytes) return
     this.#sizeBytes = sizeBytes
@@ -76,7 +76,7 @@ export class IndexFile {
     this.#needsTruncate = true
   }
 
-  /** Writes the new entries to the file. @throws DiskError; the next call tries again. */
+  /** Writes the new entries to the file. If the write fails, the next call tries again. @throws DiskError. */
   persist(): void {
     if (!this.#isLoaded) return
     if (this.#persistedBytes === this.#sizeBytes && !this.#needsTruncate) return

@@ -3,24 +3,25 @@ import { silentLogger } from '../base/logger.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
 import { LeaderEpochs } from './leader-epochs.ts'
 
-function epochsOf(entries: readonly (readonly [number, number])[] = [], disk = new MemoryDisk()) {
+function createLeaderEpochs(entries: readonly (readonly [number, number])[] = [], disk = new MemoryDisk()) {
   disk.makeDirectory('/log')
   const epochs = new LeaderEpochs({ disk, directory: '/log', logger: silentLogger })
   for (const [epoch, startOffset] of entries) epochs.assign(epoch, startOffset)
   return epochs
 }
 
-const pairs = (epochs: LeaderEpochs) => epochs.entries.map((entry) => [entry.epoch, entry.startOffset])
+const epochOffsetPairs = (epochs: LeaderEpochs) =>
+  epochs.entries.map((entry) => [entry.epoch, entry.startOffset])
 
 describe('LeaderEpochs', () => {
-  it('keeps the first offset of each epoch, and ignores known and older epochs', () => {
-    const epochs = epochsOf([
+  it('keeps the first offset of each epoch, and ignores repeated and older epochs', () => {
+    const epochs = createLeaderEpochs([
       [1, 0],
       [3, 10],
       [3, 12],
       [2, 15],
     ])
-    expect(pairs(epochs)).toEqual([
+    expect(epochOffsetPairs(epochs)).toEqual([
       [1, 0],
       [3, 10],
     ])
@@ -29,8 +30,8 @@ describe('LeaderEpochs', () => {
 
   it('removes an epoch without records', () => {
     expect(
-      pairs(
-        epochsOf([
+      epochOffsetPairs(
+        createLeaderEpochs([
           [1, 0],
           [2, 10],
           [3, 10],
@@ -43,54 +44,54 @@ describe('LeaderEpochs', () => {
   })
 
   it('returns the end offset of an epoch for OffsetForLeaderEpoch', () => {
-    const epochs = epochsOf([
+    const epochs = createLeaderEpochs([
       [2, 5],
       [4, 10],
       [7, 20],
     ])
-    const endOf = (epoch: number) => Object.values(epochs.endOffsetFor(epoch, 30))
-    expect(endOf(7)).toEqual([7, 30])
-    expect(endOf(4)).toEqual([4, 20])
-    expect(endOf(5)).toEqual([4, 20])
-    expect(endOf(3)).toEqual([2, 10])
-    expect(endOf(1)).toEqual([1, 5])
-    expect(endOf(8)).toEqual([-1, -1])
-    expect(endOf(-1)).toEqual([-1, -1])
-    expect(Object.values(epochsOf().endOffsetFor(0, 0))).toEqual([-1, -1])
+    const epochAndEndOffset = (epoch: number) => Object.values(epochs.endOffsetFor(epoch, 30))
+    expect(epochAndEndOffset(7)).toEqual([7, 30])
+    expect(epochAndEndOffset(4)).toEqual([4, 20])
+    expect(epochAndEndOffset(5)).toEqual([4, 20])
+    expect(epochAndEndOffset(3)).toEqual([2, 10])
+    expect(epochAndEndOffset(1)).toEqual([1, 5])
+    expect(epochAndEndOffset(8)).toEqual([-1, -1])
+    expect(epochAndEndOffset(-1)).toEqual([-1, -1])
+    expect(Object.values(createLeaderEpochs().endOffsetFor(0, 0))).toEqual([-1, -1])
   })
 
-  it('removes epochs at both ends when the log is truncated', () => {
-    const epochs = epochsOf([
+  it('removes epochs when the log is truncated from the end or from the start', () => {
+    const epochs = createLeaderEpochs([
       [1, 0],
       [2, 10],
       [3, 20],
     ])
     epochs.truncateFromEnd(20)
-    expect(pairs(epochs)).toEqual([
+    expect(epochOffsetPairs(epochs)).toEqual([
       [1, 0],
       [2, 10],
     ])
     epochs.truncateFromStart(4)
-    expect(pairs(epochs)).toEqual([
+    expect(epochOffsetPairs(epochs)).toEqual([
       [1, 4],
       [2, 10],
     ])
     epochs.truncateFromStart(10)
-    expect(pairs(epochs)).toEqual([[2, 10]])
+    expect(epochOffsetPairs(epochs)).toEqual([[2, 10]])
     epochs.truncateFromStart(30)
-    expect(pairs(epochs)).toEqual([[2, 30]])
+    expect(epochOffsetPairs(epochs)).toEqual([[2, 30]])
   })
 
   it('keeps epochs in memory if the checkpoint write fails, and persists them with the next write', () => {
     const disk = new MemoryDisk()
-    const epochs = epochsOf([[1, 0]], disk)
+    const epochs = createLeaderEpochs([[1, 0]], disk)
     disk.freeBytes = 0
     epochs.assign(2, 5)
     expect(epochs.latestEpoch).toBe(2)
-    expect(pairs(epochsOf([], disk))).toEqual([[1, 0]])
+    expect(epochOffsetPairs(createLeaderEpochs([], disk))).toEqual([[1, 0]])
     disk.freeBytes = 1_000
     epochs.assign(3, 9)
-    expect(pairs(epochsOf([], disk))).toEqual([
+    expect(epochOffsetPairs(createLeaderEpochs([], disk))).toEqual([
       [1, 0],
       [2, 5],
       [3, 9],

@@ -61,7 +61,7 @@ export class LeaderEpochs {
   }
 
   /**
-   * Adds an entry: `epoch` begins at `startOffset`. Does nothing when the list contains this epoch or a later
+   * Records that `epoch` begins at `startOffset`. Does nothing if there is already an entry for this epoch or a later
    * epoch.
    */
   assign(epoch: number, startOffset: number): void {
@@ -78,22 +78,23 @@ export class LeaderEpochs {
    * OffsetForLeaderEpoch (key 23).
    */
   endOffsetFor(epoch: number, logEndOffset: number): EpochEndOffset {
-    if (epoch < 0) return UNKNOWN
+    if (epoch < 0) return UNKNOWN_EPOCH_END_OFFSET
     const latestEpoch = this.latestEpoch
     if (epoch === latestEpoch) return { leaderEpoch: epoch, endOffset: logEndOffset }
     const higherIndex = this.#entries.findIndex((entry) => entry.epoch > epoch)
     const nextEntry = this.#entries[higherIndex]
-    if (nextEntry === undefined) return UNKNOWN
-    const floor = this.#entries[higherIndex - 1]
-    // If all entries are later than the requested epoch (`floor` is undefined), it ends where the first entry begins.
-    return { leaderEpoch: floor?.epoch ?? epoch, endOffset: nextEntry.startOffset }
+    if (nextEntry === undefined) return UNKNOWN_EPOCH_END_OFFSET
+    const floorEntry = this.#entries[higherIndex - 1]
+    // If all entries have a higher epoch than the requested one (`floorEntry` is undefined), the requested epoch ends
+    // where the first entry begins.
+    return { leaderEpoch: floorEntry?.epoch ?? epoch, endOffset: nextEntry.startOffset }
   }
 
   /** Removes the epochs that begin at or after `endOffset`. */
   truncateFromEnd(endOffset: number): void {
-    const remaining = this.#entries.filter((entry) => entry.startOffset < endOffset)
-    if (remaining.length === this.#entries.length) return
-    this.#entries = remaining
+    const remainingEntries = this.#entries.filter((entry) => entry.startOffset < endOffset)
+    if (remainingEntries.length === this.#entries.length) return
+    this.#entries = remainingEntries
     this.#save()
   }
 
@@ -102,14 +103,14 @@ export class LeaderEpochs {
    * `startOffset`.
    */
   truncateFromStart(startOffset: number): void {
-    const currentEntry = this.#entries.findLast((entry) => entry.startOffset <= startOffset)
-    if (currentEntry === undefined || currentEntry.startOffset === startOffset) {
-      const remaining = this.#entries.filter((entry) => entry.startOffset >= startOffset)
-      if (remaining.length === this.#entries.length) return
-      this.#entries = remaining
+    const containingEntry = this.#entries.findLast((entry) => entry.startOffset <= startOffset)
+    if (containingEntry === undefined || containingEntry.startOffset === startOffset) {
+      const remainingEntries = this.#entries.filter((entry) => entry.startOffset >= startOffset)
+      if (remainingEntries.length === this.#entries.length) return
+      this.#entries = remainingEntries
     } else {
       const laterEntries = this.#entries.filter((entry) => entry.startOffset > startOffset)
-      this.#entries = [{ epoch: currentEntry.epoch, startOffset }, ...laterEntries]
+      this.#entries = [{ epoch: containingEntry.epoch, startOffset }, ...laterEntries]
     }
     this.#save()
   }
@@ -123,8 +124,8 @@ export class LeaderEpochs {
   #save(): void {
     for (let index = 1; index < this.#entries.length; index += 1) {
       const [a, b] = [this.#entries[index - 1], this.#entries[index]]
-      assert(a !== undefined && b !== undefined && a.epoch < b.epoch, 'epochs increase')
-      assert(a.startOffset < b.startOffset, 'epoch start offsets increase')
+      assert(a !== undefined && b !== undefined && a.epoch < b.epoch, 'epochs must increase')
+      assert(a.startOffset < b.startOffset, 'epoch start offsets must increase')
     }
     try {
       replaceWithoutSync(this.#disk, this.#path, formatEpochCheckpoint(this.#entries))
@@ -135,4 +136,4 @@ export class LeaderEpochs {
   }
 }
 
-const UNKNOWN: EpochEndOffset = { leaderEpoch: -1, endOffset: -1 }
+const UNKNOWN_EPOCH_END_OFFSET: EpochEndOffset = { leaderEpoch: -1, endOffset: -1 }

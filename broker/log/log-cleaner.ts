@@ -12,7 +12,10 @@ import type { PartitionLog } from './partition-log.ts'
 import type { Segment } from './segment.ts'
 import { partitionDirectoryName } from './segment-names.ts'
 
-/** Milliseconds that a pass runs before it pauses, so that other tasks can run. A large batch can take longer. */
+/**
+ * Milliseconds that a compaction pass runs before it pauses, so that other tasks can run. A large batch can take
+ * longer.
+ */
 export const CLEANER_SLICE_MS = 4
 /** Milliseconds that a pass pauses. */
 export const CLEANER_PAUSE_MS = 2
@@ -49,22 +52,22 @@ export interface LogCleanerOptions {
   readonly settings: LogCleanerSettings
   readonly logs: () => Iterable<PartitionLog>
   /** Returns random bytes for seeding the key hash of each pass. */
-  readonly seed: (byteCount: number) => Uint8Array
+  readonly randomBytes: (byteCount: number) => Uint8Array
   /** Called after each pass to write the checkpoint. */
   readonly onCleaned: (log: PartitionLog) => void
 }
 
 /**
  * Compacts the logs of one broker, one log at a time. Starts with the log that has the highest dirty ratio.
- * Works in steps of a few milliseconds. Skips a corrupt log until the broker restarts. Source: Kafka's
- * LogCleaner, LogCleanerManager.
+ * Works in time slices of a few milliseconds. A corrupt log is marked as uncleanable and is skipped until the broker
+ * restarts. Source: Kafka's LogCleaner, LogCleanerManager.
  */
 export class LogCleaner {
-  /** The duration and the result of the last compaction, and the state of the logs at the last check. */
+  /** The values of the cleaner metrics. They describe the last compaction pass and the last check of the logs. */
   readonly statistics = { cleanSeconds: 0, recopyPercent: 0, dirtyPercent: 0, uncleanableCount: 0 }
   readonly #options: LogCleanerOptions
-  readonly #uncleanable = new WeakSet<PartitionLog>()
-  #current: PartitionLog | null = null
+  readonly #uncleanableLogs = new WeakSet<PartitionLog>()
+  #currentLog: PartitionLog | null = null
   #cancelTimer: CancelTimer = () => {}
   #isRunning = false
   #isStopped = false
@@ -84,7 +87,7 @@ export class LogCleaner {
   stop(): void {
     this.#isStopped = true
     this.#cancelTimer()
-    this.#current?.compaction.interrupt()
+    this.#currentLog?.compaction.interrupt()
   }
 
   /**
@@ -104,41 +107,42 @@ export class LogCleaner {
   async #cleanAll(): Promise<void> {
     const finishedLogs = new Set<PartitionLog>()
     while (!this.#isStopped) {
-      const dirtiest = await this.#findDirtiestLog(finishedLogs)
-      if (dirtiest === null) return
+      const dirtiestCandidate = await this.#findDirtiestLog(finishedLogs)
+      if (dirtiestCandidate === null) return
       // Each log is compacted at most once per run. Otherwise, a log that stays dirty would be compacted
       // forever.
-      finishedLogs.add(dirtiest.log)
-      this.#current = dirtiest.log
+      finishedLogs.add(dirtiestCandidate.log)
+      this.#currentLog = dirtiestCandidate.log
       try {
-        await this.#clean(dirtiest.log)
+        await this.#clean(dirtiestCandidate.log)
       } finally {
-        this.#current = null
+        this.#currentLog = null
       }
     }
   }
 
-  /** Finds the log with the highest dirty ratio. Works in time slices, because there may be thousands. */
+  /** Finds the log with the highest dirty ratio. Works in time slices, because there may be thousands of logs. */
   #findDirtiestLog(finishedLogs: ReadonlySet<PartitionLog>): Promise<Candidate | null> {
     const { clock } = this.#options
     const nowMs = clock.nowMs()
     const logs = this.#options.logs()[Symbol.iterator]()
-    let dirtiest: Candidate | null = null
-    const found = { dirtyPercent: 0, uncleanableCount: 0 }
+    let dirtiestCandidate: Candidate | null = null
+    const logStatistics = { dirtyPercent: 0, uncleanableCount: 0 }
     const checkLog = (log: PartitionLog) => {
-      if (this.#uncleanable.has(log)) found.uncleanableCount += 1
-      if (finishedLogs.has(log) || this.#uncleanable.has(log)) return
-      const plan = this.#attempt(log, () => log.compaction.plan(nowMs))
-      found.dirtyPercent = Math.max(found.dirtyPercent, 100 * (plan?.dirtyRatio ?? 0))
+      if (this.#uncleanableLogs.has(log)) logStatistics.uncleanableCount += 1
+      if (finishedLogs.has(log) || this.#uncleanableLogs.has(log)) return
+      const plan = this.#runOrHandleFailure(log, () => log.compaction.plan(nowMs))
+      logStatistics.dirtyPercent = Math.max(logStatistics.dirtyPercent, 100 * (plan?.dirtyRatio ?? 0))
       if (plan === null || !isCompactionDue(plan, log.config)) return
-      if (dirtiest === null || plan.dirtyRatio > dirtiest.plan.dirtyRatio) dirtiest = { log, plan }
+      if (dirtiestCandidate === null || plan.dirtyRatio > dirtiestCandidate.plan.dirtyRatio)
+        dirtiestCandidate = { log, plan }
     }
     return new Promise((resolve) => {
       runInSlices(clock, () => {
         const { value: log } = logs.next()
         if (log === undefined || this.#isStopped) {
-          Object.assign(this.statistics, found)
-          resolve(this.#isStopped ? null : dirtiest)
+          Object.assign(this.statistics, logStatistics)
+          resolve(this.#isStopped ? null : dirtiestCandidate)
           return false
         }
         checkLog(log)
@@ -148,34 +152,34 @@ export class LogCleaner {
   }
 
   async #clean(log: PartitionLog): Promise<void> {
-    const { clock, logger, settings, seed, onCleaned } = this.#options
+    const { clock, logger, settings, randomBytes, onCleaned } = this.#options
     const startedMs = clock.monotonicMs()
     try {
       const result = await log.compaction.run({
         nowMs: clock.nowMs(),
         offsetMapBytes: settings.cleanerDedupeBufferBytes,
-        seed: seed(DIGEST_SEED_BYTES),
+        seed: randomBytes(DIGEST_SEED_BYTES),
         throttle: new CleanerThrottle(clock, settings.cleanerBytesPerSecond),
       })
       if (result === null) return
       this.statistics.cleanSeconds = (clock.monotonicMs() - startedMs) / SECOND_MS
       this.statistics.recopyPercent = (100 * result.bytesAfter) / Math.max(1, result.bytesBefore)
       logger.info('compacted', {
-        log: nameOf(log),
+        log: logName(log),
         ...result,
         tookMs: Math.round(clock.monotonicMs() - startedMs),
       })
       onCleaned(log)
     } catch (error) {
-      this.#logFailure(log, error)
+      this.#handleFailure(log, error)
     }
   }
 
-  #attempt<Value>(log: PartitionLog, operation: () => Value): Value | null {
+  #runOrHandleFailure<Value>(log: PartitionLog, operation: () => Value): Value | null {
     try {
       return operation()
     } catch (error) {
-      this.#logFailure(log, error)
+      this.#handleFailure(log, error)
       return null
     }
   }
@@ -184,15 +188,15 @@ export class LogCleaner {
    * Marks a corrupt log as uncleanable. Other errors, for example a full disk, can be temporary, so the next run
    * retries.
    */
-  #logFailure(log: PartitionLog, error: unknown): void {
-    const fields = { log: nameOf(log), reason: describeError(error) }
+  #handleFailure(log: PartitionLog, error: unknown): void {
+    const fields = { log: logName(log), reason: describeError(error) }
     const isStorageError = error instanceof KafkaError && error.errorName === 'KAFKA_STORAGE_ERROR'
     if (error instanceof DiskError || isStorageError) {
       this.#options.logger.warn('compaction failed and will be retried', fields)
       return
     }
     if (!(error instanceof KafkaError)) throw error
-    this.#uncleanable.add(log)
+    this.#uncleanableLogs.add(log)
     this.#options.logger.error('log is corrupt and will not be compacted', fields)
   }
 }
@@ -209,7 +213,7 @@ interface Candidate {
 class CleanerThrottle implements CompactionThrottle {
   readonly #clock: Clock
   readonly #bytesPerSecond: number
-  #startedMs: number
+  #sliceStartMs: number
   #nowMs: number
   /** Time at which the pass can continue without exceeding the byte rate. */
   #allowedAtMs: number
@@ -218,7 +222,7 @@ class CleanerThrottle implements CompactionThrottle {
     this.#clock = clock
     this.#bytesPerSecond = bytesPerSecond
     this.#nowMs = clock.monotonicMs()
-    this.#startedMs = this.#nowMs
+    this.#sliceStartMs = this.#nowMs
     this.#allowedAtMs = this.#nowMs
   }
 
@@ -228,19 +232,19 @@ class CleanerThrottle implements CompactionThrottle {
 
   mustPause(): boolean {
     this.#nowMs = this.#clock.monotonicMs()
-    const isSliceUsedUp = this.#nowMs - this.#startedMs >= CLEANER_SLICE_MS
+    const isSliceUsedUp = this.#nowMs - this.#sliceStartMs >= CLEANER_SLICE_MS
     return isSliceUsedUp || this.#allowedAtMs - this.#nowMs >= CLEANER_PAUSE_MS
   }
 
   async pause(): Promise<void> {
     await delay(this.#clock, Math.max(CLEANER_PAUSE_MS, this.#allowedAtMs - this.#nowMs))
     this.#nowMs = this.#clock.monotonicMs()
-    this.#startedMs = this.#nowMs
-    // Idle time does not earn credit for a later burst.
+    this.#sliceStartMs = this.#nowMs
+    // Unused I/O quota does not accumulate, so the pass cannot exceed the byte rate after a long pause.
     this.#allowedAtMs = Math.max(this.#allowedAtMs, this.#nowMs)
   }
 }
 
-function nameOf(log: PartitionLog): string {
+function logName(log: PartitionLog): string {
   return partitionDirectoryName(log.topic, log.partition)
 }

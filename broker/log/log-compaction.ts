@@ -11,7 +11,7 @@ import {
 import { type CompactionPlan, planCompaction } from './compaction-plan.ts'
 import type { Segment } from './segment.ts'
 
-/** The state of a log from which compaction is planned. */
+/** The log state that is needed to plan a compaction pass. */
 export interface CompactionState {
   readonly config: LogConfig
   readonly closedSegments: readonly Segment[]
@@ -20,7 +20,7 @@ export interface CompactionState {
   readonly stableOffset: number
 }
 
-/** The functions of a log that compaction uses. */
+/** The log operations that compaction uses. */
 export interface CompactionOwner extends CompactionHost {
   readonly logger: Logger
   state(): CompactionState
@@ -45,14 +45,14 @@ export interface RunOptions {
 }
 
 /**
- * The compaction state of one log, and the running pass. At most one pass runs at a time. Except for appends,
- * every change of the log must first call `interrupt`, which stops the pass and deletes its unfinished files.
- * This ensures that only one task changes the files of the log.
+ * The compaction state of one log, and the running pass. At most one pass runs at a time. Before any change to the log
+ * other than an append, the caller must call `interrupt`, which stops the pass and deletes its unfinished files. This
+ * ensures that only one task changes the files of the log.
  */
 export class LogCompaction {
   readonly #owner: CompactionOwner
   #cleanedOffset: number
-  #run: CompactionRun | null = null
+  #currentPass: RunningPass | null = null
   #isStepping = false
 
   constructor(owner: CompactionOwner, cleanedOffset: number) {
@@ -66,7 +66,7 @@ export class LogCompaction {
   }
 
   get isRunning(): boolean {
-    return this.#run !== null
+    return this.#currentPass !== null
   }
 
   /** Plans the next pass. Returns null when no segment can be compacted. @throws DiskError. */
@@ -75,26 +75,26 @@ export class LogCompaction {
   }
 
   /**
-   * Runs a pass. Returns null when no segment can be compacted or the pass was interrupted. Rejects with
-   * KafkaError CORRUPT_MESSAGE, KAFKA_STORAGE_ERROR or DiskError; segments that were already replaced stay in
-   * place.
+   * Runs a pass. Returns null when no segment can be compacted or the pass was interrupted. Rejects with a DiskError,
+   * or with KafkaError CORRUPT_MESSAGE or KAFKA_STORAGE_ERROR. After a failure, the segments that are already compacted
+   * stay in the log.
    */
   async run(options: RunOptions): Promise<CompactionResult | null> {
-    assert(this.#run === null, 'one pass runs at a time')
-    const run: CompactionRun = { work: null }
-    this.#run = run
+    assert(this.#currentPass === null, 'only one pass can run at a time')
+    const run: RunningPass = { steps: null }
+    this.#currentPass = run
     try {
       const plan = await this.#syncAndPlan(run, options.nowMs)
       if (plan === null) return null
-      run.work = compactLog(this.#owner, plan, { ...options, config: this.#owner.state().config })
-      return await this.#runSteps(run, run.work, options.throttle)
+      run.steps = compactLog(this.#owner, plan, { ...options, config: this.#owner.state().config })
+      return await this.#runSteps(run, run.steps, options.throttle)
     } catch (error) {
       // If the pass was interrupted, its files are already deleted, so a failed sync no longer matters.
-      if (this.#run !== run) return null
-      run.work?.return(EMPTY_RESULT)
+      if (this.#currentPass !== run) return null
+      run.steps?.return(EMPTY_RESULT)
       throw error
     } finally {
-      if (this.#run === run) this.#run = null
+      if (this.#currentPass === run) this.#currentPass = null
     }
   }
 
@@ -102,33 +102,33 @@ export class LogCompaction {
    * Stops the running pass and deletes its unfinished files. If that fails, the files are deleted at the next startup.
    */
   interrupt(): void {
-    const run = this.#run
-    this.#run = null
+    const pass = this.#currentPass
+    this.#currentPass = null
     // Re-entrant call: the pass itself has called this method after an error, and cleans up on its own.
     if (this.#isStepping) return
     try {
-      run?.work?.return(EMPTY_RESULT)
+      pass?.steps?.return(EMPTY_RESULT)
     } catch (error) {
       if (!(error instanceof DiskError)) throw error
       this.#owner.logger.warn('failed to delete compaction files', { reason: error.message })
     }
   }
 
-  /** Lowers the compacted offset after the log was truncated to `offset`. */
+  /** Lowers `cleanedOffset` after the log was truncated to `offset`. */
   truncateTo(offset: number): void {
     this.interrupt()
     this.#cleanedOffset = Math.min(this.#cleanedOffset, offset)
   }
 
   /**
-   * Syncs the log before planning. A record may supersede earlier records only after it and its transaction marker are
-   * on disk. Otherwise, a power failure could delete both the old and the new record.
+   * Syncs the log before planning. Compaction must not remove an old record until the newer record with the same key,
+   * and its transaction marker, are on disk. Otherwise, a power failure could delete both the old and the new record.
    */
-  async #syncAndPlan(run: CompactionRun, nowMs: number): Promise<CompactionPlan<Segment> | null> {
+  async #syncAndPlan(pass: RunningPass, nowMs: number): Promise<CompactionPlan<Segment> | null> {
     if (this.plan(nowMs) === null) return null
     const { stableOffset } = this.#owner.state()
     await this.#owner.flush()
-    if (this.#run !== run) return null
+    if (this.#currentPass !== pass) return null
     const state = this.#owner.state()
     return planCompaction({
       ...state,
@@ -139,12 +139,12 @@ export class LogCompaction {
   }
 
   async #runSteps(
-    run: CompactionRun,
-    work: CompactionSteps,
+    pass: RunningPass,
+    steps: CompactionSteps,
     throttle: CompactionThrottle,
   ): Promise<CompactionResult | null> {
     for (;;) {
-      const step = this.#step(work)
+      const step = this.#step(steps)
       if (step.done === true) {
         this.#cleanedOffset = step.value.endOffset
         return step.value
@@ -153,14 +153,14 @@ export class LogCompaction {
         throttle.addBytes(step.value)
         if (throttle.mustPause()) await throttle.pause()
       } else await step.value
-      if (this.#run !== run) return null
+      if (this.#currentPass !== pass) return null
     }
   }
 
-  #step(work: CompactionSteps): IteratorResult<CompactionStep, CompactionResult> {
+  #step(steps: CompactionSteps): IteratorResult<CompactionStep, CompactionResult> {
     this.#isStepping = true
     try {
-      return work.next()
+      return steps.next()
     } finally {
       this.#isStepping = false
     }
@@ -169,9 +169,15 @@ export class LogCompaction {
 
 type CompactionSteps = Generator<CompactionStep, CompactionResult, void>
 
-/** The running pass. `work` is null while the pass waits for a sync. */
-interface CompactionRun {
-  work: CompactionSteps | null
+/** The running pass. `steps` is null while the pass waits for the initial sync of the log. */
+interface RunningPass {
+  steps: CompactionSteps | null
 }
 
-const EMPTY_RESULT: CompactionResult = { endOffset: 0, keys: 0, bytesRead: 0, bytesBefore: 0, bytesAfter: 0 }
+const EMPTY_RESULT: CompactionResult = {
+  endOffset: 0,
+  keyCount: 0,
+  bytesRead: 0,
+  bytesBefore: 0,
+  bytesAfter: 0,
+}

@@ -10,14 +10,14 @@ import { ZERO_UUID } from '../wire/reader.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 import { HIGH_WATERMARK_FILE } from './checkpoint.ts'
 import { LogDirectories } from './log-directories.ts'
-import { DEFAULT_LOG_MANAGER_SETTINGS } from './log-manager.ts'
+import { DEFAULT_LOG_MANAGER_SETTINGS } from './log-manager-settings.ts'
 import { DEFAULT_LOG_CONFIG } from './log-types.ts'
 import type { PartitionLog } from './partition-log.ts'
 
-const CHECKPOINT_MS = DEFAULT_LOG_MANAGER_SETTINGS.highWatermarkCheckpointIntervalMs
+const CHECKPOINT_INTERVAL_MS = DEFAULT_LOG_MANAGER_SETTINGS.highWatermarkCheckpointIntervalMs
 const TOPIC_ID = 'AAECAwQFBgcICQoLDA0ODw'
-const [A, B] = ['dirA00000000000000000A', 'dirB00000000000000000A'] as const
-const request = {
+const [DIRECTORY_A_ID, DIRECTORY_B_ID] = ['dirA00000000000000000A', 'dirB00000000000000000A'] as const
+const openRequest = {
   topic: 't',
   partition: 0,
   topicId: TOPIC_ID,
@@ -25,11 +25,11 @@ const request = {
   directoryId: ZERO_UUID,
 }
 
-function openAll(disk: MemoryDisk, clock = new ManualClock()): LogDirectories {
+function openDirectories(disk: MemoryDisk, clock = new ManualClock()): LogDirectories {
   return LogDirectories.open({
     directories: [
-      { path: '/a', directoryId: A, problem: null },
-      { path: '/b', directoryId: B, problem: null },
+      { path: '/a', directoryId: DIRECTORY_A_ID, problem: null },
+      { path: '/b', directoryId: DIRECTORY_B_ID, problem: null },
     ],
     runtime: { disk, clock, random: new SeededRandom(3) },
     logger: silentLogger,
@@ -51,20 +51,20 @@ function copyAll(source: PartitionLog, target: PartitionLog): void {
   target.appendAsFollower(Buffer.from(records))
 }
 
-/** Creates a partition with three records in /a, and a complete copy in /b. */
+/** Creates a partition with three records in /a, and a complete copy (a future replica) in /b. */
 function createLogWithCopy() {
   const disk = new MemoryDisk()
-  const logs = openAll(disk)
-  const current = logs.open(request)
-  for (const value of ['x', 'y', 'z']) append(current, value)
-  current.advanceHighWatermark(3)
-  const { manager } = logs.at('/b')
-  const future = manager.futures.open(request)
-  copyAll(current, future)
-  return { disk, logs, current, target: { manager, syncedTo: 0 } }
+  const logs = openDirectories(disk)
+  const currentLog = logs.open(openRequest)
+  for (const value of ['x', 'y', 'z']) append(currentLog, value)
+  currentLog.advanceHighWatermark(3)
+  const { manager } = logs.getByPath('/b')
+  const futureLog = manager.futures.open(openRequest)
+  copyAll(currentLog, futureLog)
+  return { disk, logs, currentLog, target: { manager, syncedOffset: 0 } }
 }
 
-/** Also waits for the checkpoint, which is written in the background. */
+/** Advances the clock, and then waits for the checkpoint, which is written in the background. */
 async function advance(clock: ManualClock, durationMs: number): Promise<void> {
   clock.advance(durationMs)
   await setImmediate()
@@ -73,13 +73,13 @@ async function advance(clock: ManualClock, durationMs: number): Promise<void> {
 describe('LogDirectories', () => {
   it('creates a partition in the directory with the fewest partitions, and finds it after a restart', () => {
     const disk = new MemoryDisk()
-    const logs = openAll(disk)
-    for (const partition of [0, 1, 2, 3]) logs.open({ ...request, partition })
+    const logs = openDirectories(disk)
+    for (const partition of [0, 1, 2, 3]) logs.open({ ...openRequest, partition })
     expect(logs.online.map(({ manager }) => manager.openCount)).toEqual([2, 2])
-    const reopened = openAll(disk.clone())
-    for (const partition of [3, 2, 1, 0]) reopened.open({ ...request, partition })
+    const reopenedDirectories = openDirectories(disk.clone())
+    for (const partition of [3, 2, 1, 0]) reopenedDirectories.open({ ...openRequest, partition })
     expect(
-      reopened.online.map(({ manager }) =>
+      reopenedDirectories.online.map(({ manager }) =>
         [...manager.logs()].map((log) => log.partition).sort((a, b) => a - b),
       ),
     ).toEqual([
@@ -91,29 +91,31 @@ describe('LogDirectories', () => {
   it('takes a directory offline at the first disk fault, and reports the partitions in it', () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
-    const logs = openAll(disk, clock)
-    const [first, second] = [logs.open(request), logs.open({ ...request, partition: 1 })]
+    const logs = openDirectories(disk, clock)
+    const [firstLog, secondLog] = [logs.open(openRequest), logs.open({ ...openRequest, partition: 1 })]
     const failedPaths: string[] = []
     logs.onFailed(({ path, logs: lostLogs }) => {
-      expect(lostLogs).toEqual(new Set([first]))
+      expect(lostLogs).toEqual(new Set([firstLog]))
       failedPaths.push(path)
     })
-    disk.failWriteOf = (path) => path.startsWith('/a/')
-    expect(() => append(first, 'x')).toThrow(/injected/)
+    disk.shouldFailWrite = (path) => path.startsWith('/a/')
+    expect(() => append(firstLog, 'x')).toThrow(/injected/)
     clock.advance(1)
-    disk.failWriteOf = () => false
+    disk.shouldFailWrite = () => false
     expect(failedPaths).toEqual(['/a'])
-    expect(logs.failedIds).toEqual([A])
-    expect(() => append(first, 'x')).toThrow(/closed/)
-    append(second, 'x')
-    expect(() => logs.open({ ...request, partition: 2, directoryId: A })).toThrow(/has failed/)
-    expect(logs.directoryOf(logs.open({ ...request, partition: 2 }))?.path).toBe('/b')
+    expect(logs.failedIds).toEqual([DIRECTORY_A_ID])
+    expect(() => append(firstLog, 'x')).toThrow(/closed/)
+    append(secondLog, 'x')
+    expect(() => logs.open({ ...openRequest, partition: 2, directoryId: DIRECTORY_A_ID })).toThrow(
+      /has failed/,
+    )
+    expect(logs.directoryOf(logs.open({ ...openRequest, partition: 2 }))?.path).toBe('/b')
   })
 
   it('keeps a directory with a full disk online', () => {
     const disk = new MemoryDisk()
-    const logs = openAll(disk)
-    const log = logs.open(request)
+    const logs = openDirectories(disk)
+    const log = logs.open(openRequest)
     disk.freeBytes = 0
     expect(() => append(log, 'x')).toThrow(/full/)
     disk.freeBytes = 1_000_000
@@ -124,24 +126,24 @@ describe('LogDirectories', () => {
   it('takes a directory with a full disk offline on request, but keeps the last online directory', () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
-    const logs = openAll(disk, clock)
-    const [first, second] = [logs.open(request), logs.open({ ...request, partition: 1 })]
+    const logs = openDirectories(disk, clock)
+    const [firstLog, secondLog] = [logs.open(openRequest), logs.open({ ...openRequest, partition: 1 })]
     const failedPaths: string[] = []
     logs.onFailed(({ path }) => failedPaths.push(path))
     const diskError = new DiskError('DISK_FULL', '/a/t-0', 'no space left')
-    logs.failFullDirectory(first, diskError)
-    logs.failFullDirectory(first, diskError)
-    logs.failFullDirectory(second, diskError)
+    logs.failFullDirectory(firstLog, diskError)
+    logs.failFullDirectory(firstLog, diskError)
+    logs.failFullDirectory(secondLog, diskError)
     clock.advance(1)
     expect(failedPaths).toEqual(['/a'])
-    expect(() => append(first, 'x')).toThrow(/closed/)
-    append(second, 'x')
+    expect(() => append(firstLog, 'x')).toThrow(/closed/)
+    append(secondLog, 'x')
   })
 
   it('keeps a directory with a full disk online when no other directory has space', () => {
     const disk = new MemoryDisk()
-    const logs = openAll(disk)
-    const log = logs.open(request)
+    const logs = openDirectories(disk)
+    const log = logs.open(openRequest)
     disk.freeBytes = 100
     logs.failFullDirectory(log, new DiskError('DISK_FULL', '/a/t-0', 'no space left'))
     disk.freeBytes = 1_000_000
@@ -153,122 +155,129 @@ describe('LogDirectories', () => {
     for (const isIdle of [true, false]) {
       const disk = new MemoryDisk()
       const clock = new ManualClock()
-      const logs = openAll(disk, clock)
-      const first = logs.open(request)
-      append(first, 'x')
+      const logs = openDirectories(disk, clock)
+      const firstLog = logs.open(openRequest)
+      append(firstLog, 'x')
       logs.start()
-      await advance(clock, CHECKPOINT_MS)
+      await advance(clock, CHECKPOINT_INTERVAL_MS)
       disk.rename('/a', '/elsewhere')
       if (!isIdle) {
-        append(first, 'y')
-        first.advanceHighWatermark(2)
+        append(firstLog, 'y')
+        firstLog.advanceHighWatermark(2)
       }
-      await advance(clock, CHECKPOINT_MS + 1)
-      expect(logs.failedIds).toEqual([A])
+      await advance(clock, CHECKPOINT_INTERVAL_MS + 1)
+      expect(logs.failedIds).toEqual([DIRECTORY_A_ID])
       expect(disk.exists('/a')).toBe(false)
     }
   })
 
   it('detects a deleted directory when a partition is created, and does not create the directory again', () => {
     const disk = new MemoryDisk()
-    const logs = openAll(disk)
-    const first = logs.open(request)
+    const logs = openDirectories(disk)
+    const firstLog = logs.open(openRequest)
     disk.rename('/a', '/elsewhere')
-    expect(() => logs.open({ ...request, partition: 1, directoryId: A })).toThrow(/log directory was deleted/)
-    expect(logs.failedIds).toEqual([A])
+    expect(() => logs.open({ ...openRequest, partition: 1, directoryId: DIRECTORY_A_ID })).toThrow(
+      /log directory was deleted/,
+    )
+    expect(logs.failedIds).toEqual([DIRECTORY_A_ID])
     expect(disk.exists('/a')).toBe(false)
-    expect(logs.directoryOf(first)).toBe(null)
+    expect(logs.directoryOf(firstLog)).toBe(null)
   })
 
   it('keeps a directory online when folders or checkpoints are missing or the disk is full', async () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
-    const logs = openAll(disk, clock)
-    const first = logs.open(request)
-    const second = logs.open({ ...request, partition: 1, directoryId: A })
-    append(first, 'x')
-    append(second, 'x')
+    const logs = openDirectories(disk, clock)
+    const firstLog = logs.open(openRequest)
+    const secondLog = logs.open({ ...openRequest, partition: 1, directoryId: DIRECTORY_A_ID })
+    append(firstLog, 'x')
+    append(secondLog, 'x')
     logs.start()
-    await advance(clock, CHECKPOINT_MS)
+    await advance(clock, CHECKPOINT_INTERVAL_MS)
     disk.removeTree('/a/t-1')
     disk.removeFile(`/a/${HIGH_WATERMARK_FILE}`)
-    expect(() => logs.open({ ...request, partition: 2, directoryId: A })).not.toThrow()
-    await advance(clock, CHECKPOINT_MS)
+    expect(() => logs.open({ ...openRequest, partition: 2, directoryId: DIRECTORY_A_ID })).not.toThrow()
+    await advance(clock, CHECKPOINT_INTERVAL_MS)
     expect(disk.exists(`/a/${HIGH_WATERMARK_FILE}`)).toBe(true)
     disk.freeBytes = 0
-    first.advanceHighWatermark(1)
-    await advance(clock, CHECKPOINT_MS)
+    firstLog.advanceHighWatermark(1)
+    await advance(clock, CHECKPOINT_INTERVAL_MS)
     expect(logs.failedIds).toEqual([])
   })
 
-  it('replaces a log with a copy and keeps the high watermark', async () => {
-    const { disk, logs, current, target } = createLogWithCopy()
-    const log = logs.replaceWithCopy(current, target)
+  it('replaces a log with its future replica and keeps the high watermark', async () => {
+    const { disk, logs, currentLog, target } = createLogWithCopy()
+    const log = logs.replaceWithCopy(currentLog, target)
     expect(log).toMatchObject({ logEndOffset: 3, highWatermark: 3, logStartOffset: 0 })
     append(log, 'more')
     expect(disk.list('/a').some(({ name }) => name === 't-0')).toBe(false)
     await logs.close()
-    const reopened = openAll(disk.clone())
-    expect(reopened.directoryOf(reopened.open(request))?.path).toBe('/b')
-    expect(reopened.open(request).logEndOffset).toBe(4)
+    const reopenedDirectories = openDirectories(disk.clone())
+    expect(reopenedDirectories.directoryOf(reopenedDirectories.open(openRequest))?.path).toBe('/b')
+    expect(reopenedDirectories.open(openRequest).logEndOffset).toBe(4)
   })
 
   it('keeps the complete log in exactly one directory after a crash at any step of a replica move', () => {
-    let hasEnded = false
-    for (let steps = 0; !hasEnded; steps += 1) {
-      const { disk, logs, current, target } = createLogWithCopy()
-      disk.changesUntilKill = steps
+    let hasMoveCompleted = false
+    for (let changeCount = 0; !hasMoveCompleted; changeCount += 1) {
+      const { disk, logs, currentLog, target } = createLogWithCopy()
+      disk.fileChangesUntilKill = changeCount
       try {
-        logs.replaceWithCopy(current, target)
-        hasEnded = true
+        logs.replaceWithCopy(currentLog, target)
+        hasMoveCompleted = true
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
       }
-      const reopened = openAll(disk.clone())
-      const log = reopened.open(request)
-      expect(log.logEndOffset, `after ${steps} changes`).toBe(3)
+      const reopenedDirectories = openDirectories(disk.clone())
+      const log = reopenedDirectories.open(openRequest)
+      expect(log.logEndOffset, `after ${changeCount} changes`).toBe(3)
       expect(
-        reopened.online.filter(({ manager }) => manager.compareTopicId('t', 0, TOPIC_ID) !== 'none').length,
+        reopenedDirectories.online.filter(
+          ({ manager }) => manager.compareTopicId('t', 0, TOPIC_ID) !== 'none',
+        ).length,
       ).toBe(1)
-      expect(steps).toBeLessThan(50)
+      expect(changeCount).toBeLessThan(50)
     }
   })
 
   it('keeps the synced records after a power failure at any step of a replica move', async () => {
-    let hasEnded = false
-    for (let steps = 0; !hasEnded; steps += 1) {
-      const { disk, logs, current, target } = createLogWithCopy()
-      await current.flush()
+    let hasMoveCompleted = false
+    for (let changeCount = 0; !hasMoveCompleted; changeCount += 1) {
+      const { disk, logs, currentLog, target } = createLogWithCopy()
+      await currentLog.flush()
       await target.manager.futures.get('t', 0)?.flush()
-      disk.changesUntilKill = steps
+      disk.fileChangesUntilKill = changeCount
       try {
-        logs.replaceWithCopy(current, { ...target, syncedTo: 3 })
-        hasEnded = true
+        logs.replaceWithCopy(currentLog, { ...target, syncedOffset: 3 })
+        hasMoveCompleted = true
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
       }
       for (let seed = 1; seed <= 10; seed += 1) {
-        const reopened = openAll(disk.afterPowerLoss(new SeededRandom(seed)))
-        expect(reopened.open(request).logEndOffset, `after ${steps} changes, seed ${seed}`).toBe(3)
+        const reopenedDirectories = openDirectories(disk.afterPowerLoss(new SeededRandom(seed)))
+        expect(
+          reopenedDirectories.open(openRequest).logEndOffset,
+          `after ${changeCount} changes, seed ${seed}`,
+        ).toBe(3)
       }
     }
   })
 
-  it('keeps using the current log when the copy cannot replace it, even after a restart', () => {
-    const { disk, logs, current, target } = createLogWithCopy()
-    disk.failWriteOf = (path) => path.startsWith('/b/')
-    expect(() => logs.replaceWithCopy(current, target)).toThrow(KafkaError)
-    disk.failWriteOf = () => false
-    append(current, 'more')
-    const reopened = openAll(disk.clone())
-    const log = reopened.open(request)
+  it('keeps using the current log when the future replica cannot replace it, even after a restart', () => {
+    const { disk, logs, currentLog, target } = createLogWithCopy()
+    disk.shouldFailWrite = (path) => path.startsWith('/b/')
+    expect(() => logs.replaceWithCopy(currentLog, target)).toThrow(KafkaError)
+    disk.shouldFailWrite = () => false
+    append(currentLog, 'more')
+    const reopenedDirectories = openDirectories(disk.clone())
+    const log = reopenedDirectories.open(openRequest)
     expect(log.logEndOffset).toBe(4)
-    expect(reopened.directoryOf(log)?.path).toBe('/a')
+    expect(reopenedDirectories.directoryOf(log)?.path).toBe('/a')
   })
 
   it('lists future replicas whose current replica no longer exists, so that they can be deleted', () => {
     const { disk, logs, target } = createLogWithCopy()
-    logs.at('/a').manager.delete('t', 0)
+    logs.getByPath('/a').manager.delete('t', 0)
     expect(target.manager.storedPartitions()).toEqual([])
     expect(logs.storedPartitions()).toEqual([{ topic: 't', partition: 0, topicId: null }])
     logs.delete('t', 0)
@@ -277,6 +286,6 @@ describe('LogDirectories', () => {
   })
 
   it('throws LOG_DIR_NOT_FOUND for a path that is not a log directory of the broker', () => {
-    expect(() => openAll(new MemoryDisk()).at('/c')).toThrow(/not a log directory/)
+    expect(() => openDirectories(new MemoryDisk()).getByPath('/c')).toThrow(/not a log directory/)
   })
 })

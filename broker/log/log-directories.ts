@@ -17,7 +17,8 @@ import { Timer } from '../metrics/histogram.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type Uuid, ZERO_UUID } from '../wire/reader.ts'
 import { createFaultReportingDisk } from './fault-reporting-disk.ts'
-import { LogManager, type LogManagerSettings, type StoredPartition } from './log-manager.ts'
+import { LogManager, type StoredPartition } from './log-manager.ts'
+import type { LogManagerSettings } from './log-manager-settings.ts'
 import type { PartitionLog } from './partition-log.ts'
 import { parsePartitionDirectoryName, partitionDirectoryName } from './segment-names.ts'
 import { describeDiskError } from './storage-error.ts'
@@ -28,11 +29,13 @@ export const MAX_LOG_DIRECTORIES = 8
 /** Maximum number of stored AlterReplicaLogDirs requests for partitions that this broker does not host yet. */
 const MAX_REQUESTED_DIRECTORIES = 10_000
 
-/** The broker takes a full directory offline only if another directory has at least this much free space. */
+/**
+ * The broker takes a directory with a full disk offline only if another directory has at least this much free space.
+ */
 const MIN_FREE_BYTES = 16 * MIB
 
 /** A log directory and the result of its check at startup. */
-export interface FoundDirectory {
+export interface CheckedDirectory {
   readonly path: string
   /** The directory id, or null if it cannot be read. */
   readonly directoryId: Uuid | null
@@ -47,14 +50,14 @@ export interface LogDirectory {
   manager: LogManager | null
 }
 
-/** A directory that has failed, with its partitions. */
+/** A directory that has failed, and the partition logs that it contained. */
 export interface FailedDirectory {
   readonly path: string
   readonly directoryId: Uuid | null
   readonly logs: ReadonlySet<PartitionLog>
 }
 
-/** The partition whose log is opened. */
+/** Identifies and configures the partition log to open. */
 interface ReplicaRequest {
   readonly topic: string
   readonly partition: number
@@ -69,11 +72,11 @@ export class LogDirectories {
   readonly #clock: Runtime['clock']
   readonly #directories: readonly LogDirectory[]
   readonly #requestedDirectories = new Map<string, string>()
-  #onFailed: (failed: FailedDirectory) => void = () => {}
+  #onFailed: (failedDirectory: FailedDirectory) => void = () => {}
 
   /** Opens all usable directories. @throws KafkaError KAFKA_STORAGE_ERROR when no directory is usable. */
   static open(options: {
-    readonly directories: readonly FoundDirectory[]
+    readonly directories: readonly CheckedDirectory[]
     readonly runtime: Pick<Runtime, 'disk' | 'clock' | 'random'>
     readonly logger: Logger
     readonly settings?: Partial<LogManagerSettings>
@@ -82,21 +85,24 @@ export class LogDirectories {
   }
 
   private constructor(options: Parameters<typeof LogDirectories.open>[0]) {
-    assert(options.directories.length >= 1, 'a broker has a log directory')
-    assert(options.directories.length <= MAX_LOG_DIRECTORIES, 'the number of log directories is limited')
+    assert(options.directories.length >= 1, 'a broker must have at least one log directory')
+    assert(options.directories.length <= MAX_LOG_DIRECTORIES, 'a broker must not exceed MAX_LOG_DIRECTORIES')
     this.#logger = options.logger
     this.#clock = options.runtime.clock
     this.flushTimer = new Timer(this.#clock)
     this.#directories = options.directories.map((directory) => this.#openDirectory(directory, options))
     if (this.online.length === 0) {
-      const [first] = options.directories
-      throw new KafkaError('KAFKA_STORAGE_ERROR', `No log directory can be opened: ${first?.problem ?? ''}`)
+      const [firstDirectory] = options.directories
+      throw new KafkaError(
+        'KAFKA_STORAGE_ERROR',
+        `No log directory can be opened: ${firstDirectory?.problem ?? ''}`,
+      )
     }
     this.#deleteOutdatedCopies()
   }
 
-  /** Sets the function that is called for each directory that fails. It is called asynchronously. */
-  onFailed(listener: (failed: FailedDirectory) => void): void {
+  /** Sets the function that is called for each directory that fails. The function is called asynchronously. */
+  onFailed(listener: (failedDirectory: FailedDirectory) => void): void {
     this.#onFailed = listener
   }
 
@@ -135,28 +141,29 @@ export class LogDirectories {
    */
   storedPartitions(): StoredPartition[] {
     return this.online.flatMap(({ manager }) => {
-      const copies = [...manager.futures.storedPartitions()].flatMap(
+      const futurePartitions = [...manager.futures.storedPartitions()].flatMap(
         (name) => parsePartitionDirectoryName(name) ?? [],
       )
-      return [...manager.storedPartitions(), ...copies.map((copy) => ({ ...copy, topicId: null }))]
+      return [...manager.storedPartitions(), ...futurePartitions.map((copy) => ({ ...copy, topicId: null }))]
     })
   }
 
   /**
-   * Opens the log of a partition. Selects the directory in this order: the directory that contains the log,
-   * the directory that AlterReplicaLogDirs has requested, the assigned directory, the directory with the
-   * fewest partitions.
+   * Opens the log of a partition. Selects the directory in this order: the directory that already contains the log,
+   * the directory that AlterReplicaLogDirs has requested, the directory that the cluster metadata assigns, the
+   * directory with the fewest partitions.
    * @throws KafkaError KAFKA_STORAGE_ERROR, for example when the log is in a failed directory.
    */
   open(
     request: ReplicaRequest & {
-      /** The log directory in the metadata of the partition. */ readonly directoryId: Uuid
+      /** The log directory that the cluster metadata assigns to this replica. */
+      readonly directoryId: Uuid
     },
   ): PartitionLog {
     const { topic, partition, topicId, config, directoryId } = request
     const name = partitionDirectoryName(topic, partition)
     const assignedDirectory = this.online.find((directory) => directory.directoryId === directoryId)
-    if (assignedDirectory === undefined && this.#mayHaveFailed(directoryId)) {
+    if (assignedDirectory === undefined && this.#mightBeFailedDirectory(directoryId)) {
       throw new KafkaError('KAFKA_STORAGE_ERROR', `${name} is in a log directory that has failed`)
     }
     const folders =
@@ -166,12 +173,16 @@ export class LogDirectories {
             directory,
             idMatch: directory.manager.compareTopicId(topic, partition, topicId),
           }))
-    const current =
+    const existingDirectory =
       folders.find(({ idMatch }) => idMatch === 'same')?.directory ??
       folders.find(({ idMatch }) => idMatch === 'unknown')?.directory
     const requestedDirectory = this.online.find(({ path }) => path === this.#requestedDirectories.get(name))
     this.#requestedDirectories.delete(name)
-    const { manager } = current ?? requestedDirectory ?? assignedDirectory ?? this.#findLeastUsed()
+    const { manager } =
+      existingDirectory ??
+      requestedDirectory ??
+      assignedDirectory ??
+      this.#findDirectoryWithFewestPartitions()
     for (const { directory, idMatch } of folders) {
       if (directory.manager !== manager && idMatch !== 'none') directory.manager.delete(topic, partition)
     }
@@ -192,22 +203,22 @@ export class LogDirectories {
   }
 
   /**
-   * Takes a directory with a full disk offline, so that other brokers lead its partitions. If no other online directory
-   * has enough space, the full one stays online, so that the broker does not lose all its directories. Writes to it
-   * then succeed again as soon as space is freed.
+   * Takes a directory with a full disk offline, so that the leadership of its partitions moves to other brokers. If no
+   * other online directory has enough space, the full directory stays online, so that the broker does not lose all its
+   * directories. Writes to that directory then succeed again as soon as space is freed.
    */
   failFullDirectory(log: PartitionLog, error: DiskError): void {
-    assert(error.code === 'DISK_FULL', 'the disk is full')
+    assert(error.code === 'DISK_FULL', 'the error code must be DISK_FULL')
     const directory = this.directoryOf(log)
     const otherDirectories = this.online.filter((candidate) => candidate.path !== directory?.path)
-    if (directory !== null && otherDirectories.some(hasSpace)) this.#fail(directory, error)
+    if (directory !== null && otherDirectories.some(hasSpace)) this.#takeOffline(directory, error)
   }
 
   /**
-   * Finds the directory of a path.
+   * Returns the online log directory with this path.
    * @throws KafkaError LOG_DIR_NOT_FOUND for an unknown path, KAFKA_STORAGE_ERROR for a failed directory.
    */
-  at(path: string): LogDirectory & { readonly manager: LogManager } {
+  getByPath(path: string): LogDirectory & { readonly manager: LogManager } {
     const directory = this.#directories.find((candidate) => candidate.path === path)
     if (directory === undefined) {
       throw new KafkaError('LOG_DIR_NOT_FOUND', `${path} is not a log directory of this broker`)
@@ -217,7 +228,7 @@ export class LogDirectories {
   }
 
   /**
-   * Stores the requested directory for a partition that this broker does not have yet.
+   * Stores the requested directory for a partition that this broker does not host yet.
    * @throws KafkaError REPLICA_NOT_AVAILABLE when too many of these requests are stored.
    */
   requestDirectory(request: {
@@ -231,7 +242,7 @@ export class LogDirectories {
         'Too many log directory requests for partitions that this broker does not host',
       )
     }
-    this.#requestedDirectories.set(nameOf(request), request.path)
+    this.#requestedDirectories.set(partitionName(request), request.path)
   }
 
   /** Returns the future replica of a partition, or null. */
@@ -246,24 +257,24 @@ export class LogDirectories {
   /**
    * Replaces the log `current` with the complete copy in `target`. `current` is closed and its folder is
    * deleted later. Each move increments a counter in the replica's folder (the move count). If a crash leaves both
-   * copies, the one with the higher count wins.
+   * copies, the next startup keeps the copy with the higher move count.
    * @throws KafkaError KAFKA_STORAGE_ERROR; the broker then continues to use `current`.
    */
   replaceWithCopy(
     current: PartitionLog,
-    target: { readonly manager: LogManager; readonly syncedTo: number },
+    target: { readonly manager: LogManager; readonly syncedOffset: number },
   ): PartitionLog {
     const source = this.directoryOf(current)
-    assert(source !== null, 'the log to replace is in an online directory')
-    assert(source.manager !== target.manager, 'the target is another directory')
+    assert(source !== null, 'the log to replace must be in an online directory')
+    assert(source.manager !== target.manager, 'the target directory must differ from the source directory')
     const { topic, partition } = current
     const moveCount = source.manager.readMoveCount(topic, partition) + 1
     let log: PartitionLog
     try {
-      log = target.manager.useFutureReplica(current, { moveCount, syncedTo: target.syncedTo })
+      log = target.manager.promoteFutureReplica(current, { moveCount, syncedOffset: target.syncedOffset })
     } catch (error) {
-      // The broker continues to append to `current`. Give it the higher move count, so that it wins over the copy at
-      // the next startup.
+      // The broker continues to append to `current`. Write a higher move count to its folder, so that the next startup
+      // keeps `current` and deletes the copy.
       source.manager.writeMoveCount(current, moveCount + 1)
       throw error
     }
@@ -277,34 +288,36 @@ export class LogDirectories {
   }
 
   #openDirectory(
-    checkedDirectory: FoundDirectory,
+    checkedDirectory: CheckedDirectory,
     options: Parameters<typeof LogDirectories.open>[0],
   ): LogDirectory {
     const { path, directoryId } = checkedDirectory
     const directory: LogDirectory = { path, directoryId, manager: null }
-    const reject = (reason: string) => {
+    const keepOffline = (reason: string) => {
       this.#logger.error('log directory cannot be opened and stays offline', { path, reason })
       return directory
     }
-    if (checkedDirectory.problem !== null) return reject(checkedDirectory.problem)
-    const disk = createFaultReportingDisk(options.runtime.disk, (error) => this.#fail(directory, error))
+    if (checkedDirectory.problem !== null) return keepOffline(checkedDirectory.problem)
+    const disk = createFaultReportingDisk(options.runtime.disk, (error) =>
+      this.#takeOffline(directory, error),
+    )
     try {
       directory.manager = LogManager.open({
         directory: path,
         runtime: { ...options.runtime, disk, flushTimer: this.flushTimer },
         logger: options.logger,
-        onFault: (error) => this.#fail(directory, error),
+        onFault: (error) => this.#takeOffline(directory, error),
         ...(options.settings === undefined ? {} : { settings: options.settings }),
       })
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      return reject(describeError(error))
+      return keepOffline(describeError(error))
     }
     return directory
   }
 
   /** Takes the directory offline. Calls `onFailed` from a timer, after the failed operation has returned. */
-  #fail(directory: LogDirectory, error: DiskError): void {
+  #takeOffline(directory: LogDirectory, error: DiskError): void {
     const { manager, path, directoryId } = directory
     if (manager === null) return
     directory.manager = null
@@ -321,9 +334,10 @@ export class LogDirectories {
   }
 
   /**
-   * Returns true if the id belongs to a failed directory, or might, because a failed directory's id could not be read.
+   * Returns true if `directoryId` belongs to a failed directory. Also returns true if any failed directory has an
+   * unreadable id, because that id might be `directoryId`.
    */
-  #mayHaveFailed(directoryId: Uuid): boolean {
+  #mightBeFailedDirectory(directoryId: Uuid): boolean {
     if (this.#directories.every((directory) => directory.manager !== null)) return false
     if (directoryId === ZERO_UUID) return false
     return this.#directories.some(
@@ -331,13 +345,14 @@ export class LogDirectories {
     )
   }
 
-  #findLeastUsed(): { readonly manager: LogManager } {
-    const [first, ...otherDirectories] = this.online
-    if (first === undefined) throw new KafkaError('KAFKA_STORAGE_ERROR', 'Every log directory has failed')
-    let leastUsed = first
+  #findDirectoryWithFewestPartitions(): { readonly manager: LogManager } {
+    const [firstDirectory, ...otherDirectories] = this.online
+    if (firstDirectory === undefined)
+      throw new KafkaError('KAFKA_STORAGE_ERROR', 'Every log directory has failed')
+    let leastUsedDirectory = firstDirectory
     for (const candidate of otherDirectories)
-      if (candidate.manager.openCount < leastUsed.manager.openCount) leastUsed = candidate
-    return leastUsed
+      if (candidate.manager.openCount < leastUsedDirectory.manager.openCount) leastUsedDirectory = candidate
+    return leastUsedDirectory
   }
 
   /**
@@ -395,6 +410,6 @@ function isOnline(directory: LogDirectory): directory is LogDirectory & { readon
   return directory.manager !== null
 }
 
-function nameOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
+function partitionName({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
   return partitionDirectoryName(topic, partition)
 }

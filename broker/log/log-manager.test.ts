@@ -7,7 +7,8 @@ import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
 import { append, readAll, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
-import { LogManager, type LogManagerSettings } from './log-manager.ts'
+import { LogManager } from './log-manager.ts'
+import type { LogManagerSettings } from './log-manager-settings.ts'
 import { DEFAULT_LOG_CONFIG } from './log-types.ts'
 
 const OTHER_TOPIC_ID = 'BBBBBBBBBBBBBBBBBBBBBA'
@@ -21,33 +22,40 @@ function openManager(
   return LogManager.open({ directory: '/data', runtime, logger: silentLogger, settings })
 }
 
-function request(topic: string, partition: number, config: Partial<LogConfig> = {}, topicId = TEST_TOPIC_ID) {
+function openRequest(
+  topic: string,
+  partition: number,
+  config: Partial<LogConfig> = {},
+  topicId = TEST_TOPIC_ID,
+) {
   return { topic, partition, topicId, config: { ...DEFAULT_LOG_CONFIG, ...config } }
 }
 
 describe('LogManager', () => {
   it('creates a partition, and opens it without recovery after a clean shutdown', async () => {
     const disk = new MemoryDisk()
-    const first = openManager(disk)
-    expect(first.hadCleanShutdown).toBe(false)
-    const log = first.open(request('orders', 3))
+    const firstManager = openManager(disk)
+    expect(firstManager.hadCleanShutdown).toBe(false)
+    const log = firstManager.open(openRequest('orders', 3))
     append(log, ['a', 'b'])
     log.advanceHighWatermark(1)
-    await first.close()
+    await firstManager.close()
     expect(disk.openFileCount).toBe(0)
-    const second = openManager(disk)
-    expect(second.hadCleanShutdown).toBe(true)
-    expect(second.storedPartitions()).toEqual([{ topic: 'orders', partition: 3, topicId: TEST_TOPIC_ID }])
-    expect(second.get('orders', 3)).toBeUndefined()
-    const reopened = second.open(request('orders', 3))
-    expect(reopened).toMatchObject({ logEndOffset: 2, highWatermark: 1 })
+    const secondManager = openManager(disk)
+    expect(secondManager.hadCleanShutdown).toBe(true)
+    expect(secondManager.storedPartitions()).toEqual([
+      { topic: 'orders', partition: 3, topicId: TEST_TOPIC_ID },
+    ])
+    expect(secondManager.get('orders', 3)).toBeUndefined()
+    const reopenedLog = secondManager.open(openRequest('orders', 3))
+    expect(reopenedLog).toMatchObject({ logEndOffset: 2, highWatermark: 1 })
     expect(openManager(disk).hadCleanShutdown).toBe(false)
   })
 
   it('writes files in the same format as Kafka', async () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    append(manager.open(request('my-topic', 0)), ['a'])
+    append(manager.open(openRequest('my-topic', 0)), ['a'])
     await manager.close()
     expect(disk.contentOf('/data/recovery-point-offset-checkpoint').toString()).toBe('0\n1\nmy-topic 0 1\n')
     expect(disk.contentOf('/data/my-topic-0/partition.metadata').toString()).toBe(
@@ -62,37 +70,38 @@ describe('LogManager', () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
     for (let partition = 0; partition < 50; partition += 1)
-      manager.open(request('__consumer_offsets', partition))
+      manager.open(openRequest('__consumer_offsets', partition))
     expect(disk.openFileCount).toBe(0)
   })
 
-  it('removes a deleted partition immediately, and deletes the files after the delay', () => {
+  it('removes a deleted partition immediately, and deletes the files after file.delete.delay.ms', () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const manager = openManager(disk, clock)
-    append(manager.open(request('orders', 0, { fileDeleteDelayMs: 500 })), ['a'])
+    append(manager.open(openRequest('orders', 0, { fileDeleteDelayMs: 500 })), ['a'])
     manager.delete('orders', 0)
     manager.delete('never-there', 0)
     expect(manager.get('orders', 0)).toBeUndefined()
     expect(manager.storedPartitions()).toEqual([])
-    const pendingCount = () => disk.list('/data').filter((entry) => entry.name.endsWith('-delete')).length
-    expect(pendingCount()).toBe(1)
+    const pendingDeletionCount = () =>
+      disk.list('/data').filter((entry) => entry.name.endsWith('-delete')).length
+    expect(pendingDeletionCount()).toBe(1)
     clock.advance(500)
-    expect(pendingCount()).toBe(0)
-    expect(manager.open(request('orders', 0)).logEndOffset).toBe(0)
+    expect(pendingDeletionCount()).toBe(0)
+    expect(manager.open(openRequest('orders', 0)).logEndOffset).toBe(0)
   })
 
   it('does not restore the records of a deleted topic when a topic with the same name is created', async () => {
     const disk = new MemoryDisk()
-    const first = openManager(disk)
-    append(first.open(request('orders', 0)), ['old'])
-    expect(first.open(request('orders', 0, {}, OTHER_TOPIC_ID)).logEndOffset).toBe(0)
-    await first.close()
-    const second = openManager(disk)
-    append(second.open(request('orders', 0, {}, OTHER_TOPIC_ID)), ['newer'])
-    await second.close()
-    const third = openManager(disk)
-    expect(third.open(request('orders', 0, {}, TEST_TOPIC_ID)).logEndOffset).toBe(0)
+    const firstManager = openManager(disk)
+    append(firstManager.open(openRequest('orders', 0)), ['old'])
+    expect(firstManager.open(openRequest('orders', 0, {}, OTHER_TOPIC_ID)).logEndOffset).toBe(0)
+    await firstManager.close()
+    const secondManager = openManager(disk)
+    append(secondManager.open(openRequest('orders', 0, {}, OTHER_TOPIC_ID)), ['newer'])
+    await secondManager.close()
+    const thirdManager = openManager(disk)
+    expect(thirdManager.open(openRequest('orders', 0, {}, TEST_TOPIC_ID)).logEndOffset).toBe(0)
   })
 
   it('runs retention and writes checkpoints periodically', async () => {
@@ -100,7 +109,7 @@ describe('LogManager', () => {
     const clock = new ManualClock()
     const manager = openManager(disk, clock, { retentionCheckIntervalMs: 10_000 })
     manager.start()
-    const log = manager.open(request('orders', 0, { retentionMs: 60_000 }))
+    const log = manager.open(openRequest('orders', 0, { retentionMs: 60_000 }))
     append(log, ['a'], { timestampMs: clock.nowMs() })
     log.advanceHighWatermark(1)
     clock.advance(50_000)
@@ -115,58 +124,61 @@ describe('LogManager', () => {
   it('does not block the thread while a slow disk writes the high watermarks', async () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
-    const written = deferred<void>()
+    const writeAllowed = deferred<void>()
     const write = disk.writeFile.bind(disk)
-    vi.spyOn(disk, 'writeFile').mockImplementation((...call) => written.promise.then(() => write(...call)))
+    vi.spyOn(disk, 'writeFile').mockImplementation((...args) =>
+      writeAllowed.promise.then(() => write(...args)),
+    )
     const manager = openManager(disk, clock)
     manager.start()
-    const log = manager.open(request('orders', 0))
+    const log = manager.open(openRequest('orders', 0))
     append(log, ['a'])
     clock.advance(5_000)
     expect(disk.exists('/data/replication-offset-checkpoint')).toBe(false)
     log.advanceHighWatermark(1)
     await manager.close()
-    written.resolve()
+    writeAllowed.resolve()
     await setImmediate()
-    // The late write has older offsets than the checkpoint of the shutdown.
+    // The delayed background write has older offsets, so it must not replace the checkpoint that was written at
+    // shutdown.
     expect(disk.contentOf('/data/replication-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
   })
 
   it('does not restore deleted records after a crash', () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    const log = manager.open(request('orders', 0))
+    const log = manager.open(openRequest('orders', 0))
     append(log, ['a', 'b', 'c'])
     log.advanceHighWatermark(3)
     log.deleteRecordsBefore(2)
-    const reopened = openManager(disk.clone()).open(request('orders', 0))
-    expect(readAll(reopened).map((record) => record.value)).toEqual(['c'])
+    const reopenedLog = openManager(disk.clone()).open(openRequest('orders', 0))
+    expect(readAll(reopenedLog).map((record) => record.value)).toEqual(['c'])
   })
 
   it('writes no clean shutdown file when a log could not be closed', async () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    append(manager.open(request('orders', 0)), ['a'])
+    append(manager.open(openRequest('orders', 0)), ['a'])
     disk.freeBytes = 0
     await manager.close()
     expect(disk.exists('/data/.kafka_cleanshutdown')).toBe(false)
-    expect(openManager(disk.clone()).open(request('orders', 0)).logEndOffset).toBe(1)
+    expect(openManager(disk.clone()).open(openRequest('orders', 0)).logEndOffset).toBe(1)
   })
 
   it('starts even when the checkpoints are corrupt', () => {
     const disk = new MemoryDisk()
     const manager = openManager(disk)
-    append(manager.open(request('orders', 0)), ['a'])
+    append(manager.open(openRequest('orders', 0)), ['a'])
     manager.checkpoint()
     disk.overwrite('/data/recovery-point-offset-checkpoint', Buffer.from('0\nmany\n'))
-    expect(openManager(disk.clone()).open(request('orders', 0)).logEndOffset).toBe(1)
+    expect(openManager(disk.clone()).open(openRequest('orders', 0)).logEndOffset).toBe(1)
   })
 
   it('returns the total and free space of the disk', () => {
     const disk = new MemoryDisk()
     disk.freeBytes = 1_000_000
     const manager = openManager(disk)
-    append(manager.open(request('orders', 0)), ['a'])
+    append(manager.open(openRequest('orders', 0)), ['a'])
     expect(manager.space().usableBytes).toBe(disk.freeBytes)
   })
 
@@ -175,7 +187,7 @@ describe('LogManager', () => {
     disk.bytesUntilKill = 0
     expect(() => {
       const manager = openManager(disk)
-      manager.open(request('orders', 0))
+      manager.open(openRequest('orders', 0))
     }).toThrow('/data/orders-0')
   })
 })

@@ -5,7 +5,6 @@ import { DiskError, type DiskSpace } from '../base/disk.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../base/units.ts'
 import {
   CLEAN_SHUTDOWN_FILE,
   CLEANER_OFFSET_FILE,
@@ -20,46 +19,20 @@ import { CheckpointFiles } from './checkpoint-files.ts'
 import { FileHandles } from './file-handles.ts'
 import { FolderRemovals } from './folder-removals.ts'
 import { FutureLogs } from './future-logs.ts'
-import { DEFAULT_LOG_CLEANER_SETTINGS, LogCleaner, type LogCleanerSettings } from './log-cleaner.ts'
+import { LogCleaner } from './log-cleaner.ts'
+import { DEFAULT_LOG_MANAGER_SETTINGS, type LogManagerSettings } from './log-manager-settings.ts'
 import type { LogRuntime, OpenLogOptions } from './log-types.ts'
 import { PartitionLog } from './partition-log.ts'
 import { parsePartitionDirectoryName, partitionDirectoryName } from './segment-names.ts'
 import { wrapDiskErrors } from './storage-error.ts'
 
 /**
- * All logs in one log directory. It opens, creates and deletes partitions, runs retention and compaction, and
- * writes the checkpoints and the clean shutdown file. The caller decides which partitions exist, and provides
- * the settings of each partition.
+ * The log manager owns all logs in one log directory. It opens, creates and deletes partitions, runs retention and
+ * compaction, and writes the checkpoints and the clean shutdown file. The caller decides which partitions exist, and
+ * provides the settings of each partition.
  *
  * Invariant: the clean shutdown file exists only between a complete `close` and the next `open`.
  */
-
-/** Intervals of the periodic tasks. The defaults are the same as in Kafka. */
-export interface LogManagerSettings extends LogCleanerSettings {
-  /** log.retention.check.interval.ms */
-  readonly retentionCheckIntervalMs: number
-  /** log.flush.offset.checkpoint.interval.ms, also used for log.flush.start.offset.checkpoint.interval.ms */
-  readonly checkpointIntervalMs: number
-  /** replica.high.watermark.checkpoint.interval.ms */
-  readonly highWatermarkCheckpointIntervalMs: number
-  /** log.flush.scheduler.interval.ms: how often the broker checks flush.ms. */
-  readonly flushCheckIntervalMs: number
-  /** producer.id.expiration.ms */
-  readonly producerIdExpirationMs: number
-  /** If true, validates every record of every produced batch. */
-  readonly isStrict: boolean
-}
-
-/** The default settings of a log manager. */
-export const DEFAULT_LOG_MANAGER_SETTINGS: LogManagerSettings = {
-  ...DEFAULT_LOG_CLEANER_SETTINGS,
-  retentionCheckIntervalMs: 5 * MINUTE_MS,
-  checkpointIntervalMs: MINUTE_MS,
-  highWatermarkCheckpointIntervalMs: 5 * SECOND_MS,
-  flushCheckIntervalMs: SECOND_MS,
-  producerIdExpirationMs: DAY_MS,
-  isStrict: false,
-}
 
 /** Options of `LogManager.open`. */
 export interface LogManagerOptions {
@@ -82,9 +55,12 @@ export interface StoredPartition {
 
 /** Suffix of a partition folder that will be deleted. */
 const DELETE_SUFFIX = '-delete'
-/** Stores how many times a replica was moved between log directories (its move count). */
+/** The file that stores how many times a replica was moved between log directories (its move count). */
 const MOVE_COUNT_FILE = 'move-count'
-/** Long names are truncated, so that the name with the suffix does not exceed the limit of the file system. */
+/**
+ * The folder name of a deleted partition is truncated to this length, so that the name and its suffix do not exceed the
+ * file system's limit.
+ */
 const MAX_DELETED_NAME_CHARACTERS = 200
 
 /** Manages the logs in one log directory. */
@@ -111,7 +87,7 @@ export class LogManager {
   #isRetentionRunning = false
   #cancelRetention: CancelTimer = () => {}
   /** Whether log start offsets have changed since the last checkpoint. */
-  #hasNewStartOffsets = false
+  #hasUnsavedStartOffsets = false
   #defersStartOffsetCheckpoint = false
   #isClosed = false
 
@@ -129,7 +105,7 @@ export class LogManager {
     this.#onFault = options.onFault ?? (() => {})
     this.#handles = new FileHandles(disk)
     this.#removals = new FolderRemovals(options.runtime.clock, (path) =>
-      this.#logErrors('removal of a deleted partition', () => disk.removeTree(path)),
+      this.#runAndLogErrors('removal of a deleted partition', () => disk.removeTree(path)),
     )
     this.futures = new FutureLogs({ ...options, handles: this.#handles })
     disk.makeDirectory(options.directory)
@@ -142,7 +118,7 @@ export class LogManager {
       disk,
       directory: options.directory,
       logger: options.logger,
-      checkDirectory: () => this.#requireFolders(),
+      checkDirectory: () => this.#requirePartitionFolders(),
     })
     this.#recoveryPoints = this.#checkpoints.read(RECOVERY_POINT_FILE)
     this.#logStartOffsets = this.#checkpoints.read(LOG_START_OFFSET_FILE)
@@ -153,15 +129,15 @@ export class LogManager {
       logger: options.logger,
       settings: this.#settings,
       logs: () => this.#logs.values(),
-      seed: (byteCount) => options.runtime.random.bytes(byteCount),
+      randomBytes: (byteCount) => options.runtime.random.bytes(byteCount),
       onCleaned: (log) => this.#afterCleaning(log),
     })
-    const marker = disk.join(options.directory, CLEAN_SHUTDOWN_FILE)
-    this.hadCleanShutdown = disk.exists(marker)
-    disk.removeFile(marker)
+    const cleanShutdownPath = disk.join(options.directory, CLEAN_SHUTDOWN_FILE)
+    this.hadCleanShutdown = disk.exists(cleanShutdownPath)
+    disk.removeFile(cleanShutdownPath)
   }
 
-  /** Starts the periodic tasks: retention, compaction, flush.ms and checkpoints. */
+  /** Starts the periodic tasks: retention, compaction, flushing (`flush.ms`) and checkpoints. */
   start(): void {
     const { clock } = this.#runtime
     const runEvery = (intervalMs: number, task: () => void) => this.#timers.add(clock.every(intervalMs, task))
@@ -169,9 +145,11 @@ export class LogManager {
     this.cleaner.start()
     runEvery(this.#settings.flushCheckIntervalMs, () => this.#flushDueLogs())
     runEvery(this.#settings.checkpointIntervalMs, () =>
-      this.#logErrors('checkpoint', () => this.checkpoint()),
+      this.#runAndLogErrors('checkpoint', () => this.checkpoint()),
     )
-    runEvery(this.#settings.highWatermarkCheckpointIntervalMs, () => this.#checkpointInBackground())
+    runEvery(this.#settings.highWatermarkCheckpointIntervalMs, () =>
+      this.#checkpointHighWatermarksInBackground(),
+    )
   }
 
   /**
@@ -184,10 +162,10 @@ export class LogManager {
     return wrapDiskErrors('Listing partitions', () => {
       const storedPartitions: StoredPartition[] = []
       for (const entry of this.#accessDirectory(() => disk.list(this.directory))) {
-        const partitionName = entry.isDirectory ? parsePartitionDirectoryName(entry.name) : null
-        if (partitionName === null) continue
+        const topicPartition = entry.isDirectory ? parsePartitionDirectoryName(entry.name) : null
+        if (topicPartition === null) continue
         const topicId = readPartitionMetadata(disk, disk.join(this.directory, entry.name))
-        storedPartitions.push({ ...partitionName, topicId })
+        storedPartitions.push({ ...topicPartition, topicId })
       }
       return storedPartitions
     })
@@ -223,8 +201,8 @@ export class LogManager {
   }
 
   /**
-   * Opens or creates the log of a partition. If the folder has another topic id, it belongs to a deleted topic
-   * with the same name. The folder is then deleted, and a new log is created.
+   * Opens or creates the log of a partition. If the existing folder has a different topic id, it belongs to a deleted
+   * topic with the same name. The folder is then deleted, and a new log is created.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
   open(request: {
@@ -247,13 +225,13 @@ export class LogManager {
   }
 
   /**
-   * Replaces the replica with its future replica: renames the folder and writes the new move count.
-   * @throws KafkaError KAFKA_STORAGE_ERROR. After an error, the copy with the higher move count wins at the next
-   * startup.
+   * Replaces `current` with its future replica in this directory. Writes the new move count, and renames the future
+   * replica's folder.
+   * @throws KafkaError KAFKA_STORAGE_ERROR. After an error, the next startup keeps the copy with the higher move count.
    */
-  useFutureReplica(
+  promoteFutureReplica(
     current: PartitionLog,
-    { moveCount, syncedTo }: { readonly moveCount: number; readonly syncedTo: number },
+    { moveCount, syncedOffset }: { readonly moveCount: number; readonly syncedOffset: number },
   ): PartitionLog {
     assert(!this.#isClosed, 'the log manager is open')
     const { topic, partition, topicId, config } = current
@@ -262,20 +240,20 @@ export class LogManager {
     const folder = this.futures.release(topic, partition)
     wrapDiskErrors(`Moving ${name} to ${this.directory}`, () => {
       this.#scheduleDeletion(name, config.fileDeleteDelayMs)
-      this.#recoveryPoints.set(name, syncedTo)
+      this.#recoveryPoints.set(name, syncedOffset)
       this.#logStartOffsets.set(name, current.logStartOffset)
       this.#highWatermarks.set(name, current.highWatermark)
-      this.#cleanedOffsets.delete(name) // the copy may contain records that compaction has removed from `current`
+      this.#cleanedOffsets.delete(name) // the copy can contain records that compaction has removed from `current`
       this.#writeLogStartOffsets()
       this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#highWatermarks)
       disk.replaceFile(disk.join(folder, MOVE_COUNT_FILE), Buffer.from(`${moveCount}\n`))
       disk.rename(folder, disk.join(this.directory, name))
     })
-    return this.#openLog(name, { topic, partition, topicId, config, hadCleanShutdown: true, syncedTo })
+    return this.#openLog(name, { topic, partition, topicId, config, hadCleanShutdown: true, syncedOffset })
   }
 
   /**
-   * Returns how often the replica in this directory was moved between directories.
+   * Returns how many times the replica in this directory was moved between directories.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
   readMoveCount(topic: string, partition: number): number {
@@ -286,7 +264,8 @@ export class LogManager {
   }
 
   /**
-   * Writes the move count. At the next startup, the copy with the highest count wins.
+   * Writes the move count. If a replica exists in several directories, the next startup keeps the copy with the highest
+   * count.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
   writeMoveCount(log: PartitionLog, moveCount: number): void {
@@ -299,7 +278,7 @@ export class LogManager {
     name: string,
     request: Pick<
       OpenLogOptions,
-      'topic' | 'partition' | 'topicId' | 'config' | 'hadCleanShutdown' | 'syncedTo'
+      'topic' | 'partition' | 'topicId' | 'config' | 'hadCleanShutdown' | 'syncedOffset'
     >,
   ): PartitionLog {
     const log = PartitionLog.open({
@@ -314,8 +293,8 @@ export class LogManager {
       handles: this.#handles,
       isStrict: this.#settings.isStrict,
       onLogStartOffsetMoved: () => {
-        this.#hasNewStartOffsets = true
-        if (!this.#defersStartOffsetCheckpoint) this.#writeNewStartOffsets()
+        this.#hasUnsavedStartOffsets = true
+        if (!this.#defersStartOffsetCheckpoint) this.#writeStartOffsetsIfChanged()
       },
     })
     this.#logs.set(name, log)
@@ -348,10 +327,10 @@ export class LogManager {
       const { value: log } = logs.next()
       if (log === undefined) {
         this.#isRetentionRunning = false
-        this.#writeNewStartOffsets()
+        this.#writeStartOffsetsIfChanged()
         return false
       }
-      // Retention would interrupt a running compaction pass, so the cleaner applies retention after the pass.
+      // Retention would interrupt a running compaction pass, so `#afterCleaning` applies retention after the pass.
       if (!log.compaction.isRunning) this.#applyRetention(log)
       return true
     })
@@ -378,8 +357,8 @@ export class LogManager {
   }
 
   /**
-   * Closes every log. If all logs close cleanly, it writes the clean shutdown file, and the next start skips
-   * recovery. Never throws: errors are logged, and the next start recovers the log.
+   * Closes every log. If all logs close cleanly, this method writes the clean shutdown file, and the next startup skips
+   * recovery. Never throws: errors are logged, and the next startup recovers the logs.
    */
   async close(): Promise<void> {
     if (this.#isClosed) return
@@ -392,25 +371,27 @@ export class LogManager {
       } catch (error) {
         isClean = false
         this.#logger.error('failed to close the log cleanly', {
-          log: nameOf(log),
+          log: logName(log),
           reason: describeError(error),
         })
       }
     }
     this.#handles.closeAll()
     this.#removals.removeAll()
-    isClean = this.#logErrors('checkpoint', () => this.checkpoint()) && isClean
+    isClean = this.#runAndLogErrors('checkpoint', () => this.checkpoint()) && isClean
     const writeHighWatermarks = () =>
       this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#currentHighWatermarks())
-    isClean = this.#logErrors('high watermark checkpoint', writeHighWatermarks) && isClean
-    const marker = this.#runtime.disk.join(this.directory, CLEAN_SHUTDOWN_FILE)
+    isClean = this.#runAndLogErrors('high watermark checkpoint', writeHighWatermarks) && isClean
+    const cleanShutdownPath = this.#runtime.disk.join(this.directory, CLEAN_SHUTDOWN_FILE)
     const content = Buffer.from('{"version":0}')
     if (isClean)
-      this.#logErrors('clean shutdown marker', () => this.#runtime.disk.replaceFile(marker, content))
+      this.#runAndLogErrors('clean shutdown marker', () =>
+        this.#runtime.disk.replaceFile(cleanShutdownPath, content),
+      )
     this.#isClosed = true
   }
 
-  /** Releases files and timers without writing. Simulates a killed process. */
+  /** Closes all files and cancels all timers without writing anything to disk. Simulates a killed process. */
   closeWithoutWriting(): void {
     if (this.#isClosed) return
     this.#isClosed = true
@@ -424,24 +405,25 @@ export class LogManager {
   #applyRetention(log: PartitionLog): void {
     const nowMs = this.#runtime.clock.nowMs()
     this.#defersStartOffsetCheckpoint = true
-    this.#logErrors('retention', () => {
-      const count = log.applyRetention(nowMs)
-      if (count > 0) this.#logger.info('retention deleted segments', { log: nameOf(log), count })
+    this.#runAndLogErrors('retention', () => {
+      const deletedSegmentCount = log.applyRetention(nowMs)
+      if (deletedSegmentCount > 0)
+        this.#logger.info('retention deleted segments', { log: logName(log), count: deletedSegmentCount })
       log.expireProducers(nowMs, this.#settings.producerIdExpirationMs)
     })
     this.#defersStartOffsetCheckpoint = false
-    if (!this.#isRetentionRunning) this.#writeNewStartOffsets()
+    if (!this.#isRetentionRunning) this.#writeStartOffsetsIfChanged()
   }
 
-  #writeNewStartOffsets(): void {
-    if (!this.#hasNewStartOffsets) return
-    this.#hasNewStartOffsets = false
-    this.#logErrors('log start checkpoint', () => this.#writeLogStartOffsets())
+  #writeStartOffsetsIfChanged(): void {
+    if (!this.#hasUnsavedStartOffsets) return
+    this.#hasUnsavedStartOffsets = false
+    this.#runAndLogErrors('log start checkpoint', () => this.#writeLogStartOffsets())
   }
 
   #afterCleaning(log: PartitionLog): void {
-    if (this.#logs.get(nameOf(log)) !== log) return
-    this.#logErrors('cleaner checkpoint', () => this.#writeCleanedOffsets())
+    if (this.#logs.get(logName(log)) !== log) return
+    this.#runAndLogErrors('cleaner checkpoint', () => this.#writeCleanedOffsets())
     this.#applyRetention(log)
   }
 
@@ -488,7 +470,7 @@ export class LogManager {
     for (const log of this.#logs.values()) {
       if (!log.isFlushDue(nowMs)) continue
       log.flush().catch((error: unknown) => {
-        this.#logger.error('flush failed', { log: nameOf(log), reason: describeError(error) })
+        this.#logger.error('flush failed', { log: logName(log), reason: describeError(error) })
       })
     }
   }
@@ -508,13 +490,16 @@ export class LogManager {
     this.#writeCheckpoint(CLEANER_OFFSET_FILE, this.#cleanedOffsets)
   }
 
-  /** High watermarks change with every produce request, so this checkpoint is written much more often than the others. */
-  #checkpointInBackground(): void {
+  /**
+   * Writes the high watermark checkpoint in the background. High watermarks change with every produce request, so this
+   * checkpoint is written much more often than the others.
+   */
+  #checkpointHighWatermarksInBackground(): void {
     this.#checkpoints
       .writeInBackground(HIGH_WATERMARK_FILE, this.#currentHighWatermarks())
       .catch((error: unknown) => {
         if (!(error instanceof DiskError)) throw error
-        if (this.#isClosed) return // the owner may have removed the directory
+        if (this.#isClosed) return // the directory may have been removed after this manager was closed
         this.#reportFault(error)
         this.#logger.error('high watermark checkpoint failed', { reason: describeError(error) })
       })
@@ -535,7 +520,7 @@ export class LogManager {
    * Called when a checkpoint file has disappeared. Throws if the folders of all open partitions are missing too: the
    * path then points to a different directory, for example an empty mount point.
    */
-  #requireFolders(): void {
+  #requirePartitionFolders(): void {
     if (this.#logs.size === 0) return
     for (const log of this.#logs.values()) if (this.#runtime.disk.exists(log.directory)) return
     throw missingDirectoryError(this.directory)
@@ -560,7 +545,7 @@ export class LogManager {
   }
 
   #stopTimers(): void {
-    this.#logErrors('stopping compaction', () => this.cleaner.stop())
+    this.#runAndLogErrors('stopping compaction', () => this.cleaner.stop())
     this.#cancelRetention()
     this.#checkpoints.cancelBackgroundWrites()
     for (const cancel of this.#timers) cancel()
@@ -568,7 +553,7 @@ export class LogManager {
   }
 
   /** Runs a periodic task and logs its errors, because the next run tries again. Returns true if the task succeeded. */
-  #logErrors(operation: string, task: () => void): boolean {
+  #runAndLogErrors(operation: string, task: () => void): boolean {
     try {
       task()
       return true
@@ -588,6 +573,6 @@ function isStorageError(error: unknown): boolean {
   return error instanceof Error && 'errorName' in error && error.errorName === 'KAFKA_STORAGE_ERROR'
 }
 
-function nameOf(log: PartitionLog): string {
+function logName(log: PartitionLog): string {
   return partitionDirectoryName(log.topic, log.partition)
 }

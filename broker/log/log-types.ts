@@ -38,7 +38,7 @@ export const DEFAULT_LOG_CONFIG: LogConfig = {
 
 /** Dependencies of a log. */
 export interface LogRuntime {
-  /** Measures each flush. */
+  /** Records the duration of each flush. */
   readonly flushTimer?: Timer
   readonly disk: Disk
   readonly clock: Clock
@@ -58,10 +58,10 @@ export interface OpenLogOptions {
   readonly recoveryPoint?: number
   readonly hadCleanShutdown?: boolean
   /**
-   * For the copy of a moved replica, which is opened with `hadCleanShutdown`: all records below this offset are
-   * synced. Default: the log end offset.
+   * All records below this offset are synced. This option is set only for the copy of a moved replica. Such a copy is
+   * opened with `hadCleanShutdown: true`, although it can contain unsynced records. Default: the log end offset.
    */
-  readonly syncedTo?: number
+  readonly syncedOffset?: number
   /** Offsets from the checkpoint files. The log corrects them if they are out of range. */
   readonly logStartOffset?: number
   readonly highWatermark?: number
@@ -72,11 +72,14 @@ export interface OpenLogOptions {
    * If true, validates every record of every produced batch, as Kafka does. This takes additional time for each record.
    */
   readonly isStrict?: boolean
-  /** Called when the log start offset has changed, to write the checkpoint. */
+  /** Called when the log start offset has changed, so that the owner can write the checkpoint. */
   readonly onLogStartOffsetMoved?: () => void
 }
 
-/** The source of an append. The batches of clients are fully validated. Coordinators may write control batches. */
+/**
+ * The source of an append. Batches from clients must pass all produce checks. Coordinators are allowed to write control
+ * batches.
+ */
 export type AppendOrigin = 'client' | 'coordinator'
 
 /** Options of `PartitionLog.appendAsLeader`. */
@@ -93,7 +96,7 @@ export interface AppendResult {
   /** The LogAppendTime of the batches, or -1 if the topic uses CreateTime. */
   readonly logAppendTimeMs: Int64
   readonly logStartOffset: number
-  /** Whether the batch is a duplicate. The offsets of the result are then the offsets of the first append. */
+  /** Whether the batch is a duplicate. If so, the result contains the offsets of the original append. */
   readonly isDuplicate: boolean
   readonly maxTimestampMs: Int64
   readonly sizeBytes: number
@@ -106,13 +109,16 @@ export interface ReadOptions {
   readonly fetchOffset: number
   readonly maxBytes: number
   /**
-   * Only batches that end below this offset are returned. It is the high watermark, the last stable offset or
+   * Only batches that end below this offset are returned. Callers pass the high watermark, the last stable offset or
    * the log end offset.
    */
   readonly upperBoundOffset: number
   /** If true, returns the first batch even if it is larger than `maxBytes` (KIP-74). */
   readonly minOneMessage: boolean
-  /** Allocates the memory for the records. The log overwrites all bytes of the memory. Default: a new buffer. */
+  /**
+   * Allocates the memory for the records. The memory does not need to be initialized, because the log overwrites all of
+   * it. Default: a new buffer.
+   */
   readonly allocate?: Allocate
 }
 

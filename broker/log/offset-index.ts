@@ -2,7 +2,7 @@ import { assert } from '../base/assert.ts'
 import type { FileHandles } from './file-handles.ts'
 import { IndexFile } from './index-file.ts'
 
-/** Bytes of an entry: relative offset int32, position int32. */
+/** The size of an entry in bytes. An entry has an int32 relative offset and an int32 position. */
 export const OFFSET_INDEX_ENTRY_BYTES = 8
 const MAX_INT32 = 0x7fff_ffff
 
@@ -30,15 +30,21 @@ export class OffsetIndex {
 
   append(lastOffset: number, position: number): void {
     const relativeOffset = lastOffset - this.#baseOffset
-    assert(relativeOffset >= 0 && relativeOffset <= MAX_INT32, 'an index offset is relative to its segment', {
-      relative: relativeOffset,
+    assert(
+      relativeOffset >= 0 && relativeOffset <= MAX_INT32,
+      'a relative offset must be a non-negative int32',
+      {
+        relative: relativeOffset,
+      },
+    )
+    assert(position >= 0 && position <= MAX_INT32, 'an index position must be a non-negative int32', {
+      position,
     })
-    assert(position >= 0 && position <= MAX_INT32, 'an index position fits an int32', { position })
     const entryPosition = this.file.append()
     const { bytes } = this.file
     assert(
       entryPosition === 0 || bytes.readInt32BE(entryPosition - 8) < relativeOffset,
-      'index offsets increase',
+      'index offsets must increase',
       {
         relative: relativeOffset,
       },
@@ -52,8 +58,8 @@ export class OffsetIndex {
    * starts at this position.
    */
   floorPosition(offset: number): number {
-    const entry = this.#floorEntry(offset - this.#baseOffset)
-    return entry < 0 ? 0 : this.file.bytes.readInt32BE(entry * OFFSET_INDEX_ENTRY_BYTES + 4)
+    const entryIndex = this.#floorEntryIndex(offset - this.#baseOffset)
+    return entryIndex < 0 ? 0 : this.file.bytes.readInt32BE(entryIndex * OFFSET_INDEX_ENTRY_BYTES + 4)
   }
 
   /** The last entry, or null for an empty index. */
@@ -76,7 +82,7 @@ export class OffsetIndex {
     this.file.truncate(count)
   }
 
-  #floorEntry(relativeOffset: number): number {
+  #floorEntryIndex(relativeOffset: number): number {
     let low = 0
     let high = this.entryCount
     const { bytes } = this.file

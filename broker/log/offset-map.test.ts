@@ -49,7 +49,7 @@ describe('OffsetMap', () => {
 })
 
 describe('KeyDigest', () => {
-  it('computes SipHash-1-3 with 128 bits for any key length', () => {
+  it('computes SipHash-1-3 with a 128-bit output for any key length', () => {
     const digest = new KeyDigest(SEED)
     for (let length = 0; length < 70; length += 1) {
       const bytes = Buffer.from(
@@ -60,7 +60,7 @@ describe('KeyDigest', () => {
     }
   })
 
-  it('computes different digests with different secrets', () => {
+  it('computes different digests with different seeds', () => {
     const otherDigest = new KeyDigest(Buffer.alloc(16))
     const digest = new KeyDigest(SEED)
     otherDigest.compute(Buffer.from('key'), 0, 3)
@@ -70,9 +70,10 @@ describe('KeyDigest', () => {
 })
 
 const MASK = (1n << 64n) - 1n
-const rotate = (word: bigint, bitCount: bigint) => ((word << bitCount) | (word >> (64n - bitCount))) & MASK
+const rotateLeft = (word: bigint, bitCount: bigint) =>
+  ((word << bitCount) | (word >> (64n - bitCount))) & MASK
 
-/** SipHash as described in the paper, with 64-bit words. */
+/** A reference implementation of SipHash-1-3 that follows the SipHash paper and uses 64-bit words. */
 function referenceDigest(seed: Buffer, key: Buffer): number[] {
   const [k0, k1] = [seed.readBigUInt64LE(0), seed.readBigUInt64LE(8)]
   let [v0, v1, v2, v3] = [
@@ -83,15 +84,15 @@ function referenceDigest(seed: Buffer, key: Buffer): number[] {
   ]
   const round = () => {
     v0 = (v0 + v1) & MASK
-    v1 = rotate(v1, 13n) ^ v0
-    v0 = rotate(v0, 32n)
+    v1 = rotateLeft(v1, 13n) ^ v0
+    v0 = rotateLeft(v0, 32n)
     v2 = (v2 + v3) & MASK
-    v3 = rotate(v3, 16n) ^ v2
+    v3 = rotateLeft(v3, 16n) ^ v2
     v0 = (v0 + v3) & MASK
-    v3 = rotate(v3, 21n) ^ v0
+    v3 = rotateLeft(v3, 21n) ^ v0
     v2 = (v2 + v1) & MASK
-    v1 = rotate(v1, 17n) ^ v2
-    v2 = rotate(v2, 32n)
+    v1 = rotateLeft(v1, 17n) ^ v2
+    v2 = rotateLeft(v2, 32n)
   }
   const paddedKey = Buffer.alloc(Math.floor(key.length / 8) * 8 + 8)
   key.copy(paddedKey)

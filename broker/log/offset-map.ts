@@ -4,8 +4,8 @@ import { DIGEST_WORDS, KeyDigest } from './key-digest.ts'
 
 /**
  * The latest offset of each key during one compaction pass. The map has a fixed size, stores digests instead
- * of keys, and uses open addressing. When the map is full, the pass compacts the log only up to this point.
- * The next pass continues there. Source: Kafka's SkimpyOffsetMap.
+ * of keys, and uses open addressing. When the map is full, the pass compacts the log only up to `latestOffset`. The
+ * next pass continues from that offset. Source: Kafka's SkimpyOffsetMap.
  */
 
 /** Bytes per key: digest and offset. */
@@ -17,14 +17,14 @@ const MAX_LOAD_FACTOR = 0.75
 
 /** Maps record keys to their latest offsets. */
 export class OffsetMap {
-  readonly #digest: KeyDigest
+  readonly #keyHasher: KeyDigest
   readonly #digests: Int32Array
   /** Offset + 1 for each slot; 0 means that the slot is free. */
   readonly #offsets: Float64Array
   readonly #slotCount: number
   readonly #maxKeys: number
   #size = 0
-  /** Last offset that was added to the map. */
+  /** The last log offset that the map covers. The compaction pass updates this field; `put` does not. */
   latestOffset = -1
 
   constructor(options: {
@@ -33,11 +33,11 @@ export class OffsetMap {
     readonly keyCount: number
     readonly seed: Uint8Array
   }) {
-    const maxKeysInMemory = Math.floor(Math.min(options.memoryBytes, MAX_MAP_BYTES) / OFFSET_MAP_SLOT_BYTES)
+    const maxSlotsInMemory = Math.floor(Math.min(options.memoryBytes, MAX_MAP_BYTES) / OFFSET_MAP_SLOT_BYTES)
     const requiredSlots = Math.ceil(options.keyCount / MAX_LOAD_FACTOR) + 1
-    this.#slotCount = Math.max(2, Math.min(maxKeysInMemory, requiredSlots))
+    this.#slotCount = Math.max(2, Math.min(maxSlotsInMemory, requiredSlots))
     this.#maxKeys = Math.max(1, Math.floor(this.#slotCount * MAX_LOAD_FACTOR))
-    this.#digest = new KeyDigest(options.seed)
+    this.#keyHasher = new KeyDigest(options.seed)
     this.#digests = new Int32Array(this.#slotCount * DIGEST_WORDS)
     this.#offsets = new Float64Array(this.#slotCount)
   }
@@ -52,13 +52,13 @@ export class OffsetMap {
    * the key.
    */
   put(bytes: Buffer, range: { readonly start: number; readonly end: number }, offset: number): boolean {
-    const slot = this.#find(bytes, range.start, range.end)
-    const existing = this.#offsets[slot] as number // `slot` is within the map
-    assert(existing <= offset + 1, 'offsets are added in order', { offset })
-    if (existing === 0) {
+    const slot = this.#findSlot(bytes, range.start, range.end)
+    const storedValue = this.#offsets[slot] as number // `slot` is within the map
+    assert(storedValue <= offset + 1, 'offsets must be added in increasing order', { offset })
+    if (storedValue === 0) {
       if (this.#size >= this.#maxKeys) return false
       this.#size += 1
-      this.#digests.set(this.#digest.words, slot * DIGEST_WORDS)
+      this.#digests.set(this.#keyHasher.words, slot * DIGEST_WORDS)
     }
     this.#offsets[slot] = offset + 1
     return true
@@ -66,13 +66,13 @@ export class OffsetMap {
 
   /** Latest offset of the key `bytes[start, end)`, or -1 when the map does not contain it. */
   get(bytes: Buffer, start: number, end: number): number {
-    return (this.#offsets[this.#find(bytes, start, end)] as number) - 1 // `#find` returns a slot within the map
+    return (this.#offsets[this.#findSlot(bytes, start, end)] as number) - 1 // `#findSlot` returns a slot within the map
   }
 
   /** Returns the slot of a key, or the free slot where the key can be stored. */
-  #find(bytes: Buffer, start: number, end: number): number {
-    this.#digest.compute(bytes, start, end)
-    const { words } = this.#digest
+  #findSlot(bytes: Buffer, start: number, end: number): number {
+    this.#keyHasher.compute(bytes, start, end)
+    const { words } = this.#keyHasher
     const digests = this.#digests
     let slot = ((words[0] as number) >>> 0) % this.#slotCount // a digest always has four words
     for (;;) {

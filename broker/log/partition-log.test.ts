@@ -2,7 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
 import { append, batchOf, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { BATCH_OFFSETS, isCrcValid, readBatchHeader, splitBatches, writeCrc } from '../wire/record-batch.ts'
+import {
+  BATCH_FIELD_POSITIONS,
+  isCrcValid,
+  readBatchHeader,
+  splitBatches,
+  writeCrc,
+} from '../wire/record-batch.ts'
 import { decodeRecords, encodeBatch } from '../wire/record-batch-records.ts'
 import { InvalidRecordsError } from './batch-preparation.ts'
 import type { PartitionLog } from './partition-log.ts'
@@ -22,18 +28,18 @@ function errorNameFrom(action: () => unknown): string {
 function readAt(
   log: PartitionLog,
   fetchOffset: number,
-  options: { maxBytes?: number; upper?: number; min?: boolean } = {},
+  options: { maxBytes?: number; upperBoundOffset?: number; minOneMessage?: boolean } = {},
 ) {
   return log.read({
     fetchOffset,
     maxBytes: options.maxBytes ?? 1_000_000,
-    upperBoundOffset: options.upper ?? log.logEndOffset,
-    minOneMessage: options.min ?? true,
+    upperBoundOffset: options.upperBoundOffset ?? log.logEndOffset,
+    minOneMessage: options.minOneMessage ?? true,
   })
 }
 
 describe('PartitionLog.appendAsLeader', () => {
-  it('assigns consecutive offsets, sets the leader epoch, and writes once per call', () => {
+  it('assigns consecutive offsets, sets the leader epoch, and makes one disk write per append', () => {
     const { log, disk } = openTestLog()
     const writesBefore = disk.writeCount
     const result = log.appendAsLeader(batchOf(['a', 'b', 'c'], { partitionLeaderEpoch: 99 }), {
@@ -105,12 +111,12 @@ describe('PartitionLog.appendAsLeader', () => {
 
   it('rejects control batches from clients, and accepts them from coordinators', () => {
     const { log } = openTestLog()
-    const control = () =>
+    const createControlBatch = () =>
       batchOf(['marker'], { isControl: true, producerId: 1, producerEpoch: 0, baseSequence: -1 })
-    expect(errorNameFrom(() => log.appendAsLeader(control(), { leaderEpoch: 0, origin: 'client' }))).toBe(
-      'INVALID_RECORD',
-    )
-    log.appendAsLeader(control(), { leaderEpoch: 0, origin: 'coordinator' })
+    expect(
+      errorNameFrom(() => log.appendAsLeader(createControlBatch(), { leaderEpoch: 0, origin: 'client' })),
+    ).toBe('INVALID_RECORD')
+    log.appendAsLeader(createControlBatch(), { leaderEpoch: 0, origin: 'coordinator' })
     expect(log.logEndOffset).toBe(1)
   })
 
@@ -130,7 +136,7 @@ describe('PartitionLog.appendAsLeader', () => {
     const record = (offset: number) => ({ offset, timestampMs: T0, key: null, value: null })
     const invalidBatch = () => {
       const batch = encodeBatch({ records: [record(0), record(3)] })
-      batch.writeInt32BE(1, BATCH_OFFSETS.lastOffsetDelta)
+      batch.writeInt32BE(1, BATCH_FIELD_POSITIONS.lastOffsetDelta)
       writeCrc(batch, 0, batch.length)
       return batch
     }
@@ -169,7 +175,7 @@ describe('PartitionLog.appendAsLeader with idempotent producers', () => {
     expect(errorNameFrom(() => append(log, ['a', 'b'], producer(2)))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
   })
 
-  it('rejects a gap in the sequence numbers, an old epoch, and a new epoch that does not begin at zero', () => {
+  it('rejects a gap in the sequence numbers, an old epoch, and a new epoch whose first sequence number is not 0', () => {
     const { log } = openTestLog()
     append(log, ['a'], producer(0, 5))
     expect(errorNameFrom(() => append(log, ['b'], producer(2, 5)))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
@@ -231,13 +237,13 @@ describe('PartitionLog.read', () => {
     expect(readAt(log, 1).firstOffset).toBe(0)
   })
 
-  it('returns the first batch if it is larger than maxBytes, but only with minOneMessage', () => {
+  it('returns the first batch if it is larger than maxBytes, but only if `minOneMessage` is true', () => {
     const { log } = openTestLog()
     append(log, ['x'.repeat(1000)])
     append(log, ['y'])
     expect(splitBatches(readAt(log, 0, { maxBytes: 1 }).records, 'strict').length).toBe(1)
-    expect(readAt(log, 0, { maxBytes: 1, min: false })).toMatchObject({ firstOffset: -1 })
-    expect(readAt(log, 0, { maxBytes: 0, min: false }).records.length).toBe(0)
+    expect(readAt(log, 0, { maxBytes: 1, minOneMessage: false })).toMatchObject({ firstOffset: -1 })
+    expect(readAt(log, 0, { maxBytes: 0, minOneMessage: false }).records.length).toBe(0)
   })
 
   it('returns at most maxBytes bytes', () => {
@@ -251,10 +257,10 @@ describe('PartitionLog.read', () => {
   it('returns no records at or above the upper bound', () => {
     const { log } = openTestLog()
     for (let index = 0; index < 10; index += 1) append(log, [`value-${index}`])
-    const headers = splitBatches(readAt(log, 2, { upper: 5 }).records, 'strict')
+    const headers = splitBatches(readAt(log, 2, { upperBoundOffset: 5 }).records, 'strict')
     expect(headers.map((header) => header.baseOffset)).toEqual([2, 3, 4])
-    expect(readAt(log, 5, { upper: 5 }).records.length).toBe(0)
-    expect(readAt(log, 6, { upper: 5 }).records.length).toBe(0)
+    expect(readAt(log, 5, { upperBoundOffset: 5 }).records.length).toBe(0)
+    expect(readAt(log, 6, { upperBoundOffset: 5 }).records.length).toBe(0)
   })
 
   it('throws OFFSET_OUT_OF_RANGE outside the log, and returns no records at the log end offset', () => {
@@ -265,7 +271,7 @@ describe('PartitionLog.read', () => {
     expect(errorNameFrom(() => readAt(log, -1))).toBe('OFFSET_OUT_OF_RANGE')
   })
 
-  it('returns all records of many segments', () => {
+  it('reads across many segments', () => {
     const { log } = openTestLog({ config: { segmentBytes: 600 } })
     const values = Array.from({ length: 120 }, (_, index) => `value-${index}`)
     for (const value of values) append(log, [value])
@@ -274,12 +280,12 @@ describe('PartitionLog.read', () => {
     for (const offset of [0, 7, 63, 119]) expect(readAll(log, offset)[0]?.offset).toBe(offset)
   })
 
-  it('reads the last append with one disk operation', () => {
+  it('reads the most recently appended batch with one disk operation', () => {
     const { log, disk } = openTestLog()
     for (let index = 0; index < 20; index += 1) append(log, [`value-${index}`])
-    const previousReads = disk.readCount
+    const readsBefore = disk.readCount
     expect(readAll(log, 19).map((record) => record.value)).toEqual(['value-19'])
-    expect(disk.readCount - previousReads).toBe(1)
+    expect(disk.readCount - readsBefore).toBe(1)
     log.truncateTo(19)
     append(log, ['another'])
     expect(readAll(log, 18).map((record) => record.value)).toEqual(['value-18', 'another'])
@@ -288,15 +294,15 @@ describe('PartitionLog.read', () => {
   it('throws KAFKA_STORAGE_ERROR after a disk error, and continues when the disk works again', () => {
     const { log, disk } = openTestLog()
     append(log, ['a'])
-    disk.failReadOf = (path) => path.endsWith('.log')
+    disk.shouldFailRead = (path) => path.endsWith('.log')
     expect(errorNameFrom(() => readAt(log, 0))).toBe('KAFKA_STORAGE_ERROR')
-    disk.failReadOf = () => false
+    disk.shouldFailRead = () => false
     expect(readAll(log).length).toBe(1)
   })
 })
 
 describe('PartitionLog.findOffsetByTimestamp', () => {
-  it('finds the first record at or after a timestamp in all segments, batches and records', () => {
+  it('finds the first record at or after a timestamp, in any segment and at any position in a batch', () => {
     const { log, disk } = openTestLog({ config: { segmentBytes: 2_000, indexIntervalBytes: 200 } })
     for (let index = 0; index < 200; index += 2) {
       const records = [0, 1].map((step) => ({
@@ -306,11 +312,11 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
       }))
       log.appendAsLeader(encodeBatch({ records }), { leaderEpoch: 3, origin: 'client' })
     }
-    const reopened = openTestLog({
+    const reopenedLog = openTestLog({
       disk: disk.clone(),
       config: { segmentBytes: 2_000, indexIntervalBytes: 200 },
     }).log
-    for (const searchedLog of [log, reopened]) {
+    for (const searchedLog of [log, reopenedLog]) {
       for (let index = 0; index < 200; index += 1) {
         expect(searchedLog.findOffsetByTimestamp(T0 + index * 10)).toEqual({
           offset: index,
@@ -329,14 +335,17 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
   it('finds records by timestamp if the timestamps do not increase with the offsets', () => {
     const { log } = openTestLog({ config: { segmentBytes: 1_000, indexIntervalBytes: 0 } })
     const random = new SeededRandom(5)
-    const times = Array.from({ length: 120 }, () => T0 + random.below(1_000))
-    for (const timestampMs of times) append(log, ['v'], { timestampMs })
-    for (let probe = T0 - 1; probe < T0 + 1_002; probe += 3) {
-      const expected = times.findIndex((time) => time >= probe)
-      expect(log.findOffsetByTimestamp(probe)?.offset ?? -1, `probe ${probe - T0}`).toBe(expected)
+    const timestampsMs = Array.from({ length: 120 }, () => T0 + random.below(1_000))
+    for (const timestampMs of timestampsMs) append(log, ['v'], { timestampMs })
+    for (let probeMs = T0 - 1; probeMs < T0 + 1_002; probeMs += 3) {
+      const expected = timestampsMs.findIndex((time) => time >= probeMs)
+      expect(log.findOffsetByTimestamp(probeMs)?.offset ?? -1, `probe ${probeMs - T0}`).toBe(expected)
     }
-    const latest = Math.max(...times)
-    expect(log.findMaxTimestamp()).toMatchObject({ offset: times.indexOf(latest), timestampMs: latest })
+    const latestTimestampMs = Math.max(...timestampsMs)
+    expect(log.findMaxTimestamp()).toMatchObject({
+      offset: timestampsMs.indexOf(latestTimestampMs),
+      timestampMs: latestTimestampMs,
+    })
   })
 
   it('returns null for an empty log', () => {
@@ -347,7 +356,7 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
 })
 
 describe('PartitionLog.appendAsFollower', () => {
-  it('keeps offsets and epochs, ignores an incomplete last batch, and rejects old offsets', () => {
+  it('keeps offsets and epochs, ignores an incomplete last batch, and rejects batches below the log end offset', () => {
     const leader = openTestLog().log
     leader.appendAsLeader(batchOf(['a', 'b']), { leaderEpoch: 2, origin: 'client' })
     leader.appendAsLeader(batchOf(['c']), { leaderEpoch: 3, origin: 'client' })
@@ -363,7 +372,7 @@ describe('PartitionLog.appendAsFollower', () => {
     expect(follower.appendAsFollower(Buffer.alloc(0))).toMatchObject({ firstOffset: -1, lastOffset: -1 })
   })
 
-  it('splits a large fetch response into segments, and keeps gaps between batches', () => {
+  it('splits a large fetch response into segments, and keeps offset gaps between batches', () => {
     const { log } = openTestLog({ config: { segmentBytes: 300 } })
     const batches = [0, 5, 6, 4_000_000_000, 4_000_000_001].map((baseOffset) =>
       batchOf(['value'], { baseOffset, partitionLeaderEpoch: 1 }),
@@ -395,11 +404,11 @@ describe('PartitionLog.truncateTo', () => {
     expect(log.latestLeaderEpoch).toBe(9)
     expect(append(log, ['again']).firstOffset).toBe(12)
     expect(readAll(log).length).toBe(13)
-    const reopened = openTestLog({ disk: disk.clone() }).log
-    expect(readAll(reopened)).toEqual(readAll(log))
+    const reopenedLog = openTestLog({ disk: disk.clone() }).log
+    expect(readAll(reopenedLog)).toEqual(readAll(log))
   })
 
-  it('truncates to any offset, and gives the same log after a restart', () => {
+  it('truncates to any offset, and reads the same records after a restart', () => {
     for (let offset = 0; offset <= 24; offset += 1) {
       const { log, disk } = openTestLog({ config: { segmentBytes: 300, indexIntervalBytes: 50 } })
       for (let index = 0; index < 24; index += 2) append(log, [`${index}`, `${index + 1}`])
@@ -407,15 +416,15 @@ describe('PartitionLog.truncateTo', () => {
       expect(log.logEndOffset).toBe(offset - (offset % 2))
       append(log, ['x', 'y'])
       expect(readAll(log).length).toBe(log.logEndOffset)
-      const reopened = openTestLog({
+      const reopenedLog = openTestLog({
         disk: disk.clone(),
         config: { segmentBytes: 300, indexIntervalBytes: 50 },
       }).log
-      expect(readAll(reopened), `offset ${offset}`).toEqual(readAll(log))
+      expect(readAll(reopenedLog), `offset ${offset}`).toEqual(readAll(log))
     }
   })
 
-  it('truncates the whole log and continues at another offset', () => {
+  it('removes all records and starts at the given offset with `truncateFullyAndStartAt`', () => {
     const { log } = openTestLog()
     append(log, ['a', 'b'], { producerId: 3, producerEpoch: 0, baseSequence: 0 })
     log.truncateFullyAndStartAt(100)
@@ -429,19 +438,19 @@ describe('PartitionLog.applyRetention', () => {
   it('deletes whole segments below the log start offset', () => {
     const { log, disk, clock } = openTestLog({ config: { segmentBytes: 400, fileDeleteDelayMs: 1_000 } })
     for (let index = 0; index < 20; index += 1) append(log, [`value-${index}`])
-    const segmentsBefore = log.segmentCount
+    const segmentCountBefore = log.segmentCount
     expect(errorNameFrom(() => log.deleteRecordsBefore(1))).toBe('OFFSET_OUT_OF_RANGE')
     log.advanceHighWatermark(20)
     log.deleteRecordsBefore(13)
     expect(log.logStartOffset).toBe(13)
-    expect(log.segmentCount).toBeLessThan(segmentsBefore)
+    expect(log.segmentCount).toBeLessThan(segmentCountBefore)
     expect(readAll(log).map((record) => record.offset)).toEqual([13, 14, 15, 16, 17, 18, 19])
     expect(errorNameFrom(() => readAt(log, 12))).toBe('OFFSET_OUT_OF_RANGE')
-    const pendingDeletions = () =>
+    const pendingDeletionCount = () =>
       disk.list(TEST_LOG_DIRECTORY).filter((entry) => entry.name.endsWith('.deleted')).length
-    expect(pendingDeletions()).toBeGreaterThan(0)
+    expect(pendingDeletionCount()).toBeGreaterThan(0)
     clock.advance(1_000)
-    expect(pendingDeletions()).toBe(0)
+    expect(pendingDeletionCount()).toBe(0)
     log.deleteRecordsBefore(20)
     expect([log.logStartOffset, log.logEndOffset]).toEqual([20, 20])
     expect(append(log, ['next']).firstOffset).toBe(20)
@@ -483,7 +492,7 @@ describe('PartitionLog.applyRetention', () => {
 })
 
 describe('PartitionLog: segment size and age', () => {
-  it('creates a new segment when segment.ms has passed', () => {
+  it('rolls a new segment when segment.ms has elapsed', () => {
     const { log } = openTestLog({ config: { segmentMs: 1_000 } })
     append(log, ['a'], { timestampMs: T0 })
     append(log, ['b'], { timestampMs: T0 + 1_000 })
@@ -492,7 +501,7 @@ describe('PartitionLog: segment size and age', () => {
     expect(log.segmentCount).toBe(2)
   })
 
-  it('creates a new segment when an index is full', () => {
+  it('rolls a new segment when an index is full', () => {
     const { log } = openTestLog({ config: { segmentIndexBytes: 24, indexIntervalBytes: 0 } })
     for (let index = 0; index < 12; index += 1) append(log, ['a'], { timestampMs: T0 + index })
     expect(log.segmentCount).toBeGreaterThan(2)
@@ -501,7 +510,7 @@ describe('PartitionLog: segment size and age', () => {
 })
 
 describe('PartitionLog with a full disk', () => {
-  it('acknowledges only written records, ignores failed writes, and continues when the disk has space', () => {
+  it('fails an append without changing the log, and accepts appends again when the disk has space', () => {
     const { log, disk } = openTestLog()
     append(log, ['before'])
     for (const freeBytes of [0, 1, 30, 70]) {
@@ -510,40 +519,40 @@ describe('PartitionLog with a full disk', () => {
       expect(log.logEndOffset).toBe(1)
       expect(readAll(log).map((record) => record.value)).toEqual(['before'])
     }
-    const reopened = openTestLog({ disk: disk.clone() }).log
-    expect(readAll(reopened).map((record) => record.value)).toEqual(['before'])
+    const reopenedLog = openTestLog({ disk: disk.clone() }).log
+    expect(readAll(reopenedLog).map((record) => record.value)).toEqual(['before'])
     disk.freeBytes = Number.POSITIVE_INFINITY
     expect(append(log, ['after']).firstOffset).toBe(1)
     const reopenedAgain = openTestLog({ disk: disk.clone() }).log
     expect(readAll(reopenedAgain).map((record) => record.value)).toEqual(['before', 'after'])
   })
 
-  it('ignores a failed write that cannot be truncated', () => {
+  it('does not expose the bytes of a failed write, even if truncating them also fails', () => {
     const { log, disk } = openTestLog()
     append(log, ['before'])
     disk.freeBytes = 120
-    disk.failTruncateOf = () => true
+    disk.shouldFailTruncate = () => true
     expect(errorNameFrom(() => append(log, ['x'.repeat(300)]))).toBe('KAFKA_STORAGE_ERROR')
-    const reopened = openTestLog({ disk: disk.clone() }).log
-    expect(readAll(reopened).map((record) => record.value)).toEqual(['before'])
+    const reopenedLog = openTestLog({ disk: disk.clone() }).log
+    expect(readAll(reopenedLog).map((record) => record.value)).toEqual(['before'])
     disk.freeBytes = Number.POSITIVE_INFINITY
     expect(errorNameFrom(() => append(log, ['disk error']))).toBe('KAFKA_STORAGE_ERROR')
-    disk.failTruncateOf = () => false
+    disk.shouldFailTruncate = () => false
     append(log, ['after'])
     expect(readAll(log).map((record) => record.value)).toEqual(['before', 'after'])
   })
 
   it('accepts appends when only the index files cannot be written', async () => {
     const { log, disk } = openTestLog({ config: { segmentBytes: 400, indexIntervalBytes: 0 } })
-    disk.failWriteOf = (path) => !path.endsWith('.log')
+    disk.shouldFailWrite = (path) => !path.endsWith('.log')
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
     expect(readAll(log).length).toBe(30)
     await expect(log.close()).rejects.toMatchObject({ errorName: 'KAFKA_STORAGE_ERROR' })
-    const reopened = openTestLog({ disk: disk.clone() }).log
-    expect(readAll(reopened).length).toBe(30)
+    const reopenedLog = openTestLog({ disk: disk.clone() }).log
+    expect(readAll(reopenedLog).length).toBe(30)
   })
 
-  it('keeps the correct sequence numbers after a failed append', () => {
+  it('does not advance the producer’s sequence number if an append fails', () => {
     const { log, disk } = openTestLog()
     const producer = (baseSequence: number) => ({ producerId: 1, producerEpoch: 0, baseSequence })
     append(log, ['a'], producer(0))

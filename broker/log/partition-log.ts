@@ -6,7 +6,7 @@ import { describeError, type Logger } from '../base/logger.ts'
 import { decodeMarker } from '../wire/control-record.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
-import { appendResult, duplicateResult, groupBySegment } from './append-result.ts'
+import { appendResult, duplicateResult } from './append-result.ts'
 import {
   assignBatchOffsets,
   checkFetchedBatches,
@@ -30,10 +30,13 @@ import type {
   ReadResult,
   TimestampedOffset,
 } from './log-types.ts'
+import { checkDeleteOffset, checkFetchOffset } from './offset-checks.ts'
+import { checkProducedBatches } from './producer-checks.ts'
 import { encodeProducerSnapshot } from './producer-snapshot.ts'
 import { ProducerStates } from './producer-state.ts'
-import { loadSegments, removeSnapshots, restoreProducers } from './recovery.ts'
+import { initialRecoveryPoint, loadSegments, removeSnapshots, restoreProducers } from './recovery.ts'
 import type { Segment } from './segment.ts'
+import { splitBySegment } from './segment-chunks.ts'
 import { segmentFileName } from './segment-names.ts'
 import { EMPTY_READ_RESULT } from './segment-reads.ts'
 import { SegmentStore } from './segment-store.ts'
@@ -53,7 +56,7 @@ export class PartitionLog {
   readonly partition: number
   readonly topicId: string
   readonly directory: string
-  /** The compaction state of this log. `LogCleaner` runs the passes. */
+  /** The compaction state of this log. `LogCleaner` runs the compaction passes. */
   readonly compaction: LogCompaction
   readonly #runtime: LogRuntime
   readonly #logger: Logger
@@ -119,10 +122,7 @@ export class PartitionLog {
     this.compaction = this.#createCompaction(handles, options.cleanedOffset ?? 0)
     this.#logStartOffset = Math.max(startOffset, this.#store.startOffset)
     this.#highWatermark = 0
-    const syncedTo = options.hadCleanShutdown
-      ? (options.syncedTo ?? this.#logEndOffset)
-      : Math.max(0, (options.recoveryPoint ?? 0) - 1)
-    this.#recoveryPoint = Math.min(syncedTo, this.#logEndOffset)
+    this.#recoveryPoint = initialRecoveryPoint(options, this.#logEndOffset)
     this.#epochs.truncateFromEnd(this.#logEndOffset)
     if (this.#logStartOffset > this.#logEndOffset) this.truncateFullyAndStartAt(this.#logStartOffset)
     this.#highWatermark = Math.min(
@@ -160,12 +160,12 @@ export class PartitionLog {
     )
   }
 
-  /** Whether the log may contain aborted records. */
+  /** Whether the log might contain aborted records. */
   get hasAbortedTransactions(): boolean {
     return !this.#transactions.isEmpty
   }
 
-  /** The methods of the producer state that verify transactional batches and markers. */
+  /** Exposes only the `ProducerStates` methods that verify transactional batches and markers. */
   get producers(): Pick<ProducerStates, 'beginVerification' | 'checkVerified' | 'rejectLateMarker'> {
     return this.#producers
   }
@@ -199,7 +199,10 @@ export class PartitionLog {
     return this.#epochs.epochOf(offset)
   }
 
-  /** Returns the largest epoch up to `epoch` and its end offset, or -1 for both if there is none. */
+  /**
+   * Returns the largest epoch that is less than or equal to `epoch`, and its end offset. Both are -1 if there is no
+   * such epoch.
+   */
   endOffsetForEpoch(epoch: number): EpochEndOffset {
     return this.#epochs.endOffsetFor(epoch, this.#logEndOffset)
   }
@@ -224,8 +227,8 @@ export class PartitionLog {
   }
 
   /**
-   * Appends the batches of a client or a coordinator: assigns offsets, sets the leader epoch, and writes them
-   * once. The log takes ownership of `records` and changes it in place.
+   * Appends batches from a client or a coordinator: assigns offsets, sets the leader epoch, and writes all batches in a
+   * single write. The log takes ownership of `records` and changes it in place.
    * @throws KafkaError: a validation error (`InvalidRecordsError` lists the records),
    * OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH, RECORD_LIST_TOO_LARGE, KAFKA_STORAGE_ERROR. Nothing
    * is appended in these cases.
@@ -233,28 +236,21 @@ export class PartitionLog {
   appendAsLeader(records: Buffer, options: AppendAsLeaderOptions): AppendResult {
     this.#requireOpen()
     const nowMs = this.#runtime.clock.nowMs()
-    const isBrokerTime = this.#config.messageTimestampType === 'LogAppendTime'
-    const preparation = { config: this.#config, nowMs, isStrict: this.#isStrict }
-    const producedHeaders = validateForAppend(records, options.origin, preparation)
-    for (const header of producedHeaders) {
-      if (header.producerId < 0) continue
-      if (header.isControl) {
-        const marker = decodeMarker(records, header)
-        if (marker !== null) this.#producers.checkMarker(header, marker)
-        continue
-      }
-      const duplicate = this.#producers.findDuplicate(header)
-      if (duplicate !== null) {
-        return duplicateResult(duplicate, { isBrokerTime, logStartOffset: this.#logStartOffset })
-      }
-      this.#producers.check(header)
-    }
+    const usesLogAppendTime = this.#config.messageTimestampType === 'LogAppendTime'
+    const validationOptions = { config: this.#config, nowMs, isStrict: this.#isStrict }
+    const producedHeaders = validateForAppend(records, options.origin, validationOptions)
+    const duplicate = checkProducedBatches(this.#producers, records, producedHeaders)
+    if (duplicate !== null)
+      return duplicateResult(duplicate, { usesLogAppendTime, logStartOffset: this.#logStartOffset })
     const { leaderEpoch } = options
-    const { bytes, headers, temporaryBytes } = convertForAppend(records, producedHeaders, preparation)
-    const placedHeaders = assignBatchOffsets(bytes, headers, { baseOffset: this.#logEndOffset, leaderEpoch })
-    this.#write(bytes, placedHeaders)
-    const log = { logAppendTimeMs: isBrokerTime ? nowMs : -1, logStartOffset: this.#logStartOffset }
-    return appendResult(placedHeaders, log, temporaryBytes)
+    const { bytes, headers, temporaryBytes } = convertForAppend(records, producedHeaders, validationOptions)
+    const headersWithOffsets = assignBatchOffsets(bytes, headers, {
+      baseOffset: this.#logEndOffset,
+      leaderEpoch,
+    })
+    this.#write(bytes, headersWithOffsets)
+    const logState = { logAppendTimeMs: usesLogAppendTime ? nowMs : -1, logStartOffset: this.#logStartOffset }
+    return appendResult(headersWithOffsets, logState, temporaryBytes)
   }
 
   /**
@@ -266,30 +262,20 @@ export class PartitionLog {
   appendAsFollower(records: Buffer): AppendResult {
     this.#requireOpen()
     const headers = checkFetchedBatches(records, this.#logEndOffset)
-    for (const group of groupBySegment(headers, this.#config.segmentBytes)) {
-      const first = group[0]
-      const last = group.at(-1)
-      assert(first !== undefined && last !== undefined, 'a group contains a batch')
-      const bytes = records.subarray(first.position, last.position + last.sizeBytes)
-      const groupHeaders = group.map((header) => ({ ...header, position: header.position - first.position }))
-      this.#write(bytes, groupHeaders)
-    }
+    for (const chunk of splitBySegment(records, headers, this.#config.segmentBytes))
+      this.#write(chunk.bytes, chunk.headers)
     return appendResult(headers, { logAppendTimeMs: -1, logStartOffset: this.#logStartOffset })
   }
 
   /**
    * Reads batches up to `upperBoundOffset`. Starts with the batch that contains `fetchOffset`.
-   * @throws KafkaError OFFSET_OUT_OF_RANGE outside [logStartOffset, logEndOffset], KAFKA_STORAGE_ERROR.
+   * @throws KafkaError OFFSET_OUT_OF_RANGE if `fetchOffset` is outside [logStartOffset, logEndOffset],
+   * KAFKA_STORAGE_ERROR.
    */
   read(options: ReadOptions): ReadResult {
     this.#requireOpen()
     const { fetchOffset } = options
-    if (fetchOffset < this.#logStartOffset || fetchOffset > this.#logEndOffset) {
-      throw new KafkaError(
-        'OFFSET_OUT_OF_RANGE',
-        `Offset ${fetchOffset} is out of range: the log begins at ${this.#logStartOffset} and ends at ${this.#logEndOffset}`,
-      )
-    }
+    checkFetchOffset(fetchOffset, this)
     if (fetchOffset >= Math.min(options.upperBoundOffset, this.#logEndOffset)) return EMPTY_READ_RESULT
     return wrapDiskErrors(`Reading ${this.#name}`, () => this.#store.read(options))
   }
@@ -305,20 +291,23 @@ export class PartitionLog {
     })
   }
 
-  /** First record with the latest timestamp, or null when the log is empty. Used by ListOffsets with timestamp -3. */
+  /**
+   * First record with the latest timestamp, or null when the log is empty. ListOffsets uses this for MAX_TIMESTAMP
+   * (-3).
+   */
   findMaxTimestamp(): TimestampedOffset | null {
     return wrapDiskErrors(`Searching ${this.#name}`, () => this.#store.findMaxTimestamp(this.#logStartOffset))
   }
 
   /**
-   * Truncates the log to `offset`. If `offset` is inside a batch, the whole batch is removed. Also removes
-   * later producer state and epochs, and lowers the high watermark if necessary.
+   * Truncates the log to `offset`. If `offset` is inside a batch, the whole batch is removed. Also removes the producer
+   * state and leader epochs of the truncated records, and lowers the high watermark if necessary.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
   truncateTo(offset: number): void {
     this.#requireOpen()
     if (offset >= this.#logEndOffset) {
-      // Remove an epoch that has no records yet, because the leader may not know this epoch.
+      // Remove an epoch that has no records yet, because the leader's log might not contain this epoch.
       this.#epochs.truncateFromEnd(offset)
       return
     }
@@ -333,7 +322,10 @@ export class PartitionLog {
     })
   }
 
-  /** Deletes all records; the next one gets `offset`. For a follower that is behind the leader's log start offset. */
+  /**
+   * Deletes all records and restarts the log at `offset`. A follower calls this when its log end offset is below the
+   * leader's log start offset.
+   */
   truncateFullyAndStartAt(offset: number): void {
     wrapDiskErrors(`Truncating ${this.#name}`, () => {
       this.compaction.interrupt()
@@ -349,16 +341,11 @@ export class PartitionLog {
 
   /**
    * Raises the log start offset to `offset` and deletes the segments below it.
-   * @throws KafkaError OFFSET_OUT_OF_RANGE above the high watermark.
+   * @throws KafkaError OFFSET_OUT_OF_RANGE if `offset` is above the high watermark.
    */
   deleteRecordsBefore(offset: number): void {
     this.#requireOpen()
-    if (offset < 0 || offset > this.#highWatermark) {
-      throw new KafkaError(
-        'OFFSET_OUT_OF_RANGE',
-        `Records can be deleted up to the high watermark ${this.#highWatermark}, not up to ${offset}`,
-      )
-    }
+    checkDeleteOffset(offset, this.#highWatermark)
     this.advanceLogStartOffset(offset)
     this.applyRetention(this.#runtime.clock.nowMs())
   }
@@ -366,33 +353,35 @@ export class PartitionLog {
   /** Raises the log start offset of a follower to `offset`, the log start offset of the leader. */
   advanceLogStartOffset(offset: number): void {
     if (offset <= this.#logStartOffset) return
-    assert(offset <= this.#logEndOffset, 'the log start offset is within the log', { offset })
+    assert(offset <= this.#logEndOffset, 'the log start offset must not exceed the log end offset', {
+      offset,
+    })
     this.#logStartOffset = offset
     this.#highWatermark = Math.max(this.#highWatermark, offset)
     this.#epochs.truncateFromStart(offset)
     this.#onLogStartOffsetMoved()
   }
 
-  /** Deletes expired segments and returns their number. @throws KafkaError KAFKA_STORAGE_ERROR. */
+  /** Deletes expired segments and returns how many were deleted. @throws KafkaError KAFKA_STORAGE_ERROR. */
   applyRetention(nowMs: number): number {
     this.#requireOpen()
     return wrapDiskErrors(`Retention of ${this.#name}`, () => {
-      const count = this.#store.countExpired({
+      const expiredCount = this.#store.countExpired({
         config: this.#config,
         nowMs,
         highWatermark: this.#highWatermark,
         logStartOffset: this.#logStartOffset,
       })
-      if (count === 0) return 0
+      if (expiredCount === 0) return 0
       this.compaction.interrupt()
-      if (count === this.#store.count) this.#roll([])
-      this.#store.removeOldest(count, this.#config.fileDeleteDelayMs)
+      if (expiredCount === this.#store.count) this.#roll([])
+      this.#store.removeOldest(expiredCount, this.#config.fileDeleteDelayMs)
       this.advanceLogStartOffset(this.#store.startOffset)
-      return count
+      return expiredCount
     })
   }
 
-  /** Removes the producers that have been idle for `expirationMs`, and returns their number. */
+  /** Removes the producers that have been idle for `expirationMs`, and returns how many were removed. */
   expireProducers(nowMs: number, expirationMs: number): number {
     return this.#producers.expire(nowMs, expirationMs)
   }
@@ -411,7 +400,8 @@ export class PartitionLog {
   }
 
   /**
-   * Records below this offset can be acknowledged. It trails the log end offset while flush.messages requires a sync.
+   * Records below this offset can be acknowledged. This offset stays behind the log end offset while `flush.messages`
+   * requires a sync.
    */
   get acknowledgeableEndOffset(): number {
     return this.isSyncDue ? this.#recoveryPoint : this.#logEndOffset
@@ -450,7 +440,7 @@ export class PartitionLog {
     }
   }
 
-  /** Releases files, timers and memory without writing. For a deleted log or a simulated crash. */
+  /** Releases files, timers and memory without writing. Used when the log is deleted or a crash is simulated. */
   closeWithoutWriting(): void {
     if (this.#isClosed) return
     this.#isClosed = true
@@ -469,10 +459,10 @@ export class PartitionLog {
       directory: this.directory,
       abortedTransactions: (from: number, to: number) =>
         this.#transactions.collect(this.#store.from(from), from, to),
-      hasTransactionIndex: (segments: readonly Segment[]) => this.#transactions.hasFileOf(segments),
+      hasTransactionIndex: (segments: readonly Segment[]) => this.#transactions.hasIndexFile(segments),
       isLastOfProducer: (header: BatchHeader) => this.#producers.isLastOfProducer(header),
-      removeSnapshotsBefore: (end: number) =>
-        removeSnapshots(this.#runtime.disk, this.directory, (offset) => offset < end),
+      removeSnapshotsBefore: (endOffset: number) =>
+        removeSnapshots(this.#runtime.disk, this.directory, (offset) => offset < endOffset),
       swap: (group: readonly Segment[], newSegment: CleanedSegment) => this.#swap(group, newSegment),
       logger: this.#logger,
       flush: () => this.flush(),
@@ -488,12 +478,13 @@ export class PartitionLog {
 
   /** Replaces old segments with a cleaned segment. Later reads return only the cleaned records. */
   #swap(group: readonly Segment[], newSegment: CleanedSegment): void {
-    const hadIndex = this.#transactions.hasFileOf(group)
+    const hadTransactionIndex = this.#transactions.hasIndexFile(group)
     try {
       this.#store.swap(group, newSegment, this.#config.fileDeleteDelayMs)
     } catch (error) {
       if (this.#store.isBroken) {
-        // The segment swap is incomplete, so the log cannot be read. The next start completes it.
+        // The segment swap is incomplete, so the log cannot be read. Recovery completes the swap at the next broker
+        // start.
         this.#logger.error('failed to replace segments with a cleaned segment', {
           log: this.#name,
           reason: describeError(error),
@@ -502,7 +493,7 @@ export class PartitionLog {
       }
       throw error
     }
-    if (hadIndex) this.#transactions.registerFile(newSegment.baseOffset)
+    if (hadTransactionIndex) this.#transactions.registerFile(newSegment.baseOffset)
   }
 
   #requireOpen(): void {
@@ -510,15 +501,17 @@ export class PartitionLog {
   }
 
   #write(bytes: Buffer, headers: readonly BatchHeader[]): void {
-    const first = headers[0]
-    const last = headers.at(-1)
-    assert(first !== undefined && last !== undefined, 'a write contains a batch')
-    assert(first.baseOffset >= this.#logEndOffset, 'offsets increase', { baseOffset: first.baseOffset })
+    const firstHeader = headers[0]
+    const lastHeader = headers.at(-1)
+    assert(firstHeader !== undefined && lastHeader !== undefined, 'a write must contain at least one batch')
+    assert(firstHeader.baseOffset >= this.#logEndOffset, 'offsets must increase', {
+      baseOffset: firstHeader.baseOffset,
+    })
     wrapDiskErrors(`Appending to ${this.#name}`, () => {
       if (this.#store.mustRoll(bytes, headers, this.#config)) this.#roll(headers)
       this.#store.append(bytes, headers, this.#config)
     })
-    this.#logEndOffset = last.lastOffset + 1
+    this.#logEndOffset = lastHeader.lastOffset + 1
     for (const header of headers) {
       this.#updateProducerState(bytes, header)
       if (header.partitionLeaderEpoch > this.#epochs.latestEpoch) {
@@ -528,7 +521,10 @@ export class PartitionLog {
     assert(this.#highWatermark <= this.#logEndOffset, 'the high watermark is within the log')
   }
 
-  /** Updates the producer state after a batch was written, including the transaction that the batch ends. */
+  /**
+   * Updates the producer state after a batch was written. If the batch aborts a transaction, adds an entry to the
+   * transaction index.
+   */
   #updateProducerState(bytes: Buffer, header: BatchHeader): void {
     const marker = header.isControl ? decodeMarker(bytes, header) : null
     const endedTransaction = this.#producers.apply(header, marker)
@@ -538,17 +534,18 @@ export class PartitionLog {
       this.#transactions.add(this.#store.activeBaseOffset, { ...endedTransaction, lastStableOffset })
     } catch (error) {
       if (!(error instanceof DiskError)) throw error
-      // Without the entry, `read_committed` consumers would receive the aborted records. Removing the marker keeps the
-      // transaction open until the coordinator or the follower retries.
+      // Without the transaction index entry, `read_committed` consumers would receive the aborted records. Removing the
+      // marker keeps the transaction open until the coordinator or the follower retries.
       this.truncateTo(header.baseOffset)
       throw toStorageError(`Indexing an aborted transaction of ${this.#name}`, error)
     }
   }
 
-  /** Rolls the active segment before `headers` are appended, and syncs it in the background. */
+  /** Rolls the active segment before `headers` are appended, and syncs the closed segment in the background. */
   #roll(headers: readonly BatchHeader[]): void {
     const baseOffset = this.#store.roll(headers)
-    // The indexes of a closed segment must be synced too, so move the recovery point back into this segment.
+    // The indexes of a closed segment must be synced too, so move the recovery point back into the segment that was
+    // just closed.
     this.#recoveryPoint = Math.min(this.#recoveryPoint, baseOffset - 1)
     try {
       this.#writeSnapshot(baseOffset)
@@ -583,17 +580,19 @@ export class PartitionLog {
   }
 
   async #flushOnce(): Promise<void> {
-    let target = this.#logEndOffset
+    let newRecoveryPoint = this.#logEndOffset
     const { activeBaseOffset } = this.#store
     try {
       await this.#store.sync(this.#recoveryPoint)
     } catch (error) {
       throw toStorageError(`Syncing ${this.#name}`, error)
     }
-    // If a segment was closed during the sync, its indexes are not synced. The next sync begins with this segment.
-    if (this.#store.activeBaseOffset !== activeBaseOffset) target = Math.max(0, target - 1)
+    // If a segment was closed during the sync, its indexes are not synced. Keep the recovery point inside that segment,
+    // so that the next sync includes it.
+    if (this.#store.activeBaseOffset !== activeBaseOffset)
+      newRecoveryPoint = Math.max(0, newRecoveryPoint - 1)
     // A truncation during the sync may have lowered the log end offset.
-    this.#recoveryPoint = Math.max(this.#recoveryPoint, Math.min(target, this.#logEndOffset))
+    this.#recoveryPoint = Math.max(this.#recoveryPoint, Math.min(newRecoveryPoint, this.#logEndOffset))
     this.#lastFlushMs = this.#runtime.clock.nowMs()
   }
 }

@@ -46,7 +46,7 @@ describe('producer snapshots', () => {
     ])
   })
 
-  it('keep producer ids and timestamps above 2^53 exactly', () => {
+  it('preserve producer ids and timestamps above 2^53 without loss of precision', () => {
     const lastTimestampMs = 2n ** 63n - 1n
     const [batch] = entry.batches
     const largeEntry = {
@@ -68,7 +68,7 @@ describe('producer snapshots', () => {
     }
   })
 
-  it('store the first sequence number of a batch that wraps at 2^31', () => {
+  it('use `sequenceAfter`, which wraps sequence numbers to 0 at 2^31', () => {
     expect(sequenceAfter(2 ** 31 - 1, 1)).toBe(0)
     expect(sequenceAfter(2 ** 31 - 2, 3)).toBe(1)
   })

@@ -3,9 +3,10 @@ import { crc32c } from '../wire/crc32c.ts'
 import { type ProducerEntry, sequenceAfter } from './producer-state.ts'
 
 /**
- * Producer snapshots in Kafka's format: version int16, CRC-32C of the following bytes, a count, and 46 bytes
- * per producer with its last batch. As in Kafka, older batches are not included. So after a restart, duplicate
- * detection covers only that last batch and the batches written after the snapshot.
+ * Producer snapshots in Kafka's format: version int16, CRC-32C of the following bytes, the number of producers, and one
+ * 46-byte entry per producer. An entry describes the producer's last batch. As in Kafka, older batches are not
+ * included. So after a restart, duplicate detection covers only that last batch and the batches written after the
+ * snapshot.
  */
 
 const VERSION = 1
@@ -18,18 +19,21 @@ const ENTRY_BYTES = 8 + 2 + 4 + 8 + 4 + 8 + 4 + 8
 
 /** Encodes a snapshot file. */
 export function encodeProducerSnapshot(entries: Iterable<ProducerEntry>): Buffer {
-  const list = [...entries]
-  const bytes = Buffer.alloc(HEADER_BYTES + list.length * ENTRY_BYTES)
+  const producerEntries = [...entries]
+  const bytes = Buffer.alloc(HEADER_BYTES + producerEntries.length * ENTRY_BYTES)
   bytes.writeInt16BE(VERSION, 0)
-  bytes.writeInt32BE(list.length, ENTRY_COUNT_POSITION)
-  for (const [index, entry] of list.entries()) {
+  bytes.writeInt32BE(producerEntries.length, ENTRY_COUNT_POSITION)
+  for (const [index, entry] of producerEntries.entries()) {
     const position = HEADER_BYTES + index * ENTRY_BYTES
-    const last = entry.batches.at(-1)
+    const lastBatch = entry.batches.at(-1)
     writeInt64(bytes, position, entry.producerId)
     bytes.writeInt16BE(entry.epoch, position + 8)
-    bytes.writeInt32BE(last?.lastSequence ?? -1, position + 10)
-    writeInt64(bytes, position + 14, last?.lastOffset ?? -1)
-    bytes.writeInt32BE(last === undefined ? 0 : last.lastOffset - last.firstOffset, position + 22)
+    bytes.writeInt32BE(lastBatch?.lastSequence ?? -1, position + 10)
+    writeInt64(bytes, position + 14, lastBatch?.lastOffset ?? -1)
+    bytes.writeInt32BE(
+      lastBatch === undefined ? 0 : lastBatch.lastOffset - lastBatch.firstOffset,
+      position + 22,
+    )
     writeInt64(bytes, position + 26, entry.lastTimestampMs)
     bytes.writeInt32BE(entry.coordinatorEpoch, position + 34)
     writeInt64(bytes, position + 38, entry.currentTransactionFirstOffset)
@@ -42,10 +46,10 @@ export function encodeProducerSnapshot(entries: Iterable<ProducerEntry>): Buffer
 export function decodeProducerSnapshot(bytes: Buffer): ProducerEntry[] | null {
   if (bytes.length < HEADER_BYTES || bytes.readInt16BE(0) !== VERSION) return null
   if (crc32c(bytes, CRC_RANGE_START) !== bytes.readUInt32BE(CRC_POSITION)) return null
-  const count = bytes.readInt32BE(ENTRY_COUNT_POSITION)
-  if (count < 0 || bytes.length !== HEADER_BYTES + count * ENTRY_BYTES) return null
+  const producerCount = bytes.readInt32BE(ENTRY_COUNT_POSITION)
+  if (producerCount < 0 || bytes.length !== HEADER_BYTES + producerCount * ENTRY_BYTES) return null
   const entries: ProducerEntry[] = []
-  for (let index = 0; index < count; index += 1) {
+  for (let index = 0; index < producerCount; index += 1) {
     entries.push(decodeEntry(bytes, HEADER_BYTES + index * ENTRY_BYTES))
   }
   return entries

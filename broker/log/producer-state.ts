@@ -7,16 +7,15 @@ import type { ProducerStateView } from './log-types.ts'
 import { type UnverifiedBatch, type VerificationGuard, VerificationStates } from './verification-states.ts'
 
 /**
- * The idempotent producers of a partition. The last batches of each producer are stored to detect duplicates
- * and gaps in the sequence numbers. The state changes only in `apply`, once for each batch in the log, so it
+ * Tracks the state of the idempotent producers of a partition. The last batches of each producer are stored to detect
+ * duplicates and gaps in the sequence numbers. The state changes only in `apply`, once for each batch in the log, so it
  * can be rebuilt from a snapshot and the batches after it. Source: KIP-98.
  */
 
 /** Number of recent batches that are kept per producer to detect duplicates. */
 export const RETAINED_BATCHES = 5
 /**
- * Maximum number of producers per partition. Above this number, the producer that was inactive for the
- * longest time is removed.
+ * Maximum number of producers per partition. If this limit is exceeded, the least recently active producer is evicted.
  */
 export const MAX_PRODUCERS = 100_000
 const MAX_SEQUENCE = 0x7fff_ffff
@@ -68,7 +67,7 @@ export class ProducerStates {
     return this.#entries.size
   }
 
-  /** Returns the stored batch of which `header` is a duplicate, or null. */
+  /** If `header` describes a duplicate batch, returns the original batch. Otherwise returns null. */
   findDuplicate(header: BatchHeader): ProducedBatch | null {
     const entry = this.#entries.get(header.producerId)
     if (entry === undefined || entry.epoch !== header.producerEpoch) return null
@@ -81,8 +80,8 @@ export class ProducerStates {
 
   /**
    * Rejects a batch whose sequence number is not the next sequence number of the producer. Call it after
-   * `findDuplicate` has returned null. An unknown producer may begin with any sequence number, because
-   * earlier records may have been deleted. Source: Kafka's ProducerAppendInfo.
+   * `findDuplicate` has returned null. An unknown producer is allowed to begin with any sequence number, because its
+   * earlier records might have been deleted. Source: Kafka's ProducerAppendInfo.
    * @throws KafkaError INVALID_PRODUCER_EPOCH, OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_TXN_STATE.
    */
   check(header: BatchHeader): void {
@@ -98,32 +97,33 @@ export class ProducerStates {
   }
 
   #checkSequence(header: BatchHeader, entry: ProducerEntry | undefined): void {
-    const last = entry?.batches.at(-1)
-    const requiredSequence = this.#verifications.requiredSequence(header, last !== undefined)
+    const lastBatch = entry?.batches.at(-1)
+    const requiredSequence = this.#verifications.requiredSequence(header, lastBatch !== undefined)
     if (requiredSequence !== null && header.baseSequence !== requiredSequence)
       throw outOfOrderError(header, requiredSequence)
     if (entry === undefined) return
     const isSameEpoch = header.producerEpoch === entry.epoch
-    const expected = isSameEpoch && last !== undefined ? sequenceAfter(last.lastSequence, 1) : 0
-    if (header.baseSequence !== expected) throw outOfOrderError(header, expected)
+    const expectedSequence =
+      isSameEpoch && lastBatch !== undefined ? sequenceAfter(lastBatch.lastSequence, 1) : 0
+    if (header.baseSequence !== expectedSequence) throw outOfOrderError(header, expectedSequence)
   }
 
   /**
    * Starts the verification of a transaction before its first batch in this partition. Returns null when the
-   * transaction is already open here.
+   * transaction is already open in this partition.
    * @throws KafkaError INVALID_PRODUCER_EPOCH; CONCURRENT_TRANSACTIONS when the marker of the previous
    * transaction is not written yet.
    */
   beginVerification(
     batch: UnverifiedBatch,
-    options: { readonly increasesEpoch: boolean; readonly nowMs: number },
+    options: { readonly bumpsEpoch: boolean; readonly nowMs: number },
   ): VerificationGuard | null {
     const entry = this.#entries.get(batch.producerId)
     if (entry !== undefined) {
       if (batch.producerEpoch < entry.epoch) throw oldEpochError(batch, entry)
       if (entry.currentTransactionFirstOffset >= 0) {
         if (batch.producerEpoch === entry.epoch) return null
-        if (options.increasesEpoch) throw new KafkaError('CONCURRENT_TRANSACTIONS')
+        if (options.bumpsEpoch) throw new KafkaError('CONCURRENT_TRANSACTIONS')
       }
     }
     return this.#verifications.begin(batch, options)
@@ -135,7 +135,7 @@ export class ProducerStates {
    * @throws KafkaError INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE.
    */
   checkVerified(batch: UnverifiedBatch, guard: VerificationGuard | null): void {
-    if (this.openTransactionOf(batch.producerId, batch.producerEpoch) !== null) return
+    if (this.openTransactionFirstOffset(batch.producerId, batch.producerEpoch) !== null) return
     const entry = this.#entries.get(batch.producerId)
     if (entry !== undefined && batch.producerEpoch < entry.epoch) throw oldEpochError(batch, entry)
     if (guard !== null && this.#verifications.isValid(guard)) return
@@ -160,13 +160,14 @@ export class ProducerStates {
 
   /**
    * Rejects a delayed marker of an earlier transaction. Applies only to transaction version 2, where each marker bumps
-   * the producer epoch. A marker with the same epoch as the open transaction therefore belongs to the previous one.
-   * Source: KIP-1228.
+   * the producer epoch. A marker with the same epoch as the open transaction therefore belongs to the previous
+   * transaction. Source: KIP-1228.
    * @throws KafkaError INVALID_PRODUCER_EPOCH.
    */
   rejectLateMarker(marker: { readonly producerId: Int64; readonly producerEpoch: number }): void {
     const { producerId, producerEpoch } = marker
-    if (producerEpoch === MAX_EPOCH || this.openTransactionOf(producerId, producerEpoch) === null) return
+    if (producerEpoch === MAX_EPOCH || this.openTransactionFirstOffset(producerId, producerEpoch) === null)
+      return
     throw new KafkaError(
       'INVALID_PRODUCER_EPOCH',
       `Epoch ${producerEpoch} of producer ${producerId} belongs to a later transaction`,
@@ -180,13 +181,13 @@ export class ProducerStates {
   isLastOfProducer(header: BatchHeader): boolean {
     const entry = header.producerId < 0 ? undefined : this.#entries.get(header.producerId)
     if (entry === undefined) return false
-    const last = entry.batches.at(-1)
-    if (last !== undefined) return last.lastOffset === header.lastOffset
+    const lastBatch = entry.batches.at(-1)
+    if (lastBatch !== undefined) return lastBatch.lastOffset === header.lastOffset
     return header.isControl && header.producerEpoch === entry.epoch
   }
 
   /** Returns the first offset of the producer's open transaction, or null. */
-  openTransactionOf(producerId: Int64, producerEpoch: number): number | null {
+  openTransactionFirstOffset(producerId: Int64, producerEpoch: number): number | null {
     const entry = this.#entries.get(producerId)
     if (entry === undefined || entry.epoch !== producerEpoch) return null
     return entry.currentTransactionFirstOffset < 0 ? null : entry.currentTransactionFirstOffset
@@ -196,26 +197,26 @@ export class ProducerStates {
    * The lowest offset of any transaction that is open or whose marker is not replicated yet. Null if there are none.
    */
   get firstUnstableOffset(): number | null {
-    let first: number | null = null
+    let lowestOffset: number | null = null
     for (const offset of this.#openTransactions.values()) {
-      first = offset
+      lowestOffset = offset
       break
     }
     for (const { firstOffset } of this.#unreplicatedTransactions)
-      first = Math.min(first ?? firstOffset, firstOffset)
-    return first
+      lowestOffset = Math.min(lowestOffset ?? firstOffset, firstOffset)
+    return lowestOffset
   }
 
   /**
-   * Returns the last stable offset after `endedTransaction`: the start of the next open transaction, or the
-   * offset after the marker.
+   * Returns the last stable offset after `endedTransaction` has ended: the first offset of the oldest open transaction,
+   * or the offset after the marker if no transaction is open.
    */
   lastStableOffsetAfter(endedTransaction: EndedTransaction): number {
     for (const offset of this.#openTransactions.values()) return offset
     return endedTransaction.lastOffset + 1
   }
 
-  /** Removes the ended transactions whose marker is below the high watermark. */
+  /** Stops tracking the ended transactions whose marker is below the high watermark. */
   removeReplicatedTransactions(highWatermark: number): void {
     if (this.#unreplicatedTransactions.length === 0) return
     this.#unreplicatedTransactions = this.#unreplicatedTransactions.filter(
@@ -229,7 +230,7 @@ export class ProducerStates {
    */
   apply(header: BatchHeader, marker: TransactionMarker | null): EndedTransaction | null {
     if (header.producerId < 0) return null
-    this.#verifications.removeFor(header)
+    this.#verifications.removeAfterAppend(header)
     let entry = this.#entries.get(header.producerId)
     // Re-insert the entry to mark it as most recently used.
     if (entry !== undefined) this.#entries.delete(header.producerId)
@@ -253,15 +254,21 @@ export class ProducerStates {
       entry.currentTransactionFirstOffset = header.baseOffset
       this.#openTransactions.set(header.producerId, header.baseOffset)
     }
-    this.#removeOldestAboveLimit()
-    assert(entry.batches.length <= RETAINED_BATCHES, 'the number of retained batches is limited')
+    this.#evictExcessProducers()
+    assert(
+      entry.batches.length <= RETAINED_BATCHES,
+      'a producer must not retain more than RETAINED_BATCHES batches',
+    )
     return endedTransaction
   }
 
-  /** Removes the producers without a batch since `nowMs - expirationMs` and returns their number. */
+  /**
+   * Removes the producers that have been idle for `expirationMs` and have no open transaction. Returns how many were
+   * removed.
+   */
   expire(nowMs: number, expirationMs: number): number {
     this.#verifications.expire(nowMs, expirationMs)
-    let count = 0
+    let expiredCount = 0
     for (const [producerId, entry] of this.#entries) {
       if (
         entry.currentTransactionFirstOffset >= 0 ||
@@ -269,9 +276,9 @@ export class ProducerStates {
       )
         continue
       this.#entries.delete(producerId)
-      count += 1
+      expiredCount += 1
     }
-    return count
+    return expiredCount
   }
 
   clear(): void {
@@ -284,20 +291,22 @@ export class ProducerStates {
   restore(entries: Iterable<ProducerEntry>): void {
     this.clear()
     for (const entry of entries) this.#entries.set(entry.producerId, entry)
-    const openProducers = [...this.#entries.values()].filter(
+    const producersWithOpenTransaction = [...this.#entries.values()].filter(
       (entry) => entry.currentTransactionFirstOffset >= 0,
     )
-    openProducers.sort((a, b) => a.currentTransactionFirstOffset - b.currentTransactionFirstOffset)
-    for (const entry of openProducers)
+    producersWithOpenTransaction.sort(
+      (a, b) => a.currentTransactionFirstOffset - b.currentTransactionFirstOffset,
+    )
+    for (const entry of producersWithOpenTransaction)
       this.#openTransactions.set(entry.producerId, entry.currentTransactionFirstOffset)
-    this.#removeOldestAboveLimit()
+    this.#evictExcessProducers()
   }
 
   entries(): Iterable<ProducerEntry> {
     return this.#entries.values()
   }
 
-  /** The producers in the format of DescribeProducers. */
+  /** Returns the producer states for a DescribeProducers response. */
   describeProducers(): ProducerStateView[] {
     return [...this.#entries.values()].map((entry) => ({
       producerId: entry.producerId,
@@ -333,7 +342,7 @@ export class ProducerStates {
    * Evicts the least recently used producers. Producers with an open transaction are kept, because `read_committed`
    * consumers wait for the end of the transaction.
    */
-  #removeOldestAboveLimit(): void {
+  #evictExcessProducers(): void {
     if (this.#entries.size <= MAX_PRODUCERS) return
     for (const [producerId, entry] of this.#entries) {
       if (this.#entries.size <= MAX_PRODUCERS) return
@@ -366,9 +375,9 @@ function oldEpochError(header: UnverifiedBatch, entry: ProducerEntry): KafkaErro
   )
 }
 
-function outOfOrderError(header: BatchHeader, expected: number): KafkaError {
+function outOfOrderError(header: BatchHeader, expectedSequence: number): KafkaError {
   return new KafkaError(
     'OUT_OF_ORDER_SEQUENCE_NUMBER',
-    `Producer ${header.producerId} sent sequence ${header.baseSequence}, expected ${expected}`,
+    `Producer ${header.producerId} sent sequence ${header.baseSequence}, expected ${expectedSequence}`,
   )
 }

@@ -25,9 +25,9 @@ describe('a log after a crash', () => {
       return 1_000_000 - disk.bytesUntilKill
     })()
     expect(totalBytes).toBeGreaterThan(900)
-    for (let killAt = 0; killAt < totalBytes; killAt += CASE_STEP) {
+    for (let killAtByte = 0; killAtByte < totalBytes; killAtByte += CASE_STEP) {
       const { log, disk } = openTestLog({ config: CONFIG })
-      disk.bytesUntilKill = killAt
+      disk.bytesUntilKill = killAtByte
       let acknowledgedCount = 0
       try {
         for (; acknowledgedCount < 12; acknowledgedCount += 1)
@@ -35,34 +35,40 @@ describe('a log after a crash', () => {
       } catch (error) {
         expect(error).toBeInstanceOf(KafkaError)
       }
-      const reopened = openTestLog({ disk: disk.clone(), config: CONFIG }).log
-      const values = readAll(reopened).map((record) => record.value)
-      // The crash can follow a complete write that was not acknowledged.
-      expect([acknowledgedCount, acknowledgedCount + 1], `killed at byte ${killAt}`).toContain(values.length)
+      const reopenedLog = openTestLog({ disk: disk.clone(), config: CONFIG }).log
+      const values = readAll(reopenedLog).map((record) => record.value)
+      // The crash can happen after a batch is fully written but before it is acknowledged.
+      expect([acknowledgedCount, acknowledgedCount + 1], `killed at byte ${killAtByte}`).toContain(
+        values.length,
+      )
       expect(values).toEqual(Array.from({ length: values.length }, (_, index) => `value-${index}`))
-      const next = append(reopened, ['next'], producer(values.length))
-      expect(next, `killed at byte ${killAt}`).toMatchObject({
+      const nextAppend = append(reopenedLog, ['next'], producer(values.length))
+      expect(nextAppend, `killed at byte ${killAtByte}`).toMatchObject({
         firstOffset: values.length,
         isDuplicate: false,
       })
-      expect(append(reopened, [`value-${values.length - 1}`], producer(values.length)).isDuplicate).toBe(true)
+      expect(append(reopenedLog, [`value-${values.length - 1}`], producer(values.length)).isDuplicate).toBe(
+        true,
+      )
     }
   })
 
   it('keeps all complete batches of a truncated log file', () => {
     const { log, disk } = openTestLog()
-    const ends = Array.from({ length: 5 }, (_, index) => {
+    const batchEndPositions = Array.from({ length: 5 }, (_, index) => {
       append(log, [`value-${index}`])
       return log.sizeBytes
     })
     const path = `${TEST_LOG_DIRECTORY}/00000000000000000000.log`
     const content = disk.contentOf(path)
     for (let length = 0; length <= content.length; length += 1) {
-      const copy = disk.clone()
-      copy.overwrite(path, content.subarray(0, length))
-      const reopened = openTestLog({ disk: copy }).log
-      expect(reopened.logEndOffset, `cut at ${length}`).toBe(ends.filter((end) => end <= length).length)
-      expect(copy.contentOf(path).length).toBe(reopened.sizeBytes)
+      const diskCopy = disk.clone()
+      diskCopy.overwrite(path, content.subarray(0, length))
+      const reopenedLog = openTestLog({ disk: diskCopy }).log
+      expect(reopenedLog.logEndOffset, `cut at ${length}`).toBe(
+        batchEndPositions.filter((end) => end <= length).length,
+      )
+      expect(diskCopy.contentOf(path).length).toBe(reopenedLog.sizeBytes)
     }
   })
 
@@ -74,45 +80,45 @@ describe('a log after a crash', () => {
     const config = { maxMessageBytes: 20_000_000 }
     const { log, disk } = openTestLog({ config })
     for (const size of sizes) append(log, ['x'.repeat(size)])
-    const reopened = openTestLog({ disk: disk.clone(), config }).log
-    expect(reopened.logEndOffset).toBe(sizes.length)
-    expect(readAll(reopened).map(({ value }) => value?.length)).toEqual(sizes)
+    const reopenedLog = openTestLog({ disk: disk.clone(), config }).log
+    expect(reopenedLog.logEndOffset).toBe(sizes.length)
+    expect(readAll(reopenedLog).map(({ value }) => value?.length)).toEqual(sizes)
   })
 
-  it('keeps all batches before a changed byte, and deletes later segments', () => {
+  it('keeps all batches before a corrupt byte, and deletes later segments', () => {
     const { log, disk } = openTestLog({ config: CONFIG })
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
     const random = new SeededRandom(3)
     for (let round = 0; round < runCount(300); round += 1) {
-      const copy = disk.clone()
-      const files = logFiles(copy)
+      const diskCopy = disk.clone()
+      const files = logFiles(diskCopy)
       const path = files[random.below(files.length)] ?? ''
-      const content = copy.contentOf(path)
+      const content = diskCopy.contentOf(path)
       // As in Kafka, the checksum does not include the base offset and the leader epoch. A corrupt base offset would
       // look like a compaction gap, so the test changes only the bytes after these fields.
       const batches = splitBatches(content, 'strict')
       const batch = batches[random.below(batches.length)]
       const position = (batch?.position ?? 0) + 16 + random.below((batch?.sizeBytes ?? 17) - 16)
       content[position] = (content[position] ?? 0) ^ (1 + random.below(255))
-      copy.overwrite(path, content)
-      const reopened = openTestLog({ disk: copy, config: CONFIG }).log
-      const values = readAll(reopened).map((record) => record.value)
+      diskCopy.overwrite(path, content)
+      const reopenedLog = openTestLog({ disk: diskCopy, config: CONFIG }).log
+      const values = readAll(reopenedLog).map((record) => record.value)
       expect(values, `round ${round}`).toEqual(
         Array.from({ length: values.length }, (_, index) => `value-${index}`),
       )
-      expect(append(reopened, ['next']).firstOffset).toBe(values.length)
+      expect(append(reopenedLog, ['next']).firstOffset).toBe(values.length)
     }
   })
 
   it('validates only the segments from the recovery point onwards', () => {
     const { log, disk } = openTestLog({ config: CONFIG })
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
-    const first = logFiles(disk)[0] ?? ''
+    const firstSegmentPath = logFiles(disk)[0] ?? ''
     disk.readCount = 0
     openTestLog({ disk: disk.clone(), config: CONFIG, recoveryPoint: 30 })
-    const content = disk.contentOf(first)
+    const content = disk.contentOf(firstSegmentPath)
     content[content.length - 1] = (content[content.length - 1] ?? 0) ^ 1
-    disk.overwrite(first, content)
+    disk.overwrite(firstSegmentPath, content)
     expect(openTestLog({ disk: disk.clone(), config: CONFIG, recoveryPoint: 30 }).log.logEndOffset).toBe(30)
     expect(
       openTestLog({ disk: disk.clone(), config: CONFIG, recoveryPoint: 0 }).log.logEndOffset,
@@ -126,12 +132,12 @@ describe('a log after a crash', () => {
       append(log, ['a'])
       const path = logFiles(disk)[0] ?? ''
       disk.overwrite(path, Buffer.concat([disk.contentOf(path), tail]))
-      const reopened = openTestLog({ disk, config: {} }).log
-      expect(readAll(reopened).map((record) => record.value)).toEqual(['a'])
+      const reopenedLog = openTestLog({ disk, config: {} }).log
+      expect(readAll(reopenedLog).map((record) => record.value)).toEqual(['a'])
     }
   })
 
-  it('deletes unfinished files of deletions and compaction passes', () => {
+  it('deletes the temporary files of interrupted deletions and compaction passes', () => {
     const { log, disk } = openTestLog()
     append(log, ['a'])
     for (const name of [
@@ -164,11 +170,16 @@ describe('a log after a clean shutdown', () => {
     await log.close()
     expect(disk.openFileCount).toBe(0)
     disk.readCount = 0
-    const { log: reopened } = openTestLog({ disk, config: CONFIG, hadCleanShutdown: true, highWatermark: 30 })
+    const { log: reopenedLog } = openTestLog({
+      disk,
+      config: CONFIG,
+      hadCleanShutdown: true,
+      highWatermark: 30,
+    })
     expect(disk.readCount).toBeLessThan(10)
-    expect(reopened).toMatchObject({ logEndOffset: 30, highWatermark: 30, recoveryPoint: 30 })
-    expect(readAll(reopened).length).toBe(30)
-    expect(append(reopened, ['value-29'], producer(29)).isDuplicate).toBe(true)
+    expect(reopenedLog).toMatchObject({ logEndOffset: 30, highWatermark: 30, recoveryPoint: 30 })
+    expect(readAll(reopenedLog).length).toBe(30)
+    expect(append(reopenedLog, ['value-29'], producer(29)).isDuplicate).toBe(true)
   })
 
   it('is recovered if the last segment is too short or too long', async () => {
@@ -182,9 +193,9 @@ describe('a log after a clean shutdown', () => {
     expect(openTestLog({ disk: shortDisk, hadCleanShutdown: true }).log.logEndOffset).toBe(4)
     const longDisk = disk.clone()
     longDisk.overwrite(path, Buffer.concat([content, Buffer.from('tail')]))
-    const { log: reopened } = openTestLog({ disk: longDisk, hadCleanShutdown: true })
-    append(reopened, ['more'])
-    expect(readAll(reopened).length).toBe(6)
+    const { log: reopenedLog } = openTestLog({ disk: longDisk, hadCleanShutdown: true })
+    append(reopenedLog, ['more'])
+    expect(readAll(reopenedLog).length).toBe(6)
   })
 
   it('rebuilds missing and incomplete index files', async () => {
@@ -197,12 +208,12 @@ describe('a log after a clean shutdown', () => {
       if (entry.name.endsWith('.index'))
         disk.overwrite(`${TEST_LOG_DIRECTORY}/${entry.name}`, Buffer.alloc(5, 1))
     }
-    const { log: reopened } = openTestLog({ disk, config: CONFIG, hadCleanShutdown: true })
-    expect(readAll(reopened, 13)[0]?.offset).toBe(13)
-    expect(reopened.findOffsetByTimestamp(1_700_000_000_017)?.offset).toBe(17)
+    const { log: reopenedLog } = openTestLog({ disk, config: CONFIG, hadCleanShutdown: true })
+    expect(readAll(reopenedLog, 13)[0]?.offset).toBe(13)
+    expect(reopenedLog.findOffsetByTimestamp(1_700_000_000_017)?.offset).toBe(17)
   })
 
-  it('corrects checkpoint offsets that are outside the log', async () => {
+  it('recovers from checkpoint offsets that are beyond the log end offset', async () => {
     const { log, disk } = openTestLog()
     append(log, ['a', 'b'])
     await log.close()
@@ -211,8 +222,8 @@ describe('a log after a clean shutdown', () => {
       highWatermark: 2,
       logEndOffset: 2,
     })
-    const reopened = openTestLog({ disk: disk.clone(), ...options, logStartOffset: 40 }).log
-    expect(reopened).toMatchObject({ logStartOffset: 40, highWatermark: 40, logEndOffset: 40 })
-    expect(append(reopened, ['c']).firstOffset).toBe(40)
+    const reopenedLog = openTestLog({ disk: disk.clone(), ...options, logStartOffset: 40 }).log
+    expect(reopenedLog).toMatchObject({ logStartOffset: 40, highWatermark: 40, logEndOffset: 40 })
+    expect(append(reopenedLog, ['c']).firstOffset).toBe(40)
   })
 })

@@ -6,6 +6,7 @@ import { decodeMarker, type TransactionMarker } from '../wire/control-record.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 import type { FileHandles } from './file-handles.ts'
 import type { LeaderEpochs } from './leader-epochs.ts'
+import type { OpenLogOptions } from './log-types.ts'
 import { OFFSET_INDEX_ENTRY_BYTES } from './offset-index.ts'
 import { decodeProducerSnapshot } from './producer-snapshot.ts'
 import type { ProducerStates } from './producer-state.ts'
@@ -22,13 +23,13 @@ import { TIME_INDEX_ENTRY_BYTES } from './time-index.ts'
 import type { TransactionIndex } from './transaction-index.ts'
 
 /**
- * Opens a partition directory. After a clean shutdown, it checks only the end of the last segment. Otherwise,
- * it reads all segments from the recovery point on, truncates the log at the first corrupt batch, and rebuilds
- * the indexes and the producer state. This keeps all acknowledged records, because they were written
- * completely.
+ * Loads and recovers the segments of a partition directory. After a clean shutdown, recovery checks only the end of the
+ * last segment. Otherwise, it reads all segments starting at the recovery point, truncates the log at the first corrupt
+ * batch, and rebuilds the indexes and the producer state. The truncation removes no acknowledged record, because a
+ * record is acknowledged only after it is fully written.
  */
 
-/** Options of the recovery of a partition directory. */
+/** Options for recovering a partition directory. */
 export interface RecoveryOptions {
   readonly directory: string
   readonly disk: Disk
@@ -50,29 +51,31 @@ export interface RecoveryOptions {
 const UNFINISHED_FILE_SUFFIXES = [DELETED_SUFFIX, '.tmp', CLEANED_SUFFIX, SWAP_SUFFIX]
 
 /**
- * Loads the valid segments of a directory, oldest first, with their end offsets. Returns an empty list for an
+ * Loads the valid segments of a directory, oldest first, and sets their end offsets. Returns an empty list for an
  * empty directory.
  * @throws DiskError.
  */
 export function loadSegments(options: RecoveryOptions): Segment[] {
-  const files = removeUnfinishedFiles(options)
-  const segments = buildSegments(options, files)
-  const firstUnflushed = options.hadCleanShutdown ? segments.length : firstUnflushedIndex(segments, options)
-  for (const [index, segment] of segments.slice(0, firstUnflushed).entries()) {
-    ensureIndexes(options, segment, files)
-    const next = segments[index + 1]
-    if (next !== undefined) segment.setNextOffset(next.baseOffset)
+  const fileSizes = removeUnfinishedFiles(options)
+  const segments = buildSegments(options, fileSizes)
+  const firstUnsyncedIndex = options.hadCleanShutdown
+    ? segments.length
+    : findFirstUnsyncedIndex(segments, options)
+  for (const [index, segment] of segments.slice(0, firstUnsyncedIndex).entries()) {
+    ensureIndexes(options, segment, fileSizes)
+    const nextSegment = segments[index + 1]
+    if (nextSegment !== undefined) segment.setNextOffset(nextSegment.baseOffset)
     else if (!segment.loadTail()) recoverSegment(options, segment, () => {})
   }
-  const syncedSegments = segments.slice(0, firstUnflushed)
-  const trustedEnd = segments[firstUnflushed]?.baseOffset ?? syncedSegments.at(-1)?.nextOffset ?? 0
-  restoreProducers(options, syncedSegments, trustedEnd)
-  const recoveredSegments = recoverFrom(options, segments.slice(firstUnflushed))
+  const syncedSegments = segments.slice(0, firstUnsyncedIndex)
+  const syncedEndOffset = segments[firstUnsyncedIndex]?.baseOffset ?? syncedSegments.at(-1)?.nextOffset ?? 0
+  restoreProducers(options, syncedSegments, syncedEndOffset)
+  const recoveredSegments = recoverUnsyncedSegments(options, segments.slice(firstUnsyncedIndex))
   const allSegments = [...syncedSegments, ...recoveredSegments]
   const endOffset = allSegments.at(-1)?.nextOffset ?? 0
-  const bases = new Set(allSegments.map((segment) => segment.baseOffset))
+  const baseOffsets = new Set(allSegments.map((segment) => segment.baseOffset))
   removeSnapshots(options.disk, options.directory, (offset) => {
-    return offset > endOffset || (offset !== endOffset && !bases.has(offset))
+    return offset > endOffset || (offset !== endOffset && !baseOffsets.has(offset))
   })
   return allSegments
 }
@@ -138,20 +141,20 @@ function readMarker(segment: Segment, header: BatchHeader, position: number): Tr
 
 function removeUnfinishedFiles(options: RecoveryOptions): Map<string, number> {
   completeSwaps(options.disk, options.directory, options.logger)
-  const files = new Map<string, number>()
+  const fileSizes = new Map<string, number>()
   for (const entry of options.disk.list(options.directory)) {
     if (UNFINISHED_FILE_SUFFIXES.some((suffix) => entry.name.endsWith(suffix))) {
       options.disk.removeFile(options.disk.join(options.directory, entry.name))
     } else if (!entry.isDirectory) {
-      files.set(entry.name, entry.sizeBytes)
+      fileSizes.set(entry.name, entry.sizeBytes)
     }
   }
-  return files
+  return fileSizes
 }
 
-function buildSegments(options: RecoveryOptions, files: ReadonlyMap<string, number>): Segment[] {
+function buildSegments(options: RecoveryOptions, fileSizes: ReadonlyMap<string, number>): Segment[] {
   const logFiles: { baseOffset: number; sizeBytes: number }[] = []
-  for (const [name, sizeBytes] of files) {
+  for (const [name, sizeBytes] of fileSizes) {
     const baseOffset = parseSegmentFileName(name, 'log')
     if (baseOffset !== null) logFiles.push({ baseOffset, sizeBytes })
   }
@@ -167,19 +170,26 @@ function buildSegments(options: RecoveryOptions, files: ReadonlyMap<string, numb
   return segments
 }
 
-function firstUnflushedIndex(segments: readonly Segment[], options: RecoveryOptions): number {
-  // If the recovery point is exactly at the end of a segment, its indexes might not be synced, so recover it too.
+function findFirstUnsyncedIndex(segments: readonly Segment[], options: RecoveryOptions): number {
+  // If the recovery point is exactly at the end of a segment, the indexes of that segment might not be synced, so
+  // recover that segment too.
   const index = segments.findLastIndex((segment) => segment.baseOffset < options.recoveryPoint)
   return Math.max(0, index)
 }
 
-/** Rebuilds missing or invalid indexes. Without a time index, retention does not know the age of a closed segment. */
-function ensureIndexes(options: RecoveryOptions, segment: Segment, files: ReadonlyMap<string, number>): void {
+/** Rebuilds missing or invalid indexes. Retention needs the time index to determine the age of a closed segment. */
+function ensureIndexes(
+  options: RecoveryOptions,
+  segment: Segment,
+  fileSizes: ReadonlyMap<string, number>,
+): void {
   if (segment.sizeBytes === 0) return
-  const timeBytes = files.get(segmentFileName(segment.baseOffset, 'timeindex')) ?? 0
-  const offsetBytes = files.get(segmentFileName(segment.baseOffset, 'index')) ?? 0
+  const timeIndexBytes = fileSizes.get(segmentFileName(segment.baseOffset, 'timeindex')) ?? 0
+  const offsetIndexBytes = fileSizes.get(segmentFileName(segment.baseOffset, 'index')) ?? 0
   const isUsable =
-    timeBytes > 0 && timeBytes % TIME_INDEX_ENTRY_BYTES === 0 && offsetBytes % OFFSET_INDEX_ENTRY_BYTES === 0
+    timeIndexBytes > 0 &&
+    timeIndexBytes % TIME_INDEX_ENTRY_BYTES === 0 &&
+    offsetIndexBytes % OFFSET_INDEX_ENTRY_BYTES === 0
   if (!isUsable) recoverSegment(options, segment, () => {})
 }
 
@@ -189,33 +199,33 @@ function recoverSegment(
   visit: (header: BatchHeader, bytes: Buffer) => void,
 ): number {
   const { indexIntervalBytes } = options.config
-  const cutBytes = segment.recover({ indexIntervalBytes, visit })
-  if (cutBytes > 0) {
-    options.logger.warn('truncated a segment after an incomplete or corrupt batch', {
+  const truncatedBytes = segment.recover({ indexIntervalBytes, visit })
+  if (truncatedBytes > 0) {
+    options.logger.warn('truncated a segment at an incomplete or corrupt batch', {
       path: segment.path,
-      cutBytes,
+      cutBytes: truncatedBytes,
       nextOffset: segment.nextOffset,
     })
   }
-  return cutBytes
+  return truncatedBytes
 }
 
-function recoverFrom(options: RecoveryOptions, segments: readonly Segment[]): Segment[] {
+function recoverUnsyncedSegments(options: RecoveryOptions, segments: readonly Segment[]): Segment[] {
   const segmentsToKeep: Segment[] = []
   let foundCorruption = false
   for (const [index, segment] of segments.entries()) {
-    const previousEnd = segmentsToKeep.at(-1)?.nextOffset ?? segment.baseOffset
-    const gap = segment.baseOffset - previousEnd
+    const previousEndOffset = segmentsToKeep.at(-1)?.nextOffset ?? segment.baseOffset
+    const gap = segment.baseOffset - previousEndOffset
     // Each segment begins where the previous segment ends. A gap means that the previous segment has lost its
     // last batches.
     if (foundCorruption || (gap !== 0 && gap <= MAX_RELATIVE_OFFSET)) {
       foundCorruption = true
-      options.logger.warn('deleted a segment after a corrupt one', { path: segment.path })
+      options.logger.warn('deleted a segment that follows a corrupt segment', { path: segment.path })
       removeSegment(options.disk, segment)
       continue
     }
     options.transactions.clear(segment.baseOffset)
-    const cutBytes = recoverSegment(options, segment, (header, bytes) => {
+    const truncatedBytes = recoverSegment(options, segment, (header, bytes) => {
       const marker = header.isControl ? decodeMarker(bytes, header) : null
       const endedTransaction = options.producers.apply(header, marker)
       if (endedTransaction?.isAborted === true) {
@@ -225,10 +235,10 @@ function recoverFrom(options: RecoveryOptions, segments: readonly Segment[]): Se
       options.epochs.assign(header.partitionLeaderEpoch, header.baseOffset)
     })
     if (index < segments.length - 1) segment.finishTimeIndex()
-    foundCorruption = cutBytes > 0
+    foundCorruption = truncatedBytes > 0
     segmentsToKeep.push(segment)
   }
-  assert(segments.length === 0 || segmentsToKeep.length > 0, 'recovery keeps at least the first segment')
+  assert(segments.length === 0 || segmentsToKeep.length > 0, 'recovery must keep at least the first segment')
   return segmentsToKeep
 }
 
@@ -236,4 +246,15 @@ function removeSegment(disk: Disk, segment: Segment): void {
   segment.closeFiles()
   for (const kind of ['log', 'index', 'timeindex', 'snapshot', 'txnindex'] as const)
     disk.removeFile(segment.pathOf(kind))
+}
+
+/**
+ * Returns the recovery point of a log that was just opened. After an unclean shutdown, it is one offset below the
+ * checkpointed recovery point.
+ */
+export function initialRecoveryPoint(options: OpenLogOptions, logEndOffset: number): number {
+  const syncedOffset = options.hadCleanShutdown
+    ? (options.syncedOffset ?? logEndOffset)
+    : Math.max(0, (options.recoveryPoint ?? 0) - 1)
+  return Math.min(syncedOffset, logEndOffset)
 }

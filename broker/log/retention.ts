@@ -9,10 +9,10 @@ export interface RetentionSegment {
    * Timestamp of the latest record. For records without timestamps, the time when the broker created or opened
    * the segment.
    */
-  readonly latestMs: Int64
+  readonly latestTimestampMs: Int64
 }
 
-/** The state of a log to which retention is applied. */
+/** The log state that retention depends on. */
 export interface RetentionInput {
   /** Oldest segment first. The last segment is active. */
   readonly segments: readonly RetentionSegment[]
@@ -24,13 +24,13 @@ export interface RetentionInput {
 
 /**
  * Returns the number of segments that can be deleted, starting with the oldest segment. A segment can be deleted if it
- * is too old, if the log is too large, or if it is below the log start offset. Segments at or above the high watermark
- * are kept. For topics with only the `compact` policy, age and size are ignored. Only whole segments are deleted, so a
- * log can exceed the limits by one segment. Source: retention.ms, retention.bytes.
+ * is too old, if the log is too large, or if it is below the log start offset. Segments with records at or above the
+ * high watermark are kept. For topics with only the `compact` policy, age and size are ignored. Only whole segments are
+ * deleted, so a log can exceed the limits by one segment. Source: retention.ms, retention.bytes.
  */
 export function countExpiredSegments(input: RetentionInput): number {
   const { segments, config } = input
-  const removableCount = countWhile(segments, (segment) => segment.nextOffset <= input.highWatermark)
+  const countBelowHighWatermark = countWhile(segments, (segment) => segment.nextOffset <= input.highWatermark)
   let count = countWhile(segments, (segment) => segment.nextOffset <= input.logStartOffset)
   // The active segment is kept, because it defines the log end offset.
   if (count === segments.length) count -= 1
@@ -38,18 +38,19 @@ export function countExpiredSegments(input: RetentionInput): number {
     if (config.retentionMs >= 0) {
       const expiredCount = countWhile(
         segments,
-        (segment) => subtractInt64(input.nowMs, segment.latestMs) > config.retentionMs,
+        (segment) => subtractInt64(input.nowMs, segment.latestTimestampMs) > config.retentionMs,
       )
       count = Math.max(count, expiredCount)
     }
-    if (config.retentionBytes >= 0) count = Math.max(count, countOverSize(segments, config.retentionBytes))
+    if (config.retentionBytes >= 0)
+      count = Math.max(count, countSegmentsOverSizeLimit(segments, config.retentionBytes))
   }
   // An empty active segment is kept for the next record.
   if (count === segments.length && segments.at(-1)?.sizeBytes === 0) count -= 1
-  return Math.max(0, Math.min(count, removableCount))
+  return Math.max(0, Math.min(count, countBelowHighWatermark))
 }
 
-function countOverSize(segments: readonly RetentionSegment[], retentionBytes: number): number {
+function countSegmentsOverSizeLimit(segments: readonly RetentionSegment[], retentionBytes: number): number {
   let excessBytes = -retentionBytes
   for (const segment of segments) excessBytes += segment.sizeBytes
   let count = 0

@@ -6,37 +6,42 @@ import type { Segment } from './segment.ts'
 /** The state of the active segment and the next append. */
 export interface RollInput {
   readonly activeSegment: Segment
-  /** Size of the next append in bytes, and its headers. */
+  /** Size of the next append in bytes. */
   readonly sizeBytes: number
   readonly headers: readonly BatchHeader[]
   readonly config: LogConfig
   readonly nowMs: number
-  /** Name of the partition folder. The jitter depends on it. */
+  /** Name of the partition directory. Used to compute the roll jitter. */
   readonly logName: string
 }
 
 /**
- * Returns true if the active segment must be rolled before an append, because of its size, its index or its age. The
- * age is the difference between the timestamps of the first batch and the appended batch. If a batch has no timestamp,
- * the broker's clock is used. Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms,
- * max.compaction.lag.ms.
+ * Returns true if the active segment must be rolled before an append, because the segment is too large or too old, or
+ * its index is full. The age is the difference between the timestamp of the segment's first batch and the latest
+ * timestamp of the new batches. If either timestamp is missing, the age is the time since the segment was created.
+ * Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms, max.compaction.lag.ms.
  */
 export function mustRoll(input: RollInput): boolean {
-  const { activeSegment: active, config, headers } = input
-  const last = headers.at(-1)
-  if (last !== undefined && !active.canIndex(last.lastOffset)) return true
-  if (active.sizeBytes === 0) return false
-  if (active.sizeBytes + input.sizeBytes > config.segmentBytes) return true
-  if (active.isIndexFull(config.segmentIndexBytes)) return true
-  let latestMs: Int64 = -1
-  for (const header of headers) latestMs = maxInt64(latestMs, header.maxTimestampMs)
-  const firstMs = active.firstTimestampMs() ?? -1
+  const { activeSegment, config, headers } = input
+  const lastHeader = headers.at(-1)
+  if (lastHeader !== undefined && !activeSegment.canIndex(lastHeader.lastOffset)) return true
+  if (activeSegment.sizeBytes === 0) return false
+  if (activeSegment.sizeBytes + input.sizeBytes > config.segmentBytes) return true
+  if (activeSegment.isIndexFull(config.segmentIndexBytes)) return true
+  let latestTimestampMs: Int64 = -1
+  for (const header of headers) latestTimestampMs = maxInt64(latestTimestampMs, header.maxTimestampMs)
+  const firstTimestampMs = activeSegment.firstTimestampMs() ?? -1
   const ageMs =
-    latestMs >= 0 && firstMs >= 0 ? subtractInt64(latestMs, firstMs) : input.nowMs - active.createdMs
+    latestTimestampMs >= 0 && firstTimestampMs >= 0
+      ? subtractInt64(latestTimestampMs, firstTimestampMs)
+      : input.nowMs - activeSegment.createdMs
   return ageMs > maxAgeMs(config) - jitterMs(input)
 }
 
-/** max.compaction.lag.ms also limits the age in a compacted topic, because the active segment is never compacted. */
+/**
+ * In a compacted topic, `max.compaction.lag.ms` also limits the age of the active segment, because that segment is
+ * never compacted.
+ */
 function maxAgeMs({ segmentMs, maxCompactionLagMs, cleanupPolicy }: LogConfig): number {
   return cleanupPolicy.isCompact ? Math.min(segmentMs, maxCompactionLagMs) : segmentMs
 }
@@ -44,12 +49,12 @@ function maxAgeMs({ segmentMs, maxCompactionLagMs, cleanupPolicy }: LogConfig): 
 /**
  * Returns the jitter that keeps partitions from rolling at the same time. It is a hash of the log name and base offset.
  */
-function jitterMs({ config, activeSegment: active, logName }: RollInput): number {
-  const limit = Math.min(config.segmentJitterMs, maxAgeMs(config))
-  if (limit <= 0) return 0
-  let hash = active.baseOffset % 0x7fff_ffff
+function jitterMs({ config, activeSegment, logName }: RollInput): number {
+  const maxJitterMs = Math.min(config.segmentJitterMs, maxAgeMs(config))
+  if (maxJitterMs <= 0) return 0
+  let hash = activeSegment.baseOffset % 0x7fff_ffff
   for (let index = 0; index < logName.length; index += 1) {
     hash = (Math.imul(hash, 31) + logName.charCodeAt(index)) | 0
   }
-  return (hash >>> 0) % limit
+  return (hash >>> 0) % maxJitterMs
 }

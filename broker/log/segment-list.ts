@@ -6,7 +6,7 @@ export class SegmentList {
   #segments: Segment[]
 
   constructor(segments: readonly Segment[]) {
-    assert(segments.length > 0, 'a log has at least one segment')
+    assert(segments.length > 0, 'a log must have at least one segment')
     this.#segments = [...segments]
     this.#checkOrder()
   }
@@ -54,7 +54,7 @@ export class SegmentList {
 
   /** Removes the `count` oldest segments. At least one segment remains. */
   removeOldest(count: number): readonly Segment[] {
-    assert(count < this.#segments.length, 'the active segment is not removed')
+    assert(count < this.#segments.length, 'the active segment must not be removed')
     const removedSegments = this.#segments.slice(0, count)
     this.#segments = this.#segments.slice(count)
     return removedSegments
@@ -62,25 +62,25 @@ export class SegmentList {
 
   /** Removes the segments that begin after `offset`. */
   removeAbove(offset: number): readonly Segment[] {
-    const remaining = this.#segments.filter((segment) => segment.baseOffset <= offset)
-    assert(remaining.length > 0, 'the first segment is not removed')
-    const removedSegments = this.#segments.slice(remaining.length)
-    this.#segments = remaining
+    const remainingSegments = this.#segments.filter((segment) => segment.baseOffset <= offset)
+    assert(remainingSegments.length > 0, 'the first segment must not be removed')
+    const removedSegments = this.#segments.slice(remainingSegments.length)
+    this.#segments = remainingSegments
     return removedSegments
   }
 
   /** Replaces adjacent segments with one merged segment. */
   replaceAdjacent(oldSegments: readonly Segment[], segment: Segment): void {
-    const first = oldSegments[0]
-    assert(first !== undefined, 'at least one segment is replaced')
-    const firstIndex = this.#segments.indexOf(first)
-    assert(firstIndex >= 0, 'the replaced segments are part of the log')
+    const firstOldSegment = oldSegments[0]
+    assert(firstOldSegment !== undefined, 'at least one segment must be replaced')
+    const firstIndex = this.#segments.indexOf(firstOldSegment)
+    assert(firstIndex >= 0, 'the replaced segments must be part of the log')
     assert(
       oldSegments.every((oldSegment, index) => this.#segments[firstIndex + index] === oldSegment),
-      'the replaced segments are adjacent',
+      'the replaced segments must be adjacent',
     )
-    assert(firstIndex + oldSegments.length < this.#segments.length, 'the active segment is not replaced')
-    assert(segment.baseOffset === first.baseOffset, 'the base offset does not change')
+    assert(firstIndex + oldSegments.length < this.#segments.length, 'the active segment must not be replaced')
+    assert(segment.baseOffset === firstOldSegment.baseOffset, 'the base offset must not change')
     this.#segments = [
       ...this.#segments.slice(0, firstIndex),
       segment,
@@ -96,9 +96,9 @@ export class SegmentList {
   }
 
   #checkOrder(): void {
-    const last = this.#segments.at(-1)
-    const previous = this.#segments.at(-2)
-    if (last === undefined || previous === undefined) return
-    assert(previous.baseOffset < last.baseOffset, 'segments are ordered by base offset')
+    const lastSegment = this.#segments.at(-1)
+    const previousSegment = this.#segments.at(-2)
+    if (lastSegment === undefined || previousSegment === undefined) return
+    assert(previousSegment.baseOffset < lastSegment.baseOffset, 'segments must be ordered by base offset')
   }
 }

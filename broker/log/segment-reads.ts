@@ -18,15 +18,19 @@ export function readSegment(segment: Segment, options: ReadOptions): ReadResult 
   if (startBatch === null) return null
   const { position, header } = startBatch
   if (header.baseOffset >= options.upperBoundOffset) return EMPTY_READ_RESULT
-  const end = endPosition(segment, options.upperBoundOffset)
-  const budget = options.minOneMessage ? Math.max(options.maxBytes, header.sizeBytes) : options.maxBytes
-  if (header.sizeBytes > budget || end <= position) return EMPTY_READ_RESULT
-  const records = segment.read({ position, length: Math.min(budget, end - position) }, options.allocate)
+  const readEndPosition = endPosition(segment, options.upperBoundOffset)
+  const maxReadBytes = options.minOneMessage ? Math.max(options.maxBytes, header.sizeBytes) : options.maxBytes
+  if (header.sizeBytes > maxReadBytes || readEndPosition <= position) return EMPTY_READ_RESULT
+  const records = segment.read(
+    { position, length: Math.min(maxReadBytes, readEndPosition - position) },
+    options.allocate,
+  )
   return { records, firstOffset: header.baseOffset }
 }
 
 /**
- * Returns the first record of the segment at or after `timestampMs` and `fromOffset`, or null.
+ * Returns the first record of the segment whose timestamp is at least `timestampMs` and whose offset is at least
+ * `fromOffset`, or null.
  * @throws DiskError, KafkaError CORRUPT_MESSAGE.
  */
 export function findRecordByTimestamp(
@@ -34,21 +38,24 @@ export function findRecordByTimestamp(
   timestampMs: Int64,
   fromOffset: number,
 ): TimestampedOffset | null {
-  let searchFrom = fromOffset
+  let searchStartOffset = fromOffset
   for (;;) {
-    const startBatch = segment.locateTimestamp(timestampMs, searchFrom)
+    const startBatch = segment.locateTimestamp(timestampMs, searchStartOffset)
     if (startBatch === null) return null
     const record = findInBatch(
       segment,
       startBatch,
-      (time, offset) => time >= timestampMs && offset >= fromOffset,
+      (recordTimestampMs, offset) => recordTimestampMs >= timestampMs && offset >= fromOffset,
     )
     if (record !== null) return record
-    searchFrom = startBatch.header.lastOffset + 1
+    searchStartOffset = startBatch.header.lastOffset + 1
   }
 }
 
-/** Position of the first batch that reaches `upperBoundOffset`, or the end of the segment. */
+/**
+ * Returns the position of the first batch whose last offset is at or above `upperBoundOffset`, or the segment size if
+ * there is no such batch.
+ */
 function endPosition(segment: Segment, upperBoundOffset: number): number {
   if (upperBoundOffset >= segment.nextOffset) return segment.sizeBytes
   return segment.locate(upperBoundOffset)?.position ?? segment.sizeBytes

@@ -22,26 +22,26 @@ const MAX_SEGMENTS_WITH_LOADED_INDEXES = 4
 /** Options of a segment store. */
 export interface SegmentStoreOptions {
   readonly directory: string
-  /** `topic-partition`, for messages and jitter. */
+  /** The name of the log (`topic-partition`). Used in log messages and to compute the roll jitter. */
   readonly logName: string
   readonly runtime: LogRuntime
   readonly handles: FileHandles
   readonly logger: Logger
   /** The recovered segments. The list can be empty. */
   readonly segments: readonly Segment[]
-  /** Start offset of a log without segments. */
+  /** Base offset of the first segment to create if `segments` is empty. */
   readonly startOffset: number
 }
 
 /**
- * The segments of one log. Appends and reads batches, and deletes segments at both ends of the log. Every
- * method may throw `DiskError`.
+ * The segments of one log. Appends and reads batches, and deletes segments at both ends of the log. Every method can
+ * throw `DiskError`.
  */
 export class SegmentStore {
   readonly #options: SegmentStoreOptions
   readonly #list: SegmentList
   readonly #removals: FileRemovals
-  #withLoadedIndexes: Segment[] = []
+  #segmentsWithLoadedIndexes: Segment[] = []
   #isBroken = false
 
   constructor(options: SegmentStoreOptions) {
@@ -108,21 +108,23 @@ export class SegmentStore {
   }
 
   /**
-   * Creates a segment for the batches of `headers`. The segment begins at the log end offset, because recovery
-   * treats a gap between segments as corruption. If the offsets are too far beyond the log end offset to fit into the
-   * index, the segment begins at the first batch instead. If the index files of the old segment cannot be written,
-   * recovery rebuilds them.
+   * Starts a new active segment. `headers` describes the batches that will be appended next. The segment begins at the
+   * log end offset, because recovery treats a gap between segments as corruption. If the offsets of these batches are
+   * too far beyond the log end offset to fit into the index, the segment begins at the first batch instead. If the
+   * index files of the old segment cannot be written, recovery rebuilds them.
    * @returns the base offset of the new segment.
    */
   roll(headers: readonly BatchHeader[]): number {
     const previousSegment = this.#list.activeSegment
-    const [first, last] = [headers[0], headers.at(-1)]
+    const [firstHeader, lastHeader] = [headers[0], headers.at(-1)]
     const exceedsOffsetRange =
-      last !== undefined && last.lastOffset - previousSegment.nextOffset > MAX_RELATIVE_OFFSET
+      lastHeader !== undefined && lastHeader.lastOffset - previousSegment.nextOffset > MAX_RELATIVE_OFFSET
     const baseOffset =
-      exceedsOffsetRange && first !== undefined ? first.baseOffset : previousSegment.nextOffset
+      exceedsOffsetRange && firstHeader !== undefined ? firstHeader.baseOffset : previousSegment.nextOffset
     previousSegment.finishTimeIndex()
-    this.#attempt('failed to write the index of a closed segment', () => previousSegment.persist())
+    this.#runAndWarnOnDiskError('failed to write the index of a closed segment', () =>
+      previousSegment.persist(),
+    )
     this.#list.push(this.#createSegment(baseOffset))
     this.#limitLoadedIndexes(previousSegment)
     return baseOffset
@@ -141,7 +143,7 @@ export class SegmentStore {
     return EMPTY_READ_RESULT
   }
 
-  /** Returns the first record at or after `timestampMs` and `fromOffset`. */
+  /** Returns the first record whose timestamp is at least `timestampMs` and whose offset is at least `fromOffset`. */
   findByTimestamp(timestampMs: Int64, fromOffset: number): TimestampedOffset | null {
     for (const segment of this.#list.from(fromOffset)) {
       const record = findRecordByTimestamp(segment, timestampMs, fromOffset)
@@ -153,21 +155,22 @@ export class SegmentStore {
 
   /** First record with the latest timestamp, at or after `fromOffset`. */
   findMaxTimestamp(fromOffset: number): TimestampedOffset | null {
-    let latest: Segment | null = null
+    let latestSegment: Segment | null = null
     for (const segment of this.#list.from(fromOffset)) {
       if (segment.sizeBytes === 0) continue
-      if (latest === null || segment.maxTimestampMs > latest.maxTimestampMs) latest = segment
+      if (latestSegment === null || segment.maxTimestampMs > latestSegment.maxTimestampMs)
+        latestSegment = segment
     }
-    if (latest === null || latest.maxTimestampMs < 0) return null
+    if (latestSegment === null || latestSegment.maxTimestampMs < 0) return null
     return (
-      findRecordByTimestamp(latest, latest.maxTimestampMs, fromOffset) ??
+      findRecordByTimestamp(latestSegment, latestSegment.maxTimestampMs, fromOffset) ??
       this.#scanForMaxTimestamp(fromOffset)
     )
   }
 
   /**
-   * Truncates the log to `offset`, which is at or after the log start. If `offset` is inside a batch, the whole
-   * batch is removed.
+   * Truncates the log to `offset`, which must not be below the base offset of the first segment. If `offset` is inside
+   * a batch, the whole batch is removed.
    */
   truncateTo(offset: number): void {
     for (const segment of this.#list.removeAbove(offset)) this.#removeNow(segment)
@@ -181,7 +184,7 @@ export class SegmentStore {
   }
 
   /** Returns the number of segments that retention can delete, starting with the oldest segment. */
-  countExpired(limits: {
+  countExpired(logState: {
     readonly config: LogConfig
     readonly nowMs: number
     readonly highWatermark: number
@@ -190,9 +193,9 @@ export class SegmentStore {
     const segments = this.#list.all().map((segment) => ({
       sizeBytes: segment.sizeBytes,
       nextOffset: segment.nextOffset,
-      latestMs: segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs,
+      latestTimestampMs: segment.maxTimestampMs < 0 ? segment.createdMs : segment.maxTimestampMs,
     }))
-    return countExpiredSegments({ segments, ...limits })
+    return countExpiredSegments({ segments, ...logState })
   }
 
   /** Removes the oldest segments from the log. As in Kafka, the files are deleted after `delayMs`. */
@@ -206,14 +209,14 @@ export class SegmentStore {
   swap(group: readonly Segment[], newSegment: CleanedSegment, delayMs: number): void {
     const { directory, runtime, handles } = this.#options
     const { baseOffset, createdMs, sizeBytes } = newSegment
-    const last = group.at(-1)
-    assert(last !== undefined, 'a group contains a segment')
+    const lastSegment = group.at(-1)
+    assert(lastSegment !== undefined, 'a segment group must contain at least one segment')
     const location = { disk: runtime.disk, directory, baseOffset }
     for (const segment of group) segment.closeFiles()
     newSegment.commit()
     this.#isBroken = true
     const paths = group.flatMap((segment, index) =>
-      index === 0 ? segment.deleteLogFile() : segment.markDeleted(),
+      index === 0 ? segment.markLogFileDeleted() : segment.markDeleted(),
     )
     this.#removals.removeAfter(delayMs, paths)
     completeSwap(location)
@@ -225,14 +228,16 @@ export class SegmentStore {
       createdMs,
       sizeBytes,
     })
-    replacement.setNextOffset(last.nextOffset)
+    replacement.setNextOffset(lastSegment.nextOffset)
     replacement.markIndexesSynced()
     this.#list.replaceAdjacent(group, replacement)
-    this.#withLoadedIndexes = this.#withLoadedIndexes.filter((segment) => !group.includes(segment))
+    this.#segmentsWithLoadedIndexes = this.#segmentsWithLoadedIndexes.filter(
+      (segment) => !group.includes(segment),
+    )
     this.#isBroken = false
   }
 
-  /** Syncs the batches from `fromOffset` on. */
+  /** Syncs all batches at or after `fromOffset`. */
   sync(fromOffset: number): Promise<void> {
     return syncSegments(this.#options.runtime.disk, this.#list.from(fromOffset))
   }
@@ -241,7 +246,7 @@ export class SegmentStore {
   persist(): void {
     this.#list.activeSegment.finishTimeIndex()
     for (const segment of this.#list.all()) segment.persist()
-    // After a clean shutdown, the next start does not check these files. They must therefore survive a power
+    // After a clean shutdown, recovery does not validate the index files, so they must be synced to survive a power
     // failure.
     for (const path of this.#list.activeSegment.unsyncedIndexPaths())
       this.#options.handles.get(path).syncNow()
@@ -253,7 +258,10 @@ export class SegmentStore {
     for (const segment of this.#list.all()) segment.closeFiles()
   }
 
-  /** Searches all batches, because compaction can leave an empty batch with the latest timestamp. */
+  /**
+   * Finds the record with the latest timestamp by scanning all batches. This fallback is needed because the batch with
+   * the latest timestamp can be empty after compaction.
+   */
   #scanForMaxTimestamp(fromOffset: number): TimestampedOffset | null {
     let latest: { readonly segment: Segment; readonly timestampMs: Int64 } | null = null
     for (const segment of this.#list.from(fromOffset)) {
@@ -282,13 +290,16 @@ export class SegmentStore {
 
   #limitLoadedIndexes(segment: Segment): void {
     if (segment === this.#list.activeSegment || !segment.hasLoadedIndexes) return
-    if (this.#withLoadedIndexes.at(-1) === segment) return
-    this.#withLoadedIndexes = [...this.#withLoadedIndexes.filter((other) => other !== segment), segment]
-    while (this.#withLoadedIndexes.length > MAX_SEGMENTS_WITH_LOADED_INDEXES)
-      this.#withLoadedIndexes.shift()?.unloadIndexes()
+    if (this.#segmentsWithLoadedIndexes.at(-1) === segment) return
+    this.#segmentsWithLoadedIndexes = [
+      ...this.#segmentsWithLoadedIndexes.filter((otherSegment) => otherSegment !== segment),
+      segment,
+    ]
+    while (this.#segmentsWithLoadedIndexes.length > MAX_SEGMENTS_WITH_LOADED_INDEXES)
+      this.#segmentsWithLoadedIndexes.shift()?.unloadIndexes()
   }
 
-  #attempt(warning: string, task: () => void): void {
+  #runAndWarnOnDiskError(warning: string, task: () => void): void {
     try {
       task()
     } catch (error) {

@@ -16,8 +16,9 @@ import {
  * cleaned segment.
  *
  * 1. The cleaned files are written as `.cleaned` and synced.
- * 2. They are renamed to `.swap`, the log file last. This commits the replacement.
- * 3. The old segments are deleted, and the `.swap` files get their final names, the log file last.
+ * 2. They are renamed to `.swap`. The log file is renamed last. This commits the replacement.
+ * 3. The old segments are deleted, and the `.swap` files are renamed to their final names. Again, the log file is
+ * renamed last.
  *
  * At startup, recovery deletes `.cleaned` files, and completes the replacement when it finds a `.log.swap` file. The
  * cleaned segment has all index files that the first old segment had, and its last batch ends at the same
@@ -31,21 +32,24 @@ export interface SegmentLocation {
   readonly baseOffset: number
 }
 
-/** Commits the replacement: renames `.cleaned` to `.swap`. @throws DiskError when it is not committed. */
+/**
+ * Commits the replacement: renames `.cleaned` to `.swap`. @throws DiskError; in that case, the replacement is not
+ * committed.
+ */
 export function commitSwap(location: SegmentLocation): void {
   renameAll(location, CLEANED_SUFFIX, SWAP_SUFFIX)
 }
 
 /**
  * Renames the files of a committed replacement to their final names.
- * @throws DiskError; the next start completes it.
+ * @throws DiskError; in that case, recovery completes the replacement at the next startup.
  */
 export function completeSwap(location: SegmentLocation): void {
   renameAll(location, SWAP_SUFFIX, '')
 }
 
 /** Deletes the files of an interrupted compaction pass. @throws DiskError. */
-export function discardCleaned(location: SegmentLocation): void {
+export function discardCleanedFiles(location: SegmentLocation): void {
   for (const suffix of [CLEANED_SUFFIX, SWAP_SUFFIX]) {
     for (const kind of SEGMENT_FILE_KINDS) location.disk.removeFile(pathOf(location, kind, suffix))
   }
@@ -59,7 +63,7 @@ export function completeSwaps(disk: Disk, directory: string, logger: Logger): vo
       : null
     if (baseOffset === null) continue
     const location = { disk, directory, baseOffset }
-    const endOffset = endOf(location, sizeBytes)
+    const endOffset = readSwapEndOffset(location, sizeBytes)
     if (endOffset === null) {
       logger.error('deleted a corrupt cleaned segment', { path: disk.join(directory, name) })
       disk.removeFile(disk.join(directory, name))
@@ -78,7 +82,9 @@ function renameAll(location: SegmentLocation, oldSuffix: string, newSuffix: stri
   }
 }
 
-/** Deletes the files of the replaced segments, including their producer snapshots. */
+/**
+ * Deletes the segment files and producer snapshots whose base offset is strictly between `range.from` and `range.to`.
+ */
 function removeSegmentsBetween(
   disk: Disk,
   directory: string,
@@ -86,21 +92,22 @@ function removeSegmentsBetween(
 ): void {
   for (const { name } of disk.list(directory)) {
     for (const kind of [...SEGMENT_FILE_KINDS, 'snapshot'] as const) {
-      const base = parseSegmentFileName(name, kind)
-      if (base !== null && base > range.from && base < range.to) disk.removeFile(disk.join(directory, name))
+      const baseOffset = parseSegmentFileName(name, kind)
+      if (baseOffset !== null && baseOffset > range.from && baseOffset < range.to)
+        disk.removeFile(disk.join(directory, name))
     }
   }
 }
 
 /** End offset of the segment in a `.log.swap` file, or null when the file is incomplete. */
-function endOf(location: SegmentLocation, sizeBytes: number): number | null {
+function readSwapEndOffset(location: SegmentLocation, sizeBytes: number): number | null {
   const file = location.disk.open(pathOf(location, 'log', SWAP_SUFFIX), { create: false })
   try {
     let endOffset: number | null = null
-    const scannedEnd = walkHeaders(file, { from: 0, to: sizeBytes }, (header) => {
+    const scannedBytes = walkHeaders(file, { from: 0, to: sizeBytes }, (header) => {
       endOffset = header.lastOffset + 1
     })
-    return scannedEnd === sizeBytes ? endOffset : null
+    return scannedBytes === sizeBytes ? endOffset : null
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return null

@@ -29,7 +29,7 @@ export interface SegmentOptions {
   readonly createdMs: number
   /** Size of an existing file; 0 for a new segment. */
   readonly sizeBytes: number
-  /** Suffix of all file names. Only for a segment that is not part of the log yet. */
+  /** Suffix of all file names. Set only for a segment that is not part of the log yet. */
   readonly suffix?: string
 }
 
@@ -57,7 +57,7 @@ export class Segment {
   #offsetOfMaxTimestamp: number
   #firstTimestampMs: Int64 | null = null
   #bytesSinceIndexEntry = 0
-  /** Position of the last append, if known. Most fetches start there. */
+  /** The first batch of the last append and its position, if known. Most fetches start there. */
   #lastAppend: LocatedBatch | null = null
   #hasPartialWrite = false
   #isMaxTimestampLoaded: boolean
@@ -65,7 +65,7 @@ export class Segment {
   #areIndexesSynced = false
 
   constructor(options: SegmentOptions) {
-    assert(options.baseOffset >= 0, 'the base offset is not negative')
+    assert(options.baseOffset >= 0, 'the base offset must not be negative')
     this.baseOffset = options.baseOffset
     this.createdMs = options.createdMs
     this.#directory = options.directory
@@ -90,7 +90,7 @@ export class Segment {
     return this.#nextOffset
   }
 
-  /** Latest timestamp in the segment, or -1. May read the time index. @throws DiskError. */
+  /** Latest timestamp in the segment, or -1. Reads the time index if necessary. @throws DiskError. */
   get maxTimestampMs(): Int64 {
     this.#loadMaxTimestamp()
     return this.#maxTimestampMs
@@ -112,8 +112,8 @@ export class Segment {
   }
 
   /**
-   * True after the segment was deleted or replaced. It must not write any more, because another segment may reuse its
-   * file names.
+   * True after the segment was deleted or replaced. A retired segment must not write to its files, because another
+   * segment can reuse its file names.
    */
   get isRetired(): boolean {
     return this.#isRetired
@@ -134,26 +134,26 @@ export class Segment {
     return lastOffset - this.baseOffset <= MAX_RELATIVE_OFFSET
   }
 
-  /** Whether the index files have reached their maximum size. */
+  /** Returns true if the offset index or the time index has reached its maximum size. */
   isIndexFull(segmentIndexBytes: number): boolean {
-    const offsetEntries = Math.max(1, Math.floor(segmentIndexBytes / OFFSET_INDEX_ENTRY_BYTES))
-    const timeEntries = Math.max(1, Math.floor(segmentIndexBytes / TIME_INDEX_ENTRY_BYTES))
-    return this.#offsetIndex.entryCount >= offsetEntries || this.#timeIndex.entryCount >= timeEntries
+    const maxOffsetEntries = Math.max(1, Math.floor(segmentIndexBytes / OFFSET_INDEX_ENTRY_BYTES))
+    const maxTimeEntries = Math.max(1, Math.floor(segmentIndexBytes / TIME_INDEX_ENTRY_BYTES))
+    return this.#offsetIndex.entryCount >= maxOffsetEntries || this.#timeIndex.entryCount >= maxTimeEntries
   }
 
   /**
-   * Writes the batches of `headers` with one write. `bytes` contains exactly these batches. If the write fails,
-   * the segment does not change. Partially written bytes are truncated immediately, or before the next append if that
-   * fails too.
+   * Appends batches in a single write. `bytes` must contain exactly the batches that `headers` describes. If the write
+   * fails, the segment does not change. Partially written bytes are truncated immediately, or before the next append if
+   * the truncation also fails.
    * @throws DiskError.
    */
   append(bytes: Buffer, headers: readonly BatchHeader[], indexIntervalBytes: number): void {
     const file = this.#handles.get(this.path)
     if (this.#hasPartialWrite) this.#truncatePartialWrite()
     this.#areIndexesSynced = false
-    const start = this.#sizeBytes
+    const startPosition = this.#sizeBytes
     try {
-      file.write([bytes], start)
+      file.write([bytes], startPosition)
     } catch (error) {
       this.#hasPartialWrite = true
       try {
@@ -163,15 +163,21 @@ export class Segment {
       }
       throw error
     }
-    for (const header of headers) this.#registerBatch(header, start + header.position, indexIntervalBytes)
-    this.#lastAppend = headers[0] === undefined ? null : { position: start, header: headers[0] }
-    assert(this.#sizeBytes === start + bytes.length, 'the headers describe all written bytes')
+    for (const header of headers)
+      this.#registerBatch(header, startPosition + header.position, indexIntervalBytes)
+    this.#lastAppend = headers[0] === undefined ? null : { position: startPosition, header: headers[0] }
+    assert(this.#sizeBytes === startPosition + bytes.length, 'the headers must describe all written bytes')
   }
 
   /** First batch that ends at or after `offset`, or null. @throws DiskError. */
   locate(offset: number): LocatedBatch | null {
-    const last = this.#lastAppend
-    if (last !== null && last.header.baseOffset <= offset && offset <= last.header.lastOffset) return last
+    const lastAppend = this.#lastAppend
+    if (
+      lastAppend !== null &&
+      lastAppend.header.baseOffset <= offset &&
+      offset <= lastAppend.header.lastOffset
+    )
+      return lastAppend
     let batch: LocatedBatch | null = null
     this.walk({ fromOffset: offset }, (header, position) => {
       if (header.lastOffset < offset) return true
@@ -196,14 +202,17 @@ export class Segment {
 
   /** Reads bytes of the file. Returns fewer bytes when the file was truncated. @throws DiskError. */
   read(range: { readonly position: number; readonly length: number }, allocate = allocateUnpooled): Buffer {
-    assert(range.position + range.length <= this.#sizeBytes, 'the range is within the segment', range)
+    assert(range.position + range.length <= this.#sizeBytes, 'the range must be within the segment', range)
     const target = allocate(range.length)
-    assert(target.length === range.length, 'the allocated memory has the requested size')
+    assert(target.length === range.length, 'the allocated buffer must have the requested size')
     const readBytes = this.#handles.get(this.path).read(target, range.position)
     return readBytes === range.length ? target : target.subarray(0, readBytes)
   }
 
-  /** First batch at or after `fromOffset` with a record at or after `timestampMs`, or null. */
+  /**
+   * Returns the first batch that ends at or after `fromOffset` and whose maximum timestamp is at least `timestampMs`,
+   * or null.
+   */
   locateTimestamp(timestampMs: Int64, fromOffset: number): LocatedBatch | null {
     if (this.maxTimestampMs < timestampMs) return null
     const indexEntry = this.#timeIndex.floorEntry(subtractInt64(timestampMs, 1))
@@ -235,29 +244,35 @@ export class Segment {
     this.#rescanTail()
   }
 
-  /** Sets the end offset of a segment. The caller uses the base offset of the next segment. */
+  /** Sets the end offset of a segment. The caller passes the base offset of the next segment. */
   setNextOffset(offset: number): void {
-    assert(offset >= this.baseOffset, 'a segment ends at or after its base offset')
+    assert(offset >= this.baseOffset, 'a segment must end at or after its base offset')
     this.#nextOffset = offset
   }
 
   /**
-   * Finds the end offset of the segment with its index and the batches after the last index entry.
-   * @returns false when the file and the index do not match. Then call `recover`.
+   * Finds the end offset of the segment by scanning the batches after the last index entry.
+   * @returns false when the file and the index do not match. In that case, the caller must call `recover`.
    * @throws DiskError.
    */
   loadTail(): boolean {
-    const last = this.#offsetIndex.lastEntry()
-    if (last !== null && (last.position >= this.#sizeBytes || last.offset < this.baseOffset)) return false
-    const lastTime = this.#timeIndex.lastEntry()
-    if (lastTime !== null && lastTime.offset < this.baseOffset) return false
+    const lastOffsetEntry = this.#offsetIndex.lastEntry()
+    if (
+      lastOffsetEntry !== null &&
+      (lastOffsetEntry.position >= this.#sizeBytes || lastOffsetEntry.offset < this.baseOffset)
+    )
+      return false
+    const lastTimeEntry = this.#timeIndex.lastEntry()
+    if (lastTimeEntry !== null && lastTimeEntry.offset < this.baseOffset) return false
     try {
       if (this.#rescanTail() !== this.#sizeBytes) return false
     } catch (error) {
       if (error instanceof KafkaError) return false
       throw error
     }
-    return (last?.offset ?? -1) < this.#nextOffset && (lastTime?.offset ?? -1) <= this.#nextOffset
+    return (
+      (lastOffsetEntry?.offset ?? -1) < this.#nextOffset && (lastTimeEntry?.offset ?? -1) <= this.#nextOffset
+    )
   }
 
   /**
@@ -318,17 +333,17 @@ export class Segment {
     for (const kind of SEGMENT_FILE_KINDS) this.#handles.close(this.pathOf(kind))
   }
 
-  /** Closes the files for good, so that another segment can reuse their names. */
+  /** Closes the files permanently, so that another segment can reuse their names. */
   retire(): void {
     this.closeFiles()
     this.#isRetired = true
   }
 
-  /** Marks the files as deleted by renaming them. Returns the new names. @throws DiskError. */
+  /** Marks the files as deleted by renaming them. Returns the new paths. @throws DiskError. */
   markDeleted(): string[] {
     this.retire()
     const newPaths: string[] = []
-    // Renames the log file first. The next start ignores the other files if there is no log file.
+    // Rename the log file first, because recovery ignores the other files if there is no log file.
     for (const kind of ['log', ...INDEX_KINDS, 'snapshot'] as const) {
       const path = this.pathOf(kind)
       if (!this.#disk.exists(path)) continue
@@ -339,17 +354,18 @@ export class Segment {
   }
 
   /**
-   * Marks only the log file as deleted, because the other files will be overwritten.
+   * Marks only the log file as deleted. A segment swap uses this when the cleaned segment's files will overwrite the
+   * other files.
    * @throws DiskError.
    */
-  deleteLogFile(): string[] {
+  markLogFileDeleted(): string[] {
     this.retire()
     this.#disk.rename(this.path, this.path + DELETED_SUFFIX)
     return [this.path + DELETED_SUFFIX]
   }
 
   #registerBatch(header: BatchHeader, position: number, indexIntervalBytes: number): void {
-    assert(position === this.#sizeBytes, 'batches are contiguous', { position })
+    assert(position === this.#sizeBytes, 'batches must be contiguous', { position })
     this.#updateMaxTimestamp(header)
     this.#firstTimestampMs ??= header.maxTimestampMs
     if (this.#bytesSinceIndexEntry > indexIntervalBytes) {
@@ -365,9 +381,9 @@ export class Segment {
   /** Reads the batch headers after the last index entry. Returns the position after the last batch. */
   #rescanTail(): number {
     this.#lastAppend = null
-    const lastTime = this.#timeIndex.lastEntry()
-    this.#maxTimestampMs = lastTime?.timestampMs ?? -1
-    this.#offsetOfMaxTimestamp = lastTime?.offset ?? this.baseOffset
+    const lastTimeEntry = this.#timeIndex.lastEntry()
+    this.#maxTimestampMs = lastTimeEntry?.timestampMs ?? -1
+    this.#offsetOfMaxTimestamp = lastTimeEntry?.offset ?? this.baseOffset
     this.#isMaxTimestampLoaded = true
     this.#nextOffset = this.baseOffset
     this.#firstTimestampMs = null
@@ -390,13 +406,13 @@ export class Segment {
   #loadMaxTimestamp(): void {
     if (this.#isMaxTimestampLoaded) return
     this.#isMaxTimestampLoaded = true
-    const last = this.#timeIndex.lastEntry()
+    const lastEntry = this.#timeIndex.lastEntry()
     // Unload the index: retention reads the maximum timestamp of every closed segment, which would keep all their
     // indexes in memory.
     this.#timeIndex.file.unload()
-    if (last === null) return
-    this.#maxTimestampMs = last.timestampMs
-    this.#offsetOfMaxTimestamp = last.offset
+    if (lastEntry === null) return
+    this.#maxTimestampMs = lastEntry.timestampMs
+    this.#offsetOfMaxTimestamp = lastEntry.offset
   }
 
   #resetToEmpty(): void {
@@ -434,5 +450,5 @@ export class Segment {
 }
 
 const INDEX_KINDS = ['index', 'timeindex', 'txnindex'] as const
-/** The log file and the index files of a segment, the log file last. */
+/** The file kinds of a segment: the index files, followed by the log file. */
 export const SEGMENT_FILE_KINDS = [...INDEX_KINDS, 'log'] as const

@@ -25,7 +25,7 @@ export function toStorageError(operation: string, error: unknown): unknown {
   )
 }
 
-/** Returns the description of a disk error for messages. */
+/** Returns a readable description of a disk error, for use in error messages. */
 export function describeDiskError(error: DiskError): string {
   return error.code === 'DISK_FULL' ? 'the disk is full' : error.message
 }

@@ -3,7 +3,7 @@ import { type Int64, readInt64, writeInt64 } from '../base/int64.ts'
 import type { FileHandles } from './file-handles.ts'
 import { IndexFile } from './index-file.ts'
 
-/** Bytes of an entry: timestamp int64, relative offset int32. */
+/** Size of an entry in bytes: an int64 timestamp and an int32 relative offset. */
 export const TIME_INDEX_ENTRY_BYTES = 12
 
 /** An index entry. All records up to `offset` have a timestamp of at most `timestampMs`. */
@@ -33,11 +33,15 @@ export class TimeIndex {
 
   /** Adds an entry if its timestamp is later than the timestamp of the last entry. */
   maybeAppend(timestampMs: Int64, offset: number): void {
-    const last = this.lastEntry()
-    if (timestampMs < 0 || (last !== null && last.timestampMs >= timestampMs)) return
+    const previousEntry = this.lastEntry()
+    if (timestampMs < 0 || (previousEntry !== null && previousEntry.timestampMs >= timestampMs)) return
     const relativeOffset = offset - this.#baseOffset
-    assert(relativeOffset >= 0, 'a time index offset is within its segment', { relative: relativeOffset })
-    assert(last === null || last.offset <= offset, 'time index offsets increase', { offset })
+    assert(relativeOffset >= 0, 'a time index offset must not be below the base offset', {
+      relative: relativeOffset,
+    })
+    assert(previousEntry === null || previousEntry.offset <= offset, 'time index offsets must not decrease', {
+      offset,
+    })
     const position = this.file.append()
     writeInt64(this.file.bytes, position, timestampMs)
     this.file.bytes.writeInt32BE(relativeOffset, position + 8)

@@ -9,7 +9,9 @@ export interface AbortedTransaction {
   readonly firstOffset: number
   /** Offset of the marker. */
   readonly lastOffset: number
-  /** Last stable offset after the marker. Transactions of later entries have no records below this offset. */
+  /**
+   * Last stable offset after the marker. Transactions that come later in the index have no records below this offset.
+   */
   readonly lastStableOffset: number
 }
 
@@ -34,8 +36,8 @@ export class TransactionIndex {
     this.#directory = options.directory
     this.#handles = options.handles
     for (const { name } of options.disk.list(options.directory)) {
-      const base = parseSegmentFileName(name, 'txnindex')
-      if (base !== null) this.#indexedBaseOffsets.add(base)
+      const baseOffset = parseSegmentFileName(name, 'txnindex')
+      if (baseOffset !== null) this.#indexedBaseOffsets.add(baseOffset)
     }
   }
 
@@ -44,15 +46,18 @@ export class TransactionIndex {
   }
 
   /** Adds an entry to the file of the segment that contains the marker. @throws DiskError. */
-  add(segmentBase: number, entry: AbortedTransaction): void {
-    const file = this.#handles.get(this.#pathOf(segmentBase))
+  add(segmentBaseOffset: number, entry: AbortedTransaction): void {
+    const file = this.#handles.get(this.#pathOf(segmentBaseOffset))
     const bytes = encodeTransactionEntries([entry])
     const sizeBytes = file.sizeBytes()
     file.write([bytes], sizeBytes - (sizeBytes % ENTRY_BYTES))
-    this.#indexedBaseOffsets.add(segmentBase)
+    this.#indexedBaseOffsets.add(segmentBaseOffset)
   }
 
-  /** Entries of the given segments with records in [from, to), in order. @throws DiskError. */
+  /**
+   * Returns the aborted transactions that have records in [from, to), ordered by marker offset. Searches only the given
+   * segments. @throws DiskError.
+   */
   collect(
     segments: readonly { readonly baseOffset: number }[],
     from: number,
@@ -60,7 +65,7 @@ export class TransactionIndex {
   ): AbortedTransaction[] {
     const transactions: AbortedTransaction[] = []
     for (const { baseOffset } of segments) {
-      for (const entry of this.#read(baseOffset)) {
+      for (const entry of this.#readEntries(baseOffset)) {
         if (entry.lastOffset >= from && entry.firstOffset < to) transactions.push(entry)
         if (entry.lastStableOffset >= to) return transactions
       }
@@ -71,7 +76,7 @@ export class TransactionIndex {
   /** Removes the entries whose marker is at or after `offset`. @throws DiskError. */
   truncate(segments: readonly { readonly baseOffset: number }[], offset: number): void {
     for (const { baseOffset } of segments) {
-      const entries = this.#read(baseOffset)
+      const entries = this.#readEntries(baseOffset)
       const keptCount = entries.filter(({ lastOffset }) => lastOffset < offset).length
       if (keptCount < entries.length) {
         this.#handles.get(this.#pathOf(baseOffset)).truncate(keptCount * ENTRY_BYTES)
@@ -80,26 +85,26 @@ export class TransactionIndex {
   }
 
   /** Registers the index file that compaction has created for a segment. */
-  registerFile(segmentBase: number): void {
-    this.#indexedBaseOffsets.add(segmentBase)
+  registerFile(segmentBaseOffset: number): void {
+    this.#indexedBaseOffsets.add(segmentBaseOffset)
   }
 
   /** Returns true if any of the segments has, or had, a transaction index file. */
-  hasFileOf(segments: readonly { readonly baseOffset: number }[]): boolean {
+  hasIndexFile(segments: readonly { readonly baseOffset: number }[]): boolean {
     return segments.some(({ baseOffset }) => this.#indexedBaseOffsets.has(baseOffset))
   }
 
-  /** Removes the entries of one segment before it is scanned again. @throws DiskError. */
-  clear(segmentBase: number): void {
-    const path = this.#pathOf(segmentBase)
+  /** Deletes the index file of a segment. Recovery calls this before it scans the segment again. @throws DiskError. */
+  clear(segmentBaseOffset: number): void {
+    const path = this.#pathOf(segmentBaseOffset)
     this.#handles.close(path)
     this.#disk.removeFile(path)
-    this.#indexedBaseOffsets.delete(segmentBase)
+    this.#indexedBaseOffsets.delete(segmentBaseOffset)
   }
 
-  #read(segmentBase: number): AbortedTransaction[] {
-    if (!this.#indexedBaseOffsets.has(segmentBase)) return []
-    const path = this.#pathOf(segmentBase)
+  #readEntries(segmentBaseOffset: number): AbortedTransaction[] {
+    if (!this.#indexedBaseOffsets.has(segmentBaseOffset)) return []
+    const path = this.#pathOf(segmentBaseOffset)
     if (!this.#disk.exists(path)) return [] // the file was deleted with the segment
     const bytes = Buffer.from(this.#disk.readFile(path))
     const entries: AbortedTransaction[] = []
@@ -111,12 +116,12 @@ export class TransactionIndex {
     return entries
   }
 
-  #pathOf(segmentBase: number): string {
-    return this.#disk.join(this.#directory, segmentFileName(segmentBase, 'txnindex'))
+  #pathOf(segmentBaseOffset: number): string {
+    return this.#disk.join(this.#directory, segmentFileName(segmentBaseOffset, 'txnindex'))
   }
 }
 
-/** Encodes entries in the format of the file. */
+/** Encodes entries in the `.txnindex` file format. */
 export function encodeTransactionEntries(entries: readonly AbortedTransaction[]): Buffer {
   const bytes = Buffer.alloc(entries.length * ENTRY_BYTES)
   for (const [index, entry] of entries.entries()) {

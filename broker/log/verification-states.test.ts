@@ -7,18 +7,23 @@ import type { PartitionLog } from './partition-log.ts'
 import { MAX_VERIFICATIONS, VerificationStates } from './verification-states.ts'
 
 const T0 = 1_700_000_000_000
-const PRODUCER = 7
+const PRODUCER_ID = 7
 
 const batch = (producerEpoch: number, baseSequence: number) => ({
-  producerId: PRODUCER,
+  producerId: PRODUCER_ID,
   producerEpoch,
   baseSequence,
 })
 
-const begin = (log: PartitionLog, producerEpoch: number, baseSequence = 0, increasesEpoch = true) =>
-  log.producers.beginVerification(batch(producerEpoch, baseSequence), { increasesEpoch, nowMs: T0 })
+const beginVerification = (log: PartitionLog, producerEpoch: number, baseSequence = 0, bumpsEpoch = true) =>
+  log.producers.beginVerification(batch(producerEpoch, baseSequence), { bumpsEpoch, nowMs: T0 })
 
-function write(log: PartitionLog, producerEpoch: number, baseSequence: number, isTransactional = true): void {
+function appendBatch(
+  log: PartitionLog,
+  producerEpoch: number,
+  baseSequence: number,
+  isTransactional = true,
+): void {
   const bytes = encodeBatch({
     records: [{ timestampMs: T0, key: null, value: Buffer.from('v') }],
     ...batch(producerEpoch, baseSequence),
@@ -27,13 +32,13 @@ function write(log: PartitionLog, producerEpoch: number, baseSequence: number, i
   log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
 }
 
-function writeMarker(log: PartitionLog, producerEpoch: number): void {
+function appendMarker(log: PartitionLog, producerEpoch: number): void {
   const marker = { isCommit: true, coordinatorEpoch: 0, timestampMs: T0 }
-  const bytes = encodeMarkerBatch({ producerId: PRODUCER, producerEpoch, ...marker })
+  const bytes = encodeMarkerBatch({ producerId: PRODUCER_ID, producerEpoch, ...marker })
   log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'coordinator' })
 }
 
-function codeOf(action: () => unknown): string {
+function errorNameOf(action: () => unknown): string {
   try {
     action()
   } catch (error) {
@@ -46,42 +51,42 @@ function codeOf(action: () => unknown): string {
 describe('VerificationStates', () => {
   it('needs no verification while the transaction is open', () => {
     const { log } = openTestLog()
-    const guard = begin(log, 0)
+    const guard = beginVerification(log, 0)
     expect(guard).not.toBeNull()
-    write(log, 0, 0)
-    expect(begin(log, 0, 1)).toBeNull()
-    expect(codeOf(() => log.producers.checkVerified(batch(0, 1), null))).toBe('NONE')
+    appendBatch(log, 0, 0)
+    expect(beginVerification(log, 0, 1)).toBeNull()
+    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 1), null))).toBe('NONE')
   })
 
-  it('rejects a guard after the transaction has ended', () => {
+  it('rejects a verification guard after its transaction has ended', () => {
     const { log } = openTestLog()
-    const guard = begin(log, 0, 0, false)
-    expect(codeOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('NONE')
-    writeMarker(log, 0)
-    expect(codeOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_TXN_STATE')
-    writeMarker(log, 1)
-    expect(codeOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_PRODUCER_EPOCH')
+    const guard = beginVerification(log, 0, 0, false)
+    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('NONE')
+    appendMarker(log, 0)
+    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_TXN_STATE')
+    appendMarker(log, 1)
+    expect(errorNameOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_PRODUCER_EPOCH')
   })
 
-  it('keeps the guard of the next transaction valid when the previous marker arrives', () => {
+  it('keeps the verification guard of the next transaction valid when the marker of the previous transaction arrives', () => {
     const { log } = openTestLog()
-    const guard = begin(log, 1)
-    writeMarker(log, 1)
-    expect(codeOf(() => log.producers.checkVerified(batch(1, 0), guard))).toBe('NONE')
+    const guard = beginVerification(log, 1)
+    appendMarker(log, 1)
+    expect(errorNameOf(() => log.producers.checkVerified(batch(1, 0), guard))).toBe('NONE')
   })
 
   it('rejects a verification before the marker of the previous transaction is written', () => {
     const { log } = openTestLog()
-    write(log, 0, 0)
-    expect(codeOf(() => begin(log, 1))).toBe('CONCURRENT_TRANSACTIONS')
-    writeMarker(log, 1)
-    expect(codeOf(() => begin(log, 1))).toBe('NONE')
-    expect(codeOf(() => begin(log, 0))).toBe('INVALID_PRODUCER_EPOCH')
+    appendBatch(log, 0, 0)
+    expect(errorNameOf(() => beginVerification(log, 1))).toBe('CONCURRENT_TRANSACTIONS')
+    appendMarker(log, 1)
+    expect(errorNameOf(() => beginVerification(log, 1))).toBe('NONE')
+    expect(errorNameOf(() => beginVerification(log, 0))).toBe('INVALID_PRODUCER_EPOCH')
   })
 
-  it('evicts the oldest verification at the limit, and removes expired ones', () => {
+  it('evicts the oldest verification when `MAX_VERIFICATIONS` is reached, and removes expired verifications', () => {
     const states = new VerificationStates()
-    const options = { increasesEpoch: true, nowMs: T0 }
+    const options = { bumpsEpoch: true, nowMs: T0 }
     const guards = Array.from({ length: MAX_VERIFICATIONS + 1 }, (_, producerId) =>
       states.begin({ producerId, producerEpoch: 0, baseSequence: 0 }, options),
     )
@@ -94,31 +99,31 @@ describe('VerificationStates', () => {
 describe('first sequence number of a producer', () => {
   it('must be the lowest sequence number that was verified', () => {
     const { log } = openTestLog()
-    begin(log, 0, 3, false)
-    begin(log, 0, 4, false)
-    expect(codeOf(() => write(log, 0, 4))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(codeOf(() => write(log, 0, 3))).toBe('NONE')
-    expect(codeOf(() => write(log, 0, 4))).toBe('NONE')
+    beginVerification(log, 0, 3, false)
+    beginVerification(log, 0, 4, false)
+    expect(errorNameOf(() => appendBatch(log, 0, 4))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(errorNameOf(() => appendBatch(log, 0, 3))).toBe('NONE')
+    expect(errorNameOf(() => appendBatch(log, 0, 4))).toBe('NONE')
   })
 
   it('must be 0 in the first transaction if the epoch increases with each transaction', () => {
     const { log } = openTestLog()
-    begin(log, 0, 3)
-    expect(codeOf(() => write(log, 0, 3))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    beginVerification(log, 0, 3)
+    expect(errorNameOf(() => appendBatch(log, 0, 3))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
   })
 
   it('must be 0 after a marker has increased the epoch', () => {
     const { log } = openTestLog()
-    write(log, 0, 0)
-    writeMarker(log, 1)
-    expect(codeOf(() => write(log, 1, 1))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(codeOf(() => write(log, 1, 0))).toBe('NONE')
+    appendBatch(log, 0, 0)
+    appendMarker(log, 1)
+    expect(errorNameOf(() => appendBatch(log, 1, 1))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(errorNameOf(() => appendBatch(log, 1, 0))).toBe('NONE')
   })
 
   it('can be any number outside of transactions, but must be 0 in a new epoch', () => {
     const { log } = openTestLog()
-    expect(codeOf(() => write(log, 0, 5, false))).toBe('NONE')
-    expect(codeOf(() => write(log, 1, 6, false))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(codeOf(() => write(log, 1, 0, false))).toBe('NONE')
+    expect(errorNameOf(() => appendBatch(log, 0, 5, false))).toBe('NONE')
+    expect(errorNameOf(() => appendBatch(log, 1, 6, false))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(errorNameOf(() => appendBatch(log, 1, 0, false))).toBe('NONE')
   })
 })

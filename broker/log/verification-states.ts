@@ -9,8 +9,8 @@ import type { BatchHeader } from '../wire/record-batch.ts'
  */
 
 /**
- * Maximum number of pending verifications per partition. Above this number, the oldest verification is
- * removed, and the producer must start another verification.
+ * Maximum number of pending verifications per partition. If this limit is exceeded, the oldest verification is evicted,
+ * and its producer must start another verification.
  */
 export const MAX_VERIFICATIONS = 10_000
 
@@ -25,10 +25,10 @@ export type UnverifiedBatch = Pick<BatchHeader, 'producerId' | 'producerEpoch' |
 interface Verification {
   readonly guard: VerificationGuard
   /**
-   * Whether the client increases the producer epoch with every transaction. The first sequence number of each
-   * transaction is then 0.
+   * Whether the producer epoch is bumped with every transaction (transaction version 2). The first sequence number of
+   * each transaction is then 0.
    */
-  readonly increasesEpoch: boolean
+  readonly bumpsEpoch: boolean
   readonly startedMs: number
   epoch: number
   lowestSequence: number
@@ -38,21 +38,24 @@ interface Verification {
 export class VerificationStates {
   readonly #verifications = new Map<Int64, Verification>()
 
-  /** Starts a verification, or returns the pending one of the producer. */
+  /**
+   * Starts a verification and returns its guard. If the producer already has a pending verification, returns the
+   * existing guard.
+   */
   begin(
     batch: UnverifiedBatch,
-    options: { readonly increasesEpoch: boolean; readonly nowMs: number },
+    options: { readonly bumpsEpoch: boolean; readonly nowMs: number },
   ): VerificationGuard {
     const { producerId, producerEpoch, baseSequence } = batch
-    const existing = this.#verifications.get(producerId)
-    if (existing !== undefined) {
-      if (producerEpoch > existing.epoch) {
-        existing.epoch = producerEpoch
-        existing.lowestSequence = baseSequence
-      } else if (producerEpoch === existing.epoch) {
-        existing.lowestSequence = Math.min(existing.lowestSequence, baseSequence)
+    const pendingVerification = this.#verifications.get(producerId)
+    if (pendingVerification !== undefined) {
+      if (producerEpoch > pendingVerification.epoch) {
+        pendingVerification.epoch = producerEpoch
+        pendingVerification.lowestSequence = baseSequence
+      } else if (producerEpoch === pendingVerification.epoch) {
+        pendingVerification.lowestSequence = Math.min(pendingVerification.lowestSequence, baseSequence)
       }
-      return existing.guard
+      return pendingVerification.guard
     }
     if (this.#verifications.size >= MAX_VERIFICATIONS) {
       for (const oldestId of this.#verifications.keys()) {
@@ -63,7 +66,7 @@ export class VerificationStates {
     const guard = { producerId }
     this.#verifications.set(producerId, {
       guard,
-      increasesEpoch: options.increasesEpoch,
+      bumpsEpoch: options.bumpsEpoch,
       startedMs: options.nowMs,
       epoch: producerEpoch,
       lowestSequence: baseSequence,
@@ -77,24 +80,24 @@ export class VerificationStates {
 
   /**
    * Returns the required first sequence number, or null if any number is allowed. This prevents reordering: when a
-   * batch was rejected with a retriable error, later batches must wait for it. `isKnown` is true if the partition has
-   * batches of the producer.
+   * batch was rejected with a retriable error, later batches are rejected until the retry of that batch succeeds.
+   * `isKnownProducer` is true if the partition contains batches from the producer.
    */
-  requiredSequence(batch: UnverifiedBatch, isKnown: boolean): number | null {
+  requiredSequence(batch: UnverifiedBatch, isKnownProducer: boolean): number | null {
     const verification = this.#verifications.get(batch.producerId)
     if (verification === undefined) return null
-    if (verification.increasesEpoch && !isKnown) return 0
+    if (verification.bumpsEpoch && !isKnownProducer) return 0
     return batch.baseSequence > verification.lowestSequence ? verification.lowestSequence : null
   }
 
   /** Removes the verification when a batch or marker of the producer was written. */
-  removeFor(header: BatchHeader): void {
+  removeAfterAppend(header: BatchHeader): void {
     if (!header.isTransactional) return
     const verification = this.#verifications.get(header.producerId)
     if (verification === undefined) return
-    // With epoch bumps, the previous transaction's marker already carries the next transaction's epoch. It must not
-    // cancel the verification of that next transaction.
-    const isForNextTransaction = verification.increasesEpoch && verification.epoch === header.producerEpoch
+    // With epoch bumps, the previous transaction's marker already carries the next transaction's epoch. That marker
+    // must not cancel the verification of that next transaction.
+    const isForNextTransaction = verification.bumpsEpoch && verification.epoch === header.producerEpoch
     if (header.isControl && isForNextTransaction) return
     this.#verifications.delete(header.producerId)
   }

@@ -18,7 +18,7 @@ export interface BrokerFeatureImage {
 /** A registered broker. The object is immutable: `replay` replaces it on every change. */
 export interface BrokerImage {
   readonly brokerId: number
-  /** Offset of the registration record. It increases with every registration. */
+  /** The broker epoch is the offset of the registration record, so it increases with every registration. */
   readonly brokerEpoch: number
   readonly incarnationId: string
   readonly endpoints: readonly EndpointImage[]
@@ -26,13 +26,13 @@ export interface BrokerImage {
   readonly rack: string | null
   /** Ids of the online log directories. Empty if the broker does not report them. */
   readonly logDirectoryIds: readonly Uuid[]
-  /** True if the broker is fenced. It then leads no partition and is not in metadata responses. */
+  /** True if the broker is fenced. A fenced broker leads no partitions and is omitted from Metadata responses. */
   readonly isFenced: boolean
   readonly isInControlledShutdown: boolean
 }
 
 /** True if the broker can lead partitions and be in the ISR. */
-export function isEligible(broker: BrokerImage | undefined): boolean {
+export function isEligibleBroker(broker: BrokerImage | undefined): boolean {
   return broker !== undefined && !broker.isFenced && !broker.isInControlledShutdown
 }
 

@@ -13,9 +13,9 @@ import { ALL_BROKERS, CONFIG_RESOURCE } from './configs.ts'
 export class ClusterConfigs {
   readonly #image: ClusterImage
   readonly #brokerId: number
-  readonly #static: ConfigValues
-  #broker: BrokerConfigs | null = null
-  readonly #topics = new Map<string, TopicSettings>()
+  readonly #staticConfigs: ConfigValues
+  #cachedBrokerConfigs: BrokerConfigs | null = null
+  readonly #cachedTopicSettings = new Map<string, TopicSettings>()
 
   constructor(options: {
     readonly image: ClusterImage
@@ -24,20 +24,20 @@ export class ClusterConfigs {
   }) {
     this.#image = options.image
     this.#brokerId = options.brokerId
-    this.#static = options.static
+    this.#staticConfigs = options.static
   }
 
   /** The configs of this broker as typed values. */
   get broker(): BrokerConfigs {
-    this.#broker ??= brokerConfigsFrom(this.sources)
-    return this.#broker
+    this.#cachedBrokerConfigs ??= brokerConfigsFrom(this.sources)
+    return this.#cachedBrokerConfigs
   }
 
-  /** The sources of this broker's configs. */
+  /** The raw config values of this broker, by source: static, dynamic cluster-wide default, and dynamic per-broker. */
   get sources(): BrokerConfigSources {
     const { configs } = this.#image
     return {
-      static: this.#static,
+      static: this.#staticConfigs,
       dynamicDefault: configs.get(CONFIG_RESOURCE.BROKER, ALL_BROKERS),
       dynamic: configs.get(CONFIG_RESOURCE.BROKER, String(this.#brokerId)),
     }
@@ -45,10 +45,10 @@ export class ClusterConfigs {
 
   /** The settings of a topic as typed values. */
   topic(name: string): TopicSettings {
-    const cachedSettings = this.#topics.get(name)
+    const cachedSettings = this.#cachedTopicSettings.get(name)
     if (cachedSettings !== undefined) return cachedSettings
     const settings = topicSettingsFrom(this.overrides(CONFIG_RESOURCE.TOPIC, name), this.sources)
-    this.#topics.set(name, settings)
+    this.#cachedTopicSettings.set(name, settings)
     return settings
   }
 
@@ -68,11 +68,11 @@ export class ClusterConfigs {
    */
   invalidate(resourceType: number, resourceName: string): void {
     if (resourceType === CONFIG_RESOURCE.TOPIC) {
-      this.#topics.delete(resourceName)
+      this.#cachedTopicSettings.delete(resourceName)
       return
     }
     if (resourceType !== CONFIG_RESOURCE.BROKER) return
-    this.#broker = null
-    this.#topics.clear()
+    this.#cachedBrokerConfigs = null
+    this.#cachedTopicSettings.clear()
   }
 }

@@ -24,8 +24,8 @@ export class ClusterImage {
   lastEpoch = 0
 
   /**
-   * Replaces the content with the content of another image. Used only to load a snapshot. Do not use `newImage`
-   * afterwards.
+   * Replaces the content of this image with the content of `newImage`. Used only to load a snapshot. Do not use
+   * `newImage` afterwards.
    */
   replaceWith(newImage: ClusterImage): void {
     this.topics.replaceWith(newImage.topics)
@@ -48,13 +48,13 @@ export class ClusterImage {
 
 /** The parts of the image that changed when a batch of records was replayed. */
 export class ImageChanges {
-  /** Topics that were created or changed and still exist. */
+  /** Ids of the topics that were created or changed, excluding topics that were deleted afterwards. */
   readonly topics = new Set<Uuid>()
   readonly removedTopics = new Map<Uuid, TopicImage>()
   readonly brokers = new Set<number>()
   /**
-   * Topic objects that `replay` has copied during this batch. It may mutate them in place, because no other code holds
-   * a reference yet.
+   * Topic objects that `replay` has copied during this batch. `replay` can mutate these copies in place, because no
+   * other code holds a reference yet.
    */
   readonly draftTopics = new WeakSet<TopicImage>()
   /** Resources whose configs have changed. */

@@ -14,24 +14,24 @@ const NO_OVERRIDES: ReadonlyMap<string, string> = new Map()
 
 /** Dynamic config overrides by resource. */
 export class ConfigsImage {
-  readonly #byResource = new Map<string, Map<string, string>>()
+  readonly #overridesByResource = new Map<string, Map<string, string>>()
 
   /** The overrides of a resource by config name. Empty if there are no overrides. */
   get(resourceType: number, resourceName: string): ReadonlyMap<string, string> {
-    return this.#byResource.get(keyOf(resourceType, resourceName)) ?? NO_OVERRIDES
+    return this.#overridesByResource.get(resourceKey(resourceType, resourceName)) ?? NO_OVERRIDES
   }
 
   /** Names of all resources of a type that have overrides. */
   resourceNames(resourceType: number): string[] {
-    const prefix = keyOf(resourceType, '')
-    return [...this.#byResource.keys()]
+    const prefix = resourceKey(resourceType, '')
+    return [...this.#overridesByResource.keys()]
       .filter((key) => key.startsWith(prefix))
       .map((key) => key.slice(prefix.length))
   }
 
   /** All overrides. */
   *entries(): Generator<{ type: number; resourceName: string; name: string; value: string }> {
-    for (const [key, overrides] of this.#byResource) {
+    for (const [key, overrides] of this.#overridesByResource) {
       const separator = key.indexOf(':')
       const [type, resourceName] = [Number(key.slice(0, separator)), key.slice(separator + 1)]
       for (const [name, value] of overrides) yield { type, resourceName, name, value }
@@ -40,26 +40,27 @@ export class ConfigsImage {
 
   /** Replaces all overrides with the overrides of another image. Used only to load a snapshot. */
   replaceWith(newImage: ConfigsImage): void {
-    this.#byResource.clear()
-    for (const [key, overrides] of newImage.#byResource) this.#byResource.set(key, overrides)
+    this.#overridesByResource.clear()
+    for (const [key, overrides] of newImage.#overridesByResource)
+      this.#overridesByResource.set(key, overrides)
   }
 
-  /** Called only by replay. A null value removes the override. */
+  /** Sets an override, or removes it if `value` is null. Only `replay` may call this method. */
   put(resource: { readonly type: number; readonly name: string }, name: string, value: string | null): void {
-    const key = keyOf(resource.type, resource.name)
-    const overrides = this.#byResource.get(key) ?? new Map<string, string>()
+    const key = resourceKey(resource.type, resource.name)
+    const overrides = this.#overridesByResource.get(key) ?? new Map<string, string>()
     if (value === null) overrides.delete(name)
     else overrides.set(name, value)
-    if (overrides.size === 0) this.#byResource.delete(key)
-    else this.#byResource.set(key, overrides)
+    if (overrides.size === 0) this.#overridesByResource.delete(key)
+    else this.#overridesByResource.set(key, overrides)
   }
 
-  /** Called only by replay. */
+  /** Removes all overrides of a resource. Only `replay` may call this method. */
   removeResource(resourceType: number, resourceName: string): void {
-    this.#byResource.delete(keyOf(resourceType, resourceName))
+    this.#overridesByResource.delete(resourceKey(resourceType, resourceName))
   }
 }
 
-function keyOf(resourceType: number, resourceName: string): string {
+function resourceKey(resourceType: number, resourceName: string): string {
   return `${resourceType}:${resourceName}`
 }

@@ -24,8 +24,8 @@ export type FeatureName =
   | 'transaction.version'
 
 /**
- * All features. In a new cluster, each feature has the default level of the release. Loupe does not support
- * KIP-853, so kraft.version is always 0 and the voters of the quorum cannot change.
+ * All features. In a new cluster, each feature starts at the default level of the emulated Kafka release. Loupe does
+ * not support KIP-853, so kraft.version is always 0 and the voters of the quorum cannot change.
  */
 export const FEATURES: readonly (Feature & { readonly name: FeatureName })[] = [
   {
@@ -67,7 +67,7 @@ export function supportedFeatures(release: KafkaRelease): readonly Feature[] {
 /** Upgrade types in an UpdateFeatures request. */
 export const UPGRADE_TYPE = { UPGRADE: 1, SAFE_DOWNGRADE: 2, UNSAFE_DOWNGRADE: 3 } as const
 
-/** Returns the upgrade type of an update. Version 0 of the request contains `allowDowngrade` instead. */
+/** Returns the upgrade type of an update. UpdateFeatures v0 has the field `allowDowngrade` instead of `upgradeType`. */
 export function upgradeTypeOf(update: {
   readonly allowDowngrade: boolean
   readonly upgradeType: number

@@ -1,30 +1,30 @@
 /**
- * Converts an image to the records of a snapshot. An empty image that replays these records has the same
- * content.
+ * Converts an image to the records of a snapshot. Replaying these records into an empty image recreates the original
+ * image.
  */
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { BrokerImage } from './brokers.ts'
 import type { ClusterImage } from './cluster-image.ts'
-import { recordsOfSecurity } from './security.ts'
+import { securityImageToRecords } from './security.ts'
 import type { PartitionImage, TopicImage } from './topics.ts'
 
 const NO_BROKER = -1
 
 /** Returns the records in the order in which they must be replayed. */
-export function recordsOfImage(image: ClusterImage): MetadataRecord[] {
+export function imageToRecords(image: ClusterImage): MetadataRecord[] {
   const records: MetadataRecord[] = []
   for (const [name, featureLevel] of image.features) {
     records.push({ type: 'FeatureLevelRecord', name, featureLevel })
   }
-  for (const broker of image.brokers.values()) records.push(recordOfBroker(broker))
+  for (const broker of image.brokers.values()) records.push(brokerToRecord(broker))
   for (const topic of image.topics.all()) {
     records.push({ type: 'TopicRecord', name: topic.name, topicId: topic.topicId })
-    for (const partition of topic.partitions) records.push(recordOfPartition(topic, partition))
+    for (const partition of topic.partitions) records.push(partitionToRecord(topic, partition))
   }
   for (const { type, resourceName, name, value } of image.configs.entries()) {
     records.push({ type: 'ConfigRecord', resourceType: type, resourceName, name, value })
   }
-  records.push(...recordsOfSecurity(image.security))
+  records.push(...securityImageToRecords(image.security))
   if (image.nextProducerId > 0) {
     records.push({
       type: 'ProducerIdsRecord',
@@ -36,7 +36,7 @@ export function recordsOfImage(image: ClusterImage): MetadataRecord[] {
   return records
 }
 
-function recordOfBroker(broker: BrokerImage): MetadataRecord {
+function brokerToRecord(broker: BrokerImage): MetadataRecord {
   return {
     type: 'RegisterBrokerRecord',
     brokerId: broker.brokerId,
@@ -56,7 +56,7 @@ function recordOfBroker(broker: BrokerImage): MetadataRecord {
   }
 }
 
-function recordOfPartition(topic: TopicImage, partition: PartitionImage): MetadataRecord {
+function partitionToRecord(topic: TopicImage, partition: PartitionImage): MetadataRecord {
   return {
     type: 'PartitionRecord',
     partitionId: partition.partition,

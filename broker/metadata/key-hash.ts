@@ -6,12 +6,12 @@
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { ClusterImage } from './cluster-image.ts'
 
-const FEATURE = 'loupe.key.hash'
+const KEY_HASH_FEATURE = 'loupe.key.hash'
 const KAFKA_HASH_LEVEL = 1
 
 /** Returns true if the cluster hashes keys as Kafka does. Early versions of Loupe used a different function. */
 export function usesKafkaKeyHash({ features }: Pick<ClusterImage, 'features'>): boolean {
-  return features.get(FEATURE) === KAFKA_HASH_LEVEL
+  return features.get(KEY_HASH_FEATURE) === KAFKA_HASH_LEVEL
 }
 
 /**
@@ -20,6 +20,6 @@ export function usesKafkaKeyHash({ features }: Pick<ClusterImage, 'features'>): 
  */
 export function initialKeyHashRecords(image: Pick<ClusterImage, 'features' | 'topics'>): MetadataRecord[] {
   const hasInternalTopic = [...image.topics.all()].some(({ name }) => name.startsWith('__'))
-  if (hasInternalTopic || image.features.has(FEATURE)) return []
-  return [{ type: 'FeatureLevelRecord', name: FEATURE, featureLevel: KAFKA_HASH_LEVEL }]
+  if (hasInternalTopic || image.features.has(KEY_HASH_FEATURE)) return []
+  return [{ type: 'FeatureLevelRecord', name: KEY_HASH_FEATURE, featureLevel: KAFKA_HASH_LEVEL }]
 }

@@ -1,5 +1,5 @@
 /**
- * Loads a snapshot into an existing image. Handlers and replicas can then keep their reference to the image.
+ * Loads a snapshot into the existing image object, so that the references that handlers and replicas hold stay valid.
  * Everything that might have changed is added to `changes`.
  */
 import type { MetadataRecord } from '../wire/metadata-record.ts'

@@ -13,7 +13,7 @@ export const METADATA_TOPIC = '__cluster_metadata'
 export const METADATA_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAQ'
 
 /** A metadata record with its position in the log. */
-export interface OffsetMetadataRecord {
+export interface MetadataLogEntry {
   readonly offset: number
   /** Quorum epoch in which the record was written. */
   readonly epoch: number
@@ -23,19 +23,19 @@ export interface OffsetMetadataRecord {
 
 /** Encodes one batch with base offset 0. The log assigns the real offset. */
 export function encodeMetadataBatch(records: readonly MetadataRecord[], timestampMs: number): Buffer {
-  assert(records.length > 0, 'a batch has records')
+  assert(records.length > 0, 'a batch must contain at least one record')
   return encodeBatch({
     records: records.map((record) => ({ timestampMs, key: null, value: encodeMetadataRecord(record) })),
   })
 }
 
 /** Decodes the records at and after `fromOffset`. Ignores an incomplete batch at the end. */
-export function decodeMetadataBatches(buffer: Buffer, fromOffset: number): OffsetMetadataRecord[] {
-  return [...metadataRecordsIn(buffer, fromOffset)]
+export function decodeMetadataBatches(buffer: Buffer, fromOffset: number): MetadataLogEntry[] {
+  return [...iterateMetadataRecords(buffer, fromOffset)]
 }
 
 /** Decodes the records one by one, for callers that pause between records. */
-export function* metadataRecordsIn(buffer: Buffer, fromOffset: number): Generator<OffsetMetadataRecord> {
+export function* iterateMetadataRecords(buffer: Buffer, fromOffset: number): Generator<MetadataLogEntry> {
   for (const header of splitBatches(buffer, 'tolerant')) {
     if (header.isControl) continue
     for (const { offset, timestampMs, value } of decodeRecords(buffer, header)) {

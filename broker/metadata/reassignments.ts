@@ -12,11 +12,11 @@ export function listReassignments(
   const requestedTopics =
     request.topics?.flatMap(({ name, partitionIndexes }) => {
       const topic = image.topics.get(name)
-      return topic === undefined ? [] : [{ topic, indexes: new Set(partitionIndexes) }]
-    }) ?? Array.from(image.topics.all(), (topic) => ({ topic, indexes: null }))
-  return requestedTopics.flatMap(({ topic, indexes }) => {
+      return topic === undefined ? [] : [{ topic, requestedPartitions: new Set(partitionIndexes) }]
+    }) ?? Array.from(image.topics.all(), (topic) => ({ topic, requestedPartitions: null }))
+  return requestedTopics.flatMap(({ topic, requestedPartitions }) => {
     const partitions = topic.partitions
-      .filter(({ partition }) => indexes === null || indexes.has(partition))
+      .filter(({ partition }) => requestedPartitions === null || requestedPartitions.has(partition))
       .filter((partition) => partition.addingReplicas.length > 0 || partition.removingReplicas.length > 0)
       .map((partition) => ({
         partitionIndex: partition.partition,

@@ -51,7 +51,7 @@ export function replay(image: ClusterImage, record: MetadataRecord, changes: Ima
       changes.configResources.push({ type: record.resourceType, name: record.resourceName })
       return
     case 'ProducerIdsRecord':
-      assert(record.nextProducerId >= image.nextProducerId, 'producer ids never decrease')
+      assert(record.nextProducerId >= image.nextProducerId, 'the next producer id must not decrease')
       image.nextProducerId = record.nextProducerId
       return
     case 'FeatureLevelRecord':
@@ -79,8 +79,11 @@ function registerBroker(
   record: RecordOf<'RegisterBrokerRecord'>,
   changes: ImageChanges,
 ): void {
-  const previous = image.brokers.get(record.brokerId)
-  assert(previous === undefined || record.brokerEpoch > previous.brokerEpoch, 'broker epochs increase')
+  const previousRegistration = image.brokers.get(record.brokerId)
+  assert(
+    previousRegistration === undefined || record.brokerEpoch > previousRegistration.brokerEpoch,
+    'the broker epoch must increase',
+  )
   image.brokers.set(record.brokerId, {
     brokerId: record.brokerId,
     brokerEpoch: record.brokerEpoch,
@@ -115,7 +118,7 @@ function changeBroker(
   },
 ): void {
   const broker = image.brokers.get(change.brokerId)
-  assert(broker !== undefined, 'a changed broker is registered')
+  assert(broker !== undefined, 'the broker to change must be registered')
   image.brokers.set(change.brokerId, {
     ...broker,
     isFenced: change.isFenced ?? broker.isFenced,
@@ -131,7 +134,7 @@ function removeTopic(
   changes: ImageChanges,
 ): void {
   const topic = image.topics.getById(record.topicId)
-  assert(topic !== undefined, 'a removed topic exists')
+  assert(topic !== undefined, 'the topic to remove must exist')
   image.topics.remove(topic)
   image.configs.removeResource(CONFIG_RESOURCE.TOPIC, topic.name)
   changes.topics.delete(record.topicId)
@@ -140,8 +143,8 @@ function removeTopic(
 
 function addPartition(image: ClusterImage, record: RecordOf<'PartitionRecord'>, changes: ImageChanges): void {
   const topic = image.topics.getById(record.topicId)
-  assert(topic !== undefined, 'the topic of a partition exists')
-  assert(record.partitionId === topic.partitions.length, 'partitions are added in order')
+  assert(topic !== undefined, 'the topic of a new partition must exist')
+  assert(record.partitionId === topic.partitions.length, 'partitions must be added in order')
   replacePartition(image, topic, changes, {
     partition: record.partitionId,
     replicas: record.replicas,
@@ -167,27 +170,31 @@ function changePartition(
   changes: ImageChanges,
 ): void {
   const topic = image.topics.getById(record.topicId)
-  assert(topic !== undefined, 'the topic of a changed partition exists')
-  const previous = topic.partitions[record.partitionId]
-  assert(previous !== undefined, 'a changed partition exists')
-  const leaderId = record.leader === LEADER_UNCHANGED ? previous.leaderId : record.leader
-  const replicas = record.replicas ?? previous.replicas
-  const next: PartitionImage = {
-    partition: previous.partition,
+  assert(topic !== undefined, 'the topic of a changed partition must exist')
+  const previousPartition = topic.partitions[record.partitionId]
+  assert(previousPartition !== undefined, 'the partition to change must exist')
+  const leaderId = record.leader === LEADER_UNCHANGED ? previousPartition.leaderId : record.leader
+  const replicas = record.replicas ?? previousPartition.replicas
+  const updatedPartition: PartitionImage = {
+    partition: previousPartition.partition,
     replicas,
-    directories: record.directories ?? replicas.map((replica) => directoryOf(previous, replica)),
-    inSyncReplicas: record.isr ?? previous.inSyncReplicas,
-    removingReplicas: record.removingReplicas ?? previous.removingReplicas,
-    addingReplicas: record.addingReplicas ?? previous.addingReplicas,
-    eligibleLeaderReplicas: record.eligibleLeaderReplicas ?? previous.eligibleLeaderReplicas,
-    lastKnownLeaders: record.lastKnownElr ?? previous.lastKnownLeaders,
+    directories: record.directories ?? replicas.map((replica) => directoryOf(previousPartition, replica)),
+    inSyncReplicas: record.isr ?? previousPartition.inSyncReplicas,
+    removingReplicas: record.removingReplicas ?? previousPartition.removingReplicas,
+    addingReplicas: record.addingReplicas ?? previousPartition.addingReplicas,
+    eligibleLeaderReplicas: record.eligibleLeaderReplicas ?? previousPartition.eligibleLeaderReplicas,
+    lastKnownLeaders: record.lastKnownElr ?? previousPartition.lastKnownLeaders,
     leaderId,
-    leaderEpoch: record.leader === LEADER_UNCHANGED ? previous.leaderEpoch : previous.leaderEpoch + 1,
-    partitionEpoch: previous.partitionEpoch + 1,
+    leaderEpoch:
+      record.leader === LEADER_UNCHANGED ? previousPartition.leaderEpoch : previousPartition.leaderEpoch + 1,
+    partitionEpoch: previousPartition.partitionEpoch + 1,
   }
-  assert(next.directories.length === replicas.length, 'every replica has a directory')
-  assert(leaderId === NO_LEADER || next.replicas.includes(leaderId), 'a leader is a replica')
-  replacePartition(image, topic, changes, next)
+  assert(updatedPartition.directories.length === replicas.length, 'every replica must have a directory')
+  assert(
+    leaderId === NO_LEADER || updatedPartition.replicas.includes(leaderId),
+    'the leader must be one of the replicas',
+  )
+  replacePartition(image, topic, changes, updatedPartition)
   changes.topics.add(record.topicId)
 }
 
@@ -202,7 +209,7 @@ function replacePartition(
   partition: PartitionImage,
 ): void {
   if (changes.draftTopics.has(topic)) {
-    // The topic is writable, because no other code uses this object yet
+    // The topic can be mutated in place, because no other code holds a reference to it yet.
     const partitions = topic.partitions as PartitionImage[]
     partitions[partition.partition] = partition
     return

@@ -7,14 +7,14 @@ import type { UserScramCredentialRecord } from '../wire/generated/user-scram-cre
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Uuid } from '../wire/reader.ts'
 
-/** The quotas of one entity, for example of user alice with client id etl. */
+/** The quotas of one entity, for example the user `alice` with the client id `etl`. */
 export interface ClientQuotas {
-  /** One or two entity types with a name, or with null for the default entity. */
+  /** One or two pairs of entity type and entity name. A null name means the default entity. */
   readonly entity: readonly ClientQuotaRecordEntity[]
   readonly values: ReadonlyMap<string, number>
 }
 
-/** The records that change this part of the image. */
+/** The records that change `SecurityImage`. */
 type SecurityRecord = Extract<
   MetadataRecord,
   {
@@ -76,18 +76,18 @@ export class SecurityImage {
         return
       }
       case 'RemoveAccessControlEntryRecord':
-        assert(this.#acls.delete(record.id), 'a removed ACL exists')
+        assert(this.#acls.delete(record.id), 'the ACL to remove must exist')
         return
       case 'UserScramCredentialRecord': {
         const { type: _type, ...credential } = record
         const [salt, storedKey, serverKey] = [record.salt, record.storedKey, record.serverKey].map((bytes) =>
           Buffer.from(bytes),
-        ) as [Buffer, Buffer, Buffer] // `map` keeps the length
+        ) as [Buffer, Buffer, Buffer] // `map` returns an array of the same length
         this.#credentials.set(credentialKey(record), { ...credential, salt, storedKey, serverKey })
         return
       }
       case 'RemoveUserScramCredentialRecord':
-        assert(this.#credentials.delete(credentialKey(record)), 'a removed credential exists')
+        assert(this.#credentials.delete(credentialKey(record)), 'the credential to remove must exist')
         return
       case 'ClientQuotaRecord':
         return this.#changeQuota(record)
@@ -97,11 +97,11 @@ export class SecurityImage {
         return
       }
       case 'RemoveDelegationTokenRecord':
-        assert(this.#tokens.delete(record.tokenId), 'a removed delegation token exists')
+        assert(this.#tokens.delete(record.tokenId), 'the delegation token to remove must exist')
     }
   }
 
-  /** Replaces the content with the content of another image. Used only to load a snapshot. */
+  /** Replaces the content of this image with the content of `other`. Used only to load a snapshot. */
   replaceWith(other: SecurityImage): void {
     replaceAll(this.#acls, other.#acls)
     replaceAll(this.#credentials, other.#credentials)
@@ -120,7 +120,7 @@ export class SecurityImage {
 }
 
 /** Converts the security image to snapshot records. */
-export function recordsOfSecurity(security: SecurityImage): MetadataRecord[] {
+export function securityImageToRecords(security: SecurityImage): MetadataRecord[] {
   const records: MetadataRecord[] = []
   for (const acl of security.acls.values()) records.push({ type: 'AccessControlEntryRecord', ...acl })
   for (const credential of security.credentials) {
@@ -139,10 +139,10 @@ function credentialKey({ name, mechanism }: { readonly name: string; readonly me
   return `${mechanism}:${name}`
 }
 
-/** The key is independent of the order of the entity types. */
+/** Returns the map key of a quota entity. The key does not depend on the order of the entity types. */
 function entityKey(entity: readonly ClientQuotaRecordEntity[]): string {
-  const byType = [...entity].sort((a, b) => (a.entityType < b.entityType ? -1 : 1))
-  return JSON.stringify(byType.map(({ entityType, entityName }) => [entityType, entityName]))
+  const sortedEntity = [...entity].sort((a, b) => (a.entityType < b.entityType ? -1 : 1))
+  return JSON.stringify(sortedEntity.map(({ entityType, entityName }) => [entityType, entityName]))
 }
 
 function replaceAll<Key, Value>(target: Map<Key, Value>, source: ReadonlyMap<Key, Value>): void {

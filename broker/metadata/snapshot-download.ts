@@ -1,4 +1,4 @@
-/** Downloads a snapshot from the quorum leader in chunks. Voters and brokers use this. */
+/** Downloads a snapshot from the quorum leader in chunks. Used by both voters and brokers. */
 import { MIB } from '../base/units.ts'
 import {
   type FetchSnapshotRequestInput,
@@ -29,7 +29,7 @@ export interface ChunkRequest {
 }
 
 /** Builds the request for one chunk. */
-export function chunkRequest(chunk: ChunkRequest): FetchSnapshotRequestInput {
+export function buildChunkRequest(chunk: ChunkRequest): FetchSnapshotRequestInput {
   return {
     clusterId: chunk.clusterId,
     replicaId: chunk.replicaId,
@@ -50,13 +50,13 @@ export function chunkRequest(chunk: ChunkRequest): FetchSnapshotRequestInput {
   }
 }
 
-/** Returns the chunk in a response. @throws KafkaError with the leader's error code. */
-export function chunkOf(response: FetchSnapshotResponse): SnapshotChunk {
+/** Extracts the chunk from a FetchSnapshot response. @throws KafkaError with the leader's error code. */
+export function extractChunk(response: FetchSnapshotResponse): SnapshotChunk {
   const partition = response.topics[0]?.partitions[0]
   const code = response.errorCode === 0 ? (partition?.errorCode ?? 0) : response.errorCode
   if (code !== 0) throw new KafkaError(errorNameOf(code), 'The leader rejected a FetchSnapshot request')
   if (partition === undefined)
-    throw new KafkaError('INVALID_REQUEST', 'The response of a FetchSnapshot request has no partition')
+    throw new KafkaError('INVALID_REQUEST', 'The FetchSnapshot response contains no partition')
   return { sizeBytes: partition.size, position: partition.position, bytes: partition.unalignedRecords }
 }
 

@@ -9,7 +9,7 @@ import { decodeMetadataRecord, encodeMetadataRecord, type MetadataRecord } from 
 import { isCrcValid, splitBatches } from '../wire/record-batch.ts'
 import { decodeRecords, encodeBatch } from '../wire/record-batch-records.ts'
 import {
-  decodeSnapshotControl,
+  decodeSnapshotControlType,
   encodeSnapshotFooter,
   encodeSnapshotHeader,
 } from '../wire/snapshot-control.ts'
@@ -23,7 +23,7 @@ export interface SnapshotId {
   readonly epoch: number
 }
 
-/** Maximum size of a snapshot in bytes, when it is read or downloaded. */
+/** Maximum size in bytes of a snapshot that can be read or downloaded. */
 export const MAX_SNAPSHOT_BYTES = 256 * MIB
 
 /** Records per batch. */
@@ -40,9 +40,9 @@ export function encodeSnapshot(
   },
 ): Buffer {
   const { records, nowMs } = content
-  const positionOf = (baseOffset: number) => ({ baseOffset, epoch: id.epoch, timestampMs: nowMs })
+  const batchFieldsAt = (baseOffset: number) => ({ baseOffset, epoch: id.epoch, timestampMs: nowMs })
   const { lastContainedLogTimestampMs } = content
-  const chunks = [encodeSnapshotHeader({ ...positionOf(0), lastContainedLogTimestampMs })]
+  const chunks = [encodeSnapshotHeader({ ...batchFieldsAt(0), lastContainedLogTimestampMs })]
   for (let index = 0; index < records.length; index += RECORDS_PER_BATCH) {
     chunks.push(
       encodeBatch({
@@ -56,7 +56,7 @@ export function encodeSnapshot(
       }),
     )
   }
-  chunks.push(encodeSnapshotFooter(positionOf(records.length + 1)))
+  chunks.push(encodeSnapshotFooter(batchFieldsAt(records.length + 1)))
   return Buffer.concat(chunks)
 }
 
@@ -66,13 +66,13 @@ export function encodeSnapshot(
  */
 export function decodeSnapshot(bytes: Buffer): MetadataRecord[] {
   const headers = splitBatches(bytes, 'strict')
-  const [first, last] = [headers[0], headers.at(-1)]
-  const isWhole =
-    first?.isControl === true &&
-    last?.isControl === true &&
-    decodeSnapshotControl(bytes, first) === 'header' &&
-    decodeSnapshotControl(bytes, last) === 'footer'
-  if (!isWhole) throw new KafkaError('CORRUPT_MESSAGE', 'The snapshot is incomplete')
+  const [firstHeader, lastHeader] = [headers[0], headers.at(-1)]
+  const isComplete =
+    firstHeader?.isControl === true &&
+    lastHeader?.isControl === true &&
+    decodeSnapshotControlType(bytes, firstHeader) === 'header' &&
+    decodeSnapshotControlType(bytes, lastHeader) === 'footer'
+  if (!isComplete) throw new KafkaError('CORRUPT_MESSAGE', 'The snapshot is incomplete')
   const records: MetadataRecord[] = []
   for (const header of headers) {
     if (!isCrcValid(bytes, header)) throw new KafkaError('CORRUPT_MESSAGE', 'The snapshot is corrupt')

@@ -14,10 +14,14 @@ export interface PartitionImage {
   readonly removingReplicas: readonly number[]
   readonly addingReplicas: readonly number[]
   /**
-   * Replicas that left the ISR while it was below min.insync.replicas. They have all acknowledged records (KIP-966).
+   * Replicas that left the ISR while it was below min.insync.replicas. These replicas still contain every acknowledged
+   * record (KIP-966).
    */
   readonly eligibleLeaderReplicas: readonly number[]
-  /** The last leader, if the ISR is empty and no replica is eligible. */
+  /**
+   * Contains the last leader if both the ISR and `eligibleLeaderReplicas` are empty. Kafka calls this list
+   * `LastKnownElr`.
+   */
   readonly lastKnownLeaders: readonly number[]
   /** The id of the leader, or `NO_LEADER`. */
   readonly leaderId: number
@@ -28,7 +32,8 @@ export interface PartitionImage {
 }
 
 /**
- * Returns the log directory of a replica. It is unassigned if the broker has no replica of this partition.
+ * Returns the log directory of a replica. Returns `UNASSIGNED_DIRECTORY` if the broker has no replica of this
+ * partition.
  */
 export function directoryOf(
   partition: Pick<PartitionImage, 'replicas' | 'directories'>,
@@ -37,7 +42,7 @@ export function directoryOf(
   return partition.directories[partition.replicas.indexOf(brokerId)] ?? UNASSIGNED_DIRECTORY
 }
 
-/** Returns the replicas whose broker is fenced or missing, or whose directory has failed. */
+/** Returns the replicas whose broker is fenced or not registered, or whose directory has failed. */
 export function offlineReplicas(
   partition: PartitionImage,
   brokers: ReadonlyMap<number, BrokerImage>,

@@ -1,5 +1,5 @@
 /**
- * The distribution of a value. Kafka keeps a random sample of 1,028 values. Loupe counts values in logarithmic
+ * A histogram for metrics. Kafka keeps a random sample of 1,028 values. Loupe counts values in logarithmic
  * buckets, because this is faster. The relative error of a percentile is at most 3.2 %.
  */
 import type { Clock } from '../base/clock.ts'
@@ -10,13 +10,13 @@ import { Meter } from './meter.ts'
  * The bucket index is taken from the exponent and the top four mantissa bits of the value as a 32-bit float. Buckets
  * cover 2^-10 to 2^32.
  */
-const SHIFT = 19
+const BUCKET_SHIFT_BITS = 19
 const FIRST_BUCKET = (127 - 10) * 16
 const BUCKET_COUNT = 42 * 16
 const asFloat = new Float32Array(1)
 const asBits = new Int32Array(asFloat.buffer)
 
-/** Old values decay as in Kafka, so percentiles describe about the last five minutes. */
+/** Old values decay as in Kafka, so the percentiles cover approximately the last five minutes. */
 const DECAY_PER_MS = 0.015 / SECOND_MS
 const DECAY_INTERVAL_MS = 5 * SECOND_MS
 
@@ -38,7 +38,7 @@ export class Histogram {
   /** Records a non-negative value as if it had occurred `weight` times. `nowMs` is a monotonic time. */
   record(value: number, nowMs: number, weight = 1): void {
     if (nowMs - this.#decayedAtMs >= DECAY_INTERVAL_MS) this.#decay(nowMs)
-    const bucket = bucketOf(value)
+    const bucket = bucketIndexOf(value)
     this.#weights[bucket] = (this.#weights[bucket] ?? 0) + weight
     this.#count += weight
     this.#sum += value * weight
@@ -51,7 +51,7 @@ export class Histogram {
     return this.#sum / Math.max(1, this.#count)
   }
 
-  /** The attributes `NAME-avg` and `NAME-max`. */
+  /** Returns the MBean attributes `<name>-avg` and `<name>-max`. */
   averageAndMax(name: string): Record<string, number> {
     return { [`${name}-avg`]: this.mean, [`${name}-max`]: this.#max }
   }
@@ -67,13 +67,14 @@ export class Histogram {
       Mean: this.mean,
       StdDev: Math.sqrt(Math.max(0, variance)),
     }
-    let total = 0
-    for (let index = 0; index < BUCKET_COUNT; index += 1) total += this.#weights[index] ?? 0
+    let totalWeight = 0
+    for (let index = 0; index < BUCKET_COUNT; index += 1) totalWeight += this.#weights[index] ?? 0
     let bucket = -1
-    let weight = 0
+    let cumulativeWeight = 0
     for (const { name, quantile } of PERCENTILES) {
-      while (weight < total * quantile && bucket < BUCKET_COUNT - 1) weight += this.#weights[++bucket] ?? 0
-      asBits[0] = (bucket + FIRST_BUCKET + 0.5) * 2 ** SHIFT
+      while (cumulativeWeight < totalWeight * quantile && bucket < BUCKET_COUNT - 1)
+        cumulativeWeight += this.#weights[++bucket] ?? 0
+      asBits[0] = (bucket + FIRST_BUCKET + 0.5) * 2 ** BUCKET_SHIFT_BITS
       attributes[name] = bucket <= 0 ? min : Math.max(min, Math.min(this.#max, asFloat[0] ?? 0))
     }
     return attributes
@@ -81,19 +82,19 @@ export class Histogram {
 
   #decay(nowMs: number): void {
     const factor = Math.exp((this.#decayedAtMs - nowMs) * DECAY_PER_MS)
-    const last = bucketOf(this.#max)
-    for (let index = bucketOf(this.#min); index <= last; index += 1)
+    const lastBucket = bucketIndexOf(this.#max)
+    for (let index = bucketIndexOf(this.#min); index <= lastBucket; index += 1)
       this.#weights[index] = (this.#weights[index] ?? 0) * factor
     this.#decayedAtMs = nowMs
   }
 }
 
-function bucketOf(value: number): number {
+function bucketIndexOf(value: number): number {
   asFloat[0] = value
-  return Math.max(0, Math.min(BUCKET_COUNT - 1, ((asBits[0] ?? 0) >> SHIFT) - FIRST_BUCKET))
+  return Math.max(0, Math.min(BUCKET_COUNT - 1, ((asBits[0] ?? 0) >> BUCKET_SHIFT_BITS) - FIRST_BUCKET))
 }
 
-/** The rate and the duration of an operation. */
+/** Measures how often an operation runs and how long it takes. */
 export class Timer {
   readonly durations = new Histogram()
   readonly #calls: Meter
@@ -104,7 +105,7 @@ export class Timer {
     this.#calls = new Meter(clock)
   }
 
-  /** Returns a function that ends the measurement. */
+  /** Starts a measurement and returns a function that stops it. */
   start(): () => void {
     const startedAtMs = this.#clock.monotonicMs()
     return () => {

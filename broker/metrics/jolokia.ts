@@ -27,29 +27,37 @@ interface Context {
 export function parseJolokiaPath(path: string): object {
   const [type = 'version', ...segments] = splitPath(path)
   if (type === 'list') return { type, path: path.slice('list/'.length) }
-  const [mbean, attribute, ...inner] = segments
+  const [mbean, attribute, ...innerPath] = segments
   return {
     type,
     mbean,
     attribute: attribute?.includes(',') ? attribute.split(',') : attribute,
-    path: inner.length === 0 ? undefined : inner.join('/'),
+    path: innerPath.length === 0 ? undefined : innerPath.join('/'),
   }
 }
 
 /** Returns the response to one request. As in Jolokia, an error is a response with a `status` other than 200. */
 export async function respondToJolokia(request: unknown, context: Context): Promise<object> {
   const fields: Record<string, unknown> = Object(request)
-  const text = (name: string) => (typeof fields[name] === 'string' ? fields[name] : undefined)
+  const stringField = (name: string) => (typeof fields[name] === 'string' ? fields[name] : undefined)
   const attribute = Array.isArray(fields['attribute'])
     ? fields['attribute'].filter((name) => typeof name === 'string')
-    : text('attribute')
-  const parsed = { type: text('type')?.toLowerCase(), mbean: text('mbean'), attribute, path: text('path') }
+    : stringField('attribute')
+  const parsedRequest = {
+    type: stringField('type')?.toLowerCase(),
+    mbean: stringField('mbean'),
+    attribute,
+    path: stringField('path'),
+  }
   try {
-    const value = splitPath(parsed.path ?? '').reduce(getProperty, await run(parsed, context))
-    return { request: parsed, value, timestamp: Math.floor(context.nowMs / 1_000), status: 200 }
+    const value = splitPath(parsedRequest.path ?? '').reduce(
+      getProperty,
+      await executeRequest(parsedRequest, context),
+    )
+    return { request: parsedRequest, value, timestamp: Math.floor(context.nowMs / 1_000), status: 200 }
   } catch (error) {
     if (!(error instanceof JolokiaError)) throw error
-    return { request: parsed, ...ERRORS[error.kind], error: error.message }
+    return { request: parsedRequest, ...ERRORS[error.kind], error: error.message }
   }
 }
 
@@ -59,38 +67,38 @@ interface Request {
   readonly attribute: string | readonly string[] | undefined
 }
 
-async function run(request: Request, context: Context): Promise<unknown> {
+async function executeRequest(request: Request, context: Context): Promise<unknown> {
   if (request.type === 'version') return { agent: 'loupe', protocol: '7.2', info: {} }
-  if (request.type === 'list') return list(context)
-  if (request.type === 'read') return read(request, context)
+  if (request.type === 'list') return listMBeans(context)
+  if (request.type === 'read') return readMBeans(request, context)
   if (request.type !== 'search')
     throw new JolokiaError('invalid', 'The type must be read, search, list or version.')
   const names: string[] = []
-  await context.registry.visit(patternOf(request), context.signal, (mbean) =>
+  await context.registry.visit(parseMBeanPattern(request), context.signal, (mbean) =>
     names.push(formatObjectName(mbean)),
   )
   return names
 }
 
-async function read(request: Request, { registry, signal }: Context): Promise<unknown> {
+async function readMBeans(request: Request, { registry, signal }: Context): Promise<unknown> {
   const { attribute = [], mbean: name = '' } = request
   const requestedAttributes = new Set([attribute].flat())
-  const found = new Map<string, Attributes>()
-  await registry.visit(patternOf(request), signal, (mbean) => {
-    const entries = Object.entries(mbean.read()).filter(
+  const attributesByMBean = new Map<string, Attributes>()
+  await registry.visit(parseMBeanPattern(request), signal, (mbean) => {
+    const attributeEntries = Object.entries(mbean.read()).filter(
       ([key]) => requestedAttributes.size === 0 || requestedAttributes.has(key),
     )
-    found.set(formatObjectName(mbean), Object.fromEntries(entries))
+    attributesByMBean.set(formatObjectName(mbean), Object.fromEntries(attributeEntries))
   })
-  const [first] = found.values()
-  if (first === undefined) throw new JolokiaError('noMBean', `No MBean matches ${name}.`)
+  const [firstAttributes] = attributesByMBean.values()
+  if (firstAttributes === undefined) throw new JolokiaError('noMBean', `No MBean matches ${name}.`)
   if (/(?<!\\)[*?]/.test(name))
-    return Object.fromEntries([...found].filter(([, values]) => Object.keys(values).length > 0))
-  const values = [...requestedAttributes].map((key) => getProperty(first, key))
-  return typeof attribute === 'string' ? values[0] : first
+    return Object.fromEntries([...attributesByMBean].filter(([, values]) => Object.keys(values).length > 0))
+  const values = [...requestedAttributes].map((key) => getProperty(firstAttributes, key))
+  return typeof attribute === 'string' ? values[0] : firstAttributes
 }
 
-async function list({ registry, signal }: Context): Promise<object> {
+async function listMBeans({ registry, signal }: Context): Promise<object> {
   const domains: Record<string, Record<string, object>> = {}
   await registry.visit(ALL_MBEANS, signal, (mbean) => {
     const attributes = Object.entries(mbean.read()).map(([name, value]) => [
@@ -112,7 +120,7 @@ function javaTypeOf(value: Attributes[string]): string {
   return typeof value === 'number' ? 'double' : 'java.lang.String'
 }
 
-function patternOf({ mbean = '' }: Request): NamePattern {
+function parseMBeanPattern({ mbean = '' }: Request): NamePattern {
   const pattern = parseObjectName(mbean)
   if (pattern === null)
     throw new JolokiaError('invalid', 'The name of the MBean is invalid. Use domain:key=value.')
@@ -124,7 +132,7 @@ function getProperty(value: unknown, key: string): unknown {
   throw new JolokiaError('noAttribute', `${key} does not exist.`)
 }
 
-/** In a path, `!` escapes the next character. */
+/** Splits a Jolokia path into segments. `!` escapes the next character. */
 function splitPath(path: string): string[] {
   return (path.match(/(?:!.|[^/!])+/g) ?? []).map((segment) => segment.replace(/!(.)/g, '$1'))
 }

@@ -1,20 +1,20 @@
 /**
  * The MBeans of one node. Components own their meters and histograms, and the registry stores only their names and
- * getters. Nothing is calculated until a client reads it. Topic and partition MBeans are enumerated on each read, so
- * they disappear with their topic.
+ * getters. An attribute is calculated only when a client reads it. Topic and partition MBeans are enumerated on each
+ * read, so they disappear with their topic.
  */
 import { assert } from '../base/assert.ts'
 import { type Clock, delay } from '../base/clock.ts'
 import {
   matchesName,
-  mayMatch,
+  matchesPartialName,
   type NamePattern,
   type ObjectName,
   type Properties,
   parseObjectName,
 } from './object-name.ts'
 
-/** The attributes of an MBean. An object is composite data, for example `HeapMemoryUsage`. */
+/** The attributes of an MBean. An object value represents JMX composite data, for example `HeapMemoryUsage`. */
 export type Attributes = Readonly<Record<string, number | string | Readonly<Record<string, number>>>>
 
 /** An MBean whose attributes can be read. */
@@ -22,21 +22,21 @@ export interface MBean extends ObjectName {
   readonly read: () => Attributes
 }
 
-/** A group of MBeans that share a name prefix, such as one MBean per topic. */
-interface Family {
+/** A set of MBeans with the same name prefix, such as one MBean per topic. */
+interface MBeanFamily {
   readonly name: ObjectName
   readonly mbeans: () => Iterable<MBean>
 }
 
 /** Matches all MBeans. */
-export const ALL_MBEANS: NamePattern = { domain: '*', properties: {}, isOpen: true }
+export const ALL_MBEANS: NamePattern = { domain: '*', properties: {}, isPropertyListPattern: true }
 
 /** `visit` yields to the event loop after this many MBeans, so that the node can serve requests. */
 const MBEANS_PER_YIELD = 250
 
 /** Lists and reads MBeans. */
 export class MBeanRegistry {
-  readonly #families: Family[] = []
+  readonly #families: MBeanFamily[] = []
   readonly #clock: Clock
   #visitedCount = 0
 
@@ -48,20 +48,20 @@ export class MBeanRegistry {
     this.addEach(name, () => [[{}, null]], read)
   }
 
-  /** Adds a gauge `PREFIX,name=KEY` for each key. */
+  /** Adds a gauge named `<prefix>,name=<key>` for each key of `gauges`. */
   addGauges(prefix: string, gauges: Readonly<Record<string, () => number | string>>): void {
     for (const [name, read] of Object.entries(gauges))
       this.add(`${prefix},name=${name}`, () => ({ Value: read() }))
   }
 
-  /** Adds one MBean for each item. The properties of an item are appended to the name. */
+  /** Adds one MBean for each item. The MBean name is `prefix` followed by the properties of the item. */
   addEach<Item>(
     prefix: string,
     items: () => Iterable<readonly [Properties, Item]>,
     read: (item: Item) => Attributes,
   ): void {
     const name = parseObjectName(prefix)
-    assert(name !== null, 'the name of an MBean is valid', { prefix })
+    assert(name !== null, 'the MBean name must be valid', { prefix })
     this.#families.push({
       name,
       *mbeans() {
@@ -75,10 +75,10 @@ export class MBeanRegistry {
     })
   }
 
-  /** Calls `visit` with each matching MBean. Rejects with the signal's reason. */
+  /** Calls `visit` with each matching MBean. If `signal` is aborted, rejects with the abort reason. */
   async visit(pattern: NamePattern, signal: AbortSignal, visit: (mbean: MBean) => void): Promise<void> {
     for (const family of this.#families) {
-      if (!mayMatch(pattern, family.name)) continue
+      if (!matchesPartialName(pattern, family.name)) continue
       for (const mbean of family.mbeans()) {
         if (matchesName(pattern, mbean)) visit(mbean)
         if (++this.#visitedCount % MBEANS_PER_YIELD === 0) await delay(this.#clock, 0, signal)

@@ -3,22 +3,22 @@ import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
 
 /** The moving averages are updated at this interval. */
-const TICK_S = 5
-const WINDOWS_S = [60, 300, 900] as const
+const TICK_SECONDS = 5
+const WINDOW_SECONDS = [60, 300, 900] as const
 
-/** A meter has no timer. It updates its averages when it is used, so an idle meter costs nothing. */
+/** A meter has no timer. It updates its moving averages lazily, so an idle meter costs nothing. */
 export class Meter {
   count = 0
   readonly #clock: Pick<Clock, 'monotonicMs'>
   readonly #startMs: number
   #nextTickMs: number
-  #countAtTick = 0
+  #countAtLastTick = 0
   #rates: readonly number[] = []
 
   constructor(clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock
     this.#startMs = clock.monotonicMs()
-    this.#nextTickMs = this.#startMs + TICK_S * SECOND_MS
+    this.#nextTickMs = this.#startMs + TICK_SECONDS * SECOND_MS
   }
 
   /** Counts events. Pass `nowMs` if you already know it, because reading the clock costs more than counting. */
@@ -33,13 +33,13 @@ export class Meter {
     return this.#rates[0] ?? 0
   }
 
-  /** The attributes of the MBean. `eventType` is a plural, for example `bytes`. */
+  /** The attributes of the MBean. `eventType` is a plural noun, for example `bytes`. */
   attributes(eventType: string, rateUnit: 'SECONDS' | 'NANOSECONDS' = 'SECONDS') {
     const scale = rateUnit === 'SECONDS' ? 1 : 1e-9
-    const seconds = (this.#clock.monotonicMs() - this.#startMs) / SECOND_MS
+    const elapsedSeconds = (this.#clock.monotonicMs() - this.#startMs) / SECOND_MS
     return {
       Count: this.count,
-      MeanRate: seconds > 0 ? (this.count / seconds) * scale : 0,
+      MeanRate: elapsedSeconds > 0 ? (this.count / elapsedSeconds) * scale : 0,
       OneMinuteRate: this.rate * scale,
       FiveMinuteRate: (this.#rates[1] ?? 0) * scale,
       FifteenMinuteRate: (this.#rates[2] ?? 0) * scale,
@@ -49,13 +49,13 @@ export class Meter {
   }
 
   #tick(nowMs: number): void {
-    const idleTicks = Math.floor((nowMs - this.#nextTickMs) / (TICK_S * SECOND_MS))
-    const instantRate = (this.count - this.#countAtTick) / TICK_S
-    this.#rates = WINDOWS_S.map((windowS, index) => {
-      const decay = Math.exp(-TICK_S / windowS)
+    const idleTicks = Math.floor((nowMs - this.#nextTickMs) / (TICK_SECONDS * SECOND_MS))
+    const instantRate = (this.count - this.#countAtLastTick) / TICK_SECONDS
+    this.#rates = WINDOW_SECONDS.map((windowSeconds, index) => {
+      const decay = Math.exp(-TICK_SECONDS / windowSeconds)
       return ((this.#rates[index] ?? instantRate) * decay + instantRate * (1 - decay)) * decay ** idleTicks
     })
-    this.#countAtTick = this.count
-    this.#nextTickMs += (idleTicks + 1) * TICK_S * SECOND_MS
+    this.#countAtLastTick = this.count
+    this.#nextTickMs += (idleTicks + 1) * TICK_SECONDS * SECOND_MS
   }
 }

@@ -25,7 +25,7 @@ function exampleRegistry() {
 }
 
 describe('a meter', () => {
-  it('reports a steady rate, which decays without events', () => {
+  it('reports the rate of a steady load, and decays the rate after the events stop', () => {
     const clock = new ManualClock()
     const meter = new Meter(clock)
     for (let second = 0; second < 60; second += 1) {
@@ -43,20 +43,23 @@ describe('a meter', () => {
 })
 
 describe('a histogram', () => {
-  it.each([0.01, 1, 1_000])('has percentiles within 3.2 percent for multiples of %d', (step) => {
-    const histogram = new Histogram()
-    for (let index = 1; index <= 1_000; index += 1) histogram.record(index * step, 0)
-    for (const [name, exact] of [
-      ['50', 500],
-      ['95', 950],
-      ['999', 999],
-    ] as const)
-      expect(
-        Math.abs((histogram.attributes()[`${name}thPercentile`] ?? 0) / (exact * step) - 1),
-      ).toBeLessThan(0.032)
-  })
+  it.each([0.01, 1, 1_000])(
+    'reports percentiles with an error below 3.2 percent for values that are multiples of %d',
+    (step) => {
+      const histogram = new Histogram()
+      for (let index = 1; index <= 1_000; index += 1) histogram.record(index * step, 0)
+      for (const [name, exact] of [
+        ['50', 500],
+        ['95', 950],
+        ['999', 999],
+      ] as const)
+        expect(
+          Math.abs((histogram.attributes()[`${name}thPercentile`] ?? 0) / (exact * step) - 1),
+        ).toBeLessThan(0.032)
+    },
+  )
 
-  it('forgets old values in percentiles, but not in the maximum', () => {
+  it('excludes old values from the percentiles, but not from the maximum', () => {
     const histogram = new Histogram()
     expect(new Set(Object.values(histogram.attributes()))).toEqual(new Set([0]))
     histogram.record(900, 0)
@@ -66,7 +69,7 @@ describe('a histogram', () => {
 })
 
 describe('request sampling', () => {
-  /** Every fifth request takes 100 ms, and the others take 1 ms. */
+  /** Simulates one second of load for each given rate. Every fifth request takes 100 ms, and the others take 1 ms. */
   function simulateLoad(ratesPerSecond: readonly number[]) {
     const api = new ApiMetrics(new ManualClock(), 'Produce')
     const histogram = new Histogram()
@@ -85,7 +88,7 @@ describe('request sampling', () => {
     return { timedCounts, histogram }
   }
 
-  it('times all requests at a low rate, even after a high rate', () => {
+  it('measures every request when the request rate is low, even after a period with a high rate', () => {
     expect(simulateLoad([25, 25, 1_000, 10, 10]).timedCounts).toEqual([
       25,
       25,
@@ -110,17 +113,17 @@ describe('request sampling', () => {
 })
 
 describe('the Jolokia and Prometheus formats', () => {
-  const get = (path: string) =>
+  const requestJolokia = (path: string) =>
     respondToJolokia(parseJolokiaPath(path), { registry: exampleRegistry(), signal, nowMs: 0 })
 
-  it('quotes special characters in a name', () => {
+  it('quotes special characters in an MBean name', () => {
     const name = { domain: 'd', properties: { id: 'a,b="c"*\\\n' } }
     expect(parseObjectName(formatObjectName(name))).toMatchObject(name)
   })
 
   it('writes Prometheus text with escaped labels', async () => {
     let text = ''
-    for await (const part of prometheusText(exampleRegistry(), signal)) text += part
+    for await (const chunk of prometheusText(exampleRegistry(), signal)) text += chunk
     expect(text.split('\n')).toEqual([
       '# TYPE kafka_server_t_bytes_total counter',
       'kafka_server_t_bytes_total 3',
@@ -138,7 +141,7 @@ describe('the Jolokia and Prometheus formats', () => {
     ['search/java.lang:*', ['java.lang:type=Memory']],
     ['list/java.lang/type=Memory/attr/HeapMemoryUsage/rw', false],
   ])('responds to %s', async (path, value) => {
-    expect(await get(path)).toHaveProperty('value', value)
+    expect(await requestJolokia(path)).toHaveProperty('value', value)
   })
 
   it.each([
@@ -148,6 +151,6 @@ describe('the Jolokia and Prometheus formats', () => {
     ['read/java.lang:type=Memory/__proto__', 404],
     [`read/${'*'.repeat(60)}x:*`, 404],
   ])('rejects %s', async (path, status) => {
-    expect(await get(path)).toMatchObject({ status })
+    expect(await requestJolokia(path)).toMatchObject({ status })
   })
 })

@@ -9,7 +9,7 @@ import { collectSamples, isCounter } from './prometheus.ts'
 const CUMULATIVE = 2
 
 /** Returns an `ExportMetricsServiceRequest`. */
-export async function otlpRequest(
+export async function buildOtlpRequest(
   registry: MBeanRegistry,
   options: {
     readonly resource: Properties
@@ -19,12 +19,12 @@ export async function otlpRequest(
   },
 ): Promise<object> {
   const times = { startTimeUnixNano: `${options.startMs}000000`, timeUnixNano: `${options.nowMs}000000` }
-  const byName = await collectSamples(registry, options.signal, ({ labels, value }) => ({
-    attributes: attributesOf(labels),
+  const dataPointsByMetric = await collectSamples(registry, options.signal, ({ labels, value }) => ({
+    attributes: toOtlpAttributes(labels),
     asDouble: value,
     ...times,
   }))
-  const metrics = [...byName].map(([name, dataPoints]) =>
+  const metrics = [...dataPointsByMetric].map(([name, dataPoints]) =>
     isCounter(name)
       ? { name, sum: { dataPoints, isMonotonic: true, aggregationTemporality: CUMULATIVE } }
       : { name, gauge: { dataPoints } },
@@ -32,13 +32,13 @@ export async function otlpRequest(
   return {
     resourceMetrics: [
       {
-        resource: { attributes: attributesOf(options.resource) },
+        resource: { attributes: toOtlpAttributes(options.resource) },
         scopeMetrics: [{ scope: { name: 'loupe' }, metrics }],
       },
     ],
   }
 }
 
-function attributesOf(labels: Properties) {
+function toOtlpAttributes(labels: Properties) {
   return Object.entries(labels).map(([key, stringValue]) => ({ key, value: { stringValue } }))
 }

@@ -2,7 +2,7 @@
 import { ALL_MBEANS, type MBeanRegistry } from './mbean-registry.ts'
 import type { ObjectName, Properties } from './object-name.ts'
 
-/** The name and labels of an attribute in Prometheus. */
+/** The Prometheus metric name and labels for an MBean attribute. */
 export interface PrometheusSeries {
   readonly name: string
   readonly labels: Properties
@@ -22,21 +22,23 @@ export function prometheusSeriesOf(
   { domain, properties }: ObjectName,
   attribute: string,
 ): PrometheusSeries | null {
-  const { type = '', name, ...others } = properties
+  const { type = '', name, ...otherProperties } = properties
   if (domain === 'java.lang') return jvmSeriesOf(name ?? '', attribute)
-  const labels = Object.fromEntries(Object.entries(others).map(([key, value]) => [safeName(key), value]))
-  const series = (suffix: string, more: Properties = {}) => ({
-    name: safeName(`${domain}_${type}_${suffix}`).toLowerCase(),
-    labels: { ...labels, ...more },
+  const labels = Object.fromEntries(
+    Object.entries(otherProperties).map(([key, value]) => [sanitizeName(key), value]),
+  )
+  const createSeries = (suffix: string, extraLabels: Properties = {}) => ({
+    name: sanitizeName(`${domain}_${type}_${suffix}`).toLowerCase(),
+    labels: { ...labels, ...extraLabels },
   })
-  if (name === undefined) return series(attribute)
-  if (attribute === 'Value') return series(name)
+  if (name === undefined) return createSeries(attribute)
+  if (attribute === 'Value') return createSeries(name)
   if (attribute === 'Count')
-    return series(name.endsWith('PerSec') ? name.replace(/PerSec$/, '_total') : `${name}_count`)
+    return createSeries(name.endsWith('PerSec') ? name.replace(/PerSec$/, '_total') : `${name}_count`)
   if (attribute === 'MeanRate' && name.endsWith('Percent'))
-    return series(name.replace(/Percent$/, '_percent'))
+    return createSeries(name.replace(/Percent$/, '_percent'))
   return attribute.endsWith('thPercentile')
-    ? series(name, { quantile: `0.${Number.parseInt(attribute, 10)}` })
+    ? createSeries(name, { quantile: `0.${Number.parseInt(attribute, 10)}` })
     : null
 }
 
@@ -45,21 +47,21 @@ function jvmSeriesOf(gc: string, attribute: string): PrometheusSeries | null {
   if (attribute === 'CollectionTime')
     return { name: 'jvm_gc_collection_seconds_sum', labels: { gc }, scale: 0.001 }
   if (attribute === 'StartTime') return { name: 'process_start_time_seconds', labels: {}, scale: 0.001 }
-  const [, area, part] = /^(\w+)MemoryUsage\.(\w+)$/.exec(attribute) ?? []
+  const [, area, field] = /^(\w+)MemoryUsage\.(\w+)$/.exec(attribute) ?? []
   return area === undefined
     ? null
-    : { name: `jvm_memory_${part}_bytes`, labels: { area: area.toLowerCase() } }
+    : { name: `jvm_memory_${field}_bytes`, labels: { area: area.toLowerCase() } }
 }
 
-function safeName(text: string): string {
+function sanitizeName(text: string): string {
   return text.replace(/[\W_]+/g, '_')
 }
 
 /** Flattens composite data into attributes named `Attribute.field`. */
-export function flatAttributes(attributes: object): [string, unknown][] {
+export function flattenAttributes(attributes: object): [string, unknown][] {
   return Object.entries(attributes).flatMap(([name, value]: [string, unknown]): [string, unknown][] =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? Object.entries(value).map(([part, inner]) => [`${name}.${part}`, inner])
+      ? Object.entries(value).map(([field, fieldValue]) => [`${name}.${field}`, fieldValue])
       : [[name, value]],
   )
 }
@@ -70,18 +72,18 @@ export async function collectSamples<T>(
   signal: AbortSignal,
   convert: (sample: PrometheusSample) => T,
 ): Promise<ReadonlyMap<string, readonly T[]>> {
-  const byName = new Map<string, T[]>()
+  const samplesByMetric = new Map<string, T[]>()
   await registry.visit(ALL_MBEANS, signal, (mbean) => {
-    for (const [attribute, value] of flatAttributes(mbean.read())) {
+    for (const [attribute, value] of flattenAttributes(mbean.read())) {
       if (typeof value !== 'number' || !Number.isFinite(value)) continue
       const series = prometheusSeriesOf(mbean, attribute)
       if (series === null) continue
-      const samples = byName.get(series.name) ?? []
+      const samples = samplesByMetric.get(series.name) ?? []
       samples.push(convert({ ...series, value: value * (series.scale ?? 1) }))
-      byName.set(series.name, samples)
+      samplesByMetric.set(series.name, samples)
     }
   })
-  return byName
+  return samplesByMetric
 }
 
 /** Returns true if the series with this name never decreases while the node runs. */
@@ -89,14 +91,14 @@ export function isCounter(name: string): boolean {
   return name.endsWith('_total')
 }
 
-/** Yields the Prometheus text format 0.0.4. */
+/** Yields all metrics in the Prometheus text exposition format, version 0.0.4. */
 export async function* prometheusText(registry: MBeanRegistry, signal: AbortSignal): AsyncGenerator<string> {
-  const byName = await collectSamples(registry, signal, ({ name, labels, value }) => {
+  const samplesByMetric = await collectSamples(registry, signal, ({ name, labels, value }) => {
     const pairs = Object.entries(labels).map(
       ([key, text]) => `${key}="${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`,
     )
     return `${name}${pairs.length === 0 ? '' : `{${pairs.join(',')}}`} ${value}\n`
   })
-  for (const [name, lines] of byName)
+  for (const [name, lines] of samplesByMetric)
     yield `# TYPE ${name} ${isCounter(name) ? 'counter' : 'gauge'}\n${lines.join('')}`
 }

@@ -1,21 +1,21 @@
 /**
- * The rate, errors and latency of requests by API, as in Kafka's `RequestMetrics`. Counts are exact. Kafka times every
- * request and keeps a sample of the times. Loupe samples first and times only the sampled requests, because reading the
- * clock is the main cost.
+ * The rate, errors and latency of requests by API, as in Kafka's `RequestMetrics`. Counts are exact. Kafka measures the
+ * duration of every request and keeps a sample of the durations. Loupe measures only a sample of the requests, because
+ * reading the clock is the main cost.
  */
 import type { Clock } from '../base/clock.ts'
 import { Histogram } from './histogram.ts'
 import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 
-/** Approximate maximum number of timed requests per second for each API. */
-const TIMED_PER_SECOND = 25
+/** Approximate maximum number of requests per second and API whose duration is measured. */
+const SAMPLES_PER_SECOND = 25
 
 /**
- * Limits the cost of bursts: between two ticks, the sampling ratio is halved whenever this many more requests have been
- * timed.
+ * Limits the cost of bursts: between two calls of `tick`, the sampling ratio is halved each time this number of
+ * requests has been sampled.
  */
-const BURST_TIMED_REQUESTS = 2 * TIMED_PER_SECOND
+const BURST_SAMPLE_COUNT = 2 * SAMPLES_PER_SECOND
 
 /**
  * Each request advances a counter by SELECTION_STEP modulo SELECTION_RANGE, and is sampled if the counter is below a
@@ -24,7 +24,7 @@ const BURST_TIMED_REQUESTS = 2 * TIMED_PER_SECOND
 const SELECTION_RANGE = 1 << 24
 const SELECTION_STEP = 10_368_889
 
-/** A timed request. Times are monotonic milliseconds. */
+/** The measurements of a sampled request. Times are monotonic milliseconds. */
 export interface RequestTimes {
   /** The number of requests that this sample represents: the inverse of the sampling ratio. */
   readonly weight: number
@@ -55,12 +55,12 @@ const HISTOGRAMS = [
  * The metrics of one API. Most requests only increment plain counters, which `updateMeters` later adds to the meters.
  */
 export class ApiMetrics {
-  /** Number of requests that wait for replicas, records or other members. */
+  /** Number of requests in purgatory. They wait for replication, for new records or for other group members. */
   waitingCount = 0
   completedCount = 0
   #selection = 0
   #selectionLimit = SELECTION_RANGE
-  #timedSinceTick = 0
+  #samplesSinceTick = 0
   #lastVersion = 0
   #countAtMeterUpdate = 0
   #pendingSuccessCount = 0
@@ -84,13 +84,16 @@ export class ApiMetrics {
     }
   }
 
-  /** Returns how many requests the next sample represents, or 0 if the next request is not sampled. */
+  /**
+   * Decides whether to sample the next request. Returns how many requests the sample represents, or 0 if the request is
+   * not sampled.
+   */
   nextWeight(): number {
     this.#selection = (this.#selection + SELECTION_STEP) & (SELECTION_RANGE - 1)
     if (this.#selection >= this.#selectionLimit) return 0
     const weight = SELECTION_RANGE / this.#selectionLimit
-    this.#timedSinceTick += 1
-    if (this.#timedSinceTick % BURST_TIMED_REQUESTS === 0) this.#selectionLimit >>= 1
+    this.#samplesSinceTick += 1
+    if (this.#samplesSinceTick % BURST_SAMPLE_COUNT === 0) this.#selectionLimit >>= 1
     return weight
   }
 
@@ -102,13 +105,13 @@ export class ApiMetrics {
 
   countError(code = 0): void {
     if (code === 0) this.#pendingSuccessCount += 1
-    else this.#add(this.errors, code, 1)
+    else this.#addToMeter(this.errors, code, 1)
   }
 
-  /** Adds the pending counts to the meters. Call it before you read them. */
+  /** Adds the pending counts to the meters. Call this before reading the meters. */
   updateMeters(): void {
-    this.#add(this.versions, this.#lastVersion, this.completedCount - this.#countAtMeterUpdate)
-    this.#add(this.errors, 0, this.#pendingSuccessCount)
+    this.#addToMeter(this.versions, this.#lastVersion, this.completedCount - this.#countAtMeterUpdate)
+    this.#addToMeter(this.errors, 0, this.#pendingSuccessCount)
     this.#countAtMeterUpdate = this.completedCount
     this.#pendingSuccessCount = 0
   }
@@ -129,16 +132,16 @@ export class ApiMetrics {
 
   /** Updates the rates and the sampling ratio. Call it every second. */
   tick(nowMs: number): void {
-    const samplingRatio = Math.min(1, TIMED_PER_SECOND / (this.completedCount - this.#countAtTick))
+    const samplingRatio = Math.min(1, SAMPLES_PER_SECOND / (this.completedCount - this.#countAtTick))
     this.#selectionLimit = (SELECTION_RANGE * samplingRatio) | 0
     this.#countAtTick = this.completedCount
-    this.#timedSinceTick = 0
+    this.#samplesSinceTick = 0
     this.updateMeters()
     for (const meter of this.versions.values()) meter.mark(0, nowMs)
     for (const meter of this.errors.values()) meter.mark(0, nowMs)
   }
 
-  #add(meters: Map<number, Meter>, key: number, count: number): void {
+  #addToMeter(meters: Map<number, Meter>, key: number, count: number): void {
     if (count === 0) return
     const meter = meters.get(key) ?? new Meter(this.#clock)
     meters.set(key, meter)
@@ -146,7 +149,7 @@ export class ApiMetrics {
   }
 }
 
-/** The metrics of all APIs of a node. The MBeans of an API appear with its first request. */
+/** The metrics of all APIs of a node. The MBeans of an API are created when the first request for that API arrives. */
 export class RequestMetrics {
   readonly clock: Clock
   readonly #apis = new Map<string, ApiMetrics>()
@@ -170,7 +173,7 @@ export class RequestMetrics {
     return (this.#byKey[api.key] ??= this.of(api.name))
   }
 
-  /** Call it every second. */
+  /** Updates the rates and sampling ratios of all APIs. Call this every second. */
   tick(nowMs: number): void {
     for (const api of this.#apis.values()) api.tick(nowMs)
   }
@@ -184,13 +187,13 @@ export class RequestMetrics {
         () => apis().filter(([, api]) => api.histograms[name] !== null),
         (api) => ({ ...api.histograms[name]?.attributes(), Count: api.completedCount }),
       )
-    const addMeters = (name: string, list: 'versions' | 'errors', tagOf: (key: number) => object) =>
+    const addMeters = (name: string, meterField: 'versions' | 'errors', tagOf: (key: number) => object) =>
       registry.addEach(
         prefix + name,
         () =>
           apis().flatMap(([tags, api]) => {
             api.updateMeters()
-            return [...api[list]].map(([key, meter]) => [{ ...tags, ...tagOf(key) }, meter] as const)
+            return [...api[meterField]].map(([key, meter]) => [{ ...tags, ...tagOf(key) }, meter] as const)
           }),
         (meter) => meter.attributes('requests'),
       )

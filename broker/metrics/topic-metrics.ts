@@ -3,7 +3,7 @@ import type { Clock } from '../base/clock.ts'
 import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 
-const NAMES = [
+const METER_NAMES = [
   'MessagesIn',
   'BytesIn',
   'BytesOut',
@@ -22,11 +22,14 @@ const NAMES = [
   'NoKeyCompactedTopicRecords',
 ] as const
 
-/** The name of a meter without `PerSec`. */
-export type TopicMeterName = (typeof NAMES)[number]
+/** The name of a meter, without the `PerSec` suffix. */
+export type TopicMeterName = (typeof METER_NAMES)[number]
 
-/** A meter for all topics, and one for each topic. The meter of a topic appears with its first event, as in Kafka. */
-class TopicMeter {
+/**
+ * A meter for all topics, and one for each topic. As in Kafka, the meter of a topic is created when the first event for
+ * that topic is counted.
+ */
+class PerTopicMeters {
   readonly total: Meter
   readonly topics = new Map<string, Meter>()
   readonly #clock: Clock
@@ -37,8 +40,8 @@ class TopicMeter {
   }
 
   /**
-   * Pass only existing topics, so that clients cannot create arbitrary meters. If `topic` is null, updates only the
-   * total.
+   * Counts events. Pass only topics that exist, so that clients cannot create arbitrary meters. If `topic` is null,
+   * updates only the total.
    */
   mark(topic: string | null, count = 1): void {
     this.total.count += count
@@ -54,7 +57,7 @@ class TopicMeter {
 
 /** All traffic meters of a broker. */
 export class TopicMetrics {
-  readonly meters: Readonly<Record<TopicMeterName, TopicMeter>>
+  readonly meters: Readonly<Record<TopicMeterName, PerTopicMeters>>
   /**
    * Consecutive appends to one topic are accumulated here, then added to the request, message and byte meters at once.
    */
@@ -64,7 +67,7 @@ export class TopicMetrics {
   #sizeBytes = 0
 
   constructor(clock: Clock) {
-    const entries = NAMES.map((name) => [name, new TopicMeter(clock)])
+    const entries = METER_NAMES.map((name) => [name, new PerTopicMeters(clock)])
     this.meters = Object.fromEntries(entries)
   }
 
@@ -90,8 +93,8 @@ export class TopicMetrics {
   }
 
   /**
-   * Updates the rates. Call it every second. `mark` does not update them, because reading the clock for each partition
-   * of a request would be too slow.
+   * Updates the rates. Call it every second. `mark` does not update the rates, because reading the clock for each
+   * partition of a request would be too slow.
    */
   tick(nowMs: number): void {
     this.#updateMeters()

@@ -34,17 +34,20 @@ export function signAwsToken(credentials: AwsCredentials, { nowMs }: { readonly 
     ...(sessionToken === '' ? [] : [['X-Amz-Security-Token', sessionToken] as const]),
     ['X-Amz-SignedHeaders', 'host'],
   ]
-  const query = parameters.map(([name, value]) => `${name}=${encode(value)}`).join('&')
-  const request = ['GET', '/', query, `host:${host}`, '', 'host', sha256('')].join('\n')
-  const text = ['AWS4-HMAC-SHA256', time, scope, sha256(request)].join('\n')
-  const key = [date, region, SERVICE, 'aws4_request'].reduce<Buffer | string>(hmac, `AWS4${secretAccessKey}`)
-  const signature = hmac(key, text).toString('hex')
+  const query = parameters.map(([name, value]) => `${name}=${percentEncode(value)}`).join('&')
+  const canonicalRequest = ['GET', '/', query, `host:${host}`, '', 'host', sha256('')].join('\n')
+  const stringToSign = ['AWS4-HMAC-SHA256', time, scope, sha256(canonicalRequest)].join('\n')
+  const signingKey = [date, region, SERVICE, 'aws4_request'].reduce<Buffer | string>(
+    hmac,
+    `AWS4${secretAccessKey}`,
+  )
+  const signature = hmac(signingKey, stringToSign).toString('hex')
   const url = `https://${host}/?${query}&X-Amz-Signature=${signature}&User-Agent=loupe`
   return Buffer.from(url).toString('base64url')
 }
 
-/** Encodes a value as AWS requires it (RFC 3986). */
-function encode(value: string): string {
+/** Percent-encodes a value according to RFC 3986, as AWS requires. */
+function percentEncode(value: string): string {
   return encodeURIComponent(value).replace(
     /[!'()*]/g,
     (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,

@@ -20,7 +20,7 @@ export interface BrokerChannelsOptions {
   readonly addressOf: (brokerId: number) => { readonly host: string; readonly port: number } | null
 }
 
-/** The connections to other brokers for one purpose. */
+/** A set of connections to other brokers, used for one kind of request. */
 export class BrokerChannels {
   readonly #options: BrokerChannelsOptions
   readonly #connections = new Map<number, Promise<ClientConnection>>()
@@ -30,13 +30,15 @@ export class BrokerChannels {
     this.#options = options
   }
 
-  /** Rejects with KafkaError BROKER_NOT_AVAILABLE, NETWORK_EXCEPTION or REQUEST_TIMED_OUT. */
+  /**
+   * Sends a request to a broker. Rejects with KafkaError BROKER_NOT_AVAILABLE, NETWORK_EXCEPTION or REQUEST_TIMED_OUT.
+   */
   async send<Req, ReqInput, Res, ResInput>(
     brokerId: number,
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
     request: { readonly body: ReqInput; readonly version: number; readonly timeoutMs: number },
   ): Promise<Res> {
-    const connection = await this.#connection(brokerId)
+    const connection = await this.#getOrConnect(brokerId)
     try {
       return await connection.send(api, request.body, {
         version: request.version,
@@ -51,18 +53,18 @@ export class BrokerChannels {
 
   close(): void {
     this.#isClosed = true
-    for (const connecting of this.#connections.values()) {
-      connecting.then((connection) => connection.close()).catch(() => {}) // a failed attempt has no connection to close
+    for (const connectionPromise of this.#connections.values()) {
+      connectionPromise.then((connection) => connection.close()).catch(() => {}) // a failed attempt has no connection to close
     }
     this.#connections.clear()
   }
 
-  async #connection(brokerId: number): Promise<ClientConnection> {
+  async #getOrConnect(brokerId: number): Promise<ClientConnection> {
     if (this.#isClosed) throw new KafkaError('BROKER_NOT_AVAILABLE', 'This broker is stopping')
-    const existing = this.#connections.get(brokerId)
-    const connecting = existing ?? this.#connect(brokerId)
+    const existingConnectionPromise = this.#connections.get(brokerId)
+    const connectionPromise = existingConnectionPromise ?? this.#connect(brokerId)
     try {
-      return await connecting
+      return await connectionPromise
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       throw new KafkaError('NETWORK_EXCEPTION', `Broker ${brokerId} cannot be reached`, { cause: error })
@@ -74,16 +76,16 @@ export class BrokerChannels {
     if (address === null) {
       return Promise.reject(new KafkaError('BROKER_NOT_AVAILABLE', `Broker ${brokerId} is not registered`))
     }
-    const connecting = ClientConnection.open(this.#options.runtime, {
+    const connectionPromise = ClientConnection.open(this.#options.runtime, {
       ...address,
       clientId: this.#options.clientId,
       connectTimeoutMs: CONNECT_TIMEOUT_MS,
     })
-    this.#connections.set(brokerId, connecting)
+    this.#connections.set(brokerId, connectionPromise)
     const removeConnection = () => {
-      if (this.#connections.get(brokerId) === connecting) this.#connections.delete(brokerId)
+      if (this.#connections.get(brokerId) === connectionPromise) this.#connections.delete(brokerId)
     }
-    connecting.then((connection) => connection.onClose(removeConnection), removeConnection)
-    return connecting
+    connectionPromise.then((connection) => connection.onClose(removeConnection), removeConnection)
+    return connectionPromise
   }
 }

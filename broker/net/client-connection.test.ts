@@ -4,7 +4,7 @@ import { BufferPool } from '../base/buffer-pool.ts'
 import { ManualClock } from '../base/clock.ts'
 import type { NetworkConnection } from '../base/network.ts'
 import { MemoryNetwork } from '../testing/memory-network.ts'
-import { frameOf } from '../wire/frame.ts'
+import { withLengthPrefix } from '../wire/frame.ts'
 import { syncGroup } from '../wire/generated/sync-group.ts'
 import { decodeRequestHeader, encodeResponseHeader } from '../wire/header.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
@@ -14,19 +14,22 @@ import { ClientConnection } from './client-connection.ts'
 
 const VERSION = 3
 
-/** Returns a server that sends `sizes[n]` bytes with the value n + 1 in its n-th SyncGroup response. */
+/**
+ * Returns a connection handler for a fake server. Its n-th SyncGroup response contains `sizes[n]` bytes, each with the
+ * value n + 1.
+ */
 function respondWithSizes(sizes: readonly number[]): (connection: NetworkConnection) => void {
   return (connection) => {
-    let count = 0
-    connection.handle({
+    let responseCount = 0
+    connection.setHandler({
       onData: (chunk) => {
         const { correlationId } = decodeRequestHeader(new Reader(chunk.subarray(4)))
-        const assignment = Buffer.alloc(sizes[count] ?? 0, count + 1)
+        const assignment = Buffer.alloc(sizes[responseCount] ?? 0, responseCount + 1)
         const writer = new Writer()
         encodeResponseHeader(writer, syncGroup, { apiVersion: VERSION, correlationId })
         syncGroup.response.encode(writer, { errorCode: 0, assignment }, VERSION)
-        count += 1
-        connection.write(frameOf(writer.finish()))
+        responseCount += 1
+        connection.write(withLengthPrefix(writer.finish()))
       },
       onDrain: () => {},
       onClose: () => {},
@@ -34,7 +37,7 @@ function respondWithSizes(sizes: readonly number[]): (connection: NetworkConnect
   }
 }
 
-async function open(sizes: readonly number[], buffers?: BufferPool) {
+async function openConnection(sizes: readonly number[], buffers?: BufferPool) {
   const network = new MemoryNetwork()
   const listener = await network.listen({ host: 'here', port: 0, onConnection: respondWithSizes(sizes) })
   const runtime = { network, clock: new ManualClock() }
@@ -60,19 +63,19 @@ async function open(sizes: readonly number[], buffers?: BufferPool) {
 async function sendToSlowServer() {
   const network = new MemoryNetwork()
   const clock = new ManualClock()
-  let send = (_from: number, _to: number) => {}
+  let sendResponseRange = (_from: number, _to: number) => {}
   const listener = await network.listen({
     host: 'here',
     port: 0,
     onConnection: (connection) =>
-      connection.handle({
+      connection.setHandler({
         onData: (chunk) => {
           const { correlationId } = decodeRequestHeader(new Reader(chunk.subarray(4)))
           const writer = new Writer()
           encodeResponseHeader(writer, syncGroup, { apiVersion: VERSION, correlationId })
           syncGroup.response.encode(writer, { errorCode: 0, assignment: Buffer.alloc(1_000) }, VERSION)
-          const response = Buffer.concat(frameOf(writer.finish()))
-          send = (from, to) => void connection.write([response.subarray(from, to)])
+          const response = Buffer.concat(withLengthPrefix(writer.finish()))
+          sendResponseRange = (from, to) => void connection.write([response.subarray(from, to)])
         },
         onDrain: () => {},
         onClose: () => {},
@@ -86,7 +89,7 @@ async function sendToSlowServer() {
     (error: KafkaError) => error.errorName,
   )
   await nextTurn()
-  return { clock, outcome, send: (from: number, to: number) => send(from, to) }
+  return { clock, outcome, send: (from: number, to: number) => sendResponseRange(from, to) }
 }
 
 describe('ClientConnection', () => {
@@ -110,7 +113,7 @@ describe('ClientConnection', () => {
   })
 
   it('does not overwrite earlier responses if there is no buffer pool', async () => {
-    const { sendRequest } = await open([100, 100_000, 100])
+    const { sendRequest } = await openConnection([100, 100_000, 100])
     const responses = [await sendRequest(), await sendRequest(), await sendRequest()]
     expect(
       responses.map((bytes) => [bytes.length, bytes.every((byte) => byte === bytes[0]), bytes[0]]),
@@ -123,7 +126,7 @@ describe('ClientConnection', () => {
 
   it('returns the buffer of a response to the pool when the next request is sent', async () => {
     const buffers = new BufferPool()
-    const { connection, sendRequest } = await open([100, 100_000, 100_000, 100], buffers)
+    const { connection, sendRequest } = await openConnection([100, 100_000, 100_000, 100], buffers)
     for (const [index, size] of [100, 100_000, 100_000, 100].entries()) {
       const bytes = await sendRequest()
       expect(bytes.length).toBe(size)

@@ -1,11 +1,12 @@
 /**
  * The client side of one connection to a broker: sends requests, matches responses by correlation id, and fails
- * all pending requests when the connection ends. `broker/client` handles retries, metadata and version
+ * all pending requests when the connection closes. `broker/client` handles retries, metadata and version
  * negotiation.
  *
- * Byte fields of a response are views of the received data. As long as a byte field is referenced, the whole
- * response stays in memory. A connection with `buffers` reuses this memory for the next response, so use the
- * byte fields before you send the next request.
+ * The byte fields of a response are not copies: they point into the buffer that received the response. As long as a
+ * byte field is referenced, the whole response stays in memory. If the connection was opened with a buffer pool
+ * (`buffers`), it reuses this memory for the next response. In that case, read the byte fields before you send the next
+ * request.
  */
 import { assert } from '../base/assert.ts'
 import type { BufferPool } from '../base/buffer-pool.ts'
@@ -13,8 +14,8 @@ import type { NetworkConnection } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB } from '../base/units.ts'
 import type { ApiCodec } from '../wire/codec.ts'
-import { FrameAssembler, frameOf } from '../wire/frame.ts'
-import { decodeResponseHeader, encodeRequestHeader, type HeaderApi } from '../wire/header.ts'
+import { FrameAssembler, withLengthPrefix } from '../wire/frame.ts'
+import { type ApiHeaderInfo, decodeResponseHeader, encodeRequestHeader } from '../wire/header.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { Reader } from '../wire/reader.ts'
 import { Writer } from '../wire/writer.ts'
@@ -32,7 +33,7 @@ const MAX_PREALLOCATED_BYTES = 32 * MIB
 export const MAX_PENDING_REQUESTS = 256
 
 /**
- * A request can outlive its timeout while its response is still arriving. Data must then arrive every
+ * The timeout of a request is extended while its response is still arriving. Data must then arrive every
  * `TRANSFER_CHECK_MS`, and the response must be complete within `MAX_TRANSFER_MS`.
  */
 const TRANSFER_CHECK_MS = 2_000
@@ -43,16 +44,16 @@ const RECONNECT_LIFETIME_FRACTION = 0.85
 
 interface PendingRequest {
   readonly decode: (reader: Reader) => unknown
-  readonly api: HeaderApi
+  readonly api: ApiHeaderInfo
   readonly version: number
   readonly resolve: (response: unknown) => void
   readonly reject: (error: unknown) => void
 }
 
-/** The limits of one request. */
+/** The options of one request. */
 export interface SendOptions {
   readonly version: number
-  /** Milliseconds after which the request fails with REQUEST_TIMED_OUT, unless its response is arriving. */
+  /** Milliseconds after which the request fails with REQUEST_TIMED_OUT, unless its response has started to arrive. */
   readonly timeoutMs: number
   readonly signal?: AbortSignal
 }
@@ -62,15 +63,15 @@ export class ClientConnection {
   readonly #connection: NetworkConnection
   readonly #runtime: Pick<Runtime, 'clock'>
   readonly #clientId: string
-  readonly #pending = new Map<number, PendingRequest>()
+  readonly #pendingRequests = new Map<number, PendingRequest>()
   readonly #assembler: FrameAssembler
   /** Callbacks that return the buffers of received responses to the pool. They run when the next request is sent. */
-  #releases: (() => void)[] = []
+  #bufferReleaseCallbacks: (() => void)[] = []
   readonly #closeListeners: (() => void)[] = []
   #nextCorrelationId = 1
   #closeReason: KafkaError | null = null
   /** The time at which the connection should be replaced. Null if the credentials do not expire. */
-  readonly #outdatedAtMs: number | null
+  readonly #replaceAtMs: number | null
   #closesWhenIdle = false
 
   /** Opens a connection. Rejects with `NetworkError` or the signal's reason. */
@@ -82,7 +83,10 @@ export class ClientConnection {
       readonly clientId: string
       readonly connectTimeoutMs: number
       readonly signal?: AbortSignal
-      /** A buffer pool for large responses. Their byte fields are then valid only until the next request. */
+      /**
+       * A buffer pool for large responses. With a pool, the byte fields of a response are valid only until the next
+       * request is sent.
+       */
       readonly buffers?: BufferPool
     },
   ): Promise<ClientConnection> {
@@ -106,19 +110,19 @@ export class ClientConnection {
     this.#clientId = clientId
     const { expiresAtMs = null } = connection
     const nowMs = runtime.clock.nowMs()
-    this.#outdatedAtMs =
+    this.#replaceAtMs =
       expiresAtMs === null ? null : nowMs + (expiresAtMs - nowMs) * RECONNECT_LIFETIME_FRACTION
     this.#assembler = new FrameAssembler({
       maxFrameBytes: MAX_RESPONSE_BYTES,
       pool: buffers,
-      firstBodyBytes: MAX_PREALLOCATED_BYTES,
+      maxInitialBufferBytes: MAX_PREALLOCATED_BYTES,
       copiesFrames: buffers === undefined,
     })
-    connection.handle({
+    connection.setHandler({
       onData: (chunk) => this.#receive(chunk),
-      onSpace: () => this.#assembler.space,
+      getReadBuffer: () => this.#assembler.freeSpace,
       onDrain: () => {},
-      onClose: (error) => this.#end(error?.message ?? 'The broker closed the connection'),
+      onClose: (error) => this.#markClosed(error?.message ?? 'The broker closed the connection'),
     })
   }
 
@@ -128,22 +132,22 @@ export class ClientConnection {
 
   /** True shortly before the credentials expire. Use a new connection for the next request. */
   get isOutdated(): boolean {
-    return this.#outdatedAtMs !== null && this.#runtime.clock.nowMs() >= this.#outdatedAtMs
+    return this.#replaceAtMs !== null && this.#runtime.clock.nowMs() >= this.#replaceAtMs
   }
 
   get pendingCount(): number {
-    return this.#pending.size
+    return this.#pendingRequests.size
   }
 
-  /** Calls `listener` when the connection ends, or immediately if the connection has already ended. */
+  /** Calls `listener` when the connection closes, or immediately if it is already closed. */
   onClose(listener: () => void): void {
     if (this.isClosed) listener()
     else this.#closeListeners.push(listener)
   }
 
   /**
-   * Sends one request and resolves with its response. Rejects with KafkaError NETWORK_EXCEPTION if the
-   * connection ends first, REQUEST_TIMED_OUT after `timeoutMs`, or with the signal's reason.
+   * Sends one request and resolves with its response. Rejects with KafkaError NETWORK_EXCEPTION if the connection
+   * closes first, with REQUEST_TIMED_OUT after `timeoutMs`, or with the abort reason of the signal.
    */
   send<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
@@ -152,12 +156,13 @@ export class ClientConnection {
   ): Promise<Res> {
     if (this.#closeReason !== null) return Promise.reject(this.#closeReason)
     if (options.signal?.aborted) return Promise.reject(options.signal.reason)
-    if (this.#pending.size >= MAX_PENDING_REQUESTS) {
+    if (this.#pendingRequests.size >= MAX_PENDING_REQUESTS) {
       return Promise.reject(
         new KafkaError('NETWORK_EXCEPTION', 'Too many requests are pending on one connection'),
       )
     }
-    if (this.#releases.length > 0) for (const release of this.#releases.splice(0)) release()
+    if (this.#bufferReleaseCallbacks.length > 0)
+      for (const release of this.#bufferReleaseCallbacks.splice(0)) release()
     const correlationId = this.#nextCorrelationId
     this.#nextCorrelationId = (this.#nextCorrelationId + 1) & 0x7fff_ffff
     let chunks: Uint8Array[]
@@ -168,34 +173,34 @@ export class ClientConnection {
     }
     return new Promise<Res>((resolve, reject) => {
       const { clock } = this.#runtime
-      const lastCheckMs = clock.monotonicMs() + options.timeoutMs + MAX_TRANSFER_MS
-      let knownBytes = 0
+      const transferDeadlineMs = clock.monotonicMs() + options.timeoutMs + MAX_TRANSFER_MS
+      let bytesAtLastCheck = 0
       const onTimeout = () => {
-        // A large response can take longer on a slow connection.
+        // On a slow connection, a large response can take longer than the timeout, so keep waiting while data arrives.
         const { bufferedBytes } = this.#assembler
-        const isArriving = bufferedBytes > 0 && bufferedBytes !== knownBytes
-        knownBytes = bufferedBytes
-        if (isArriving && clock.monotonicMs() < lastCheckMs) {
+        const isArriving = bufferedBytes > 0 && bufferedBytes !== bytesAtLastCheck
+        bytesAtLastCheck = bufferedBytes
+        if (isArriving && clock.monotonicMs() < transferDeadlineMs) {
           cancelTimer = clock.after(TRANSFER_CHECK_MS, onTimeout)
           return
         }
-        const limitMs = Math.round(options.timeoutMs)
-        fail(new KafkaError('REQUEST_TIMED_OUT', `No response to ${api.name} within ${limitMs} ms`))
+        const timeoutMs = Math.round(options.timeoutMs)
+        fail(new KafkaError('REQUEST_TIMED_OUT', `No response to ${api.name} within ${timeoutMs} ms`))
       }
       let cancelTimer = clock.after(options.timeoutMs, onTimeout)
       const onAbort = () => fail(options.signal?.reason)
       const settle = () => {
         cancelTimer()
         options.signal?.removeEventListener('abort', onAbort)
-        this.#pending.delete(correlationId)
-        if (this.#closesWhenIdle && this.#pending.size === 0) this.close()
+        this.#pendingRequests.delete(correlationId)
+        if (this.#closesWhenIdle && this.#pendingRequests.size === 0) this.close()
       }
       const fail = (error: unknown) => {
         settle()
         reject(error)
       }
       options.signal?.addEventListener('abort', onAbort, { once: true })
-      this.#pending.set(correlationId, {
+      this.#pendingRequests.set(correlationId, {
         api,
         version: options.version,
         decode: (reader) => api.response.decode(reader, options.version),
@@ -209,7 +214,7 @@ export class ClientConnection {
     })
   }
 
-  /** Sends a request without a response (Produce with acks=0). */
+  /** Sends a request to which the broker does not respond (Produce with acks=0). */
   sendOneWay<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
     request: ReqInput,
@@ -221,14 +226,14 @@ export class ClientConnection {
 
   /** Closes the connection. Pending requests fail with NETWORK_EXCEPTION. */
   close(): void {
-    this.#end('The connection was closed')
+    this.#markClosed('The connection was closed')
     this.#connection.destroy()
   }
 
-  /** Closes the connection when all pending requests have ended. */
+  /** Closes the connection when all pending requests have completed. */
   closeWhenIdle(): void {
     this.#closesWhenIdle = true
-    if (this.#pending.size === 0) this.close()
+    if (this.#pendingRequests.size === 0) this.close()
   }
 
   #encode<Req, ReqInput, Res, ResInput>(
@@ -242,17 +247,17 @@ export class ClientConnection {
     const writer = new Writer()
     encodeRequestHeader(writer, api, { apiVersion: version, correlationId, clientId: this.#clientId })
     api.request.encode(writer, request, version)
-    return frameOf(writer.finish())
+    return withLengthPrefix(writer.finish())
   }
 
   #receive(chunk: Buffer): void {
     try {
       this.#assembler.push(chunk, (frame, release) => {
-        if (release !== null) this.#releases.push(release)
+        if (release !== null) this.#bufferReleaseCallbacks.push(release)
         this.#settleResponse(frame)
       })
     } catch (error) {
-      this.#end(error instanceof KafkaError ? error.message : 'The broker sent an invalid response')
+      this.#markClosed(error instanceof KafkaError ? error.message : 'The broker sent an invalid response')
       this.#connection.destroy()
       if (!(error instanceof KafkaError)) throw error
     }
@@ -260,7 +265,7 @@ export class ClientConnection {
 
   #settleResponse(frame: Buffer): void {
     if (frame.length < 4) throw new KafkaError('CORRUPT_MESSAGE', 'A response has no correlation id')
-    const request = this.#pending.get(frame.readInt32BE(0))
+    const request = this.#pendingRequests.get(frame.readInt32BE(0))
     if (request === undefined) return // the request timed out or was cancelled
     try {
       const reader = new Reader(frame)
@@ -271,11 +276,11 @@ export class ClientConnection {
     }
   }
 
-  #end(reason: string): void {
+  #markClosed(reason: string): void {
     if (this.#closeReason !== null) return
     this.#closeReason = new KafkaError('NETWORK_EXCEPTION', reason)
     this.#assembler.end()
-    for (const request of this.#pending.values()) request.reject(this.#closeReason)
+    for (const request of this.#pendingRequests.values()) request.reject(this.#closeReason)
     for (const listener of this.#closeListeners) listener()
   }
 }

@@ -1,6 +1,7 @@
 /**
  * The client side of SASL/GSSAPI (RFC 4752) with the user's Kerberos ticket. It needs the native package `kerberos`.
- * Loupe does not depend on this package, because its installation needs a download or a compiler.
+ * That package is not a dependency of Loupe, because installing it requires a prebuilt binary download or a C++
+ * compiler.
  */
 import { createRequire } from 'node:module'
 import { describeError } from '../base/logger.ts'
@@ -26,16 +27,16 @@ const MAX_STEPS = 5
 /** The last message selects no security layer, because Kafka encrypts only with TLS. */
 const NO_SECURITY_LAYER = Buffer.from([1, 0, 0, 0])
 
-/** Returns null if the package is not installed or cannot be loaded. */
+/** Loads the `kerberos` package. Returns null if the package is not installed or cannot be loaded. */
 export function loadKerberos(): KerberosPackage | null {
   try {
     return createRequire(import.meta.url)('kerberos')
   } catch {
-    return null // the caller explains how to install it
+    return null // the caller's error message explains how to install the package
   }
 }
 
-/** Authenticates with the principal `serviceName/host`. @throws KafkaError SASL_AUTHENTICATION_FAILED. */
+/** Authenticates to the service principal `serviceName/host`. @throws KafkaError SASL_AUTHENTICATION_FAILED. */
 export async function* kerberosExchange({
   serviceName,
   host,
@@ -47,7 +48,7 @@ export async function* kerberosExchange({
   if (kerberos === null)
     throw new KafkaError(
       'SASL_AUTHENTICATION_FAILED',
-      'Kerberos needs a native package. Run “npm install --no-save kerberos” in the folder of Loupe, and start Loupe again',
+      'Kerberos needs a native package. Run “npm install --no-save kerberos” in the Loupe folder, and restart Loupe',
     )
   try {
     const service = [serviceName, host].join(process.platform === 'win32' ? '/' : '@')

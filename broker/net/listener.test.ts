@@ -8,12 +8,12 @@ import { type ConnectionLimits, Listener } from './listener.ts'
 import type { FrameProcessor, Response } from './server-connection.ts'
 
 /**
- * A request processor for tests: `respond` sends the responses. Requests that start with `p` can be
+ * A request processor for tests. A test completes a request by calling `respond`. Requests that start with `p` can be
  * pipelined.
  */
 class ManualProcessor implements FrameProcessor {
   readonly startedRequests: string[] = []
-  readonly #responses = new Map<string, (response: Response | Error) => void>()
+  readonly #responders = new Map<string, (response: Response | Error) => void>()
 
   isPipelined(frame: Buffer): boolean {
     return frame.toString('latin1', 0, 1) === 'p'
@@ -22,17 +22,17 @@ class ManualProcessor implements FrameProcessor {
   process(frame: Buffer): Response | Promise<Response> {
     const name = frame.toString('latin1')
     this.startedRequests.push(name)
-    if (name === 'rejectedClient' || name === 'pbad') throw new KafkaError('INVALID_REQUEST')
+    if (name === 'bad' || name === 'pbad') throw new KafkaError('INVALID_REQUEST')
     if (name.startsWith('now')) return responseOf(name)
     return new Promise((resolve, reject) => {
-      this.#responses.set(name, (response) =>
+      this.#responders.set(name, (response) =>
         response instanceof Error ? reject(response) : resolve(response),
       )
     })
   }
 
   respond(name: string, response: Response | Error = responseOf(name)): void {
-    this.#responses.get(name)?.(response)
+    this.#responders.get(name)?.(response)
   }
 }
 
@@ -40,11 +40,11 @@ function responseOf(name: string): Response {
   return { chunks: [Buffer.from(`<${name}>`)], onSent: null }
 }
 
-const settle = async () => {
+const flushMicrotasks = async () => {
   for (let index = 0; index < 20; index += 1) await Promise.resolve()
 }
 
-async function connect(options: Partial<ConnectionLimits> = {}) {
+async function startListenerWithClient(options: Partial<ConnectionLimits> = {}) {
   const limits = {
     maxConnections: 10,
     maxConnectionsPerIp: 10,
@@ -66,21 +66,21 @@ async function connect(options: Partial<ConnectionLimits> = {}) {
   const connectClient = async () => {
     const client: NetworkConnection = await network.connect({ host: 'here', port })
     const state = { received: '', isClosed: false }
-    client.handle({
+    client.setHandler({
       onData: (chunk) => (state.received += chunk.toString('latin1')),
       onDrain: () => {},
       onClose: () => (state.isClosed = true),
     })
     const send = async (...frames: string[]) => {
-      client.write([Buffer.concat(frames.flatMap((body) => [lengthOf(body), Buffer.from(body)]))])
-      await settle()
+      client.write([Buffer.concat(frames.flatMap((body) => [lengthPrefixOf(body), Buffer.from(body)]))])
+      await flushMicrotasks()
     }
     return { client, state, send }
   }
   return { listener, limits, clock, processor, connectClient, ...(await connectClient()) }
 }
 
-function lengthOf(body: string): Buffer {
+function lengthPrefixOf(body: string): Buffer {
   const length = Buffer.alloc(4)
   length.writeInt32BE(body.length)
   return length
@@ -88,108 +88,114 @@ function lengthOf(body: string): Buffer {
 
 describe('Listener with one client', () => {
   it('waits for the responses to all earlier requests before it starts a request that cannot be pipelined', async () => {
-    const { processor, state, send } = await connect()
+    const { processor, state, send } = await startListenerWithClient()
     await send('p1', 'other', 'p2')
     expect(processor.startedRequests).toEqual(['p1'])
     processor.respond('p1')
-    await settle()
+    await flushMicrotasks()
     expect(processor.startedRequests).toEqual(['p1', 'other'])
     processor.respond('other')
-    await settle()
+    await flushMicrotasks()
     processor.respond('p2', { chunks: null, onSent: null })
-    await settle()
+    await flushMicrotasks()
     expect(state.received).toBe('<p1><other>')
   })
 
   it('closes the connection after an oversized frame or a rejected request', async () => {
-    const client = await connect()
+    const client = await startListenerWithClient()
     await client.send('x'.repeat(1_001))
     expect([client.state.isClosed, client.processor.startedRequests]).toEqual([true, []])
-    const rejectedClient = await connect()
-    await rejectedClient.send('rejectedClient')
+    const rejectedClient = await startListenerWithClient()
+    await rejectedClient.send('bad')
     expect(rejectedClient.state.isClosed).toBe(true)
-    const failedClient = await connect()
+    const failedClient = await startListenerWithClient()
     await failedClient.send('p1')
     failedClient.processor.respond('p1', new KafkaError('INVALID_REQUEST'))
-    await settle()
+    await flushMicrotasks()
     expect(failedClient.state.isClosed).toBe(true)
     expect(failedClient.listener.connectionCount).toBe(0)
   })
 
   it('starts no further requests after a rejected request', async () => {
-    const { processor, state, send } = await connect()
-    await send('rejectedClient', 'now1', 'now2')
-    expect([processor.startedRequests, state]).toEqual([['rejectedClient'], { received: '', isClosed: true }])
+    const { processor, state, send } = await startListenerWithClient()
+    await send('bad', 'now1', 'now2')
+    expect([processor.startedRequests, state]).toEqual([['bad'], { received: '', isClosed: true }])
   })
 
   it('starts no pipelined requests after a rejected request', async () => {
-    const { state, processor, send } = await connect()
+    const { state, processor, send } = await startListenerWithClient()
     await send('pbad', 'p1', 'p2')
     expect([processor.startedRequests, state.isClosed]).toEqual([['pbad'], true])
   })
 
   it('accepts any number of small frames in one packet', async () => {
-    const { state, send } = await connect()
+    const { state, send } = await startListenerWithClient()
     const names = Array.from({ length: 1_000 }, (_, index) => `now${index}`)
     await send(...names)
     expect(state.received).toBe(names.map((name) => `<${name}>`).join(''))
   })
 
   it('removes the connection of a client that has disconnected', async () => {
-    const { listener, client, send } = await connect()
+    const { listener, client, send } = await startListenerWithClient()
     await send('p1')
     expect(listener.connectionCount).toBe(1)
     client.destroy()
-    await settle()
+    await flushMicrotasks()
     expect(listener.connectionCount).toBe(0)
   })
 })
 
 describe('Listener', () => {
-  it('closes idle connections, and keeps a connection that waits for a response', async () => {
-    const { listener, clock, processor, state, send, connectClient } = await connect()
+  it('closes idle connections, but not a connection that is waiting for a response', async () => {
+    const { listener, clock, processor, state, send, connectClient } = await startListenerWithClient()
     const client = await connectClient()
     await send('p1')
     clock.advance(80_000)
-    await settle()
+    await flushMicrotasks()
     expect([state.isClosed, client.state.isClosed, listener.connectionCount]).toEqual([false, true, 1])
     processor.respond('p1')
-    await settle()
+    await flushMicrotasks()
     expect(state.received).toBe('<p1>')
   })
 
   it('rejects connections above max.connections', async () => {
-    const { listener, connectClient } = await connect({ maxConnections: 2 })
+    const { listener, connectClient } = await startListenerWithClient({ maxConnections: 2 })
     const second = await connectClient()
     const third = await connectClient()
-    await settle()
+    await flushMicrotasks()
     expect([second.state.isClosed, third.state.isClosed, listener.connectionCount]).toEqual([false, true, 2])
   })
 
   it('rejects connections above max.connections.per.ip, and applies a changed limit', async () => {
-    const { listener, limits, state, client, connectClient } = await connect({ maxConnectionsPerIp: 1 })
+    const { listener, limits, state, client, connectClient } = await startListenerWithClient({
+      maxConnectionsPerIp: 1,
+    })
     const rejectedClient = await connectClient()
-    await settle()
+    await flushMicrotasks()
     expect([state.isClosed, rejectedClient.state.isClosed, listener.connectionCount]).toEqual([
       false,
       true,
       1,
     ])
     client.destroy()
-    await settle()
-    const next = await connectClient()
+    await flushMicrotasks()
+    const replacementClient = await connectClient()
     limits.maxConnectionsPerIpOverrides.set('127.0.0.1', 2)
     const second = await connectClient()
     const third = await connectClient()
-    await settle()
-    expect([next, second, third].map((client) => client.state.isClosed)).toEqual([false, false, true])
+    await flushMicrotasks()
+    expect([replacementClient, second, third].map((client) => client.state.isClosed)).toEqual([
+      false,
+      false,
+      true,
+    ])
   })
 
-  it('closes all connections when it closes', async () => {
-    const { listener, state, connectClient } = await connect()
+  it('closes all connections when the listener is closed', async () => {
+    const { listener, state, connectClient } = await startListenerWithClient()
     const client = await connectClient()
     await listener.close()
-    await settle()
+    await flushMicrotasks()
     expect([state.isClosed, client.state.isClosed]).toEqual([true, true])
   })
 })

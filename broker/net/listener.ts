@@ -41,14 +41,20 @@ export interface ListenerOptions {
   readonly maxIdleMs: number
   /** Returns the current limits from the configuration. */
   readonly limits: () => ConnectionLimits
-  /** Connections of other listeners that count towards max.connections. Default: none. */
+  /** Returns the number of connections on other listeners that count towards max.connections. Default: none. */
   readonly otherConnectionCount?: () => number
-  /** Records a new connection. Returns false if the address exceeds its connection creation rate. Default: no limit. */
+  /**
+   * Counts a new connection towards the per-IP quota. Returns false if the address exceeds its connection creation
+   * rate. Default: no limit.
+   */
   readonly mayConnect?: (address: string) => boolean
-  /** Records a new connection. Returns the throttle time before its first request is read. Default: 0. */
+  /**
+   * Counts a new connection towards the connection rate limit. Returns the throttle time before its first request is
+   * read. Default: 0.
+   */
   readonly connectionDelayMs?: () => number
   readonly processor: FrameProcessor
-  /** Null without TLS. */
+  /** The TLS settings, or null if the listener does not use TLS. */
   readonly tls?: Omit<TlsServerOptions, 'onRejected'> | null
 }
 
@@ -74,7 +80,7 @@ export class Listener {
   #nextId = 1
   #listener: NetworkListener | null = null
   #cancelIdleCheck: () => void = () => {}
-  #lastRejection = { message: '', untilMs: 0 }
+  #lastHandshakeWarning = { message: '', suppressedUntilMs: 0 }
 
   constructor(runtime: Pick<Runtime, 'clock' | 'network'>, logger: Logger, options: ListenerOptions) {
     this.#runtime = runtime
@@ -104,13 +110,15 @@ export class Listener {
       host,
       port,
       onConnection: (connection) => this.#accept(connection),
-      ...(tls === null ? {} : { tls: { ...tls, onRejected: (error) => this.#logRejected(error) } }),
+      ...(tls === null ? {} : { tls: { ...tls, onRejected: (error) => this.#logFailedHandshake(error) } }),
     })
-    this.#cancelIdleCheck = this.#runtime.clock.every(IDLE_CHECK_INTERVAL_MS, () => this.#closeIdle())
+    this.#cancelIdleCheck = this.#runtime.clock.every(IDLE_CHECK_INTERVAL_MS, () =>
+      this.#closeIdleConnections(),
+    )
     return this.#listener.port
   }
 
-  /** Uses another certificate for new connections. @throws NetworkError TLS if it is invalid. */
+  /** Replaces the certificate for new connections. @throws NetworkError TLS if the certificate is invalid. */
   replaceIdentity(identity: TlsIdentity): void {
     this.#listener?.replaceIdentity(identity)
   }
@@ -118,25 +126,32 @@ export class Listener {
   /** Stops accepting connections and closes all open ones. */
   async close(): Promise<void> {
     this.#cancelIdleCheck()
-    const closing = this.#listener?.close()
+    const closePromise = this.#listener?.close()
     for (const connection of this.#connections.values()) connection.destroy()
-    await closing
+    await closePromise
   }
 
-  /** Clients try again immediately, so the same message is logged at most once per `REPEATED_LOG_INTERVAL_MS`. */
-  #logRejected({ message }: NetworkError): void {
+  /**
+   * Logs a failed TLS handshake. Clients retry immediately, so the same message is logged at most once per
+   * `REPEATED_LOG_INTERVAL_MS`.
+   */
+  #logFailedHandshake({ message }: NetworkError): void {
     const nowMs = this.#runtime.clock.monotonicMs()
-    if (message === this.#lastRejection.message && nowMs < this.#lastRejection.untilMs) return
-    this.#lastRejection = { message, untilMs: nowMs + REPEATED_LOG_INTERVAL_MS }
+    if (
+      message === this.#lastHandshakeWarning.message &&
+      nowMs < this.#lastHandshakeWarning.suppressedUntilMs
+    )
+      return
+    this.#lastHandshakeWarning = { message, suppressedUntilMs: nowMs + REPEATED_LOG_INTERVAL_MS }
     this.#logger.warn('TLS handshake failed', { error: message })
   }
 
   #accept(connection: NetworkConnection): void {
     const address = toPlainIpv4(connection.remoteHost)
-    const exceededLimit = this.#exceededLimit(address)
+    const exceededLimit = this.#findExceededLimit(address)
     if (exceededLimit !== null) {
       this.#logger.warn('connection rejected: limit reached', exceededLimit)
-      connection.handle({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
+      connection.setHandler({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
       connection.destroy()
       return
     }
@@ -166,7 +181,7 @@ export class Listener {
   }
 
   /** Returns the limit that another connection from `address` would exceed, or null. */
-  #exceededLimit(address: string): { readonly limit: number | string; readonly address?: string } | null {
+  #findExceededLimit(address: string): { readonly limit: number | string; readonly address?: string } | null {
     const { maxConnections, maxConnectionsPerIp, maxConnectionsPerIpOverrides } = this.#options.limits()
     const { otherConnectionCount, mayConnect } = this.#options
     const count = this.#connections.size + (otherConnectionCount?.() ?? 0)
@@ -176,10 +191,10 @@ export class Listener {
     return (this.#countByAddress.get(address) ?? 0) >= limit ? { limit, address } : null
   }
 
-  #closeIdle(): void {
-    const oldestMs = this.#runtime.clock.monotonicMs() - this.#options.maxIdleMs
+  #closeIdleConnections(): void {
+    const idleCutoffMs = this.#runtime.clock.monotonicMs() - this.#options.maxIdleMs
     for (const connection of this.#connections.values()) {
-      if (!connection.isBusy && connection.lastActiveMs < oldestMs) connection.destroy()
+      if (!connection.isBusy && connection.lastActiveMs < idleCutoffMs) connection.destroy()
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Requests an access token with client credentials (RFC 6749, section 4.4), as KIP-768 describes it. */
+/** Requests an access token with client credentials (RFC 6749, section 4.4), as described in KIP-768. */
 
 import type { Clock } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
@@ -9,16 +9,16 @@ import { KafkaError } from '../wire/kafka-error.ts'
 
 const REQUEST_TIMEOUT_MS = 10 * SECOND_MS
 
-/** A token is used for this fraction of its lifetime. */
+/** A token is refreshed after this fraction of its lifetime. */
 const REFRESH_LIFETIME_FRACTION = 0.8
 
 /** HTTP 5xx responses are retriable. */
-const FIRST_SERVER_ERROR = 500
+const MIN_SERVER_ERROR_STATUS = 500
 
 /** Maximum number of cached tokens. The oldest token is removed first. */
-const MAX_TOKENS = 100
+const MAX_CACHED_TOKENS = 100
 
-/** A client of an authorization server. */
+/** The settings of an OAuth client: its token endpoint, credentials and scope. */
 export interface OauthClient {
   /** `sasl.oauthbearer.token.endpoint.url` in Kafka. */
   readonly tokenUrl: string
@@ -36,7 +36,7 @@ export interface TokenRoute extends Pick<HttpEndpoint, 'tls' | 'proxy'> {
 
 interface CachedToken {
   readonly token: string
-  readonly renewAtMs: number
+  readonly refreshAtMs: number
 }
 
 /** Token cache, shared by all connections of a thread. */
@@ -51,17 +51,17 @@ export async function requestOauthToken(
   { nowMs, route }: { readonly nowMs: number; readonly route: TokenRoute },
 ): Promise<string> {
   const key = JSON.stringify([client, route.proxy])
-  const cached = tokenCache.get(key)
-  if (cached !== undefined && nowMs < cached.renewAtMs) return cached.token
-  const { token, lifetimeSeconds } = await request(client, route)
+  const cachedToken = tokenCache.get(key)
+  if (cachedToken !== undefined && nowMs < cachedToken.refreshAtMs) return cachedToken.token
+  const { token, lifetimeSeconds } = await fetchToken(client, route)
   tokenCache.delete(key)
-  tokenCache.set(key, { token, renewAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION })
-  const [oldest] = tokenCache.keys()
-  if (tokenCache.size > MAX_TOKENS && oldest !== undefined) tokenCache.delete(oldest)
+  tokenCache.set(key, { token, refreshAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION })
+  const [oldestKey] = tokenCache.keys()
+  if (tokenCache.size > MAX_CACHED_TOKENS && oldestKey !== undefined) tokenCache.delete(oldestKey)
   return token
 }
 
-async function request(
+async function fetchToken(
   client: OauthClient,
   { tls, proxy, ...runtime }: TokenRoute,
 ): Promise<{ token: string; lifetimeSeconds: number }> {
@@ -85,18 +85,19 @@ async function request(
     const message = `The token endpoint ${tokenUrl} is not reachable: ${describeError(error)}. Check its URL (sasl.oauthbearer.token.endpoint.url)`
     throw new NetworkError('OTHER', message, { cause: error })
   }
-  const reply = parse(response.text)
-  const token = reply['access_token']
+  const responseBody = parseJsonObject(response.text)
+  const token = responseBody['access_token']
   if (response.isOk && typeof token === 'string') {
-    return { token, lifetimeSeconds: Number(reply['expires_in'] ?? 0) || 0 }
+    return { token, lifetimeSeconds: Number(responseBody['expires_in'] ?? 0) || 0 }
   }
-  const reason = reply['error_description'] ?? reply['error'] ?? `HTTP status ${response.status}`
+  const reason =
+    responseBody['error_description'] ?? responseBody['error'] ?? `HTTP status ${response.status}`
   const message = `The token endpoint ${tokenUrl} returned no token: ${typeof reason === 'string' ? reason : JSON.stringify(reason)}`
-  if (response.status >= FIRST_SERVER_ERROR) throw new NetworkError('OTHER', message)
+  if (response.status >= MIN_SERVER_ERROR_STATUS) throw new NetworkError('OTHER', message)
   throw new KafkaError('SASL_AUTHENTICATION_FAILED', message)
 }
 
-function parse(text: string): Readonly<Record<string, unknown>> {
+function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text)
     return typeof value === 'object' && value !== null ? { ...value } : {}

@@ -2,7 +2,10 @@ import { KafkaError } from '../wire/kafka-error.ts'
 
 const DEFAULT_PORT = 9092
 
-/** Brokers advertise IPv6 addresses without brackets. Such an address always has a port. */
+/**
+ * Matches `host`, `host:port` and `[ipv6]:port`. Also matches an IPv6 address without brackets, because brokers
+ * advertise that form. Such an address must include a port.
+ */
 const ADDRESS =
   /^(?:\[(?<v6>[^\]]+)\]|(?<name>[^:[\]\s]+|(?:[\da-f]*:){2,7}[\da-f.]+(?=:\d+$)))(?::(?<port>\d{1,5}))?$/i
 

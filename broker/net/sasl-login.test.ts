@@ -17,13 +17,13 @@ const CONTEXT = {
 
 describe('SCRAM', () => {
   const credentials = { username: 'anna, b=c', password: 'pass word ü' }
-  const run = async (
+  const authenticate = async (
     mechanism: ScramName,
     login: typeof credentials,
     changeReply = (reply: Buffer) => reply,
   ) => {
     const credential = await createScramCredential(mechanism, credentials.password)
-    const identity = { username: login.username, expiresAtMs: null, isToken: false }
+    const identity = { username: login.username, expiresAtMs: null, isDelegationToken: false }
     const server = scramMechanism(mechanism, async (_name, { username }) =>
       username === credentials.username ? { credential, identity } : null,
     )()
@@ -31,39 +31,44 @@ describe('SCRAM', () => {
     let step = await client.next()
     let user: string | null = null
     while (step.done !== true) {
-      const answer = await server.next(step.value)
-      user = answer.identity?.username ?? null
-      step = await client.next(changeReply(answer.reply))
+      const serverStep = await server.next(step.value)
+      user = serverStep.identity?.username ?? null
+      step = await client.next(changeReply(serverStep.reply))
     }
     return user
   }
 
   it.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s authenticates client and broker', async (name) => {
-    await expect(run(name, credentials)).resolves.toBe(credentials.username)
+    await expect(authenticate(name, credentials)).resolves.toBe(credentials.username)
   })
 
   it('fails with a wrong password', async () => {
     const login = { ...credentials, password: 'wrong' }
-    await expect(run('SCRAM-SHA-256', login)).rejects.toThrow(/invalid credentials/)
+    await expect(authenticate('SCRAM-SHA-256', login)).rejects.toThrow(/invalid credentials/)
   })
 
   it('rejects a broker that does not know the password', async () => {
-    const forge = (reply: Buffer) =>
+    const forgeSignature = (reply: Buffer) =>
       reply.toString().startsWith('v=') ? Buffer.from(`v=${Buffer.alloc(32).toString('base64')}`) : reply
-    await expect(run('SCRAM-SHA-256', credentials, forge)).rejects.toThrow(/SCRAM signature/)
+    await expect(authenticate('SCRAM-SHA-256', credentials, forgeSignature)).rejects.toThrow(
+      /SCRAM signature/,
+    )
   })
 
   it('rejects an excessive iteration count', async () => {
-    const slow = (reply: Buffer) => Buffer.from(reply.toString().replace(/i=\d+/, 'i=99999999'))
-    await expect(run('SCRAM-SHA-256', credentials, slow)).rejects.toThrow(/invalid SCRAM message/)
+    const raiseIterationCount = (reply: Buffer) =>
+      Buffer.from(reply.toString().replace(/i=\d+/, 'i=99999999'))
+    await expect(authenticate('SCRAM-SHA-256', credentials, raiseIterationCount)).rejects.toThrow(
+      /invalid SCRAM message/,
+    )
   })
 })
 
 it('PLAIN sends the user name and the password', async () => {
   const server = plainMechanism(new Map([['anna', 'secret']]))()
   const client = startExchange({ mechanism: 'PLAIN', username: 'anna', password: 'secret' }, CONTEXT)
-  const first = await client.next()
-  const { identity } = await server.next(first.value ?? Buffer.alloc(0))
+  const firstMessage = await client.next()
+  const { identity } = await server.next(firstMessage.value ?? Buffer.alloc(0))
   expect(identity?.username).toBe('anna')
 })
 
@@ -84,7 +89,7 @@ describe('OAUTHBEARER', () => {
   beforeEach(async () => {
     requests.length = 0
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-    tokenUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}/token` // the server listens on a port
+    tokenUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}/token` // a TCP server always returns an AddressInfo
   })
   afterEach(() => new Promise((resolve) => server.close(resolve)))
 
@@ -94,12 +99,12 @@ describe('OAUTHBEARER', () => {
     extensions: ['logicalCluster=lkc-1'],
   })
 
-  it('requests a token with client credentials, and uses it for later connections', async () => {
+  it('requests a token with client credentials, and reuses the token for later connections', async () => {
     reply = { status: 200, body: JSON.stringify({ access_token: 'abc', expires_in: 60 }) }
-    const first = await startExchange(login('s:1'), CONTEXT).next()
-    const second = await startExchange(login('s:1'), CONTEXT).next()
-    expect(String(first.value)).toBe('n,,\x01auth=Bearer abc\x01logicalCluster=lkc-1\x01\x01')
-    expect(second).toEqual(first)
+    const firstMessage = await startExchange(login('s:1'), CONTEXT).next()
+    const secondMessage = await startExchange(login('s:1'), CONTEXT).next()
+    expect(String(firstMessage.value)).toBe('n,,\x01auth=Bearer abc\x01logicalCluster=lkc-1\x01\x01')
+    expect(secondMessage).toEqual(firstMessage)
     expect(requests).toEqual([
       {
         authorization: `Basic ${Buffer.from('orders:s%3A1').toString('base64')}`,
@@ -108,7 +113,7 @@ describe('OAUTHBEARER', () => {
     ])
   })
 
-  it('requests a new token shortly before the token expires', async () => {
+  it('requests a new token shortly before the cached token expires', async () => {
     reply = { status: 200, body: JSON.stringify({ access_token: 'abc', expires_in: 60 }) }
     await startExchange(login('s:2'), CONTEXT).next()
     await startExchange(login('s:2'), { ...CONTEXT, nowMs: CONTEXT.nowMs + 50_000 }).next()
@@ -124,7 +129,7 @@ describe('OAUTHBEARER', () => {
     [401, '{"error":"invalid_client","error_description":"Wrong secret"}', 'Wrong secret'],
     [500, '<html>', 'HTTP status 500'],
     [200, '{"token":"abc"}', 'HTTP status 200'],
-  ])('reports a response with status %i and no token', async (status, body, reason) => {
+  ])('throws if the response has status %i and contains no token', async (status, body, reason) => {
     reply = { status, body }
     const error = `The token endpoint ${tokenUrl} returned no token: ${reason}`
     await expect(startExchange(login('s:3'), CONTEXT).next()).rejects.toThrow(error)

@@ -12,7 +12,10 @@ import { type OauthClient, requestOauthToken, type TokenRoute } from './oauth-to
 /** The hash functions of the SCRAM mechanisms. */
 const SCRAM_HASHES = { 'SCRAM-SHA-256': 'sha256', 'SCRAM-SHA-512': 'sha512' } as const
 
-/** The largest number of SCRAM iterations that the client accepts. More would block the thread pool for seconds. */
+/**
+ * The largest number of SCRAM iterations that the client accepts. A higher number would block the thread pool for
+ * seconds.
+ */
 const MAX_SCRAM_ITERATIONS = 1_000_000
 
 const NONCE_BYTES = 24
@@ -24,8 +27,10 @@ export type SaslLogin =
       readonly mechanism: keyof typeof SCRAM_HASHES
       readonly username: string
       readonly password: string
-      /** True if `username` is the id of a delegation token, and `password` its HMAC. Default: false. */
-      readonly isToken?: boolean
+      /**
+       * True if `username` is the id of a delegation token, and `password` is the HMAC of the token. Default: false.
+       */
+      readonly isDelegationToken?: boolean
     }
   | { readonly mechanism: 'GSSAPI'; readonly serviceName: string }
   | {
@@ -42,12 +47,12 @@ export type SaslLogin =
  */
 export type SaslExchange = AsyncGenerator<Buffer, void, Buffer>
 
-/** The name of the mechanism in the protocol. */
+/** Returns the mechanism name to send in the SaslHandshake request. */
 export function mechanismName({ mechanism }: SaslLogin): string {
   return mechanism === 'AWS_MSK_IAM' ? 'OAUTHBEARER' : mechanism
 }
 
-/** Starts a SASL exchange. The generator throws KafkaError SASL_AUTHENTICATION_FAILED. */
+/** Starts a SASL exchange. If authentication fails, the generator throws KafkaError SASL_AUTHENTICATION_FAILED. */
 export function startExchange(
   login: SaslLogin,
   context: { readonly nowMs: number; readonly host: string; readonly route: TokenRoute },
@@ -57,13 +62,13 @@ export function startExchange(
       return plainExchange(login)
     case 'SCRAM-SHA-256':
     case 'SCRAM-SHA-512':
-      return scram(login)
+      return scramExchange(login)
     case 'GSSAPI':
       return kerberosExchange({ ...login, host: context.host })
     case 'OAUTHBEARER':
-      return oauthBearer(() => requestOauthToken(login.client, context), login.extensions)
+      return oauthBearerExchange(() => requestOauthToken(login.client, context), login.extensions)
     case 'AWS_MSK_IAM':
-      return oauthBearer(async () => signAwsToken(login.credentials, context))
+      return oauthBearerExchange(async () => signAwsToken(login.credentials, context))
   }
 }
 
@@ -77,46 +82,52 @@ async function* plainExchange({
   yield Buffer.from(`\0${username}\0${password}`)
 }
 
-async function* oauthBearer(
-  tokenOf: () => Promise<string>,
+async function* oauthBearerExchange(
+  getToken: () => Promise<string>,
   extensions: readonly string[] = [],
 ): SaslExchange {
-  const error = yield Buffer.from(
-    ['n,,', `auth=Bearer ${await tokenOf()}`, ...extensions, '\x01'].join('\x01'),
+  const errorResponse = yield Buffer.from(
+    ['n,,', `auth=Bearer ${await getToken()}`, ...extensions, '\x01'].join('\x01'),
   )
-  // The broker describes a rejected token in JSON. It fails the authentication after this acknowledgement.
-  if (error.length > 0) yield Buffer.from('\x01')
+  // If the broker rejects the token, it sends a JSON error. The client must acknowledge this error before the broker
+  // fails the authentication.
+  if (errorResponse.length > 0) yield Buffer.from('\x01')
 }
 
-async function* scram(login: Extract<SaslLogin, { readonly username: string }>): SaslExchange {
+async function* scramExchange(login: Extract<SaslLogin, { readonly username: string }>): SaslExchange {
   if (login.mechanism === 'PLAIN') return
   const hash = SCRAM_HASHES[login.mechanism]
   const clientNonce = randomBytes(NONCE_BYTES).toString('base64url')
   const saslName = login.username.replaceAll('=', '=3D').replaceAll(',', '=2C')
-  const clientFirst = `n=${saslName},r=${clientNonce}${login.isToken === true ? ',tokenauth=true' : ''}`
+  const clientFirst = `n=${saslName},r=${clientNonce}${login.isDelegationToken === true ? ',tokenauth=true' : ''}`
   const serverFirst = (yield Buffer.from(`n,,${clientFirst}`)).toString('utf8')
   const [, nonce = '', salt = '', iterations = ''] = /^r=([^,]+),s=([^,]+),i=(\d+)/.exec(serverFirst) ?? []
-  const count = Number(iterations)
-  if (!nonce.startsWith(clientNonce) || count < 1 || count > MAX_SCRAM_ITERATIONS) {
-    throw failed('The broker sent an invalid SCRAM message')
+  const iterationCount = Number(iterations)
+  if (!nonce.startsWith(clientNonce) || iterationCount < 1 || iterationCount > MAX_SCRAM_ITERATIONS) {
+    throw authenticationError('The broker sent an invalid SCRAM message')
   }
   const saltedPassword = await promisify(pbkdf2)(
     login.password.normalize('NFKC'),
     Buffer.from(salt, 'base64'),
-    count,
+    iterationCount,
     createHash(hash).digest().length,
     hash,
   )
-  const withoutProof = `c=${Buffer.from('n,,').toString('base64')},r=${nonce}`
-  const authMessage = `${clientFirst},${serverFirst},${withoutProof}`
+  const clientFinalWithoutProof = `c=${Buffer.from('n,,').toString('base64')},r=${nonce}`
+  const authMessage = `${clientFirst},${serverFirst},${clientFinalWithoutProof}`
   const clientKey = hmac(hash, saltedPassword, 'Client Key')
   const signature = hmac(hash, createHash(hash).update(clientKey).digest(), authMessage)
   const proof = Buffer.from(clientKey.map((byte, index) => byte ^ (signature[index] ?? 0)))
-  const serverFinal = yield Buffer.from(`${withoutProof},p=${proof.toString('base64')}`)
-  const expected = hmac(hash, hmac(hash, saltedPassword, 'Server Key'), authMessage)
-  const received = Buffer.from(/^v=([^,]+)/.exec(serverFinal.toString('utf8'))?.[1] ?? '', 'base64')
-  if (received.length !== expected.length || !timingSafeEqual(received, expected)) {
-    throw failed('The SCRAM signature of the broker is invalid, so another server might be impersonating it')
+  const serverFinal = yield Buffer.from(`${clientFinalWithoutProof},p=${proof.toString('base64')}`)
+  const expectedSignature = hmac(hash, hmac(hash, saltedPassword, 'Server Key'), authMessage)
+  const receivedSignature = Buffer.from(/^v=([^,]+)/.exec(serverFinal.toString('utf8'))?.[1] ?? '', 'base64')
+  if (
+    receivedSignature.length !== expectedSignature.length ||
+    !timingSafeEqual(receivedSignature, expectedSignature)
+  ) {
+    throw authenticationError(
+      'The SCRAM signature of the broker is invalid, so another server might be impersonating the broker',
+    )
   }
 }
 
@@ -124,6 +135,6 @@ function hmac(hash: string, key: Buffer, text: string): Buffer {
   return createHmac(hash, key).update(text).digest()
 }
 
-function failed(message: string): KafkaError {
+function authenticationError(message: string): KafkaError {
   return new KafkaError('SASL_AUTHENTICATION_FAILED', message)
 }

@@ -1,6 +1,6 @@
 /**
- * Wraps a network to add SASL, TLS, a proxy and overrides for advertised addresses. Kafka clients and the nodes of a
- * secured cluster use it, so that no other code needs to know the credentials.
+ * Wraps a `Network` to add SASL, TLS, a proxy and overrides for advertised addresses. Kafka clients and the nodes of a
+ * secured cluster use this wrapper, so that no other code needs to know the credentials.
  */
 import type { Clock } from '../base/clock.ts'
 import {
@@ -29,30 +29,35 @@ export interface ClientAccess {
   /** Default: no proxy. */
   readonly proxy?: ProxyServer | null
   /** Maps an advertised `host:port` to the `host:port` to connect to instead. */
-  readonly addresses?: Readonly<Record<string, string>>
+  readonly addressOverrides?: Readonly<Record<string, string>>
 }
 
-/** Applies the settings to all connections that `connect` opens. Listening sockets do not change. */
+/**
+ * Returns a network that applies the `ClientAccess` settings to all outgoing connections. Listening sockets are not
+ * affected.
+ */
 export function securedNetwork(
   { network, clock }: { readonly network: Network; readonly clock: Clock },
-  { sasl, tls, proxy, addresses = {} }: ClientAccess,
+  { sasl, tls, proxy, addressOverrides = {} }: ClientAccess,
 ): Network {
   return {
     listen: (options) => network.listen(options),
     async connect(options) {
-      const advertised = `${options.host}:${options.port}`
-      const address = addresses[advertised]
+      const advertisedAddress = `${options.host}:${options.port}`
+      const overrideAddress = addressOverrides[advertisedAddress]
       const connection = await network.connect({
         ...options,
-        ...(address === undefined ? {} : { ...parseAddress(address), advertisedHost: options.host }),
+        ...(overrideAddress === undefined
+          ? {}
+          : { ...parseAddress(overrideAddress), advertisedHost: options.host }),
         tls: tls ?? undefined,
         proxy: proxy ?? undefined,
       })
       if (sasl === null) return connection
-      const authenticated = new SwitchableConnection(connection)
+      const saslConnection = new SwitchableConnection(connection)
       try {
         const timeoutMs = Math.max(1, options.timeoutMs)
-        authenticated.expiresAtMs = await authenticate(authenticated, {
+        saslConnection.expiresAtMs = await authenticate(saslConnection, {
           sasl,
           clock,
           timeoutMs,
@@ -60,13 +65,13 @@ export function securedNetwork(
           route: { network, clock, tls: tls ?? undefined, proxy: proxy ?? undefined },
         })
       } catch (error) {
-        authenticated.destroy()
+        saslConnection.destroy()
         if (!(error instanceof KafkaError)) throw error
-        throw new NetworkError('SASL', `${advertised} ${describeAuthenticationFailure(error, sasl)}`, {
+        throw new NetworkError('SASL', `${advertisedAddress} ${describeAuthenticationFailure(error, sasl)}`, {
           cause: error,
         })
       }
-      return authenticated
+      return saslConnection
     },
   }
 }
@@ -87,8 +92,8 @@ function describeAuthenticationFailure({ errorName, message }: KafkaError, sasl:
 }
 
 /**
- * Returns the time at which the SASL session expires, in milliseconds since 1970 (KIP-368). Null if it never expires.
- * Rejects with KafkaError.
+ * Runs the SASL exchange. Returns the time at which the session expires (KIP-368), in milliseconds since 1970, or null
+ * if it never expires. Rejects with KafkaError.
  */
 async function authenticate(
   connection: NetworkConnection,
@@ -137,7 +142,10 @@ function unusedListen(): never {
   throw new NetworkError('OTHER', 'This network only returns an existing connection')
 }
 
-/** A connection whose handler can be replaced. The SASL exchange uses it first, then passes it to the caller. */
+/**
+ * A connection whose handler can be replaced. The SASL exchange sets the first handler. After authentication, the
+ * caller of `connect` sets its own.
+ */
 class SwitchableConnection implements NetworkConnection {
   expiresAtMs: number | null = null
   readonly #connection: NetworkConnection
@@ -171,13 +179,13 @@ class SwitchableConnection implements NetworkConnection {
     return this.#connection.queuedBytes
   }
 
-  handle(handler: ConnectionHandler): void {
-    const isFirst = this.#handler === null
+  setHandler(handler: ConnectionHandler): void {
+    const isFirstHandler = this.#handler === null
     this.#handler = handler
-    if (!isFirst) return
-    this.#connection.handle({
+    if (!isFirstHandler) return
+    this.#connection.setHandler({
       onData: (chunk) => this.#handler?.onData(chunk),
-      onSpace: () => this.#handler?.onSpace?.() ?? null,
+      getReadBuffer: () => this.#handler?.getReadBuffer?.() ?? null,
       onDrain: () => this.#handler?.onDrain(),
       onClose: (error) => this.#handler?.onClose(error),
     })

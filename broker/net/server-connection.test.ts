@@ -4,7 +4,7 @@ import { ManualClock } from '../base/clock.ts'
 import { deferred } from '../base/deferred.ts'
 import { silentLogger } from '../base/logger.ts'
 import type { ConnectionHandler, NetworkConnection } from '../base/network.ts'
-import { frameOf } from '../wire/frame.ts'
+import { withLengthPrefix } from '../wire/frame.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type Response, ServerConnection } from './server-connection.ts'
 
@@ -18,23 +18,23 @@ class ManualConnection implements NetworkConnection {
   isPaused = false
   readonly writtenChunks: string[] = []
   handler: ConnectionHandler | null = null
-  #flushes: (() => void)[] = []
+  #flushCallbacks: (() => void)[] = []
 
-  handle(handler: ConnectionHandler): void {
+  setHandler(handler: ConnectionHandler): void {
     this.handler = handler
   }
 
   write(chunks: readonly Uint8Array[], onFlushed?: () => void): boolean {
     this.writtenChunks.push(Buffer.concat(chunks).toString())
-    if (onFlushed !== undefined) this.#flushes.push(onFlushed)
+    if (onFlushed !== undefined) this.#flushCallbacks.push(onFlushed)
     return true
   }
 
   /** Simulates the operating system accepting all written bytes. */
   flush(): void {
-    const flushes = this.#flushes
-    this.#flushes = []
-    for (const flush of flushes) flush()
+    const callbacks = this.#flushCallbacks
+    this.#flushCallbacks = []
+    for (const flush of callbacks) flush()
   }
 
   cork(): void {}
@@ -61,7 +61,7 @@ class ManualConnection implements NetworkConnection {
 function openConnection() {
   const peer = new ManualConnection()
   const responses = new Map<string, ReturnType<typeof deferred<Response>>>()
-  const sent: string[] = []
+  const sentResponses: string[] = []
   const buffers = new BufferPool()
   const clock = new ManualClock()
   const connection = new ServerConnection({
@@ -87,18 +87,18 @@ function openConnection() {
     connection,
     clock,
     buffers,
-    sent,
-    started: () => [...responses.keys()],
-    request: (...names: string[]) =>
-      peer.handler?.onData(Buffer.concat(names.flatMap((name) => frameOf([Buffer.from(name)])))),
+    sentResponses,
+    startedRequests: () => [...responses.keys()],
+    sendRequests: (...names: string[]) =>
+      peer.handler?.onData(Buffer.concat(names.flatMap((name) => withLengthPrefix([Buffer.from(name)])))),
     /** Sends a request in several chunks. */
-    sentInParts: (name: string) => {
-      const bytes = Buffer.concat(frameOf([Buffer.from(name)]))
+    sendInChunks: (name: string) => {
+      const bytes = Buffer.concat(withLengthPrefix([Buffer.from(name)]))
       peer.handler?.onData(bytes.subarray(0, 10_000))
       peer.handler?.onData(bytes.subarray(10_000))
     },
     respond: async (name: string, chunks: readonly Uint8Array[] | null = [Buffer.from(name)]) => {
-      responses.get(name)?.resolve({ chunks, onSent: () => sent.push(name) })
+      responses.get(name)?.resolve({ chunks, onSent: () => sentResponses.push(name) })
       await Promise.resolve()
       await Promise.resolve()
     },
@@ -112,8 +112,8 @@ function openConnection() {
 
 describe('ServerConnection', () => {
   it('sends responses in the order of the requests, even if a later request completes first', async () => {
-    const { peer, request, respond } = openConnection()
-    request('p1', 'p2', 'p3')
+    const { peer, sendRequests, respond } = openConnection()
+    sendRequests('p1', 'p2', 'p3')
     await respond('p3')
     await respond('p2')
     expect(peer.writtenChunks).toEqual([])
@@ -122,114 +122,114 @@ describe('ServerConnection', () => {
   })
 
   it('starts a request that cannot be pipelined only after all earlier requests have responses', async () => {
-    const { started, request, respond } = openConnection()
-    request('p1', 'fetch', 'p2')
-    expect(started()).toEqual(['p1'])
+    const { startedRequests, sendRequests, respond } = openConnection()
+    sendRequests('p1', 'fetch', 'p2')
+    expect(startedRequests()).toEqual(['p1'])
     await respond('p1')
-    expect(started()).toEqual(['p1', 'fetch'])
+    expect(startedRequests()).toEqual(['p1', 'fetch'])
     await respond('fetch')
-    expect(started()).toEqual(['p1', 'fetch', 'p2'])
+    expect(startedRequests()).toEqual(['p1', 'fetch', 'p2'])
   })
 
   it('calls onSent only after the operating system has accepted the response', async () => {
-    const { peer, sent, request, respond } = openConnection()
-    request('fetch')
+    const { peer, sentResponses, sendRequests, respond } = openConnection()
+    sendRequests('fetch')
     await respond('fetch')
-    expect(sent).toEqual([])
+    expect(sentResponses).toEqual([])
     peer.flush()
-    expect(sent).toEqual(['fetch'])
+    expect(sentResponses).toEqual(['fetch'])
   })
 
   it('calls onSent immediately for a request without a response', async () => {
-    const { peer, sent, request, respond } = openConnection()
-    request('p1')
+    const { peer, sentResponses, sendRequests, respond } = openConnection()
+    sendRequests('p1')
     await respond('p1', null)
-    expect(sent).toEqual(['p1'])
+    expect(sentResponses).toEqual(['p1'])
     expect(peer.writtenChunks).toEqual([])
   })
 
-  it('calls onSent once for a response that is still queued when the connection ends', async () => {
-    const { peer, sent, request, respond } = openConnection()
-    request('p1', 'p2', 'p3')
+  it('calls onSent once for a response that is still queued when the connection closes', async () => {
+    const { peer, sentResponses, sendRequests, respond } = openConnection()
+    sendRequests('p1', 'p2', 'p3')
     await respond('p2')
     peer.destroy()
-    expect(sent).toEqual(['p2'])
+    expect(sentResponses).toEqual(['p2'])
     await respond('p1')
     await respond('p3')
-    expect(sent).toEqual(['p2', 'p1', 'p3'])
+    expect(sentResponses).toEqual(['p2', 'p1', 'p3'])
     expect(peer.writtenChunks).toEqual([])
   })
 
   it('calls onSent for responses that are queued behind a rejected request', async () => {
-    const { sent, request, respond, fail } = openConnection()
-    request('p1', 'p2')
+    const { sentResponses, sendRequests, respond, fail } = openConnection()
+    sendRequests('p1', 'p2')
     await respond('p2')
     await fail('p1')
-    expect(sent).toEqual(['p2'])
+    expect(sentResponses).toEqual(['p2'])
   })
 
-  it('starts no requests while the client does not read, and resumes when the client reads again', () => {
-    const { peer, started, request } = openConnection()
+  it('starts no requests while the client is not reading responses, and resumes when the client reads again', () => {
+    const { peer, startedRequests, sendRequests } = openConnection()
     peer.queuedBytes = 65 * 1024 * 1024
-    request('fetch')
-    expect(started()).toEqual([])
+    sendRequests('fetch')
+    expect(startedRequests()).toEqual([])
     expect(peer.isPaused).toBe(true)
     peer.queuedBytes = 0
     peer.handler?.onDrain()
-    expect(started()).toEqual(['fetch'])
+    expect(startedRequests()).toEqual(['fetch'])
     expect(peer.isPaused).toBe(false)
   })
 
   it('sends the response to a throttled client immediately, and starts its next request after the throttle time', async () => {
-    const { peer, connection, clock, started, request, respond } = openConnection()
-    request('fetch', 'p1')
+    const { peer, connection, clock, startedRequests, sendRequests, respond } = openConnection()
+    sendRequests('fetch', 'p1')
     connection.mute(500)
     await respond('fetch')
     expect(peer.writtenChunks).toEqual(['fetch'])
-    request('p2')
+    sendRequests('p2')
     clock.advance(499)
-    expect(started()).toEqual(['fetch'])
+    expect(startedRequests()).toEqual(['fetch'])
     clock.advance(1)
-    expect(started()).toEqual(['fetch', 'p1', 'p2'])
+    expect(startedRequests()).toEqual(['fetch', 'p1', 'p2'])
   })
 
-  it('releases the memory of a large pipelined request after its response, and copies other large requests', async () => {
-    const { buffers, sentInParts, respond, started } = openConnection()
-    const pipelined = 'p'.repeat(50_000)
+  it('releases the buffer of a large request after the response if it is pipelined, and immediately if it is not', async () => {
+    const { buffers, sendInChunks, respond, startedRequests } = openConnection()
+    const pipelinedRequest = 'p'.repeat(50_000)
     const otherRequest = 'o'.repeat(50_000)
-    sentInParts(pipelined)
+    sendInChunks(pipelinedRequest)
     expect(buffers.openLeaseCount).toBe(1)
-    await respond(pipelined)
+    await respond(pipelinedRequest)
     expect(buffers.openLeaseCount).toBe(0)
-    sentInParts(otherRequest)
-    expect(started()).toEqual([pipelined, otherRequest])
+    sendInChunks(otherRequest)
+    expect(startedRequests()).toEqual([pipelinedRequest, otherRequest])
     expect(buffers).toMatchObject({ openLeaseCount: 0, leasedBytes: 0 })
   })
 
-  it('releases the memory of requests that did not start, were rejected, or are incomplete when the connection ends', async () => {
-    const { peer, buffers, sentInParts, fail } = openConnection()
-    sentInParts('x'.repeat(40_000))
-    sentInParts('p'.repeat(40_000))
-    sentInParts('p'.repeat(30_000))
-    peer.handler?.onData(Buffer.concat(frameOf([Buffer.alloc(60_000)])).subarray(0, 50_000))
+  it('releases the buffers of waiting, rejected and incomplete requests when the connection closes', async () => {
+    const { peer, buffers, sendInChunks, fail } = openConnection()
+    sendInChunks('x'.repeat(40_000))
+    sendInChunks('p'.repeat(40_000))
+    sendInChunks('p'.repeat(30_000))
+    peer.handler?.onData(Buffer.concat(withLengthPrefix([Buffer.alloc(60_000)])).subarray(0, 50_000))
     expect(buffers.openLeaseCount).toBe(3)
     peer.destroy()
     expect(buffers).toMatchObject({ openLeaseCount: 0, leasedBytes: 0 })
-    const failing = openConnection()
-    failing.sentInParts('p'.repeat(20_000))
-    await failing.fail('p'.repeat(20_000))
-    expect(failing.buffers.openLeaseCount).toBe(0)
+    const failingConnection = openConnection()
+    failingConnection.sendInChunks('p'.repeat(20_000))
+    await failingConnection.fail('p'.repeat(20_000))
+    expect(failingConnection.buffers.openLeaseCount).toBe(0)
     await fail('x'.repeat(40_000))
   })
 })
 
-it('continues after throttling, even if the timer fires early', () => {
-  const { connection, clock, request, started } = openConnection()
+it('resumes processing requests after the throttle time, even if the timer fires early', () => {
+  const { connection, clock, sendRequests, startedRequests } = openConnection()
   const after = clock.after.bind(clock)
   clock.after = (delayMs, task) => after(delayMs - 1, task)
   connection.mute(100)
-  request('a')
-  expect(started()).toEqual([])
+  sendRequests('a')
+  expect(startedRequests()).toEqual([])
   clock.advance(100)
-  expect(started()).toEqual(['a'])
+  expect(startedRequests()).toEqual(['a'])
 })

@@ -3,7 +3,7 @@
  * responses are sent in the same order. Kafka processes one request per connection at a time. In this broker,
  * several consecutive Produce requests can be in progress, because each of them appends its records as soon
  * as it starts. Any other request waits until all earlier requests have responses. The number of waiting
- * requests and the size of unsent responses are limited. Above these limits, the broker stops reading from
+ * requests and the size of unsent responses are limited. If a limit is exceeded, the broker stops reading from
  * the socket.
  */
 import { assert } from '../base/assert.ts'
@@ -38,8 +38,8 @@ export interface Response {
 /** Processes a request frame and returns the response. An exception or a rejection closes the connection. */
 export interface FrameProcessor {
   /**
-   * Returns true for requests that append their records before `process` returns its promise. The next
-   * request can then start before this request has a response.
+   * Returns true if the request appends its records before `process` returns its promise. The next pipelined request
+   * can then start before this request has a response.
    */
   isPipelined(frame: Buffer): boolean
   process(frame: Buffer, connection: ServerConnection, receivedMs: number): Response | Promise<Response>
@@ -80,10 +80,10 @@ export class ServerConnection {
   readonly id: number
   readonly remoteHost: string
   readonly remotePort: number
-  /** Aborts when the connection ends, to cancel long polls. */
-  readonly closed: AbortSignal
+  /** This signal is aborted when the connection closes, which cancels long polls. */
+  readonly closeSignal: AbortSignal
   lastActiveMs: number
-  readonly #abort = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #connection: NetworkConnection
   readonly #processor: FrameProcessor
   readonly #clock: Clock
@@ -92,18 +92,18 @@ export class ServerConnection {
   readonly #buffers: BufferPool
   readonly #assembler: FrameAssembler
   readonly #maxRequestBytes: number
-  readonly #waiting = new BoundedQueue<Frame>(MAX_WAITING_FRAMES)
+  readonly #waitingFrames = new BoundedQueue<Frame>(MAX_WAITING_FRAMES)
   #inFlight: RequestInFlight[] = []
   #isPaused = false
   #isClosed = false
   /** True when the connection is closing: it starts no further requests. */
-  #isEnding = false
+  #isClosing = false
   /**
-   * Set while the client is throttled. Only the timer clears it: timers can fire early, so comparing times could leave
-   * the connection muted.
+   * Non-null while the client is throttled. The timer callback resets this field without checking the clock: a timer
+   * can fire early, and a time check would then leave the connection muted.
    */
   #cancelMute: (() => void) | null = null
-  readonly #overflow: Frame[] = []
+  readonly #overflowFrames: Frame[] = []
 
   constructor(options: {
     readonly id: number
@@ -112,7 +112,7 @@ export class ServerConnection {
     readonly clock: Clock
     readonly logger: Logger
     readonly maxRequestBytes: number
-    /** The limit until `allowLargeRequests` is called. Default: `maxRequestBytes`. */
+    /** The request size limit that applies until `allowLargeRequests` is called. Default: `maxRequestBytes`. */
     readonly initialMaxRequestBytes?: number | undefined
     /** The buffer pool for large requests. */
     readonly buffers: BufferPool
@@ -127,7 +127,7 @@ export class ServerConnection {
     this.#counters = options.counters
     this.remoteHost = options.connection.remoteHost
     this.remotePort = options.connection.remotePort
-    this.closed = this.#abort.signal
+    this.closeSignal = this.#abortController.signal
     this.lastActiveMs = options.clock.monotonicMs()
     this.#buffers = options.buffers
     this.#maxRequestBytes = options.maxRequestBytes
@@ -135,18 +135,18 @@ export class ServerConnection {
       maxFrameBytes: options.initialMaxRequestBytes ?? options.maxRequestBytes,
       pool: options.buffers,
     })
-    options.connection.handle({
+    options.connection.setHandler({
       onData: (chunk) => this.#receive(chunk),
-      onSpace: () => this.#assembler.space,
+      getReadBuffer: () => this.#assembler.freeSpace,
       onDrain: () => this.#startWaitingRequests(),
       onClose: () => {
         this.#isClosed = true
         this.#cancelMute?.()
         this.#assembler.end()
-        for (const { release } of [...this.#waiting.drain(), ...this.#overflow]) release?.()
-        this.#overflow.length = 0
-        this.#dropUnsent()
-        this.#abort.abort(new KafkaError('NETWORK_EXCEPTION', 'The client closed the connection'))
+        for (const { release } of [...this.#waitingFrames.drain(), ...this.#overflowFrames]) release?.()
+        this.#overflowFrames.length = 0
+        this.#dropUnsentResponses()
+        this.#abortController.abort(new KafkaError('NETWORK_EXCEPTION', 'The client closed the connection'))
         options.onClose(this)
       },
     })
@@ -154,13 +154,16 @@ export class ServerConnection {
 
   /** True while a request is in progress. Such a connection is not idle. */
   get isBusy(): boolean {
-    return this.#inFlight.length > 0 || this.#waiting.size > 0
+    return this.#inFlight.length > 0 || this.#waitingFrames.size > 0
   }
 
-  /** Requests that have not started, and responses that wait for an earlier response. */
+  /**
+   * The number of requests that have not started, and the number of responses that are queued behind an earlier
+   * response.
+   */
   get queueSizes(): { readonly requests: number; readonly responses: number } {
     return {
-      requests: this.#waiting.size + this.#overflow.length,
+      requests: this.#waitingFrames.size + this.#overflowFrames.length,
       responses: this.#inFlight.filter(({ response }) => response !== null).length,
     }
   }
@@ -170,7 +173,7 @@ export class ServerConnection {
     return this.#connection.peerName
   }
 
-  /** Stops reading for `durationMs`, to throttle a client over its quota (KIP-219). */
+  /** Stops reading for `durationMs`, to throttle a client that has exceeded its quota (KIP-219). */
   mute(durationMs: number): void {
     if (this.#isClosed) return
     this.#cancelMute?.()
@@ -187,24 +190,24 @@ export class ServerConnection {
 
   /** Sends the queued responses, and then closes the connection. No further request starts. */
   end(): void {
-    this.#isEnding = true
+    this.#isClosing = true
     this.#connection.close()
   }
 
   /** Closes the connection immediately. Requests in progress get no response. */
   destroy(): void {
-    this.#isEnding = true
+    this.#isClosing = true
     this.#connection.destroy()
   }
 
   #receive(chunk: Buffer): void {
-    if (this.#isEnding) return
+    if (this.#isClosing) return
     this.#counters.bytesIn += chunk.length
     this.lastActiveMs = this.#clock.monotonicMs()
     try {
       this.#assembler.push(chunk, (bytes, release) =>
         this.#enqueue(
-          release === null ? this.#copy(bytes) : { bytes, release, receivedMs: this.lastActiveMs },
+          release === null ? this.#copyFrame(bytes) : { bytes, release, receivedMs: this.lastActiveMs },
         ),
       )
     } catch (error) {
@@ -217,42 +220,42 @@ export class ServerConnection {
   }
 
   /** Copies a frame, because the next socket read overwrites the chunk that contains it. */
-  #copy(bytes: Buffer): Frame {
+  #copyFrame(bytes: Buffer): Frame {
     const receivedMs = this.lastActiveMs
     if (bytes.length < MIN_POOLED_BYTES) return { bytes: Buffer.from(bytes), release: null, receivedMs }
     const lease = this.#buffers.lease()
-    const copy = lease.take(bytes.length)
+    const copy = lease.allocate(bytes.length)
     bytes.copy(copy)
     return { bytes: copy, release: lease.release, receivedMs }
   }
 
   /**
-   * A chunk may contain more small frames than the queue can hold. The remaining frames wait in `#overflow`,
-   * while the socket is paused.
+   * Queues a frame. A chunk may contain more small frames than the queue can hold. The remaining frames wait in
+   * `#overflowFrames`, while the socket is paused.
    */
   #enqueue(frame: Frame): void {
-    if (this.#overflow.length > 0 || !this.#waiting.push(frame)) this.#overflow.push(frame)
+    if (this.#overflowFrames.length > 0 || !this.#waitingFrames.push(frame)) this.#overflowFrames.push(frame)
   }
 
   #startWaitingRequests(): void {
-    while (!this.#isEnding && !this.#isClosed && this.#canStartNext()) {
-      const frame = this.#waiting.shift()
+    while (!this.#isClosing && !this.#isClosed && this.#canStartNext()) {
+      const frame = this.#waitingFrames.shift()
       if (frame === undefined) break
-      this.#refill()
+      this.#moveOverflowToQueue()
       this.#start(frame)
     }
     this.#updatePause()
   }
 
-  #refill(): void {
-    while (this.#overflow.length > 0 && !this.#waiting.isFull) {
-      const frame = this.#overflow.shift()
-      if (frame !== undefined) this.#waiting.push(frame)
+  #moveOverflowToQueue(): void {
+    while (this.#overflowFrames.length > 0 && !this.#waitingFrames.isFull) {
+      const frame = this.#overflowFrames.shift()
+      if (frame !== undefined) this.#waitingFrames.push(frame)
     }
   }
 
   #canStartNext(): boolean {
-    const frame = this.#waiting.peek()
+    const frame = this.#waitingFrames.peek()
     if (frame === undefined) return false
     if (this.#cancelMute !== null) return false
     if (this.#connection.queuedBytes > MAX_UNSENT_BYTES) return false
@@ -269,9 +272,9 @@ export class ServerConnection {
     this.#counters.requests += 1
     const isPipelined = this.#processor.isPipelined(bytes)
     const request: RequestInFlight = { isPipelined, release: isPipelined ? release : null, response: null }
-    const isCopied = release !== null && !isPipelined
-    const frame = isCopied ? Buffer.from(bytes) : bytes
-    if (isCopied) release()
+    const needsCopy = release !== null && !isPipelined
+    const frame = needsCopy ? Buffer.from(bytes) : bytes
+    if (needsCopy) release()
     this.#inFlight.push(request)
     try {
       const result = this.#processor.process(frame, this, receivedMs)
@@ -282,14 +285,14 @@ export class ServerConnection {
     }
   }
 
-  /** Closes the connection after a rejected request. */
+  /** Closes the connection after `process` has thrown or rejected. */
   #failRequest(request: RequestInFlight, error: unknown): void {
     request.release?.()
     this.#closeWithError('request rejected', error)
   }
 
-  #finishWhenSettled(request: RequestInFlight, result: Promise<Response>): void {
-    result.then(
+  #finishWhenSettled(request: RequestInFlight, responsePromise: Promise<Response>): void {
+    responsePromise.then(
       (response) => {
         this.#finish(request, response)
         this.#startWaitingRequests()
@@ -299,18 +302,18 @@ export class ServerConnection {
   }
 
   #finish(request: RequestInFlight, response: Response): void {
-    assert(request.response === null, 'a request has one response')
+    assert(request.response === null, 'a request must not get a second response')
     request.response = response
     request.release?.()
     if (this.#isClosed) {
-      this.#dropUnsent()
+      this.#dropUnsentResponses()
       return
     }
     let sentCount = 0
-    for (const next of this.#inFlight) {
-      if (next.response === null) break
+    for (const queuedRequest of this.#inFlight) {
+      if (queuedRequest.response === null) break
       sentCount += 1
-      this.#send(next.response)
+      this.#send(queuedRequest.response)
     }
     if (sentCount > 0) this.#inFlight = this.#inFlight.slice(sentCount)
   }
@@ -328,15 +331,15 @@ export class ServerConnection {
     this.#connection.uncork()
   }
 
-  /** Releases the responses that were not sent before the connection ended. */
-  #dropUnsent(): void {
-    const unsent = this.#inFlight.filter((request) => request.response !== null)
+  /** Releases the responses that were not sent before the connection closed. */
+  #dropUnsentResponses(): void {
+    const unsentRequests = this.#inFlight.filter((request) => request.response !== null)
     this.#inFlight = this.#inFlight.filter((request) => request.response === null)
-    for (const { response } of unsent) response?.onSent?.()
+    for (const { response } of unsentRequests) response?.onSent?.()
   }
 
   #updatePause(): void {
-    const shouldPause = this.#waiting.isFull || this.#connection.queuedBytes > MAX_UNSENT_BYTES
+    const shouldPause = this.#waitingFrames.isFull || this.#connection.queuedBytes > MAX_UNSENT_BYTES
     if (shouldPause === this.#isPaused || this.#isClosed) return
     this.#isPaused = shouldPause
     if (shouldPause) this.#connection.pause()
@@ -344,7 +347,7 @@ export class ServerConnection {
   }
 
   #closeWithError(message: string, error: unknown): void {
-    if (this.#isEnding || this.#isClosed) return
+    if (this.#isClosing || this.#isClosed) return
     this.#logger.warn(message, {
       remote: `${this.remoteHost}:${this.remotePort}`,
       error: describeError(error),

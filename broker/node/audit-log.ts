@@ -1,20 +1,24 @@
 /**
- * Writes the decisions of the authorizer to a topic, as JSON. Identical decisions within a second become one record
- * with their count. Requests never wait for the audit log. If decisions cannot be written, the broker logs a warning.
+ * Writes the decisions of the authorizer to a topic, as JSON. Identical decisions within one second are merged into one
+ * record with a `count` field. Requests never wait for the audit log. If decisions cannot be written, the broker logs a
+ * warning.
  */
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { SECOND_MS } from '../base/units.ts'
 import { KafkaClient } from '../client/kafka-client.ts'
-import type { Audit, AuditEvent } from '../security/access-control.ts'
+import type { AuditEvent, AuditListener } from '../security/access-control.ts'
 
-const TOPIC = '_audit_log'
+const AUDIT_TOPIC = '_audit_log'
 const WRITE_DELAY_MS = SECOND_MS
 
-/** Maximum total size of the buffered decisions. Clients control the length of the resource names. */
+/**
+ * Maximum total size of the buffered decisions. The limit counts characters, not decisions, because clients control the
+ * length of resource names.
+ */
 const MAX_PENDING_CHARACTERS = 4_000_000
 
-interface Entry {
+interface PendingDecision {
   readonly event: AuditEvent
   readonly timestampMs: number
   count: number
@@ -26,10 +30,13 @@ interface AuditLogOptions {
   readonly bootstrapServers: () => readonly string[]
 }
 
-/** The audit log of one broker. It connects and creates the topic after the first decision. */
+/**
+ * The audit log of one broker. It connects to the cluster and creates the audit topic only after the first
+ * authorization decision.
+ */
 export class AuditLog {
   readonly #options: AuditLogOptions
-  readonly #pending = new Map<string, Entry>()
+  readonly #pendingDecisions = new Map<string, PendingDecision>()
   #pendingCharacters = 0
   #droppedCount = 0
   #client: KafkaClient | null = null
@@ -41,44 +48,44 @@ export class AuditLog {
     this.#options = options
   }
 
-  readonly add: Audit = (event) => {
+  readonly add: AuditListener = (event) => {
     const key = JSON.stringify(event)
-    const entry = this.#pending.get(key)
-    if (entry !== undefined) entry.count += 1
+    const decision = this.#pendingDecisions.get(key)
+    if (decision !== undefined) decision.count += 1
     else if (this.#pendingCharacters > MAX_PENDING_CHARACTERS) this.#droppedCount += 1
     else {
-      this.#pending.set(key, { event, timestampMs: this.#options.runtime.clock.nowMs(), count: 1 })
+      this.#pendingDecisions.set(key, { event, timestampMs: this.#options.runtime.clock.nowMs(), count: 1 })
       this.#pendingCharacters += key.length
     }
-    this.#schedule()
+    this.#scheduleFlush()
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#cancelWrite?.()
-    this.#reportLost(this.#pending.size, 'the broker stops')
+    this.#logLostDecisions(this.#pendingDecisions.size, 'the broker is stopping')
     await this.#client?.close()
   }
 
-  #schedule(): void {
-    if (this.#isStopped || this.#pending.size === 0) return
+  #scheduleFlush(): void {
+    if (this.#isStopped || this.#pendingDecisions.size === 0) return
     this.#cancelWrite ??= this.#options.runtime.clock.after(WRITE_DELAY_MS, () => void this.#flush())
   }
 
   async #flush(): Promise<void> {
-    const entries = [...this.#pending.values()]
-    this.#reportLost(this.#droppedCount, 'too many decisions wait')
-    this.#pending.clear()
+    const decisions = [...this.#pendingDecisions.values()]
+    this.#logLostDecisions(this.#droppedCount, 'the buffer is full')
+    this.#pendingDecisions.clear()
     this.#pendingCharacters = 0
     this.#droppedCount = 0
-    await this.#write(entries).catch((error: unknown) =>
-      this.#reportLost(entries.length, describeError(error)),
+    await this.#write(decisions).catch((error: unknown) =>
+      this.#logLostDecisions(decisions.length, describeError(error)),
     )
     this.#cancelWrite = null
-    this.#schedule()
+    this.#scheduleFlush()
   }
 
-  async #write(entries: readonly Entry[]): Promise<void> {
+  async #write(decisions: readonly PendingDecision[]): Promise<void> {
     const { runtime, logger, bootstrapServers } = this.#options
     this.#client ??= new KafkaClient({
       bootstrapServers: bootstrapServers(),
@@ -86,25 +93,29 @@ export class AuditLog {
       runtime,
       logger,
     })
-    const { topics } = await this.#client.metadata({ topics: [TOPIC], fresh: true })
+    const { topics } = await this.#client.metadata({ topics: [AUDIT_TOPIC], fresh: true })
     // Another broker can create the topic at the same time. If the topic is still missing, the producer fails.
-    if (topics.get(TOPIC)?.error !== null)
+    if (topics.get(AUDIT_TOPIC)?.error !== null)
       await this.#client.admin.createTopics([
-        { name: TOPIC, partitionCount: 1, replicationFactor: -1, configs: new Map() },
+        { name: AUDIT_TOPIC, partitionCount: 1, replicationFactor: -1, configs: new Map() },
       ])
     const producer = this.#client.producer({ isIdempotent: false })
-    const sent = entries.map(({ event, timestampMs, count }) =>
+    const sendPromises = decisions.map(({ event, timestampMs, count }) =>
       producer.send({
-        topic: TOPIC,
+        topic: AUDIT_TOPIC,
         timestampMs,
         key: Buffer.from(event.principal),
         value: Buffer.from(JSON.stringify({ ...event, count })),
       }),
     )
-    await Promise.all(sent).finally(() => producer.close())
+    await Promise.all(sendPromises).finally(() => producer.close())
   }
 
-  #reportLost(count: number, reason: string): void {
-    if (count > 0) this.#options.logger.warn('decisions are missing in the audit log', { count, reason })
+  #logLostDecisions(count: number, reason: string): void {
+    if (count > 0)
+      this.#options.logger.warn('authorization decisions were not written to the audit log', {
+        count,
+        reason,
+      })
   }
 }

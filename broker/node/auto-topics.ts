@@ -10,8 +10,8 @@ import { type CreateTopicsRequestTopicInput, createTopics } from '../wire/genera
 import { errorNameOf } from '../wire/kafka-error.ts'
 
 /**
- * Maximum number of topics that are created at the same time. Above this number, requests for further topics
- * are ignored, and their clients retry.
+ * Maximum number of topics that are created at the same time. If this limit is reached, requests for further topics are
+ * ignored, and their clients retry.
  */
 const MAX_PENDING_TOPICS = 1_000
 
@@ -20,7 +20,7 @@ export class AutoTopics {
   readonly #channel: ControllerChannel
   readonly #configs: () => BrokerConfigs
   readonly #logger: Logger
-  readonly #pending = new Set<string>()
+  readonly #pendingTopics = new Set<string>()
 
   constructor(channel: ControllerChannel, configs: () => BrokerConfigs, logger: Logger) {
     this.#channel = channel
@@ -29,24 +29,24 @@ export class AutoTopics {
   }
 
   /** Starts the creation of missing topics and returns immediately. */
-  request(names: readonly string[]): void {
-    const missing = names
-      .filter((name) => !this.#pending.has(name))
-      .slice(0, MAX_PENDING_TOPICS - this.#pending.size)
-    if (missing.length === 0) return
-    for (const name of missing) this.#pending.add(name)
-    this.#create(missing)
+  request(topicNames: readonly string[]): void {
+    const topicsToCreate = topicNames
+      .filter((name) => !this.#pendingTopics.has(name))
+      .slice(0, MAX_PENDING_TOPICS - this.#pendingTopics.size)
+    if (topicsToCreate.length === 0) return
+    for (const name of topicsToCreate) this.#pendingTopics.add(name)
+    this.#create(topicsToCreate)
       .catch((error: unknown) =>
         this.#logger.warn('could not create topics', { error: describeError(error) }),
       )
       .finally(() => {
-        for (const name of missing) this.#pending.delete(name)
+        for (const name of topicsToCreate) this.#pendingTopics.delete(name)
       })
   }
 
-  async #create(names: readonly string[]): Promise<void> {
+  async #create(topicNames: readonly string[]): Promise<void> {
     const response = await this.#channel.send(createTopics, {
-      topics: names.map((name) => this.#topicSpecOf(name)),
+      topics: topicNames.map((name) => this.#buildTopicSpec(name)),
       timeoutMs: 30_000,
     })
     for (const topic of response.topics) {
@@ -57,7 +57,7 @@ export class AutoTopics {
     }
   }
 
-  #topicSpecOf(name: string): CreateTopicsRequestTopicInput {
+  #buildTopicSpec(name: string): CreateTopicsRequestTopicInput {
     const configs = this.#configs()
     if (name === OFFSETS_TOPIC) {
       return {
@@ -94,7 +94,7 @@ export class AutoTopics {
         replicationFactor: configs.share.topicReplicationFactor,
         assignments: [],
         configs: [
-          // The share coordinator deletes outdated records, so retention must not delete segments.
+          // The share coordinator deletes outdated records itself, so retention must not delete segments.
           { name: 'cleanup.policy', value: 'delete' },
           { name: 'retention.ms', value: '-1' },
           { name: 'compression.type', value: 'producer' },

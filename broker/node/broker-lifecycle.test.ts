@@ -9,19 +9,19 @@ import { BrokerLifecycle } from './broker-lifecycle.ts'
 type HeartbeatResult = { readonly errorCode: number; readonly isFenced: boolean } | KafkaError
 
 /**
- * A registered, fenced broker. The controller responds to its heartbeats with `results`, and then always with
- * `afterwards`.
+ * Creates a registered, fenced broker. The fake controller answers the first heartbeats with `results`, and all later
+ * heartbeats with `defaultResult`.
  */
-function fencedBroker(results: readonly HeartbeatResult[], afterwards: HeartbeatResult) {
+function createFencedBroker(results: readonly HeartbeatResult[], defaultResult: HeartbeatResult) {
   const clock = new ManualClock()
   const requests: string[] = []
-  let heartbeats = 0
+  let heartbeatCount = 0
   const channel = {
     send: ({ name }: { readonly name: string }) => {
       requests.push(name)
       if (name === 'BrokerRegistration') return Promise.resolve({ errorCode: 0, brokerEpoch: 7 })
-      const result = results[heartbeats] ?? afterwards
-      heartbeats += 1
+      const result = results[heartbeatCount] ?? defaultResult
+      heartbeatCount += 1
       return result instanceof KafkaError
         ? Promise.reject(result)
         : Promise.resolve({ ...result, shouldShutDown: false })
@@ -51,8 +51,8 @@ function fencedBroker(results: readonly HeartbeatResult[], afterwards: Heartbeat
     )
     for (let turn = 0; outcome === '' && turn < 20_000; turn += 1) {
       for (let microtask = 0; microtask < 5; microtask += 1) await Promise.resolve()
-      const due = clock.nextDueMs
-      if (due !== null) clock.advance(due - clock.nowMs())
+      const nextDueMs = clock.nextDueMs
+      if (nextDueMs !== null) clock.advance(nextDueMs - clock.nowMs())
     }
     return outcome
   }
@@ -62,8 +62,8 @@ function fencedBroker(results: readonly HeartbeatResult[], afterwards: Heartbeat
 const TIMED_OUT = new KafkaError('REQUEST_TIMED_OUT')
 
 describe('BrokerLifecycle.waitUntilUnfenced', () => {
-  it('continues after heartbeats that get no response', async () => {
-    const { lifecycle, runUntilSettled } = fencedBroker(
+  it('retries heartbeats that time out', async () => {
+    const { lifecycle, runUntilSettled } = createFencedBroker(
       [TIMED_OUT, { errorCode: 0, isFenced: true }, TIMED_OUT],
       {
         errorCode: 0,
@@ -74,8 +74,8 @@ describe('BrokerLifecycle.waitUntilUnfenced', () => {
     expect(lifecycle.isFenced).toBe(false)
   })
 
-  it('registers the broker again if the controller does not know it', async () => {
-    const { lifecycle, requests, runUntilSettled } = fencedBroker(
+  it('registers the broker again after BROKER_ID_NOT_REGISTERED', async () => {
+    const { lifecycle, requests, runUntilSettled } = createFencedBroker(
       [{ errorCode: errorCode('BROKER_ID_NOT_REGISTERED'), isFenced: true }],
       { errorCode: 0, isFenced: false },
     )
@@ -84,9 +84,9 @@ describe('BrokerLifecycle.waitUntilUnfenced', () => {
   })
 
   it('rejects with the last error if the controller does not respond before the timeout', async () => {
-    const { lifecycle, clock, runUntilSettled } = fencedBroker([], TIMED_OUT)
-    const beganMs = clock.monotonicMs()
+    const { lifecycle, clock, runUntilSettled } = createFencedBroker([], TIMED_OUT)
+    const startMs = clock.monotonicMs()
     expect(await runUntilSettled(lifecycle.waitUntilUnfenced())).toBe('REQUEST_TIMED_OUT')
-    expect(clock.monotonicMs() - beganMs).toBeGreaterThanOrEqual(60_000)
+    expect(clock.monotonicMs() - startMs).toBeGreaterThanOrEqual(60_000)
   })
 })

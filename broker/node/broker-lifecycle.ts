@@ -14,8 +14,11 @@ import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { type ErrorName } from '../wire/schema/errors.ts'
 
-/** Milliseconds between heartbeats while the broker waits to be unfenced. */
-const STARTUP_HEARTBEAT_INTERVAL_MS = 5
+/**
+ * Milliseconds between heartbeats while the broker waits to be unfenced, or waits for its controlled shutdown to
+ * finish.
+ */
+const FAST_HEARTBEAT_INTERVAL_MS = 5
 
 /** Milliseconds before a failed registration is retried. */
 const REGISTRATION_RETRY_MS = 100
@@ -27,7 +30,7 @@ const HEARTBEAT_TIMEOUT_MS = 2 * SECOND_MS
 const REGISTRATION_TIMEOUT_MS = 60 * SECOND_MS
 
 /**
- * Maximum time of the controlled shutdown. After this time, the broker stops without a response from the
+ * Timeout for the controlled shutdown. After this time, the broker stops without a response from the
  * controller.
  */
 const SHUTDOWN_TIMEOUT_MS = 5 * SECOND_MS
@@ -38,7 +41,7 @@ const LOST_REGISTRATION_ERRORS: ReadonlySet<ErrorName> = new Set([
   'BROKER_ID_NOT_REGISTERED',
 ])
 
-/** The data that a broker registers. */
+/** The data that a broker sends in its BrokerRegistration request. */
 export interface BrokerIdentity {
   readonly brokerId: number
   readonly clusterId: string
@@ -60,7 +63,7 @@ export class BrokerLifecycle {
   readonly #identity: BrokerIdentity
   readonly #heartbeatIntervalMs: number
   readonly #metadataOffset: () => number
-  readonly #stopped = new AbortController()
+  readonly #stopAbort = new AbortController()
   #wake: () => void = () => {}
   #brokerEpoch = -1
   #isFenced = true
@@ -92,7 +95,7 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Registers the broker. Rejects with KafkaError if the controller rejects it permanently or does not
+   * Registers the broker. Rejects with KafkaError if the controller returns a non-retriable error or does not
    * respond in time.
    */
   async register(): Promise<void> {
@@ -102,10 +105,10 @@ export class BrokerLifecycle {
         await this.#registerOnce()
         return
       } catch (error) {
-        const isFinal = !(error instanceof KafkaError) || error.errorName === 'INCONSISTENT_CLUSTER_ID'
-        if (isFinal || this.#clock.monotonicMs() >= deadlineMs) throw error
+        const isFatal = !(error instanceof KafkaError) || error.errorName === 'INCONSISTENT_CLUSTER_ID'
+        if (isFatal || this.#clock.monotonicMs() >= deadlineMs) throw error
         this.#logger.warn('registration rejected', { error: describeError(error) })
-        await delay(this.#clock, REGISTRATION_RETRY_MS, this.#stopped.signal)
+        await delay(this.#clock, REGISTRATION_RETRY_MS, this.#stopAbort.signal)
       }
     }
   }
@@ -117,38 +120,40 @@ export class BrokerLifecycle {
   async waitUntilUnfenced(): Promise<void> {
     const deadlineMs = this.#clock.monotonicMs() + REGISTRATION_TIMEOUT_MS
     for (;;) {
-      let pauseMs = STARTUP_HEARTBEAT_INTERVAL_MS
+      let pauseMs = FAST_HEARTBEAT_INTERVAL_MS
       try {
-        await this.#heartbeat({ wantShutDown: false })
+        await this.#sendHeartbeatRequest({ wantShutDown: false })
         if (!this.#isFenced) return
       } catch (error) {
         if (!(error instanceof KafkaError) || this.#clock.monotonicMs() >= deadlineMs) throw error
-        await this.#recover(error)
+        await this.#handleHeartbeatError(error)
         pauseMs = REGISTRATION_RETRY_MS
       }
-      await delay(this.#clock, pauseMs, this.#stopped.signal)
+      await delay(this.#clock, pauseMs, this.#stopAbort.signal)
     }
   }
 
-  /** Sends heartbeats until `shutDown` or `stop` is called. The promise rejects only because of a bug. */
+  /**
+   * Sends heartbeats until `shutDown` or `stopWithoutController` is called. The promise rejects only because of a bug.
+   */
   async run(): Promise<void> {
-    while (!this.#stopped.signal.aborted) {
-      await this.#waitForHeartbeat()
-      if (this.#stopped.signal.aborted) return
+    while (!this.#stopAbort.signal.aborted) {
+      await this.#waitUntilHeartbeatIsDue()
+      if (this.#stopAbort.signal.aborted) return
       try {
-        await this.#heartbeat({ wantShutDown: false })
+        await this.#sendHeartbeatRequest({ wantShutDown: false })
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
-        await this.#recover(error)
+        await this.#handleHeartbeatError(error)
       }
     }
   }
 
   /**
-   * Handles a failed heartbeat. If the controller does not know the broker any more, registers the broker
-   * again.
+   * Handles a failed heartbeat. Registers the broker again if the error shows that its registration is missing or
+   * stale.
    */
-  async #recover(error: KafkaError): Promise<void> {
+  async #handleHeartbeatError(error: KafkaError): Promise<void> {
     this.#logger.warn('heartbeat failed', { error: describeError(error) })
     if (LOST_REGISTRATION_ERRORS.has(error.errorName)) await this.#registerOnce().catch(() => {}) // the next failed heartbeat retries the registration
   }
@@ -158,10 +163,10 @@ export class BrokerLifecycle {
     this.#wake()
   }
 
-  async #waitForHeartbeat(): Promise<void> {
+  async #waitUntilHeartbeatIsDue(): Promise<void> {
     const wakeUp = new AbortController()
     this.#wake = () => wakeUp.abort()
-    const signal = AbortSignal.any([wakeUp.signal, this.#stopped.signal])
+    const signal = AbortSignal.any([wakeUp.signal, this.#stopAbort.signal])
     await delay(this.#clock, this.#heartbeatIntervalMs, signal).catch(() => {}) // aborted when a heartbeat is requested, or when the broker stops
   }
 
@@ -170,9 +175,9 @@ export class BrokerLifecycle {
    * brokers, or until the timeout.
    */
   async shutDown(): Promise<void> {
-    this.#stopped.abort()
+    this.#stopAbort.abort()
     const timeoutAbort = new AbortController()
-    const timeout = delay(this.#clock, SHUTDOWN_TIMEOUT_MS, timeoutAbort.signal).catch(() => {}) // aborted when the controller has moved all leaders in time
+    const timeout = delay(this.#clock, SHUTDOWN_TIMEOUT_MS, timeoutAbort.signal).catch(() => {}) // aborted when the controller has moved all partition leaders before the timeout
     try {
       await Promise.race([this.#requestShutdown(timeoutAbort.signal), timeout])
     } catch (error) {
@@ -185,16 +190,16 @@ export class BrokerLifecycle {
     }
   }
 
-  /** Stops without notifying the controller. The controller fences the broker when its session expires. */
+  /** Stops without notifying the controller. The controller fences the broker when the broker’s session expires. */
   stopWithoutController(reason: string): void {
-    this.#stopped.abort()
+    this.#stopAbort.abort()
     this.#logger.info('stopping without a controlled shutdown', { reason })
   }
 
   async #requestShutdown(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      if (await this.#heartbeat({ wantShutDown: true })) return
-      await delay(this.#clock, STARTUP_HEARTBEAT_INTERVAL_MS)
+      if (await this.#sendHeartbeatRequest({ wantShutDown: true })) return
+      await delay(this.#clock, FAST_HEARTBEAT_INTERVAL_MS)
     }
   }
 
@@ -217,7 +222,7 @@ export class BrokerLifecycle {
     this.#brokerEpoch = response.brokerEpoch
   }
 
-  async #heartbeat({ wantShutDown }: { readonly wantShutDown: boolean }): Promise<boolean> {
+  async #sendHeartbeatRequest({ wantShutDown }: { readonly wantShutDown: boolean }): Promise<boolean> {
     const response = await this.#channel.send(
       brokerHeartbeat,
       {

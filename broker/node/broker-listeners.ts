@@ -20,7 +20,7 @@ import { brokerTable } from '../handlers/table.ts'
 import type { EndpointImage } from '../metadata/brokers.ts'
 import { Listener } from '../net/listener.ts'
 import type { AccessControl } from '../security/access-control.ts'
-import { readListenerTls, sessionSecurityOf } from './listener-security.ts'
+import { createSessionSecurity, readListenerTls } from './listener-security.ts'
 import type { NodeMBeans } from './node-mbeans.ts'
 import { RequestLoop } from './request-loop.ts'
 import { RequestQuotas } from './request-quotas.ts'
@@ -60,9 +60,9 @@ export class BrokerListeners {
     this.#options = options
   }
 
-  /** Rejects with NetworkError, or with KafkaError INVALID_CONFIG. */
+  /** Opens all listeners. Rejects with NetworkError, or with KafkaError INVALID_CONFIG. */
   async open(): Promise<void> {
-    for (const settings of listenersOf(this.#options)) {
+    for (const settings of allListenerSettings(this.#options)) {
       const listener = this.#createListener(settings)
       const port = await listener.open()
       this.#openListeners.push({
@@ -113,7 +113,7 @@ export class BrokerListeners {
       ['advertised.listeners', advertisedUrls.join(',')],
     ] as const
     if (security === null) return new Map(addresses)
-    const protocols = [...listenersOf(this.#options), security.controller].map(
+    const protocols = [...allListenerSettings(this.#options), security.controller].map(
       ({ name, protocol }) => `${name}:${protocol}`,
     )
     return new Map([
@@ -137,7 +137,10 @@ export class BrokerListeners {
     return this.#openListeners.reduce((sum, { listener }) => sum + listener.counters.bytesOut, 0)
   }
 
-  /** The listeners for clients share max.connections. Clients cannot use up the connections of the internal listener. */
+  /**
+   * Counts the connections of the other client listeners, because all client listeners share `max.connections`. The
+   * internal listener is counted separately, so that clients cannot exhaust its connections.
+   */
   #otherConnectionCount(name: string): number {
     return this.#openListeners
       .filter(({ settings }) => settings.name !== name && settings.name !== INTERNAL_LISTENER)
@@ -164,7 +167,7 @@ export class BrokerListeners {
     const processor = new RequestLoop<BrokerServices>({
       handlers: brokerTable,
       listener: settings.name,
-      security: sessionSecurityOf(settings, this.#securityContext),
+      security: createSessionSecurity(settings, this.#securityContext),
       ...(isInternal ? {} : { quotas: new RequestQuotas(services.quotas, runtime.clock, services.image) }),
       release,
       services,
@@ -194,12 +197,12 @@ export class BrokerListeners {
   }
 }
 
-/** The listeners in the order of `endpoints`. */
-function listenersOf({ port, security }: BrokerListenersOptions): readonly ListenerSettings[] {
+/** Returns the settings of all listeners, with the inter-broker listener first. */
+function allListenerSettings({ port, security }: BrokerListenersOptions): readonly ListenerSettings[] {
   if (security === null) return [{ name: 'PLAINTEXT', protocol: 'PLAINTEXT', port, advertisedHost: null }]
   const { protocol, listeners, interBroker } = security
-  const rankOf = ({ name }: ListenerSettings) => (name === interBroker.name ? 0 : 1)
+  const sortRank = ({ name }: ListenerSettings) => (name === interBroker.name ? 0 : 1)
   return [{ name: protocol, protocol, port, advertisedHost: null }, ...listeners].sort(
-    (a, b) => rankOf(a) - rankOf(b),
+    (a, b) => sortRank(a) - sortRank(b),
   )
 }

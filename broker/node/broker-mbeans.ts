@@ -1,4 +1,4 @@
-/** The MBeans of the broker role. The names are those in the section "Monitoring" of the Kafka documentation. */
+/** The MBeans of the broker role. Their names match the "Monitoring" section of the Kafka documentation. */
 import { SECOND_MS } from '../base/units.ts'
 import type { BrokerServices } from '../handlers/services.ts'
 import type { LogCleaner } from '../log/log-cleaner.ts'
@@ -11,8 +11,11 @@ import type { NodeMBeans } from './node-mbeans.ts'
 /** Values of Kafka's `BrokerState`. */
 export const BROKER_STATE = { starting: 1, running: 3, pendingControlledShutdown: 6 } as const
 
-/** A transaction is late if it is open this much longer than transaction.max.timeout.ms (KIP-664). */
-const LATE_TRANSACTION_MS = 300 * SECOND_MS
+/**
+ * A transaction counts as late if it stays open for longer than `transaction.max.timeout.ms` plus this margin
+ * (KIP-664).
+ */
+const LATE_TRANSACTION_MARGIN_MS = 300 * SECOND_MS
 
 /** The APIs whose requests wait in a purgatory. */
 const PURGATORIES = ['Produce', 'Fetch', 'DeleteRecords', 'ShareFetch'] as const
@@ -31,10 +34,10 @@ export function registerBrokerMBeans(
     ClusterId: () => services.clusterId,
   })
   for (const api of PURGATORIES) {
-    const count = () => requests.of(api).waitingCount
+    const waitingCount = () => requests.of(api).waitingCount
     registry.addGauges(`kafka.server:type=DelayedOperationPurgatory,delayedOperation=${api}`, {
-      PurgatorySize: count,
-      NumDelayedOperations: count,
+      PurgatorySize: waitingCount,
+      NumDelayedOperations: waitingCount,
     })
   }
   registry.add('kafka.server:type=broker-metadata-metrics', () => ({
@@ -53,21 +56,21 @@ export function registerBrokerMBeans(
     () => telemetry.latestValues(),
     (values) => Object.fromEntries(values),
   )
-  registerQuotas(registry, services)
-  registerReplicas(registry, services)
-  registerPartitions(registry, services)
-  registerLogs(registry, services)
-  registerCoordinators(registry, services)
+  registerQuotaMBeans(registry, services)
+  registerReplicaMBeans(registry, services)
+  registerPartitionMBeans(registry, services)
+  registerLogMBeans(registry, services)
+  registerCoordinatorMBeans(registry, services)
 }
 
-/** As in Kafka, only clients with a quota are measured. */
-function registerQuotas(registry: MBeanRegistry, { quotas }: BrokerServices): void {
-  const types = [
+/** Registers the quota MBeans. As in Kafka, only clients with a quota are measured. */
+function registerQuotaMBeans(registry: MBeanRegistry, { quotas }: BrokerServices): void {
+  const quotaMetrics = [
     ['Produce', 'producer_byte_rate', 'byte-rate'],
     ['Fetch', 'consumer_byte_rate', 'byte-rate'],
     ['Request', 'request_percentage', 'request-time'],
   ] as const
-  for (const [type, quota, attribute] of types) {
+  for (const [type, quota, attribute] of quotaMetrics) {
     registry.addEach(
       `kafka.server:type=${type}`,
       () =>
@@ -90,39 +93,42 @@ function isUnderReplicated({ isLeader, image }: Partition): boolean {
   return isLeader && image.inSyncReplicas.length < image.replicas.length - image.addingReplicas.length
 }
 
-function isUnderMinIsr({ isLeader, image, effectiveMinInSync }: Partition): boolean {
-  return isLeader && image.inSyncReplicas.length < effectiveMinInSync
+function isUnderMinIsr({ isLeader, image, effectiveMinIsr }: Partition): boolean {
+  return isLeader && image.inSyncReplicas.length < effectiveMinIsr
 }
 
-function registerReplicas(registry: MBeanRegistry, { replicas, runtime, configs }: BrokerServices): void {
-  const sum = (count: (partition: Partition) => number | boolean) => () => {
+function registerReplicaMBeans(
+  registry: MBeanRegistry,
+  { replicas, runtime, configs }: BrokerServices,
+): void {
+  const sumOverPartitions = (valueOfPartition: (partition: Partition) => number | boolean) => () => {
     let total = 0
-    for (const partition of replicas.partitions()) total += Number(count(partition))
+    for (const partition of replicas.partitions()) total += Number(valueOfPartition(partition))
     return total
   }
   const hasLateTransaction = ({ log }: Partition) => {
     if (log.lastStableOffset === log.highWatermark) return false
-    const limitMs = runtime.clock.nowMs() - configs.broker.transactions.maxTimeoutMs - LATE_TRANSACTION_MS
+    const lateCutoffMs =
+      runtime.clock.nowMs() - configs.broker.transactions.maxTimeoutMs - LATE_TRANSACTION_MARGIN_MS
     return log
       .producerStates()
-      .some((state) => state.currentTransactionStartOffset >= 0 && state.lastTimestampMs < limitMs)
+      .some((state) => state.currentTransactionStartOffset >= 0 && state.lastTimestampMs < lateCutoffMs)
   }
   const prefix = 'kafka.server:type=ReplicaManager'
   registry.addGauges(prefix, {
-    UnderReplicatedPartitions: sum(isUnderReplicated),
-    UnderMinIsrPartitionCount: sum(isUnderMinIsr),
-    AtMinIsrPartitionCount: sum(
-      ({ isLeader, image, effectiveMinInSync }) =>
-        isLeader && image.inSyncReplicas.length === effectiveMinInSync,
+    UnderReplicatedPartitions: sumOverPartitions(isUnderReplicated),
+    UnderMinIsrPartitionCount: sumOverPartitions(isUnderMinIsr),
+    AtMinIsrPartitionCount: sumOverPartitions(
+      ({ isLeader, image, effectiveMinIsr }) => isLeader && image.inSyncReplicas.length === effectiveMinIsr,
     ),
-    PartitionCount: sum(() => 1),
-    LeaderCount: sum(({ isLeader }) => isLeader),
-    OfflineReplicaCount: () => replicas.offlineCount,
-    ReassigningPartitions: sum(
+    PartitionCount: sumOverPartitions(() => 1),
+    LeaderCount: sumOverPartitions(({ isLeader }) => isLeader),
+    OfflineReplicaCount: () => replicas.offlineReplicaCount,
+    ReassigningPartitions: sumOverPartitions(
       ({ isLeader, image }) => isLeader && image.addingReplicas.length + image.removingReplicas.length > 0,
     ),
-    ProducerIdCount: sum(({ log }) => log.producerStates().length),
-    PartitionsWithLateTransactionsCount: sum(hasLateTransaction),
+    ProducerIdCount: sumOverPartitions(({ log }) => log.producerStates().length),
+    PartitionsWithLateTransactionsCount: sumOverPartitions(hasLateTransaction),
   })
   registry.add(`${prefix},name=IsrShrinksPerSec`, () => replicas.metrics.isrShrinks.attributes('shrinks'))
   registry.add(`${prefix},name=IsrExpandsPerSec`, () => replicas.metrics.isrExpands.attributes('expands'))
@@ -131,7 +137,7 @@ function registerReplicas(registry: MBeanRegistry, { replicas, runtime, configs 
   )
   const followerPartitions = () => [...replicas.partitions()].filter(({ isLeader }) => !isLeader)
   registry.addGauges('kafka.server:type=ReplicaFetcherManager,clientId=Replica', {
-    MaxLag: () => followerPartitions().reduce((most, { lagRecords }) => Math.max(most, lagRecords), 0),
+    MaxLag: () => followerPartitions().reduce((maxLag, { lagRecords }) => Math.max(maxLag, lagRecords), 0),
     MinFetchRate: () => replicas.minFetchRate,
   })
   registry.addEach(
@@ -140,7 +146,10 @@ function registerReplicas(registry: MBeanRegistry, { replicas, runtime, configs 
       followerPartitions().map(
         (partition) =>
           [
-            { clientId: `ReplicaFetcherThread-0-${partition.image.leaderId}`, ...propertiesOf(partition) },
+            {
+              clientId: `ReplicaFetcherThread-0-${partition.image.leaderId}`,
+              ...partitionProperties(partition),
+            },
             partition,
           ] as const,
       ),
@@ -148,11 +157,11 @@ function registerReplicas(registry: MBeanRegistry, { replicas, runtime, configs 
   )
 }
 
-function propertiesOf({ topic, partition }: Partition) {
+function partitionProperties({ topic, partition }: Partition) {
   return { topic, partition: String(partition) }
 }
 
-function registerPartitions(registry: MBeanRegistry, { replicas }: BrokerServices): void {
+function registerPartitionMBeans(registry: MBeanRegistry, { replicas }: BrokerServices): void {
   const gauges: Readonly<Record<string, (partition: Partition) => number | boolean>> = {
     'kafka.log:type=Log,name=Size': ({ log }) => log.sizeBytes,
     'kafka.log:type=Log,name=NumLogSegments': ({ log }) => log.segmentCount,
@@ -168,22 +177,24 @@ function registerPartitions(registry: MBeanRegistry, { replicas }: BrokerService
       log.highWatermark - log.lastStableOffset,
   }
   function* partitions() {
-    for (const partition of replicas.partitions()) yield [propertiesOf(partition), partition] as const
+    for (const partition of replicas.partitions()) yield [partitionProperties(partition), partition] as const
   }
   for (const [name, read] of Object.entries(gauges))
     registry.addEach(name, partitions, (partition) => ({ Value: Number(read(partition)) }))
 }
 
-function registerLogs(registry: MBeanRegistry, { logs }: BrokerServices): void {
-  const largest = (name: keyof LogCleaner['statistics']) => () =>
+function registerLogMBeans(registry: MBeanRegistry, { logs }: BrokerServices): void {
+  const maxCleanerStatistic = (name: keyof LogCleaner['statistics']) => () =>
     Math.floor(Math.max(0, ...logs.online.map(({ manager }) => manager.cleaner.statistics[name])))
   registry.add('kafka.log:type=LogFlushStats,name=LogFlushRateAndTimeMs', () => logs.flushTimer.attributes())
   registry.addGauges('kafka.log:type=LogManager', { OfflineLogDirectoryCount: () => logs.failedIds.length })
   registry.addGauges('kafka.log:type=LogCleaner', {
-    'max-clean-time-secs': largest('cleanSeconds'),
-    'cleaner-recopy-percent': largest('recopyPercent'),
+    'max-clean-time-secs': maxCleanerStatistic('cleanSeconds'),
+    'cleaner-recopy-percent': maxCleanerStatistic('recopyPercent'),
   })
-  registry.addGauges('kafka.log:type=LogCleanerManager', { 'max-dirty-percent': largest('dirtyPercent') })
+  registry.addGauges('kafka.log:type=LogCleanerManager', {
+    'max-dirty-percent': maxCleanerStatistic('dirtyPercent'),
+  })
   registry.addEach(
     'kafka.log:type=LogCleanerManager,name=uncleanable-partitions-count',
     () =>
@@ -192,26 +203,28 @@ function registerLogs(registry: MBeanRegistry, { logs }: BrokerServices): void {
   )
 }
 
-function registerCoordinators(
+function registerCoordinatorMBeans(
   registry: MBeanRegistry,
   { groups, transactions, verifier }: BrokerServices,
 ): void {
-  const count = (type: string, state = '') =>
+  const countGroups = (type: string, state = '') =>
     groups
       .loadedGroups()
       .filter(
         ({ groupType, groupState }) =>
           groupType.toLowerCase() === type && (state === '' || groupState === state),
       ).length
-  const manager = 'kafka.coordinator.group:type=GroupMetadataManager'
-  registry.addGauges(manager, { NumOffsets: () => groups.offsetCount })
+  const metadataManagerPrefix = 'kafka.coordinator.group:type=GroupMetadataManager'
+  registry.addGauges(metadataManagerPrefix, { NumOffsets: () => groups.offsetCount })
   for (const state of ['', 'PreparingRebalance', 'CompletingRebalance', 'Stable', 'Dead', 'Empty'])
-    registry.addGauges(manager, { [`NumGroups${state}`]: () => count('classic', state) })
+    registry.addGauges(metadataManagerPrefix, { [`NumGroups${state}`]: () => countGroups('classic', state) })
   const prefix = 'kafka.server:type=group-coordinator-metrics'
   for (const protocol of ['classic', 'consumer', 'share'])
-    registry.add(`${prefix},protocol=${protocol}`, () => ({ 'group-count': count(protocol) }))
+    registry.add(`${prefix},protocol=${protocol}`, () => ({ 'group-count': countGroups(protocol) }))
   for (const state of ['Empty', 'Assigning', 'Reconciling', 'Stable', 'Dead'])
-    registry.add(`${prefix},state=${state}`, () => ({ 'consumer-group-count': count('consumer', state) }))
+    registry.add(`${prefix},state=${state}`, () => ({
+      'consumer-group-count': countGroups('consumer', state),
+    }))
   registry.add(prefix, () => ({
     ...groups.loadTimer.durations.averageAndMax('partition-load-time'),
     'offset-commit-rate': groups.commits.rate,

@@ -1,6 +1,6 @@
 /**
- * A node with the broker role. It opens its logs and its listener, replays the metadata log and registers with
- * the controller. It serves clients after the controller has unfenced it. This file creates and connects all
+ * A node with the broker role. It opens its logs and its listeners, replays the metadata log and registers with
+ * the controller. The broker starts serving clients when the controller unfences it. This file creates and wires all
  * components of a broker.
  */
 
@@ -42,21 +42,24 @@ import { BrokerListeners } from './broker-listeners.ts'
 import { BROKER_STATE, registerBrokerMBeans } from './broker-mbeans.ts'
 import { TcpControllerChannel } from './controller-channel.ts'
 import { createAccessControl } from './listener-security.ts'
-import { findLogDirectory } from './log-directory.ts'
+import { tryClaimLogDirectory } from './log-directory.ts'
 import { MetadataFollower, NO_REPLICA } from './metadata-follower.ts'
 import { newUuid } from './new-uuid.ts'
 import { withCredentials } from './node-credentials.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
 import { QuorumLeader } from './quorum-leader.ts'
-import { RegisteredSchemas } from './registered-schemas.ts'
+import { SchemaCache } from './schema-cache.ts'
 import { createShareGroups, type ShareGroups } from './share-groups.ts'
 
 /** Time limit for reading the metadata log at startup. */
 const CATCH_UP_TIMEOUT_MS = 30 * SECOND_MS
 
-const CATCH_UP_CHECK_MS = 2
+const CATCH_UP_POLL_INTERVAL_MS = 2
 
-/** Starts a broker; resolves when it serves clients. Rejects with KafkaError, DiskError or NetworkError. */
+/**
+ * Starts a broker, and resolves when the broker is ready to serve clients. Rejects with KafkaError, DiskError or
+ * NetworkError.
+ */
 export async function startBrokerNode(
   runtime: Runtime,
   options: NodeOptions,
@@ -77,9 +80,12 @@ class BrokerNode implements RunningNode {
   readonly #options: NodeOptions
   readonly #logger: Logger
   readonly #resources = new DisposableStack()
-  readonly #ready = deferred<void>()
+  readonly #readyForClients = deferred<void>()
   readonly #metadataFollower: MetadataFollower
-  /** Static configs. The port is set when the listener is open, before the broker serves clients. */
+  /**
+   * Static configs. The listener configs, which contain the ports, are added after the listeners are opened and before
+   * the broker serves clients.
+   */
   readonly #staticConfigs: Map<string, string>
   readonly #configs: ClusterConfigs
   readonly #controllerChannel: TcpControllerChannel
@@ -91,12 +97,12 @@ class BrokerNode implements RunningNode {
   readonly #shareGroups: ShareGroups
   readonly #autoTopics: AutoTopics
   readonly #producerIds: ProducerIds
-  readonly #schemas: RegisteredSchemas
+  readonly #schemas: SchemaCache
   readonly #accessControl: AccessControl | null
   readonly #quotas: ClientQuotas
   readonly #listeners: BrokerListeners
   #lifecycle: BrokerLifecycle | null = null
-  #hasAppliedChanges = false
+  #hasAppliedMetadata = false
   #state: number = BROKER_STATE.starting
 
   constructor(baseRuntime: Runtime, options: NodeOptions, logger: Logger) {
@@ -108,10 +114,10 @@ class BrokerNode implements RunningNode {
     this.#options = options
     this.#logger = logger
     // Long polls for metadata use their own connection, so that they do not delay heartbeats.
-    const leader = new QuorumLeader(options.controllers)
+    const quorumLeader = new QuorumLeader(options.controllers)
     const clientId = `broker-${options.nodeId}`
-    const metadataChannel = new TcpControllerChannel(controllerRuntime, leader, clientId)
-    this.#controllerChannel = new TcpControllerChannel(controllerRuntime, leader, clientId)
+    const metadataChannel = new TcpControllerChannel(controllerRuntime, quorumLeader, clientId)
+    this.#controllerChannel = new TcpControllerChannel(controllerRuntime, quorumLeader, clientId)
     this.#resources.defer(() => this.#controllerChannel.close())
     this.#resources.defer(() => metadataChannel.close())
     this.#metadataFollower = new MetadataFollower({
@@ -119,11 +125,13 @@ class BrokerNode implements RunningNode {
       channel: metadataChannel,
       logger: logger.child('metadata'),
       replicaId: isVoter(options) ? NO_REPLICA : options.nodeId,
-      leader,
+      leader: quorumLeader,
       onChange: (changes) => this.#applyMetadataChanges(changes),
     })
     const { image } = this.#metadataFollower
-    const directories = options.logDirectories.map((path) => findLogDirectory(runtime, { ...options, path }))
+    const directories = options.logDirectories.map((path) =>
+      tryClaimLogDirectory(runtime, { ...options, path }),
+    )
     this.#staticConfigs = staticConfigsOf(options)
     this.#configs = new ClusterConfigs({ image, brokerId: options.nodeId, static: this.#staticConfigs })
     this.#logs = LogDirectories.open({
@@ -155,7 +163,7 @@ class BrokerNode implements RunningNode {
       options.security?.internal.username,
     )
     const bootstrapServers = () => bootstrapServersOf(image)
-    this.#schemas = new RegisteredSchemas({ runtime, logger: logger.child('schemas'), bootstrapServers })
+    this.#schemas = new SchemaCache({ runtime, logger: logger.child('schemas'), bootstrapServers })
     this.#resources.defer(() => this.#schemas.stop())
     this.#accessControl = this.#createAccessControl()
     this.#listeners = this.#createListeners()
@@ -193,18 +201,18 @@ class BrokerNode implements RunningNode {
     })
     this.#lifecycle = lifecycle
     await lifecycle.register()
-    await this.#waitFor(
-      () => this.#metadataFollower.image.lastOffset >= lifecycle.brokerEpoch && this.#hasAppliedChanges,
+    await this.#waitForMetadata(
+      () => this.#metadataFollower.image.lastOffset >= lifecycle.brokerEpoch && this.#hasAppliedMetadata,
     )
     await this.#replicas.whenUpToDate()
-    this.#replicas.removeStrays()
+    this.#replicas.removeStrayReplicas()
     await lifecycle.waitUntilUnfenced()
-    await this.#waitFor(
+    await this.#waitForMetadata(
       () => this.#metadataFollower.image.brokers.get(this.#options.nodeId)?.isFenced === false,
     )
     this.#runInBackground(lifecycle.run())
     this.#state = BROKER_STATE.running
-    this.#ready.resolve()
+    this.#readyForClients.resolve()
   }
 
   async stop({ isControllerUp } = { isControllerUp: true }): Promise<void> {
@@ -246,7 +254,10 @@ class BrokerNode implements RunningNode {
     }
   }
 
-  /** Reports the failure to the controller immediately. Stops the broker if all its log directories have failed. */
+  /**
+   * Reports a failed log directory to the controller immediately. Stops the broker if all its log directories have
+   * failed.
+   */
   #onDirectoryFailed(failedDirectory: FailedDirectory): void {
     this.#replicas.markDirectoryOffline(failedDirectory)
     if (this.#logs.online.length > 0) {
@@ -264,7 +275,7 @@ class BrokerNode implements RunningNode {
   }
 
   #applyMetadataChanges(changes: ImageChanges): void {
-    this.#hasAppliedChanges = true
+    this.#hasAppliedMetadata = true
     if (changes.haveQuotasChanged) this.#quotas.update(this.#metadataFollower.image.security.quotas)
     if (changes.haveAclsChanged)
       this.#accessControl?.update(this.#metadataFollower.image.security.acls.values())
@@ -281,7 +292,7 @@ class BrokerNode implements RunningNode {
     this.#replicas.apply(changes)
   }
 
-  /** Topic configs inherit from broker configs, so a changed broker config can affect every log. */
+  /** Reapplies the settings of all local topics, because topic configs inherit from broker configs. */
   #applyBrokerConfigs(): void {
     const topics = new Set([...this.#replicas.partitions()].map((partition) => partition.topic)).values()
     runInSlices(this.#runtime.clock, () => {
@@ -356,7 +367,8 @@ class BrokerNode implements RunningNode {
     return new TransactionVerifier({
       clock: this.#runtime.clock,
       channels: this.#createChannels('verify'),
-      coordinatorOf: (transactionalId) => coordinatorOf(this.#metadataFollower.image, transactionalId),
+      coordinatorOf: (transactionalId) =>
+        findTransactionCoordinator(this.#metadataFollower.image, transactionalId),
       settings: () => this.#configs.broker.transactions,
       onFatal: this.#options.onFatal,
     })
@@ -415,7 +427,7 @@ class BrokerNode implements RunningNode {
       services,
       mbeans,
       release,
-      ready: this.#ready.promise,
+      ready: this.#readyForClients.promise,
       onFatal,
     })
   }
@@ -439,7 +451,7 @@ class BrokerNode implements RunningNode {
       producerIds: this.#producerIds,
       quotas: this.#quotas,
       tokenSecretKey: securitySettingsFrom(this.#configs.sources).tokens.secretKey,
-      requestTopics: (topics) => this.#autoTopics.request(topics),
+      requestTopicCreation: (topics) => this.#autoTopics.request(topics),
       schemas: this.#schemas,
       share: this.#shareGroups.service,
       telemetry: new ClientTelemetry({
@@ -457,23 +469,23 @@ class BrokerNode implements RunningNode {
     task.catch((error: unknown) => this.#options.onFatal(error))
   }
 
-  async #waitFor(condition: () => boolean): Promise<void> {
+  async #waitForMetadata(condition: () => boolean): Promise<void> {
     const { clock } = this.#runtime
     const deadlineMs = clock.monotonicMs() + CATCH_UP_TIMEOUT_MS
     while (!condition()) {
       if (clock.monotonicMs() > deadlineMs) {
         throw new KafkaError('REQUEST_TIMED_OUT', 'The broker could not read the metadata log in time')
       }
-      await new Promise<void>((resolve) => clock.after(CATCH_UP_CHECK_MS, resolve))
+      await new Promise<void>((resolve) => clock.after(CATCH_UP_POLL_INTERVAL_MS, resolve))
     }
   }
 }
 
 /**
- * Returns the broker that coordinates a transactional id, or null. It is the leader of the partition that
- * stores the id.
+ * Returns the id of the broker that coordinates a transactional id, or null. The coordinator is the leader of the
+ * `__transaction_state` partition that the id maps to.
  */
-function coordinatorOf(image: ClusterImage, transactionalId: string): number | null {
+function findTransactionCoordinator(image: ClusterImage, transactionalId: string): number | null {
   const partition = partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId)
   const leaderId = image.topics.get(TRANSACTIONS_TOPIC)?.partitions[partition]?.leaderId
   return leaderId === undefined || leaderId === NO_LEADER ? null : leaderId
@@ -497,7 +509,10 @@ function isVoter({ controllers, nodeId }: NodeOptions): boolean {
   return controllers.some((controller) => controller.nodeId === nodeId)
 }
 
-/** Returns the static configs, as in `server.properties`. The options of the node determine its id and addresses. */
+/**
+ * Returns the static configs, as in `server.properties`. The node id, roles, voters and log directories come from
+ * `options`.
+ */
 function staticConfigsOf(options: NodeOptions): Map<string, string> {
   const { nodeId, logDirectories, rack, controllers, configs } = options
   const voters = controllers.map(({ nodeId: id, host, port }) => `${id}@${host}:${port}`).join(',')

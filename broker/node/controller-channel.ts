@@ -23,26 +23,26 @@ const FIND_CONTROLLER_TIMEOUT_MS = 5 * SECOND_MS
 const CONNECT_TIMEOUT_MS = 2 * SECOND_MS
 const RETRY_DELAY_MS = 50
 
-/** Error codes from a standby controller. The request was not processed, so a retry is safe. */
-const NOT_ACTIVE_CODES: ReadonlySet<number> = new Set([
+/** Error codes that a standby controller returns. The request was not processed, so a retry is safe. */
+const STANDBY_ERROR_CODES: ReadonlySet<number> = new Set([
   errorCode('NOT_CONTROLLER'),
   errorCode('NOT_LEADER_OR_FOLLOWER'),
 ])
 
-/** Connection errors. The controller has not responded. */
+/** Errors for a request that received no response from the controller. */
 const CONNECTION_ERRORS: ReadonlySet<ErrorName> = new Set(['REQUEST_TIMED_OUT', 'NETWORK_EXCEPTION'])
 
-/** Sends requests over TCP. */
+/** Sends requests to the active controller over TCP. */
 export class TcpControllerChannel implements ControllerChannel {
   readonly #runtime: Pick<Runtime, 'clock' | 'network'>
-  readonly #leader: QuorumLeader
+  readonly #quorumLeader: QuorumLeader
   readonly #clientId: string
   readonly #connections = new Map<number, Promise<ClientConnection>>()
   #isClosed = false
 
   constructor(runtime: Pick<Runtime, 'clock' | 'network'>, leader: QuorumLeader, clientId: string) {
     this.#runtime = runtime
-    this.#leader = leader
+    this.#quorumLeader = leader
     this.#clientId = clientId
   }
 
@@ -53,19 +53,20 @@ export class TcpControllerChannel implements ControllerChannel {
   ): Promise<Res> {
     const deadlineMs = this.#runtime.clock.monotonicMs() + FIND_CONTROLLER_TIMEOUT_MS
     for (;;) {
-      const { nodeId, connection } = await this.#connection(deadlineMs)
+      const { nodeId, connection } = await this.#getOrConnect(deadlineMs)
       const response = await connection
         .send(api, request, { version: api.maxVersion, timeoutMs })
         .catch((error: unknown) => {
-          // The controller might be blocked or stopped, so try the next one.
+          // The controller might be blocked or stopped, so send later requests to the next controller.
           if (error instanceof KafkaError && CONNECTION_ERRORS.has(error.errorName)) {
             connection.close()
-            this.#leader.selectNext(nodeId)
+            this.#quorumLeader.selectNext(nodeId)
           }
           throw error
         })
-      if (!isNotActive(response) || this.#runtime.clock.monotonicMs() >= deadlineMs) return response
-      this.#leader.selectNext(nodeId)
+      if (!isFromStandbyController(response) || this.#runtime.clock.monotonicMs() >= deadlineMs)
+        return response
+      this.#quorumLeader.selectNext(nodeId)
       await delay(this.#runtime.clock, RETRY_DELAY_MS)
     }
   }
@@ -73,23 +74,23 @@ export class TcpControllerChannel implements ControllerChannel {
   /** Closes the connections. Pending requests fail. */
   close(): void {
     this.#isClosed = true
-    for (const connecting of this.#connections.values()) {
-      connecting.then((connection) => connection.close()).catch(() => {}) // a failed attempt has no connection to close
+    for (const connectionPromise of this.#connections.values()) {
+      connectionPromise.then((connection) => connection.close()).catch(() => {}) // a failed attempt has no connection to close
     }
     this.#connections.clear()
   }
 
-  async #connection(
+  async #getOrConnect(
     deadlineMs: number,
   ): Promise<{ readonly nodeId: number; readonly connection: ClientConnection }> {
     for (;;) {
       if (this.#isClosed) throw new KafkaError('BROKER_NOT_AVAILABLE', 'The broker is stopping')
-      const { nodeId } = this.#leader.current
+      const { nodeId } = this.#quorumLeader.current
       try {
         return { nodeId, connection: await (this.#connections.get(nodeId) ?? this.#connect()) }
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error
-        this.#leader.selectNext(nodeId)
+        this.#quorumLeader.selectNext(nodeId)
         if (this.#runtime.clock.monotonicMs() >= deadlineMs) {
           throw new KafkaError('REQUEST_TIMED_OUT', 'The controller cannot be reached', { cause: error })
         }
@@ -99,38 +100,38 @@ export class TcpControllerChannel implements ControllerChannel {
   }
 
   #connect(): Promise<ClientConnection> {
-    const { nodeId, host, port } = this.#leader.current
-    const connecting = ClientConnection.open(this.#runtime, {
+    const { nodeId, host, port } = this.#quorumLeader.current
+    const connectionPromise = ClientConnection.open(this.#runtime, {
       host,
       port,
       clientId: this.#clientId,
       connectTimeoutMs: CONNECT_TIMEOUT_MS,
     })
-    this.#connections.set(nodeId, connecting)
+    this.#connections.set(nodeId, connectionPromise)
     const removeConnection = () => {
-      if (this.#connections.get(nodeId) === connecting) this.#connections.delete(nodeId)
+      if (this.#connections.get(nodeId) === connectionPromise) this.#connections.delete(nodeId)
     }
-    connecting.then((connection) => connection.onClose(removeConnection), removeConnection)
-    return connecting
+    connectionPromise.then((connection) => connection.onClose(removeConnection), removeConnection)
+    return connectionPromise
   }
 }
 
 /**
- * Returns true if the controller rejected the request because it is not active. The error code is either in the
- * response or in each of its items.
+ * Returns true if the controller rejected the request because it is not active. The error code is either at the top
+ * level of the response, or in each of its per-topic or per-resource results.
  */
-function isNotActive(response: unknown): boolean {
+function isFromStandbyController(response: unknown): boolean {
   if (typeof response !== 'object' || response === null) return false
   const fields = response as Readonly<Record<string, unknown>> // any object can be indexed
   const code = fields['errorCode']
-  if (typeof code === 'number' && code !== 0) return NOT_ACTIVE_CODES.has(code)
+  if (typeof code === 'number' && code !== 0) return STANDBY_ERROR_CODES.has(code)
   for (const name of ['topics', 'results', 'responses']) {
-    const items = fields[name]
-    if (!Array.isArray(items) || items.length === 0) continue
-    const [first] = items as readonly unknown[]
-    if (typeof first !== 'object' || first === null) continue
-    const itemCode = (first as Readonly<Record<string, unknown>>)['errorCode'] // any object can be indexed
-    if (itemCode === errorCode('NOT_CONTROLLER')) return true
+    const results = fields[name]
+    if (!Array.isArray(results) || results.length === 0) continue
+    const [firstResult] = results as readonly unknown[]
+    if (typeof firstResult !== 'object' || firstResult === null) continue
+    const resultErrorCode = (firstResult as Readonly<Record<string, unknown>>)['errorCode'] // any object can be indexed
+    if (resultErrorCode === errorCode('NOT_CONTROLLER')) return true
   }
   return false
 }

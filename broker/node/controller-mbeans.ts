@@ -10,8 +10,8 @@ export function registerControllerMBeans(mbeans: NodeMBeans, controller: Control
   const { image, quorum, metrics } = controller
   const countBrokers = (isFenced: boolean) => () =>
     [...image.brokers.values()].filter((broker) => broker.isFenced === isFenced).length
-  const countPartitions = (test: (partition: PartitionImage) => boolean) => () =>
-    [...image.topics.all()].reduce((sum, { partitions }) => sum + partitions.filter(test).length, 0)
+  const countPartitions = (predicate: (partition: PartitionImage) => boolean) => () =>
+    [...image.topics.all()].reduce((sum, { partitions }) => sum + partitions.filter(predicate).length, 0)
   registry.addGauges('kafka.controller:type=KafkaController', {
     ActiveControllerCount: () => Number(controller.isActive),
     ActiveBrokerCount: countBrokers(false),
@@ -25,7 +25,7 @@ export function registerControllerMBeans(mbeans: NodeMBeans, controller: Control
     LastAppliedRecordLagMs: () => metrics.appliedLagMs,
     LastCommittedRecordOffset: () => quorum.highWatermark - 1,
     TimedOutBrokerHeartbeatCount: () => metrics.expiredSessionCount,
-    NewActiveControllersCount: () => quorum.elections.leaderCount,
+    NewActiveControllersCount: () => quorum.electionMetrics.leaderChangeCount,
     EventQueueOperationsStartedCount: () => metrics.startedCommandCount,
     EventQueueOperationsTimedOutCount: () => 0, // queued commands have no deadline
   })
@@ -33,20 +33,20 @@ export function registerControllerMBeans(mbeans: NodeMBeans, controller: Control
     metrics.uncleanElections.attributes('elections'),
   )
   registry.add('kafka.controller:type=ControllerEventManager,name=EventQueueTimeMs', () =>
-    metrics.queue.durations.attributes(),
+    metrics.queueTimer.durations.attributes(),
   )
   registry.add('kafka.controller:type=ControllerEventManager,name=EventQueueProcessingTimeMs', () =>
-    metrics.processing.durations.attributes(),
+    metrics.processingTimer.durations.attributes(),
   )
   registry.add('kafka.server:type=raft-metrics', () => ({
     'current-state': quorum.role,
     'current-leader': quorum.leaderId ?? -1,
-    'current-vote': quorum.elections.votedId ?? -1,
+    'current-vote': quorum.electionMetrics.votedId ?? -1,
     'current-epoch': quorum.epoch,
     'high-watermark': quorum.highWatermark,
     'log-end-offset': quorum.log.logEndOffset,
-    ...metrics.commits.durations.averageAndMax('commit-latency'),
-    ...quorum.elections.timer.durations.averageAndMax('election-latency'),
+    ...metrics.commitTimer.durations.averageAndMax('commit-latency'),
+    ...quorum.electionMetrics.timer.durations.averageAndMax('election-latency'),
     'fetch-records-rate': metrics.fetchedRecords.rate,
     'append-records-rate': metrics.appendedRecords.rate,
     'poll-idle-ratio-avg': mbeans.idleRatio,

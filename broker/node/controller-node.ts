@@ -1,6 +1,6 @@
 /**
- * A node with the controller role: the metadata log, the controller, and the listener for brokers and other
- * controllers.
+ * A node with the controller role. It opens the metadata log, runs the controller, and accepts connections from brokers
+ * and other controllers.
  */
 
 import { DisposableStack } from '../base/disposable.ts'
@@ -25,16 +25,16 @@ import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.
 import { BrokerChannels } from '../net/broker-channels.ts'
 import { Listener } from '../net/listener.ts'
 import { registerControllerMBeans } from './controller-mbeans.ts'
-import { readListenerTls, sessionSecurityOf } from './listener-security.ts'
+import { createSessionSecurity, readListenerTls } from './listener-security.ts'
 import { claimLogDirectory } from './log-directory.ts'
 import { newUuid } from './new-uuid.ts'
-import { initialCredentialsOf, withCredentials } from './node-credentials.ts'
+import { createInitialCredentials, withCredentials } from './node-credentials.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
 import { RequestLoop } from './request-loop.ts'
 import { watchCertificates } from './watch-certificates.ts'
 
 /**
- * The controller keeps two metadata snapshots, and deletes the part of the log before the older one. Only
+ * The controller keeps two metadata snapshots, and deletes the log records that precede the older snapshot. Only
  * whole segments can be deleted, so the segments are small.
  */
 const METADATA_LOG_CONFIG = {
@@ -47,7 +47,8 @@ const METADATA_LOG_CONFIG = {
 }
 
 /**
- * Starts a controller; resolves when it serves requests. Rejects with KafkaError, DiskError or NetworkError.
+ * Starts a controller, and resolves when the controller is ready to serve requests. Rejects with KafkaError, DiskError
+ * or NetworkError.
  */
 export async function startControllerNode(
   runtime: Runtime,
@@ -81,7 +82,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
   const { runtime, options, logger, resources } = context
   const sources = { static: options.configs, dynamicDefault: new Map(), dynamic: new Map() }
   const configs = brokerConfigsFrom(sources)
-  const settings = securitySettingsFrom(sources)
+  const securitySettings = securitySettingsFrom(sources)
   const log = openMetadataLog(context)
   const quorum = createQuorum(context, log, configs)
   const controller = new Controller(runtime, {
@@ -94,24 +95,24 @@ async function openNode(context: StartContext): Promise<RunningNode> {
         : null,
       staticConfigs: options.configs,
       release: options.release,
-      initialCredentials: await initialCredentialsOf(options),
+      initialCredentials: await createInitialCredentials(options),
     },
     quorum,
     logger: logger.child('controller'),
   })
   resources.defer(() => controller.stop())
   let ownPort = options.port
-  const services = servicesFor(controller, configs, {
+  const services = createServices(controller, configs, {
     runtime,
     staticConfigs: options.configs,
-    tokenSettings: settings.tokens,
-    // A single controller does not know its port until its listener is open.
+    tokenSettings: securitySettings.tokens,
+    // If the quorum has only one controller, its port is not known until its listener is open.
     voters: () =>
       options.controllers.map((voter) =>
         voter.nodeId === options.nodeId ? { ...voter, port: ownPort } : voter,
       ),
   })
-  const { listener, port } = await openListener(context, { services, configs, settings })
+  const { listener, port } = await openListener(context, { services, configs, settings: securitySettings })
   ownPort = port
   controller.start()
   resources.defer(() => quorum.stop())
@@ -128,7 +129,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
       bytesIn: listener.counters.bytesIn,
       bytesOut: listener.counters.bytesOut,
       recordsIn: 0,
-      leadership: controller.isActive ? leadershipOf(controller) : null,
+      leadership: controller.isActive ? describeLeadership(controller) : null,
     }),
   }
 }
@@ -156,9 +157,9 @@ function createQuorum(
   configs: BrokerConfigs,
 ): QuorumDriver {
   const addressOf = (nodeId: number) => options.controllers.find((voter) => voter.nodeId === nodeId) ?? null
-  const channelsFor = (purpose: string) =>
+  const createChannels = (purpose: string) =>
     new BrokerChannels({ runtime, clientId: `controller-${options.nodeId}-${purpose}`, addressOf })
-  const [channels, fetchChannels] = [channelsFor('votes'), channelsFor('fetches')]
+  const [channels, fetchChannels] = [createChannels('votes'), createChannels('fetches')]
   resources.defer(() => {
     channels.close()
     fetchChannels.close()
@@ -211,7 +212,7 @@ async function openListener(
   const processor = new RequestLoop({
     handlers: controllerTable,
     listener: listenerSettings.name,
-    security: sessionSecurityOf(listenerSettings, securityContext),
+    security: createSessionSecurity(listenerSettings, securityContext),
     release: NEWEST_RELEASE,
     services,
     logger: logger.child('requests'),
@@ -241,12 +242,12 @@ async function openListener(
   return { listener, port }
 }
 
-function leadershipOf({ image, quorum }: Controller): QuorumLeadership {
+function describeLeadership({ image, quorum }: Controller): QuorumLeadership {
   const fencedBrokers = [...image.brokers.values()].filter(({ isFenced }) => isFenced)
   return { epoch: quorum.epoch, fencedBrokers: fencedBrokers.map(({ brokerId }) => brokerId) }
 }
 
-function servicesFor(
+function createServices(
   controller: Controller,
   configs: BrokerConfigs,
   {

@@ -10,14 +10,14 @@ const TIMEOUT_MS = 1_000
 async function openNetwork() {
   const clock = new ManualClock()
   const inner = new MemoryNetwork()
-  const accepted: NetworkConnection[] = []
+  const acceptedConnections: NetworkConnection[] = []
   const serverEvents: string[] = []
   await inner.listen({
     host: 'h',
     port: PORT,
     onConnection: (connection) => {
-      accepted.push(connection)
-      connection.handle({
+      acceptedConnections.push(connection)
+      connection.setHandler({
         onData: (chunk) => {
           serverEvents.push(String(chunk))
           connection.write([Buffer.from(`re ${String(chunk)}`)])
@@ -29,81 +29,81 @@ async function openNetwork() {
   })
   const network = new CuttableNetwork(inner, clock)
   const connect = () => network.connect({ host: 'h', port: PORT, timeoutMs: TIMEOUT_MS })
-  const open = async () => {
+  const openConnection = async () => {
     const connection = await connect()
-    const received: string[] = []
-    connection.handle({
-      onData: (chunk) => received.push(String(chunk)),
+    const clientEvents: string[] = []
+    connection.setHandler({
+      onData: (chunk) => clientEvents.push(String(chunk)),
       onDrain: () => {},
-      onClose: () => received.push('closed'),
+      onClose: () => clientEvents.push('closed'),
     })
-    return { connection, received }
+    return { connection, clientEvents }
   }
-  return { clock, network, connect, open, serverEvents, accepted }
+  return { clock, network, connect, openConnection, serverEvents, acceptedConnections }
 }
 
-const turns = () => new Promise<void>((resolve) => setImmediate(resolve))
+const nextTurn = () => new Promise<void>((resolve) => setImmediate(resolve))
 
 describe('CuttableNetwork', () => {
   it('drops data to and from a blocked port without an error', async () => {
-    const { network, open, serverEvents, accepted } = await openNetwork()
-    const { connection, received } = await open()
+    const { network, openConnection, serverEvents, acceptedConnections } = await openNetwork()
+    const { connection, clientEvents } = await openConnection()
     connection.write([Buffer.from('one')])
-    await turns()
+    await nextTurn()
     network.cut(new Set([PORT]))
     connection.write([Buffer.from('two')])
-    accepted[0]?.write([Buffer.from('news')])
-    await turns()
+    acceptedConnections[0]?.write([Buffer.from('news')])
+    await nextTurn()
     expect(serverEvents).toEqual(['one'])
-    expect(received).toEqual(['re one'])
+    expect(clientEvents).toEqual(['re one'])
   })
 
-  it('closes only the connections that lost data when the network partition heals', async () => {
-    const { network, open, serverEvents } = await openNetwork()
-    const [quiet, busy] = [await open(), await open()]
+  it('after the network partition ends, closes only the connections that lost data', async () => {
+    const { network, openConnection, serverEvents } = await openNetwork()
+    const [idleClient, activeClient] = [await openConnection(), await openConnection()]
     network.cut(new Set([PORT]))
-    busy.connection.write([Buffer.from('lost')])
-    await turns()
+    activeClient.connection.write([Buffer.from('lost')])
+    await nextTurn()
     network.cut(new Set())
-    await turns()
-    expect(busy.received).toEqual(['closed'])
-    quiet.connection.write([Buffer.from('still there')])
-    await turns()
-    expect(quiet.received).toEqual(['re still there'])
+    await nextTurn()
+    expect(activeClient.clientEvents).toEqual(['closed'])
+    idleClient.connection.write([Buffer.from('still there')])
+    await nextTurn()
+    expect(idleClient.clientEvents).toEqual(['re still there'])
     expect(serverEvents).not.toContain('lost')
   })
 
-  it('reports a closed connection to the other node only after the network partition ends', async () => {
-    const { network, open, serverEvents } = await openNetwork()
-    const { connection, received } = await open()
+  it('reports a closed connection to the peer only after the network partition ends', async () => {
+    const { network, openConnection, serverEvents } = await openNetwork()
+    const { connection, clientEvents } = await openConnection()
     network.cut(new Set([PORT]))
     connection.destroy()
-    await turns()
-    expect(received).toEqual(['closed'])
+    await nextTurn()
+    expect(clientEvents).toEqual(['closed'])
     expect(serverEvents).toEqual([])
     network.cut(new Set())
-    await turns()
+    await nextTurn()
     expect(serverEvents).toEqual(['closed'])
-    expect(received).toEqual(['closed'])
+    expect(clientEvents).toEqual(['closed'])
   })
 
   it('delays new connections until the network partition ends or the connections time out', async () => {
     const { network, connect, clock } = await openNetwork()
     network.cut(new Set([PORT]))
-    const late = connect().catch((error: NetworkError) => error.code)
+    const timeoutErrorCode = connect().catch((error: NetworkError) => error.code)
     clock.advance(TIMEOUT_MS)
-    expect(await late).toBe('TIMED_OUT')
-    const connecting = connect()
+    expect(await timeoutErrorCode).toBe('TIMED_OUT')
+    const connectionPromise = connect()
     network.cut(new Set([PORT + 1]))
-    expect((await connecting).remotePort).toBe(PORT)
+    expect((await connectionPromise).remotePort).toBe(PORT)
   })
 
   it('does not affect ports that are not blocked', async () => {
-    const { network, open } = await openNetwork()
+    const { network, openConnection } = await openNetwork()
     network.cut(new Set([PORT + 1]))
-    const { connection, received } = await open()
+    const { connection, clientEvents } = await openConnection()
     connection.write([Buffer.from('hello')])
-    await turns()
-    expect(received).toEqual(['re hello'])
+    await nextTurn()
+    expect(clientEvents).toEqual(['re hello'])
   })
 })

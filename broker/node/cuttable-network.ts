@@ -1,8 +1,8 @@
 /**
- * Simulates a network partition between this node and other nodes, as if a switch had failed: connections are
- * accepted, but no data arrives. Nodes are identified by their ports. A node blocks only the connections that
- * it has opened, so the nodes on both sides of the partition must block each other. When the network partition
- * ends, connections that have lost data are closed.
+ * Simulates a network partition between this node and other nodes, as if a switch had failed: open connections stay
+ * open but receive no data, and new connection attempts time out. Nodes are identified by their ports. A node blocks
+ * only the connections that it has opened, so the nodes on both sides of the network partition must block each other.
+ * When the network partition ends, connections that have lost data are closed.
  */
 import type { Clock } from '../base/clock.ts'
 import {
@@ -17,8 +17,8 @@ export class CuttableNetwork implements Network {
   readonly #network: Network
   readonly #clock: Pick<Clock, 'after'>
   readonly #connections = new Set<CuttableConnection>()
-  #cutPorts: ReadonlySet<number> = new Set()
-  readonly #waiting = new Set<() => void>()
+  #blockedPorts: ReadonlySet<number> = new Set()
+  readonly #pendingConnectChecks = new Set<() => void>()
 
   constructor(network: Network, clock: Pick<Clock, 'after'>) {
     this.#network = network
@@ -27,10 +27,10 @@ export class CuttableNetwork implements Network {
 
   /** Blocks the connections to these ports and unblocks all other connections. */
   cut(ports: ReadonlySet<number>): void {
-    this.#cutPorts = ports
+    this.#blockedPorts = ports
     for (const connection of Array.from(this.#connections))
-      connection.setCut(ports.has(connection.remotePort))
-    for (const check of Array.from(this.#waiting)) check()
+      connection.setBlocked(ports.has(connection.remotePort))
+    for (const check of Array.from(this.#pendingConnectChecks)) check()
   }
 
   listen(options: Parameters<Network['listen']>[0]): ReturnType<Network['listen']> {
@@ -38,23 +38,26 @@ export class CuttableNetwork implements Network {
   }
 
   async connect(options: Parameters<Network['connect']>[0]): Promise<NetworkConnection> {
-    if (this.#cutPorts.has(options.port)) await this.#waitUntilUnblocked(options)
+    if (this.#blockedPorts.has(options.port)) await this.#waitUntilUnblocked(options)
     const connection = await this.#network.connect(options)
     const cuttable = new CuttableConnection(connection, () => this.#connections.delete(cuttable))
-    cuttable.setCut(this.#cutPorts.has(options.port))
+    cuttable.setBlocked(this.#blockedPorts.has(options.port))
     this.#connections.add(cuttable)
     return cuttable
   }
 
-  /** Resolves when the port is unblocked. Rejects after the timeout, or with the signal's reason. */
+  /**
+   * Resolves when the port is unblocked. Rejects with a `NetworkError` after the timeout, or with the abort reason of
+   * the signal.
+   */
   #waitUntilUnblocked(options: Parameters<Network['connect']>[0]): Promise<void> {
     const { host, port, timeoutMs, signal } = options
     return new Promise((resolve, reject) => {
-      const settle = (act: () => void) => {
+      const settle = (settlePromise: () => void) => {
         cancelTimer()
         signal?.removeEventListener('abort', onAbort)
-        this.#waiting.delete(check)
-        act()
+        this.#pendingConnectChecks.delete(resolveIfUnblocked)
+        settlePromise()
       }
       const cancelTimer = this.#clock.after(timeoutMs, () =>
         settle(() =>
@@ -62,10 +65,10 @@ export class CuttableNetwork implements Network {
         ),
       )
       const onAbort = () => settle(() => reject(signal?.reason))
-      const check = () => {
-        if (!this.#cutPorts.has(port)) settle(resolve)
+      const resolveIfUnblocked = () => {
+        if (!this.#blockedPorts.has(port)) settle(resolve)
       }
-      this.#waiting.add(check)
+      this.#pendingConnectChecks.add(resolveIfUnblocked)
       signal?.addEventListener('abort', onAbort, { once: true })
       if (signal?.aborted) onAbort()
     })
@@ -74,18 +77,18 @@ export class CuttableNetwork implements Network {
 
 class CuttableConnection implements NetworkConnection {
   readonly #connection: NetworkConnection
-  readonly #onEnd: () => void
-  #isCut = false
+  readonly #onSocketClosed: () => void
+  #isBlocked = false
   #hasLostData = false
-  /** True while the owner has paused the connection. */
+  /** True between calls of `pause` and `resume`. */
   #isPaused = false
   #handler: ConnectionHandler | null = null
-  /** True after the owner was notified that the connection has ended. */
-  #hasEnded = false
+  /** True after the handler's `onClose` was called. */
+  #hasNotifiedClose = false
 
-  constructor(connection: NetworkConnection, onEnd: () => void) {
+  constructor(connection: NetworkConnection, onSocketClosed: () => void) {
     this.#connection = connection
-    this.#onEnd = onEnd
+    this.#onSocketClosed = onSocketClosed
   }
 
   get remoteHost(): string {
@@ -108,33 +111,33 @@ class CuttableConnection implements NetworkConnection {
     return this.#connection.queuedBytes
   }
 
-  setCut(isCut: boolean): void {
-    if (isCut === this.#isCut) return
-    this.#isCut = isCut
-    if (isCut) return this.#connection.pause()
+  setBlocked(isBlocked: boolean): void {
+    if (isBlocked === this.#isBlocked) return
+    this.#isBlocked = isBlocked
+    if (isBlocked) return this.#connection.pause()
     if (this.#hasLostData) return this.#connection.destroy()
     if (!this.#isPaused) this.#connection.resume()
   }
 
-  handle(handler: ConnectionHandler): void {
+  setHandler(handler: ConnectionHandler): void {
     this.#handler = handler
-    this.#connection.handle({
+    this.#connection.setHandler({
       onData: (chunk) => {
         // Data that was in flight when the network partition began is lost.
-        if (this.#isCut) this.#hasLostData = true
+        if (this.#isBlocked) this.#hasLostData = true
         else handler.onData(chunk)
       },
-      onSpace: () => (this.#isCut ? null : (handler.onSpace?.() ?? null)),
+      getReadBuffer: () => (this.#isBlocked ? null : (handler.getReadBuffer?.() ?? null)),
       onDrain: () => handler.onDrain(),
       onClose: (error) => {
-        this.#onEnd()
-        this.#notifyEnd(error)
+        this.#onSocketClosed()
+        this.#notifyClosed(error)
       },
     })
   }
 
   write(chunks: readonly Uint8Array[], onFlushed?: () => void): boolean {
-    if (!this.#isCut) return this.#connection.write(chunks, onFlushed)
+    if (!this.#isBlocked) return this.#connection.write(chunks, onFlushed)
     this.#hasLostData = true
     if (onFlushed !== undefined) queueMicrotask(onFlushed)
     return true
@@ -155,16 +158,16 @@ class CuttableConnection implements NetworkConnection {
 
   resume(): void {
     this.#isPaused = false
-    if (!this.#isCut) this.#connection.resume()
+    if (!this.#isBlocked) this.#connection.resume()
   }
 
   close(): void {
-    if (this.#isCut) this.#closeWhenUnblocked()
+    if (this.#isBlocked) this.#closeWhenUnblocked()
     else this.#connection.close()
   }
 
   destroy(): void {
-    if (this.#isCut) this.#closeWhenUnblocked()
+    if (this.#isBlocked) this.#closeWhenUnblocked()
     else this.#connection.destroy()
   }
 
@@ -174,12 +177,12 @@ class CuttableConnection implements NetworkConnection {
    */
   #closeWhenUnblocked(): void {
     this.#hasLostData = true
-    queueMicrotask(() => this.#notifyEnd(null))
+    queueMicrotask(() => this.#notifyClosed(null))
   }
 
-  #notifyEnd(error: NetworkError | null): void {
-    if (this.#hasEnded) return
-    this.#hasEnded = true
+  #notifyClosed(error: NetworkError | null): void {
+    if (this.#hasNotifiedClose) return
+    this.#hasNotifiedClose = true
     this.#handler?.onClose(error)
   }
 }

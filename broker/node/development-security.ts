@@ -1,6 +1,6 @@
 /**
- * Prepares the security of a local cluster: passwords, certificates and a file with client settings. The files are
- * created at the first start, in the folder `security` of the data directory. Only the owner can read them.
+ * Creates the passwords, certificates and client config files of a secured local cluster. The files are
+ * created at the first start, in the folder `security` of the data directory. Only the file owner can read them.
  */
 import { randomBytes, X509Certificate } from 'node:crypto'
 import fs from 'node:fs'
@@ -20,7 +20,7 @@ const RENEWAL_MARGIN_MS = 30 * DAY_MS
 const PASSWORD_BYTES = 18
 
 /** The super user. */
-const ADMIN = 'admin'
+const ADMIN_USER = 'admin'
 
 /** Clients read the password from this environment variable if their config file omits it. */
 const PASSWORD_VARIABLE = 'KAFKA_PASSWORD'
@@ -33,7 +33,9 @@ export interface PasswordStore {
   write(passwords: string): void
 }
 
-/** Creates the missing files. `dataDirectory` is the directory of the cluster. */
+/**
+ * Creates any missing passwords, certificates and client config files. `dataDirectory` is the directory of the cluster.
+ */
 export function prepareSecurity(options: {
   readonly dataDirectory: string
   readonly layout: ListenerLayout
@@ -55,21 +57,21 @@ export function prepareSecurity(options: {
     (nowMs) => createCertificate(authority, { commonName: 'broker', hosts, nowMs }),
     advertisedHosts,
   )
-  const admin = files.loadOrCreateCertificate('admin', (nowMs) =>
-    createCertificate(authority, { commonName: ADMIN, hosts: [], nowMs }),
+  const adminCertificate = files.loadOrCreateCertificate('admin', (nowMs) =>
+    createCertificate(authority, { commonName: ADMIN_USER, hosts: [], nowMs }),
   )
   const password = passwords.admin
   files.write('truststore.p12', toTrustStore(authority.certificate, password))
-  files.write('admin.p12', toKeyStore(admin, authority.certificate, password))
-  const filePassword = passwordStore === undefined ? password : null
-  files.write('kcat.conf', kcatConfig(layout.protocol, filePassword, folder))
-  const client = { username: ADMIN, password, authority: authority.certificate, ...admin }
+  files.write('admin.p12', toKeyStore(adminCertificate, authority.certificate, password))
+  const passwordInConfigFiles = passwordStore === undefined ? password : null
+  files.write('kcat.conf', kcatConfig(layout.protocol, passwordInConfigFiles, folder))
+  const client = { username: ADMIN_USER, password, authority: authority.certificate, ...adminCertificate }
   return {
     client: {
       ...client,
       propertiesFile: files.write(
         'client.properties',
-        clientProperties(layout.protocol, filePassword, folder),
+        clientProperties(layout.protocol, passwordInConfigFiles, folder),
       ),
     },
     security: {
@@ -81,11 +83,11 @@ export function prepareSecurity(options: {
           ? createInternalCertificate()
           : undefined,
       },
-      users: { [ADMIN]: password },
+      users: { [ADMIN_USER]: password },
     },
     configs: {
       'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
-      'super.users': `User:${ADMIN}`,
+      'super.users': `User:${ADMIN_USER}`,
       'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
       'delegation.token.secret.key': passwords.tokenSecret,
       'ssl.client.auth': 'requested',
@@ -96,7 +98,10 @@ export function prepareSecurity(options: {
   }
 }
 
-/** Creates the in-memory certificate that nodes use. A separate CA signs it, so that a client cannot pose as a node. */
+/**
+ * Creates the in-memory certificate with which nodes authenticate to each other. A separate CA signs it, so that a
+ * client cannot pose as a node.
+ */
 function createInternalCertificate() {
   const nowMs = Date.now()
   const authority = createAuthority('Loupe internal CA', nowMs)
@@ -104,7 +109,7 @@ function createInternalCertificate() {
   return { pem: key + certificate, authority: authority.certificate }
 }
 
-/** False if the certificate expires soon, or does not contain one of the hosts. */
+/** Returns true if the certificate does not expire soon and is valid for all of `hosts`. */
 function isUsable(certificate: X509Certificate, hosts: readonly string[]): boolean {
   return (
     Date.parse(certificate.validTo) - Date.now() > RENEWAL_MARGIN_MS &&
@@ -136,7 +141,7 @@ class SecretFiles {
   } {
     const newPassword = () => randomBytes(PASSWORD_BYTES).toString('base64url')
     const [admin = newPassword(), internal = newPassword(), tokenSecret = newPassword()] =
-      (this.#read('passwords') ?? store?.read())?.split('\n') ?? []
+      (this.#readIfExists('passwords') ?? store?.read())?.split('\n') ?? []
     const text = [admin, internal, tokenSecret].join('\n')
     if (store === undefined) this.write('passwords', text)
     else {
@@ -156,8 +161,8 @@ class SecretFiles {
     hosts: readonly string[] = [],
   ): Certificate {
     const nowMs = Date.now()
-    const storedPem = this.#read(`${name}.pem`)
-    const key = this.#read(`${name}.key`)
+    const storedPem = this.#readIfExists(`${name}.pem`)
+    const key = this.#readIfExists(`${name}.key`)
     if (storedPem !== null && key !== null && isUsable(new X509Certificate(storedPem), hosts)) {
       return { key, certificate: new X509Certificate(storedPem).toString() }
     }
@@ -170,17 +175,20 @@ class SecretFiles {
     return newCertificate
   }
 
-  #read(name: string): string | null {
+  #readIfExists(name: string): string | null {
     const file = path.join(this.#folder, name)
     return fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : null
   }
 }
 
-/** The settings for Kafka's Java client. It reads PEM files since 2.7, and environment variables since 3.5 (KIP-887). */
+/**
+ * Returns the content of a properties file for Kafka's Java client. That client supports PEM files since Kafka 2.7, and
+ * environment variables since 3.5 (KIP-887).
+ */
 function clientProperties(protocol: SecurityProtocol, password: string | null, folder: string): string {
   const file = (name: string) => path.join(folder, name).replaceAll('\\', '/')
   const isSasl = protocol !== 'SSL'
-  const login = 'org.apache.kafka.common.security.scram.ScramLoginModule'
+  const loginModule = 'org.apache.kafka.common.security.scram.ScramLoginModule'
   return [
     ...(password === null
       ? [
@@ -193,7 +201,7 @@ function clientProperties(protocol: SecurityProtocol, password: string | null, f
     ...(isSasl
       ? [
           'sasl.mechanism=SCRAM-SHA-512',
-          `sasl.jaas.config=${login} required username="${ADMIN}" password="${password ?? `\${env:${PASSWORD_VARIABLE}}`}";`,
+          `sasl.jaas.config=${loginModule} required username="${ADMIN_USER}" password="${password ?? `\${env:${PASSWORD_VARIABLE}}`}";`,
         ]
       : ['ssl.keystore.type=PEM', `ssl.keystore.location=${file('admin.pem')}`]),
     ...(protocol === 'SASL_PLAINTEXT'
@@ -203,7 +211,7 @@ function clientProperties(protocol: SecurityProtocol, password: string | null, f
   ].join('\n')
 }
 
-/** The settings for librdkafka, for `kcat -F`. */
+/** Returns the content of a librdkafka config file, for use with `kcat -F`. */
 function kcatConfig(protocol: SecurityProtocol, password: string | null, folder: string): string {
   return [
     `security.protocol=${protocol}`,
@@ -212,7 +220,7 @@ function kcatConfig(protocol: SecurityProtocol, password: string | null, folder:
       ? ['certificate', 'key'].map((part) => `ssl.${part}.location=${path.join(folder, 'admin.pem')}`)
       : [
           'sasl.mechanism=SCRAM-SHA-512',
-          `sasl.username=${ADMIN}`,
+          `sasl.username=${ADMIN_USER}`,
           password === null
             ? `# Add to the command: -X sasl.password="$${PASSWORD_VARIABLE}"`
             : `sasl.password=${password}`,

@@ -21,8 +21,8 @@ import { ReplicaMetrics } from '../replication/replica-metrics.ts'
 import { partitionImage } from '../testing/group-fixture.ts'
 import { openTestLog, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { standaloneServices } from '../testing/replica-fixture.ts'
-import { PATIENCE_MS } from '../testing/time-limits.ts'
-import { FrameAssembler, frameOf } from '../wire/frame.ts'
+import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
+import { FrameAssembler, withLengthPrefix } from '../wire/frame.ts'
 import { fetch } from '../wire/generated/fetch.ts'
 import { decodeResponseHeader, encodeRequestHeader } from '../wire/header.ts'
 import { Reader } from '../wire/reader.ts'
@@ -35,30 +35,30 @@ import { systemClock } from './system-clock.ts'
 
 const SEED = 20_260_214
 const VERSION = 11
-const POISON = 0xee
+const OVERWRITE_BYTE = 0xee
 const T0 = 1_700_000_000_000
 
-/** Overwrites released memory, so that a test fails if released memory is sent. */
+/** Overwrites released memory, so that a test fails if the broker sends a buffer after releasing it. */
 class OverwritingPool extends BufferPool {
   override lease(): BufferLease {
     const inner = super.lease()
-    const leased: Buffer[] = []
+    const leasedBuffers: Buffer[] = []
     return {
-      take: (sizeBytes) => {
-        const buffer = inner.take(sizeBytes)
-        leased.push(buffer)
+      allocate: (sizeBytes) => {
+        const buffer = inner.allocate(sizeBytes)
+        leasedBuffers.push(buffer)
         return buffer
       },
       release: () => {
-        for (const buffer of leased) buffer.fill(POISON)
+        for (const buffer of leasedBuffers) buffer.fill(OVERWRITE_BYTE)
         inner.release()
       },
     }
   }
 }
 
-/** Creates a log with random batches. */
-function filledPartition(
+/** Creates a partition whose log is filled with random batches. */
+function createFilledPartition(
   partition: number,
   options: { readonly bytes: number; readonly random: SeededRandom },
 ) {
@@ -80,8 +80,8 @@ function filledPartition(
   })
 }
 
-/** A broker that only supports Fetch. */
-async function serveFetch(partitions: readonly Partition[], pool: BufferPool) {
+/** Starts a broker that supports only Fetch. */
+async function startFetchOnlyBroker(partitions: readonly Partition[], pool: BufferPool) {
   const purgatory = new Purgatory(systemClock)
   const services = {
     replicas: {
@@ -89,8 +89,15 @@ async function serveFetch(partitions: readonly Partition[], pool: BufferPool) {
       get: (_topic: string, partition: number) => partitions[partition],
       wait: (
         operation: Parameters<Purgatory['wait']>[0],
-        { partitions: watched, ...rest }: { partitions: readonly Partition[]; maxWaitMs: number },
-      ) => purgatory.wait(operation, { ...rest, lists: watched.map(({ watchers }) => watchers) }),
+        {
+          partitions: watchedPartitions,
+          ...waitOptions
+        }: { partitions: readonly Partition[]; maxWaitMs: number },
+      ) =>
+        purgatory.wait(operation, {
+          ...waitOptions,
+          lists: watchedPartitions.map(({ watchers }) => watchers),
+        }),
     },
     configs: { broker: { fetchMaxBytes: 55 * MIB } },
     quotas: { isActive: false },
@@ -148,7 +155,7 @@ function fetchFrame(input: FetchInput): Uint8Array[] {
     ],
   }
   fetch.request.encode(writer, request, VERSION)
-  return frameOf(writer.finish())
+  return withLengthPrefix(writer.finish())
 }
 
 function recordsOf(frame: Buffer): Buffer {
@@ -158,18 +165,18 @@ function recordsOf(frame: Buffer): Buffer {
   return response.responses[0]?.partitions[0]?.records ?? Buffer.alloc(0)
 }
 
-/** Returns a copy of the log starting at the given batch. */
-function expectedOf({ log }: Partition, { fetchOffset, maxBytes }: FetchInput): Buffer {
+/** Returns a copy of the log bytes that the fetch is expected to return. */
+function expectedRecords({ log }: Partition, { fetchOffset, maxBytes }: FetchInput): Buffer {
   return Buffer.from(
     log.read({ fetchOffset, maxBytes, upperBoundOffset: log.logEndOffset, minOneMessage: true }).records,
   )
 }
 
-const turn = () => new Promise<void>((resolve) => void setImmediate(resolve))
+const nextEventLoopTurn = () => new Promise<void>((resolve) => void setImmediate(resolve))
 
 /**
- * Sends all requests at once, then reads the responses with pauses. Disconnects after `disconnectAfterBytes`.
- * Returns the complete responses.
+ * Sends all requests at once, then reads the responses with pauses. Disconnects after it has received
+ * `disconnectAfterBytes` bytes. Returns the complete responses.
  */
 async function fetchAll(
   port: number,
@@ -179,18 +186,18 @@ async function fetchAll(
   const connection: NetworkConnection = await tcpNetwork.connect({
     host: '127.0.0.1',
     port,
-    timeoutMs: PATIENCE_MS,
+    timeoutMs: WAIT_TIMEOUT_MS,
   })
   const assembler = new FrameAssembler({ maxFrameBytes: 64 * MIB })
   const frames: Buffer[] = []
   const allFrames = deferred<Buffer[]>()
   let receivedBytes = 0
-  connection.handle({
+  connection.setHandler({
     onData: (chunk) => {
       receivedBytes += chunk.length
       assembler.push(chunk, (frame) => frames.push(frame))
       if (receivedBytes >= disconnectAfterBytes || frames.length === inputs.length) connection.destroy()
-      else if (random.below(4) === 0) void rest(connection, 1 + random.below(20))
+      else if (random.below(4) === 0) void pauseReading(connection, 1 + random.below(20))
     },
     onDrain: () => {},
     onClose: () => allFrames.resolve(frames),
@@ -199,28 +206,28 @@ async function fetchAll(
   return allFrames.promise
 }
 
-async function rest(connection: NetworkConnection, turns: number): Promise<void> {
+async function pauseReading(connection: NetworkConnection, turnCount: number): Promise<void> {
   connection.pause()
-  for (let count = 0; count < turns; count += 1) await turn()
+  for (let count = 0; count < turnCount; count += 1) await nextEventLoopTurn()
   connection.resume()
 }
 
-const opened: Listener[] = []
+const openListeners: Listener[] = []
 afterEach(async () => {
-  for (const listener of opened.splice(0)) await listener.close()
+  for (const listener of openListeners.splice(0)) await listener.close()
 })
 
 describe('Fetch responses in pooled memory', () => {
-  it(`contain the records of the log for slow and disconnecting clients, and release all memory, seed ${SEED}`, async () => {
+  it(`match the log and release all memory, even if clients are slow or disconnect, seed ${SEED}`, async () => {
     const random = new SeededRandom(SEED)
     const partitions = [
-      filledPartition(0, { bytes: 12 * MIB, random }),
-      filledPartition(1, { bytes: 6 * MIB, random }),
+      createFilledPartition(0, { bytes: 12 * MIB, random }),
+      createFilledPartition(1, { bytes: 6 * MIB, random }),
     ]
     const pool = new OverwritingPool(8 * MIB)
-    const { listener, port } = await serveFetch(partitions, pool)
-    opened.push(listener)
-    let compared = 0
+    const { listener, port } = await startFetchOnlyBroker(partitions, pool)
+    openListeners.push(listener)
+    let comparedCount = 0
     for (let round = 0; round < 4; round += 1) {
       const readers = Array.from({ length: 12 }, async (_, index) => {
         const inputs = Array.from({ length: 1 + random.below(12) }, (): FetchInput => {
@@ -231,18 +238,18 @@ describe('Fetch responses in pooled memory', () => {
         const disconnectAfterBytes = index % 3 === 0 ? random.below(4 * MIB) : Number.POSITIVE_INFINITY
         const frames = await fetchAll(port, inputs, { random, disconnectAfterBytes })
         if (disconnectAfterBytes === Number.POSITIVE_INFINITY) expect(frames.length).toBe(inputs.length)
-        for (const [at, frame] of frames.entries()) {
-          const input = inputs[at]
+        for (const [frameIndex, frame] of frames.entries()) {
+          const input = inputs[frameIndex]
           const partition = partitions[input?.partition ?? -1]
           if (input === undefined || partition === undefined) continue
           // `toEqual` would print megabytes of differences.
-          expect(recordsOf(frame).equals(expectedOf(partition, input))).toBe(true)
-          compared += 1
+          expect(recordsOf(frame).equals(expectedRecords(partition, input))).toBe(true)
+          comparedCount += 1
         }
       })
       await Promise.all(readers)
     }
-    expect(compared).toBeGreaterThan(100)
+    expect(comparedCount).toBeGreaterThan(100)
     await expect.poll(() => listener.connectionCount).toBe(0)
     await expect.poll(() => pool.openLeaseCount).toBe(0)
     expect(pool).toMatchObject({ openLeaseCount: 0, leasedBytes: 0 })
@@ -250,10 +257,10 @@ describe('Fetch responses in pooled memory', () => {
   })
 
   it('use no memory while the fetch waits for records, and contain the records that are appended in the meantime', async () => {
-    const partition = filledPartition(0, { bytes: 64 * KIB, random: new SeededRandom(3) })
+    const partition = createFilledPartition(0, { bytes: 64 * KIB, random: new SeededRandom(3) })
     const pool = new OverwritingPool()
-    const { listener, purgatory, port } = await serveFetch([partition], pool)
-    opened.push(listener)
+    const { listener, purgatory, port } = await startFetchOnlyBroker([partition], pool)
+    openListeners.push(listener)
     const input = {
       partition: 0,
       fetchOffset: 0,
@@ -276,18 +283,18 @@ describe('Fetch responses in pooled memory', () => {
     }
     const [frame] = await responses
     const records = recordsOf(frame ?? Buffer.alloc(0))
-    expect(records.equals(expectedOf(partition, input))).toBe(true)
+    expect(records.equals(expectedRecords(partition, input))).toBe(true)
     expect(splitBatches(records, 'tolerant').at(-1)?.lastOffset).toBe(partition.log.logEndOffset - 1)
     await expect.poll(() => pool.openLeaseCount).toBe(0)
   })
 
   it('are cancelled when the client disconnects', async () => {
-    const partition = filledPartition(0, { bytes: 64 * KIB, random: new SeededRandom(5) })
+    const partition = createFilledPartition(0, { bytes: 64 * KIB, random: new SeededRandom(5) })
     const pool = new OverwritingPool()
-    const { listener, purgatory, port } = await serveFetch([partition], pool)
-    opened.push(listener)
-    const connection = await tcpNetwork.connect({ host: '127.0.0.1', port, timeoutMs: PATIENCE_MS })
-    connection.handle({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
+    const { listener, purgatory, port } = await startFetchOnlyBroker([partition], pool)
+    openListeners.push(listener)
+    const connection = await tcpNetwork.connect({ host: '127.0.0.1', port, timeoutMs: WAIT_TIMEOUT_MS })
+    connection.setHandler({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
     connection.write(
       fetchFrame({ partition: 0, fetchOffset: 0, maxBytes: MIB, minBytes: 10 * MIB, maxWaitMs: 60_000 }),
     )

@@ -6,10 +6,10 @@ const LISTENERS = [
   { name: 'MUTUAL', protocol: 'SSL', port: 0, advertisedHost: null },
   { name: 'FIXED', protocol: 'SSL', port: 19_092, advertisedHost: null },
 ] as const
-const BROKERS = 'inter.broker.listener.name'
-const CONTROLLERS = 'controller.listener.names'
+const INTER_BROKER_CONFIG = 'inter.broker.listener.name'
+const CONTROLLER_CONFIG = 'controller.listener.names'
 
-it('uses separate listeners for nodes by default', () => {
+it('uses dedicated inter-broker and controller listeners by default', () => {
   expect(listenerLayoutOf('SSL', [], {})).toMatchObject({
     listeners: [{ name: 'INTERNAL' }],
     interBroker: { name: 'INTERNAL', protocol: 'SASL_PLAINTEXT' },
@@ -18,14 +18,14 @@ it('uses separate listeners for nodes by default', () => {
 })
 
 it.each([
-  [{ [BROKERS]: 'OTHER' }, 'one of INTERNAL, SASL_SSL, OPEN, MUTUAL, FIXED, not "OTHER"'],
-  [{ [BROKERS]: 'MUTUAL', [CONTROLLERS]: 'MUTUAL' }, 'not "MUTUAL"'],
-  [{ [CONTROLLERS]: 'SASL_SSL' }, 'not "SASL_SSL"'],
-  [{ [CONTROLLERS]: 'FIXED' }, 'Remove the port'],
-  [{ [BROKERS]: 'OPEN' }, 'User:ANONYMOUS'],
-  [{ [CONTROLLERS]: 'OPEN' }, 'User:ANONYMOUS'],
-  [{ [BROKERS]: 'MUTUAL', 'ssl.client.auth': 'none' }, 'set ssl.client.auth'],
-  [{ [BROKERS]: 'SASL_SSL', 'sasl.enabled.mechanisms': 'SCRAM-SHA-512' }, 'Brokers use PLAIN'],
+  [{ [INTER_BROKER_CONFIG]: 'OTHER' }, 'one of INTERNAL, SASL_SSL, OPEN, MUTUAL, FIXED, not "OTHER"'],
+  [{ [INTER_BROKER_CONFIG]: 'MUTUAL', [CONTROLLER_CONFIG]: 'MUTUAL' }, 'not "MUTUAL"'],
+  [{ [CONTROLLER_CONFIG]: 'SASL_SSL' }, 'not "SASL_SSL"'],
+  [{ [CONTROLLER_CONFIG]: 'FIXED' }, 'Remove the port'],
+  [{ [INTER_BROKER_CONFIG]: 'OPEN' }, 'User:ANONYMOUS'],
+  [{ [CONTROLLER_CONFIG]: 'OPEN' }, 'User:ANONYMOUS'],
+  [{ [INTER_BROKER_CONFIG]: 'MUTUAL', 'ssl.client.auth': 'none' }, 'set ssl.client.auth'],
+  [{ [INTER_BROKER_CONFIG]: 'SASL_SSL', 'sasl.enabled.mechanisms': 'SCRAM-SHA-512' }, 'Brokers use PLAIN'],
 ])('rejects %j', (configs, message) => {
   expect(() => listenerLayoutOf('SASL_SSL', LISTENERS, configs)).toThrow(message)
 })

@@ -17,75 +17,80 @@ export type ListenerLayout = Pick<NodeSecurity, 'protocol' | 'listeners' | 'inte
 
 type Configs = Readonly<Record<string, string>>
 
-const INTER_BROKER = 'inter.broker.listener.name'
-const CONTROLLER = 'controller.listener.names'
-const DEFAULT_PROTOCOL = 'security.inter.broker.protocol'
+const INTER_BROKER_CONFIG = 'inter.broker.listener.name'
+const CONTROLLER_CONFIG = 'controller.listener.names'
+const INTER_BROKER_PROTOCOL_CONFIG = 'security.inter.broker.protocol'
 
 /**
- * `protocol` is the protocol of the first listener. If `protocol` is undefined, the cluster has no security and the
- * result is null.
- * @throws KafkaError INVALID_CONFIG if the nodes could not connect to each other.
+ * Determines the listeners of a cluster. `protocol` is the protocol of the first listener. If `protocol` is undefined,
+ * the cluster has no security and the result is null.
+ * @throws KafkaError INVALID_CONFIG if the configs would prevent the nodes from connecting to each other.
  */
 export function listenerLayoutOf(
   protocol: SecurityProtocol | undefined,
-  additional: readonly ListenerSettings[],
+  additionalListeners: readonly ListenerSettings[],
   configs: Configs,
 ): ListenerLayout | null {
   if (protocol === undefined) {
     const defaults = {
-      [INTER_BROKER]: 'PLAINTEXT',
-      [DEFAULT_PROTOCOL]: 'PLAINTEXT',
-      [CONTROLLER]: CONTROLLER_LISTENER,
+      [INTER_BROKER_CONFIG]: 'PLAINTEXT',
+      [INTER_BROKER_PROTOCOL_CONFIG]: 'PLAINTEXT',
+      [CONTROLLER_CONFIG]: CONTROLLER_LISTENER,
     }
     for (const [name, value] of Object.entries(defaults))
-      if ((configs[name] ?? value) !== value) throw invalidConfig(`${name} requires the option security`)
+      if ((configs[name] ?? value) !== value) throw invalidConfig(`${name} requires the "security" option`)
     return null
   }
   const defaultListener = (name: string): ListenerSettings => ({
     name,
-    protocol: SECURITY_PROTOCOLS.find((one) => one === configs[DEFAULT_PROTOCOL]) ?? 'SASL_PLAINTEXT',
+    protocol:
+      SECURITY_PROTOCOLS.find((candidate) => candidate === configs[INTER_BROKER_PROTOCOL_CONFIG]) ??
+      'SASL_PLAINTEXT',
     port: 0,
     advertisedHost: null,
   })
-  const controller = select(CONTROLLER, configs[CONTROLLER] ?? CONTROLLER_LISTENER, [
-    ...additional,
+  const controller = selectListener(CONTROLLER_CONFIG, configs[CONTROLLER_CONFIG] ?? CONTROLLER_LISTENER, [
+    ...additionalListeners,
     defaultListener(CONTROLLER_LISTENER),
   ])
   if (controller.port !== 0 || controller.advertisedHost !== null)
     throw invalidConfig(
-      `Remove the port and the host of listener ${controller.name}: controllers use free ports`,
+      `Remove the port and the host of listener ${controller.name}: controller ports are assigned automatically`,
     )
-  const others = additional.filter((listener) => listener !== controller)
-  const internal = defaultListener(INTERNAL_LISTENER)
-  const interBroker = select<NodeListener>(INTER_BROKER, configs[INTER_BROKER] ?? INTERNAL_LISTENER, [
-    internal,
-    { name: protocol, protocol },
-    ...others,
-  ])
-  for (const listener of [interBroker, controller]) checkPermission(listener, configs)
-  if (interBroker !== internal) checkSharedLogin(interBroker, configs)
+  const otherListeners = additionalListeners.filter((listener) => listener !== controller)
+  const internalListener = defaultListener(INTERNAL_LISTENER)
+  const interBroker = selectListener<NodeListener>(
+    INTER_BROKER_CONFIG,
+    configs[INTER_BROKER_CONFIG] ?? INTERNAL_LISTENER,
+    [internalListener, { name: protocol, protocol }, ...otherListeners],
+  )
+  for (const listener of [interBroker, controller]) checkAnonymousAccess(listener, configs)
+  if (interBroker !== internalListener) checkBrokersCanAuthenticate(interBroker, configs)
   return {
     protocol,
     interBroker,
     controller,
-    listeners: interBroker === internal ? [...others, internal] : others,
+    listeners: interBroker === internalListener ? [...otherListeners, internalListener] : otherListeners,
   }
 }
 
-function select<Listener extends NodeListener>(
-  config: string,
+function selectListener<Listener extends NodeListener>(
+  configName: string,
   name: string,
   choices: readonly Listener[],
 ): Listener {
   const listener = choices.find((choice) => choice.name === name.toUpperCase())
   if (listener !== undefined) return listener
   throw invalidConfig(
-    `${config} must be one of ${choices.map((choice) => choice.name).join(', ')}, not "${name}"`,
+    `${configName} must be one of ${choices.map((choice) => choice.name).join(', ')}, not "${name}"`,
   )
 }
 
-/** Without authentication, every client has the permissions of a node. As in Kafka, the user must allow this. */
-function checkPermission({ name, protocol }: NodeListener, configs: Configs): void {
+/**
+ * Rejects a PLAINTEXT inter-broker or controller listener unless `User:ANONYMOUS` is a super user, as in Kafka. This
+ * must be an explicit choice, because every client of that listener then has the permissions of a node.
+ */
+function checkAnonymousAccess({ name, protocol }: NodeListener, configs: Configs): void {
   if (protocol !== 'PLAINTEXT' || configs['authorizer.class.name'] === '') return
   if (configs['super.users']?.split(';').some((user) => user.trim() === 'User:ANONYMOUS')) return
   throw invalidConfig(
@@ -93,10 +98,13 @@ function checkPermission({ name, protocol }: NodeListener, configs: Configs): vo
   )
 }
 
-/** If brokers share a listener with clients, that listener must accept the mechanism or certificate of the brokers. */
-function checkSharedLogin({ name, protocol }: NodeListener, configs: Configs): void {
+/**
+ * If brokers share a listener with clients, that listener must accept the SASL mechanism or the certificate of the
+ * brokers.
+ */
+function checkBrokersCanAuthenticate({ name, protocol }: NodeListener, configs: Configs): void {
   if (usesSasl(protocol) && configs['sasl.enabled.mechanisms']?.includes('PLAIN') === false)
-    throw invalidConfig(`Brokers use PLAIN on listener ${name}: add it to sasl.enabled.mechanisms`)
+    throw invalidConfig(`Brokers use PLAIN on listener ${name}: add PLAIN to sasl.enabled.mechanisms`)
   if (protocol === 'SSL' && configs['ssl.client.auth'] === 'none')
     throw invalidConfig(
       `Brokers use a certificate on listener ${name}: set ssl.client.auth to requested or required`,

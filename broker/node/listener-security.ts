@@ -13,7 +13,7 @@ import {
 import type { BrokerSecuritySettings } from '../config/security-settings.ts'
 import { NO_SECURITY, type SessionSecurity } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
-import { AccessControl, type Audit } from '../security/access-control.ts'
+import { AccessControl, type AuditListener } from '../security/access-control.ts'
 import { scramUserForToken } from '../security/delegation-tokens.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
 import type { SaslMechanism, SaslMechanisms } from '../security/sasl/mechanism.ts'
@@ -38,14 +38,14 @@ interface SecurityContext {
 export function createAccessControl(
   { settings, logger }: Pick<SecurityContext, 'settings' | 'logger'>,
   security: NodeSecurity | null,
-  audit: Audit,
+  audit: AuditListener,
 ): AccessControl | null {
   if (!settings.hasAuthorizer) return null
   const internalUsers = security === null ? [] : [`User:${security.internal.username}`]
   return new AccessControl(
     {
       superUsers: new Set([...settings.superUsers, ...internalUsers]),
-      allowsWithoutAcl: settings.allowsWithoutAcl,
+      allowEveryoneIfNoAclFound: settings.allowEveryoneIfNoAclFound,
     },
     logger,
     settings.hasAuditLog
@@ -56,19 +56,19 @@ export function createAccessControl(
   )
 }
 
-/** Returns true if the listener does not accept clients. */
+/** Returns true if only other nodes may connect to the listener. */
 function isOnlyForNodes({ name }: NodeListener, security: NodeSecurity | null): boolean {
   return name === INTERNAL_LISTENER || name === security?.controller.name
 }
 
 /** Returns how a listener authenticates its connections. @throws KafkaError INVALID_CONFIG. */
-export function sessionSecurityOf(listener: NodeListener, context: SecurityContext): SessionSecurity {
+export function createSessionSecurity(listener: NodeListener, context: SecurityContext): SessionSecurity {
   const { settings, security, access, clock, logger } = context
   if (security === null) return { ...NO_SECURITY, access }
   const { username, password } = security.internal
-  const isPrivate = isOnlyForNodes(listener, security)
-  const acceptsNodes = isPrivate || listener.name === security.interBroker.name
-  const users = new Map(isPrivate ? [] : Object.entries(security.users))
+  const isNodeOnly = isOnlyForNodes(listener, security)
+  const acceptsNodes = isNodeOnly || listener.name === security.interBroker.name
+  const users = new Map(isNodeOnly ? [] : Object.entries(security.users))
   if (acceptsNodes) users.set(username, password)
   const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
   return {
@@ -78,7 +78,7 @@ export function sessionSecurityOf(listener: NodeListener, context: SecurityConte
       ? {
           clock,
           logger,
-          mechanisms: mechanismsOf(isPrivate ? ['PLAIN'] : settings.saslMechanisms, users, context),
+          mechanisms: createSaslMechanisms(isNodeOnly ? ['PLAIN'] : settings.saslMechanisms, users, context),
           maxReauthMs: (user) => (user === username ? 0 : settings.maxReauthMs),
           failureDelayMs: settings.failedAuthenticationDelayMs,
         }
@@ -86,7 +86,10 @@ export function sessionSecurityOf(listener: NodeListener, context: SecurityConte
   }
 }
 
-/** Reads the certificates of a listener. Null without TLS. @throws KafkaError INVALID_CONFIG. */
+/**
+ * Reads the certificates of a listener. Returns null if the listener does not use TLS. @throws KafkaError
+ * INVALID_CONFIG.
+ */
 export function readListenerTls(
   listener: NodeListener,
   { settings, security }: Pick<SecurityContext, 'settings' | 'security'>,
@@ -95,35 +98,35 @@ export function readListenerTls(
   const identity = readTlsIdentity(settings)
   // As in Kafka, ssl.client.auth does not apply to SASL_SSL (KIP-684).
   if (usesSasl(listener.protocol)) return { identity, clientAuth: 'none' }
-  const isPrivate = isOnlyForNodes(listener, security)
-  if (!isPrivate && listener.name !== security.interBroker.name)
+  const isNodeOnly = isOnlyForNodes(listener, security)
+  if (!isNodeOnly && listener.name !== security.interBroker.name)
     return { identity, clientAuth: settings.clientAuth }
-  assert(security.internal.tls !== undefined, 'nodes that use SSL have a certificate')
+  assert(security.internal.tls !== undefined, 'a node that uses SSL must have a certificate')
   const { authority } = security.internal.tls
-  return isPrivate
-    ? { identity: { ...identity, trusted: authority }, clientAuth: 'required' }
+  return isNodeOnly
+    ? { identity: { ...identity, trustedCertificates: authority }, clientAuth: 'required' }
     : {
-        identity: { ...identity, trusted: [identity.trusted, authority].join('\n') },
+        identity: { ...identity, trustedCertificates: [identity.trustedCertificates, authority].join('\n') },
         clientAuth: settings.clientAuth,
       }
 }
 
 /** @throws KafkaError INVALID_CONFIG for a mechanism that Loupe does not support. */
-function mechanismsOf(
+function createSaslMechanisms(
   names: readonly string[],
   users: ReadonlyMap<string, string>,
   { settings, image, clock }: SecurityContext,
 ): SaslMechanisms {
-  const find = scramLogins(image, settings.tokens.secretKey, clock)
+  const findScramUser = createScramUserLookup(image, settings.tokens.secretKey, clock)
   const create = (name: string): SaslMechanism => {
     switch (name) {
       case 'PLAIN':
         return plainMechanism(users)
       case 'SCRAM-SHA-256':
       case 'SCRAM-SHA-512':
-        return scramMechanism(name, find)
+        return scramMechanism(name, findScramUser)
       case 'OAUTHBEARER':
-        return oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.keysUrl) })
+        return oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })
       default:
         throw new KafkaError(
           'INVALID_CONFIG',
@@ -134,19 +137,23 @@ function mechanismsOf(
   return new Map(names.map((name) => [name, create(name)]))
 }
 
-/** Finds credentials in the metadata image. */
-function scramLogins({ security }: ClusterImage, secretKey: string | null, clock: Clock): FindScramUser {
-  return async (name, { username, isToken }) => {
-    if (isToken) {
+/** Returns a function that looks up SCRAM credentials and delegation tokens in the metadata image. */
+function createScramUserLookup(
+  { security }: ClusterImage,
+  secretKey: string | null,
+  clock: Clock,
+): FindScramUser {
+  return async (mechanismName, { username, isDelegationToken }) => {
+    if (isDelegationToken) {
       if (secretKey === null) return null
       return scramUserForToken(security.tokens.get(username), {
-        mechanism: name,
+        mechanism: mechanismName,
         secretKey,
         nowMs: clock.nowMs(),
       })
     }
-    const credential = security.credential({ name: username, mechanism: SCRAM_MECHANISMS[name].id })
+    const credential = security.credential({ name: username, mechanism: SCRAM_MECHANISMS[mechanismName].id })
     if (credential === undefined) return null
-    return { credential, identity: { username, expiresAtMs: null, isToken: false } }
+    return { credential, identity: { username, expiresAtMs: null, isDelegationToken: false } }
   }
 }

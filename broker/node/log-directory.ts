@@ -1,20 +1,21 @@
 /**
  * Claims log directories for a node. The file `meta.properties` in the directory contains the ids of the node and the
- * cluster. It is written once.
+ * cluster. That file is written only once.
  */
 
 import { DiskError } from '../base/disk.ts'
 import { describeError } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { readMetaProperties, writeMetaProperties } from '../log/checkpoint.ts'
-import type { FoundDirectory } from '../log/log-directories.ts'
+import type { CheckedDirectory } from '../log/log-directories.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { newUuid } from './new-uuid.ts'
 
 /**
  * Assigns the directory to this node. Creates the directory if it does not exist. Returns the directory id.
- * @throws KafkaError INCONSISTENT_CLUSTER_ID if the directory belongs to another cluster or node; DiskError.
+ * @throws KafkaError INCONSISTENT_CLUSTER_ID if the directory belongs to another cluster or node, or DiskError if the
+ * disk fails.
  */
 export function claimLogDirectory(
   runtime: Pick<Runtime, 'disk' | 'random'>,
@@ -42,14 +43,14 @@ export function claimLogDirectory(
 }
 
 /**
- * Like `claimLogDirectory`, for one of several directories. If the disk has failed, returns the directory with
- * the problem and without an id.
+ * Like `claimLogDirectory`, but does not throw a `DiskError`, because a broker can have other directories that work. If
+ * the disk has failed, `problem` describes the error and `directoryId` is null.
  * @throws KafkaError INCONSISTENT_CLUSTER_ID if the directory belongs to another cluster or node.
  */
-export function findLogDirectory(
+export function tryClaimLogDirectory(
   runtime: Pick<Runtime, 'disk' | 'random'>,
   owner: { readonly path: string; readonly clusterId: string; readonly nodeId: number },
-): FoundDirectory {
+): CheckedDirectory {
   const { path } = owner
   try {
     return { path, directoryId: claimLogDirectory(runtime, { ...owner, dataDirectory: path }), problem: null }

@@ -1,8 +1,8 @@
 /**
  * Keeps the metadata image of a broker up to date. It fetches the metadata log, replays the records and reports
- * the changes. If the next record was already deleted from the log, it loads a snapshot. It reports no changes
- * before the image has reached the log end offset of the first response, so a starting broker does not react to
- * old changes.
+ * the changes. If the next record was already deleted from the log, it loads a snapshot. It reports changes only after
+ * the image has caught up to the high watermark in the first fetch response, so a starting broker does not act on
+ * outdated metadata.
  */
 
 import { collectInSlices } from '../base/background-work.ts'
@@ -13,9 +13,9 @@ import { MIB, SECOND_MS } from '../base/units.ts'
 import type { ControllerChannel } from '../handlers/controller-channel.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { loadSnapshot } from '../metadata/load-snapshot.ts'
-import { METADATA_TOPIC, METADATA_TOPIC_ID, metadataRecordsIn } from '../metadata/metadata-batches.ts'
+import { iterateMetadataRecords, METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.ts'
 import { replay } from '../metadata/replay.ts'
-import { chunkOf, chunkRequest, downloadSnapshot } from '../metadata/snapshot-download.ts'
+import { buildChunkRequest, downloadSnapshot, extractChunk } from '../metadata/snapshot-download.ts'
 import { decodeSnapshot, type SnapshotId } from '../metadata/snapshot-format.ts'
 import { fetch } from '../wire/generated/fetch.ts'
 import { fetchSnapshot } from '../wire/generated/fetch-snapshot.ts'
@@ -32,19 +32,20 @@ const MAX_FETCH_BYTES = 4 * MIB
 /** Milliseconds between a failed fetch and the next fetch. */
 const RETRY_DELAY_MS = 100
 
-const NOT_LEADER: ReadonlySet<string> = new Set(['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH'])
+const NOT_LEADER_ERRORS: ReadonlySet<string> = new Set(['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH'])
 
 /**
- * The replica id that the broker of a combined node uses in metadata fetches. With its node id, the leader would
- * mistake it for the voter on the same node: it would return uncommitted records and count them as replicated.
+ * The replica id that the broker of a combined node uses in metadata fetches. If the broker sent its node id, the
+ * quorum leader would mistake it for the voter on the same node. The leader would then return uncommitted records and
+ * count them as replicated.
  */
 export const NO_REPLICA = -1
 
 /** Receives the leader id from controllers that are not active. */
 export interface LeaderListener {
   /**
-   * Called when a controller is not active. `leaderId` is the id of the active controller, or -1 if it is
-   * unknown.
+   * Called when a controller rejects a fetch because it is not active. `leaderId` is the id of the active controller,
+   * or -1 if it is unknown.
    */
   onNotLeader(leaderId: number): void
 }
@@ -56,13 +57,13 @@ export class MetadataFollower {
   readonly #channel: ControllerChannel
   readonly #logger: Logger
   readonly #replicaId: number
-  readonly #leader: LeaderListener
+  readonly #leaderListener: LeaderListener
   readonly #onChange: (changes: ImageChanges) => void
-  /** The time of the last applied record, and its age when it was applied. */
+  /** The timestamp of the last applied record, and its age when it was applied. */
   lastApplied = { timestampMs: 0, lagMs: 0 }
-  #changes = new ImageChanges()
-  #initialLogEndOffset: number | null = null
-  #stopped = new AbortController()
+  #unreportedChanges = new ImageChanges()
+  #initialHighWatermark: number | null = null
+  #stopController = new AbortController()
 
   constructor(options: {
     readonly clock: Clock
@@ -77,31 +78,31 @@ export class MetadataFollower {
     this.#channel = options.channel
     this.#logger = options.logger
     this.#replicaId = options.replicaId
-    this.#leader = options.leader
+    this.#leaderListener = options.leader
     this.#onChange = options.onChange
   }
 
-  /** True after the image has reached the log end offset of the first response. */
+  /** True after the image has caught up to the high watermark in the first fetch response. */
   get isCaughtUp(): boolean {
-    return this.#initialLogEndOffset !== null && this.image.lastOffset + 1 >= this.#initialLogEndOffset
+    return this.#initialHighWatermark !== null && this.image.lastOffset + 1 >= this.#initialHighWatermark
   }
 
   /** Replays the metadata log until `stop` is called. The promise rejects only because of a bug. */
   async run(): Promise<void> {
-    while (!this.#stopped.signal.aborted) {
+    while (!this.#stopController.signal.aborted) {
       try {
         await this.#fetchOnce()
       } catch (error) {
-        if (this.#stopped.signal.aborted) return
+        if (this.#stopController.signal.aborted) return
         if (!(error instanceof KafkaError)) throw error
         this.#logger.debug('metadata fetch failed', { error: describeError(error) })
-        await delay(this.#clock, RETRY_DELAY_MS, this.#stopped.signal).catch(() => {}) // `stop` has ended the delay
+        await delay(this.#clock, RETRY_DELAY_MS, this.#stopController.signal).catch(() => {}) // the delay rejects only when `stop` aborts it
       }
     }
   }
 
   stop(): void {
-    this.#stopped.abort()
+    this.#stopController.abort()
   }
 
   async #fetchOnce(): Promise<void> {
@@ -124,25 +125,25 @@ export class MetadataFollower {
       },
       { timeoutMs: FETCH_TIMEOUT_MS },
     )
-    if (this.#stopped.signal.aborted) return
+    if (this.#stopController.signal.aborted) return
     const partition = response.responses[0]?.partitions[0]
     const code = partition?.errorCode ?? response.errorCode
-    if (partition !== undefined && NOT_LEADER.has(errorNameOf(code))) {
-      this.#leader.onNotLeader(partition.currentLeader.leaderId)
+    if (partition !== undefined && NOT_LEADER_ERRORS.has(errorNameOf(code))) {
+      this.#leaderListener.onNotLeader(partition.currentLeader.leaderId)
     }
     if (code !== 0 || partition === undefined)
       throw new KafkaError(errorNameOf(code), 'Metadata fetch rejected')
-    this.#initialLogEndOffset ??= partition.highWatermark
+    this.#initialHighWatermark ??= partition.highWatermark
     const { snapshotId } = partition
     if (snapshotId.endOffset >= 0) await this.#loadSnapshot(snapshotId)
     const records = await collectInSlices(
       this.#clock,
-      metadataRecordsIn(partition.records ?? Buffer.alloc(0), fetchOffset),
+      iterateMetadataRecords(partition.records ?? Buffer.alloc(0), fetchOffset),
     )
-    if (this.#stopped.signal.aborted) return
+    if (this.#stopController.signal.aborted) return
     // All records are applied before the next request is processed, so no request sees an incomplete topic.
     for (const { offset, epoch, record } of records) {
-      replay(this.image, record, this.#changes)
+      replay(this.image, record, this.#unreportedChanges)
       this.image.lastOffset = offset
       this.image.lastEpoch = epoch
     }
@@ -150,31 +151,37 @@ export class MetadataFollower {
     if (timestampMs !== undefined)
       this.lastApplied = { timestampMs, lagMs: Math.max(0, this.#clock.nowMs() - timestampMs) }
     if (!this.isCaughtUp) return
-    const changes = this.#changes
-    this.#changes = new ImageChanges()
+    const changes = this.#unreportedChanges
+    this.#unreportedChanges = new ImageChanges()
     this.#onChange(changes)
   }
 
   /** Replaces the image with a snapshot, because the next record was deleted from the log. */
-  async #loadSnapshot(id: SnapshotId): Promise<void> {
-    if (id.endOffset <= this.image.lastOffset) {
+  async #loadSnapshot(snapshotId: SnapshotId): Promise<void> {
+    if (snapshotId.endOffset <= this.image.lastOffset) {
       throw new KafkaError(
         'INVALID_REQUEST',
-        'The controller offers a snapshot that is older than the metadata image',
+        'The controller offered a snapshot that is older than the metadata image',
       )
     }
     const bytes = await downloadSnapshot(async (position) =>
-      chunkOf(
+      extractChunk(
         await this.#channel.send(
           fetchSnapshot,
-          chunkRequest({ clusterId: null, replicaId: this.#replicaId, epoch: -1, id, position }),
+          buildChunkRequest({
+            clusterId: null,
+            replicaId: this.#replicaId,
+            epoch: -1,
+            id: snapshotId,
+            position,
+          }),
           { timeoutMs: FETCH_TIMEOUT_MS },
         ),
       ),
     )
-    if (this.#stopped.signal.aborted) return
+    if (this.#stopController.signal.aborted) return
     const records = decodeSnapshot(bytes)
-    this.#logger.info('metadata snapshot loaded', { ...id, sizeBytes: bytes.length })
-    loadSnapshot(this.image, { records, ...id }, this.#changes)
+    this.#logger.info('metadata snapshot loaded', { ...snapshotId, sizeBytes: bytes.length })
+    loadSnapshot(this.image, { records, ...snapshotId }, this.#unreportedChanges)
   }
 }

@@ -1,4 +1,4 @@
-/** The MBeans of a real cluster under a known load. */
+/** Tests the MBeans of a real cluster under a known load. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { silentLogger } from '../base/logger.ts'
 import { type HttpServer, openHttpServer } from '../http/http-server.ts'
@@ -7,7 +7,7 @@ import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '.
 let cluster: RunningCluster
 let client: KafkaClient
 let collector: HttpServer
-let pushed = ''
+let lastPushedBody = ''
 
 beforeAll(async () => {
   collector = await openHttpServer({
@@ -19,7 +19,7 @@ beforeAll(async () => {
         method: 'POST',
         path: '/v1/metrics',
         handle: async (request) => {
-          pushed = JSON.stringify(await request.json())
+          lastPushedBody = JSON.stringify(await request.json())
           return { body: '{}' }
         },
       },
@@ -42,11 +42,11 @@ afterAll(async () => {
   await collector.close()
 })
 
-const url = () => cluster.supervisor.brokers[0]?.metricsUrl
-const read = async (path: string): Promise<unknown> =>
-  Reflect.get(Object(await (await fetch(`${url()}/jolokia/read/${path}`)).json()), 'value')
-const topicCount = (name: string) =>
-  read(`kafka.server:type=BrokerTopicMetrics,name=${name}PerSec,topic=orders/Count`)
+const metricsUrl = () => cluster.supervisor.brokers[0]?.metricsUrl
+const readMBean = async (path: string): Promise<unknown> =>
+  Reflect.get(Object(await (await fetch(`${metricsUrl()}/jolokia/read/${path}`)).json()), 'value')
+const readTopicMeterCount = (name: string) =>
+  readMBean(`kafka.server:type=BrokerTopicMetrics,name=${name}PerSec,topic=orders/Count`)
 
 it('counts records, bytes, requests and errors exactly, and removes the metrics of a deleted topic', async () => {
   await client.admin.createTopics([
@@ -61,47 +61,49 @@ it('counts records, bytes, requests and errors exactly, and removes the metrics 
   const record = { topic: 'orders', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(100) }
   for (let index = 0; index < 50; index += 1) await producer.send(record)
   await expect(producer.send({ ...record, key: null })).rejects.toThrow()
-  expect(await topicCount('MessagesIn')).toBe(50)
-  expect(await topicCount('NoKeyCompactedTopicRecords')).toBe(1)
-  expect(await topicCount('BytesIn')).toBe(
-    Number(await read('kafka.log:type=Log,name=Size,topic=orders,partition=0/Value')),
+  expect(await readTopicMeterCount('MessagesIn')).toBe(50)
+  expect(await readTopicMeterCount('NoKeyCompactedTopicRecords')).toBe(1)
+  expect(await readTopicMeterCount('BytesIn')).toBe(
+    Number(await readMBean('kafka.log:type=Log,name=Size,topic=orders,partition=0/Value')),
   )
-  const produce = 'kafka.network:type=RequestMetrics,request=Produce,name='
-  expect(await read(`${produce}ErrorsPerSec,error=NONE/Count`)).toBe(50)
-  expect(await read(`${produce}ErrorsPerSec,error=INVALID_RECORD/Count`)).toBe(1)
-  let partsMs = 0
-  for (const part of ['RequestQueue', 'Local', 'Remote', 'ResponseQueue', 'ResponseSend'])
-    partsMs += Number(await read(`${produce}${part}TimeMs/Mean`))
-  expect(partsMs).toBeGreaterThan(0)
-  expect(await read(`${produce}TotalTimeMs/Mean`)).toBeCloseTo(partsMs)
-  const text = await (await fetch(`${url()}/metrics`)).text()
+  const produceMBeanPrefix = 'kafka.network:type=RequestMetrics,request=Produce,name='
+  expect(await readMBean(`${produceMBeanPrefix}ErrorsPerSec,error=NONE/Count`)).toBe(50)
+  expect(await readMBean(`${produceMBeanPrefix}ErrorsPerSec,error=INVALID_RECORD/Count`)).toBe(1)
+  let phaseSumMs = 0
+  for (const phase of ['RequestQueue', 'Local', 'Remote', 'ResponseQueue', 'ResponseSend'])
+    phaseSumMs += Number(await readMBean(`${produceMBeanPrefix}${phase}TimeMs/Mean`))
+  expect(phaseSumMs).toBeGreaterThan(0)
+  expect(await readMBean(`${produceMBeanPrefix}TotalTimeMs/Mean`)).toBeCloseTo(phaseSumMs)
+  const text = await (await fetch(`${metricsUrl()}/metrics`)).text()
   expect(text).toContain('kafka_server_brokertopicmetrics_messagesin_total{topic="orders"} 50\n')
   expect(text).toContain('kafka_controller_kafkacontroller_activecontrollercount 1\n')
   await client.admin.deleteTopics(['orders'])
-  await expect.poll(() => topicCount('MessagesIn'), { timeout: 20_000 }).toBeUndefined()
+  await expect.poll(() => readTopicMeterCount('MessagesIn'), { timeout: 20_000 }).toBeUndefined()
 })
 
-it('measures the memory for the decompression of a batch', async () => {
+it('reports the memory that is used to decompress a batch', async () => {
   const configs = new Map([['cleanup.policy', 'compact']])
   await client.admin.createTopics([{ name: 'zipped', partitionCount: 1, replicationFactor: 1, configs }])
   const producer = client.producer({ compression: 'gzip' })
   const sendAndRead = async () => {
     await producer.send({ topic: 'zipped', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(5_000) })
-    return read('kafka.network:type=RequestMetrics,request=Produce,name=TemporaryMemoryBytes/Max')
+    return readMBean('kafka.network:type=RequestMetrics,request=Produce,name=TemporaryMemoryBytes/Max')
   }
   await expect.poll(sendAndRead, { timeout: 20_000 }).toBe(5_010)
 })
 
-it('pushes with OTLP', async () => {
+it('pushes metrics to an OTLP collector', async () => {
   await expect
-    .poll(() => pushed, { timeout: 20_000 })
+    .poll(() => lastPushedBody, { timeout: 20_000 })
     .toContain(
       '"name":"kafka_server_kafkaserver_brokerstate","gauge":{"dataPoints":[{"attributes":[],"asDouble":3',
     )
 })
 
-it('rejects requests from web pages, invalid JSON and too many requests', async () => {
-  expect((await fetch(`${url()}/metrics`, { headers: { origin: 'https://example.com' } })).status).toBe(403)
+it('rejects cross-origin requests, invalid JSON and oversized Jolokia bulk requests', async () => {
+  expect(
+    (await fetch(`${metricsUrl()}/metrics`, { headers: { origin: 'https://example.com' } })).status,
+  ).toBe(403)
   for (const body of ['{', JSON.stringify(Array.from({ length: 501 }))])
-    expect((await fetch(`${url()}/jolokia`, { method: 'POST', body })).status).toBe(400)
+    expect((await fetch(`${metricsUrl()}/jolokia`, { method: 'POST', body })).status).toBe(400)
 })

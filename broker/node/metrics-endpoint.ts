@@ -10,14 +10,14 @@ import { type HttpServer, isSameSecret, openHttpServer } from '../http/http-serv
 import { parseJolokiaPath, respondToJolokia } from '../metrics/jolokia.ts'
 import type { MBeanRegistry } from '../metrics/mbean-registry.ts'
 import type { Properties } from '../metrics/object-name.ts'
-import { otlpRequest } from '../metrics/otlp.ts'
+import { buildOtlpRequest } from '../metrics/otlp.ts'
 import { prometheusText } from '../metrics/prometheus.ts'
 
 const MAX_BULK_REQUESTS = 500
 const MAX_CONNECTIONS = 16
 const PUSH_INTERVAL_MS = 15 * SECOND_MS
 
-interface EndpointParts {
+interface EndpointDependencies {
   readonly registry: MBeanRegistry
   readonly clock: Clock
   readonly logger: Logger
@@ -27,16 +27,16 @@ interface EndpointParts {
 type Users = Readonly<Record<string, string>>
 
 /**
- * Opens `port`. Selects a free port if `port` is 0 or in use. Requests need the password of one of the `users`, unless
- * `users` is undefined.
+ * Starts the HTTP server on `port`. Selects a free port if `port` is 0 or in use. If `users` is set, each request must
+ * authenticate as one of these users.
  */
 export function openMetricsEndpoint(
-  { registry, clock, logger }: EndpointParts,
+  { registry, clock, logger }: EndpointDependencies,
   { port, users }: { readonly port: number; readonly users: Users | undefined },
 ): Promise<HttpServer> {
   const respond = (request: unknown, signal: AbortSignal) =>
     respondToJolokia(request, { registry, signal, nowMs: clock.nowMs() })
-  /** Streams the responses, so that only one of them is in memory. */
+  /** Streams the responses to a bulk request, so that they are not all in memory at once. */
   async function* respondToAll(requests: readonly unknown[], signal: AbortSignal) {
     let text = '['
     for (const [index, request] of requests.entries()) {
@@ -75,7 +75,7 @@ export function openMetricsEndpoint(
     },
   ]
   const options = {
-    routes: users === undefined ? routes : routes.map((route) => withLogin(route, users)),
+    routes: users === undefined ? routes : routes.map((route) => withBasicAuth(route, users)),
     origins: 'none',
     logger,
     maxConnections: MAX_CONNECTIONS,
@@ -83,24 +83,27 @@ export function openMetricsEndpoint(
   return openHttpServer({ ...options, port }).catch(() => openHttpServer({ ...options, port: 0 }))
 }
 
-/** The metrics contain the names of topics and users, which the ACLs of a secured cluster protect. */
-function withLogin(route: HttpRoute, users: Users): HttpRoute {
-  const accepted = Object.entries(users).map(([name, password]) => basicAuthorization(name, password))
+/**
+ * Adds HTTP basic authentication to a route. The metrics contain topic and user names, which a secured cluster protects
+ * with ACLs.
+ */
+function withBasicAuth(route: HttpRoute, users: Users): HttpRoute {
+  const validAuthHeaders = Object.entries(users).map(([name, password]) => basicAuthorization(name, password))
   return {
     ...route,
     handle: (request) => {
-      if (accepted.some((header) => isSameSecret(request.headers.authorization ?? '', header)))
+      if (validAuthHeaders.some((header) => isSameSecret(request.headers.authorization ?? '', header)))
         return route.handle(request)
-      throw new HttpError(401, 'The metrics of a secured cluster require the password of admin.', {
+      throw new HttpError(401, 'The metrics of a secured cluster require the password of the admin user.', {
         'www-authenticate': 'Basic realm="Metrics"',
       })
     },
   }
 }
 
-/** Pushes the metrics to `url`, immediately and then until the node ends. */
+/** Pushes the metrics to `url` immediately, and then every `PUSH_INTERVAL_MS` until the node exits. */
 export function startOtlpPush(
-  { registry, clock, logger }: EndpointParts,
+  { registry, clock, logger }: EndpointDependencies,
   url: string,
   resource: Properties,
 ): void {
@@ -109,7 +112,7 @@ export function startOtlpPush(
   const push = async () => {
     const signal = AbortSignal.timeout(PUSH_INTERVAL_MS)
     const body = JSON.stringify(
-      await otlpRequest(registry, { resource, startMs, nowMs: clock.nowMs(), signal }),
+      await buildOtlpRequest(registry, { resource, startMs, nowMs: clock.nowMs(), signal }),
     )
     const response = await fetch(url, {
       method: 'POST',
@@ -120,11 +123,11 @@ export function startOtlpPush(
     await response.body?.cancel()
     return response.ok ? null : `HTTP status ${response.status}`
   }
-  const report = (problem: string | null) => {
+  const logIfNewProblem = (problem: string | null) => {
     if (problem !== null && problem !== lastProblem) logger.warn('the OTLP push failed', { error: problem })
     lastProblem = problem
   }
-  const run = () => void push().catch(describeError).then(report)
-  clock.after(0, run)
-  clock.every(PUSH_INTERVAL_MS, run)
+  const pushAndReport = () => void push().catch(describeError).then(logIfNewProblem)
+  clock.after(0, pushAndReport)
+  clock.every(PUSH_INTERVAL_MS, pushAndReport)
 }

@@ -1,58 +1,61 @@
-/** Calculates the rates per second of a node from its counters, and reports them to the supervisor. */
+/** Calculates per-second rates from the counters of a node, and reports them to the supervisor. */
 import { performance } from 'node:perf_hooks'
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { NodeMetrics } from '../cluster/control-messages.ts'
 import type { RunningNode } from './node-options.ts'
 
-const INTERVAL_MS = SECOND_MS
+const REPORT_INTERVAL_MS = SECOND_MS
 
 /** How often the record count is sampled. The samples reveal short interruptions, such as a broker failure. */
-const COUNT_INTERVAL_MS = 300
+const SAMPLE_INTERVAL_MS = 300
 
-/** Number of samples per report. They span more than two report intervals, so a late report loses none. */
-const MAX_COUNTS = 8
+/**
+ * Number of samples per report. The samples span more than two report intervals, so no sample is lost if a report is
+ * late.
+ */
+const MAX_COUNT_SAMPLES = 8
 
-/** Calls `report` once per second; returns a function that stops it. */
+/** Calls `report` once per second; returns a function that stops the reporting. */
 export function reportMetrics(
   clock: Clock,
   node: RunningNode,
   report: (metrics: NodeMetrics) => void,
 ): () => void {
-  let before = node.metricsSnapshot()
-  let beforeMs = clock.monotonicMs()
-  let loop = performance.eventLoopUtilization()
+  let previousSnapshot = node.metricsSnapshot()
+  let previousMs = clock.monotonicMs()
+  let previousUtilization = performance.eventLoopUtilization()
   let recordCounts: NodeMetrics['recordCounts'] = []
-  const stopCounts = clock.every(COUNT_INTERVAL_MS, () => {
-    const count = { atMs: clock.nowMs(), total: node.recordsIn() }
-    recordCounts = [...recordCounts, count].slice(-MAX_COUNTS)
+  const stopSampling = clock.every(SAMPLE_INTERVAL_MS, () => {
+    const sample = { atMs: clock.nowMs(), total: node.recordsIn() }
+    recordCounts = [...recordCounts, sample].slice(-MAX_COUNT_SAMPLES)
   })
-  const stopReports = clock.every(INTERVAL_MS, () => {
-    const now = node.metricsSnapshot()
+  const stopReports = clock.every(REPORT_INTERVAL_MS, () => {
+    const snapshot = node.metricsSnapshot()
     const nowMs = clock.monotonicMs()
-    const seconds = Math.max(0.001, (nowMs - beforeMs) / SECOND_MS)
+    const elapsedSeconds = Math.max(0.001, (nowMs - previousMs) / SECOND_MS)
     const memory = process.memoryUsage()
     report({
       atMs: clock.nowMs(),
-      diskBytes: now.diskBytes,
+      diskBytes: snapshot.diskBytes,
       heapBytes: memory.heapUsed,
       externalBytes: memory.external,
-      partitionCount: now.partitionCount,
-      leaderCount: now.leaderCount,
-      connectionCount: now.connectionCount,
-      bytesInPerSec: (now.bytesIn - before.bytesIn) / seconds,
-      bytesOutPerSec: (now.bytesOut - before.bytesOut) / seconds,
-      recordsInPerSec: (now.recordsIn - before.recordsIn) / seconds,
+      partitionCount: snapshot.partitionCount,
+      leaderCount: snapshot.leaderCount,
+      connectionCount: snapshot.connectionCount,
+      bytesInPerSec: (snapshot.bytesIn - previousSnapshot.bytesIn) / elapsedSeconds,
+      bytesOutPerSec: (snapshot.bytesOut - previousSnapshot.bytesOut) / elapsedSeconds,
+      recordsInPerSec: (snapshot.recordsIn - previousSnapshot.recordsIn) / elapsedSeconds,
       recordCounts,
-      busyRatio: performance.eventLoopUtilization(loop).utilization,
-      leadership: now.leadership,
+      busyRatio: performance.eventLoopUtilization(previousUtilization).utilization,
+      leadership: snapshot.leadership,
     })
-    before = now
-    beforeMs = nowMs
-    loop = performance.eventLoopUtilization()
+    previousSnapshot = snapshot
+    previousMs = nowMs
+    previousUtilization = performance.eventLoopUtilization()
   })
   return () => {
-    stopCounts()
+    stopSampling()
     stopReports()
   }
 }

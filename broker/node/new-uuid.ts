@@ -2,7 +2,7 @@ import type { Random } from '../base/random.ts'
 import type { Uuid } from '../wire/reader.ts'
 
 /**
- * Returns a random version 4 UUID in Kafka's format with 22 characters. The first character is never a dash,
+ * Returns a random version 4 UUID in Kafka's 22-character format. The first character is never a dash,
  * because command-line tools would read the UUID as an option.
  */
 export function newUuid(random: Random): Uuid {

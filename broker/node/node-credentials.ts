@@ -6,12 +6,12 @@ import { type ClientAccess, securedNetwork } from '../net/secured-network.ts'
 import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
 import type { UserScramCredentialRecord } from '../wire/generated/user-scram-credential-record.ts'
 import type { NodeOptions } from './node-options.ts'
-import { trustedCertificates } from './security-files.ts'
+import { readTrustedCertificates } from './security-files.ts'
 
 type Destination = 'interBroker' | 'controller'
 
 /** Returns the credentials of the internal user for a listener, or null for a cluster without security. */
-export function nodeAccessTo(
+export function nodeAccessFor(
   destination: Destination,
   { security, configs }: Pick<NodeOptions, 'security' | 'configs'>,
 ): ClientAccess | null {
@@ -21,25 +21,27 @@ export function nodeAccessTo(
   const { username, password, tls } = security.internal
   return {
     sasl: usesSasl(protocol) ? { mechanism: 'PLAIN', username, password } : null,
-    tls: usesTls(protocol) ? { trusted: trustedCertificates(settings), ...(tls && { pem: tls.pem }) } : null,
+    tls: usesTls(protocol)
+      ? { trustedCertificates: readTrustedCertificates(settings), ...(tls && { pem: tls.pem }) }
+      : null,
   }
 }
 
 /** Returns a runtime whose outgoing connections authenticate as the internal user. */
 export function withCredentials(runtime: Runtime, destination: Destination, options: NodeOptions): Runtime {
-  const access = nodeAccessTo(destination, options)
+  const access = nodeAccessFor(destination, options)
   return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
 }
 
 /**
  * Creates SCRAM credentials for the configured users. The salt is deterministic, so that the controller can distinguish
- * these credentials from those that a client has set.
+ * these credentials from credentials that a client has set with AlterUserScramCredentials.
  */
-export async function initialCredentialsOf({
+export async function createInitialCredentials({
   security,
   clusterId,
 }: NodeOptions): Promise<readonly UserScramCredentialRecord[]> {
-  const mechanisms = Object.keys(SCRAM_MECHANISMS) as ScramName[] // the keys of this object are the names
+  const mechanisms = Object.keys(SCRAM_MECHANISMS) as ScramName[] // the keys of `SCRAM_MECHANISMS` are the mechanism names
   const records: UserScramCredentialRecord[] = []
   for (const [name, password] of Object.entries(security?.users ?? {})) {
     for (const mechanism of mechanisms) {

@@ -46,20 +46,20 @@ describe('createNodeDisk', () => {
     await expect(file.sync()).rejects.toBeInstanceOf(DiskError)
   })
 
-  it('throws a DiskError with the reason', () => {
-    const codeOf = (act: () => unknown) => {
+  it('throws a DiskError whose code identifies the cause', () => {
+    const thrownErrorCode = (action: () => unknown) => {
       try {
-        act()
+        action()
       } catch (error) {
         return error instanceof DiskError ? error.code : String(error)
       }
       return 'expected an error'
     }
-    expect(codeOf(() => disk.open(disk.join(root, 'absent'), { create: false }))).toBe('NOT_FOUND')
-    expect(codeOf(() => disk.list(disk.join(root, 'absent')))).toBe('NOT_FOUND')
+    expect(thrownErrorCode(() => disk.open(disk.join(root, 'absent'), { create: false }))).toBe('NOT_FOUND')
+    expect(thrownErrorCode(() => disk.list(disk.join(root, 'absent')))).toBe('NOT_FOUND')
     disk.replaceFile(disk.join(root, 'file'), Buffer.from('x'))
-    expect(codeOf(() => disk.makeDirectory(disk.join(root, 'file')))).toBe('EXISTS')
-    expect(codeOf(() => disk.makeDirectory(disk.join(root, 'file', 'below')))).toBe('NOT_FOUND')
+    expect(thrownErrorCode(() => disk.makeDirectory(disk.join(root, 'file')))).toBe('EXISTS')
+    expect(thrownErrorCode(() => disk.makeDirectory(disk.join(root, 'file', 'below')))).toBe('NOT_FOUND')
     expect(disk.removeFile(disk.join(root, 'absent'))).toBeUndefined()
     expect(disk.removeTree(disk.join(root, 'absent'))).toBeUndefined()
   })
@@ -80,33 +80,33 @@ describe('createNodeDisk', () => {
   })
 
   it('supports a data directory with spaces and umlauts in its path, even after a restart', async () => {
-    const open = () =>
+    const openLogManager = () =>
       LogManager.open({
         directory: disk.join(root, 'data dir ü'),
         runtime: { disk, clock: new ManualClock(), random: new SeededRandom(1) },
         logger: silentLogger,
       })
-    const request = {
+    const logSpec = {
       topic: 'orders',
       partition: 0,
       topicId: TEST_TOPIC_ID,
       config: { ...DEFAULT_LOG_CONFIG, segmentBytes: 2_000 },
     }
-    const first = open()
-    for (let index = 0; index < 100; index += 1) append(first.open(request), [`value-${index}`])
-    await first.close()
-    const second = open()
-    expect(second.hadCleanShutdown).toBe(true)
-    const log = second.open(request)
+    const firstManager = openLogManager()
+    for (let index = 0; index < 100; index += 1) append(firstManager.open(logSpec), [`value-${index}`])
+    await firstManager.close()
+    const secondManager = openLogManager()
+    expect(secondManager.hadCleanShutdown).toBe(true)
+    const log = secondManager.open(logSpec)
     expect(readAll(log).length).toBe(100)
     append(log, ['more'])
     log.advanceHighWatermark(101)
     log.deleteRecordsBefore(50)
-    second.closeWithoutWriting()
-    const third = open()
-    expect(third.hadCleanShutdown).toBe(false)
-    expect(readAll(third.open(request)).map((record) => record.offset)[0]).toBe(50)
-    expect(third.open(request).logEndOffset).toBe(101)
-    await third.close()
+    secondManager.closeWithoutWriting()
+    const thirdManager = openLogManager()
+    expect(thirdManager.hadCleanShutdown).toBe(false)
+    expect(readAll(thirdManager.open(logSpec)).map((record) => record.offset)[0]).toBe(50)
+    expect(thirdManager.open(logSpec).logEndOffset).toBe(101)
+    await thirdManager.close()
   })
 })

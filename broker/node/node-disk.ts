@@ -4,12 +4,12 @@ import { type Disk, DiskError, type DiskErrorCode, type DiskFile, type DiskSpace
 
 /**
  * The real disk, based on `node:fs`. Reads and writes are synchronous, because they usually only copy bytes
- * from or to the page cache. Asynchronous calls would be slower: all brokers of the process would share a few
- * threads.
+ * from or to the page cache. Asynchronous calls would be slower: all brokers of the process would share the small libuv
+ * thread pool.
  */
 
 /** Maximum number of attempts to rename a file. On Windows, a virus scanner may block a file for a short time. */
-const RENAME_ATTEMPTS = 5
+const MAX_RENAME_ATTEMPTS = 5
 
 /** Creates a `Disk` for the file system of this machine. */
 export function createNodeDisk(): Disk {
@@ -23,7 +23,7 @@ export function createNodeDisk(): Disk {
     replaceFile: (filePath, content) => convertErrors(filePath, () => replaceFile(filePath, content)),
     writeFile: (filePath, content) =>
       fs.promises.writeFile(filePath, content, { mode: 0o644 }).catch((error: unknown) => {
-        throw diskError(filePath, error)
+        throw toDiskError(filePath, error)
       }),
     exists: (filePath) => fs.existsSync(filePath),
     list: (directory) => convertErrors(directory, () => listDirectory(directory)),
@@ -35,7 +35,7 @@ export function createNodeDisk(): Disk {
     removeTree: (directory) =>
       convertErrors(directory, () => fs.rmSync(directory, { recursive: true, force: true, maxRetries: 3 })),
     join: (...parts) => path.join(...parts),
-    space: (directory) => convertErrors(directory, () => spaceOf(directory)),
+    space: (directory) => convertErrors(directory, () => readDiskSpace(directory)),
   }
 }
 
@@ -60,33 +60,39 @@ class NodeFile implements DiskFile {
 
   read(target: Uint8Array, position: number): number {
     try {
-      let total = 0
-      while (total < target.length) {
-        const count = fs.readSync(this.#descriptor, target, total, target.length - total, position + total)
-        if (count === 0) break
-        total += count
+      let totalBytesRead = 0
+      while (totalBytesRead < target.length) {
+        const bytesRead = fs.readSync(
+          this.#descriptor,
+          target,
+          totalBytesRead,
+          target.length - totalBytesRead,
+          position + totalBytesRead,
+        )
+        if (bytesRead === 0) break
+        totalBytesRead += bytesRead
       }
-      return total
+      return totalBytesRead
     } catch (error) {
-      throw diskError(this.path, error)
+      throw toDiskError(this.path, error)
     }
   }
 
   write(chunks: readonly Uint8Array[], position: number): void {
     try {
-      let at = position
+      let writePosition = position
       const singleChunk = chunks.length === 1 ? chunks[0] : undefined
       if (singleChunk === undefined) {
-        const expected = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
-        const count = fs.writevSync(this.#descriptor, chunks, at)
-        if (count === expected) return
-        at += count
-        writeAll(this.#descriptor, Buffer.concat(chunks).subarray(count), at)
+        const totalBytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
+        const writtenBytes = fs.writevSync(this.#descriptor, chunks, writePosition)
+        if (writtenBytes === totalBytes) return
+        writePosition += writtenBytes
+        writeAll(this.#descriptor, Buffer.concat(chunks).subarray(writtenBytes), writePosition)
       } else {
-        writeAll(this.#descriptor, singleChunk, at)
+        writeAll(this.#descriptor, singleChunk, writePosition)
       }
     } catch (error) {
-      throw diskError(this.path, error)
+      throw toDiskError(this.path, error)
     }
   }
 
@@ -98,7 +104,7 @@ class NodeFile implements DiskFile {
     return new Promise((resolve, reject) => {
       fs.fdatasync(this.#descriptor, (error) => {
         if (error === null) resolve()
-        else reject(diskError(this.path, error))
+        else reject(toDiskError(this.path, error))
       })
     })
   }
@@ -116,21 +122,27 @@ class NodeFile implements DiskFile {
 }
 
 function writeAll(descriptor: number, bytes: Uint8Array, position: number): void {
-  let done = 0
-  while (done < bytes.length)
-    done += fs.writeSync(descriptor, bytes, done, bytes.length - done, position + done)
+  let writtenBytes = 0
+  while (writtenBytes < bytes.length)
+    writtenBytes += fs.writeSync(
+      descriptor,
+      bytes,
+      writtenBytes,
+      bytes.length - writtenBytes,
+      position + writtenBytes,
+    )
 }
 
 function replaceFile(filePath: string, content: Uint8Array): void {
-  const temporary = `${filePath}.tmp`
-  const descriptor = fs.openSync(temporary, 'w', 0o644)
+  const temporaryPath = `${filePath}.tmp`
+  const descriptor = fs.openSync(temporaryPath, 'w', 0o644)
   try {
     writeAll(descriptor, content, 0)
     fs.fdatasyncSync(descriptor)
   } finally {
     fs.closeSync(descriptor)
   }
-  renameWithRetries(temporary, filePath)
+  renameWithRetries(temporaryPath, filePath)
 }
 
 function renameWithRetries(from: string, to: string): void {
@@ -139,8 +151,8 @@ function renameWithRetries(from: string, to: string): void {
       fs.renameSync(from, to)
       return
     } catch (error) {
-      const code = diskErrorCodeOf(error)
-      if (attempt >= RENAME_ATTEMPTS || (code !== 'EPERM' && code !== 'EBUSY')) throw error
+      const code = systemErrorCodeOf(error)
+      if (attempt >= MAX_RENAME_ATTEMPTS || (code !== 'EPERM' && code !== 'EBUSY')) throw error
     }
   }
 }
@@ -156,16 +168,16 @@ function listDirectory(directory: string): { name: string; isDirectory: boolean;
   return entries
 }
 
-function spaceOf(directory: string): DiskSpace {
+function readDiskSpace(directory: string): DiskSpace {
   const stat = fs.statfsSync(directory)
   return { totalBytes: stat.blocks * stat.bsize, usableBytes: stat.bavail * stat.bsize }
 }
 
-function convertErrors<T>(filePath: string, act: () => T): T {
+function convertErrors<T>(filePath: string, operation: () => T): T {
   try {
-    return act()
+    return operation()
   } catch (error) {
-    throw diskError(filePath, error)
+    throw toDiskError(filePath, error)
   }
 }
 
@@ -181,11 +193,13 @@ const DISK_ERROR_CODES: Readonly<Record<string, DiskErrorCode>> = {
   EDQUOT: 'DISK_FULL',
 }
 
-function diskError(filePath: string, error: unknown): DiskError {
+function toDiskError(filePath: string, error: unknown): DiskError {
   const message = error instanceof Error ? error.message : String(error)
-  return new DiskError(DISK_ERROR_CODES[diskErrorCodeOf(error)] ?? 'IO', filePath, message, { cause: error })
+  return new DiskError(DISK_ERROR_CODES[systemErrorCodeOf(error)] ?? 'IO', filePath, message, {
+    cause: error,
+  })
 }
 
-function diskErrorCodeOf(error: unknown): string {
+function systemErrorCodeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : ''
 }

@@ -14,14 +14,17 @@ import type { AuthenticationCounts } from './request-loop.ts'
 /** The default of Kafka's metrics.sample.window.ms. */
 const IDLE_WINDOW_S = 30
 
-/** Both roles of a combined node share one instance, as they share a JVM in Kafka. It exists until the thread ends. */
+/**
+ * The MBeans of one node. Both roles of a combined node share one instance, just as they share a JVM in Kafka. The
+ * instance lives until the worker thread exits.
+ */
 export class NodeMBeans {
   readonly registry: MBeanRegistry
   readonly requests: RequestMetrics
-  /** These functions run every second. They share one timer, because each timer wakes an idle node. */
+  /** The functions in this list run every second. They share one timer, because each timer wakes an idle node. */
   readonly tickListeners: ((nowMs: number) => void)[] = []
   readonly #idleNs: Meter
-  readonly #recentIdle: { readonly atMs: number; readonly idleNs: number }[] = []
+  readonly #idleSamples: { readonly atMs: number; readonly idleNs: number }[] = []
   readonly #listeners = new Map<Listener, AuthenticationCounts>()
 
   constructor(clock: Clock, node: { readonly nodeId: number; readonly release: string }) {
@@ -42,26 +45,29 @@ export class NodeMBeans {
       VmName: 'V8',
       VmVersion: process.versions.v8,
     }))
-    const sum = (count: (listener: Listener, counts: AuthenticationCounts) => number) => () =>
+    const sumOverListeners = (count: (listener: Listener, counts: AuthenticationCounts) => number) => () =>
       [...this.#listeners].reduce((total, [listener, counts]) => total + count(listener, counts), 0)
     registry.addGauges('kafka.network:type=RequestChannel', {
-      RequestQueueSize: sum((listener) => listener.queueSizes.requests),
-      ResponseQueueSize: sum((listener) => listener.queueSizes.responses),
+      RequestQueueSize: sumOverListeners((listener) => listener.queueSizes.requests),
+      ResponseQueueSize: sumOverListeners((listener) => listener.queueSizes.responses),
     })
     registry.addGauges('kafka.network:type=SocketServer', {
       NetworkProcessorAvgIdlePercent: () => this.idleRatio,
-      ExpiredConnectionsKilledCount: sum((_, counts) => counts.expired),
+      ExpiredConnectionsKilledCount: sumOverListeners((_, counts) => counts.expired),
     })
     this.#measureEventLoop(clock)
-    registerMemory(registry)
+    registerMemoryMBeans(registry)
   }
 
   /** The fraction of the last 30 seconds in which the event loop had no work, from 0 to 1. */
   get idleRatio(): number {
-    const first = this.#recentIdle[0]
-    const last = this.#recentIdle.at(-1)
-    if (first === undefined || last === undefined || first === last) return 1
-    return Math.min(1, (last.idleNs - first.idleNs) / 1e6 / (last.atMs - first.atMs))
+    const oldestSample = this.#idleSamples[0]
+    const newestSample = this.#idleSamples.at(-1)
+    if (oldestSample === undefined || newestSample === undefined || oldestSample === newestSample) return 1
+    return Math.min(
+      1,
+      (newestSample.idleNs - oldestSample.idleNs) / 1e6 / (newestSample.atMs - oldestSample.atMs),
+    )
   }
 
   addListener(name: string, listener: Listener, counts: AuthenticationCounts): void {
@@ -77,34 +83,37 @@ export class NodeMBeans {
     }))
   }
 
-  /** One event loop does the work of Kafka's network threads and request handlers. */
+  /**
+   * Measures the idle time and the delay of the event loop, which does the work of both Kafka's network threads and
+   * request handlers.
+   */
   #measureEventLoop(clock: Clock): void {
     const idleAtStartMs = performance.eventLoopUtilization().idle
-    const markIdle = () => {
+    const updateIdleMeter = () => {
       this.#idleNs.count = Math.round((performance.eventLoopUtilization().idle - idleAtStartMs) * 1e6)
       this.#idleNs.mark(0)
     }
     const delays = new Histogram()
-    let lastMs = clock.monotonicMs()
+    let lastTickMs = clock.monotonicMs()
     clock.every(SECOND_MS, () => {
       const nowMs = clock.monotonicMs()
-      delays.record(Math.max(0, nowMs - lastMs - SECOND_MS), nowMs)
-      lastMs = nowMs
-      markIdle()
-      this.#recentIdle.push({ atMs: nowMs, idleNs: this.#idleNs.count })
-      if (this.#recentIdle.length > IDLE_WINDOW_S) this.#recentIdle.shift()
+      delays.record(Math.max(0, nowMs - lastTickMs - SECOND_MS), nowMs)
+      lastTickMs = nowMs
+      updateIdleMeter()
+      this.#idleSamples.push({ atMs: nowMs, idleNs: this.#idleNs.count })
+      if (this.#idleSamples.length > IDLE_WINDOW_S) this.#idleSamples.shift()
       this.requests.tick(nowMs)
       for (const listener of this.tickListeners) listener(nowMs)
     })
     this.registry.add('kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent', () => {
-      markIdle()
+      updateIdleMeter()
       return this.#idleNs.attributes('percent', 'NANOSECONDS')
     })
     this.registry.add('loupe:type=EventLoop,name=DelayMs', () => delays.attributes())
   }
 }
 
-function registerMemory(registry: MBeanRegistry): void {
+function registerMemoryMBeans(registry: MBeanRegistry): void {
   registry.add('java.lang:type=Memory', () => {
     const heap = v8.getHeapStatistics()
     return {
@@ -118,15 +127,15 @@ function registerMemory(registry: MBeanRegistry): void {
     }
   })
   const youngGeneration = { CollectionCount: 0, CollectionTime: 0 }
-  const old = { ...youngGeneration }
+  const oldGeneration = { ...youngGeneration }
   new PerformanceObserver((list) => {
     for (const entry of list.getEntries()) {
       const { kind }: { readonly kind?: number } = Object(Reflect.get(entry, 'detail'))
-      const collector = kind === constants.NODE_PERFORMANCE_GC_MINOR ? youngGeneration : old
+      const collector = kind === constants.NODE_PERFORMANCE_GC_MINOR ? youngGeneration : oldGeneration
       collector.CollectionCount += 1
       collector.CollectionTime += entry.duration
     }
   }).observe({ entryTypes: ['gc'] })
   registry.add('java.lang:type=GarbageCollector,name=V8 Young Generation', () => youngGeneration)
-  registry.add('java.lang:type=GarbageCollector,name=V8 Old Generation', () => old)
+  registry.add('java.lang:type=GarbageCollector,name=V8 Old Generation', () => oldGeneration)
 }

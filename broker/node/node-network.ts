@@ -21,41 +21,44 @@ import { openTunnel } from './proxy-tunnel.ts'
 import {
   certificateOf,
   createTlsAcceptor,
+  describeTlsFailure,
   peerNameOf,
   tlsClientOptions,
-  tlsFailureOf,
 } from './tls-sockets.ts'
 
 /** Size of a reused read buffer. It is used if the handler of the connection provides no buffer. */
 const READ_BUFFER_BYTES = 64 * KIB
 
-/** The read buffer of all accepted connections. Their handlers copy the bytes that they keep. */
+/**
+ * The read buffer that all accepted connections share. A handler must copy any bytes that it needs after `onData`
+ * returns.
+ */
 const SHARED_READ_BUFFER = Buffer.allocUnsafeSlow(READ_BUFFER_BYTES)
 
-/** TCP connections without Nagle's algorithm. */
+/** The TCP implementation of `Network`. Nagle's algorithm is disabled. */
 export const tcpNetwork: Network = {
   async listen({ host, port, onConnection, tls }): Promise<NetworkListener> {
-    const acceptor =
+    const tlsAcceptor =
       tls === undefined
         ? null
         : createTlsAcceptor(tls, (socket) =>
             onConnection(new SocketConnection(socket, { peerName: peerNameOf(socket) })),
           )
-    const accept = (accepted: net.Socket) => {
+    const accept = (acceptedSocket: net.Socket) => {
       const reader = new SocketReader(SHARED_READ_BUFFER)
-      onConnection(new SocketConnection(withReusedMemory(accepted, reader), { reader }))
+      onConnection(new SocketConnection(withReusedReadBuffer(acceptedSocket, reader), { reader }))
     }
     try {
       const listener = await listenOnPort({
         host,
         port,
-        onSocket: acceptor === null ? accept : (socket) => acceptor.accept(socket),
+        onSocket: tlsAcceptor === null ? accept : (socket) => tlsAcceptor.accept(socket),
       })
       return {
         ...listener,
         replaceIdentity: (identity) => {
-          assert(acceptor !== null, 'the listener uses TLS')
-          acceptor.replaceIdentity(identity)
+          assert(tlsAcceptor !== null, 'only a TLS listener can replace its certificate')
+          tlsAcceptor.replaceIdentity(identity)
         },
       }
     } catch (error) {
@@ -84,9 +87,9 @@ function openConnection(
   tunnel: Duplex | null,
 ): Promise<NetworkConnection> {
   return new Promise((resolve, reject) => {
-    // A TLS socket allocates its own memory.
-    const isReused = reusesMemory && tlsOptions === undefined && tunnel === null
-    const reader = isReused ? new SocketReader(Buffer.allocUnsafeSlow(READ_BUFFER_BYTES)) : null
+    // TLS sockets and tunnels allocate their own read buffers.
+    const reusesReadBuffer = reusesMemory && tlsOptions === undefined && tunnel === null
+    const reader = reusesReadBuffer ? new SocketReader(Buffer.allocUnsafeSlow(READ_BUFFER_BYTES)) : null
     const route = tunnel === null ? { host, port } : { socket: tunnel }
     if (tunnel !== null && tlsOptions === undefined) {
       resolve(new SocketConnection(tunnel, {}))
@@ -96,7 +99,7 @@ function openConnection(
       tlsOptions === undefined
         ? net.connect({ host, port, noDelay: true, ...(reader === null ? {} : { onread: reader }) })
         : tls.connect({ ...route, ...tlsClientOptions(tlsOptions, [advertisedHost, host]) }).setNoDelay(true)
-    const target = `${host}:${port}`
+    const address = `${host}:${port}`
     const settle = (action: () => void) => {
       clearTimeout(timer)
       signal?.removeEventListener('abort', onAbort)
@@ -111,28 +114,28 @@ function openConnection(
       })
     const onAbort = () => fail(signal?.reason)
     const timer = setTimeout(
-      () => fail(new NetworkError('TIMED_OUT', `No connection to ${target} within ${timeoutMs} ms`)),
+      () => fail(new NetworkError('TIMED_OUT', `No connection to ${address} within ${timeoutMs} ms`)),
       timeoutMs,
     )
     signal?.addEventListener('abort', onAbort, { once: true })
-    socket.once('error', (error) => fail(toNetworkError(error, target)))
+    socket.once('error', (error) => fail(toNetworkError(error, address)))
     socket.once(tlsOptions === undefined ? 'connect' : 'secureConnect', () =>
       settle(() => resolve(new SocketConnection(socket, { reader, certificate: certificateOf(socket) }))),
     )
   })
 }
 
-/** Reads a socket into reused memory. Uses the option `onread` of `node:net`. */
+/** Reads data from a socket into a reused buffer. An instance is passed as the `onread` option of `node:net`. */
 class SocketReader {
   handler: ConnectionHandler | null = null
   readonly #readBuffer: Buffer
 
-  constructor(scratch: Buffer) {
-    this.#readBuffer = scratch
+  constructor(readBuffer: Buffer) {
+    this.#readBuffer = readBuffer
   }
 
   /** Returns the buffer for the next bytes. */
-  readonly buffer = (): Buffer => this.handler?.onSpace?.() ?? this.#readBuffer
+  readonly buffer = (): Buffer => this.handler?.getReadBuffer?.() ?? this.#readBuffer
 
   readonly callback = (sizeBytes: number, memory: Uint8Array): boolean => {
     this.handler?.onData(Buffer.from(memory.buffer, memory.byteOffset, sizeBytes))
@@ -141,17 +144,17 @@ class SocketReader {
 }
 
 /**
- * Moves an accepted connection to a new socket that reads into reused memory. By default, Node allocates 64 KiB for
+ * Moves an accepted connection to a new socket that reads into a reused buffer. By default, Node allocates 64 KiB for
  * each read. The garbage collection of this memory takes 40 % of a broker's CPU time while the broker receives records.
  *
  * Node documents `onread` only for outgoing connections, but the constructor of a socket also accepts it together with
  * the handle of an existing connection. `node-network.test.ts` checks this behaviour.
  */
-function withReusedMemory(accepted: net.Socket, reader: SocketReader): net.Socket {
-  const source = accepted as net.Socket & { _handle: unknown }
+function withReusedReadBuffer(acceptedSocket: net.Socket, reader: SocketReader): net.Socket {
+  const source = acceptedSocket as net.Socket & { _handle: unknown }
   const options = { handle: source._handle, onread: reader }
   source._handle = null
-  accepted.destroy()
+  acceptedSocket.destroy()
   return new net.Socket(options as net.SocketConstructorOpts)
 }
 
@@ -190,13 +193,13 @@ class SocketConnection implements NetworkConnection {
     return this.#socket.writableLength
   }
 
-  handle(handler: ConnectionHandler): void {
-    const target = `${this.remoteHost}:${this.remotePort}`
+  setHandler(handler: ConnectionHandler): void {
+    const address = `${this.remoteHost}:${this.remotePort}`
     if (this.#reader === null) this.#socket.on('data', (chunk: Buffer) => handler.onData(chunk))
     else this.#reader.handler = handler
     this.#socket.on('drain', () => handler.onDrain())
     this.#socket.on('error', (error) => {
-      this.#failure = toNetworkError(error, target)
+      this.#failure = toNetworkError(error, address)
     })
     this.#socket.on('close', () => handler.onClose(this.#failure))
   }
@@ -204,12 +207,12 @@ class SocketConnection implements NetworkConnection {
   write(chunks: readonly Uint8Array[], onFlushed?: () => void): boolean {
     let canWriteMore = true
     // Chunks are sent in order. When a socket is destroyed, Node first calls the callback of the chunk that is
-    // being sent, and then the callbacks of the queued chunks. When the callback of the last chunk runs, all
-    // chunks of this call are therefore sent or have failed.
-    const last = chunks.length - 1
-    assert(last >= 0, 'a write has at least one chunk')
+    // being sent, and then the callbacks of the queued chunks. When the callback of the last chunk runs, every chunk of
+    // this call has therefore been sent or has failed.
+    const lastIndex = chunks.length - 1
+    assert(lastIndex >= 0, 'a write must have at least one chunk')
     for (const [index, chunk] of chunks.entries()) {
-      canWriteMore = this.#socket.write(chunk, index === last ? onFlushed : undefined)
+      canWriteMore = this.#socket.write(chunk, index === lastIndex ? onFlushed : undefined)
     }
     return canWriteMore
   }
@@ -239,11 +242,11 @@ class SocketConnection implements NetworkConnection {
   }
 }
 
-function toNetworkError(error: NodeJS.ErrnoException, target: string): NetworkError {
-  const tlsPhrase = tlsFailureOf(error)
-  if (tlsPhrase !== null) return new NetworkError('TLS', `${target} ${tlsPhrase}`, { cause: error })
-  const [code, phrase] = KNOWN_FAILURES[error.code ?? ''] ?? ['OTHER', `failed (${error.message})`]
-  return new NetworkError(code, `${target} ${phrase}`, { cause: error })
+function toNetworkError(error: NodeJS.ErrnoException, address: string): NetworkError {
+  const tlsReason = describeTlsFailure(error)
+  if (tlsReason !== null) return new NetworkError('TLS', `${address} ${tlsReason}`, { cause: error })
+  const [code, reason] = KNOWN_FAILURES[error.code ?? ''] ?? ['OTHER', `failed (${error.message})`]
+  return new NetworkError(code, `${address} ${reason}`, { cause: error })
 }
 
 const KNOWN_FAILURES: Readonly<Record<string, readonly [NetworkErrorCode, string]>> = {

@@ -22,10 +22,10 @@ export interface NodeOptions {
   readonly host: string
   /** 0 selects a free port. */
   readonly port: number
-  /** All voters of the quorum. A single controller may omit its own port. */
+  /** All voters of the quorum. If this node is the only controller, its port in this list can be 0. */
   readonly controllers: readonly ControllerAddress[]
   readonly dataDirectory: string
-  /** One to eight folders for the broker's logs. The first one is the data directory. */
+  /** The broker's log directories (one to eight). The first one is the data directory. */
   readonly logDirectories: readonly string[]
   readonly rack: string | null
   /** The Kafka release that the node advertises to clients. */
@@ -40,7 +40,7 @@ export interface NodeOptions {
   readonly onStorageLost: (error: KafkaError) => void
 }
 
-/** The current metrics of a node. `bytesIn`, `bytesOut` and `recordsIn` count from the start of the node. */
+/** The current metrics of a node. `bytesIn`, `bytesOut` and `recordsIn` are totals since the node started. */
 export interface MetricsSnapshot {
   readonly diskBytes: number
   readonly partitionCount: number
@@ -61,6 +61,9 @@ export interface RunningNode {
   /** Returns the number of records received since the start. This is much cheaper than `metricsSnapshot`. */
   recordsIn(): number
   metricsSnapshot(): MetricsSnapshot
-  /** Stops the node cleanly. If the controller is up, a broker first transfers its leadership to other replicas. */
+  /**
+   * Stops the node cleanly. If the controller is up, a broker first transfers the leadership of its partitions to other
+   * replicas.
+   */
   stop(options?: { readonly isControllerUp: boolean }): Promise<void>
 }

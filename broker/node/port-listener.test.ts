@@ -1,15 +1,15 @@
 import net from 'node:net'
 import { Worker } from 'node:worker_threads'
 import { afterEach, describe, expect, it } from 'vitest'
-import { PATIENCE_MS } from '../testing/time-limits.ts'
+import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { tcpNetwork } from './node-network.ts'
 import { canSharePorts, listenOnPort, type PortListener } from './port-listener.ts'
 
 const HOST = '127.0.0.1'
-const opened: PortListener[] = []
+const openListeners: PortListener[] = []
 
 afterEach(async () => {
-  for (const listener of opened.splice(0)) await listener.close()
+  for (const listener of openListeners.splice(0)) await listener.close()
 })
 
 const listen = async (
@@ -17,7 +17,7 @@ const listen = async (
   onSocket: (socket: net.Socket) => void = (socket) => socket.destroy(),
 ) => {
   const listener = await listenOnPort({ host: HOST, port, onSocket })
-  opened.push(listener)
+  openListeners.push(listener)
   return listener
 }
 
@@ -26,16 +26,16 @@ async function listenAsOtherProgram({ reusePort }: { readonly reusePort: boolean
   const server = net.createServer()
   await new Promise<void>((resolve) => server.listen({ host: HOST, port: 0, reusePort }, () => resolve()))
   const address = server.address()
-  const other = {
+  const otherListener = {
     port: typeof address === 'object' && address !== null ? address.port : 0,
     close: () => new Promise<void>((done) => server.close(() => done())),
   }
-  opened.push(other)
-  return other
+  openListeners.push(otherListener)
+  return otherListener
 }
 
-/** Opens `count` connections, and then sets the flag. */
-const CLIENTS = `
+/** Source code of a worker thread that opens `count` connections and then sets `flag`. */
+const CLIENT_WORKER_SOURCE = `
 const net = require('node:net')
 const { workerData: { port, count, flag } } = require('node:worker_threads')
 let connected = 0
@@ -54,25 +54,25 @@ describe('listenOnPort', () => {
     'rejects with EADDRINUSE if another program uses the port (reusePort: %s)',
     async (reusePort) => {
       const { port } = await listenAsOtherProgram({ reusePort })
-      const failed = tcpNetwork.listen({ host: HOST, port, onConnection: () => {} })
-      await expect(failed).rejects.toMatchObject({
+      const listenPromise = tcpNetwork.listen({ host: HOST, port, onConnection: () => {} })
+      await expect(listenPromise).rejects.toMatchObject({
         code: 'ADDRESS_IN_USE',
         message: `${HOST}:${port} is in use by another program`,
       })
     },
   )
 
-  it('opens a port for only one of two concurrent calls', async () => {
+  it('lets only one of several concurrent calls open the same port', async () => {
     const { port } = await listen(0)
-    for (const listener of opened.splice(0)) await listener.close()
+    for (const listener of openListeners.splice(0)) await listener.close()
     const outcomes = await Promise.allSettled(Array.from({ length: 5 }, () => listen(port)))
     expect(outcomes.filter(({ status }) => status === 'fulfilled')).toHaveLength(1)
   })
 
   it('opens a port again after it was closed', async () => {
-    const first = await listen(0)
-    await first.close()
-    expect((await listen(first.port)).port).toBe(first.port)
+    const firstListener = await listen(0)
+    await firstListener.close()
+    expect((await listen(firstListener.port)).port).toBe(firstListener.port)
   })
 
   it.runIf(canSharePorts())('accepts several connections in one turn of the event loop', async () => {
@@ -82,14 +82,17 @@ describe('listenOnPort', () => {
       socket.destroy()
     })
     const flag = new Int32Array(new SharedArrayBuffer(4))
-    const clients = new Worker(CLIENTS, { eval: true, workerData: { port, count: 64, flag } })
-    await new Promise<void>((resolve) => clients.once('online', () => resolve()))
+    const clientWorker = new Worker(CLIENT_WORKER_SOURCE, {
+      eval: true,
+      workerData: { port, count: 64, flag },
+    })
+    await new Promise<void>((resolve) => clientWorker.once('online', () => resolve()))
     // The operating system completes the connections while this thread is blocked.
-    Atomics.wait(flag, 0, 0, PATIENCE_MS)
+    Atomics.wait(flag, 0, 0, WAIT_TIMEOUT_MS)
     await new Promise<void>((resolve) => setImmediate(resolve))
     await new Promise<void>((resolve) => setImmediate(resolve))
     expect(acceptedCount).toBeGreaterThan(4)
     await expect.poll(() => acceptedCount).toBe(64)
-    await clients.terminate()
+    await clientWorker.terminate()
   })
 })

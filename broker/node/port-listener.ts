@@ -1,10 +1,10 @@
 /**
- * Listens on a port. Node accepts one connection per listening socket in each turn of the event loop, so new
- * connections would wait long under load. If the system can share a port between sockets (SO_REUSEPORT), several
- * sockets listen.
+ * Listens on a port. Node accepts one connection per listening socket in each turn of the event loop, so with a single
+ * socket, new connections wait a long time under load. If the system supports SO_REUSEPORT, this module therefore opens
+ * several listening sockets on the same port.
  *
- * Another program could then share the port by mistake. To prevent this, the process takes a lock (an abstract Unix
- * socket named after the port), then checks that the port is free.
+ * With SO_REUSEPORT, two programs could listen on the same port by mistake. To prevent this, the process acquires a
+ * lock (an abstract Unix socket named after the port), then checks that the port is free.
  */
 import net from 'node:net'
 import { assert } from '../base/assert.ts'
@@ -35,15 +35,15 @@ interface PortRequest {
   readonly host: string
   /** 0 selects a free port. */
   readonly port: number
-  /** Receives each connection. Its socket is paused. */
+  /** Called with the socket of each new connection. The socket is initially paused. */
   readonly onSocket: (socket: net.Socket) => void
 }
 
 /** Opens a port. Rejects with the error of the operating system, for example EADDRINUSE. */
 export async function listenOnPort(request: PortRequest): Promise<PortListener> {
-  const shared = canSharePorts() ? await openShared(request) : null
-  if (shared !== null) return shared
-  const server = await open(request, { reusePort: false })
+  const sharedListener = canSharePorts() ? await openSharedPort(request) : null
+  if (sharedListener !== null) return sharedListener
+  const server = await openServer(request, { reusePort: false })
   return { port: portOf(server), close: () => close([server]) }
 }
 
@@ -55,19 +55,19 @@ export function canSharePorts(): boolean {
 }
 
 /**
- * Opens the port with several sockets. Resolves with null if the operating system does not support shared
- * ports. Rejects with EADDRINUSE.
+ * Opens the port with several sockets. Resolves with null if the operating system does not support SO_REUSEPORT.
+ * Rejects with EADDRINUSE.
  */
-async function openShared(request: PortRequest): Promise<PortListener | null> {
-  const first = request.port === 0 ? await openFreePort(request) : await openRequested(request)
-  if (first === null) return null
-  const { portLock, server } = first
+async function openSharedPort(request: PortRequest): Promise<PortListener | null> {
+  const firstSocket = request.port === 0 ? await openFreePort(request) : await openRequestedPort(request)
+  if (firstSocket === null) return null
+  const { portLock, server } = firstSocket
   const port = portOf(server)
   const servers = [server]
   while (servers.length < SOCKETS_PER_PORT) {
-    const next = await open({ ...request, port }, { reusePort: true }).catch(() => null)
-    if (next === null) break // the sockets that are already open are sufficient
-    servers.push(next)
+    const additionalServer = await openServer({ ...request, port }, { reusePort: true }).catch(() => null)
+    if (additionalServer === null) break // the sockets that are already open are sufficient
+    servers.push(additionalServer)
   }
   return { port, close: () => close([...servers, portLock]) }
 }
@@ -77,12 +77,12 @@ interface LockedSocket {
   readonly server: net.Server
 }
 
-async function openRequested(request: PortRequest): Promise<LockedSocket | null> {
+async function openRequestedPort(request: PortRequest): Promise<LockedSocket | null> {
   const portLock = await lockPort(request)
   try {
-    // This socket does not share the port, so it fails if any other process listens on the port.
-    await close([await open(request, { reusePort: false })])
-    return { portLock, server: await open(request, { reusePort: true }) }
+    // Open a test socket without SO_REUSEPORT. This fails if any other process listens on the port.
+    await close([await openServer(request, { reusePort: false })])
+    return { portLock, server: await openServer(request, { reusePort: true }) }
   } catch (error) {
     await close([portLock])
     if (isAddressInUse(error)) throw error
@@ -92,7 +92,7 @@ async function openRequested(request: PortRequest): Promise<LockedSocket | null>
 
 async function openFreePort(request: PortRequest): Promise<LockedSocket | null> {
   for (let attempt = 1; ; attempt += 1) {
-    const server = await open(request, { reusePort: true }).catch(() => null)
+    const server = await openServer(request, { reusePort: true }).catch(() => null)
     if (server === null) return null
     try {
       return { portLock: await lockPort({ ...request, port: portOf(server) }), server }
@@ -104,14 +104,17 @@ async function openFreePort(request: PortRequest): Promise<LockedSocket | null> 
 }
 
 /**
- * Locks the port by opening an abstract Unix socket named after it. The operating system releases the lock when the
- * process ends. Rejects with EADDRINUSE.
+ * Locks the port by opening an abstract Unix socket whose name contains the port. The operating system releases the
+ * lock when the process ends. Rejects with EADDRINUSE.
  */
 function lockPort({ host, port }: PortRequest): Promise<net.Server> {
   return listen(net.createServer(), { path: `\0loupe-port-${host}:${port}` })
 }
 
-function open(request: PortRequest, { reusePort }: { readonly reusePort: boolean }): Promise<net.Server> {
+function openServer(
+  request: PortRequest,
+  { reusePort }: { readonly reusePort: boolean },
+): Promise<net.Server> {
   const { host, port, onSocket } = request
   const server = net.createServer({ noDelay: true, pauseOnConnect: true }, onSocket)
   return listen(server, { host, port, backlog: LISTEN_BACKLOG, exclusive: true, reusePort })
@@ -130,8 +133,8 @@ function listen(server: net.Server, options: net.ListenOptions): Promise<net.Ser
 
 function portOf(server: net.Server): number {
   const address = server.address()
-  assert(address !== null, 'a listening server has an address')
-  assert(typeof address === 'object', 'a TCP server has a port')
+  assert(address !== null, 'a listening server must have an address')
+  assert(typeof address === 'object', 'a TCP server must have a port')
   return address.port
 }
 

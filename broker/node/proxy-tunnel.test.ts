@@ -4,11 +4,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ProxyServer } from '../base/network.ts'
 import { tcpNetwork } from './node-network.ts'
 
-/** An echo server. */
-const echo = net.createServer((socket) => void socket.pipe(socket))
+const echoServer = net.createServer((socket) => void socket.pipe(socket))
 
-/** A SOCKS5 server with the user `anna` (RFC 1928, RFC 1929). It answers each step of the protocol. */
-const socks = net.createServer((client) => {
+/**
+ * A SOCKS5 server with the user `anna` (RFC 1928, RFC 1929). `steps` contains one handler for each handshake message.
+ */
+const socksProxy = net.createServer((client) => {
   const steps = [
     () => client.write(Buffer.from([5, 2])),
     (message: Buffer) => {
@@ -22,10 +23,10 @@ const socks = net.createServer((client) => {
     },
   ]
   client.on('data', (message) => steps.shift()?.(message))
-  client.on('error', () => {}) // the test closes connections
+  client.on('error', () => {}) // ignore the errors that occur when a test destroys its connection
 })
 
-const web = http.createServer().on('connect', (request, client) => {
+const httpProxy = http.createServer().on('connect', (request, client) => {
   if (request.headers['proxy-authorization'] !== `Basic ${btoa('anna:secret')}`) {
     client.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n')
     return
@@ -37,7 +38,7 @@ const web = http.createServer().on('connect', (request, client) => {
   target.on('error', () => client.end('HTTP/1.1 502 Bad Gateway\r\n\r\n'))
 })
 
-const servers = [echo, socks, web]
+const servers = [echoServer, socksProxy, httpProxy]
 beforeAll(() =>
   Promise.all(servers.map((server) => new Promise<void>((done) => server.listen(0, '127.0.0.1', done)))),
 )
@@ -45,10 +46,10 @@ afterAll(() => {
   for (const server of servers) server.close()
 })
 
-// A server that listens on a port has an address with a port.
+// The cast is safe, because all servers listen on TCP ports.
 const portOf = (server: net.Server) => (server.address() as AddressInfo).port
 
-const connectThrough = (type: ProxyServer['type'], password: string, port = portOf(echo)) =>
+const connectThrough = (type: ProxyServer['type'], password: string, port = portOf(echoServer)) =>
   tcpNetwork.connect({
     host: '127.0.0.1',
     port,
@@ -56,7 +57,7 @@ const connectThrough = (type: ProxyServer['type'], password: string, port = port
     proxy: {
       type,
       host: '127.0.0.1',
-      port: portOf(type === 'http' ? web : socks),
+      port: portOf(type === 'http' ? httpProxy : socksProxy),
       login: { username: 'anna', password },
     },
   })
@@ -64,22 +65,26 @@ const connectThrough = (type: ProxyServer['type'], password: string, port = port
 describe.each(['socks5', 'http'] as const)('a %s proxy', (type) => {
   it('passes all bytes in both directions', async () => {
     const connection = await connectThrough(type, 'secret')
-    const received = new Promise<string>((resolve) =>
-      connection.handle({ onData: (chunk) => resolve(String(chunk)), onDrain: () => {}, onClose: () => {} }),
+    const receivedText = new Promise<string>((resolve) =>
+      connection.setHandler({
+        onData: (chunk) => resolve(String(chunk)),
+        onDrain: () => {},
+        onClose: () => {},
+      }),
     )
     connection.write([Buffer.from('hello')])
-    await expect(received).resolves.toBe('hello')
+    await expect(receivedText).resolves.toBe('hello')
     connection.destroy()
   })
 
-  it('that rejects the password is named in the error', async () => {
+  it('causes an error with the address of the proxy if the password is wrong', async () => {
     await expect(connectThrough(type, 'wrong')).rejects.toMatchObject({
       code: 'PROXY',
-      message: expect.stringMatching(/^The proxy 127\.0\.0\.1:\d+ did not connect to 127\.0\.0\.1:\d+: /),
+      message: expect.stringMatching(/^The proxy 127\.0\.0\.1:\d+ could not connect to 127\.0\.0\.1:\d+: /),
     })
   })
 })
 
-it('reports the status of an HTTP proxy that cannot reach the target', async () => {
+it('reports the HTTP status if an HTTP proxy cannot reach the target', async () => {
   await expect(connectThrough('http', 'secret', 1)).rejects.toThrow(/HTTP status 502 Bad Gateway/)
 })

@@ -13,7 +13,10 @@ interface Target {
   readonly signal?: AbortSignal
 }
 
-/** Returns a socket that is connected to the target. Rejects with NetworkError PROXY, or with the signal's reason. */
+/**
+ * Returns a socket that is connected to the target. Rejects with NetworkError PROXY, or with the abort reason of the
+ * signal.
+ */
 export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Duplex> {
   try {
     const socket = await { socks5: openSocksTunnel, http: openHttpTunnel, ssh: openSshTunnel }[proxy.type](
@@ -28,7 +31,7 @@ export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Du
     const server = proxy.type === 'ssh' ? `SSH server ${proxy.host}` : `proxy ${proxy.host}:${proxy.port}`
     throw new NetworkError(
       'PROXY',
-      `The ${server} did not connect to ${target.host}:${target.port}: ${reason}`,
+      `The ${server} could not connect to ${target.host}:${target.port}: ${reason}`,
       { cause: error },
     )
   }
@@ -36,7 +39,7 @@ export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Du
 }
 
 async function openSocksTunnel({ host, port, login }: ProxyServer, target: Target): Promise<net.Socket> {
-  const { SocksClient } = await import('socks') // loaded on first use, because every node imports this file
+  const { SocksClient } = await import('socks') // load the package lazily, because every node imports this file and few nodes use a proxy
   const credentials = login === null ? {} : { userId: login.username, password: login.password }
   const { socket } = await SocksClient.createConnection({
     command: 'connect',

@@ -1,4 +1,4 @@
-/** The id of the active controller, as far as this broker knows. All channels of the broker share this object. */
+/** Stores which controller this broker believes to be active. All channels of the broker share this object. */
 import { assert } from '../base/assert.ts'
 import type { ControllerAddress } from './node-options.ts'
 
@@ -8,14 +8,14 @@ export class QuorumLeader {
   #index = 0
 
   constructor(controllers: readonly ControllerAddress[]) {
-    assert(controllers.length > 0, 'a broker knows at least one controller')
+    assert(controllers.length > 0, 'a broker needs at least one controller address')
     this.#controllers = controllers
   }
 
   /** The controller to which requests are sent. */
   get current(): ControllerAddress {
     const current = this.#controllers[this.#index]
-    assert(current !== undefined, 'the current controller is in the list')
+    assert(current !== undefined, 'the current controller must be in the list')
     return current
   }
 
@@ -34,7 +34,10 @@ export class QuorumLeader {
     else this.selectNext(this.current.nodeId)
   }
 
-  /** Selects the next controller in the list, because the current controller is not active or does not respond. */
+  /**
+   * Selects the next controller in the list, if `nodeId` is still the current controller. Call this when `nodeId` is
+   * not active or does not respond.
+   */
   selectNext(nodeId: number): void {
     if (this.current.nodeId === nodeId) this.#selectLeader((this.#index + 1) % this.#controllers.length)
   }

@@ -7,7 +7,7 @@ import type { ClientSettings, SecurityProtocol } from '../cluster/node-security.
 import { type BrokerSecuritySettings, securitySettingsFrom } from '../config/security-settings.ts'
 import { HttpError } from '../http/http-error.ts'
 import { isSameSecret } from '../http/http-server.ts'
-import { runtimeWith } from '../internal-access.ts'
+import { createClientRuntime } from '../internal-access.ts'
 import { parseAddress } from '../net/parse-address.ts'
 import type { ClientAccess } from '../net/secured-network.ts'
 import type { RegistrySecurity } from '../registry/registry-guard.ts'
@@ -29,8 +29,11 @@ export interface RegistrySecuritySettings {
   readonly configs: Readonly<Record<string, string>>
 }
 
-/** Reads the certificates and the keys that verify OAuth tokens. @throws KafkaError INVALID_CONFIG. */
-export function registrySecurity({
+/**
+ * Creates the authentication callbacks of the registry. Loads the TLS certificates, and the keys for verifying OAuth
+ * tokens. @throws KafkaError INVALID_CONFIG.
+ */
+export function createRegistrySecurity({
   hasTls,
   admin,
   saslListener,
@@ -43,12 +46,15 @@ export function registrySecurity({
   })
   const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
   const oauth = settings.saslMechanisms.includes('OAUTHBEARER')
-    ? oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.keysUrl) })
+    ? oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.jwksUrl) })
     : null
   return {
-    certificates: hasTls ? latestCertificates(settings) : undefined,
+    certificates: hasTls ? createCertificateReloader(settings) : undefined,
     authorizer: settings.hasAuthorizer
-      ? { superUsers: new Set(settings.superUsers), allowsWithoutAcl: settings.allowsWithoutAcl }
+      ? {
+          superUsers: new Set(settings.superUsers),
+          allowEveryoneIfNoAclFound: settings.allowEveryoneIfNoAclFound,
+        }
       : null,
     userOfCertificate: (socket) => {
       const isAccepted =
@@ -58,14 +64,15 @@ export function registrySecurity({
     },
     userOfToken: async (token) =>
       (await oauth?.().next(Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`)))?.identity?.username ?? null,
-    isPassword: async (username, password) => {
+    isValidPassword: async (username, password) => {
       if (username === admin.username && isSameSecret(password, admin.password)) return true
       if (saslListener === null) return false
-      const { trusted = admin.authority } = readTlsIdentity(settings)
+      const { trustedCertificates = admin.authority } = readTlsIdentity(settings)
       // The brokers run on this machine, but a user-supplied certificate can be for any host name.
-      const trust = saslListener.protocol === 'SASL_SSL' ? { trusted, checksHostName: false } : null
+      const tlsOptions =
+        saslListener.protocol === 'SASL_SSL' ? { trustedCertificates, checksHostName: false } : null
       for (const mechanism of ['SCRAM-SHA-512', 'SCRAM-SHA-256'] as const) {
-        const access = { sasl: { mechanism, username, password }, tls: trust }
+        const access = { sasl: { mechanism, username, password }, tls: tlsOptions }
         if (settings.saslMechanisms.includes(mechanism) && (await canLogIn(saslListener.servers, access)))
           return true
       }
@@ -74,12 +81,15 @@ export function registrySecurity({
   }
 }
 
-/** Kafka does not return SCRAM credentials, so a broker must check the password. @throws HttpError 503. */
+/**
+ * Checks a password by logging in to a broker, because no Kafka API returns SCRAM credentials. @throws HttpError 503 if
+ * no broker can check the password.
+ */
 async function canLogIn(servers: string, access: ClientAccess): Promise<boolean> {
-  let failure: unknown
+  let lastError: unknown
   for (const server of servers.split(',')) {
     try {
-      const connection = await runtimeWith(access).network.connect({
+      const connection = await createClientRuntime(access).network.connect({
         ...parseAddress(server),
         timeoutMs: LOGIN_TIMEOUT_MS,
       })
@@ -88,20 +98,20 @@ async function canLogIn(servers: string, access: ClientAccess): Promise<boolean>
     } catch (error) {
       const cause = error instanceof NetworkError ? error.cause : error
       if (cause instanceof KafkaError && cause.errorName === 'SASL_AUTHENTICATION_FAILED') return false
-      failure = error
+      lastError = error
     }
   }
-  throw new HttpError(503, `No broker can check the password: ${describeError(failure)}`)
+  throw new HttpError(503, `No broker can check the password: ${describeError(lastError)}`)
 }
 
-function latestCertificates(settings: BrokerSecuritySettings): () => tls.SecureContextOptions {
-  let version = tlsFilesFingerprint(settings)
+function createCertificateReloader(settings: BrokerSecuritySettings): () => tls.SecureContextOptions {
+  let fingerprint = tlsFilesFingerprint(settings)
   let certificates = secureContextOptions(readTlsIdentity(settings))
   return () => {
     try {
-      const latest = tlsFilesFingerprint(settings)
-      if (latest !== version) certificates = secureContextOptions(readTlsIdentity(settings))
-      version = latest
+      const latestFingerprint = tlsFilesFingerprint(settings)
+      if (latestFingerprint !== fingerprint) certificates = secureContextOptions(readTlsIdentity(settings))
+      fingerprint = latestFingerprint
     } catch {
       // The last valid certificates stay in use. The brokers read the same files and log the problem.
     }

@@ -1,11 +1,11 @@
-/** The thread of the schema registry. `start-registry.ts` starts it. */
+/** The entry point of the schema registry's worker thread. `start-registry.ts` starts this thread. */
 
 import { createLogger } from '../base/logger.ts'
 import { runWorker } from '../cluster/run-worker.ts'
-import { runtimeWith } from '../internal-access.ts'
+import { createClientRuntime } from '../internal-access.ts'
 import type { ClientAccess } from '../net/secured-network.ts'
 import { openRegistry } from '../registry/open-registry.ts'
-import { type RegistrySecuritySettings, registrySecurity } from './registry-security.ts'
+import { createRegistrySecurity, type RegistrySecuritySettings } from './registry-security.ts'
 import { systemClock } from './system-clock.ts'
 
 /** The data with which the thread starts. */
@@ -13,7 +13,7 @@ export interface RegistryWorkerData {
   readonly bootstrapServers: readonly string[]
   /** Null for a cluster without security. */
   readonly credentials: ClientAccess | null
-  /** Missing for a cluster without security. */
+  /** Undefined for a cluster without security. */
   readonly security?: RegistrySecuritySettings
   readonly port: number | null
 }
@@ -21,8 +21,8 @@ export interface RegistryWorkerData {
 await runWorker<RegistryWorkerData>(async (data, port) => {
   const registry = await openRegistry({
     ...data,
-    security: data.security && registrySecurity(data.security),
-    runtime: runtimeWith(data.credentials),
+    security: data.security && createRegistrySecurity(data.security),
+    runtime: createClientRuntime(data.credentials),
     logger: createLogger({
       source: 'schema registry',
       level: 'error',

@@ -79,19 +79,19 @@ async function connect(port: number): Promise<ClientConnection> {
 }
 
 describe('RequestLoop: client sessions', () => {
-  it('uses one session for all requests of a connection, and closes it with the connection', async () => {
+  it('uses one session for all requests of a connection, and closes the session when the connection closes', async () => {
     const { sessions, port } = await startListener()
-    const [one, other] = [await connect(port), await connect(port)]
-    for (const connection of [one, one, other]) {
+    const [firstConnection, secondConnection] = [await connect(port), await connect(port)]
+    for (const connection of [firstConnection, firstConnection, secondConnection]) {
       await connection.send(listGroups, {}, { version: 4, timeoutMs: 1_000 })
     }
-    const [first, second, third] = sessions
-    expect(second).toBe(first)
-    expect(third).not.toBe(first)
-    const ended = new Promise((resolve) => first?.closed.addEventListener('abort', resolve))
-    one.close()
-    await ended
-    expect(third?.closed.aborted).toBe(false)
+    const [firstSession, secondSession, thirdSession] = sessions
+    expect(secondSession).toBe(firstSession)
+    expect(thirdSession).not.toBe(firstSession)
+    const sessionClosed = new Promise((resolve) => firstSession?.closed.addEventListener('abort', resolve))
+    firstConnection.close()
+    await sessionClosed
+    expect(thirdSession?.closed.aborted).toBe(false)
   })
 
   it('stores the listener, the principal, the address and the client software in the session', async () => {

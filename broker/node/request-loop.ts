@@ -8,7 +8,7 @@ import { assert } from '../base/assert.ts'
 import { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import { describeError, type Logger } from '../base/logger.ts'
-import { advertisedKeys } from '../handlers/18-api-versions.ts'
+import { advertisedApiVersions } from '../handlers/18-api-versions.ts'
 import type { AnyHandler, HandlerTable, RequestContext } from '../handlers/handler.ts'
 import { Session, type SessionSecurity } from '../handlers/session.ts'
 import type { RequestMetrics } from '../metrics/request-metrics.ts'
@@ -25,7 +25,7 @@ import { Writer } from '../wire/writer.ts'
 import type { MeasuredRequest, Measurement, RequestQuotas } from './request-quotas.ts'
 import { RequestTiming } from './request-timing.ts'
 
-/** Size of the smallest request: API key, version, correlation id. */
+/** Size in bytes of the smallest request: API key, version, correlation id. */
 const MIN_REQUEST_BYTES = 8
 
 const PRODUCE_KEY = 0
@@ -52,15 +52,15 @@ export interface RequestLoopOptions<Services> {
   readonly logger: Logger
   /** Resolves when the node is ready. Requests that arrive earlier wait. */
   readonly ready: Promise<void>
-  /** Called for every error except KafkaError. Such errors are bugs. */
+  /** Called for any error that is not a KafkaError, because that indicates a bug. */
   readonly onFatal: (error: unknown) => void
-  /** Memory for large responses. Default: a separate pool. */
+  /** The buffer pool for large responses. Default: a new pool. */
   readonly buffers?: BufferPool
   /** Default: requests are not measured. */
   readonly metrics?: RequestMetrics | undefined
 }
 
-/** The results of the SASL authentications of a listener. */
+/** Counts the outcomes of SASL authentications on a listener. */
 export interface AuthenticationCounts {
   successful: number
   failed: number
@@ -106,12 +106,12 @@ export class RequestLoop<Services> implements FrameProcessor {
     if (handler === undefined) {
       throw new KafkaError('INVALID_REQUEST', `API key ${header.apiKey} is not supported`)
     }
-    const session = this.#sessionOf(connection)
+    const session = this.#getOrCreateSession(connection)
     if (session.authentication !== null && !API_KEYS_BEFORE_AUTHENTICATION.has(header.apiKey))
       this.#requireAuthenticated(session.authentication)
     const { min, max } = handler.versions
     if (header.apiVersion < min || header.apiVersion > max)
-      return this.#respondToUnknownVersion(handler, header)
+      return this.#respondToUnsupportedVersion(handler, header)
     const call = this.#createCall(header, session, frame.length)
     const { metrics } = this.#options
     if (metrics !== undefined)
@@ -127,7 +127,7 @@ export class RequestLoop<Services> implements FrameProcessor {
 
   #requireAuthenticated(authentication: SaslAuthentication): void {
     try {
-      authentication.requireComplete()
+      authentication.requireAuthenticated()
     } catch (error) {
       if (authentication.identity !== null) this.authentications.expired += 1
       throw error
@@ -148,7 +148,7 @@ export class RequestLoop<Services> implements FrameProcessor {
         buffers: this.#buffers,
         temporaryBytes: 0,
         onSent: (task) => {
-          assert(call.onSent === null, 'a response has one onSent callback')
+          assert(call.onSent === null, 'a response must not have more than one onSent callback')
           call.onSent = task
         },
       },
@@ -156,9 +156,9 @@ export class RequestLoop<Services> implements FrameProcessor {
     return call
   }
 
-  #sessionOf(connection: ServerConnection): Session {
-    const existing = this.#sessions.get(connection)
-    if (existing !== undefined) return existing
+  #getOrCreateSession(connection: ServerConnection): Session {
+    const existingSession = this.#sessions.get(connection)
+    if (existingSession !== undefined) return existingSession
     const session = new Session(this.#options.listener, connection, this.#options.security)
     this.#sessions.set(connection, session)
     return session
@@ -169,16 +169,16 @@ export class RequestLoop<Services> implements FrameProcessor {
     request: unknown,
     call: RequestInProgress<Services>,
   ): Response | Promise<Response> {
-    let measurement: Measurement | null = null
+    let quotaMeasurement: Measurement | null = null
     const { authentication } = call.context.session
     const isLogin = handler.api.key === saslAuthenticate.key && authentication?.identity === null
     const encode = (response: unknown): Response => {
       const chunks =
         response === null
           ? null
-          : (measurement?.time(() => this.#encode(handler.api, call.header, response)) ??
+          : (quotaMeasurement?.time(() => this.#encode(handler.api, call.header, response)) ??
             this.#encode(handler.api, call.header, response))
-      const throttleFields = measurement === null ? null : this.#throttle(measurement, chunks, call)
+      const throttleFields = quotaMeasurement === null ? null : this.#throttle(quotaMeasurement, chunks, call)
       if (throttleFields === null || response === null) return { chunks, onSent: call.onSent }
       const throttledResponse = { ...(response as object), ...throttleFields } // every response is an object
       return { chunks: this.#encode(handler.api, call.header, throttledResponse), onSent: call.onSent }
@@ -186,8 +186,8 @@ export class RequestLoop<Services> implements FrameProcessor {
     const respond = (response: unknown): Response => {
       if (isLogin && authentication.identity !== null) this.authentications.successful += 1
       if (isLogin && Reflect.get(Object(response), 'errorCode') > 0) this.authentications.failed += 1
-      const encoded = encode(response)
-      return call.timing?.complete(response, encoded, call.context.temporaryBytes) ?? encoded
+      const encodedResponse = encode(response)
+      return call.timing?.complete(response, encodedResponse, call.context.temporaryBytes) ?? encodedResponse
     }
     const handleError = (error: unknown): Response => {
       call.timing?.stopWaiting()
@@ -204,12 +204,13 @@ export class RequestLoop<Services> implements FrameProcessor {
     }
     const { quotas } = this.#options
     try {
-      if (quotas?.isActive === true) measurement = quotas.begin(measuredRequest(handler.api, request, call))
-      measurement?.admit()
+      if (quotas?.isActive === true)
+        quotaMeasurement = quotas.begin(toMeasuredRequest(handler.api, request, call))
+      quotaMeasurement?.admit()
       const response =
-        measurement === null
+        quotaMeasurement === null
           ? handler.handle(request, call.context)
-          : measurement.time(() => handler.handle(request, call.context))
+          : quotaMeasurement.time(() => handler.handle(request, call.context))
       if (!(response instanceof Promise)) return respond(response)
       call.timing?.startWaiting()
       return response.then(respond).catch(handleError)
@@ -219,8 +220,8 @@ export class RequestLoop<Services> implements FrameProcessor {
   }
 
   /**
-   * Returns the throttle time for the response and stops reading from the client (KIP-219). Returns null if no quota is
-   * exceeded.
+   * If a quota is exceeded, stops reading from the client and returns the throttle time for the response (KIP-219).
+   * Otherwise returns null.
    */
   #throttle(
     measurement: Measurement,
@@ -235,10 +236,10 @@ export class RequestLoop<Services> implements FrameProcessor {
   }
 
   /**
-   * Clients send ApiVersions to find the supported versions. An ApiVersions request with an unknown version
-   * therefore gets a response in version 0. Other requests with an unknown version are rejected.
+   * Clients send ApiVersions to find the supported versions. An ApiVersions request with an unsupported version
+   * therefore gets a v0 response. Other requests with an unsupported version are rejected.
    */
-  #respondToUnknownVersion(handler: AnyHandler<Services>, header: RequestHeader): Response {
+  #respondToUnsupportedVersion(handler: AnyHandler<Services>, header: RequestHeader): Response {
     if (handler.api.key !== apiVersions.key) {
       throw new KafkaError(
         'UNSUPPORTED_VERSION',
@@ -247,7 +248,7 @@ export class RequestLoop<Services> implements FrameProcessor {
     }
     const response = {
       errorCode: errorCode('UNSUPPORTED_VERSION'),
-      apiKeys: advertisedKeys(this.#options.handlers, this.#options.release),
+      apiKeys: advertisedApiVersions(this.#options.handlers, this.#options.release),
     }
     return { chunks: this.#encode(handler.api, { ...header, apiVersion: 0 }, response), onSent: null }
   }
@@ -265,7 +266,7 @@ export class RequestLoop<Services> implements FrameProcessor {
   }
 }
 
-function measuredRequest(
+function toMeasuredRequest(
   { key }: AnyApiCodec,
   request: unknown,
   { header, context, sizeBytes }: RequestInProgress<unknown>,

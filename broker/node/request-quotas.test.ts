@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { PATIENCE_MS } from '../testing/time-limits.ts'
+import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { alterClientQuotas } from '../wire/generated/alter-client-quotas.ts'
 import { createTopics } from '../wire/generated/create-topics.ts'
 import { deleteTopics } from '../wire/generated/delete-topics.ts'
@@ -23,7 +23,7 @@ const QUOTAS = {
   creator: { controller_mutation_rate: 0.2 },
 }
 
-const FETCH = {
+const FETCH_REQUEST = {
   maxWaitMs: 0,
   minBytes: 1,
   sessionEpoch: -1,
@@ -41,8 +41,12 @@ describe('client quotas', () => {
     }))
     await cluster.call(alterClientQuotas, { entries, validateOnly: false }, { version: 1 })
     await cluster.until(async () => {
-      const all = await cluster.call(describeClientQuotas, { components: [], strict: false }, { version: 1 })
-      return all.entries?.length === entries.length
+      const quotasResponse = await cluster.call(
+        describeClientQuotas,
+        { components: [], strict: false },
+        { version: 1 },
+      )
+      return quotasResponse.entries?.length === entries.length
     })
   })
   afterAll(() => cluster.stop())
@@ -50,8 +54,8 @@ describe('client quotas', () => {
   const produceAs = async (clientId: string) => {
     const client = await cluster.connect({ clientId })
     const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }]
-    const request = { transactionalId: null, acks: 1, timeoutMs: PATIENCE_MS, topicData }
-    const { throttleTimeMs } = await client.send(produce, request, { version: 9, timeoutMs: PATIENCE_MS })
+    const request = { transactionalId: null, acks: 1, timeoutMs: WAIT_TIMEOUT_MS, topicData }
+    const { throttleTimeMs } = await client.send(produce, request, { version: 9, timeoutMs: WAIT_TIMEOUT_MS })
     return { client, throttleTimeMs }
   }
 
@@ -59,7 +63,7 @@ describe('client quotas', () => {
     const { client, throttleTimeMs } = await produceAs('slow-producer')
     expect(throttleTimeMs).toBeGreaterThan(100)
     const startedMs = performance.now()
-    await client.send(listGroups, {}, { version: 4, timeoutMs: PATIENCE_MS })
+    await client.send(listGroups, {}, { version: 4, timeoutMs: WAIT_TIMEOUT_MS })
     expect(performance.now() - startedMs).toBeGreaterThan(throttleTimeMs / 2)
   })
 
@@ -68,41 +72,46 @@ describe('client quotas', () => {
   })
 
   it('throttles a consumer by the size of the responses', async () => {
-    const slow = await cluster.call(fetch, FETCH, { version: 12, clientId: 'slow-consumer' })
-    expect(slow.responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(12_000)
-    expect(slow.throttleTimeMs).toBeGreaterThan(100)
-    expect((await cluster.call(fetch, FETCH, { version: 12, clientId: 'fast' })).throttleTimeMs).toBe(0)
+    const throttledResponse = await cluster.call(fetch, FETCH_REQUEST, {
+      version: 12,
+      clientId: 'slow-consumer',
+    })
+    expect(throttledResponse.responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(12_000)
+    expect(throttledResponse.throttleTimeMs).toBeGreaterThan(100)
+    expect((await cluster.call(fetch, FETCH_REQUEST, { version: 12, clientId: 'fast' })).throttleTimeMs).toBe(
+      0,
+    )
   })
 
-  it('returns no records to a throttled consumer on a new connection, and keeps its session', async () => {
+  it('returns no records to a throttled consumer on a new connection, and keeps its fetch session', async () => {
     const options = { version: 12, clientId: 'blocked-consumer' }
-    const { sessionId } = await cluster.call(fetch, { ...FETCH, sessionEpoch: 0 }, options)
+    const { sessionId } = await cluster.call(fetch, { ...FETCH_REQUEST, sessionEpoch: 0 }, options)
     for (const sessionEpoch of [1, 2]) {
-      const response = await cluster.call(fetch, { ...FETCH, sessionId, sessionEpoch }, options)
+      const response = await cluster.call(fetch, { ...FETCH_REQUEST, sessionId, sessionEpoch }, options)
       expect(response).toMatchObject({ errorCode: 0, sessionId, responses: [] })
       expect(response.throttleTimeMs).toBeGreaterThan(0)
     }
   })
 
-  it('counts the partitions of a deleted topic', async () => {
+  it('counts the partitions of a deleted topic towards controller_mutation_rate', async () => {
     await cluster.topic('old')
-    const request = { topicNames: ['old'], timeoutMs: PATIENCE_MS }
+    const request = { topicNames: ['old'], timeoutMs: WAIT_TIMEOUT_MS }
     const { throttleTimeMs } = await cluster.call(deleteTopics, request, { version: 5, clientId: 'cleaner' })
     expect(throttleTimeMs).toBeGreaterThan(0)
   })
 
   it('rejects CreateTopics from a client that has created too many partitions', async () => {
-    const create = async (name: string, clientId: string) => {
+    const createTopicAs = async (name: string, clientId: string) => {
       const topics = [{ name, numPartitions: 3, replicationFactor: 1, assignments: [], configs: [] }]
       const response = await cluster.call(
         createTopics,
-        { topics, timeoutMs: PATIENCE_MS },
+        { topics, timeoutMs: WAIT_TIMEOUT_MS },
         { version: 7, clientId },
       )
       return [errorNameOf(response.topics[0]?.errorCode ?? -1), response.throttleTimeMs > 0]
     }
-    expect(await create('a', 'creator')).toEqual(['NONE', true])
-    expect(await create('b', 'creator')).toEqual(['THROTTLING_QUOTA_EXCEEDED', true])
-    expect(await create('b', 'other')).toEqual(['NONE', false])
+    expect(await createTopicAs('a', 'creator')).toEqual(['NONE', true])
+    expect(await createTopicAs('b', 'creator')).toEqual(['THROTTLING_QUOTA_EXCEEDED', true])
+    expect(await createTopicAs('b', 'other')).toEqual(['NONE', false])
   })
 })

@@ -3,7 +3,7 @@ import type { Clock } from '../base/clock.ts'
 import type { Session } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ClientQuotaName, ClientQuotas } from '../quota/client-quotas.ts'
-import { CLUSTER_NAME } from '../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME } from '../security/acl.ts'
 import { addPartitionsToTxn } from '../wire/generated/add-partitions-to-txn.ts'
 import { type CreatePartitionsRequest, createPartitions } from '../wire/generated/create-partitions.ts'
 import { type CreateTopicsRequest, createTopics } from '../wire/generated/create-topics.ts'
@@ -26,11 +26,17 @@ export interface MeasuredRequest {
 
 /** Measures one request. */
 export interface Measurement {
-  /** Call this before the handler. @throws KafkaError THROTTLING_QUOTA_EXCEEDED. */
+  /**
+   * Checks the `controller_mutation_rate` quota. Call this before the handler. @throws KafkaError
+   * THROTTLING_QUOTA_EXCEEDED.
+   */
   admit(): void
-  /** Runs a step and adds its time to the request. Waiting for a promise does not count. */
+  /**
+   * Runs `step` and adds its duration to the processing time of the request. Time spent waiting for a promise is not
+   * counted.
+   */
   time<Result>(step: () => Result): Result
-  /** Returns the milliseconds for which the client must be throttled, or 0. */
+  /** Records the quota usage of the request. Returns the throttle time in milliseconds, or 0. */
   end(responseBytes: number): number
 }
 
@@ -61,26 +67,30 @@ export class RequestQuotas {
     this.#image = image
   }
 
-  /** False if there are no quotas. */
+  /** True if at least one quota is configured. */
   get isActive(): boolean {
     return this.#quotas.isActive
   }
 
   /** Starts to measure a request. Returns null for inter-broker requests, which are exempt from quotas. */
-  begin(measured: MeasuredRequest): Measurement | null {
-    const { key, version, session, clientId } = measured
-    if (isFromBroker(measured) && session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_NAME)) return null
+  begin(measuredRequest: MeasuredRequest): Measurement | null {
+    const { key, version, session, clientId } = measuredRequest
+    if (
+      isFromBroker(measuredRequest) &&
+      session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_RESOURCE_NAME)
+    )
+      return null
     const client = { user: session.principal.name, clientId }
-    const record = (name: ClientQuotaName, value: number) => this.#quotas.record(name, client, value)
-    const strictVersion = STRICT_QUOTA_VERSIONS.get(key)
+    const recordUsage = (name: ClientQuotaName, value: number) => this.#quotas.record(name, client, value)
+    const firstStrictVersion = STRICT_QUOTA_VERSIONS.get(key)
     let partitionCount = 0
     let busyMs = 0
     return {
       admit: () => {
-        if (strictVersion === undefined) return
-        if (version >= strictVersion && record('controller_mutation_rate', 0) > 0)
+        if (firstStrictVersion === undefined) return
+        if (version >= firstStrictVersion && recordUsage('controller_mutation_rate', 0) > 0)
           throw new KafkaError('THROTTLING_QUOTA_EXCEEDED', 'The quota controller_mutation_rate is exceeded')
-        partitionCount = partitionCountOf(measured, this.#image) // before the request changes the metadata
+        partitionCount = countMutatedPartitions(measuredRequest, this.#image) // count the partitions before the request changes the metadata
       },
       time: (step) => {
         const startedMs = this.#clock.monotonicMs()
@@ -92,10 +102,10 @@ export class RequestQuotas {
       },
       end: (responseBytes) =>
         Math.max(
-          record('request_percentage', busyMs / MS_PER_PERCENT),
-          key === produce.key ? record('producer_byte_rate', measured.sizeBytes) : 0,
-          key === fetch.key || key === shareFetch.key ? record('consumer_byte_rate', responseBytes) : 0,
-          strictVersion === undefined ? 0 : record('controller_mutation_rate', partitionCount),
+          recordUsage('request_percentage', busyMs / MS_PER_PERCENT),
+          key === produce.key ? recordUsage('producer_byte_rate', measuredRequest.sizeBytes) : 0,
+          key === fetch.key || key === shareFetch.key ? recordUsage('consumer_byte_rate', responseBytes) : 0,
+          firstStrictVersion === undefined ? 0 : recordUsage('controller_mutation_rate', partitionCount),
         ),
     }
   }
@@ -113,9 +123,9 @@ function isFromBroker({ key, version, request }: MeasuredRequest): boolean {
 }
 
 /** Returns how many partitions a request creates or deletes. The API key determines the request type. */
-function partitionCountOf({ key, request }: MeasuredRequest, { topics }: ClusterImage): number {
+function countMutatedPartitions({ key, request }: MeasuredRequest, { topics }: ClusterImage): number {
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + Math.max(0, count), 0)
-  const currentCount = (name: string | null, topicId?: string) =>
+  const currentPartitionCount = (name: string | null, topicId?: string) =>
     ((name === null ? undefined : topics.get(name)) ?? topics.getById(topicId ?? ''))?.partitions.length ?? 0
   if (key === createTopics.key) {
     const { topics: newTopics } = request as CreateTopicsRequest
@@ -125,11 +135,11 @@ function partitionCountOf({ key, request }: MeasuredRequest, { topics }: Cluster
   }
   if (key === createPartitions.key) {
     const { topics: expandedTopics } = request as CreatePartitionsRequest
-    return sum(expandedTopics.map(({ name, count }) => count - currentCount(name)))
+    return sum(expandedTopics.map(({ name, count }) => count - currentPartitionCount(name)))
   }
   const { topics: deletedTopics, topicNames } = request as DeleteTopicsRequest
   return sum([
-    ...deletedTopics.map(({ name, topicId }) => currentCount(name, topicId)),
-    ...topicNames.map((name) => currentCount(name)),
+    ...deletedTopics.map(({ name, topicId }) => currentPartitionCount(name, topicId)),
+    ...topicNames.map((name) => currentPartitionCount(name)),
   ])
 }

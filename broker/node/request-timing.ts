@@ -7,15 +7,17 @@ import { type ProduceResponseInput, produce } from '../wire/generated/produce.ts
 
 type Times = Record<keyof RequestTimes, number>
 
-/** Counts one request. If the request is selected for timing, also measures its steps. */
+/**
+ * Records the metrics of one request. If the request is sampled, also measures the duration of each processing phase.
+ */
 export class RequestTiming {
   readonly #metrics: RequestMetrics
-  readonly #api: ApiMetrics
-  readonly #key: number
+  readonly #apiMetrics: ApiMetrics
+  readonly #apiKey: number
   readonly #version: number
-  /** Null if the request is not timed. */
+  /** Null if the request is not sampled. */
   readonly #times: Times | null = null
-  /** Kafka also counts a fetch as `FetchConsumer` or `FetchFollower`. */
+  /** As in Kafka, a fetch is counted twice: as `Fetch`, and as either `FetchConsumer` or `FetchFollower`. */
   #fetchTypeMetrics: ApiMetrics | null = null
   #isWaiting = false
 
@@ -25,10 +27,10 @@ export class RequestTiming {
     frame: { readonly version: number; readonly sizeBytes: number; readonly receivedMs: number },
   ) {
     this.#metrics = metrics
-    this.#api = metrics.ofApi(api)
-    this.#key = api.key
+    this.#apiMetrics = metrics.ofApi(api)
+    this.#apiKey = api.key
     this.#version = frame.version
-    const samplingWeight = this.#api.nextWeight()
+    const samplingWeight = this.#apiMetrics.nextWeight()
     if (samplingWeight === 0) return
     this.#times = {
       weight: samplingWeight,
@@ -43,8 +45,8 @@ export class RequestTiming {
   }
 
   onDecoded(request: unknown): void {
-    if (this.#key !== fetch.key) return
-    const follower = followerOf(request as FetchRequest) // the key determines the type
+    if (this.#apiKey !== fetch.key) return
+    const follower = followerOf(request as FetchRequest) // the API key determines the type
     this.#fetchTypeMetrics = this.#metrics.of(follower === null ? 'FetchConsumer' : 'FetchFollower')
   }
 
@@ -52,24 +54,26 @@ export class RequestTiming {
   startWaiting(): void {
     if (this.#times !== null) this.#times.handledMs = this.#metrics.clock.monotonicMs()
     this.#isWaiting = true
-    this.#api.waitingCount += 1
+    this.#apiMetrics.waitingCount += 1
   }
 
   stopWaiting(): void {
-    if (this.#isWaiting) this.#api.waitingCount -= 1
+    if (this.#isWaiting) this.#apiMetrics.waitingCount -= 1
     this.#isWaiting = false
   }
 
-  /** Returns the response to send. `body` is the response before it was encoded. */
+  /**
+   * Counts the request and its errors, and returns the response to send. `body` is the response before it was encoded.
+   */
   complete(body: unknown, response: Response, temporaryBytes = 0): Response {
     this.stopWaiting()
-    this.#api.countRequest(this.#version)
+    this.#apiMetrics.countRequest(this.#version)
     this.#fetchTypeMetrics?.countRequest(this.#version)
     if (body !== null) this.#countErrors(body)
-    return this.#times === null ? response : this.#timeSending(this.#times, response, temporaryBytes)
+    return this.#times === null ? response : this.#withSendTiming(this.#times, response, temporaryBytes)
   }
 
-  #timeSending(times: Times, response: Response, temporaryBytes: number): Response {
+  #withSendTiming(times: Times, response: Response, temporaryBytes: number): Response {
     const { clock } = this.#metrics
     times.temporaryBytes = temporaryBytes
     times.completedMs = clock.monotonicMs()
@@ -82,7 +86,7 @@ export class RequestTiming {
       },
       onSent: () => {
         const nowMs = clock.monotonicMs()
-        this.#api.record(times, nowMs)
+        this.#apiMetrics.record(times, nowMs)
         this.#fetchTypeMetrics?.record(times, nowMs)
         response.onSent?.()
       },
@@ -90,30 +94,30 @@ export class RequestTiming {
   }
 
   /**
-   * Counts each error code, including NONE, as Kafka does. Produce and Fetch have a fast path, because searching all
-   * fields is too slow for them.
+   * Counts each error code, including NONE, as Kafka does. Produce and Fetch have a fast path, because a generic search
+   * through all response fields would be too slow for these APIs.
    */
   #countErrors(body: unknown): void {
-    const api = this.#api
-    if (this.#key === produce.key) {
-      const { responses } = body as ProduceResponseInput // the key determines the type
+    const apiMetrics = this.#apiMetrics
+    if (this.#apiKey === produce.key) {
+      const { responses } = body as ProduceResponseInput // the API key determines the type
       for (const { partitionResponses = [] } of responses)
-        for (const { errorCode } of partitionResponses) api.countError(errorCode)
-    } else if (this.#key === fetch.key) {
-      const response = body as FetchResponseInput // the key determines the type
-      api.countError(response.errorCode)
+        for (const { errorCode } of partitionResponses) apiMetrics.countError(errorCode)
+    } else if (this.#apiKey === fetch.key) {
+      const response = body as FetchResponseInput // the API key determines the type
+      apiMetrics.countError(response.errorCode)
       for (const { partitions = [] } of response.responses ?? [])
-        for (const { errorCode } of partitions) api.countError(errorCode)
-    } else countErrorFields(body, api)
+        for (const { errorCode } of partitions) apiMetrics.countError(errorCode)
+    } else countErrorFields(body, apiMetrics)
   }
 }
 
-function countErrorFields(body: unknown, api: ApiMetrics): void {
+function countErrorFields(body: unknown, apiMetrics: ApiMetrics): void {
   if (typeof body !== 'object' || body === null) return
   const fields = body as Readonly<Record<string, unknown>> // any object can be indexed
   for (const key in fields) {
     const value = fields[key]
-    if (key === 'errorCode' && typeof value === 'number') api.countError(value)
-    else if (Array.isArray(value)) for (const item of value) countErrorFields(item, api)
+    if (key === 'errorCode' && typeof value === 'number') apiMetrics.countError(value)
+    else if (Array.isArray(value)) for (const item of value) countErrorFields(item, apiMetrics)
   }
 }

@@ -1,7 +1,13 @@
-/** Reads the records of the `_schemas` topic. It does not load the schema libraries, so that the broker starts fast. */
+/**
+ * Parses the records of the `_schemas` topic. This module does not import the schema libraries, so that the broker
+ * starts fast.
+ */
 import type { StoredSchema } from '../registry/registry-types.ts'
 
-/** A version of a subject. Soft-deleted versions still pass validation. `stored` is null after a permanent deletion. */
+/**
+ * A change to one version of a subject. Soft-deleted versions still pass validation. `stored` is null after a permanent
+ * deletion.
+ */
 export interface SchemaChange {
   readonly subject: string
   readonly version: number
@@ -9,10 +15,11 @@ export interface SchemaChange {
 }
 
 /**
- * Returns null for records of other kinds, and for schemas outside the default context. Each context has its own ids,
- * and produced records do not identify a context.
+ * Parses a `_schemas` record. Returns null for records that do not describe a schema, and for schemas outside the
+ * default context. Each context has its own ids, and the records that clients produce do not say which context their
+ * schema id belongs to.
  */
-export function schemaChangeOf(key: Buffer | null, value: Buffer | null): SchemaChange | null {
+export function parseSchemaChange(key: Buffer | null, value: Buffer | null): SchemaChange | null {
   const { keytype, subject, version } = parseObject(key)
   if (keytype !== 'SCHEMA' || typeof subject !== 'string' || typeof version !== 'number') return null
   if (subject.startsWith(':.')) return null
@@ -28,7 +35,7 @@ export function schemaChangeOf(key: Buffer | null, value: Buffer | null): Schema
       id,
       schema,
       schemaType: schemaType === 'JSON' || schemaType === 'PROTOBUF' ? schemaType : 'AVRO',
-      // The registry has checked these parts before it wrote them.
+      // The casts are safe, because the registry validated these fields before it wrote them.
       references: Array.isArray(references) ? (references as StoredSchema['references']) : [],
       metadata: (metadata ?? null) as StoredSchema['metadata'],
       ruleSet: (ruleSet ?? null) as StoredSchema['ruleSet'],
@@ -37,12 +44,15 @@ export function schemaChangeOf(key: Buffer | null, value: Buffer | null): Schema
   }
 }
 
-/** The name of the record type, as serializers use it in the name of a subject. Empty if the schema has no name. */
+/**
+ * Returns the record name that `RecordNameStrategy` and `TopicRecordNameStrategy` use in the subject name. Empty if the
+ * schema has no name.
+ */
 export function recordNameOf({ schema, schemaType }: Pick<StoredSchema, 'schema' | 'schemaType'>): string {
   if (schemaType === 'PROTOBUF') {
     const packageName = /^\s*package\s+([\w.]+)\s*;/m.exec(schema)?.[1]
-    const message = /^\s*message\s+(\w+)/m.exec(schema)?.[1] ?? ''
-    return packageName === undefined ? message : `${packageName}.${message}`
+    const messageName = /^\s*message\s+(\w+)/m.exec(schema)?.[1] ?? ''
+    return packageName === undefined ? messageName : `${packageName}.${messageName}`
   }
   const { name, namespace, title } = parseObject(Buffer.from(schema))
   if (schemaType === 'JSON') return typeof title === 'string' ? title : ''

@@ -7,7 +7,7 @@ import { KeyStoreError, readKeyStore, readTrustStore } from '../security/key-sto
 import type { TokenKeys } from '../security/sasl/oauthbearer.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
-/** Reads the key and the certificates of a node: PEM, PKCS #12 or JKS. @throws KafkaError INVALID_CONFIG. */
+/** Reads the key and the certificates of a node from PEM, PKCS #12 or JKS files. @throws KafkaError INVALID_CONFIG. */
 export function readTlsIdentity({ tls }: Pick<BrokerSecuritySettings, 'tls'>): TlsIdentity {
   if (tls.keyStore === null) {
     throw new KafkaError('INVALID_CONFIG', 'A listener with TLS requires ssl.keystore.location')
@@ -15,7 +15,9 @@ export function readTlsIdentity({ tls }: Pick<BrokerSecuritySettings, 'tls'>): T
   const identity = readStore('ssl.keystore.location', tls.keyStore, (bytes) =>
     readKeyStore({ bytes, password: tls.keyStorePassword }, tls.keyPassword),
   )
-  return tls.trustStore === null ? identity : { ...identity, trusted: trustedCertificates({ tls }) }
+  return tls.trustStore === null
+    ? identity
+    : { ...identity, trustedCertificates: readTrustedCertificates({ tls }) }
 }
 
 /** Returns a fingerprint that changes when the key store or the trust store changes. */
@@ -26,43 +28,43 @@ export function tlsFilesFingerprint({ tls }: Pick<BrokerSecuritySettings, 'tls'>
 }
 
 /**
- * Returns the keys for OAuth tokens. A `file:` URL is read once. Returns null if no URL is set: the broker then accepts
- * unsecured tokens. @throws KafkaError INVALID_CONFIG.
+ * Returns the keys that verify OAuth tokens. A `file:` URL is read once. Returns null if no URL is set: the broker then
+ * accepts unsecured tokens. @throws KafkaError INVALID_CONFIG.
  */
 export function tokenKeysFrom(url: string | null): TokenKeys {
   if (url === null) return null
   if (!URL.canParse(url)) throw new KafkaError('INVALID_CONFIG', `${JWKS_CONFIG} is not a URL: ${url}`)
   if (new URL(url).protocol !== 'file:') return { url }
   try {
-    return { jwks: JSON.parse(read(JWKS_CONFIG, fileURLToPath(url)).toString('utf8')) }
+    return { jwks: JSON.parse(readConfiguredFile(JWKS_CONFIG, fileURLToPath(url)).toString('utf8')) }
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
-    throw new KafkaError('INVALID_CONFIG', `${JWKS_CONFIG}: the file contains no JSON`, { cause: error })
+    throw new KafkaError('INVALID_CONFIG', `${JWKS_CONFIG}: the file is not valid JSON`, { cause: error })
   }
 }
 
 const JWKS_CONFIG = 'sasl.oauthbearer.jwks.endpoint.url'
 
 /** @throws KafkaError INVALID_CONFIG. */
-function read(config: string, file: string): Buffer {
+function readConfiguredFile(configName: string, file: string): Buffer {
   try {
     return fs.readFileSync(file)
   } catch (error) {
-    throw new KafkaError('INVALID_CONFIG', `${config}: cannot read ${file}`, { cause: error })
+    throw new KafkaError('INVALID_CONFIG', `${configName}: cannot read ${file}`, { cause: error })
   }
 }
 
-function readStore<Result>(config: string, file: string, parse: (bytes: Buffer) => Result): Result {
+function readStore<Result>(configName: string, file: string, parse: (bytes: Buffer) => Result): Result {
   try {
-    return parse(read(config, file))
+    return parse(readConfiguredFile(configName, file))
   } catch (error) {
     if (!(error instanceof KeyStoreError)) throw error
-    throw new KafkaError('INVALID_CONFIG', `${config}: ${file} ${error.message}`, { cause: error })
+    throw new KafkaError('INVALID_CONFIG', `${configName}: ${file} ${error.message}`, { cause: error })
   }
 }
 
 /** Returns the certificates that the node trusts, in PEM format. @throws KafkaError INVALID_CONFIG. */
-export function trustedCertificates({ tls }: Pick<BrokerSecuritySettings, 'tls'>): string {
+export function readTrustedCertificates({ tls }: Pick<BrokerSecuritySettings, 'tls'>): string {
   if (tls.trustStore === null) {
     throw new KafkaError('INVALID_CONFIG', 'TLS between brokers requires ssl.truststore.location')
   }

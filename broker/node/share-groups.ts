@@ -11,7 +11,7 @@ import type { BrokerChannels } from '../net/broker-channels.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import type { LeadershipListener, ReplicaManager } from '../replication/replica-manager.ts'
 import { type ShareGroupConfig, shareGroupConfigFrom } from '../share/group-config.ts'
-import { PartitionEnds } from '../share/partition-ends.ts'
+import { HighWatermarkLookup } from '../share/high-watermark-lookup.ts'
 import { ShareCoordinator } from '../share/share-coordinator.ts'
 import { SharePartitions } from '../share/share-partitions.ts'
 import { ShareService } from '../share/share-service.ts'
@@ -26,7 +26,7 @@ export interface ShareGroups {
   readonly stop: () => void
 }
 
-/** Creates the components. They use no resources before the first request of a share group. */
+/** Creates the share group components. They use no resources until the first share group request arrives. */
 export function createShareGroups(options: {
   readonly brokerId: number
   readonly runtime: Pick<Runtime, 'clock'>
@@ -53,7 +53,7 @@ export function createShareGroups(options: {
     brokerId: options.brokerId,
     clock,
     channels: options.channels,
-    local: coordinator,
+    localCoordinator: coordinator,
     coordinatorOf: (coordinatorKey) => {
       const topic = image.topics.get(SHARE_STATE_TOPIC)
       if (topic === undefined) {
@@ -64,7 +64,7 @@ export function createShareGroups(options: {
       return leaderId === undefined || leaderId === NO_LEADER ? null : leaderId
     },
   })
-  const groupConfig = cachedConfigs(clock, (groupId) =>
+  const groupConfig = createConfigCache(clock, (groupId) =>
     shareGroupConfigFrom(configs.overrides(CONFIG_RESOURCE.GROUP, groupId), configs.sources),
   )
   const partitions = new SharePartitions({
@@ -76,14 +76,14 @@ export function createShareGroups(options: {
     maxSessions: () => configs.broker.share.maxSessions,
     onFatal,
   })
-  const ends = new PartitionEnds({
+  const highWatermarks = new HighWatermarkLookup({
     brokerId: options.brokerId,
     topics: image.topics,
     replicas,
     channels: options.channels,
   })
   return {
-    service: new ShareService({ partitions, coordinator, store, ends, replicas, groupConfig }),
+    service: new ShareService({ partitions, coordinator, store, highWatermarks, replicas, groupConfig }),
     listeners: [coordinator, partitions],
     stop: () => {
       partitions.stop()
@@ -97,23 +97,24 @@ export function createShareGroups(options: {
  * Maximum age of a cached config in milliseconds. Without a cache, the broker would resolve the config for
  * every acquired record.
  */
-const CONFIG_CACHE_MS = SECOND_MS
+const CONFIG_CACHE_TTL_MS = SECOND_MS
 
 /** Maximum number of groups with a cached config. When the cache is full, it is cleared. */
 const MAX_CACHED_CONFIGS = 10_000
 
-function cachedConfigs(
+function createConfigCache(
   clock: Clock,
-  read: (groupId: string) => ShareGroupConfig,
+  readConfig: (groupId: string) => ShareGroupConfig,
 ): (groupId: string) => ShareGroupConfig {
-  const cached = new Map<string, { readonly config: ShareGroupConfig; readonly readAtMs: number }>()
+  const cache = new Map<string, { readonly config: ShareGroupConfig; readonly readAtMs: number }>()
   return (groupId) => {
     const nowMs = clock.monotonicMs()
-    const cacheEntry = cached.get(groupId)
-    if (cacheEntry !== undefined && nowMs - cacheEntry.readAtMs < CONFIG_CACHE_MS) return cacheEntry.config
-    if (cached.size >= MAX_CACHED_CONFIGS) cached.clear()
-    const config = read(groupId)
-    cached.set(groupId, { config, readAtMs: nowMs })
+    const cacheEntry = cache.get(groupId)
+    if (cacheEntry !== undefined && nowMs - cacheEntry.readAtMs < CONFIG_CACHE_TTL_MS)
+      return cacheEntry.config
+    if (cache.size >= MAX_CACHED_CONFIGS) cache.clear()
+    const config = readConfig(groupId)
+    cache.set(groupId, { config, readAtMs: nowMs })
     return config
   }
 }

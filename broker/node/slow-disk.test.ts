@@ -3,25 +3,25 @@ import { ManualClock } from '../base/clock.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
 import { createSlowDisk } from './slow-disk.ts'
 
-function slowDisk() {
+function setUpSlowDisk() {
   const clock = new ManualClock()
-  const pauses: number[] = []
+  const blockingDelaysMs: number[] = []
   let latencyMs = 0
   const disk = createSlowDisk({
     disk: new MemoryDisk(),
     clock,
     latencyMs: () => latencyMs,
-    blockThread: (ms) => void pauses.push(ms),
+    blockThread: (ms) => void blockingDelaysMs.push(ms),
   })
   const setLatency = (ms: number) => {
     latencyMs = ms
   }
-  return { clock, pauses, disk, setLatency }
+  return { clock, blockingDelaysMs, disk, setLatency }
 }
 
 describe('createSlowDisk', () => {
   it('delays writes and flushes, but no other operations', () => {
-    const { disk, setLatency, pauses } = slowDisk()
+    const { disk, setLatency, blockingDelaysMs } = setUpSlowDisk()
     setLatency(50)
     const file = disk.open('/log', { create: true })
     file.write([Buffer.from('abc')], 0)
@@ -29,30 +29,30 @@ describe('createSlowDisk', () => {
     disk.replaceFile('/state', Buffer.from('x'))
     const bytes = Buffer.alloc(3)
     file.read(bytes, 0)
-    expect(pauses).toEqual([50, 50, 50])
+    expect(blockingDelaysMs).toEqual([50, 50, 50])
     expect(String(bytes)).toBe('abc')
     expect([disk.exists('/log'), file.sizeBytes(), disk.list('/').length]).toEqual([true, 3, 2])
   })
 
   it('does not block the thread during an asynchronous flush', async () => {
-    const { disk, setLatency, pauses, clock } = slowDisk()
+    const { disk, setLatency, blockingDelaysMs, clock } = setUpSlowDisk()
     setLatency(50)
     const file = disk.open('/log', { create: true })
     let isDone = false
-    const syncing = file.sync().then(() => (isDone = true))
+    const syncPromise = file.sync().then(() => (isDone = true))
     await Promise.resolve()
     expect(isDone).toBe(false)
     clock.advance(50)
-    await syncing
-    expect(pauses).toEqual([])
+    await syncPromise
+    expect(blockingDelaysMs).toEqual([])
   })
 
   it('stops the delays when the latency is set to 0', () => {
-    const { disk, setLatency, pauses } = slowDisk()
+    const { disk, setLatency, blockingDelaysMs } = setUpSlowDisk()
     const file = disk.open('/log', { create: true })
     setLatency(50)
     setLatency(0)
     file.write([Buffer.from('abc')], 0)
-    expect(pauses).toEqual([])
+    expect(blockingDelaysMs).toEqual([])
   })
 })

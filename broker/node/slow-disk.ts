@@ -1,6 +1,6 @@
 /**
- * A disk with additional latency for each write and flush. Synchronous writes block the node
- * during the latency, as on a slow device.
+ * A disk with additional latency for each write and flush. Synchronous writes block the thread for that time, as a slow
+ * device would.
  */
 import type { Clock } from '../base/clock.ts'
 import { delay } from '../base/clock.ts'
@@ -16,25 +16,25 @@ export interface SlowDiskOptions {
   readonly blockThread: (ms: number) => void
 }
 
-/** Wraps a disk. With latency 0, it is as fast as the underlying disk. */
+/** Wraps a disk to add latency. With latency 0, the wrapper is as fast as the underlying disk. */
 export function createSlowDisk({ disk, clock, latencyMs, blockThread }: SlowDiskOptions): Disk {
-  const pause = () => {
+  const blockForLatency = () => {
     const ms = latencyMs()
     if (ms > 0) blockThread(ms)
   }
-  const wait = () => {
+  const waitForLatency = () => {
     const ms = latencyMs()
     return ms > 0 ? delay(clock, ms) : Promise.resolve()
   }
   return {
-    open: (path, options) => new SlowFile(disk.open(path, options), { pause, wait }),
+    open: (path, options) => new SlowFile(disk.open(path, options), { blockForLatency, waitForLatency }),
     readFile: (path) => disk.readFile(path),
     replaceFile: (path, content) => {
-      pause()
+      blockForLatency()
       disk.replaceFile(path, content)
     },
     writeFile: async (path, content) => {
-      await wait()
+      await waitForLatency()
       await disk.writeFile(path, content)
     },
     exists: (path) => disk.exists(path),
@@ -50,16 +50,19 @@ export function createSlowDisk({ disk, clock, latencyMs, blockThread }: SlowDisk
 
 class SlowFile implements DiskFile {
   readonly #file: DiskFile
-  readonly #pause: () => void
-  readonly #wait: () => Promise<void>
+  readonly #blockForLatency: () => void
+  readonly #waitForLatency: () => Promise<void>
 
   constructor(
     file: DiskFile,
-    { pause, wait }: { readonly pause: () => void; readonly wait: () => Promise<void> },
+    {
+      blockForLatency,
+      waitForLatency,
+    }: { readonly blockForLatency: () => void; readonly waitForLatency: () => Promise<void> },
   ) {
     this.#file = file
-    this.#pause = pause
-    this.#wait = wait
+    this.#blockForLatency = blockForLatency
+    this.#waitForLatency = waitForLatency
   }
 
   get path(): string {
@@ -75,7 +78,7 @@ class SlowFile implements DiskFile {
   }
 
   write(chunks: readonly Uint8Array[], position: number): void {
-    this.#pause()
+    this.#blockForLatency()
     this.#file.write(chunks, position)
   }
 
@@ -84,12 +87,12 @@ class SlowFile implements DiskFile {
   }
 
   async sync(): Promise<void> {
-    await this.#wait()
+    await this.#waitForLatency()
     await this.#file.sync()
   }
 
   syncNow(): void {
-    this.#pause()
+    this.#blockForLatency()
     this.#file.syncNow()
   }
 

@@ -1,21 +1,24 @@
 /**
  * Connects through an SSH server with the OpenSSH client, so that the user's keys, agent, known hosts and
- * `~/.ssh/config` apply. Each connection has its own process. No local port is opened.
+ * `~/.ssh/config` apply. Each connection runs its own `ssh` process. No local port is opened.
  */
 import { spawn } from 'node:child_process'
 import { Duplex } from 'node:stream'
 import { NetworkError, type ProxyServer } from '../base/network.ts'
 
 /** `ssh` logs this text at the level DEBUG2 when the server has connected to the target. */
-const CONNECTED = /channel \d+: open confirm/
+const CONNECTED_LOG_PATTERN = /channel \d+: open confirm/
 
-/** A shared connection (ControlPath) does not log `CONNECTED`. */
-const OPTIONS = ['BatchMode=yes', 'LogLevel=DEBUG2', 'ControlPath=none', 'ServerAliveInterval=15']
+/**
+ * Options for `ssh`. Connection sharing (`ControlPath`) is disabled, because a shared connection does not log the text
+ * that `CONNECTED_LOG_PATTERN` matches.
+ */
+const SSH_OPTIONS = ['BatchMode=yes', 'LogLevel=DEBUG2', 'ControlPath=none', 'ServerAliveInterval=15']
 
 /** Number of characters at the end of the log that are kept for an error message. */
 const KEPT_LOG_CHARACTERS = 8_192
 
-const ADVICE: readonly (readonly [RegExp, string])[] = [
+const ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /Host key verification failed/,
     'its host key is unknown or has changed. Connect once with ssh in a terminal, and check the key',
@@ -26,13 +29,16 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-/** Rejects with the error that `ssh` reports. Closing the returned stream kills the process. */
+/**
+ * Opens a tunnel to `target`. Rejects with the error that `ssh` reports. Closing the returned stream kills the `ssh`
+ * process.
+ */
 export function openSshTunnel(
   { host, port, login, environment }: ProxyServer,
   target: { readonly host: string; readonly port: number; readonly timeoutMs: number },
 ): Promise<Duplex> {
   const args = [
-    ...OPTIONS.map((option) => `-o${option}`),
+    ...SSH_OPTIONS.map((option) => `-o${option}`),
     ...(port === 0 ? [] : [`-p${port}`]),
     ...(login === null ? [] : [`-l${login.username}`]),
     `-W[${target.host}]:${target.port}`,
@@ -49,10 +55,10 @@ export function openSshTunnel(
     const timer = setTimeout(() => fail(`no response within ${target.timeoutMs} ms`), target.timeoutMs)
     let log = ''
     ssh.on('error', ({ message }) => fail(`the program ssh did not start (${message}). Install OpenSSH`))
-    ssh.on('close', () => fail(reasonOf(log)))
+    ssh.on('close', () => fail(failureReasonFromLog(log)))
     ssh.stderr.on('data', (chunk: Buffer) => {
       log = log.slice(-KEPT_LOG_CHARACTERS) + chunk.toString()
-      if (!CONNECTED.test(log)) return
+      if (!CONNECTED_LOG_PATTERN.test(log)) return
       clearTimeout(timer)
       ssh.stderr.removeAllListeners('data').resume()
       const stream = Duplex.from({ readable: ssh.stdout, writable: ssh.stdin })
@@ -62,11 +68,11 @@ export function openSshTunnel(
   })
 }
 
-function reasonOf(log: string): string {
+function failureReasonFromLog(log: string): string {
   const lines = log.split(/\r?\n/).filter((line) => !/^(debug|stdio forwarding|$)/.test(line))
   return (
-    ADVICE.find(([pattern]) => lines.some((line) => pattern.test(line)))?.[1] ??
+    ERROR_HINTS.find(([pattern]) => lines.some((line) => pattern.test(line)))?.[1] ??
     lines.at(-1) ??
-    'ssh has ended'
+    'ssh exited'
   )
 }

@@ -10,7 +10,7 @@ import type { WorkerMessage } from '../cluster/control-messages.ts'
 export interface SupervisorChannel {
   send(message: WorkerMessage): void
   receive(listener: (value: unknown) => void): void
-  /** Sends a last message, then ends the thread or process. */
+  /** Sends a final message, then exits the thread or process. */
   end(message: WorkerMessage, exitCode: number): void
 }
 
@@ -26,17 +26,17 @@ export function threadChannel(port: MessagePort): SupervisorChannel {
   }
 }
 
-/** Exit code of a node process whose supervisor has ended. */
-const SUPERVISOR_ENDED_EXIT_CODE = 1
+/** Exit code of a node process whose supervisor has exited. */
+const SUPERVISOR_DISCONNECTED_EXIT_CODE = 1
 
 /**
- * The IPC channel of a node in a separate process. The process ends when its supervisor ends for any reason. It
- * ignores Ctrl-C, because the supervisor handles Ctrl-C.
+ * The IPC channel of a node in a separate process. The process exits when its supervisor exits for any reason. The
+ * process ignores Ctrl-C, because the supervisor handles Ctrl-C.
  */
 export function processChannel(): SupervisorChannel {
-  assert(process.send !== undefined, 'a supervisor starts the node')
+  assert(process.send !== undefined, 'a node process must be started by a supervisor')
   const send = process.send.bind(process)
-  process.on('disconnect', () => process.exit(SUPERVISOR_ENDED_EXIT_CODE))
+  process.on('disconnect', () => process.exit(SUPERVISOR_DISCONNECTED_EXIT_CODE))
   process.on('SIGINT', () => {})
   return {
     send: (message) => void send(message),

@@ -1,17 +1,20 @@
 import net from 'node:net'
 import { Worker } from 'node:worker_threads'
 import { describe, expect, it } from 'vitest'
-import { PATIENCE_MS } from '../testing/time-limits.ts'
+import { WAIT_TIMEOUT_MS } from '../testing/time-limits.ts'
 import { systemClock } from './system-clock.ts'
 
 /** Blocks the event loop, like a long computation or an overloaded machine. */
 function blockThread(ms: number): void {
-  const until = performance.now() + ms
-  while (performance.now() < until);
+  const endMs = performance.now() + ms
+  while (performance.now() < endMs);
 }
 
-/** A thread that writes a byte to each connection on request, and then sets the flag. */
-const PEER = `
+/**
+ * Source code of a worker thread with a TCP server. When the server receives data, it replies with one byte and then
+ * sets `flag`.
+ */
+const PEER_WORKER_SOURCE = `
 const net = require('node:net')
 const { parentPort, workerData: flag } = require('node:worker_threads')
 const answer = (socket) => socket.write('b', () => {
@@ -25,7 +28,7 @@ server.listen(0, '127.0.0.1', () => parentPort.postMessage(server.address().port
 describe('systemClock after the thread was blocked', () => {
   it.each(['after', 'every'] as const)('processes received data before overdue timers (%s)', async (kind) => {
     const flag = new Int32Array(new SharedArrayBuffer(4))
-    const peer = new Worker(PEER, { eval: true, workerData: flag })
+    const peer = new Worker(PEER_WORKER_SOURCE, { eval: true, workerData: flag })
     const port = await new Promise<number>((resolve) => peer.once('message', resolve))
     const socket = net.connect(port, '127.0.0.1')
     await new Promise<void>((resolve) => socket.once('connect', () => resolve()))
@@ -33,7 +36,7 @@ describe('systemClock after the thread was blocked', () => {
     socket.on('data', () => order.push('byte'))
     await new Promise<void>((resolve) => void socket.write('a', () => resolve()))
     const cancel = systemClock[kind](20, () => order.push('timer'))
-    Atomics.wait(flag, 0, 0, PATIENCE_MS)
+    Atomics.wait(flag, 0, 0, WAIT_TIMEOUT_MS)
     blockThread(100)
     await expect.poll(() => order.length).toBeGreaterThan(1)
     cancel()
@@ -42,15 +45,15 @@ describe('systemClock after the thread was blocked', () => {
     await peer.terminate()
   })
 
-  it('does not run a cancelled task that waits for received data', async () => {
-    let count = 0
-    const cancels: (() => void)[] = []
+  it('does not run an overdue task that is cancelled just before it would run', async () => {
+    let runCount = 0
+    const cancelFunctions: (() => void)[] = []
     // The first task cancels the second task, which is also overdue.
-    cancels.push(systemClock.after(5, () => cancels[1]?.()))
-    cancels.push(systemClock.after(6, () => (count += 1)))
+    cancelFunctions.push(systemClock.after(5, () => cancelFunctions[1]?.()))
+    cancelFunctions.push(systemClock.after(6, () => (runCount += 1)))
     blockThread(80)
     await new Promise((resolve) => setTimeout(resolve, 40))
-    expect(count).toBe(0)
+    expect(runCount).toBe(0)
   })
 
   it('runs timers with the same due time in the order of their creation', async () => {

@@ -6,16 +6,20 @@ const MAX_TIMER_MS = 2_147_483_647
 
 /**
  * If a timer is at least this late, the thread was blocked. The node then processes received
- * data before it runs the timer. Otherwise, it would assume that other nodes have not responded.
+ * data before it runs the timer. If the timer ran first, a timeout could fire although the response has already
+ * arrived.
  */
-const OVERDUE_MS = 25
+const OVERDUE_THRESHOLD_MS = 25
 
-/** Runs the task of a timer. If the timer is late by `OVERDUE_MS` or more, received network data is processed first. */
+/**
+ * Runs the task of a timer. If the timer is late by `OVERDUE_THRESHOLD_MS` or more, received network data is processed
+ * first.
+ */
 class DueTask {
   #postponedRun: NodeJS.Immediate | null = null
 
   run(task: () => void, dueMs: number): void {
-    if (performance.now() < dueMs + OVERDUE_MS) task()
+    if (performance.now() < dueMs + OVERDUE_THRESHOLD_MS) task()
     else this.#postponedRun = setImmediate(task)
   }
 
@@ -31,8 +35,8 @@ export const systemClock: Clock = {
   after(delayMs: number, task: () => void): CancelTimer {
     if (delayMs <= 0) {
       // Runs the task in the next turn of the event loop. A timer would wait for at least one millisecond.
-      const next = setImmediate(task)
-      return () => clearImmediate(next)
+      const immediate = setImmediate(task)
+      return () => clearImmediate(immediate)
     }
     const waitMs = Math.min(Math.max(0, delayMs), MAX_TIMER_MS)
     const dueMs = performance.now() + waitMs
@@ -48,9 +52,9 @@ export const systemClock: Clock = {
     let dueMs = performance.now() + waitMs
     const dueTask = new DueTask()
     const timer = setInterval(() => {
-      const wasDueMs = dueMs
+      const previousDueMs = dueMs
       dueMs = performance.now() + waitMs
-      dueTask.run(task, wasDueMs)
+      dueTask.run(task, previousDueMs)
     }, waitMs)
     return () => {
       clearInterval(timer)

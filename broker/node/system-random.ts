@@ -1,4 +1,4 @@
-/** Random numbers from the operating system. Only this file uses a generator without a seed. */
+/** Random numbers from the operating system. This is the only file that uses an unseeded random number generator. */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { Random } from '../base/random.ts'
 

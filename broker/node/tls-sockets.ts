@@ -16,11 +16,14 @@ const HANDSHAKE_TIMEOUT_MS = 30 * SECOND_MS
 /** Converts accepted sockets to TLS sockets. */
 export interface TlsAcceptor {
   accept(socket: net.Socket): void
-  /** Uses another certificate for new connections. @throws NetworkError TLS if it is invalid. */
+  /** Replaces the certificate for new connections. @throws NetworkError TLS if the certificate is invalid. */
   replaceIdentity(identity: TlsIdentity): void
 }
 
-/** `onSocket` receives each connection after its handshake. @throws NetworkError TLS for an invalid certificate. */
+/**
+ * Creates a `TlsAcceptor`. It calls `onSocket` for each connection that completes the handshake. @throws NetworkError
+ * TLS for an invalid certificate.
+ */
 export function createTlsAcceptor(
   { identity, clientAuth, onRejected }: TlsServerOptions,
   onSocket: (socket: tls.TLSSocket) => void,
@@ -34,7 +37,7 @@ export function createTlsAcceptor(
   const reject = (error: NodeJS.ErrnoException, socket: tls.TLSSocket) => {
     socket.on('error', () => {}) // the connection has already failed
     socket.destroy()
-    onRejected(toTlsError(error, socket.remoteAddress ?? 'A client')) // a closed socket may have no address
+    onRejected(toTlsError(error, socket.remoteAddress ?? 'A client')) // a closed socket might have no address
   }
   server.on('secureConnection', (socket) => {
     const hasCertificate = socket.getPeerX509Certificate() !== undefined
@@ -44,19 +47,19 @@ export function createTlsAcceptor(
   server.on('tlsClientError', reject)
   return {
     accept: (socket) => void server.emit('connection', socket), // the documented way to pass a socket to the server
-    replaceIdentity: (next) => server.setSecureContext(secureContextOptions(next)),
+    replaceIdentity: (newIdentity) => server.setSecureContext(secureContextOptions(newIdentity)),
   }
 }
 
 /** The key and certificates for `node:tls`. @throws NetworkError TLS if the key or a certificate is invalid. */
 export function secureContextOptions(identity: TlsIdentity): tls.SecureContextOptions {
-  const { pem, pkcs12, password, trusted } = identity
+  const { pem, pkcs12, password, trustedCertificates } = identity
   const options = {
     minVersion: 'TLSv1.2' as const,
     ...(pem === undefined ? {} : { key: pem, cert: pem }),
     ...(pkcs12 === undefined ? {} : { pfx: Buffer.from(pkcs12) }),
     ...(password === undefined ? {} : { passphrase: password }),
-    ...(trusted === undefined ? {} : { ca: trusted }),
+    ...(trustedCertificates === undefined ? {} : { ca: trustedCertificates }),
   }
   try {
     tls.createSecureContext(options)
@@ -68,8 +71,9 @@ export function secureContextOptions(identity: TlsIdentity): tls.SecureContextOp
 }
 
 /**
- * The options of an outgoing TLS connection. The certificate of the server must contain one of the `hosts`; the first is
- * sent to the server (SNI). @throws NetworkError TLS if the key or a certificate of the client is invalid.
+ * The options of an outgoing TLS connection. The certificate of the server must contain one of the `hosts`; the first
+ * host is sent to the server as the SNI name. @throws NetworkError TLS if the key or a certificate of the client is
+ * invalid.
  */
 export function tlsClientOptions(
   { checksHostName = true, ...identity }: TlsClientOptions,
@@ -86,8 +90,11 @@ export function tlsClientOptions(
   }
 }
 
-/** Describes why an outgoing TLS connection failed, and what to change. Null for other errors. */
-export function tlsFailureOf({
+/**
+ * Describes why an outgoing TLS connection failed, and what to change. Returns null if the error is not a known TLS
+ * error.
+ */
+export function describeTlsFailure({
   code = '',
   message,
   cert,
@@ -100,7 +107,10 @@ export function tlsFailureOf({
   return CLIENT_ERROR_HINTS.find(([pattern]) => pattern.test(isClosedEarly ? 'CLOSED' : code))?.[1] ?? null
 }
 
-/** Error descriptions by OpenSSL or Node error code. Each completes a sentence that starts with the broker address. */
+/**
+ * Descriptions of errors on outgoing connections, by OpenSSL or Node error code. Each completes a sentence that starts
+ * with the broker address.
+ */
 const CLIENT_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /SELF_SIGNED|UNABLE_TO_GET_ISSUER|UNABLE_TO_VERIFY/,
@@ -114,15 +124,15 @@ const CLIENT_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [/CERT_NOT_YET_VALID/, 'has a certificate that is not valid yet: check the clock of this machine'],
   [
     /CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE|BAD_CERTIFICATE|UNKNOWN_CA|CERTIFICATE_UNKNOWN/,
-    'requires a certificate from the client, or does not trust it (ssl.keystore.location)',
+    'requires a certificate from the client, or does not trust the client certificate (ssl.keystore.location)',
   ],
   [
     /^CLOSED$|WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST/,
-    'does not use TLS on this port: set the security protocol to PLAINTEXT or SASL_PLAINTEXT, or use the port for TLS',
+    'does not use TLS on this port: set the security protocol to PLAINTEXT or SASL_PLAINTEXT, or connect to a TLS port',
   ],
 ]
 
-/** Returns the server certificate of an outgoing connection, or null without TLS. */
+/** Returns the server certificate of an outgoing connection, or null if the connection does not use TLS. */
 export function certificateOf(socket: net.Socket): ServerCertificate | null {
   const certificate = socket instanceof tls.TLSSocket ? socket.getPeerX509Certificate() : undefined
   if (certificate === undefined) return null
@@ -131,26 +141,29 @@ export function certificateOf(socket: net.Socket): ServerCertificate | null {
 }
 
 /**
- * Returns the client certificate's distinguished name in RFC 2253 format, as Kafka uses it: `CN=alice,O=shop`. Null
- * without a certificate.
+ * Returns the client certificate's distinguished name in RFC 2253 format, as Kafka uses it: `CN=alice,O=shop`. Returns
+ * null if the client sent no certificate.
  */
 export function peerNameOf(socket: tls.TLSSocket): string | null {
   const subject = socket.getPeerX509Certificate()?.subject
   return subject === undefined ? null : subject.split('\n').reverse().join(',')
 }
 
-function toTlsError(error: NodeJS.ErrnoException, client: string): NetworkError {
-  const phrase = SERVER_ERROR_HINTS.find(([pattern]) => pattern.test(error.code ?? ''))?.[1]
+function toTlsError(error: NodeJS.ErrnoException, clientAddress: string): NetworkError {
+  const hint = SERVER_ERROR_HINTS.find(([pattern]) => pattern.test(error.code ?? ''))?.[1]
   return new NetworkError(
     'TLS',
-    `${client} ${phrase ?? `failed the TLS handshake (${error.code ?? error.message})`}`,
+    `${clientAddress} ${hint ?? `failed the TLS handshake (${error.code ?? error.message})`}`,
     {
       cause: error,
     },
   )
 }
 
-/** The problem and the suggested fix for each OpenSSL or Node error code. */
+/**
+ * Descriptions of errors on incoming connections, by OpenSSL or Node error code. Each completes a sentence that starts
+ * with the client address.
+ */
 const SERVER_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /WRONG_VERSION_NUMBER|HTTP_REQUEST|PACKET_LENGTH_TOO_LONG|UNSUPPORTED_PROTOCOL/,
@@ -158,7 +171,7 @@ const SERVER_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /ECONNRESET|UNKNOWN_CA|CERTIFICATE_UNKNOWN|BAD_CERTIFICATE/,
-    'ended the TLS handshake: it may not trust the certificate of the broker (ssl.truststore.location)',
+    'ended the TLS handshake: it might not trust the certificate of the broker (ssl.truststore.location)',
   ],
   [
     /DID_NOT_RETURN_A_CERTIFICATE/,

@@ -10,10 +10,13 @@ import { tlsFilesFingerprint } from './security-files.ts'
 
 const CHECK_INTERVAL_MS = 5 * SECOND_MS
 
-/** Returns the function that stops the checks. Does nothing for a listener without TLS. */
+/**
+ * Checks the certificate files periodically, and returns a function that stops the checks. Does nothing for a listener
+ * without TLS.
+ */
 export function watchCertificates(
   listener: Listener,
-  definition: NodeListener,
+  listenerSettings: NodeListener,
   context: {
     readonly clock: Clock
     readonly logger: Logger
@@ -21,20 +24,20 @@ export function watchCertificates(
     readonly security: NodeSecurity | null
   },
 ): CancelTimer {
-  if (!usesTls(definition.protocol)) return () => {}
+  if (!usesTls(listenerSettings.protocol)) return () => {}
   const { clock, logger, settings } = context
-  let version = tlsFilesFingerprint(settings)
+  let fingerprint = tlsFilesFingerprint(settings)
   return clock.every(CHECK_INTERVAL_MS, () => {
-    const latest = tlsFilesFingerprint(settings)
-    if (latest === version) return
-    version = latest
+    const latestFingerprint = tlsFilesFingerprint(settings)
+    if (latestFingerprint === fingerprint) return
+    fingerprint = latestFingerprint
     try {
-      const tls = readListenerTls(definition, context)
+      const tls = readListenerTls(listenerSettings, context)
       if (tls !== null) listener.replaceIdentity(tls.identity)
-      logger.info('certificate reloaded', { listener: definition.name, file: settings.tls.keyStore })
+      logger.info('certificate reloaded', { listener: listenerSettings.name, file: settings.tls.keyStore })
     } catch (error) {
       logger.warn('the changed certificate is invalid; the listener keeps the previous one', {
-        listener: definition.name,
+        listener: listenerSettings.name,
         error: describeError(error),
       })
     }

@@ -1,6 +1,6 @@
 /**
- * The thread or process of one node. It waits for a start message, starts the node with the real clock, network
- * and disk, and reports metrics. A failed assertion ends it, and the supervisor restarts it.
+ * The entry point of the thread or process of one node. It waits for a start message, starts the node with the real
+ * clock, network and disk, and reports metrics. A failed assertion terminates the node, and the supervisor restarts it.
  */
 
 import { parentPort } from 'node:worker_threads'
@@ -12,8 +12,8 @@ import {
   asSupervisorMessage,
   type FaultsMessage,
   FROZEN,
-  SHARED_BYTES,
   SHARED_INDEX,
+  SHARED_MEMORY_BYTES,
   type StartMessage,
   type StopMessage,
   type WorkerMessage,
@@ -43,8 +43,8 @@ const LAUNCHERS = {
 const channel = parentPort === null ? processChannel() : threadChannel(parentPort)
 
 const network = new CuttableNetwork(tcpNetwork, systemClock)
-/** The supervisor shares this memory if the node runs as a thread. */
-let sharedMemory = new Int32Array(new SharedArrayBuffer(SHARED_BYTES))
+/** If the node runs as a thread, this memory is shared with the supervisor. */
+let sharedMemory = new Int32Array(new SharedArrayBuffer(SHARED_MEMORY_BYTES))
 const disk = createSlowDisk({
   disk: createNodeDisk(),
   clock: systemClock,
@@ -66,7 +66,7 @@ channel.receive((value) => {
   else void stop(message)
 })
 
-/** Blocks this thread until the supervisor resumes or ends the node. See `NodeHandle.freeze`. */
+/** Blocks this thread until the supervisor resumes or terminates the node. See `NodeHandle.freeze`. */
 function freeze(): void {
   send({ type: 'frozen' })
   Atomics.wait(sharedMemory, SHARED_INDEX.freeze, FROZEN)
@@ -108,25 +108,29 @@ async function start(message: StartMessage): Promise<void> {
         onFatal: (error) => {
           logger.error('assertion failed: the node stops', { error: describeError(error) })
           queueMicrotask(() => {
-            throw error // throws outside of a promise, so that the thread ends
+            throw error // throw outside a promise, so that the uncaught exception terminates the thread
           })
         },
       },
       logger,
     )
   } catch (error) {
-    if (!isExpected(error)) throw error
+    if (!isExpectedError(error)) throw error
     const code = error instanceof NetworkError ? error.code : 'STORAGE'
     channel.end({ type: 'failed', code, message: error.message }, 1)
     return
   }
-  const parts = { registry: mbeans.registry, clock: systemClock, logger: logger.child('metrics') }
-  const { port: metricsPort } = await openMetricsEndpoint(parts, {
+  const metricsDependencies = {
+    registry: mbeans.registry,
+    clock: systemClock,
+    logger: logger.child('metrics'),
+  }
+  const { port: metricsPort } = await openMetricsEndpoint(metricsDependencies, {
     port: message.metricsPort,
     users: message.security?.users,
   })
   if (message.otlp !== undefined)
-    startOtlpPush(parts, message.otlp, {
+    startOtlpPush(metricsDependencies, message.otlp, {
       'service.name': 'kafka',
       'service.instance.id': String(message.nodeId),
     })
@@ -143,9 +147,9 @@ async function stop({ isControllerUp }: StopMessage): Promise<void> {
 }
 
 /**
- * Returns true for errors that a user, a disk or a port can cause. All other errors are bugs and crash the
- * thread.
+ * Returns true for errors that an invalid config, a disk failure or an unavailable port can cause. All other errors are
+ * bugs and crash the thread.
  */
-function isExpected(error: unknown): error is KafkaError | NetworkError | DiskError {
+function isExpectedError(error: unknown): error is KafkaError | NetworkError | DiskError {
   return error instanceof KafkaError || error instanceof NetworkError || error instanceof DiskError
 }

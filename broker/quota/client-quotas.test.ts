@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ClientQuotas, type QuotaEntry } from './client-quotas.ts'
 
-/** `user` and `clientId` are null for the default entity. */
+/** Creates a quota entry. Pass null as `user` or `clientId` for the default entity. */
 function quota(
   entity: { readonly user?: string | null; readonly clientId?: string | null; readonly ip?: string | null },
   value: number,
@@ -39,16 +39,16 @@ describe('ClientQuotas', () => {
     expect(quotas.record('producer_byte_rate', CLIENT, 1e9)).toBe(0)
   })
 
-  it('keeps a client that respects the throttle time within 5 % of its quota', () => {
+  it('keeps the rate within 5 % of the quota if the client respects the throttle time', () => {
     const { clock, quotas } = quotasWith(quota({ user: 'alice' }, 1_000))
-    let sent = 0
+    let sentBytes = 0
     while (clock.nowMs < 120_000) {
-      sent += 700
+      sentBytes += 700
       clock.nowMs += 10 + quotas.record('producer_byte_rate', CLIENT, 700)
     }
-    const afterBurst = sent - 10_000 // allows for the initial burst
-    expect(afterBurst / 110).toBeGreaterThan(950)
-    expect(afterBurst / 110).toBeLessThan(1_050)
+    const bytesAfterBurst = sentBytes - 10_000 // excludes the initial burst
+    expect(bytesAfterBurst / 110).toBeGreaterThan(950)
+    expect(bytesAfterBurst / 110).toBeLessThan(1_050)
   })
 
   it('selects the most specific quota', () => {
@@ -65,13 +65,13 @@ describe('ClientQuotas', () => {
       entity,
       values: new Map([['consumer_byte_rate', values.get('producer_byte_rate') ?? 0]]),
     }))
-    const selected = entries.map((_entry, index) =>
+    const selectedLimits = entries.map((_entry, index) =>
       quotasWith(...entries.slice(index)).quotas.maxFetchBytes(CLIENT),
     )
-    expect(selected).toEqual([10, 20, 30, 40, 50, 60, 70, 80])
+    expect(selectedLimits).toEqual([10, 20, 30, 40, 50, 60, 70, 80])
   })
 
-  it('shares the quota of a user between all its clients, but not with other users', () => {
+  it('applies one quota to all clients of a user, and a separate quota to each other user', () => {
     const { quotas } = quotasWith(quota({ user: null }, 100))
     expect(quotas.record('producer_byte_rate', CLIENT, 1_000)).toBe(0)
     expect(quotas.record('producer_byte_rate', { ...CLIENT, clientId: 'other' }, 100)).toBe(1_000)
@@ -80,8 +80,8 @@ describe('ClientQuotas', () => {
 
   it('limits new connections from an address', () => {
     const { clock, quotas } = quotasWith(quota({ ip: '10.0.0.1' }, 1, 'connection_creation_rate'))
-    const results = Array.from({ length: 12 }, () => quotas.mayConnect('10.0.0.1'))
-    expect(results.filter(Boolean)).toHaveLength(10)
+    const connectionOutcomes = Array.from({ length: 12 }, () => quotas.mayConnect('10.0.0.1'))
+    expect(connectionOutcomes.filter(Boolean)).toHaveLength(10)
     expect(quotas.mayConnect('10.0.0.2')).toBe(true)
     clock.nowMs = 5_000
     for (let retry = 0; retry < 20; retry += 1) expect(quotas.mayConnect('10.0.0.1')).toBe(false)

@@ -1,14 +1,14 @@
 /**
  * Enforces the client quotas of one broker. A quota applies to a user, a client id or both; the most specific quota
- * wins. The broker responds immediately and then stops reading from the client for a while (KIP-219). Source:
- * ClientQuotaManager.
+ * wins. If a client exceeds a quota, the broker responds immediately and then stops reading from that client for the
+ * throttle time (KIP-219). Source: ClientQuotaManager.
  */
 import type { Clock } from '../base/clock.ts'
 import { RateWindow, type WindowSize } from '../base/rate-window.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { ClientQuotaRecordEntity } from '../wire/generated/client-quota-record.ts'
 
-/** The quotas of users and client ids. */
+/** The names of the quotas that apply to users and client ids. */
 export type ClientQuotaName =
   | 'producer_byte_rate'
   | 'consumer_byte_rate'
@@ -34,19 +34,22 @@ interface Meter {
   throttleMs: number
 }
 
-/** A resolved quota. Clients with the same key share it. */
-interface Limit {
+/** A resolved quota. Clients that resolve to the same `key` share the quota. */
+interface ResolvedQuota {
   readonly perSecond: number
   readonly key: string
 }
 
 /** Meters that were not used for this time are removed. */
-const METER_LIFETIME_MS = 3_600 * SECOND_MS
+const METER_MAX_IDLE_MS = 3_600 * SECOND_MS
 
-/** Maximum number of meters. A client with a new id for each connection would otherwise fill the memory. */
+/**
+ * Maximum number of meters. Without a limit, a client that uses a new client id for each connection could exhaust the
+ * broker's memory.
+ */
 const MAX_METERS = 10_000
 
-/** The limits and the measured rates. */
+/** Stores the quota limits and measures the rates of clients. */
 export class ClientQuotas {
   readonly #clock: Pick<Clock, 'monotonicMs'>
   readonly #windowSize: () => WindowSize
@@ -64,7 +67,7 @@ export class ClientQuotas {
     this.#windowSize = windowSize
   }
 
-  /** False if there are no quotas. The broker then measures nothing. */
+  /** True if at least one quota is configured. Without quotas, the broker does not measure requests. */
   get isActive(): boolean {
     return this.#limits.size > 0
   }
@@ -74,23 +77,23 @@ export class ClientQuotas {
     this.#limits.clear()
     for (const { entity, values } of entries) {
       const nameOf = (type: string) => {
-        const part = entity.find(({ entityType }) => entityType === type)
-        return part === undefined ? null : (part.entityName ?? DEFAULT_ENTITY)
+        const component = entity.find(({ entityType }) => entityType === type)
+        return component === undefined ? null : (component.entityName ?? DEFAULT_ENTITY)
       }
       const ip = nameOf('ip')
       this.#limits.set(ip === null ? limitKey(nameOf('user'), nameOf('client-id')) : ipKey(ip), values)
     }
   }
 
-  /** Adds a value to the rate of the client. Returns the milliseconds for which the client must be throttled, or 0. */
+  /** Records the client's usage of a quota. Returns the throttle time in milliseconds, or 0. */
   record(name: ClientQuotaName, client: QuotaClient, value: number): number {
-    const limit = this.#limitOf(name, client)
+    const limit = this.#resolveQuota(name, client)
     return limit === null ? 0 : this.#recordAndGetThrottleMs(`${name} ${limit.key}`, limit.perSecond, value)
   }
 
   /** Returns the maximum number of bytes that the client can fetch without being throttled. */
   maxFetchBytes(client: QuotaClient): number {
-    const limit = this.#limitOf('consumer_byte_rate', client)
+    const limit = this.#resolveQuota('consumer_byte_rate', client)
     if (limit === null) return Number.POSITIVE_INFINITY
     const { sampleCount, sampleMs } = this.#windowSize()
     return (limit.perSecond * (sampleCount - 1) * sampleMs) / SECOND_MS
@@ -103,34 +106,36 @@ export class ClientQuotas {
       this.#limits.get(ipKey(DEFAULT_ENTITY))?.get('connection_creation_rate')
     if (perSecond === undefined || this.#recordAndGetThrottleMs(`connection ${address}`, perSecond, 1) === 0)
       return true
-    // A rejected connection does not count. Otherwise, a client that retries would never connect again.
+    // Undo the count for a rejected connection. If it counted, a client that keeps retrying would stay above the quota
+    // forever.
     this.#recordAndGetThrottleMs(`connection ${address}`, perSecond, -1)
     return false
   }
 
   /**
-   * Records a new connection for max.connection.creation.rate (KIP-612). Returns its throttle time in ms, or 0.
-   * Kafka delays accepting the connection. Loupe delays its first request, because Node accepts connections itself.
+   * Records a new connection for max.connection.creation.rate (KIP-612). Returns the throttle time in milliseconds, or
+   * 0. Kafka delays accepting the connection. Loupe delays the first request of the connection instead, because Node
+   * accepts connections itself.
    */
-  connectionDelayMs(perSecond: number): number {
+  connectionDelayMs(limitPerSecond: number): number {
     const { sampleCount, sampleMs } = this.#windowSize()
-    return Math.min(sampleCount * sampleMs, this.#recordAndGetThrottleMs('connections', perSecond, 1))
+    return Math.min(sampleCount * sampleMs, this.#recordAndGetThrottleMs('connections', limitPerSecond, 1))
   }
 
-  #recordAndGetThrottleMs(key: string, perSecond: number, value: number): number {
+  #recordAndGetThrottleMs(meterKey: string, limitPerSecond: number, value: number): number {
     const windowSize = this.#windowSize()
-    const meter = this.#meterOf(key)
+    const meter = this.#getOrCreateMeter(meterKey)
     meter.window.record(value, windowSize)
     const { sum, windowMs } = meter.window.total(windowSize)
-    const allowed = (perSecond * windowMs) / SECOND_MS
+    const allowedSum = (limitPerSecond * windowMs) / SECOND_MS
     // If the client pauses for this long, its average rate drops to the limit.
-    meter.throttleMs = sum <= allowed ? 0 : Math.round(((sum - allowed) / perSecond) * SECOND_MS)
+    meter.throttleMs = sum <= allowedSum ? 0 : Math.round(((sum - allowedSum) / limitPerSecond) * SECOND_MS)
     return meter.throttleMs
   }
 
   /**
-   * The rate and the last throttle time of each measured client. The user or client id is empty if the quota does not
-   * depend on it.
+   * The rate and the last throttle time of each measured client. `user` is empty if the quota is not per user, and
+   * `clientId` is empty if the quota is not per client id.
    */
   usage(name: ClientQuotaName) {
     return [...this.#meters]
@@ -147,24 +152,26 @@ export class ClientQuotas {
       })
   }
 
-  #meterOf(key: string): Meter {
+  #getOrCreateMeter(key: string): Meter {
     const nowMs = this.#clock.monotonicMs()
     const existingMeter = this.#meters.get(key)
     const meter = existingMeter ?? { window: new RateWindow(this.#clock), lastUsedMs: nowMs, throttleMs: 0 }
     meter.lastUsedMs = nowMs
     this.#meters.delete(key)
     this.#meters.set(key, meter) // re-inserting marks the meter as most recently used
-    const [oldest] = this.#meters
+    const [oldestEntry] = this.#meters
     if (
-      oldest !== undefined &&
-      (this.#meters.size > MAX_METERS || nowMs - oldest[1].lastUsedMs > METER_LIFETIME_MS)
+      oldestEntry !== undefined &&
+      (this.#meters.size > MAX_METERS || nowMs - oldestEntry[1].lastUsedMs > METER_MAX_IDLE_MS)
     )
-      this.#meters.delete(oldest[0])
+      this.#meters.delete(oldestEntry[0])
     return meter
   }
 
-  /** Uses the precedence of Kafka's DefaultQuotaCallback: the first matching quota wins. */
-  #limitOf(name: ClientQuotaName, { user, clientId }: QuotaClient): Limit | null {
+  /**
+   * Resolves the quota of a client. Uses the precedence of Kafka's DefaultQuotaCallback: the first matching quota wins.
+   */
+  #resolveQuota(name: ClientQuotaName, { user, clientId }: QuotaClient): ResolvedQuota | null {
     if (user === this.#internalUser) return null
     const userAndClientKey = `${user}\0${clientId}`
     const candidates = [

@@ -5,14 +5,14 @@ export interface QuotaDefinition {
   /** True for quotas of IP addresses, false for quotas of users and client ids. */
   readonly isForIp: boolean
   /** True if the value must be an integer. */
-  readonly isWhole: boolean
+  readonly isInteger: boolean
 }
 
 /** All quotas by name. */
 export const QUOTAS: ReadonlyMap<string, QuotaDefinition> = new Map([
-  ['producer_byte_rate', { isForIp: false, isWhole: true }],
-  ['consumer_byte_rate', { isForIp: false, isWhole: true }],
-  ['request_percentage', { isForIp: false, isWhole: false }],
-  ['controller_mutation_rate', { isForIp: false, isWhole: false }],
-  ['connection_creation_rate', { isForIp: true, isWhole: true }],
+  ['producer_byte_rate', { isForIp: false, isInteger: true }],
+  ['consumer_byte_rate', { isForIp: false, isInteger: true }],
+  ['request_percentage', { isForIp: false, isInteger: false }],
+  ['controller_mutation_rate', { isForIp: false, isInteger: false }],
+  ['connection_creation_rate', { isForIp: true, isInteger: true }],
 ])

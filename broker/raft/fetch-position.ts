@@ -14,8 +14,8 @@ export interface EpochEnd {
 export interface LogState {
   readonly startOffset: number
   readonly endOffset: number
-  /** Returns the largest epoch in the log that is not above the given epoch, and its end offset. */
-  readonly endOf: (epoch: number) => EpochEnd
+  /** Returns the largest epoch in the log that is less than or equal to the given epoch, and its end offset. */
+  readonly endOfEpoch: (epoch: number) => EpochEnd
   readonly earliestSnapshot: EpochEnd | null
   readonly latestSnapshot: EpochEnd | null
 }
@@ -23,7 +23,7 @@ export interface LogState {
 /** The end of a replica's log. */
 export interface FetchPosition {
   readonly fetchOffset: number
-  /** Epoch of the last record. It is negative if the request does not contain it. */
+  /** Epoch of the last record. Negative if the request omits this field. */
   readonly lastFetchedEpoch: number
 }
 
@@ -52,15 +52,16 @@ export function checkFetchPosition(log: LogState, position: FetchPosition): Fetc
       lastFetchedEpoch < earliestSnapshot.epoch
     if (isDiverging) return { type: 'snapshot', ...latestSnapshot }
   }
-  const leaderEpoch = log.endOf(lastFetchedEpoch)
-  if (leaderEpoch.epoch === lastFetchedEpoch && leaderEpoch.endOffset >= fetchOffset) return { type: 'valid' }
-  return { type: 'diverging', epoch: leaderEpoch.epoch, endOffset: Math.max(0, leaderEpoch.endOffset) }
+  const leaderEpochEnd = log.endOfEpoch(lastFetchedEpoch)
+  if (leaderEpochEnd.epoch === lastFetchedEpoch && leaderEpochEnd.endOffset >= fetchOffset)
+    return { type: 'valid' }
+  return { type: 'diverging', epoch: leaderEpochEnd.epoch, endOffset: Math.max(0, leaderEpochEnd.endOffset) }
 }
 
 /** Returns the offset to which a replica truncates a diverging log. */
-export function truncationOffset(log: Pick<LogState, 'endOf'>, divergingEpoch: EpochEnd): number {
-  const leaderEpoch = log.endOf(divergingEpoch.epoch)
-  return leaderEpoch.epoch < 0
+export function truncationOffset(log: Pick<LogState, 'endOfEpoch'>, divergingEpoch: EpochEnd): number {
+  const localEpochEnd = log.endOfEpoch(divergingEpoch.epoch)
+  return localEpochEnd.epoch < 0
     ? divergingEpoch.endOffset
-    : Math.min(leaderEpoch.endOffset, divergingEpoch.endOffset)
+    : Math.min(localEpochEnd.endOffset, divergingEpoch.endOffset)
 }

@@ -3,10 +3,10 @@ import { assert } from '../base/assert.ts'
 import { SeededRandom } from '../base/random.ts'
 import { testSeeds } from '../testing/run-counts.ts'
 import { checkFetchPosition, type EpochEnd, type LogState, truncationOffset } from './fetch-position.ts'
-import { Raft, type RaftEffect, type RaftVote } from './raft.ts'
+import { type ElectionState, Raft, type RaftEffect } from './raft.ts'
 
-const ELECTION_MS = 100
-const FETCH_MS = 200
+const ELECTION_TIMEOUT_MS = 100
+const FETCH_TIMEOUT_MS = 200
 const STEP_MS = 10
 
 interface LogEntry {
@@ -15,75 +15,77 @@ interface LogEntry {
 }
 
 /** Number of snapshots that a voter keeps. Its log starts at the end of the oldest snapshot. */
-const KEPT_SNAPSHOTS = 2
+const RETAINED_SNAPSHOT_COUNT = 2
 
 /**
- * One voter with a Raft state machine, an in-memory log and a persisted vote. Entries below `start` count as deleted
- * and are served only as a snapshot. They stay in the array, so that tests can compare whole logs.
+ * One voter with a Raft state machine, an in-memory log and a persisted election state. Entries below `logStartOffset`
+ * count as deleted and are served only as a snapshot. They stay in the array, so that tests can compare whole logs.
  */
 class Voter {
   log: LogEntry[] = []
-  start = 0
+  logStartOffset = 0
   snapshots: EpochEnd[] = []
-  persistedVote: RaftVote = { epoch: 0, votedFor: null, leaderId: null }
+  persistedElectionState: ElectionState = { epoch: 0, votedFor: null, leaderId: null }
   raft: Raft
   committedOffset = 0
   isUp = true
   readonly nodeId: number
-  readonly #voters: readonly number[]
+  readonly #voterIds: readonly number[]
   readonly #random: SeededRandom
 
   constructor(nodeId: number, voters: readonly number[], random: SeededRandom) {
     this.nodeId = nodeId
-    this.#voters = voters
+    this.#voterIds = voters
     this.#random = random
     this.raft = this.#createRaft(0)
   }
 
-  get end() {
+  get logEnd() {
     return { endOffset: this.log.length, lastEpoch: this.log.at(-1)?.epoch ?? 0 }
   }
 
   /** Returns the log in the form that `fetch-position.ts` requires. */
   get logState(): LogState {
     return {
-      startOffset: this.start,
+      startOffset: this.logStartOffset,
       endOffset: this.log.length,
-      endOf: (epoch) => this.endOf(epoch),
+      endOfEpoch: (epoch) => this.endOfEpoch(epoch),
       earliestSnapshot: this.snapshots[0] ?? null,
       latestSnapshot: this.snapshots.at(-1) ?? null,
     }
   }
 
-  endOf(epoch: number): EpochEnd {
-    const starts: { epoch: number; offset: number }[] = []
-    for (let offset = this.start; offset < this.log.length; offset += 1) {
+  endOfEpoch(epoch: number): EpochEnd {
+    const epochStarts: { epoch: number; offset: number }[] = []
+    for (let offset = this.logStartOffset; offset < this.log.length; offset += 1) {
       const entry = this.log[offset]
-      if (entry !== undefined && entry.epoch !== starts.at(-1)?.epoch)
-        starts.push({ epoch: entry.epoch, offset })
+      if (entry !== undefined && entry.epoch !== epochStarts.at(-1)?.epoch)
+        epochStarts.push({ epoch: entry.epoch, offset })
     }
-    const latest = this.snapshots.at(-1)
-    if (starts.length === 0 && latest !== undefined) starts.push({ epoch: latest.epoch, offset: this.start })
-    if (starts.at(-1)?.epoch === epoch) return { epoch, endOffset: this.log.length }
-    const next = starts.findIndex((entry) => entry.epoch > epoch)
-    const nextStart = starts[next]
+    const latestSnapshot = this.snapshots.at(-1)
+    if (epochStarts.length === 0 && latestSnapshot !== undefined)
+      epochStarts.push({ epoch: latestSnapshot.epoch, offset: this.logStartOffset })
+    if (epochStarts.at(-1)?.epoch === epoch) return { epoch, endOffset: this.log.length }
+    const nextEpochIndex = epochStarts.findIndex((entry) => entry.epoch > epoch)
+    const nextStart = epochStarts[nextEpochIndex]
     if (nextStart === undefined) return { epoch: -1, endOffset: -1 }
-    return { epoch: starts[next - 1]?.epoch ?? epoch, endOffset: nextStart.offset }
+    return { epoch: epochStarts[nextEpochIndex - 1]?.epoch ?? epoch, endOffset: nextStart.offset }
   }
 
-  /** Writes a snapshot and truncates the log up to the end of the previous snapshot. */
+  /** Writes a snapshot and advances the log start offset to the end of the previous snapshot. */
   takeSnapshot(): void {
     const endOffset = this.committedOffset
     const epoch = this.log[endOffset - 1]?.epoch
     if (epoch === undefined || endOffset <= (this.snapshots.at(-1)?.endOffset ?? 0)) return
-    this.snapshots = [...this.snapshots, { endOffset, epoch }].slice(-KEPT_SNAPSHOTS)
-    if (this.snapshots.length === KEPT_SNAPSHOTS) this.start = this.snapshots[0]?.endOffset ?? 0
+    this.snapshots = [...this.snapshots, { endOffset, epoch }].slice(-RETAINED_SNAPSHOT_COUNT)
+    if (this.snapshots.length === RETAINED_SNAPSHOT_COUNT)
+      this.logStartOffset = this.snapshots[0]?.endOffset ?? 0
   }
 
   /** Loads a snapshot from another voter. */
   loadSnapshot(source: Voter, id: EpochEnd): void {
     this.log = source.log.slice(0, id.endOffset)
-    this.start = id.endOffset
+    this.logStartOffset = id.endOffset
     this.snapshots = [id]
   }
 
@@ -96,13 +98,13 @@ class Voter {
   #createRaft(nowMs: number): Raft {
     return new Raft({
       nodeId: this.nodeId,
-      voters: this.#voters,
+      voters: this.#voterIds,
       random: this.#random,
-      electionTimeoutMs: ELECTION_MS,
-      fetchTimeoutMs: FETCH_MS,
-      log: () => this.end,
-      syncedEnd: () => this.end.endOffset,
-      vote: this.persistedVote,
+      electionTimeoutMs: ELECTION_TIMEOUT_MS,
+      fetchTimeoutMs: FETCH_TIMEOUT_MS,
+      logEnd: () => this.logEnd,
+      syncedEndOffset: () => this.logEnd.endOffset,
+      vote: this.persistedElectionState,
       highWatermark: this.snapshots.at(-1)?.endOffset ?? 0,
       nowMs,
     })
@@ -110,23 +112,23 @@ class Voter {
 }
 
 /**
- * Simulates voters, a clock and a network that can lose messages or be partitioned. It has one thread and
- * seeded random numbers.
+ * Simulates voters, a clock and a network that can lose messages or be partitioned. The simulation is deterministic: it
+ * is single-threaded and uses seeded random numbers.
  */
 class Quorum {
   nowMs = 0
   readonly voters: Map<number, Voter>
-  readonly leaders = new Map<number, number>()
+  readonly leaderIdByEpoch = new Map<number, number>()
   readonly #random: SeededRandom
   readonly #disconnectedPairs = new Set<string>()
   lossPercent = 0
   /** Number of snapshots that voters loaded from leaders. */
-  loadedCount = 0
+  loadedSnapshotCount = 0
   committedLog: LogEntry[] = []
 
-  constructor(count: number, seed: number) {
+  constructor(voterCount: number, seed: number) {
     this.#random = new SeededRandom(seed)
-    const ids = Array.from({ length: count }, (_, index) => index + 1)
+    const ids = Array.from({ length: voterCount }, (_, index) => index + 1)
     this.voters = new Map(ids.map((id) => [id, new Voter(id, ids, this.#random)]))
   }
 
@@ -140,7 +142,7 @@ class Quorum {
     return voter
   }
 
-  cut(a: number, b: number): void {
+  disconnect(a: number, b: number): void {
     this.#disconnectedPairs.add(`${a}-${b}`).add(`${b}-${a}`)
   }
 
@@ -163,8 +165,8 @@ class Quorum {
     for (const effect of effects) {
       switch (effect.type) {
         case 'persist':
-          expect(effect.vote.epoch).toBeGreaterThanOrEqual(voter.persistedVote.epoch)
-          voter.persistedVote = effect.vote
+          expect(effect.vote.epoch).toBeGreaterThanOrEqual(voter.persistedElectionState.epoch)
+          voter.persistedElectionState = effect.vote
           break
         case 'requestVote': {
           const receiver = this.voter(effect.voterId)
@@ -181,7 +183,7 @@ class Quorum {
           )
           break
         }
-        case 'notifyLeader': {
+        case 'beginQuorumEpoch': {
           const receiver = this.voter(effect.voterId)
           if (!this.#canDeliver(voter, receiver)) break
           const leader = { epoch: effect.epoch, leaderId: voter.nodeId }
@@ -189,9 +191,9 @@ class Quorum {
           break
         }
         case 'startEpoch': {
-          const knownLeader = this.leaders.get(effect.epoch)
+          const knownLeader = this.leaderIdByEpoch.get(effect.epoch)
           expect(knownLeader ?? voter.nodeId).toBe(voter.nodeId) // one leader per epoch
-          this.leaders.set(effect.epoch, voter.nodeId)
+          this.leaderIdByEpoch.set(effect.epoch, voter.nodeId)
           voter.log.push({ epoch: effect.epoch, value: -1 })
           this.execute(voter, voter.raft.onAppended())
           break
@@ -205,7 +207,7 @@ class Quorum {
     }
   }
 
-  /** Checks that all voters agree on committed records. */
+  /** Advances the committed offset of the voter, and checks that all voters agree on the committed records. */
   #commit(voter: Voter, highWatermark: number): void {
     expect(highWatermark).toBeGreaterThanOrEqual(voter.committedOffset)
     expect(highWatermark).toBeLessThanOrEqual(voter.log.length)
@@ -232,24 +234,24 @@ class Quorum {
       )
       return
     }
-    const check = checkFetchPosition(leader.logState, {
+    const positionCheck = checkFetchPosition(leader.logState, {
       fetchOffset: voter.log.length,
       lastFetchedEpoch: voter.log.at(-1)?.epoch ?? -1,
     })
-    expect(check.type).not.toBe('outOfRange')
-    if (check.type === 'diverging') {
-      voter.log.length = truncationOffset(voter.logState, check)
+    expect(positionCheck.type).not.toBe('outOfRange')
+    if (positionCheck.type === 'diverging') {
+      voter.log.length = truncationOffset(voter.logState, positionCheck)
       expect(voter.log.length).toBeGreaterThanOrEqual(voter.committedOffset)
       this.execute(voter, voter.raft.onFetchResponse({ epoch, highWatermark: 0 }, this.nowMs))
       return
     }
-    if (check.type === 'snapshot') {
+    if (positionCheck.type === 'snapshot') {
       leader.raft.onSnapshotFetch(voter.nodeId, this.nowMs)
       if (!this.#canDeliver(leader, voter)) return
-      expect(check.endOffset).toBeGreaterThan(voter.committedOffset)
-      voter.loadSnapshot(leader, check)
-      this.loadedCount += 1
-      this.execute(voter, voter.raft.onSnapshotLoaded(check.endOffset, this.nowMs))
+      expect(positionCheck.endOffset).toBeGreaterThan(voter.committedOffset)
+      voter.loadSnapshot(leader, positionCheck)
+      this.loadedSnapshotCount += 1
+      this.execute(voter, voter.raft.onSnapshotLoaded(positionCheck.endOffset, this.nowMs))
       return
     }
     this.execute(leader, leader.raft.onFetch(voter.nodeId, voter.log.length, this.nowMs))
@@ -286,7 +288,7 @@ describe('a Raft quorum', () => {
     expect(quorum.leader?.raft.highWatermark).toBe(1)
   })
 
-  it('elects one of three voters as the leader, which commits records', () => {
+  it('elects one of three voters as the leader and commits records', () => {
     const quorum = new Quorum(3, 1)
     quorum.run(1_000)
     expect(quorum.propose(7)).toBe(true)
@@ -297,41 +299,42 @@ describe('a Raft quorum', () => {
     )
   })
 
-  it('replaces a failed leader within the election timeout', () => {
+  it('replaces a failed leader within the fetch timeout and a few election timeouts', () => {
     const quorum = new Quorum(3, 2)
     quorum.run(1_000)
-    const first = quorum.leader
-    assert(first !== undefined, 'the quorum has a leader')
-    first.isUp = false
-    quorum.run(FETCH_MS + ELECTION_MS * 4)
-    expect(quorum.leader?.nodeId).not.toBe(first.nodeId)
-    expect(quorum.leader?.raft.epoch).toBeGreaterThan(first.raft.epoch)
+    const firstLeader = quorum.leader
+    assert(firstLeader !== undefined, 'the quorum has a leader')
+    firstLeader.isUp = false
+    quorum.run(FETCH_TIMEOUT_MS + ELECTION_TIMEOUT_MS * 4)
+    expect(quorum.leader?.nodeId).not.toBe(firstLeader.nodeId)
+    expect(quorum.leader?.raft.epoch).toBeGreaterThan(firstLeader.raft.epoch)
   })
 
-  it('keeps the leader when an isolated voter returns', () => {
+  it('keeps the leader when an isolated voter rejoins', () => {
     const quorum = new Quorum(3, 3)
     quorum.run(1_000)
     const { leader } = quorum
     assert(leader !== undefined, 'the quorum has a leader')
-    const isolated = [...quorum.voters.values()].find((voter) => voter !== leader)
-    assert(isolated !== undefined, 'the quorum has a follower')
+    const isolatedVoter = [...quorum.voters.values()].find((voter) => voter !== leader)
+    assert(isolatedVoter !== undefined, 'the quorum has a follower')
     for (const nodeId of quorum.voters.keys())
-      if (nodeId !== isolated.nodeId) quorum.cut(isolated.nodeId, nodeId)
+      if (nodeId !== isolatedVoter.nodeId) quorum.disconnect(isolatedVoter.nodeId, nodeId)
     quorum.run(3_000)
     quorum.heal()
     quorum.run(1_000)
     expect(quorum.leader?.nodeId).toBe(leader.nodeId)
-    expect(quorum.leader?.raft.epoch).toBe(isolated.raft.epoch)
+    expect(quorum.leader?.raft.epoch).toBe(isolatedVoter.raft.epoch)
   })
 
   it('makes a leader resign when it is isolated', () => {
     const quorum = new Quorum(3, 4)
     quorum.run(1_000)
-    const first = quorum.leader
-    assert(first !== undefined, 'the quorum has a leader')
-    for (const nodeId of quorum.voters.keys()) if (nodeId !== first.nodeId) quorum.cut(first.nodeId, nodeId)
-    quorum.run(FETCH_MS * 3)
-    expect(first.raft.role).not.toBe('leader')
+    const firstLeader = quorum.leader
+    assert(firstLeader !== undefined, 'the quorum has a leader')
+    for (const nodeId of quorum.voters.keys())
+      if (nodeId !== firstLeader.nodeId) quorum.disconnect(firstLeader.nodeId, nodeId)
+    quorum.run(FETCH_TIMEOUT_MS * 3)
+    expect(firstLeader.raft.role).not.toBe('leader')
   })
 
   it('does not elect a voter whose log does not contain all committed records', () => {
@@ -342,16 +345,16 @@ describe('a Raft quorum', () => {
     follower.isUp = false
     quorum.propose(1)
     quorum.run(100)
-    const first = quorum.leader
-    assert(first !== undefined, 'the quorum has a leader')
-    first.isUp = false
+    const firstLeader = quorum.leader
+    assert(firstLeader !== undefined, 'the quorum has a leader')
+    firstLeader.isUp = false
     follower.restart(quorum.nowMs)
     quorum.run(3_000)
     expect(quorum.leader?.nodeId).not.toBe(follower.nodeId)
     expect(quorum.leader?.log.some(({ value }) => value === 1)).toBe(true)
   })
 
-  it('sends a snapshot to a returning voter that is behind the start of the log', () => {
+  it('sends a snapshot to a restarted voter that is behind the log start offset of the leader', () => {
     const quorum = new Quorum(3, 6)
     quorum.run(1_000)
     const follower = [...quorum.voters.values()].find((voter) => voter !== quorum.leader)
@@ -362,10 +365,10 @@ describe('a Raft quorum', () => {
       quorum.run(100)
       quorum.leader?.takeSnapshot()
     }
-    expect(quorum.leader?.start).toBeGreaterThan(follower.log.length)
+    expect(quorum.leader?.logStartOffset).toBeGreaterThan(follower.log.length)
     follower.restart(quorum.nowMs)
     quorum.run(500)
-    expect(quorum.loadedCount).toBe(1)
+    expect(quorum.loadedSnapshotCount).toBe(1)
     expect(follower.log).toEqual(quorum.leader?.log)
   })
 
@@ -377,28 +380,28 @@ describe('a Raft quorum', () => {
       for (let round = 0; round < 60; round += 1) {
         quorum.lossPercent = random.below(3) === 0 ? random.below(60) : 0
         const ids = [...quorum.voters.keys()]
-        const any = () => ids[random.below(ids.length)] ?? 1
+        const randomVoterId = () => ids[random.below(ids.length)] ?? 1
         switch (random.below(8)) {
           case 0:
-            quorum.voter(any()).isUp = false
+            quorum.voter(randomVoterId()).isUp = false
             break
           case 1:
             for (const voter of quorum.voters.values()) if (!voter.isUp) voter.restart(quorum.nowMs)
             break
           case 2:
-            quorum.cut(any(), any())
+            quorum.disconnect(randomVoterId(), randomVoterId())
             break
           case 3:
             quorum.heal()
             break
           case 4:
-            quorum.voter(any()).restart(quorum.nowMs)
+            quorum.voter(randomVoterId()).restart(quorum.nowMs)
             break
           case 5:
             for (const voter of quorum.voters.values()) if (voter.isUp) voter.takeSnapshot()
             break
           case 6:
-            quorum.voter(any()).takeSnapshot()
+            quorum.voter(randomVoterId()).takeSnapshot()
             break
           default:
             quorum.propose(round)

@@ -4,10 +4,10 @@
  * end of the log.
  *
  * Invariants: a voter votes once per epoch, and `persist` comes before any effect that reveals the vote. The
- * high watermark never decreases. A leader increases it only when a majority has a record of the current
- * epoch. Epochs only increase.
+ * high watermark never decreases. A leader advances the high watermark only after a majority has replicated a record of
+ * the current epoch. Epochs only increase.
  *
- * This file is long, because role, epoch and vote must change in one place. Source: KIP-595, KIP-996
+ * All transitions of role, epoch and vote are in one class, because they must stay consistent. Source: KIP-595, KIP-996
  * (pre-vote).
  */
 import { assert } from '../base/assert.ts'
@@ -17,7 +17,7 @@ import type { Random } from '../base/random.ts'
 export type RaftRole = 'unattached' | 'follower' | 'prospective' | 'candidate' | 'leader'
 
 /** The persistent state of a voter. */
-export interface RaftVote {
+export interface ElectionState {
   readonly epoch: number
   /** The voter that this node has voted for in the epoch, or null. */
   readonly votedFor: number | null
@@ -37,11 +37,11 @@ export interface LogEnd {
 export interface VoteRequest {
   readonly epoch: number
   readonly candidateId: number
-  readonly log: LogEnd
+  readonly logEnd: LogEnd
   readonly isPreVote: boolean
 }
 
-/** The response to a vote request: the vote, and the epoch and leader that the voter knows. */
+/** The response to a vote request: whether the vote is granted, and the voter's current epoch and leader. */
 export interface VoteResponse {
   readonly epoch: number
   readonly leaderId: number | null
@@ -50,11 +50,11 @@ export interface VoteResponse {
 
 /** The actions that the caller must run in order after an event. */
 export type RaftEffect =
-  /** Write the vote to disk before the next effects. */
-  | { readonly type: 'persist'; readonly vote: RaftVote }
+  /** Write the election state to disk before running the effects that follow. */
+  | { readonly type: 'persist'; readonly vote: ElectionState }
   | { readonly type: 'requestVote'; readonly voterId: number; readonly request: VoteRequest }
   /** Send BeginQuorumEpoch to a voter that has not fetched in this epoch. */
-  | { readonly type: 'notifyLeader'; readonly voterId: number; readonly epoch: number }
+  | { readonly type: 'beginQuorumEpoch'; readonly voterId: number; readonly epoch: number }
   /**
    * This node has become the leader. Append a record immediately, so that the records of earlier epochs can be
    * committed.
@@ -74,30 +74,30 @@ export interface RaftOptions {
   /** controller.quorum.fetch.timeout.ms */
   readonly fetchTimeoutMs: number
   /** Returns the end of this node's log. */
-  readonly log: () => LogEnd
+  readonly logEnd: () => LogEnd
   /**
    * Returns the offset up to which this node's log is synced to disk. The leader's own copy of a record counts towards
    * the majority only below this offset.
    */
-  readonly syncedEnd: () => number
-  readonly vote: RaftVote
-  /** Initial high watermark: the end of the snapshot that this node starts with. */
+  readonly syncedEndOffset: () => number
+  readonly vote: ElectionState
+  /** Initial high watermark: the end offset of the snapshot that this node starts with. */
   readonly highWatermark: number
   readonly nowMs: number
 }
 
-/** The progress of a replica. Only the leader has this state. */
+/** The progress of a replica. Only the leader tracks this state. */
 export interface ReplicaProgress {
   endOffset: number
   /** Time of the last fetch in this epoch; -Infinity if there was no fetch. */
-  fetchedMs: number
+  lastFetchMs: number
   lastCaughtUpMs: number
 }
 
 /** The leader removes observers that have not fetched for this time, as in Kafka. */
-const OBSERVER_SESSION_MS = 300_000
+const OBSERVER_SESSION_TIMEOUT_MS = 300_000
 
-/** Maximum number of known observers. Above it, the leader evicts the least recently seen observer. */
+/** Maximum number of known observers. If this limit is exceeded, the leader evicts the least recently seen observer. */
 const MAX_OBSERVERS = 1_000
 
 /** Interval between BeginQuorumEpoch requests to a voter that does not fetch. */
@@ -107,29 +107,29 @@ const ANNOUNCE_INTERVAL_MS = 500
 export class Raft {
   readonly #options: RaftOptions
   #role: RaftRole = 'unattached'
-  #vote: RaftVote
+  #electionState: ElectionState
   /** Time of the next election attempt. */
-  #deadlineMs: number
+  #electionDeadlineMs: number
   #grantedVotes = new Set<number>()
-  #progress = new Map<number, ReplicaProgress>()
+  #voterProgress = new Map<number, ReplicaProgress>()
   #observers = new Map<number, ReplicaProgress>()
   #lastAnnouncedMs = Number.NEGATIVE_INFINITY
-  #leadingSinceMs = 0
+  #becameLeaderAtMs = 0
   #epochStartOffset = 0
   #highWatermark = 0
 
   constructor(options: RaftOptions) {
-    assert(options.voters.includes(options.nodeId), 'the list of voters contains this node')
+    assert(options.voters.includes(options.nodeId), 'the list of voters must contain this node')
     this.#options = options
     const { vote, nodeId } = options
-    this.#vote = vote.leaderId === nodeId ? { ...vote, leaderId: null } : vote
-    this.#deadlineMs = options.nowMs + this.#nextElectionTimeoutMs()
-    if (this.#vote.leaderId !== null) {
+    this.#electionState = vote.leaderId === nodeId ? { ...vote, leaderId: null } : vote
+    this.#electionDeadlineMs = options.nowMs + this.#nextElectionTimeoutMs()
+    if (this.#electionState.leaderId !== null) {
       this.#role = 'follower'
-      this.#deadlineMs = options.nowMs + options.fetchTimeoutMs
+      this.#electionDeadlineMs = options.nowMs + options.fetchTimeoutMs
     }
     // A sole voter elects itself at the first tick.
-    if (options.voters.length === 1) this.#deadlineMs = options.nowMs
+    if (options.voters.length === 1) this.#electionDeadlineMs = options.nowMs
     this.#highWatermark = options.highWatermark
   }
 
@@ -138,12 +138,12 @@ export class Raft {
   }
 
   get epoch(): number {
-    return this.#vote.epoch
+    return this.#electionState.epoch
   }
 
-  /** The current leader, or null if the leader has not responded recently. */
+  /** The current leader, or null if it is unknown or has not responded recently. */
   get leaderId(): number | null {
-    return this.#role === 'follower' || this.#role === 'leader' ? this.#vote.leaderId : null
+    return this.#role === 'follower' || this.#role === 'leader' ? this.#electionState.leaderId : null
   }
 
   get highWatermark(): number {
@@ -152,18 +152,18 @@ export class Raft {
 
   /** The time at which `tick` must be called. */
   get nextDeadlineMs(): number {
-    return this.#role === 'leader' ? this.#lastAnnouncedMs + ANNOUNCE_INTERVAL_MS : this.#deadlineMs
+    return this.#role === 'leader' ? this.#lastAnnouncedMs + ANNOUNCE_INTERVAL_MS : this.#electionDeadlineMs
   }
 
   /** The progress of a voter, if this node is the leader. */
   progressOf(voterId: number): Readonly<ReplicaProgress> | undefined {
-    return this.#progress.get(voterId)
+    return this.#voterProgress.get(voterId)
   }
 
   /** The progress of the observers. */
   observers(nowMs: number): ReadonlyMap<number, Readonly<ReplicaProgress>> {
-    for (const [observerId, { fetchedMs }] of this.#observers) {
-      if (nowMs - fetchedMs >= OBSERVER_SESSION_MS) this.#observers.delete(observerId)
+    for (const [observerId, { lastFetchMs }] of this.#observers) {
+      if (nowMs - lastFetchMs >= OBSERVER_SESSION_TIMEOUT_MS) this.#observers.delete(observerId)
     }
     return this.#observers
   }
@@ -171,7 +171,7 @@ export class Raft {
   /** Handles timeouts. Call this at `nextDeadlineMs`. */
   tick(nowMs: number): RaftEffect[] {
     if (this.#role === 'leader') return this.#tickLeader(nowMs)
-    if (nowMs < this.#deadlineMs) return []
+    if (nowMs < this.#electionDeadlineMs) return []
     return this.#startPreVote(nowMs)
   }
 
@@ -181,23 +181,24 @@ export class Raft {
     nowMs: number,
   ): { readonly response: VoteResponse; readonly effects: RaftEffect[] } {
     const effects: RaftEffect[] = []
-    if (!request.isPreVote && request.epoch > this.#vote.epoch) {
+    if (!request.isPreVote && request.epoch > this.#electionState.epoch) {
       effects.push(...this.#enterEpoch(request.epoch, null, nowMs))
     }
-    const isGranted = this.#canGrant(request)
+    const isGranted = this.#canGrantVote(request)
     if (isGranted && !request.isPreVote) {
-      this.#vote = { ...this.#vote, votedFor: request.candidateId }
-      this.#deadlineMs = nowMs + this.#nextElectionTimeoutMs()
-      effects.push({ type: 'persist', vote: this.#vote })
+      this.#electionState = { ...this.#electionState, votedFor: request.candidateId }
+      this.#electionDeadlineMs = nowMs + this.#nextElectionTimeoutMs()
+      effects.push({ type: 'persist', vote: this.#electionState })
     }
-    return { response: { epoch: this.#vote.epoch, leaderId: this.leaderId, isGranted }, effects }
+    return { response: { epoch: this.#electionState.epoch, leaderId: this.leaderId, isGranted }, effects }
   }
 
   /** Handles the response to a vote request. */
   onVoteResponse(voterId: number, request: VoteRequest, response: VoteResponse, nowMs: number): RaftEffect[] {
     const effects = this.#applyEpoch(response, nowMs)
     const isWaitingForVotes = request.isPreVote ? this.#role === 'prospective' : this.#role === 'candidate'
-    if (!isWaitingForVotes || request.epoch !== this.#vote.epoch || !response.isGranted) return effects
+    if (!isWaitingForVotes || request.epoch !== this.#electionState.epoch || !response.isGranted)
+      return effects
     this.#grantedVotes.add(voterId)
     if (!this.#hasMajority) return effects
     return [...effects, ...(request.isPreVote ? this.#becomeCandidate(nowMs) : this.#becomeLeader(nowMs))]
@@ -205,10 +206,10 @@ export class Raft {
 
   /** Handles a leader and an epoch that another node has reported, for example in an error response. */
   onLeaderHint(
-    report: { readonly epoch: number; readonly leaderId: number | null },
+    leaderHint: { readonly epoch: number; readonly leaderId: number | null },
     nowMs: number,
   ): RaftEffect[] {
-    return this.#applyEpoch(report, nowMs)
+    return this.#applyEpoch(leaderHint, nowMs)
   }
 
   /** Handles BeginQuorumEpoch. Rejects it if the sender is not the current leader. */
@@ -216,9 +217,11 @@ export class Raft {
     leader: { readonly epoch: number; readonly leaderId: number },
     nowMs: number,
   ): { readonly isAccepted: boolean; readonly effects: RaftEffect[] } {
-    const isReturning = this.#role === 'prospective' && leader.epoch === this.#vote.epoch
-    const effects = isReturning ? this.#follow(leader.leaderId, nowMs) : this.#applyEpoch(leader, nowMs)
-    const isAccepted = this.#vote.epoch === leader.epoch && this.leaderId === leader.leaderId
+    const isLeaderAliveAgain = this.#role === 'prospective' && leader.epoch === this.#electionState.epoch
+    const effects = isLeaderAliveAgain
+      ? this.#becomeFollower(leader.leaderId, nowMs)
+      : this.#applyEpoch(leader, nowMs)
+    const isAccepted = this.#electionState.epoch === leader.epoch && this.leaderId === leader.leaderId
     return { isAccepted, effects }
   }
 
@@ -229,23 +232,23 @@ export class Raft {
     response: { readonly epoch: number; readonly highWatermark: number },
     nowMs: number,
   ): RaftEffect[] {
-    if (response.epoch !== this.#vote.epoch || this.#role !== 'follower') return []
-    this.#deadlineMs = nowMs + this.#options.fetchTimeoutMs
-    return this.#commit(Math.min(response.highWatermark, this.#options.log().endOffset))
+    if (response.epoch !== this.#electionState.epoch || this.#role !== 'follower') return []
+    this.#electionDeadlineMs = nowMs + this.#options.fetchTimeoutMs
+    return this.#commit(Math.min(response.highWatermark, this.#options.logEnd().endOffset))
   }
 
   /**
-   * Handles a fetch of a replica. The replica has all records below `fetchOffset`. Only voters count towards the
+   * Handles a fetch from a replica. The replica has all records below `fetchOffset`. Only voters count towards the
    * majority.
    */
   onFetch(replicaId: number, fetchOffset: number, nowMs: number): RaftEffect[] {
     if (this.#role !== 'leader' || replicaId < 0) return []
-    const voter = this.#progress.get(replicaId)
-    const progress = voter ?? this.#observers.get(replicaId) ?? newProgress()
+    const voterProgress = this.#voterProgress.get(replicaId)
+    const progress = voterProgress ?? this.#observers.get(replicaId) ?? newProgress()
     progress.endOffset = fetchOffset
-    progress.fetchedMs = nowMs
-    if (fetchOffset >= this.#options.log().endOffset) progress.lastCaughtUpMs = nowMs
-    if (voter !== undefined) return this.#advanceHighWatermark()
+    progress.lastFetchMs = nowMs
+    if (fetchOffset >= this.#options.logEnd().endOffset) progress.lastCaughtUpMs = nowMs
+    if (voterProgress !== undefined) return this.#advanceHighWatermark()
     // Re-insert the observer, so that the map remains sorted by the time of the last fetch.
     this.#observers.delete(replicaId)
     this.#observers.set(replicaId, progress)
@@ -256,20 +259,23 @@ export class Raft {
     return []
   }
 
-  /** Handles a snapshot request of a voter. Like a fetch, it shows that the voter is alive. */
+  /** Handles a FetchSnapshot request from a voter. Like a fetch, it shows that the voter is alive. */
   onSnapshotFetch(voterId: number, nowMs: number): void {
-    const progress = this.#progress.get(voterId)
-    if (this.#role === 'leader' && progress !== undefined) progress.fetchedMs = nowMs
+    const progress = this.#voterProgress.get(voterId)
+    if (this.#role === 'leader' && progress !== undefined) progress.lastFetchMs = nowMs
   }
 
   /**
-   * Handles a loaded snapshot. The log now starts at the end of the snapshot. All records below `endOffset`
-   * are committed.
+   * Call this after a snapshot was loaded and the log was reset to start at the end of the snapshot. All records below
+   * `endOffset` are committed.
    */
   onSnapshotLoaded(endOffset: number, nowMs: number): RaftEffect[] {
-    assert(this.#role !== 'leader', 'a leader loads no snapshot')
-    assert(endOffset <= this.#options.log().endOffset, 'the log starts at the end of the snapshot')
-    this.#deadlineMs = nowMs + this.#options.fetchTimeoutMs
+    assert(this.#role !== 'leader', 'a leader must not load a snapshot')
+    assert(
+      endOffset <= this.#options.logEnd().endOffset,
+      'the log end offset must not be below the snapshot end offset',
+    )
+    this.#electionDeadlineMs = nowMs + this.#options.fetchTimeoutMs
     return this.#commit(endOffset)
   }
 
@@ -282,21 +288,22 @@ export class Raft {
   resign(nowMs: number): RaftEffect[] {
     if (this.#role !== 'leader') return []
     this.#role = 'unattached'
-    this.#vote = { ...this.#vote, leaderId: null }
-    this.#deadlineMs = nowMs + this.#nextElectionTimeoutMs()
+    this.#electionState = { ...this.#electionState, leaderId: null }
+    this.#electionDeadlineMs = nowMs + this.#nextElectionTimeoutMs()
     return [
-      { type: 'stepDown', epoch: this.#vote.epoch },
-      { type: 'persist', vote: this.#vote },
+      { type: 'stepDown', epoch: this.#electionState.epoch },
+      { type: 'persist', vote: this.#electionState },
     ]
   }
 
   /** Handles EndQuorumEpoch. An election can start immediately, without waiting for the fetch timeout. */
   onEndQuorumEpoch(epoch: number, nowMs: number): RaftEffect[] {
-    if (epoch !== this.#vote.epoch || this.#role !== 'follower') return []
-    this.#vote = { ...this.#vote, leaderId: null }
+    if (epoch !== this.#electionState.epoch || this.#role !== 'follower') return []
+    this.#electionState = { ...this.#electionState, leaderId: null }
     this.#role = 'unattached'
-    this.#deadlineMs = nowMs + this.#options.random.below(Math.max(1, this.#options.electionTimeoutMs / 10))
-    return [{ type: 'persist', vote: this.#vote }]
+    this.#electionDeadlineMs =
+      nowMs + this.#options.random.below(Math.max(1, this.#options.electionTimeoutMs / 10))
+    return [{ type: 'persist', vote: this.#electionState }]
   }
 
   get #otherVoters(): readonly number[] {
@@ -313,132 +320,140 @@ export class Raft {
   }
 
   /**
-   * Rejects candidates whose log is behind this node's log. Rejects all candidates while the leader is
-   * alive.
+   * Decides whether to grant a vote. Rejects a candidate whose epoch or log is behind. Rejects a pre-vote while the
+   * leader is alive. Rejects a vote if the epoch already has a leader, or if this node has voted for another candidate.
    */
-  #canGrant(request: VoteRequest): boolean {
-    if (request.epoch < this.#vote.epoch) return false
-    const ownLog = this.#options.log()
+  #canGrantVote(request: VoteRequest): boolean {
+    if (request.epoch < this.#electionState.epoch) return false
+    const ownLogEnd = this.#options.logEnd()
     const isUpToDate =
-      request.log.lastEpoch > ownLog.lastEpoch ||
-      (request.log.lastEpoch === ownLog.lastEpoch && request.log.endOffset >= ownLog.endOffset)
+      request.logEnd.lastEpoch > ownLogEnd.lastEpoch ||
+      (request.logEnd.lastEpoch === ownLogEnd.lastEpoch && request.logEnd.endOffset >= ownLogEnd.endOffset)
     if (!isUpToDate) return false
     if (request.isPreVote) {
       // No election is necessary while the leader responds.
       return this.leaderId === null
     }
-    if (this.#vote.leaderId !== null) return false
-    return this.#vote.votedFor === null || this.#vote.votedFor === request.candidateId
+    if (this.#electionState.leaderId !== null) return false
+    return this.#electionState.votedFor === null || this.#electionState.votedFor === request.candidateId
   }
 
   #startPreVote(nowMs: number): RaftEffect[] {
     this.#role = 'prospective'
     this.#grantedVotes = new Set([this.#options.nodeId])
-    this.#deadlineMs = nowMs + this.#nextElectionTimeoutMs()
+    this.#electionDeadlineMs = nowMs + this.#nextElectionTimeoutMs()
     if (this.#hasMajority) return this.#becomeCandidate(nowMs)
     return this.#requestVotes(true)
   }
 
   #becomeCandidate(nowMs: number): RaftEffect[] {
     this.#role = 'candidate'
-    this.#vote = { epoch: this.#vote.epoch + 1, votedFor: this.#options.nodeId, leaderId: null }
+    this.#electionState = {
+      epoch: this.#electionState.epoch + 1,
+      votedFor: this.#options.nodeId,
+      leaderId: null,
+    }
     this.#grantedVotes = new Set([this.#options.nodeId])
-    this.#deadlineMs = nowMs + this.#nextElectionTimeoutMs()
-    const persist: RaftEffect = { type: 'persist', vote: this.#vote }
+    this.#electionDeadlineMs = nowMs + this.#nextElectionTimeoutMs()
+    const persist: RaftEffect = { type: 'persist', vote: this.#electionState }
     if (this.#hasMajority) return [persist, ...this.#becomeLeader(nowMs)]
     return [persist, ...this.#requestVotes(false)]
   }
 
   #requestVotes(isPreVote: boolean): RaftEffect[] {
     const request: VoteRequest = {
-      epoch: this.#vote.epoch,
+      epoch: this.#electionState.epoch,
       candidateId: this.#options.nodeId,
-      log: this.#options.log(),
+      logEnd: this.#options.logEnd(),
       isPreVote,
     }
     return this.#otherVoters.map((voterId) => ({ type: 'requestVote', voterId, request }))
   }
 
   #becomeLeader(nowMs: number): RaftEffect[] {
-    assert(this.#vote.votedFor === this.#options.nodeId, 'the leader has voted for itself')
+    assert(this.#electionState.votedFor === this.#options.nodeId, 'the leader must have voted for itself')
     this.#role = 'leader'
-    this.#vote = { ...this.#vote, leaderId: this.#options.nodeId }
-    this.#epochStartOffset = this.#options.log().endOffset
-    this.#leadingSinceMs = nowMs
+    this.#electionState = { ...this.#electionState, leaderId: this.#options.nodeId }
+    this.#epochStartOffset = this.#options.logEnd().endOffset
+    this.#becameLeaderAtMs = nowMs
     this.#lastAnnouncedMs = nowMs
-    this.#progress = new Map(this.#otherVoters.map((voterId) => [voterId, newProgress()]))
+    this.#voterProgress = new Map(this.#otherVoters.map((voterId) => [voterId, newProgress()]))
     this.#observers.clear()
     return [
-      { type: 'persist', vote: this.#vote },
-      { type: 'startEpoch', epoch: this.#vote.epoch },
+      { type: 'persist', vote: this.#electionState },
+      { type: 'startEpoch', epoch: this.#electionState.epoch },
       ...this.#otherVoters.map(
-        (voterId): RaftEffect => ({ type: 'notifyLeader', voterId, epoch: this.#vote.epoch }),
+        (voterId): RaftEffect => ({ type: 'beginQuorumEpoch', voterId, epoch: this.#electionState.epoch }),
       ),
     ]
   }
 
   /**
-   * Check quorum: the leader resigns if a majority has stopped fetching from it, because they might have elected
-   * another leader.
+   * Implements the Check Quorum rule: the leader resigns if it no longer receives fetches from a majority, because the
+   * other voters might have elected another leader.
    */
   #tickLeader(nowMs: number): RaftEffect[] {
-    const hasFetchedRecently = ({ fetchedMs }: ReplicaProgress) =>
-      nowMs - Math.max(fetchedMs, this.#leadingSinceMs) < this.#options.fetchTimeoutMs * 1.5
-    const activeVoterCount = [...this.#progress.values()].filter(hasFetchedRecently).length + 1
+    const hasFetchedRecently = ({ lastFetchMs }: ReplicaProgress) =>
+      nowMs - Math.max(lastFetchMs, this.#becameLeaderAtMs) < this.#options.fetchTimeoutMs * 1.5
+    const activeVoterCount = [...this.#voterProgress.values()].filter(hasFetchedRecently).length + 1
     if (activeVoterCount * 2 <= this.#options.voters.length) return this.resign(nowMs)
     if (nowMs < this.#lastAnnouncedMs + ANNOUNCE_INTERVAL_MS) return []
     this.#lastAnnouncedMs = nowMs
-    return [...this.#progress]
-      .filter(([, { fetchedMs }]) => nowMs - fetchedMs >= this.#options.fetchTimeoutMs)
-      .map(([voterId]) => ({ type: 'notifyLeader', voterId, epoch: this.#vote.epoch }))
+    return [...this.#voterProgress]
+      .filter(([, { lastFetchMs }]) => nowMs - lastFetchMs >= this.#options.fetchTimeoutMs)
+      .map(([voterId]) => ({ type: 'beginQuorumEpoch', voterId, epoch: this.#electionState.epoch }))
   }
 
   #applyEpoch(
-    report: { readonly epoch: number; readonly leaderId: number | null },
+    leaderHint: { readonly epoch: number; readonly leaderId: number | null },
     nowMs: number,
   ): RaftEffect[] {
-    if (report.epoch > this.#vote.epoch) return this.#enterEpoch(report.epoch, report.leaderId, nowMs)
-    if (report.epoch < this.#vote.epoch || report.leaderId === null) return []
-    // The other node may not know yet that this node has resigned or restarted.
-    if (report.leaderId === this.#options.nodeId || this.#role === 'follower') return []
+    if (leaderHint.epoch > this.#electionState.epoch)
+      return this.#enterEpoch(leaderHint.epoch, leaderHint.leaderId, nowMs)
+    if (leaderHint.epoch < this.#electionState.epoch || leaderHint.leaderId === null) return []
+    // The other node might not know yet that this node has resigned or restarted.
+    if (leaderHint.leaderId === this.#options.nodeId || this.#role === 'follower') return []
     // This voter has received no response from the leader within the fetch timeout. A second-hand report from another
     // node does not prove that the leader is alive.
-    if (this.#role === 'prospective' && report.leaderId === this.#vote.leaderId) return []
+    if (this.#role === 'prospective' && leaderHint.leaderId === this.#electionState.leaderId) return []
     assert(
-      this.#vote.leaderId === null || this.#vote.leaderId === report.leaderId,
-      'an epoch has one leader',
-      { epoch: report.epoch },
+      this.#electionState.leaderId === null || this.#electionState.leaderId === leaderHint.leaderId,
+      'an epoch must not have two leaders',
+      { epoch: leaderHint.epoch },
     )
-    return this.#follow(report.leaderId, nowMs)
+    return this.#becomeFollower(leaderHint.leaderId, nowMs)
   }
 
   #enterEpoch(epoch: number, leaderId: number | null, nowMs: number): RaftEffect[] {
-    assert(epoch > this.#vote.epoch, 'epochs increase')
+    assert(epoch > this.#electionState.epoch, 'the epoch must increase')
     const effects: RaftEffect[] =
-      this.#role === 'leader' ? [{ type: 'stepDown', epoch: this.#vote.epoch }] : []
-    this.#vote = { epoch, votedFor: null, leaderId: null }
+      this.#role === 'leader' ? [{ type: 'stepDown', epoch: this.#electionState.epoch }] : []
+    this.#electionState = { epoch, votedFor: null, leaderId: null }
     if (leaderId !== null && leaderId !== this.#options.nodeId) {
-      return [...effects, ...this.#follow(leaderId, nowMs)]
+      return [...effects, ...this.#becomeFollower(leaderId, nowMs)]
     }
     this.#role = 'unattached'
-    this.#deadlineMs = nowMs + this.#nextElectionTimeoutMs()
-    return [...effects, { type: 'persist', vote: this.#vote }]
+    this.#electionDeadlineMs = nowMs + this.#nextElectionTimeoutMs()
+    return [...effects, { type: 'persist', vote: this.#electionState }]
   }
 
-  #follow(leaderId: number, nowMs: number): RaftEffect[] {
+  #becomeFollower(leaderId: number, nowMs: number): RaftEffect[] {
     this.#role = 'follower'
-    this.#vote = { ...this.#vote, leaderId }
-    this.#deadlineMs = nowMs + this.#options.fetchTimeoutMs
-    return [{ type: 'persist', vote: this.#vote }]
+    this.#electionState = { ...this.#electionState, leaderId }
+    this.#electionDeadlineMs = nowMs + this.#options.fetchTimeoutMs
+    return [{ type: 'persist', vote: this.#electionState }]
   }
 
-  /** Commits up to the offset that a majority has replicated, once that includes a record of this epoch. */
+  /**
+   * Advances the high watermark to the offset that a majority has replicated, but only if the majority has replicated a
+   * record of the current epoch.
+   */
   #advanceHighWatermark(): RaftEffect[] {
-    const ends = [...this.#progress.values()].map(({ endOffset }) => endOffset)
-    ends.push(this.#options.syncedEnd())
-    ends.sort((a, b) => b - a)
-    const majorityOffset = ends[Math.floor(ends.length / 2)]
-    assert(majorityOffset !== undefined, 'a quorum has a voter')
+    const endOffsets = [...this.#voterProgress.values()].map(({ endOffset }) => endOffset)
+    endOffsets.push(this.#options.syncedEndOffset())
+    endOffsets.sort((a, b) => b - a)
+    const majorityOffset = endOffsets[Math.floor(endOffsets.length / 2)]
+    assert(majorityOffset !== undefined, 'a quorum must have at least one voter')
     return majorityOffset > this.#epochStartOffset ? this.#commit(majorityOffset) : []
   }
 
@@ -450,5 +465,5 @@ export class Raft {
 }
 
 function newProgress(): ReplicaProgress {
-  return { endOffset: 0, fetchedMs: Number.NEGATIVE_INFINITY, lastCaughtUpMs: Number.NEGATIVE_INFINITY }
+  return { endOffset: 0, lastFetchMs: Number.NEGATIVE_INFINITY, lastCaughtUpMs: Number.NEGATIVE_INFINITY }
 }

@@ -1,4 +1,4 @@
-/** Applies a compatibility level to the versions of a subject. */
+/** Checks a new schema against the existing versions of a subject, according to a compatibility level. */
 import type { Incompatibility } from './formats/schema-format.ts'
 import type { CompatibilityLevel } from './registry-types.ts'
 
@@ -12,7 +12,10 @@ export interface VersionProblem extends Incompatibility {
 /** Returns the reasons why data written with `previous` cannot be read with `next`. */
 export type CompareSchemas<Schema> = (previous: Schema, next: Schema) => readonly Incompatibility[]
 
-/** `versions` are ordered from the oldest to the latest. Levels without TRANSITIVE check only the latest. */
+/**
+ * Returns the incompatibilities of the new schema. `versions` must be ordered from oldest to latest. Non-transitive
+ * levels check only the latest version.
+ */
 export function checkCompatibility<Schema>(
   compare: CompareSchemas<Schema>,
   next: Schema,
@@ -25,10 +28,10 @@ export function checkCompatibility<Schema>(
   },
 ): readonly VersionProblem[] {
   if (level === 'NONE') return []
-  const checked = level.endsWith('_TRANSITIVE') ? versions.toReversed() : versions.slice(-1)
+  const versionsToCheck = level.endsWith('_TRANSITIVE') ? versions.toReversed() : versions.slice(-1)
   const isBackward = level.startsWith('BACKWARD') || level.startsWith('FULL')
   const isForward = level.startsWith('FORWARD') || level.startsWith('FULL')
-  return checked.flatMap((previous): readonly VersionProblem[] => {
+  return versionsToCheck.flatMap((previous): readonly VersionProblem[] => {
     const { version } = previous
     const backward = isBackward ? compare(previous, next) : []
     const forward = isForward ? compare(next, previous) : []

@@ -6,8 +6,8 @@ import { reply } from './registry-reply.ts'
 import { DEFAULT_CONTEXT, qualifySubject } from './subject-name.ts'
 
 /**
- * Returns the routes that manage contexts, and a copy of each of `routes` under `/contexts/NAME`. A serializer selects
- * a context by adding this path to `schema.registry.url`.
+ * Returns the routes that manage contexts, and a copy of every route in `routes` with the path prefix `/contexts/NAME`.
+ * A serializer selects a context by appending this prefix to `schema.registry.url`.
  */
 export function contextRoutes(registry: Registry, routes: readonly HttpRoute[]): readonly HttpRoute[] {
   return [
@@ -16,37 +16,39 @@ export function contextRoutes(registry: Registry, routes: readonly HttpRoute[]):
       method: 'DELETE',
       path: '/contexts/{context}',
       handle: async (request) => {
-        await registry.deleteContext(contextOf(request))
+        await registry.deleteContext(contextFromPath(request))
         return { status: 204, body: '' }
       },
     },
-    ...routes.map((route) => inContext(route, routes)),
+    ...routes.map((route) => prefixWithContext(route, routes)),
   ]
 }
 
-function inContext(route: HttpRoute, routes: readonly HttpRoute[]): HttpRoute {
+function prefixWithContext(route: HttpRoute, routes: readonly HttpRoute[]): HttpRoute {
   const { method, path } = route
   // A context's settings are stored under an empty subject name in that context.
-  const isSetting = path === '/config' || path === '/mode'
-  const target =
-    routes.find((other) => isSetting && other.method === method && other.path === `${path}/{subject}`) ??
-    route
+  const isConfigOrModeRoute = path === '/config' || path === '/mode'
+  const targetRoute =
+    routes.find(
+      (candidate) =>
+        isConfigOrModeRoute && candidate.method === method && candidate.path === `${path}/{subject}`,
+    ) ?? route
   return {
     ...route,
     path: `/contexts/{context}${path}`,
     handle: (request) => {
-      const context = contextOf(request)
+      const context = contextFromPath(request)
       if (context === DEFAULT_CONTEXT) return route.handle(request)
       const query = new URLSearchParams(request.query)
       for (const name of ['subject', 'subjectPrefix'])
         query.set(name, qualifySubject(query.get(name) ?? '', context))
-      if (isSetting) query.set('defaultToGlobal', 'true')
+      if (isConfigOrModeRoute) query.set('defaultToGlobal', 'true')
       const subject = qualifySubject(path.includes('{subject}') ? request.param('subject') : '', context)
-      return target.handle(request.rewrite({ subject }, query))
+      return targetRoute.handle(request.rewrite({ subject }, query))
     },
   }
 }
 
-function contextOf(request: HttpRequest): string {
+function contextFromPath(request: HttpRequest): string {
   return `.${request.param('context').replace(/^:?\.?|:$/g, '')}`
 }

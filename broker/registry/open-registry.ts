@@ -16,7 +16,7 @@ const MAX_BODY_BYTES = 4 * MIB
 const MAX_CONNECTIONS = 256
 
 /**
- * The default port is the port of Confluent's registry. If it is in use, the next ports are tried, up to
+ * The default port, which is the same as in Confluent's registry. If it is in use, the next ports are tried, up to
  * `LAST_PORT`.
  */
 const DEFAULT_PORT = 8_081
@@ -24,7 +24,7 @@ const LAST_PORT = 8_180
 
 export interface RegistryOptions {
   readonly bootstrapServers: readonly string[]
-  /** 0 selects a free port; null selects 8081, or the next free port. */
+  /** Use 0 for any free port. Use null for 8081 or, if that port is in use, the next free port. */
   readonly port: number | null
   readonly runtime: KafkaClientOptions['runtime']
   readonly logger: Logger
@@ -38,8 +38,8 @@ export interface RunningRegistry {
 }
 
 /**
- * Resolves when the registry accepts requests. It connects to the cluster at the first request, and creates its topic at the
- * first write. Rejects with the system's error if the port is in use.
+ * Resolves when the registry accepts requests. The registry connects to the cluster on the first request, and creates
+ * the `_schemas` topic on the first write. Rejects with the system's error if the port is in use.
  */
 export async function openRegistry({
   port,
@@ -47,15 +47,15 @@ export async function openRegistry({
   security,
   ...options
 }: RegistryOptions): Promise<RunningRegistry> {
-  const log = new SchemaLog({ ...options, logger })
-  const guard = security && new RegistryGuard(security, () => log.acls(), options.runtime.clock)
-  const routes = registryRoutes(new Registry(log)).map(
+  const schemaLog = new SchemaLog({ ...options, logger })
+  const guard = security && new RegistryGuard(security, () => schemaLog.acls(), options.runtime.clock)
+  const routes = registryRoutes(new Registry(schemaLog)).map(
     (route): HttpRoute => ({
       ...route,
       handle: async (request) => {
         try {
           await guard?.check(route, request)
-          await log.load()
+          await schemaLog.load()
           return await route.handle(request)
         } catch (error) {
           if (error instanceof HttpError && error.status === 413)
@@ -79,17 +79,17 @@ export async function openRegistry({
       maxBodyBytes: MAX_BODY_BYTES,
       maxConnections: MAX_CONNECTIONS,
     })
-  const server = port === null ? await openFirstFree(listenOn) : await listenOn(port)
+  const server = port === null ? await listenOnFirstFreePort(listenOn) : await listenOn(port)
   return {
     port: server.port,
     stop: async () => {
       await server.close()
-      await log.stop()
+      await schemaLog.stop()
     },
   }
 }
 
-async function openFirstFree(listenOn: (port: number) => Promise<HttpServer>): Promise<HttpServer> {
+async function listenOnFirstFreePort(listenOn: (port: number) => Promise<HttpServer>): Promise<HttpServer> {
   for (let port = DEFAULT_PORT; port < LAST_PORT; port += 1) {
     const server = await listenOn(port).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE') throw error

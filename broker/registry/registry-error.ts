@@ -1,7 +1,7 @@
-/** The errors of Confluent's REST API: an HTTP status and a code with more detail. */
+/** The errors of Confluent's REST API: each has an HTTP status and a more specific error code. */
 import { HttpError } from '../http/http-error.ts'
 
-const STATUS = {
+const HTTP_STATUS_BY_ERROR_CODE = {
   40301: 403,
   40401: 404,
   40402: 404,
@@ -28,15 +28,15 @@ const STATUS = {
   50002: 500,
 } as const
 
-/** A code of the API, for example 40401 for an unknown subject. */
-export type RegistryErrorCode = keyof typeof STATUS
+/** An `error_code` of the REST API, for example 40401 for an unknown subject. */
+export type RegistryErrorCode = keyof typeof HTTP_STATUS_BY_ERROR_CODE
 
-/** The error of a rejected request. */
+/** An error that the registry returns to the client when it rejects a request. */
 export class RegistryError extends HttpError {
   readonly code: RegistryErrorCode
 
   constructor(code: RegistryErrorCode, message: string, headers?: HttpError['headers']) {
-    super(STATUS[code], message, headers)
+    super(HTTP_STATUS_BY_ERROR_CODE[code], message, headers)
     this.name = 'RegistryError'
     this.code = code
   }
@@ -48,6 +48,6 @@ export function errorBody(error: HttpError): object {
 }
 
 /** Creates the error for a subject that has no versions. */
-export function unknownSubject(subject: string): RegistryError {
+export function subjectNotFoundError(subject: string): RegistryError {
   return new RegistryError(40401, `Subject '${subject}' not found.`)
 }

@@ -13,18 +13,21 @@ import { Authorizer, type AuthorizerSettings } from '../security/authorizer.ts'
 import { RegistryError } from './registry-error.ts'
 import { SCHEMAS_TOPIC } from './schema-log.ts'
 
-/** Logins and ACLs are cached for this time. */
-const CACHE_MS = SECOND_MS
+/** How long authentication results and ACLs are cached. */
+const CACHE_TTL_MS = SECOND_MS
 const MAX_CACHED_LOGINS = 1_000
 
-/** These POST requests change nothing: the look-up of a schema, and compatibility checks. */
-const READ_ONLY_POST = /\/subjects\/\{subject\}$|\/compatibility\//
+/** Matches the paths of read-only POST requests: schema lookups and compatibility checks. */
+const READ_ONLY_POST_PATHS = /\/subjects\/\{subject\}$|\/compatibility\//
 
-/** The authentication and authorization settings of the cluster. The functions return null for invalid credentials. */
+/**
+ * The authentication and authorization settings of the cluster. `userOfToken` and `userOfCertificate` return null for
+ * invalid credentials.
+ */
 export interface RegistrySecurity extends Pick<HttpServerOptions, 'certificates'> {
   /** If null, authenticated users have full access. */
   readonly authorizer: AuthorizerSettings | null
-  readonly isPassword: (username: string, password: string) => Promise<boolean>
+  readonly isValidPassword: (username: string, password: string) => Promise<boolean>
   readonly userOfToken: (token: string) => Promise<string | null>
   readonly userOfCertificate: (socket: HttpRequest['socket']) => string | null
 }
@@ -34,7 +37,7 @@ export class RegistryGuard {
   readonly #security: RegistrySecurity
   readonly #readAcls: () => Promise<readonly Acl[]>
   readonly #clock: Pick<Clock, 'monotonicMs'>
-  readonly #usersByHeader = new Map<string, Promise<string | null>>()
+  readonly #usersByAuthHeader = new Map<string, Promise<string | null>>()
   #authorizer: Promise<Authorizer> | null = null
   #cachedUntilMs = 0
 
@@ -57,7 +60,7 @@ export class RegistryGuard {
     if (settings === null || settings.superUsers.has(principal)) return
     this.#authorizer ??= this.#readAcls().then((acls) => new Authorizer(settings, acls))
     const authorizer = await this.#authorizer
-    const isRead = method === 'GET' || (method === 'POST' && READ_ONLY_POST.test(path))
+    const isRead = method === 'GET' || (method === 'POST' && READ_ONLY_POST_PATHS.test(path))
     const topic = { type: 'TOPIC', name: SCHEMAS_TOPIC } as const
     if (authorizer.decide({ principal, host }, isRead ? 'READ' : 'WRITE', topic).isAllowed) return
     throw new RegistryError(
@@ -68,21 +71,21 @@ export class RegistryGuard {
 
   #expireCache(): void {
     const nowMs = this.#clock.monotonicMs()
-    if (nowMs < this.#cachedUntilMs && this.#usersByHeader.size < MAX_CACHED_LOGINS) return
-    this.#usersByHeader.clear()
+    if (nowMs < this.#cachedUntilMs && this.#usersByAuthHeader.size < MAX_CACHED_LOGINS) return
+    this.#usersByAuthHeader.clear()
     this.#authorizer = null
-    this.#cachedUntilMs = nowMs + CACHE_MS
+    this.#cachedUntilMs = nowMs + CACHE_TTL_MS
   }
 
   async #authenticate({ headers: { authorization }, socket }: HttpRequest): Promise<string> {
     if (authorization === undefined)
       return (
         this.#security.userOfCertificate(socket) ??
-        reject('The registry requires a password, a token or a trusted client certificate.')
+        throwUnauthorized('The registry requires a password, a token or a trusted client certificate.')
       )
-    const user = this.#usersByHeader.get(authorization) ?? this.#logIn(authorization)
-    this.#usersByHeader.set(authorization, user)
-    return (await user) ?? reject('The cluster does not accept this password or token.')
+    const user = this.#usersByAuthHeader.get(authorization) ?? this.#logIn(authorization)
+    this.#usersByAuthHeader.set(authorization, user)
+    return (await user) ?? throwUnauthorized('The cluster does not accept this password or token.')
   }
 
   async #logIn(authorization: string): Promise<string | null> {
@@ -90,10 +93,12 @@ export class RegistryGuard {
     if (scheme.toLowerCase() === 'bearer') return this.#security.userOfToken(credentials)
     const [, username, password = ''] =
       /^([^:\0]+):(.+)$/s.exec(Buffer.from(credentials, 'base64').toString()) ?? []
-    return username !== undefined && (await this.#security.isPassword(username, password)) ? username : null
+    return username !== undefined && (await this.#security.isValidPassword(username, password))
+      ? username
+      : null
   }
 }
 
-function reject(message: string): never {
+function throwUnauthorized(message: string): never {
   throw new HttpError(401, message, { 'www-authenticate': 'Basic realm="Schema registry"' })
 }

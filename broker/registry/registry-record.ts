@@ -1,6 +1,6 @@
 /**
  * The records of the `_schemas` topic, in Confluent's format: keys and values are JSON. Other registries can read the
- * topic, and this registry can read theirs.
+ * records that this registry writes, and vice versa.
  */
 import { z } from 'zod'
 import { MODES, RegistryConfig, type RegistryMode, StoredSchema } from './registry-types.ts'
@@ -16,7 +16,7 @@ const Key = z.discriminatedUnion('keytype', [
   z.object({ keytype: z.literal('CONTEXT'), context: z.string() }),
 ])
 
-/** A change of the registry. `subject` is null for the whole registry; a null value removes the entry. */
+/** A change to the registry state. `subject` is null for global settings. A null `value` removes the entry. */
 export type RegistryChange =
   | {
       readonly type: 'schema'
@@ -26,7 +26,7 @@ export type RegistryChange =
     }
   | { readonly type: 'config'; readonly subject: string | null; readonly value: RegistryConfig | null }
   | { readonly type: 'mode'; readonly subject: string | null; readonly value: RegistryMode | null }
-  /** Marks all versions up to this one as deleted. */
+  /** Soft-deletes all versions of the subject up to and including `version`. */
   | { readonly type: 'deleteSubject'; readonly subject: string; readonly version: number }
   | { readonly type: 'context'; readonly context: string; readonly exists: boolean }
 
@@ -38,7 +38,10 @@ export interface EncodedRecord {
 /** The tenant name that a single-tenant registry uses. */
 const DEFAULT_TENANT = 'default'
 
-/** The order of the properties in the keys matters: compaction compares bytes. */
+/**
+ * Encodes a change as a Kafka record. The order of the JSON properties in the key matters, because log compaction
+ * compares keys byte by byte.
+ */
 export function encodeChange(change: RegistryChange): EncodedRecord {
   if (change.type === 'context') {
     const contextFields = { tenant: DEFAULT_TENANT, context: change.context }
@@ -59,33 +62,33 @@ export function encodeChange(change: RegistryChange): EncodedRecord {
   }
 }
 
-/** Returns null for records without an effect, and for records of kinds that this registry does not know. */
+/** Decodes a record. Returns null if the record changes nothing or has an unsupported `keytype`. */
 export function decodeChange(key: Buffer | null, value: Buffer | null): RegistryChange | null {
-  const parsedKey = Key.safeParse(parse(key)).data
+  const parsedKey = Key.safeParse(parseJsonOrNull(key)).data
   if (parsedKey === undefined) return null
-  const content = parse(value)
+  const parsedValue = parseJsonOrNull(value)
   switch (parsedKey.keytype) {
     case 'SCHEMA': {
       const { subject, version } = parsedKey
-      const stored = StoredSchema.safeParse(content)
-      if (value !== null && !stored.success) return null
-      return { type: 'schema', subject, version, value: stored.data ?? null }
+      const parseResult = StoredSchema.safeParse(parsedValue)
+      if (value !== null && !parseResult.success) return null
+      return { type: 'schema', subject, version, value: parseResult.data ?? null }
     }
     case 'CONFIG':
       return {
         type: 'config',
         subject: parsedKey.subject ?? null,
-        value: RegistryConfig.safeParse(content).data ?? null,
+        value: RegistryConfig.safeParse(parsedValue).data ?? null,
       }
     case 'MODE': {
-      const mode = z.object({ mode: z.enum(MODES) }).safeParse(content).data?.mode
+      const mode = z.object({ mode: z.enum(MODES) }).safeParse(parsedValue).data?.mode
       return { type: 'mode', subject: parsedKey.subject ?? null, value: mode ?? null }
     }
     case 'CONTEXT':
       return { type: 'context', context: parsedKey.context, exists: value !== null }
     case 'DELETE_SUBJECT':
     case 'CLEAR_SUBJECT': {
-      const version = z.object({ version: z.number().int() }).safeParse(content).data?.version
+      const version = z.object({ version: z.number().int() }).safeParse(parsedValue).data?.version
       return version === undefined ? null : { type: 'deleteSubject', subject: parsedKey.subject, version }
     }
   }
@@ -98,7 +101,7 @@ function encode(key: object, value: object | null): EncodedRecord {
   }
 }
 
-/** Confluent's registry leaves out the type of Avro schemas and empty references. */
+/** Omits the fields that Confluent's registry omits, such as an empty `references` list and `schemaType` for Avro. */
 function withoutDefaults({ schemaType, references, metadata, ruleSet, ...rest }: StoredSchema): object {
   return {
     ...rest,
@@ -109,7 +112,7 @@ function withoutDefaults({ schemaType, references, metadata, ruleSet, ...rest }:
   }
 }
 
-function parse(bytes: Buffer | null): unknown {
+function parseJsonOrNull(bytes: Buffer | null): unknown {
   if (bytes === null) return null
   try {
     return JSON.parse(bytes.toString('utf8'))

@@ -5,10 +5,10 @@ import type { HttpRequest } from '../http/http-request.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
 import { contextRoutes } from './context-routes.ts'
 import { problemText, type Registry } from './registry.ts'
-import { RegistryError, unknownSubject } from './registry-error.ts'
-import { describeSchema, isSet, page, reply, textReply } from './registry-reply.ts'
+import { RegistryError, subjectNotFoundError } from './registry-error.ts'
+import { describeSchema, isQueryFlagSet, paginate, reply, textReply } from './registry-reply.ts'
 import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from './registry-types.ts'
-import { extrasAfterTagging, hasRuleOfType } from './schema-extras.ts'
+import { hasRuleOfType, metadataAndRulesAfterTagging } from './schema-metadata.ts'
 import { configRoutes, modeRoutes } from './settings-routes.ts'
 import { DEFAULT_CONTEXT, normalizeSubject, parseSubject, qualifyReferences } from './subject-name.ts'
 import { changeTags, findTags, TagRequest } from './tags/schema-tags.ts'
@@ -53,7 +53,7 @@ function metadataRoutes(registry: Registry): readonly HttpRoute[] {
 }
 
 /** Returns the subject of a request, with aliases resolved. */
-function subjectOf(registry: Registry, request: HttpRequest): string {
+function requestedSubject(registry: Registry, request: HttpRequest): string {
   const subject = normalizeSubject(request.param('subject'))
   return registry.state.aliases().get(subject) ?? subject
 }
@@ -65,15 +65,15 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       path: '/subjects',
       handle: (request) => {
         const prefix = normalizeSubject(request.query.get('subjectPrefix') ?? '')
-        const isDeletedOnly = isSet(request, 'deletedOnly')
+        const isDeletedOnly = isQueryFlagSet(request, 'deletedOnly')
         const subjects = registry.state
-          .subjects({ withDeleted: isDeletedOnly || isSet(request, 'deleted') })
+          .subjects({ withDeleted: isDeletedOnly || isQueryFlagSet(request, 'deleted') })
           .filter((subject) => subject.startsWith(prefix))
           .filter(
             (subject) =>
               !isDeletedOnly || registry.state.versions(subject, { withDeleted: false }).length === 0,
           )
-        return reply(page(subjects, request))
+        return reply(paginate(subjects, request))
       },
     },
     {
@@ -81,9 +81,16 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       path: '/subjects/{subject}',
       handle: async (request) => {
         const input = await readSchema(request)
-        const options = { normalize: isSet(request, 'normalize'), withDeleted: isSet(request, 'deleted') }
+        const options = {
+          normalize: isQueryFlagSet(request, 'normalize'),
+          withDeleted: isQueryFlagSet(request, 'deleted'),
+        }
         return reply(
-          toSchemaResponse(registry, request, registry.lookUp(subjectOf(registry, request), input, options)),
+          toSchemaResponse(
+            registry,
+            request,
+            registry.lookUp(requestedSubject(registry, request), input, options),
+          ),
         )
       },
     },
@@ -92,8 +99,8 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       path: '/subjects/{subject}',
       handle: async (request) =>
         reply(
-          await registry.deleteSubject(subjectOf(registry, request), {
-            isPermanent: isSet(request, 'permanent'),
+          await registry.deleteSubject(requestedSubject(registry, request), {
+            isPermanent: isQueryFlagSet(request, 'permanent'),
           }),
         ),
     },
@@ -103,9 +110,11 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       handle: (request) => {
         const [keys, values] = [request.query.getAll('key'), request.query.getAll('value')]
         const properties = new Map(keys.map((key, index) => [key, values[index] ?? '']))
-        const options = { withDeleted: isSet(request, 'deleted') }
+        const options = { withDeleted: isQueryFlagSet(request, 'deleted') }
         return reply(
-          describeSchema(registry.latestWithProperties(subjectOf(registry, request), properties, options)),
+          describeSchema(
+            registry.latestWithProperties(requestedSubject(registry, request), properties, options),
+          ),
         )
       },
     },
@@ -113,14 +122,14 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'GET',
       path: '/subjects/{subject}/versions',
       handle: (request) => {
-        const subject = subjectOf(registry, request)
-        const withDeleted = isSet(request, 'deleted') || isSet(request, 'deletedOnly')
+        const subject = requestedSubject(registry, request)
+        const withDeleted = isQueryFlagSet(request, 'deleted') || isQueryFlagSet(request, 'deletedOnly')
         const versions = registry.state
           .versions(subject, { withDeleted })
-          .filter(({ deleted }) => deleted || !isSet(request, 'deletedOnly'))
-        if (versions.length === 0) throw unknownSubject(subject)
+          .filter(({ deleted }) => deleted || !isQueryFlagSet(request, 'deletedOnly'))
+        if (versions.length === 0) throw subjectNotFoundError(subject)
         return reply(
-          page(
+          paginate(
             versions.map(({ version }) => version),
             request,
           ),
@@ -131,31 +140,32 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'POST',
       path: '/subjects/{subject}/versions',
       handle: async (request) => {
-        const options = { normalize: isSet(request, 'normalize') }
-        const stored = await registry.register(
-          subjectOf(registry, request),
+        const options = { normalize: isQueryFlagSet(request, 'normalize') }
+        const storedSchema = await registry.register(
+          requestedSubject(registry, request),
           await readSchema(request),
           options,
         )
-        return reply(toSchemaResponse(registry, request, stored))
+        return reply(toSchemaResponse(registry, request, storedSchema))
       },
     },
     {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}',
-      handle: (request) => reply(toSchemaResponse(registry, request, versionOf(registry, request))),
+      handle: (request) =>
+        reply(toSchemaResponse(registry, request, requestedSchemaVersion(registry, request))),
     },
     {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/schema',
       handle: (request) =>
-        textReply(registry.textOf(versionOf(registry, request), request.query.get('format'))),
+        textReply(registry.textOf(requestedSchemaVersion(registry, request), request.query.get('format'))),
     },
     {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/referencedby',
       handle: (request) => {
-        const { subject, version } = versionOf(registry, request)
+        const { subject, version } = requestedSchemaVersion(registry, request)
         return reply([...new Set(registry.referencesTo(subject, version).map(({ id }) => id))])
       },
     },
@@ -163,16 +173,20 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'DELETE',
       path: '/subjects/{subject}/versions/{version}',
       handle: async (request) => {
-        const options = { isPermanent: isSet(request, 'permanent') }
+        const options = { isPermanent: isQueryFlagSet(request, 'permanent') }
         return reply(
-          await registry.deleteVersion(subjectOf(registry, request), request.param('version'), options),
+          await registry.deleteVersion(
+            requestedSubject(registry, request),
+            request.param('version'),
+            options,
+          ),
         )
       },
     },
   ]
 }
 
-/** Registers a copy of a version with other tags. */
+/** Returns the route that changes the tags of a schema version and registers the result as a new version. */
 function tagRoute(registry: Registry): HttpRoute {
   return {
     method: 'POST',
@@ -180,16 +194,16 @@ function tagRoute(registry: Registry): HttpRoute {
     handle: async (request) => {
       const body = TagRequest.safeParse(await request.json())
       if (!body.success) throw new RegistryError(42201, `Invalid tags: ${z.prettifyError(body.error)}`)
-      const stored = versionOf(registry, request)
-      const version = body.data.newVersion || registry.state.nextVersion(stored.subject)
+      const storedSchema = requestedSchemaVersion(registry, request)
+      const version = body.data.newVersion || registry.state.nextVersion(storedSchema.subject)
       const input = {
-        ...stored,
-        ...extrasAfterTagging(stored, body.data, version),
-        schema: changeTags(stored, body.data),
+        ...storedSchema,
+        ...metadataAndRulesAfterTagging(storedSchema, body.data, version),
+        schema: changeTags(storedSchema, body.data),
         id: null,
         version,
       }
-      return reply(describeSchema(await registry.register(stored.subject, input, { normalize: false })))
+      return reply(describeSchema(await registry.register(storedSchema.subject, input, { normalize: false })))
     },
   }
 }
@@ -198,24 +212,24 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
   const versionsWithId = (request: HttpRequest) => {
     const id = Number(request.param('id'))
     if (!Number.isInteger(id)) throw new RegistryError(40403, `Schema ${request.param('id')} not found`)
-    return registry.byId(id, request.query.get('subject'))
+    return registry.versionsById(id, request.query.get('subject'))
   }
-  const firstVersionWithId = (request: HttpRequest) => versionsWithId(request)[0] as StoredSchema // `byId` returns at least one version
+  const firstVersionWithId = (request: HttpRequest) => versionsWithId(request)[0] as StoredSchema // `versionsById` returns at least one version
   return [
     { method: 'GET', path: '/schemas/types', handle: () => reply(SCHEMA_TYPES.toReversed()) },
     {
       method: 'GET',
       path: '/schemas',
       handle: (request) => {
-        const withDeleted = isSet(request, 'deleted')
+        const withDeleted = isQueryFlagSet(request, 'deleted')
         const ruleType = request.query.get('ruleType')
         const schemas = subjectsWithPrefix(registry, request, { withDeleted })
           .flatMap((subject) => {
             const versions = registry.state.versions(subject, { withDeleted })
-            return isSet(request, 'latestOnly') ? versions.slice(-1) : versions
+            return isQueryFlagSet(request, 'latestOnly') ? versions.slice(-1) : versions
           })
           .filter(({ ruleSet }) => ruleType === null || hasRuleOfType(ruleSet, ruleType))
-        return reply(page(schemas, request).map(describeSchema))
+        return reply(paginate(schemas, request).map(describeSchema))
       },
     },
     {
@@ -229,20 +243,20 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
           ...schema
         } = toSchemaResponse(registry, request, firstVersionWithId(request))
         const maxId = registry.state.nextId(DEFAULT_CONTEXT) - 1
-        return reply({ ...schema, ...(isSet(request, 'fetchMaxId') ? { maxId } : {}) })
+        return reply({ ...schema, ...(isQueryFlagSet(request, 'fetchMaxId') ? { maxId } : {}) })
       },
     },
     {
       method: 'GET',
       path: '/schemas/guids/{guid}',
       handle: (request) => {
-        const [stored] = registry.byGuid(request.param('guid'))
+        const [storedSchema] = registry.versionsByGuid(request.param('guid'))
         const {
           subject: _subject,
           version: _version,
           id: _id,
           ...schema
-        } = toSchemaResponse(registry, request, stored as StoredSchema) // `byGuid` returns at least one version
+        } = toSchemaResponse(registry, request, storedSchema as StoredSchema) // `versionsByGuid` returns at least one version
         return reply(schema)
       },
     },
@@ -252,7 +266,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
       handle: (request) => {
         const ids = new Map(
           registry
-            .byGuid(request.param('guid'))
+            .versionsByGuid(request.param('guid'))
             .map(({ subject, id }) => [parseSubject(subject).context, id]),
         )
         return reply([...ids].map(([context, id]) => ({ context, id })))
@@ -268,16 +282,20 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'GET',
       path: '/schemas/ids/{id}/subjects',
       handle: (request) => {
-        const found = versionsWithId(request).filter(({ deleted }) => !deleted || isSet(request, 'deleted'))
-        return reply([...new Set(found.map(({ subject }) => subject))].sort())
+        const matchingVersions = versionsWithId(request).filter(
+          ({ deleted }) => !deleted || isQueryFlagSet(request, 'deleted'),
+        )
+        return reply([...new Set(matchingVersions.map(({ subject }) => subject))].sort())
       },
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/versions',
       handle: (request) => {
-        const found = versionsWithId(request).filter(({ deleted }) => !deleted || isSet(request, 'deleted'))
-        return reply(found.map(({ subject, version }) => ({ subject, version })))
+        const matchingVersions = versionsWithId(request).filter(
+          ({ deleted }) => !deleted || isQueryFlagSet(request, 'deleted'),
+        )
+        return reply(matchingVersions.map(({ subject, version }) => ({ subject, version })))
       },
     },
   ]
@@ -292,7 +310,7 @@ function subjectsWithPrefix(
   options: { readonly withDeleted: boolean },
 ): readonly string[] {
   const prefix = normalizeSubject(request.query.get('subjectPrefix') ?? '')
-  const aliases = isSet(request, 'aliases') ? [...state.aliases()] : []
+  const aliases = isQueryFlagSet(request, 'aliases') ? [...state.aliases()] : []
   const aliasTargets = new Set(
     aliases.filter(([alias]) => alias.startsWith(prefix)).map(([, subject]) => subject),
   )
@@ -300,11 +318,14 @@ function subjectsWithPrefix(
 }
 
 function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
-  const check = async (request: HttpRequest, versions: (subject: string) => readonly StoredSchema[]) => {
-    const subject = subjectOf(registry, request)
+  const checkCompatibility = async (
+    request: HttpRequest,
+    getVersionsToCheck: (subject: string) => readonly StoredSchema[],
+  ) => {
+    const subject = requestedSubject(registry, request)
     const input = await readSchema(request)
-    const problems = registry.check(subject, input, versions(subject))
-    const messages = isSet(request, 'verbose') ? { messages: problems.map(problemText) } : {}
+    const problems = registry.check(subject, input, getVersionsToCheck(subject))
+    const messages = isQueryFlagSet(request, 'verbose') ? { messages: problems.map(problemText) } : {}
     return reply({ is_compatible: problems.length === 0, ...messages })
   }
   return [
@@ -312,7 +333,7 @@ function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'POST',
       path: '/compatibility/subjects/{subject}/versions/{version}',
       handle: (request) =>
-        check(request, (subject) => [
+        checkCompatibility(request, (subject) => [
           registry.version(subject, request.param('version'), { withDeleted: false }),
         ]),
     },
@@ -320,26 +341,28 @@ function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'POST',
       path: '/compatibility/subjects/{subject}/versions',
       handle: (request) =>
-        check(request, (subject) => registry.state.versions(subject, { withDeleted: false })),
+        checkCompatibility(request, (subject) => registry.state.versions(subject, { withDeleted: false })),
     },
   ]
 }
 
-/** A schema in a response, with the text in the format that the client requests. */
-function toSchemaResponse(registry: Registry, request: HttpRequest, stored: StoredSchema) {
+/** Converts a stored schema to a response. The schema text has the format that the client requested. */
+function toSchemaResponse(registry: Registry, request: HttpRequest, storedSchema: StoredSchema) {
   const tags = request.query.getAll('findTags')
   const isQualified = request.query.get('referenceFormat') === 'qualified'
-  const references = isQualified ? qualifyReferences(stored.references, stored.subject) : stored.references
+  const references = isQualified
+    ? qualifyReferences(storedSchema.references, storedSchema.subject)
+    : storedSchema.references
   return {
-    ...describeSchema({ ...stored, references }),
-    schema: registry.textOf(stored, request.query.get('format')),
-    ...(tags.length === 0 ? {} : { schemaTags: findTags(stored, tags) }),
+    ...describeSchema({ ...storedSchema, references }),
+    schema: registry.textOf(storedSchema, request.query.get('format')),
+    ...(tags.length === 0 ? {} : { schemaTags: findTags(storedSchema, tags) }),
   }
 }
 
-function versionOf(registry: Registry, request: HttpRequest): StoredSchema {
-  const withDeleted = isSet(request, 'deleted')
-  return registry.version(subjectOf(registry, request), request.param('version'), { withDeleted })
+function requestedSchemaVersion(registry: Registry, request: HttpRequest): StoredSchema {
+  const withDeleted = isQueryFlagSet(request, 'deleted')
+  return registry.version(requestedSubject(registry, request), request.param('version'), { withDeleted })
 }
 
 async function readSchema(request: HttpRequest): Promise<SchemaInput> {

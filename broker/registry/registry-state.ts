@@ -3,20 +3,23 @@ import type { RegistryChange } from './registry-record.ts'
 import type { CompatibilityLevel, RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
 import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from './subject-name.ts'
 
-const DEFAULT_LEVEL: CompatibilityLevel = 'BACKWARD'
+const DEFAULT_COMPATIBILITY_LEVEL: CompatibilityLevel = 'BACKWARD'
 
-/** Returns the settings key of a subject's context. Null means the default context, which uses the global settings. */
-const contextOf = (subject: string) => {
+/**
+ * Returns the key under which the config and mode of a subject's context are stored. Returns null for the default
+ * context, which uses the global settings.
+ */
+const contextKeyOf = (subject: string) => {
   const { context } = parseSubject(subject)
   return context === DEFAULT_CONTEXT ? null : `:${context}:`
 }
 
 export class RegistryState {
-  readonly #subjects = new Map<string, Map<number, StoredSchema>>()
+  readonly #versionsBySubject = new Map<string, Map<number, StoredSchema>>()
   readonly #configs = new Map<string | null, RegistryConfig>()
   readonly #modes = new Map<string | null, RegistryMode>()
-  /** The highest schema id of each context. Includes deleted schemas, because ids are never used again. */
-  readonly #lastIds = new Map<string, number>()
+  /** The highest schema id of each context. Includes deleted schemas, because ids are never reused. */
+  readonly #maxIdByContext = new Map<string, number>()
   /** All created contexts, including empty ones. */
   readonly #contexts = new Set<string>()
 
@@ -36,29 +39,29 @@ export class RegistryState {
         setOrDelete(this.#modes, change.subject, change.value)
         return
       case 'deleteSubject':
-        for (const [version, schema] of this.#subjects.get(change.subject) ?? [])
+        for (const [version, schema] of this.#versionsBySubject.get(change.subject) ?? [])
           if (version <= change.version)
-            this.#subjects.get(change.subject)?.set(version, { ...schema, deleted: true })
+            this.#versionsBySubject.get(change.subject)?.set(version, { ...schema, deleted: true })
     }
   }
 
   /** Subjects with at least one version, sorted. */
   subjects({ withDeleted }: { readonly withDeleted: boolean }): readonly string[] {
-    return [...this.#subjects.keys()]
+    return [...this.#versionsBySubject.keys()]
       .filter((subject) => this.versions(subject, { withDeleted }).length > 0)
       .sort()
   }
 
-  /** Oldest first; empty for an unknown subject. */
+  /** Returns the versions of a subject, oldest first. The list is empty for an unknown subject. */
   versions(subject: string, { withDeleted }: { readonly withDeleted: boolean }): readonly StoredSchema[] {
-    return [...(this.#subjects.get(subject)?.values() ?? [])]
+    return [...(this.#versionsBySubject.get(subject)?.values() ?? [])]
       .filter(({ deleted }) => withDeleted || !deleted)
       .sort((a, b) => a.version - b.version)
   }
 
   /** All versions of all subjects of a context, including soft-deleted versions. */
-  *inContext(context: string): Iterable<StoredSchema> {
-    for (const [subject, versions] of this.#subjects)
+  *versionsInContext(context: string): Iterable<StoredSchema> {
+    for (const [subject, versions] of this.#versionsBySubject)
       if (parseSubject(subject).context === context) yield* versions.values()
   }
 
@@ -81,8 +84,8 @@ export class RegistryState {
   }
 
   /** All versions of all subjects of all contexts, including soft-deleted versions. */
-  *all(): Iterable<StoredSchema> {
-    for (const versions of this.#subjects.values()) yield* versions.values()
+  *allVersions(): Iterable<StoredSchema> {
+    for (const versions of this.#versionsBySubject.values()) yield* versions.values()
   }
 
   /** Returns the next version number of a subject. */
@@ -91,15 +94,18 @@ export class RegistryState {
   }
 
   nextId(context: string): number {
-    return (this.#lastIds.get(context) ?? 0) + 1
+    return (this.#maxIdByContext.get(context) ?? 0) + 1
   }
 
-  /** The settings of a subject or context, without inherited settings. Null if it has no settings. */
+  /**
+   * Returns the config of a subject or context, without inherited values. Pass null for the global config. Returns null
+   * if none is set.
+   */
   config(subject: string | null): RegistryConfig | null {
     return this.#configs.get(subject) ?? null
   }
 
-  /** The subjects and contexts that override the mode. */
+  /** Returns the subjects and contexts that override the global mode. */
   subjectsWithMode(): readonly string[] {
     return [...this.#modes.keys()].filter((subject) => subject !== null)
   }
@@ -108,28 +114,34 @@ export class RegistryState {
     return this.#modes.get(subject) ?? null
   }
 
-  /** The settings that apply to a subject: its own, then those of its context, then the global ones. */
+  /**
+   * Returns the settings that apply to a subject. Subject settings override context settings, which override global
+   * settings.
+   */
   effectiveConfig(subject: string): RegistryConfig & { readonly compatibilityLevel: CompatibilityLevel } {
-    const inherited = { ...this.#configs.get(null), ...this.#configs.get(contextOf(subject)) }
-    const config = { ...inherited, ...this.#configs.get(subject) }
-    return { ...config, compatibilityLevel: config.compatibilityLevel ?? DEFAULT_LEVEL }
+    const inheritedConfig = { ...this.#configs.get(null), ...this.#configs.get(contextKeyOf(subject)) }
+    const config = { ...inheritedConfig, ...this.#configs.get(subject) }
+    return { ...config, compatibilityLevel: config.compatibilityLevel ?? DEFAULT_COMPATIBILITY_LEVEL }
   }
 
   effectiveMode(subject: string): RegistryMode {
     return (
-      this.#modes.get(subject) ?? this.#modes.get(contextOf(subject)) ?? this.#modes.get(null) ?? 'READWRITE'
+      this.#modes.get(subject) ??
+      this.#modes.get(contextKeyOf(subject)) ??
+      this.#modes.get(null) ??
+      'READWRITE'
     )
   }
 
   #applySchema({ subject, version, value }: Extract<RegistryChange, { type: 'schema' }>): void {
     if (value === null) {
-      this.#subjects.get(subject)?.delete(version)
+      this.#versionsBySubject.get(subject)?.delete(version)
       return
     }
     const { context } = parseSubject(subject)
-    this.#lastIds.set(context, Math.max(this.#lastIds.get(context) ?? 0, value.id))
-    const versions = this.#subjects.get(subject) ?? new Map<number, StoredSchema>()
-    this.#subjects.set(subject, versions.set(version, value))
+    this.#maxIdByContext.set(context, Math.max(this.#maxIdByContext.get(context) ?? 0, value.id))
+    const versions = this.#versionsBySubject.get(subject) ?? new Map<number, StoredSchema>()
+    this.#versionsBySubject.set(subject, versions.set(version, value))
   }
 }
 

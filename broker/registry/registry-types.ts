@@ -3,7 +3,7 @@ import { z } from 'zod'
 
 export const SCHEMA_TYPES = ['AVRO', 'JSON', 'PROTOBUF'] as const
 
-export const LEVELS = [
+export const COMPATIBILITY_LEVELS = [
   'NONE',
   'BACKWARD',
   'BACKWARD_TRANSITIVE',
@@ -12,8 +12,8 @@ export const LEVELS = [
   'FULL',
   'FULL_TRANSITIVE',
 ] as const
-/** A compatibility level. The levels without TRANSITIVE check only the latest version. */
-export type CompatibilityLevel = (typeof LEVELS)[number]
+/** A compatibility level. The levels without the suffix `_TRANSITIVE` check only the latest version. */
+export type CompatibilityLevel = (typeof COMPATIBILITY_LEVELS)[number]
 
 export const MODES = ['READWRITE', 'READONLY', 'READONLY_OVERRIDE', 'IMPORT', 'FORWARD'] as const
 export type RegistryMode = (typeof MODES)[number]
@@ -26,31 +26,31 @@ export const Reference = z.object({
 })
 export type Reference = z.infer<typeof Reference>
 
-/** Some registries write null for an empty list. */
+/** A list of references. It accepts null, because some registries write null instead of an empty list. */
 const References = z
   .array(Reference)
   .nullish()
   .transform((references) => references ?? [])
 
-/** Metadata and rules are stored and returned; rules are not executed by the registry. */
+/** The registry stores and returns metadata and rules, but does not execute the rules. */
 const MetadataAndRules = {
   metadata: z.record(z.string(), z.unknown()).nullable().default(null),
   ruleSet: z.record(z.string(), z.unknown()).nullable().default(null),
 }
 
-/** The body of a request with a schema. */
+/** The body of a request that registers, looks up or checks a schema. */
 export const SchemaInput = z.object({
   schema: z.string(),
   schemaType: z.string().default('AVRO'),
   references: References,
   ...MetadataAndRules,
-  /** Only in mode IMPORT. */
+  /** An explicit schema id. It is allowed only in `IMPORT` mode. */
   id: z.number().int().positive().nullable().default(null),
   version: z.number().int().nullable().default(null),
 })
 export type SchemaInput = z.infer<typeof SchemaInput>
 
-/** A version of a subject as the topic stores it. */
+/** One version of a subject, as it is stored in the `_schemas` topic. */
 export const StoredSchema = z.object({
   subject: z.string(),
   version: z.number().int(),
@@ -70,11 +70,14 @@ const OptionalObject = z.record(z.string(), z.unknown()).nullish()
 export const RegistryConfig = z.looseObject({
   /** LENIENT accepts new properties in JSON Schemas that allow additional properties. */
   compatibilityPolicy: z.enum(['STRICT', 'LENIENT']).nullish(),
-  compatibilityLevel: z.enum(LEVELS).nullish(),
+  compatibilityLevel: z.enum(COMPATIBILITY_LEVELS).nullish(),
   normalize: z.boolean().nullish(),
-  /** Makes this subject an alias: requests for its versions go to the named subject. */
+  /** The name of another subject. If it is set, requests for the versions of this subject use that subject instead. */
   alias: z.string().nullish(),
-  /** Name of a metadata property. Only versions with the same value of this property are compared. */
+  /**
+   * The name of a metadata property. Compatibility checks compare only the versions that have the same value for this
+   * property.
+   */
   compatibilityGroup: z.string().nullish(),
   defaultMetadata: OptionalObject,
   overrideMetadata: OptionalObject,

@@ -1,7 +1,7 @@
-/** The operations of the registry on subjects and schemas, with the rules of Confluent's registry. */
+/** Registers, looks up and deletes subjects and schemas. The behaviour follows Confluent's registry. */
 import { type CompareSchemas, checkCompatibility, type VersionProblem } from './check-compatibility.ts'
 import type { ParsedSchema } from './formats/schema-format.ts'
-import { RegistryError, unknownSubject } from './registry-error.ts'
+import { RegistryError, subjectNotFoundError } from './registry-error.ts'
 import type { RegistryChange } from './registry-record.ts'
 import type { RegistryState } from './registry-state.ts'
 import {
@@ -11,27 +11,27 @@ import {
   type SchemaInput,
   type StoredSchema,
 } from './registry-types.ts'
-import { hasProperties, withConfiguredExtras } from './schema-extras.ts'
 import { guidOf } from './schema-guid.ts'
 import type { SchemaLog } from './schema-log.ts'
+import { hasProperties, withConfiguredMetadataAndRules } from './schema-metadata.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
 import { parseSubject, qualifyReferences, qualifySubject } from './subject-name.ts'
 
-/** A version number. `latest` and `-1` select the latest version. */
+/** A version number from a request path. `latest` and `-1` select the latest version. */
 export type VersionText = string
 
-const LATEST: readonly VersionText[] = ['latest', '-1']
+const LATEST_ALIASES: readonly VersionText[] = ['latest', '-1']
 
-type SchemaIdentity = Pick<ParsedSchema, 'identity' | 'normalizedIdentity'>
+type SchemaKeys = Pick<ParsedSchema, 'canonicalKey' | 'normalizedKey'>
 
 export class Registry {
   readonly #log: SchemaLog
   readonly #parser: SchemaParser
   /**
-   * Caches schema identities, because parsing all schemas for each registration would take seconds. Null for a schema
-   * that this registry cannot parse.
+   * Caches the comparison keys of stored schemas, because parsing all schemas for each registration would take seconds.
+   * The value is null for a schema that this registry cannot parse.
    */
-  readonly #identities = new WeakMap<StoredSchema, SchemaIdentity | null>()
+  readonly #keysBySchema = new WeakMap<StoredSchema, SchemaKeys | null>()
 
   constructor(log: SchemaLog) {
     this.#log = log
@@ -52,25 +52,25 @@ export class Registry {
    */
   register(
     subject: string,
-    source: SchemaInput,
+    requestedSchema: SchemaInput,
     { normalize }: { readonly normalize: boolean },
   ): Promise<StoredSchema> {
     checkSubjectName(subject)
     return this.#log.write((state) => {
       const mode = state.effectiveMode(subject)
       const config = state.effectiveConfig(subject)
-      const input = this.#withDefaultsAndPinnedReferences(subject, source)
-      const parsed = this.#parser.parse({ ...input, subject })
+      const input = this.#withDefaultsAndPinnedReferences(subject, requestedSchema)
+      const parsedSchema = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
       const versions = state.versions(subject, { withDeleted: false })
-      const existing = this.#findIdenticalSchema(versions, { input, parsed, isNormalized })
-      if (existing !== undefined && (input.id === null || input.id === existing.id))
-        return { result: existing, changes: [] }
+      const existingVersion = this.#findIdenticalSchema(versions, { input, parsedSchema, isNormalized })
+      if (existingVersion !== undefined && (input.id === null || input.id === existingVersion.id))
+        return { result: existingVersion, changes: [] }
       checkWritable(subject, mode)
-      if (existing !== undefined && mode !== 'IMPORT')
+      if (existingVersion !== undefined && mode !== 'IMPORT')
         throw new RegistryError(
           42207,
-          `Schema already registered with id ${existing.id} instead of input id ${input.id}`,
+          `Schema already registered with id ${existingVersion.id} instead of input id ${input.id}`,
         )
       if (input.id !== null && mode !== 'IMPORT')
         throw new RegistryError(
@@ -82,108 +82,115 @@ export class Registry {
       if (mode !== 'IMPORT') {
         if (version !== nextVersion)
           throw new RegistryError(42201, `The next version of ${subject} is ${nextVersion}, not ${version}.`)
-        const versionsToCompare = versionsInSameGroup(versions, input, config.compatibilityGroup ?? null)
-        const problems = checkCompatibility(this.#comparison(config), sourceOf(input, subject), {
+        const versionsToCompare = versionsInCompatibilityGroup(
+          versions,
+          input,
+          config.compatibilityGroup ?? null,
+        )
+        const problems = checkCompatibility(this.#createComparator(config), toSchemaSource(input, subject), {
           level: config.compatibilityLevel,
           versions: versionsToCompare,
         })
-        if (problems.length > 0) throw incompatible(subject, problems, config.compatibilityLevel)
+        if (problems.length > 0) throw incompatibleSchemaError(subject, problems, config.compatibilityLevel)
       }
-      if (versions.some((other) => other.version === version))
+      if (versions.some((storedVersion) => storedVersion.version === version))
         throw new RegistryError(42205, `Version ${version} of ${subject} already has another schema or id.`)
-      const stored: StoredSchema = {
+      const storedSchema: StoredSchema = {
         subject,
         version,
-        id: this.#idFor(subject, { input, parsed }),
+        id: this.#assignSchemaId(subject, { input, parsedSchema }),
         schemaType: schemaTypeOf(input),
         references: input.references,
         metadata: input.metadata,
         ruleSet: input.ruleSet,
-        schema: parsed.text,
+        schema: parsedSchema.text,
         deleted: false,
       }
       return {
-        result: stored,
+        result: storedSchema,
         changes: [
-          ...newContext(subject, state),
-          { type: 'schema', subject, version: stored.version, value: stored },
+          ...contextCreationChanges(subject, state),
+          { type: 'schema', subject, version: storedSchema.version, value: storedSchema },
         ],
       }
     })
   }
 
-  /** Finds the version of a subject with this schema. @throws RegistryError 40401, 40403, 42201. */
+  /** Finds the version of the subject that matches the given schema. @throws RegistryError 40401, 40403, 42201. */
   lookUp(
     subject: string,
-    source: SchemaInput,
+    requestedSchema: SchemaInput,
     { normalize, withDeleted }: { readonly normalize: boolean; readonly withDeleted: boolean },
   ): StoredSchema {
     const versions = this.state.versions(subject, { withDeleted })
-    if (versions.length === 0) throw unknownSubject(subject)
+    if (versions.length === 0) throw subjectNotFoundError(subject)
     const config = this.state.effectiveConfig(subject)
-    const input = this.#withDefaultsAndPinnedReferences(subject, source)
+    const input = this.#withDefaultsAndPinnedReferences(subject, requestedSchema)
     const isNormalized = normalize || config.normalize === true
-    const found = this.#findIdenticalSchema(versions, {
+    const matchingVersion = this.#findIdenticalSchema(versions, {
       input,
-      parsed: this.#parser.parse({ ...input, subject }),
+      parsedSchema: this.#parser.parse({ ...input, subject }),
       isNormalized,
     })
-    if (found === undefined) throw new RegistryError(40403, 'Schema not found')
-    return found
+    if (matchingVersion === undefined) throw new RegistryError(40403, 'Schema not found')
+    return matchingVersion
   }
 
   /** @throws RegistryError 40401, 40402, 42202. */
   version(
     subject: string,
-    text: VersionText,
+    versionText: VersionText,
     { withDeleted }: { readonly withDeleted: boolean },
   ): StoredSchema {
     const versions = this.state.versions(subject, { withDeleted })
-    if (versions.length === 0) throw unknownSubject(subject)
-    const found = LATEST.includes(text)
+    if (versions.length === 0) throw subjectNotFoundError(subject)
+    const matchingVersion = LATEST_ALIASES.includes(versionText)
       ? versions.at(-1)
-      : versions.find(({ version }) => version === parseVersion(text))
-    if (found === undefined) throw new RegistryError(40402, `Version ${text} not found.`)
-    return found
+      : versions.find(({ version }) => version === parseVersion(versionText))
+    if (matchingVersion === undefined) throw new RegistryError(40402, `Version ${versionText} not found.`)
+    return matchingVersion
   }
 
   /**
-   * Returns the text of a schema. The format `serialized` is the descriptor of a Protobuf schema. The format `resolved` is an
-   * Avro schema that contains its references.
+   * Returns the text of a schema. With the format `serialized`, a Protobuf schema is returned as a file descriptor.
+   * With the format `resolved`, an Avro schema is returned with its references inlined.
    */
-  textOf(stored: StoredSchema, format: string | null): string {
-    if (format !== 'serialized' && format !== 'resolved') return stored.schema
-    return this.#parser.parse(stored)[format] ?? stored.schema
+  textOf(storedSchema: StoredSchema, format: string | null): string {
+    if (format !== 'serialized' && format !== 'resolved') return storedSchema.schema
+    return this.#parser.parse(storedSchema)[format] ?? storedSchema.schema
   }
 
-  /** All versions with a schema id. @throws RegistryError 40403. */
-  byId(id: number, subject: string | null): readonly StoredSchema[] {
+  /** Returns all versions that use the given schema id. @throws RegistryError 40403. */
+  versionsById(id: number, subject: string | null): readonly StoredSchema[] {
     const { context } = parseSubject(subject ?? '')
-    const found = [...this.state.inContext(context)].filter((stored) => stored.id === id)
-    if (found.length === 0) throw new RegistryError(40403, `Schema ${id} not found`)
-    return found
+    const matchingVersions = [...this.state.versionsInContext(context)].filter(
+      (storedSchema) => storedSchema.id === id,
+    )
+    if (matchingVersions.length === 0) throw new RegistryError(40403, `Schema ${id} not found`)
+    return matchingVersions
   }
 
-  /** The schemas that refer to a version, without soft-deleted schemas. */
+  /** Returns the schemas that refer to the given version. Ignores soft-deleted schemas. */
   referencesTo(subject: string, version: number): readonly StoredSchema[] {
     const { context } = parseSubject(subject)
-    return [...this.state.inContext(context)].filter(
+    return [...this.state.versionsInContext(context)].filter(
       ({ deleted, references }) =>
         !deleted &&
         qualifyReferences(references, subject).some(
-          (one) => one.subject === subject && one.version === version,
+          (reference) => reference.subject === subject && reference.version === version,
         ),
     )
   }
 
   /**
-   * Returns the differences that the subject's compatibility level forbids. Empty if `versions` is empty.
+   * Checks a schema against `versions`, and returns the differences that the subject's compatibility level forbids.
+   * Returns an empty list if `versions` is empty.
    * @throws RegistryError 42201.
    */
   check(subject: string, input: SchemaInput, versions: readonly StoredSchema[]): readonly VersionProblem[] {
     const config = this.state.effectiveConfig(subject)
     this.#parser.parse({ ...input, subject })
-    return checkCompatibility(this.#comparison(config), sourceOf(input, subject), {
+    return checkCompatibility(this.#createComparator(config), toSchemaSource(input, subject), {
       level: config.compatibilityLevel,
       versions,
     })
@@ -193,25 +200,30 @@ export class Registry {
    * Adds the configured metadata and rules, and replaces the version -1 of a reference with the latest version. The
    * version is pinned, so that the stored schema does not change when the referenced subject gets a new version.
    */
-  #withDefaultsAndPinnedReferences(subject: string, source: SchemaInput): SchemaInput {
+  #withDefaultsAndPinnedReferences(subject: string, requestedSchema: SchemaInput): SchemaInput {
     const { context } = parseSubject(subject)
-    const references = source.references.map((reference) => {
+    const references = requestedSchema.references.map((reference) => {
       if (reference.version !== -1) return reference
       const versions = this.state.versions(qualifySubject(reference.subject, context), { withDeleted: false })
       return { ...reference, version: versions.at(-1)?.version ?? -1 }
     })
-    return withConfiguredExtras({ ...source, references }, this.state.effectiveConfig(subject))
+    return withConfiguredMetadataAndRules(
+      { ...requestedSchema, references },
+      this.state.effectiveConfig(subject),
+    )
   }
 
-  #comparison({ compatibilityPolicy }: RegistryConfig): CompareSchemas<SchemaSource> {
+  #createComparator({ compatibilityPolicy }: RegistryConfig): CompareSchemas<SchemaSource> {
     return (previous, next) => this.#parser.compare(previous, next, compatibilityPolicy ?? 'STRICT')
   }
 
   /** All versions with this GUID, in all contexts. @throws RegistryError 40403. */
-  byGuid(guid: string): readonly StoredSchema[] {
-    const found = [...this.state.all()].filter((stored) => guidOf(stored) === guid.toLowerCase())
-    if (found.length === 0) throw new RegistryError(40403, `Schema ${guid} not found`)
-    return found
+  versionsByGuid(guid: string): readonly StoredSchema[] {
+    const matchingVersions = [...this.state.allVersions()].filter(
+      (storedSchema) => guidOf(storedSchema) === guid.toLowerCase(),
+    )
+    if (matchingVersions.length === 0) throw new RegistryError(40403, `Schema ${guid} not found`)
+    return matchingVersions
   }
 
   /** The latest version with these metadata properties. @throws RegistryError 40401, 40402. */
@@ -221,19 +233,19 @@ export class Registry {
     { withDeleted }: { readonly withDeleted: boolean },
   ): StoredSchema {
     const versions = this.state.versions(subject, { withDeleted })
-    if (versions.length === 0) throw unknownSubject(subject)
-    const found = versions.findLast(({ metadata }) => hasProperties(metadata, properties))
-    if (found === undefined) throw new RegistryError(40402, 'No version has this metadata.')
-    return found
+    if (versions.length === 0) throw subjectNotFoundError(subject)
+    const matchingVersion = versions.findLast(({ metadata }) => hasProperties(metadata, properties))
+    if (matchingVersion === undefined) throw new RegistryError(40402, 'No version has this metadata.')
+    return matchingVersion
   }
 
   /** Deletes an empty context and its settings. @throws RegistryError 42211. */
   deleteContext(context: string): Promise<null> {
     return this.#log.write((state) => {
-      const [remaining] = state.inContext(context)
-      if (remaining !== undefined) {
-        const problem = `The context ${context} is not empty. Delete the subject ${remaining.subject} permanently first.`
-        throw new RegistryError(42211, problem)
+      const [remainingVersion] = state.versionsInContext(context)
+      if (remainingVersion !== undefined) {
+        const message = `The context ${context} is not empty. Delete the subject ${remainingVersion.subject} permanently first.`
+        throw new RegistryError(42211, message)
       }
       const subject = `:${context}:`
       return {
@@ -254,117 +266,134 @@ export class Registry {
    */
   deleteVersion(
     subject: string,
-    text: VersionText,
+    versionText: VersionText,
     { isPermanent }: { readonly isPermanent: boolean },
   ): Promise<number> {
     return this.#log.write((state) => {
-      // `latest` skips deleted versions.
-      const withDeleted = isPermanent || !LATEST.includes(text)
-      const stored = this.version(subject, text, { withDeleted })
-      const { version, deleted } = stored
+      // For a soft delete, `latest` means the latest version that is not deleted yet.
+      const withDeleted = isPermanent || !LATEST_ALIASES.includes(versionText)
+      const storedSchema = this.version(subject, versionText, { withDeleted })
+      const { version, deleted } = storedSchema
       if (deleted && !isPermanent) {
-        const problem = `Subject '${subject}' Version ${version} was soft deleted. Set permanent=true to delete permanently`
-        throw new RegistryError(40406, problem)
+        const message = `Subject '${subject}' Version ${version} was soft deleted. Set permanent=true to delete permanently`
+        throw new RegistryError(40406, message)
       }
       if (!deleted && isPermanent) {
-        const problem = `Subject '${subject}' Version ${version} was not deleted first before being permanently deleted`
-        throw new RegistryError(40407, problem)
+        const message = `Subject '${subject}' Version ${version} was not deleted first before being permanently deleted`
+        throw new RegistryError(40407, message)
       }
       checkWritable(subject, state.effectiveMode(subject))
-      this.#checkUnreferenced(subject, [stored])
-      const value = isPermanent ? null : { ...stored, deleted: true }
+      this.#checkUnreferenced(subject, [storedSchema])
+      const value = isPermanent ? null : { ...storedSchema, deleted: true }
       return { result: version, changes: [{ type: 'schema', subject, version, value }] }
     })
   }
 
-  /** Returns the deleted versions. @throws RegistryError 40401, 40404, 40405, 42205, 42206. */
+  /**
+   * Deletes a subject and returns the numbers of the deleted versions. @throws RegistryError 40401, 40404, 40405,
+   * 42205, 42206.
+   */
   deleteSubject(
     subject: string,
     { isPermanent }: { readonly isPermanent: boolean },
   ): Promise<readonly number[]> {
     return this.#log.write((state) => {
-      const active = state.versions(subject, { withDeleted: false })
-      const all = state.versions(subject, { withDeleted: true })
-      const last = all.at(-1)
-      if (last === undefined) throw unknownSubject(subject)
-      if (!isPermanent && active.length === 0) {
-        const problem = `Subject '${subject}' was soft deleted. Set permanent=true to delete permanently`
-        throw new RegistryError(40404, problem)
+      const activeVersions = state.versions(subject, { withDeleted: false })
+      const allVersions = state.versions(subject, { withDeleted: true })
+      const lastVersion = allVersions.at(-1)
+      if (lastVersion === undefined) throw subjectNotFoundError(subject)
+      if (!isPermanent && activeVersions.length === 0) {
+        const message = `Subject '${subject}' was soft deleted. Set permanent=true to delete permanently`
+        throw new RegistryError(40404, message)
       }
-      if (isPermanent && active.length > 0) {
-        const problem = `Subject '${subject}' was not deleted first before being permanently deleted`
-        throw new RegistryError(40405, problem)
+      if (isPermanent && activeVersions.length > 0) {
+        const message = `Subject '${subject}' was not deleted first before being permanently deleted`
+        throw new RegistryError(40405, message)
       }
       checkWritable(subject, state.effectiveMode(subject))
-      const versionsToDelete = isPermanent ? all : active
+      const versionsToDelete = isPermanent ? allVersions : activeVersions
       this.#checkUnreferenced(subject, versionsToDelete)
       const changes: readonly RegistryChange[] = isPermanent
-        ? all.map(({ version }) => ({ type: 'schema', subject, version, value: null }))
-        : [{ type: 'deleteSubject', subject, version: last.version }]
+        ? allVersions.map(({ version }) => ({ type: 'schema', subject, version, value: null }))
+        : [{ type: 'deleteSubject', subject, version: lastVersion.version }]
       return { result: versionsToDelete.map(({ version }) => version), changes }
     })
   }
 
-  /** Changes settings. The caller has checked the values. */
-  change(changes: readonly RegistryChange[]): Promise<null> {
+  /** Writes config or mode changes. The caller must validate the values first. */
+  writeChanges(changes: readonly RegistryChange[]): Promise<null> {
     return this.#log.write(() => ({ result: null, changes }))
   }
 
   #checkUnreferenced(subject: string, versions: readonly StoredSchema[]): void {
     for (const { version } of versions) {
-      const [referrer] = this.referencesTo(subject, version).filter((stored) => stored.subject !== subject)
+      const [referrer] = this.referencesTo(subject, version).filter(
+        (storedSchema) => storedSchema.subject !== subject,
+      )
       if (referrer !== undefined) {
-        const problem = `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}: ${referrer.subject} version ${referrer.version}.`
-        throw new RegistryError(42206, problem)
+        const message = `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}: ${referrer.subject} version ${referrer.version}.`
+        throw new RegistryError(42206, message)
       }
     }
   }
 
-  /** Returns the latest version with the same text, references, metadata and rules, or undefined. */
+  /** Returns the latest version that has the same schema, references, metadata and rules as `input`, or undefined. */
   #findIdenticalSchema(
     versions: readonly StoredSchema[],
-    query: { readonly input: SchemaInput; readonly parsed: ParsedSchema; readonly isNormalized: boolean },
+    query: {
+      readonly input: SchemaInput
+      readonly parsedSchema: ParsedSchema
+      readonly isNormalized: boolean
+    },
   ): StoredSchema | undefined {
-    const { input, parsed, isNormalized } = query
-    return versions.findLast((stored) => {
-      if (stored.schemaType !== input.schemaType || !hasSameExtras(stored, input)) return false
-      const other = this.#identityOf(stored)
+    const { input, parsedSchema, isNormalized } = query
+    return versions.findLast((storedSchema) => {
+      if (
+        storedSchema.schemaType !== input.schemaType ||
+        !hasSameReferencesMetadataAndRules(storedSchema, input)
+      )
+        return false
+      const storedKeys = this.#getSchemaKeys(storedSchema)
       return isNormalized
-        ? other?.normalizedIdentity === parsed.normalizedIdentity
-        : other?.identity === parsed.identity
+        ? storedKeys?.normalizedKey === parsedSchema.normalizedKey
+        : storedKeys?.canonicalKey === parsedSchema.canonicalKey
     })
   }
 
-  /** Returns null if the schema cannot be parsed. Another registry may have written it. */
-  #identityOf(stored: StoredSchema): SchemaIdentity | null {
-    const cachedIdentity = this.#identities.get(stored)
-    if (cachedIdentity !== undefined) return cachedIdentity
-    let result: SchemaIdentity | null
+  /** Returns null if the schema cannot be parsed, which can happen if another registry wrote it. */
+  #getSchemaKeys(storedSchema: StoredSchema): SchemaKeys | null {
+    const cachedKeys = this.#keysBySchema.get(storedSchema)
+    if (cachedKeys !== undefined) return cachedKeys
+    let schemaKeys: SchemaKeys | null
     try {
-      const { identity, normalizedIdentity } = this.#parser.parse(stored)
-      result = { identity, normalizedIdentity }
+      const { canonicalKey, normalizedKey } = this.#parser.parse(storedSchema)
+      schemaKeys = { canonicalKey, normalizedKey }
     } catch (error) {
       if (!(error instanceof RegistryError)) throw error
-      result = null
+      schemaKeys = null
     }
-    this.#identities.set(stored, result)
-    return result
+    this.#keysBySchema.set(storedSchema, schemaKeys)
+    return schemaKeys
   }
 
   /**
-   * The same schema has the same id in all subjects of a context.
+   * Returns the id for a new version. Identical schemas share one id across all subjects of a context.
    * @throws RegistryError 42205 if an imported id belongs to another schema, because records with that id would become
    * unreadable.
    */
-  #idFor(
+  #assignSchemaId(
     subject: string,
-    { input, parsed }: { readonly input: SchemaInput; readonly parsed: ParsedSchema },
+    { input, parsedSchema }: { readonly input: SchemaInput; readonly parsedSchema: ParsedSchema },
   ): number {
     const { context } = parseSubject(subject)
-    const candidates = [...this.state.inContext(context)].filter(
+    const candidates = [...this.state.versionsInContext(context)].filter(
       ({ id }) => input.id === null || id === input.id,
     )
-    const identicalSchema = this.#findIdenticalSchema(candidates, { input, parsed, isNormalized: false })
+    const identicalSchema = this.#findIdenticalSchema(candidates, {
+      input,
+      parsedSchema,
+      isNormalized: false,
+    })
     if (identicalSchema !== undefined) return identicalSchema.id
     if (input.id === null) return this.state.nextId(context)
     if (candidates.length === 0) return input.id
@@ -372,13 +401,16 @@ export class Registry {
   }
 }
 
-/** Records a context when its first subject is registered, as Confluent's registry does. */
-function newContext(subject: string, state: RegistryState): readonly RegistryChange[] {
+/**
+ * Returns the change that creates the subject's context, unless the context exists. Confluent's registry also stores a
+ * context when its first subject is registered.
+ */
+function contextCreationChanges(subject: string, state: RegistryState): readonly RegistryChange[] {
   const { context } = parseSubject(subject)
   return state.hasContext(context) ? [] : [{ type: 'context', context, exists: true }]
 }
 
-function sourceOf(input: SchemaInput, subject: string) {
+function toSchemaSource(input: SchemaInput, subject: string) {
   return { subject, schema: input.schema, schemaType: schemaTypeOf(input), references: input.references }
 }
 
@@ -388,10 +420,10 @@ function schemaTypeOf({ schemaType }: SchemaInput): StoredSchema['schemaType'] {
   return type
 }
 
-function hasSameExtras(stored: StoredSchema, input: SchemaInput): boolean {
+function hasSameReferencesMetadataAndRules(storedSchema: StoredSchema, input: SchemaInput): boolean {
   const textOf = ({ references, metadata, ruleSet }: SchemaInput | StoredSchema) =>
     JSON.stringify([references.map(referenceText), metadata, ruleSet])
-  return textOf(stored) === textOf(input)
+  return textOf(storedSchema) === textOf(input)
 }
 
 function referenceText({ name, subject, version }: Reference): string {
@@ -412,30 +444,36 @@ function checkWritable(subject: string, mode: string): void {
 }
 
 /**
- * Returns the versions with the same value of the metadata property `group`. Returns all versions if `group`
- * is null.
+ * Returns the versions that have the same value as `input` for the metadata property `groupProperty`. Returns all
+ * versions if `groupProperty` is null.
  */
-function versionsInSameGroup(
+function versionsInCompatibilityGroup(
   versions: readonly StoredSchema[],
   input: SchemaInput,
-  group: string | null,
+  groupProperty: string | null,
 ): readonly StoredSchema[] {
-  if (group === null) return versions
-  const valueOf = ({ metadata }: SchemaInput | StoredSchema) => {
+  if (groupProperty === null) return versions
+  const groupValue = ({ metadata }: SchemaInput | StoredSchema) => {
     const properties = metadata?.['properties']
-    return typeof properties === 'object' && properties !== null ? Reflect.get(properties, group) : undefined
+    return typeof properties === 'object' && properties !== null
+      ? Reflect.get(properties, groupProperty)
+      : undefined
   }
-  return versions.filter((stored) => valueOf(stored) === valueOf(input))
+  return versions.filter((storedSchema) => groupValue(storedSchema) === groupValue(input))
 }
 
 function parseVersion(text: VersionText): number {
   const version = Number(text)
   if (Number.isInteger(version) && version >= 1 && version <= 2_147_483_647) return version
-  const problem = `The specified version '${text}' is not a valid version id. Allowed values are between [1, 2^31-1] and the string "latest"`
-  throw new RegistryError(42202, problem)
+  const message = `The specified version '${text}' is not a valid version id. Allowed values are between [1, 2^31-1] and the string "latest"`
+  throw new RegistryError(42202, message)
 }
 
-function incompatible(subject: string, problems: readonly VersionProblem[], level: string): RegistryError {
+function incompatibleSchemaError(
+  subject: string,
+  problems: readonly VersionProblem[],
+  level: string,
+): RegistryError {
   const details = problems.map(problemText).join('; ')
   return new RegistryError(
     409,
@@ -443,7 +481,7 @@ function incompatible(subject: string, problems: readonly VersionProblem[], leve
   )
 }
 
-/** For example `from version 2 to the new schema, /fields/1: The field …`. */
+/** Formats a compatibility problem, for example `from version 2 to the new schema, /fields/1: The field …`. */
 export function problemText({ version, direction, path, type, message }: VersionProblem): string {
   const change =
     direction === 'backward'

@@ -5,20 +5,23 @@ import type { StoredSchema } from './registry-types.ts'
 /** Caches the GUIDs, because a lookup by GUID checks every registered schema. */
 const guids = new WeakMap<StoredSchema, string>()
 
-/** Returns the MD5 hash of the text, references, metadata and rules as a UUID, like Confluent's registry. */
-export function guidOf(stored: StoredSchema): string {
-  const cachedGuid = guids.get(stored)
+/**
+ * Hashes the schema text, references, metadata and rules with MD5, and formats the hash as a UUID, as Confluent's
+ * registry does.
+ */
+export function guidOf(storedSchema: StoredSchema): string {
+  const cachedGuid = guids.get(storedSchema)
   if (cachedGuid !== undefined) return cachedGuid
-  const hash = createHash('md5').update(stored.schema)
-  for (const { name, subject, version } of stored.references) {
+  const hash = createHash('md5').update(storedSchema.schema)
+  for (const { name, subject, version } of storedSchema.references) {
     const versionBytes = Buffer.alloc(4)
     versionBytes.writeInt32BE(version)
     hash.update(name).update(subject).update(versionBytes)
   }
-  for (const extra of [stored.metadata, stored.ruleSet])
-    if (extra !== null) for (const text of sectionStrings(extra)) hash.update(text)
+  for (const metadataOrRuleSet of [storedSchema.metadata, storedSchema.ruleSet])
+    if (metadataOrRuleSet !== null) for (const text of sectionStrings(metadataOrRuleSet)) hash.update(text)
   const guid = hash.digest('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
-  guids.set(stored, guid)
+  guids.set(storedSchema, guid)
   return guid
 }
 
@@ -30,9 +33,9 @@ function* sectionStrings(sections: Readonly<Record<string, unknown>>): Iterable<
 function* flattenToStrings(value: unknown): Iterable<string> {
   if (Array.isArray(value)) for (const item of value) yield* flattenToStrings(item)
   else if (typeof value === 'object' && value !== null)
-    for (const [name, inner] of Object.entries(value)) {
+    for (const [name, nestedValue] of Object.entries(value)) {
       yield name
-      yield* flattenToStrings(inner)
+      yield* flattenToStrings(nestedValue)
     }
   else if (value !== null) yield typeof value === 'string' ? value : JSON.stringify(value)
 }

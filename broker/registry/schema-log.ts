@@ -1,7 +1,7 @@
 /**
- * The `_schemas` topic. All registries of a cluster use the same transactional id as a lock: a registry that
- * initializes its producer fences the others. A registry that can commit has therefore read all earlier changes, and
- * schema ids are unique without a leader.
+ * Reads and writes the `_schemas` topic. All registries of a cluster use the same transactional id as a lock: a
+ * registry that initializes its producer fences the others. It then reads the topic to its end. If its commit succeeds,
+ * it has therefore seen all earlier changes, so schema ids are unique even though the registries elect no leader.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -13,16 +13,16 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { decodeChange, encodeChange, type RegistryChange } from './registry-record.ts'
 import { RegistryState } from './registry-state.ts'
 
-/** The name of the topic in Confluent's registry. */
+/** The topic that stores the schemas. Confluent's registry uses the same name. */
 export const SCHEMAS_TOPIC = '_schemas'
 const TRANSACTIONAL_ID = 'loupe-schema-registry'
-const MAX_REPLICAS = 3
+const MAX_REPLICATION_FACTOR = 3
 
 /** Maximum record size in `_schemas`. Kafka's default of 1 MiB is too small for some schemas. */
 const MAX_RECORD_BYTES = 8 * MIB
 
 /** Maximum number of attempts of a write. An attempt fails if another registry writes at the same time. */
-const MAX_ATTEMPTS = 12
+const MAX_WRITE_ATTEMPTS = 12
 const FIRST_RETRY_DELAY_MS = 25
 const MAX_RETRY_DELAY_MS = 1_000
 
@@ -42,14 +42,14 @@ export class SchemaLog {
   readonly state = new RegistryState()
   readonly #options: SchemaLogOptions
   readonly #client: KafkaClient
-  readonly #abort = new AbortController()
+  readonly #abortController = new AbortController()
   #producer: TransactionalProducer | null = null
   /** Offset after the last applied record. */
   #position = 0
-  #waiting: { readonly offset: number; readonly resolve: () => void }[] = []
-  /** The last write. Writes run one after another. */
+  #waiters: { readonly offset: number; readonly resolve: () => void }[] = []
+  /** The promise of the most recently queued write. Writes run sequentially. */
   #lastWrite: Promise<unknown> = Promise.resolve()
-  /** Null until the topic exists. */
+  /** The background task that consumes the topic. It is null until the topic exists. */
   #readLoop: Promise<void> | null = null
 
   constructor(options: SchemaLogOptions) {
@@ -58,21 +58,24 @@ export class SchemaLog {
     this.#client = new KafkaClient({ bootstrapServers, clientId: 'schema-registry', runtime, logger })
   }
 
-  /** Reads the topic to its end, if it exists. The first write creates it. Rejects with KafkaError. */
+  /**
+   * Reads the `_schemas` topic to its end. Does nothing if the topic does not exist yet: the first write creates it.
+   * Rejects with KafkaError.
+   */
   async load(): Promise<void> {
     if (this.#readLoop !== null) return
     const { topics } = await this.#client.metadata({ topics: [SCHEMAS_TOPIC], fresh: true })
     const error = topics.get(SCHEMAS_TOPIC)?.error ?? null
     if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return
     if (error !== null) throw error
-    this.#readLoop ??= this.#read()
+    this.#readLoop ??= this.#runReadLoop()
     await this.refresh()
   }
 
   async stop(): Promise<void> {
-    this.#abort.abort()
+    this.#abortController.abort()
     await this.#lastWrite.catch(() => {})
-    await this.#producer?.close().catch(() => {}) // the cluster may already be down
+    await this.#producer?.close().catch(() => {}) // the cluster might already be down
     await this.#readLoop
     await this.#client.close()
   }
@@ -82,41 +85,42 @@ export class SchemaLog {
     return this.#client.admin.describeAcls()
   }
 
-  /** Returns null if the cluster has no id. */
+  /** Returns the cluster id, or null if the cluster has none. */
   async clusterId(): Promise<string | null> {
     return (await this.#client.admin.describeCluster()).clusterId
   }
 
-  /** Waits until all records that are committed now are applied. */
+  /** Waits until all records that were committed before this call are applied to `state`. */
   async refresh(): Promise<void> {
     const [end] = await this.#client.admin.listOffsets(
       [{ topic: SCHEMAS_TOPIC, partition: 0, timestampMs: -1 }],
       { isolation: 'readCommitted' },
     )
-    assert(end !== undefined, 'each query has a result')
+    assert(end !== undefined, 'listOffsets must return one result per query')
     if (end.error !== null) throw end.error
-    await this.#untilApplied(end.offset)
+    await this.#waitUntilApplied(end.offset)
   }
 
   /**
-   * Calls `decide` with the current state and writes the changes. Resolves with `result` after applying them. Retries
-   * if another registry has written in the meantime. Rejects if `decide` throws.
+   * Calls `computeChanges` with the current state and writes the changes that it returns. Resolves with `result` after
+   * the changes are applied to `state`. Retries if another registry has written in the meantime. Rejects if
+   * `computeChanges` throws.
    */
   write<Result>(
-    decide: (state: RegistryState) => {
+    computeChanges: (state: RegistryState) => {
       readonly result: Result
       readonly changes: readonly RegistryChange[]
     },
   ): Promise<Result> {
-    const task = this.#lastWrite.catch(() => {}).then(() => this.#write(decide))
+    const task = this.#lastWrite.catch(() => {}).then(() => this.#write(computeChanges))
     this.#lastWrite = task
     return task
   }
 
-  async #write<Result>(decide: Parameters<typeof this.write<Result>>[0]): Promise<Result> {
+  async #write<Result>(computeChanges: Parameters<typeof this.write<Result>>[0]): Promise<Result> {
     for (let attempt = 1; ; attempt += 1) {
       const producer = await this.#openProducer()
-      const { result, changes } = decide(this.state)
+      const { result, changes } = computeChanges(this.state)
       if (changes.length === 0) return result
       try {
         await this.#commit(producer, changes)
@@ -124,7 +128,7 @@ export class SchemaLog {
       } catch (error) {
         this.#producer = null
         await producer.close().catch(() => {}) // closing a fenced producer can fail
-        if (!(error instanceof KafkaError) || attempt === MAX_ATTEMPTS) throw error
+        if (!(error instanceof KafkaError) || attempt === MAX_WRITE_ATTEMPTS) throw error
         if (error.errorName === 'MESSAGE_TOO_LARGE') throw error
         // Another registry has fenced this producer, or the commit's outcome is unknown. The retry first reads the
         // topic to its end.
@@ -135,7 +139,10 @@ export class SchemaLog {
     }
   }
 
-  /** Opens the producer if necessary. This fences the other registries and ends their open transactions. */
+  /**
+   * Opens the producer if necessary. Initializing the producer fences the other registries and aborts their open
+   * transactions.
+   */
   async #openProducer(): Promise<TransactionalProducer> {
     if (this.#producer !== null) return this.#producer
     if (this.#readLoop === null) {
@@ -151,43 +158,43 @@ export class SchemaLog {
 
   async #createTopic(): Promise<void> {
     const { brokers } = await this.#client.admin.describeCluster()
-    const [created] = await this.#client.admin.createTopics([
+    const [createResult] = await this.#client.admin.createTopics([
       {
         name: SCHEMAS_TOPIC,
         partitionCount: 1,
-        replicationFactor: Math.min(MAX_REPLICAS, brokers.length),
+        replicationFactor: Math.min(MAX_REPLICATION_FACTOR, brokers.length),
         configs: new Map([
           ['cleanup.policy', 'compact'],
           ['max.message.bytes', String(MAX_RECORD_BYTES)],
         ]),
       },
     ])
-    const error = created?.error ?? null
+    const error = createResult?.error ?? null
     if (error !== null && error.errorName !== 'TOPIC_ALREADY_EXISTS') throw error
   }
 
   async #commit(producer: TransactionalProducer, changes: readonly RegistryChange[]): Promise<void> {
     await producer.begin()
-    const sent = await Promise.all(
+    const sendResults = await Promise.all(
       changes.map((change) => producer.send({ topic: SCHEMAS_TOPIC, partition: 0, ...encodeChange(change) })),
     )
     await producer.commit()
-    await this.#untilApplied(Math.max(...sent.map(({ offset }) => offset)) + 1)
+    await this.#waitUntilApplied(Math.max(...sendResults.map(({ offset }) => offset)) + 1)
   }
 
-  async #read(): Promise<void> {
+  async #runReadLoop(): Promise<void> {
     const consumer = this.#client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
     consumer.assign([{ topic: SCHEMAS_TOPIC, partition: 0, offset: 'earliest' }])
-    while (!this.#abort.signal.aborted) {
+    while (!this.#abortController.signal.aborted) {
       try {
-        const records = await consumer.poll({ maxWaitMs: POLL_MS, signal: this.#abort.signal })
+        const records = await consumer.poll({ maxWaitMs: POLL_MS, signal: this.#abortController.signal })
         for (const { key, value } of records) {
           const change = decodeChange(key, value)
           if (change !== null) this.state.apply(change)
         }
         this.#updatePosition(consumer.position(SCHEMAS_TOPIC, 0) ?? this.#position)
       } catch (error) {
-        if (this.#abort.signal.aborted) break
+        if (this.#abortController.signal.aborted) break
         this.#options.logger.warn('reading the schemas failed; trying again', { error: describeError(error) })
         await new Promise<void>((resolve) => void this.#options.runtime.clock.after(POLL_MS, resolve))
       }
@@ -197,17 +204,20 @@ export class SchemaLog {
 
   #updatePosition(position: number): void {
     this.#position = position
-    const readyWaiters = this.#waiting.filter(({ offset }) => offset <= position)
-    this.#waiting = this.#waiting.filter(({ offset }) => offset > position)
+    const readyWaiters = this.#waiters.filter(({ offset }) => offset <= position)
+    this.#waiters = this.#waiters.filter(({ offset }) => offset > position)
     for (const { resolve } of readyWaiters) resolve()
   }
 
-  /** Rejects with KafkaError REQUEST_TIMED_OUT when the cluster does not respond. */
-  #untilApplied(offset: number): Promise<void> {
+  /**
+   * Waits until all records before `offset` are applied. Rejects with KafkaError REQUEST_TIMED_OUT after
+   * `READ_TIMEOUT_MS`.
+   */
+  #waitUntilApplied(offset: number): Promise<void> {
     if (this.#position >= offset) return Promise.resolve()
     return new Promise((resolve, reject) => {
       const cancelTimeout = this.#options.runtime.clock.after(READ_TIMEOUT_MS, () => {
-        this.#waiting = this.#waiting.filter((one) => one !== waiter)
+        this.#waiters = this.#waiters.filter((otherWaiter) => otherWaiter !== waiter)
         reject(new KafkaError('REQUEST_TIMED_OUT', 'The schemas could not be read'))
       })
       const waiter = {
@@ -217,7 +227,7 @@ export class SchemaLog {
           resolve()
         },
       }
-      this.#waiting.push(waiter)
+      this.#waiters.push(waiter)
     })
   }
 }

@@ -35,12 +35,12 @@ export class SchemaParser {
   /** @throws RegistryError 42201 for an invalid schema, an unknown type or a missing reference. */
   parse({ schema, schemaType, references, subject }: SchemaSource): ParsedSchema {
     const format = formatOf(schemaType)
-    const resolved = this.#resolve(qualifyReferences(references, subject))
-    const key = JSON.stringify([schemaType, schema, resolved])
-    const cachedSchema = this.#cache.get(key)
-    if (cachedSchema !== undefined) return this.#addToCache(key, cachedSchema)
+    const referencedSchemas = this.#resolveReferences(qualifyReferences(references, subject))
+    const cacheKey = JSON.stringify([schemaType, schema, referencedSchemas])
+    const cachedSchema = this.#cache.get(cacheKey)
+    if (cachedSchema !== undefined) return this.#addToCache(cacheKey, cachedSchema)
     try {
-      return this.#addToCache(key, format.parse(schema, resolved))
+      return this.#addToCache(cacheKey, format.parse(schema, referencedSchemas))
     } catch (error) {
       if (!(error instanceof InvalidSchemaError)) throw error
       throw new RegistryError(42201, `Invalid schema: ${error.message}`)
@@ -48,8 +48,8 @@ export class SchemaParser {
   }
 
   /**
-   * Returns the reasons why data of `previous` cannot be read with `next`. Schemas of different types are
-   * never compatible.
+   * Returns the reasons why data that was written with `previous` cannot be read with `next`. Schemas of different
+   * types are never compatible.
    */
   compare(
     previous: SchemaSource,
@@ -63,36 +63,38 @@ export class SchemaParser {
     return formatOf(next.schemaType).findIncompatibilities(this.parse(previous), this.parse(next), policy)
   }
 
-  #addToCache(key: string, parsed: ParsedSchema): ParsedSchema {
-    this.#cache.delete(key)
-    this.#cache.set(key, parsed)
-    const [oldest] = this.#cache.keys()
-    if (this.#cache.size > MAX_CACHED_SCHEMAS && oldest !== undefined) this.#cache.delete(oldest)
-    return parsed
+  #addToCache(cacheKey: string, parsedSchema: ParsedSchema): ParsedSchema {
+    this.#cache.delete(cacheKey)
+    this.#cache.set(cacheKey, parsedSchema)
+    const [oldestKey] = this.#cache.keys()
+    if (this.#cache.size > MAX_CACHED_SCHEMAS && oldestKey !== undefined) this.#cache.delete(oldestKey)
+    return parsedSchema
   }
 
   /**
-   * Returns all schemas that are used directly or indirectly. Each schema comes after the schemas that it
-   * uses.
+   * Returns all directly and indirectly referenced schemas in dependency order: each schema comes after the schemas
+   * that it refers to.
    */
-  #resolve(references: readonly Reference[]): readonly ReferencedSchema[] {
-    const found = new Map<string, ReferencedSchema>()
+  #resolveReferences(references: readonly Reference[]): readonly ReferencedSchema[] {
+    const schemasByName = new Map<string, ReferencedSchema>()
     const visit = (reference: Reference, depth: number) => {
       if (depth > MAX_REFERENCE_DEPTH)
         throw new RegistryError(42201, 'The references are cyclic or too deep.')
-      if (found.has(reference.name)) return
-      const stored = this.#find(reference)
-      for (const next of qualifyReferences(stored.references, stored.subject)) visit(next, depth + 1)
-      found.set(reference.name, { name: reference.name, text: stored.schema })
+      if (schemasByName.has(reference.name)) return
+      const storedSchema = this.#findReferencedSchema(reference)
+      for (const nestedReference of qualifyReferences(storedSchema.references, storedSchema.subject))
+        visit(nestedReference, depth + 1)
+      schemasByName.set(reference.name, { name: reference.name, text: storedSchema.schema })
     }
     for (const reference of references) visit(reference, 1)
-    return [...found.values()]
+    return [...schemasByName.values()]
   }
 
-  #find({ name, subject, version }: Reference): StoredSchema {
+  #findReferencedSchema({ name, subject, version }: Reference): StoredSchema {
     const versions = this.#state.versions(subject, { withDeleted: version !== -1 })
-    const stored = version === -1 ? versions.at(-1) : versions.find((one) => one.version === version)
-    if (stored !== undefined) return stored
+    const storedSchema =
+      version === -1 ? versions.at(-1) : versions.find((candidate) => candidate.version === version)
+    if (storedSchema !== undefined) return storedSchema
     throw new RegistryError(42201, `The reference ${name} does not exist: ${subject}, version ${version}.`)
   }
 }

@@ -1,12 +1,17 @@
-/** Subject names with a context: `:.staging:orders-value`. Each context has its own subjects and schema ids. */
+/**
+ * Parses and builds subject names that include a context, such as `:.staging:orders-value`. Each context has its own
+ * subjects and schema ids.
+ */
 
 /** The context of subjects whose name contains no context. */
 export const DEFAULT_CONTEXT = '.'
 
 export interface QualifiedSubject {
-  /** Starts with a dot. */
+  /** The context name, which always starts with a dot. */
   readonly context: string
-  /** Empty if the text names a whole context. */
+  /**
+   * The subject name without its context. It is empty if the parsed text contains only a context, such as `:.staging:`.
+   */
   readonly name: string
 }
 
@@ -19,23 +24,26 @@ export function parseSubject(text: string): QualifiedSubject {
     : { context: match[1] ?? DEFAULT_CONTEXT, name: match[2] ?? '' }
 }
 
-/** Omits the default context, so that a subject always has the same name. */
+/** Removes an explicit default context from the name, so that each subject has one canonical name. */
 export function normalizeSubject(text: string): string {
   const { context, name } = parseSubject(text)
   return context === DEFAULT_CONTEXT ? name : `:${context}:${name}`
 }
 
-/** Adds a context to a subject that does not name one. */
+/** Prefixes the subject with `context`, unless the subject already includes a context. */
 export function qualifySubject(subject: string, context: string): string {
   return normalizeSubject(parseSubject(subject).name === subject ? `:${context}:${subject}` : subject)
 }
 
-/** A reference without a context is in the context of `owner`, the subject that contains the reference. */
+/**
+ * Adds the context of `referringSubject` to each reference that has no context. `referringSubject` is the subject whose
+ * schema contains the references.
+ */
 export function qualifyReferences<Reference extends { readonly subject: string }>(
   references: readonly Reference[],
-  owner: string,
+  referringSubject: string,
 ): Reference[] {
-  const { context } = parseSubject(owner)
+  const { context } = parseSubject(referringSubject)
   return references.map((reference) => ({
     ...reference,
     subject: qualifySubject(reference.subject, context),

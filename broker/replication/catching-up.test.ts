@@ -1,4 +1,7 @@
-/** Tests a broker with so many logs to open and delete that one time slice is not enough. */
+/**
+ * Tests a broker that has too many logs to open or delete in one turn of the event loop, so it splits the work into
+ * time slices.
+ */
 import { describe, expect, it } from 'vitest'
 import { type CancelTimer, ManualClock } from '../base/clock.ts'
 import { silentLogger } from '../base/logger.ts'
@@ -8,19 +11,19 @@ import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { partitionImage, topicIdOf } from '../testing/group-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
-import { standaloneReplicas } from '../testing/replica-fixture.ts'
+import { standaloneReplicaManagerOptions } from '../testing/replica-fixture.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { ReplicaManager } from './replica-manager.ts'
 
 const PARTITION_COUNT = 20
 
-/** A clock that advances so fast that each step takes longer than a time slice. */
+/** A clock that jumps ahead on every read, so that each unit of work appears to take longer than a time slice. */
 class BusyClock extends ManualClock {
-  #ticks = 0
+  #extraElapsedMs = 0
 
   override monotonicMs(): number {
-    this.#ticks += 10
-    return super.monotonicMs() + this.#ticks
+    this.#extraElapsedMs += 10
+    return super.monotonicMs() + this.#extraElapsedMs
   }
 
   /** Delays every timer by at least one millisecond, so that `advance(1)` runs one turn of the event loop. */
@@ -29,7 +32,7 @@ class BusyClock extends ManualClock {
   }
 }
 
-function broker() {
+function createBroker() {
   const clock = new BusyClock()
   const image = new ClusterImage()
   const logs = LogDirectories.open({
@@ -37,7 +40,7 @@ function broker() {
     runtime: { clock, disk: new MemoryDisk(), random: new SeededRandom(1) },
     logger: silentLogger,
   })
-  const services = standaloneReplicas(clock)
+  const services = standaloneReplicaManagerOptions(clock)
   const replicas = new ReplicaManager({
     ...services,
     brokerId: 1,
@@ -50,7 +53,7 @@ function broker() {
       followerThrottledReplicas: new Set(),
     }),
   })
-  const create = (incarnation: string, leaderId = 1) => {
+  const createTopic = (incarnation: string, leaderId = 1) => {
     const partitions = Array.from({ length: PARTITION_COUNT }, (_, index) =>
       partitionImage(index, { leaderId, inSyncReplicas: [leaderId] }),
     )
@@ -61,52 +64,64 @@ function broker() {
     replicas.apply(changes)
     return topic
   }
-  const remove = (topic: ReturnType<typeof create>) => {
+  const removeTopic = (topic: ReturnType<typeof createTopic>) => {
     image.topics.remove(topic)
     const changes = new ImageChanges()
     changes.removedTopics.set(topic.topicId, topic)
     replicas.apply(changes)
   }
   const { network } = services.runtime
-  return { clock, image, network, replicas, create, remove, count: () => [...replicas.partitions()].length }
+  return {
+    clock,
+    image,
+    network,
+    replicas,
+    createTopic,
+    removeTopic,
+    openReplicaCount: () => [...replicas.partitions()].length,
+  }
 }
 
 describe('a broker with many pending changes', () => {
-  it('opens a few replicas at a time, and requested replicas first', async () => {
-    const { clock, replicas, create, count } = broker()
-    create('A')
-    expect(count()).toBeLessThan(5)
+  it('opens a few replicas at a time, and opens a replica immediately if a request needs it', async () => {
+    const { clock, replicas, createTopic, openReplicaCount } = createBroker()
+    createTopic('A')
+    expect(openReplicaCount()).toBeLessThan(5)
     expect(replicas.get('orders', 17).partition).toBe(17)
     let isUpToDate = false
-    const upToDate = replicas.whenUpToDate().then(() => (isUpToDate = true))
+    const upToDatePromise = replicas.whenUpToDate().then(() => (isUpToDate = true))
     await Promise.resolve()
     expect(isUpToDate).toBe(false)
     clock.advance(1_000)
-    await upToDate
-    expect(count()).toBe(PARTITION_COUNT)
+    await upToDatePromise
+    expect(openReplicaCount()).toBe(PARTITION_COUNT)
   })
 
   it('does not serve a deleted topic, even if a new topic has the same name', () => {
-    const { clock, replicas, create, remove, count } = broker()
-    const first = create('A')
+    const { clock, replicas, createTopic, removeTopic, openReplicaCount } = createBroker()
+    const deletedTopic = createTopic('A')
     clock.advance(1_000)
-    remove(first)
-    expect(count()).toBeGreaterThan(PARTITION_COUNT / 2)
+    removeTopic(deletedTopic)
+    expect(openReplicaCount()).toBeGreaterThan(PARTITION_COUNT / 2)
     expect(() => replicas.get('orders', 17)).toThrow(
       expect.objectContaining({ errorName: 'UNKNOWN_TOPIC_OR_PARTITION' }),
     )
-    const second = create('B')
-    expect(replicas.get('orders', 18).topicId).toBe(second.topicId)
+    const recreatedTopic = createTopic('B')
+    expect(replicas.get('orders', 18).topicId).toBe(recreatedTopic.topicId)
     clock.advance(1_000)
     expect([...replicas.partitions()].map(({ topicId }) => topicId)).toEqual(
-      Array.from({ length: PARTITION_COUNT }, () => second.topicId),
+      Array.from({ length: PARTITION_COUNT }, () => recreatedTopic.topicId),
     )
   })
 
   it('starts to fetch from leaders before all replicas are open', async () => {
-    const { clock, image, network, replicas, create, count } = broker()
-    let openedOnRequest: number | null = null
-    await network.listen({ host: 'h', port: 9, onConnection: () => (openedOnRequest ??= count()) })
+    const { clock, image, network, replicas, createTopic, openReplicaCount } = createBroker()
+    let openReplicasAtFirstFetch: number | null = null
+    await network.listen({
+      host: 'h',
+      port: 9,
+      onConnection: () => (openReplicasAtFirstFetch ??= openReplicaCount()),
+    })
     image.brokers.set(2, {
       brokerId: 2,
       brokerEpoch: 1,
@@ -118,12 +133,12 @@ describe('a broker with many pending changes', () => {
       isFenced: false,
       isInControlledShutdown: false,
     })
-    create('A', 2)
-    while (count() < PARTITION_COUNT) {
+    createTopic('A', 2)
+    while (openReplicaCount() < PARTITION_COUNT) {
       clock.advance(1)
       await new Promise<void>((resolve) => setImmediate(resolve))
     }
-    expect(openedOnRequest).toBeLessThan(PARTITION_COUNT)
+    expect(openReplicasAtFirstFetch).toBeLessThan(PARTITION_COUNT)
     replicas.stop()
   })
 })

@@ -1,5 +1,6 @@
 /**
- * Tests the responses to clients in a whole cluster while leaders change and topics are created and deleted.
+ * Tests the responses that clients receive from a multi-broker cluster while leaders change and topics are created and
+ * deleted.
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
@@ -18,18 +19,18 @@ const SHORT_TIMEOUTS = {
   'replica.fetch.wait.max.ms': '100',
   'replica.fetch.backoff.ms': '50',
 }
-const PREFERRED = 0
-const UNCLEAN = 1
+const PREFERRED_ELECTION = 0
+const UNCLEAN_ELECTION = 1
 
 let cluster: ClusterFixture | null = null
 
-async function start(brokers = 3): Promise<ClusterFixture> {
-  cluster = await ClusterFixture.start({ brokers, configs: SHORT_TIMEOUTS })
+async function start(brokerCount = 3): Promise<ClusterFixture> {
+  cluster = await ClusterFixture.start({ brokers: brokerCount, configs: SHORT_TIMEOUTS })
   return cluster
 }
 
 afterEach(async () => {
-  for (const brokerId of [1, 2, 3]) cluster?.heal(brokerId)
+  for (const brokerId of [1, 2, 3]) cluster?.reconnect(brokerId)
   await cluster?.stop()
   cluster = null
 })
@@ -38,7 +39,7 @@ const batch = (value: string) =>
   encodeBatch({ records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }] })
 
 describe('a request for a partition that another broker leads', () => {
-  const produceAt = (fixture: ClusterFixture, topic: string, version: number, broker: number) =>
+  const produceToBroker = (fixture: ClusterFixture, topic: string, version: number, broker: number) =>
     fixture.call(
       produce,
       {
@@ -54,7 +55,7 @@ describe('a request for a partition that another broker leads', () => {
     const fixture = await start(2)
     await fixture.topic('orders', { assignment: [[2, 1]] })
     for (const version of [9, 10, 12]) {
-      const response = await produceAt(fixture, 'orders', version, 1)
+      const response = await produceToBroker(fixture, 'orders', version, 1)
       const partition = response.responses[0]?.partitionResponses[0]
       expect(errorNameOf(partition?.errorCode ?? 0)).toBe('NOT_LEADER_OR_FOLLOWER')
       if (version < 10) continue
@@ -104,29 +105,29 @@ describe('a manual election', () => {
     return errorNameOf(replicaElectionResults[0]?.partitionResult[0]?.errorCode ?? -1)
   }
 
-  it('returns an error if the partition already has the requested leader, or if this leader is not available', async () => {
+  it('returns an error if no election is needed, or if no suitable replica is available', async () => {
     const fixture = await start(3)
     await fixture.topic('orders', { assignment: [[2, 1]] })
-    expect(await elect(fixture, PREFERRED)).toBe('ELECTION_NOT_NEEDED')
-    expect(await elect(fixture, UNCLEAN)).toBe('ELECTION_NOT_NEEDED')
-    fixture.cut(2)
+    expect(await elect(fixture, PREFERRED_ELECTION)).toBe('ELECTION_NOT_NEEDED')
+    expect(await elect(fixture, UNCLEAN_ELECTION)).toBe('ELECTION_NOT_NEEDED')
+    fixture.isolate(2)
     await fixture.until(async () => (await fixture.partition('orders', 0, 3)).leaderId === 1)
-    expect(await elect(fixture, PREFERRED, 3)).toBe('PREFERRED_LEADER_NOT_AVAILABLE')
-    fixture.cut(1)
+    expect(await elect(fixture, PREFERRED_ELECTION, 3)).toBe('PREFERRED_LEADER_NOT_AVAILABLE')
+    fixture.isolate(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 3)).leaderId === -1)
-    expect(await elect(fixture, UNCLEAN, 3)).toBe('ELIGIBLE_LEADERS_NOT_AVAILABLE')
+    expect(await elect(fixture, UNCLEAN_ELECTION, 3)).toBe('ELIGIBLE_LEADERS_NOT_AVAILABLE')
   })
 })
 
-describe('Metadata without a leader', () => {
+describe('a Metadata request for a partition without a leader', () => {
   it('returns LEADER_NOT_AVAILABLE, leader -1 and a reachable controller', async () => {
     const fixture = await start(2)
     await fixture.topic('orders', { assignment: [2] })
-    fixture.cut(2)
-    const sendToBroker = () =>
+    fixture.isolate(2)
+    const requestMetadata = () =>
       fixture.call(metadata, { topics: [{ name: 'orders' }], allowAutoTopicCreation: false }, { version: 12 })
-    await fixture.until(async () => (await sendToBroker()).topics[0]?.partitions[0]?.leaderId === -1)
-    const { topics, controllerId, brokers } = await sendToBroker()
+    await fixture.until(async () => (await requestMetadata()).topics[0]?.partitions[0]?.leaderId === -1)
+    const { topics, controllerId, brokers } = await requestMetadata()
     expect(errorNameOf(topics[0]?.partitions[0]?.errorCode ?? 0)).toBe('LEADER_NOT_AVAILABLE')
     expect(topics[0]?.partitions[0]?.offlineReplicas).toEqual([2])
     expect(brokers.map(({ nodeId }) => nodeId)).toEqual([1])
@@ -139,10 +140,10 @@ describe('a topic that was deleted and created again', () => {
     const fixture = await start(2)
     const deletedTopicId = await fixture.topic('orders', { assignment: [[1, 2]] })
     await fixture.produce('orders', { records: [{ timestampMs: 1, key: null, value: Buffer.from('old') }] })
-    fixture.cut(2)
+    fixture.isolate(2)
     await fixture.until(async () => (await fixture.partition('orders', 0, 1)).isrNodes.join() === '1')
     await fixture.call(deleteTopics, { topics: [{ name: 'orders' }], timeoutMs: 1_000 }, { version: 6 })
-    fixture.heal(2)
+    fixture.reconnect(2)
     const topicId = await fixture.topic('orders', { assignment: [[2, 1]] })
     expect(topicId).not.toBe(deletedTopicId)
     await fixture.until(async () => (await fixture.partition('orders', 0, 1)).isrNodes.length === 2)

@@ -15,20 +15,26 @@ import type { Uuid } from '../wire/reader.ts'
 /** Maximum number of replicas per request, as in Kafka. */
 export const MAX_ASSIGNMENTS_PER_REQUEST = 2_250
 
-/** Delay before a request, so that one request can report several replicas. */
-const COLLECT_DELAY_MS = 20
+/** The delay before a request is sent, so that one request can report several replicas. */
+const BATCH_DELAY_MS = 20
 
-/** Backoff before the next request after an error, or if the image does not contain the reported directories yet. */
+/**
+ * Backoff before the next request after an error, or if the metadata image does not contain the reported directories
+ * yet.
+ */
 const RETRY_DELAY_MS = SECOND_MS
 
-/** A replica whose directory the controller does not know. */
+/** A replica whose log directory is missing or different in the cluster metadata. */
 export interface UnreportedReplica {
   readonly topicId: Uuid
   readonly partition: number
   readonly directoryId: Uuid
 }
 
-/** The ids of the broker, the unreported replicas, and the connection to the controller. */
+/**
+ * The dependencies of `DirectoryAssignments`: the broker's id and epoch, its unreported replicas, and the controller
+ * connection.
+ */
 export interface DirectoryAssignmentsOptions {
   readonly clock: Clock
   readonly logger: Logger
@@ -41,10 +47,10 @@ export interface DirectoryAssignmentsOptions {
   readonly onFatal: (error: unknown) => void
 }
 
-/** Sends AssignReplicasToDirs requests until the controller knows all log directories. */
+/** Sends AssignReplicasToDirs requests until the cluster metadata contains the log directory of every local replica. */
 export class DirectoryAssignments {
   readonly #options: DirectoryAssignmentsOptions
-  #cancel: CancelTimer | null = null
+  #cancelTimer: CancelTimer | null = null
   #isSending = false
   #isStopped = false
 
@@ -52,23 +58,23 @@ export class DirectoryAssignments {
     this.#options = options
   }
 
-  /** Call this when the logs or the image may have changed. */
-  check(afterMs: number = COLLECT_DELAY_MS): void {
-    if (this.#cancel !== null || this.#isSending || this.#isStopped) return
-    this.#cancel = this.#options.clock.after(afterMs, () => {
-      this.#cancel = null
+  /** Schedules a report of any unreported replicas. Call this when the logs or the metadata image may have changed. */
+  scheduleReport(delayMs: number = BATCH_DELAY_MS): void {
+    if (this.#cancelTimer !== null || this.#isSending || this.#isStopped) return
+    this.#cancelTimer = this.#options.clock.after(delayMs, () => {
+      this.#cancelTimer = null
       this.#report().catch(this.#options.onFatal)
     })
   }
 
   stop(): void {
     this.#isStopped = true
-    this.#cancel?.()
+    this.#cancelTimer?.()
   }
 
   async #report(): Promise<void> {
     const { brokerId, brokerEpoch, send, logger } = this.#options
-    const directories = this.#collect()
+    const directories = this.#collectAssignments()
     if (directories.length === 0) return
     this.#isSending = true
     try {
@@ -80,10 +86,10 @@ export class DirectoryAssignments {
     } finally {
       this.#isSending = false
     }
-    this.check(RETRY_DELAY_MS)
+    this.scheduleReport(RETRY_DELAY_MS)
   }
 
-  #collect(): AssignReplicasToDirsRequestInput['directories'] {
+  #collectAssignments(): AssignReplicasToDirsRequestInput['directories'] {
     if (this.#options.brokerEpoch() < 0) return []
     const byDirectory = new Map<Uuid, Map<Uuid, { partitionIndex: number }[]>>()
     let count = 0

@@ -10,8 +10,11 @@ import { forEachRecord } from '../wire/record-batch-records.ts'
 const STORAGE_ERROR = errorCode('KAFKA_STORAGE_ERROR')
 const PARTITIONS = [0, 1, 2, 3]
 
-/** Gives other tasks time to run. Needed because the in-memory network responds without delay. */
-const pause = () => new Promise<void>((resolve) => systemClock.after(1, resolve))
+/**
+ * Yields to the event loop. The in-memory network responds without delay, so a request loop would otherwise starve
+ * timers.
+ */
+const yieldToEventLoop = () => new Promise<void>((resolve) => systemClock.after(1, resolve))
 
 const batch = (value: string) => ({
   records: [{ timestampMs: 1_700_000_000_000, key: null, value: Buffer.from(value) }],
@@ -21,9 +24,9 @@ describe('a broker with several log directories', () => {
   let cluster: ClusterFixture
   afterEach(() => cluster.stop())
 
-  const startCluster = async (brokers: number) => {
+  const startCluster = async (brokerCount: number) => {
     cluster = await ClusterFixture.start({
-      brokers,
+      brokers: brokerCount,
       logDirs: 2,
       configs: {
         'broker.heartbeat.interval.ms': '200',
@@ -31,14 +34,14 @@ describe('a broker with several log directories', () => {
         'replica.high.watermark.checkpoint.interval.ms': '100',
       },
     })
-    const replicas = Array.from({ length: brokers }, (_, index) => index + 1)
+    const replicas = Array.from({ length: brokerCount }, (_, index) => index + 1)
     await cluster.topic('t', {
       assignment: PARTITIONS.map(() => replicas),
-      configs: { 'min.insync.replicas': String(Math.min(2, brokers)) },
+      configs: { 'min.insync.replicas': String(Math.min(2, brokerCount)) },
     })
   }
 
-  const directories = async (broker: number) => {
+  const describeDirectories = async (broker: number) => {
     const { results } = await cluster.call(describeLogDirs, { topics: null }, { version: 4, broker })
     return results.map(({ errorCode: code, logDir, topics }) => ({
       code,
@@ -47,38 +50,41 @@ describe('a broker with several log directories', () => {
     }))
   }
 
-  const disk = (broker: number) => {
+  const diskOf = (broker: number) => {
     const memoryDisk = cluster.disks.get(broker)
     if (memoryDisk === undefined) throw new TypeError('the broker has no disk')
     return memoryDisk
   }
 
   const breakDirectory = (broker: number, path: string) => {
-    disk(broker).failWriteOf = (file) => file.startsWith(`${path}/`)
+    diskOf(broker).shouldFailWrite = (file) => file.startsWith(`${path}/`)
   }
 
-  /** Produces to all partitions until it is stopped. Returns the acknowledged records. */
+  /**
+   * Starts producing to all partitions. The result contains the acknowledged values and a function that stops the
+   * producers.
+   */
   const startProducing = () => {
     const acknowledgedValues = PARTITIONS.map(() => new Set<string>())
-    let isOver = false
+    let isStopped = false
     const workers = PARTITIONS.map(async (partition) => {
-      for (let count = 0; !isOver; count += 1) {
+      for (let count = 0; !isStopped; count += 1) {
         const value = `${partition}/${count}`
-        for (let isDone = false; !isDone && !isOver; ) {
+        for (let isAcknowledged = false; !isAcknowledged && !isStopped; ) {
           const { leaderId } = await cluster.partition('t', partition, 3)
-          await pause()
+          await yieldToEventLoop()
           if (leaderId < 0) continue
           const { errorCode: code } = await cluster.produce('t', batch(value), {
             partition,
             broker: leaderId,
           })
-          isDone = code === 0
-          if (isDone) acknowledgedValues[partition]?.add(value)
+          isAcknowledged = code === 0
+          if (isAcknowledged) acknowledgedValues[partition]?.add(value)
         }
       }
     })
     const end = async () => {
-      isOver = true
+      isStopped = true
       await Promise.all(workers)
       return acknowledgedValues
     }
@@ -87,100 +93,106 @@ describe('a broker with several log directories', () => {
 
   it('assigns the same number of partitions to each directory', async () => {
     await startCluster(1)
-    expect((await directories(1)).map(({ partitions }) => partitions.length)).toEqual([2, 2])
-    expect((await directories(1)).map(({ logDir }) => logDir)).toEqual(['/node-1', '/node-1.dir-2'])
+    expect((await describeDirectories(1)).map(({ partitions }) => partitions.length)).toEqual([2, 2])
+    expect((await describeDirectories(1)).map(({ logDir }) => logDir)).toEqual(['/node-1', '/node-1.dir-2'])
   })
 
   it('loses no acknowledged record after one directory fails, and keeps the other directory online', async () => {
     await startCluster(3)
     const failedDirectory = '/node-1.dir-2'
-    const previousDirectories = await directories(1)
+    const initialDirectories = await describeDirectories(1)
     const onlinePartitions =
-      previousDirectories.find(({ logDir }) => logDir !== failedDirectory)?.partitions ?? []
-    const lostPartitions =
-      previousDirectories.find(({ logDir }) => logDir === failedDirectory)?.partitions ?? []
+      initialDirectories.find(({ logDir }) => logDir !== failedDirectory)?.partitions ?? []
+    const offlinePartitions =
+      initialDirectories.find(({ logDir }) => logDir === failedDirectory)?.partitions ?? []
     expect(onlinePartitions.length).toBe(2)
-    expect(lostPartitions.length).toBe(2)
-    const production = startProducing()
-    await cluster.until(() => production.acknowledged.every(({ size }) => size >= 20))
+    expect(offlinePartitions.length).toBe(2)
+    const producers = startProducing()
+    await cluster.until(() => producers.acknowledged.every(({ size }) => size >= 20))
     breakDirectory(1, failedDirectory)
     await cluster.until(async () => {
-      const states = await Promise.all(
-        lostPartitions.map((partition) => cluster.partition('t', partition, 2)),
+      const partitionStates = await Promise.all(
+        offlinePartitions.map((partition) => cluster.partition('t', partition, 2)),
       )
-      return states.every(({ leaderId, offlineReplicas }) => leaderId > 1 && offlineReplicas.includes(1))
+      return partitionStates.every(
+        ({ leaderId, offlineReplicas }) => leaderId > 1 && offlineReplicas.includes(1),
+      )
     })
-    const sizes = production.acknowledged.map(({ size }) => size)
+    const acknowledgedCounts = producers.acknowledged.map(({ size }) => size)
     await cluster.until(() =>
-      production.acknowledged.every(({ size }, index) => size >= (sizes[index] ?? 0) + 20),
+      producers.acknowledged.every(({ size }, index) => size >= (acknowledgedCounts[index] ?? 0) + 20),
     )
-    const acknowledgedValues = await production.end()
+    const acknowledgedValues = await producers.end()
     for (const partition of onlinePartitions) {
       expect(await cluster.partition('t', partition, 2)).toMatchObject({ leaderId: 1, leaderEpoch: 0 })
     }
-    expect(await directories(1)).toContainEqual({
+    expect(await describeDirectories(1)).toContainEqual({
       code: STORAGE_ERROR,
       logDir: failedDirectory,
       partitions: [],
     })
     const response = await cluster.produce('t', batch('x'), {
-      partition: lostPartitions[0] ?? 0,
+      partition: offlinePartitions[0] ?? 0,
       broker: 1,
     })
     expect(response.errorCode).toBe(STORAGE_ERROR)
-    await expectAll(acknowledgedValues)
-    disk(1).failWriteOf = () => false
+    await expectAllReadable(acknowledgedValues)
+    diskOf(1).shouldFailWrite = () => false
     await cluster.restart(1)
     await cluster.until(async () => {
-      const states = await Promise.all(PARTITIONS.map((partition) => cluster.partition('t', partition, 2)))
-      return states.every(
+      const partitionStates = await Promise.all(
+        PARTITIONS.map((partition) => cluster.partition('t', partition, 2)),
+      )
+      return partitionStates.every(
         ({ isrNodes, offlineReplicas }) => isrNodes.length === 3 && offlineReplicas.length === 0,
       )
     })
-    expect(await directories(1)).toEqual(previousDirectories)
+    expect(await describeDirectories(1)).toEqual(initialDirectories)
   })
 
-  it('ignores a failed directory at startup, and stops if all directories have failed', async () => {
+  it('starts even if one directory has failed, and stops if all directories have failed', async () => {
     await startCluster(3)
-    const [onlinePartitions, lostPartitions] = (await directories(1)).map(({ partitions }) => partitions)
-    disk(1).failReadOf = (file) => file.startsWith('/node-1.dir-2/')
+    const [onlinePartitions, offlinePartitions] = (await describeDirectories(1)).map(
+      ({ partitions }) => partitions,
+    )
+    diskOf(1).shouldFailRead = (file) => file.startsWith('/node-1.dir-2/')
     await cluster.restart(1)
-    expect((await directories(1)).map(({ code }) => code)).toEqual([0, STORAGE_ERROR])
+    expect((await describeDirectories(1)).map(({ code }) => code)).toEqual([0, STORAGE_ERROR])
     await cluster.until(async () => {
-      const states = await Promise.all(
-        (lostPartitions ?? []).map((partition) => cluster.partition('t', partition, 2)),
+      const partitionStates = await Promise.all(
+        (offlinePartitions ?? []).map((partition) => cluster.partition('t', partition, 2)),
       )
-      return states.every(({ isrNodes, leaderId }) => leaderId > 1 && !isrNodes.includes(1))
+      return partitionStates.every(({ isrNodes, leaderId }) => leaderId > 1 && !isrNodes.includes(1))
     })
-    expect(cluster.storageLost.has(1)).toBe(false)
+    expect(cluster.nodesWithoutStorage.has(1)).toBe(false)
     breakDirectory(1, '/node-1')
     const partition = onlinePartitions?.[0] ?? 0
     await cluster.until(async () => {
       const { leaderId } = await cluster.partition('t', partition, 2)
       await cluster.produce('t', batch('x'), { partition, broker: leaderId, acks: 1 }).catch(() => {})
-      return cluster.storageLost.has(1)
+      return cluster.nodesWithoutStorage.has(1)
     })
   })
 
-  it('takes a directory offline when the disk is full, except the last directory', async () => {
+  it('takes a directory offline when the disk is full, unless it is the last online directory', async () => {
     await startCluster(3)
     const [onlineDirectory, fullDirectory] = ['/node-1', '/node-1.dir-2']
-    const previousDirectories = await directories(1)
+    const initialDirectories = await describeDirectories(1)
     const partitionsIn = (path: string) =>
-      previousDirectories.find(({ logDir }) => logDir === path)?.partitions ?? []
+      initialDirectories.find(({ logDir }) => logDir === path)?.partitions ?? []
     const [lostPartition] = partitionsIn(fullDirectory)
     const [onlinePartition] = partitionsIn(onlineDirectory)
     if (lostPartition === undefined || onlinePartition === undefined)
       throw new TypeError('a directory has no partitions')
-    disk(1).isFullAt = (file) => file.startsWith(fullDirectory)
+    diskOf(1).isFullAt = (file) => file.startsWith(fullDirectory)
     expect((await cluster.produce('t', batch('x'), { partition: lostPartition })).errorCode).toBe(
       STORAGE_ERROR,
     )
     await cluster.until(async () => {
-      const states = await Promise.all(
+      const partitionStates = await Promise.all(
         partitionsIn(fullDirectory).map((partition) => cluster.partition('t', partition, 2)),
       )
-      return states.every(
+      return partitionStates.every(
         ({ leaderId, isrNodes, offlineReplicas }) =>
           leaderId > 1 && !isrNodes.includes(1) && offlineReplicas.includes(1),
       )
@@ -189,7 +201,7 @@ describe('a broker with several log directories', () => {
     expect(
       (await cluster.produce('t', batch('y'), { partition: lostPartition, broker: leaderId })).errorCode,
     ).toBe(0)
-    expect(await directories(1)).toContainEqual({
+    expect(await describeDirectories(1)).toContainEqual({
       code: STORAGE_ERROR,
       logDir: fullDirectory,
       partitions: [],
@@ -199,30 +211,30 @@ describe('a broker with several log directories', () => {
         fields: expect.objectContaining({ path: fullDirectory, reason: 'the disk is full' }),
       }),
     )
-    disk(1).freeBytes = 0
+    diskOf(1).freeBytes = 0
     for (let attempt = 0; attempt < 3; attempt += 1) {
       expect((await cluster.produce('t', batch('x'), { partition: onlinePartition })).errorCode).toBe(
         STORAGE_ERROR,
       )
-      await pause()
+      await yieldToEventLoop()
     }
-    disk(1).freeBytes = Number.POSITIVE_INFINITY
+    diskOf(1).freeBytes = Number.POSITIVE_INFINITY
     expect((await cluster.produce('t', batch('z'), { partition: onlinePartition })).errorCode).toBe(0)
     expect(await cluster.partition('t', onlinePartition, 2)).toMatchObject({ leaderId: 1, leaderEpoch: 0 })
-    expect(cluster.storageLost.has(1)).toBe(false)
+    expect(cluster.nodesWithoutStorage.has(1)).toBe(false)
   })
 
   it('keeps a directory online when the disk is full and no other replica is in sync', async () => {
     await startCluster(1)
-    const lostPartition = (await directories(1))[1]?.partitions[0] ?? 0
-    disk(1).freeBytes = 0
+    const lostPartition = (await describeDirectories(1))[1]?.partitions[0] ?? 0
+    diskOf(1).freeBytes = 0
     expect((await cluster.produce('t', batch('x'), { partition: lostPartition })).errorCode).toBe(
       STORAGE_ERROR,
     )
-    await pause()
-    disk(1).freeBytes = Number.POSITIVE_INFINITY
+    await yieldToEventLoop()
+    diskOf(1).freeBytes = Number.POSITIVE_INFINITY
     expect((await cluster.produce('t', batch('x'), { partition: lostPartition })).errorCode).toBe(0)
-    expect((await directories(1)).map(({ code }) => code)).toEqual([0, 0])
+    expect((await describeDirectories(1)).map(({ code }) => code)).toEqual([0, 0])
   })
 
   it.each(['nothing', 'a plain file', 'an empty mount point'])(
@@ -231,42 +243,44 @@ describe('a broker with several log directories', () => {
       await startCluster(3)
       const deletedDirectory = '/node-1.dir-2'
       const lostPartition =
-        (await directories(1)).find(({ logDir }) => logDir === deletedDirectory)?.partitions ?? []
-      const production = startProducing()
-      await cluster.until(() => production.acknowledged.every(({ size }) => size >= 5))
-      disk(1).rename(deletedDirectory, '/elsewhere')
-      if (replacement === 'a plain file') disk(1).replaceFile(deletedDirectory, Buffer.from('x'))
-      if (replacement === 'an empty mount point') disk(1).makeDirectory(deletedDirectory)
+        (await describeDirectories(1)).find(({ logDir }) => logDir === deletedDirectory)?.partitions ?? []
+      const producers = startProducing()
+      await cluster.until(() => producers.acknowledged.every(({ size }) => size >= 5))
+      diskOf(1).rename(deletedDirectory, '/elsewhere')
+      if (replacement === 'a plain file') diskOf(1).replaceFile(deletedDirectory, Buffer.from('x'))
+      if (replacement === 'an empty mount point') diskOf(1).makeDirectory(deletedDirectory)
       await cluster.until(async () => {
-        const states = await Promise.all(
+        const partitionStates = await Promise.all(
           lostPartition.map((partition) => cluster.partition('t', partition, 2)),
         )
-        return states.every(({ leaderId, offlineReplicas }) => leaderId > 1 && offlineReplicas.includes(1))
+        return partitionStates.every(
+          ({ leaderId, offlineReplicas }) => leaderId > 1 && offlineReplicas.includes(1),
+        )
       })
-      const acknowledgedValues = await production.end()
-      expect(await directories(1)).toContainEqual({
+      const acknowledgedValues = await producers.end()
+      expect(await describeDirectories(1)).toContainEqual({
         code: STORAGE_ERROR,
         logDir: deletedDirectory,
         partitions: [],
       })
-      await expectAll(acknowledgedValues)
-      expect(cluster.storageLost.has(1)).toBe(false)
+      await expectAllReadable(acknowledgedValues)
+      expect(cluster.nodesWithoutStorage.has(1)).toBe(false)
     },
   )
 
   /** Polls until all acknowledged values are readable, because a new leader's high watermark needs time to catch up. */
-  const expectAll = async (acknowledgedValues: readonly ReadonlySet<string>[]) => {
+  const expectAllReadable = async (acknowledgedValues: readonly ReadonlySet<string>[]) => {
     for (const partition of PARTITIONS) {
       await expect
         .poll(async () => {
           const { leaderId } = await cluster.partition('t', partition, 2)
-          return valuesOf(partition, leaderId)
+          return fetchAllValues(partition, leaderId)
         })
         .toEqual(expect.arrayContaining([...(acknowledgedValues[partition] ?? [])]))
     }
   }
 
-  const valuesOf = async (partition: number, broker: number): Promise<string[]> => {
+  const fetchAllValues = async (partition: number, broker: number): Promise<string[]> => {
     const values: string[] = []
     for (let offset = 0; ; ) {
       const { records, highWatermark } = await cluster.fetch('t', offset, { partition, broker })

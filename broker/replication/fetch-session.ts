@@ -1,6 +1,6 @@
 /**
  * The client side of a fetch session (KIP-227). It stores the partitions of the last request, so that the
- * next request contains only changes. It opens no connection.
+ * next request contains only changes. It does no network I/O.
  */
 import type {
   FetchRequestForgottenTopicInput,
@@ -32,37 +32,38 @@ type SessionFields = Required<
 
 /** The fetch session with one leader. */
 export class FollowerFetchSession {
-  #id = NO_SESSION
-  #epoch = INITIAL_EPOCH
+  #sessionId = NO_SESSION
+  #sessionEpoch = INITIAL_EPOCH
   readonly #lastPositions = new Map<string, FetchPosition>()
 
   /**
    * Returns the session fields of the next request. The first request contains all partitions, later requests
    * contain only changes.
    */
-  next(positions: Iterable<FetchPosition>): SessionFields {
-    const isOpening = this.#id === NO_SESSION
-    if (isOpening) this.#lastPositions.clear()
+  nextRequestFields(positions: Iterable<FetchPosition>): SessionFields {
+    const isFullFetch = this.#sessionId === NO_SESSION
+    if (isFullFetch) this.#lastPositions.clear()
     const removedPositions = new Map(this.#lastPositions)
     const changedPositions: FetchPosition[] = []
     for (const position of positions) {
       const key = keyOf(position)
       const lastPosition = removedPositions.get(key)
       removedPositions.delete(key)
-      if (lastPosition === undefined || !isSame(lastPosition, position)) changedPositions.push(position)
+      if (lastPosition === undefined || !isSamePosition(lastPosition, position))
+        changedPositions.push(position)
       this.#lastPositions.set(key, position)
     }
     for (const key of removedPositions.keys()) this.#lastPositions.delete(key)
     return {
-      sessionId: this.#id,
-      sessionEpoch: this.#epoch,
-      topics: byTopic(changedPositions).map(
+      sessionId: this.#sessionId,
+      sessionEpoch: this.#sessionEpoch,
+      topics: groupByTopic(changedPositions).map(
         ([topicId, partitions]): FetchRequestTopicInput => ({
           topicId,
-          partitions: partitions.map(requestedFields),
+          partitions: partitions.map(toRequestPartition),
         }),
       ),
-      forgottenTopicsData: byTopic([...removedPositions.values()]).map(
+      forgottenTopicsData: groupByTopic([...removedPositions.values()]).map(
         ([topicId, partitions]): FetchRequestForgottenTopicInput => ({
           topicId,
           partitions: partitions.map(({ partition }) => partition),
@@ -71,20 +72,24 @@ export class FollowerFetchSession {
     }
   }
 
-  /** Stores the session id of a response. Id 0 means that the leader has not created a session. */
-  recordResponse(sessionId: number): void {
+  /**
+   * Stores the session id from a Fetch response and advances the session epoch. Id 0 means that the leader has not
+   * created a session.
+   */
+  handleResponse(sessionId: number): void {
     if (sessionId === NO_SESSION) {
       this.reset()
       return
     }
-    this.#epoch = this.#id === sessionId && this.#epoch < MAX_EPOCH ? this.#epoch + 1 : 1
-    this.#id = sessionId
+    this.#sessionEpoch =
+      this.#sessionId === sessionId && this.#sessionEpoch < MAX_EPOCH ? this.#sessionEpoch + 1 : 1
+    this.#sessionId = sessionId
   }
 
   /** Starts a new session. The next request contains all partitions. */
   reset(): void {
-    this.#id = NO_SESSION
-    this.#epoch = INITIAL_EPOCH
+    this.#sessionId = NO_SESSION
+    this.#sessionEpoch = INITIAL_EPOCH
     this.#lastPositions.clear()
   }
 }
@@ -93,7 +98,7 @@ function keyOf({ topicId, partition }: FetchPosition): string {
   return `${topicId}/${partition}`
 }
 
-function isSame(a: FetchPosition, b: FetchPosition): boolean {
+function isSamePosition(a: FetchPosition, b: FetchPosition): boolean {
   return (
     a.fetchOffset === b.fetchOffset &&
     a.currentLeaderEpoch === b.currentLeaderEpoch &&
@@ -103,9 +108,9 @@ function isSame(a: FetchPosition, b: FetchPosition): boolean {
   )
 }
 
-function byTopic(partitions: readonly FetchPosition[]): [Uuid, FetchPosition[]][] {
+function groupByTopic(positions: readonly FetchPosition[]): [Uuid, FetchPosition[]][] {
   const topics = new Map<Uuid, FetchPosition[]>()
-  for (const position of partitions) {
+  for (const position of positions) {
     const positionsOfTopic = topics.get(position.topicId)
     if (positionsOfTopic === undefined) topics.set(position.topicId, [position])
     else positionsOfTopic.push(position)
@@ -113,7 +118,7 @@ function byTopic(partitions: readonly FetchPosition[]): [Uuid, FetchPosition[]][
   return [...topics]
 }
 
-function requestedFields(position: FetchPosition): FetchRequestPartitionInput {
+function toRequestPartition(position: FetchPosition): FetchRequestPartitionInput {
   return {
     partition: position.partition,
     currentLeaderEpoch: position.currentLeaderEpoch,

@@ -1,9 +1,10 @@
 /**
- * The state of the followers in one leader epoch: their fetch offsets, and the time when each follower last
- * had all records. `Partition` makes the decisions. All times are monotonic milliseconds.
+ * Tracks the followers of a partition during one leader epoch: their fetch offsets, and the time when each follower was
+ * last caught up. `Partition` uses this state to decide on ISR and high watermark changes. All times are monotonic
+ * milliseconds.
  */
 
-/** A fetch request of a follower. */
+/** A fetch request from a follower. */
 export interface FollowerFetch {
   readonly brokerId: number
   /** -1 if the request does not contain the broker epoch. */
@@ -31,8 +32,8 @@ export class Followers {
   readonly #progress = new Map<number, FollowerProgress>()
 
   /**
-   * Starts a new leader epoch. In-sync followers have the full `replica.lag.time.max.ms` for their first
-   * fetch.
+   * Starts a new leader epoch. In-sync followers count as caught up at this time, so they have the full
+   * `replica.lag.time.max.ms` to send their first fetch.
    */
   reset(followerIds: readonly number[], isInSync: (brokerId: number) => boolean, nowMs: number): void {
     this.#progress.clear()
@@ -40,7 +41,7 @@ export class Followers {
       this.#add(brokerId, isInSync(brokerId) ? nowMs : Number.NEGATIVE_INFINITY)
   }
 
-  /** Keeps the state of the given followers, and removes the state of all other followers. */
+  /** Sets the tracked followers. Keeps the state of existing followers, adds new ones, and removes all others. */
   retain(followerIds: readonly number[]): void {
     for (const brokerId of this.#progress.keys()) {
       if (!followerIds.includes(brokerId)) this.#progress.delete(brokerId)
@@ -54,8 +55,8 @@ export class Followers {
     return this.#progress.has(brokerId)
   }
 
-  /** Records a fetch. The follower must be known. */
-  record(fetch: FollowerFetch, leaderEndOffset: number, nowMs: number): void {
+  /** Updates the progress of a follower from its fetch request. Ignores brokers that are not tracked followers. */
+  updateFromFetch(fetch: FollowerFetch, leaderEndOffset: number, nowMs: number): void {
     const progress = this.#progress.get(fetch.brokerId)
     if (progress === undefined) return
     if (fetch.fetchOffset >= leaderEndOffset) {
@@ -90,8 +91,7 @@ export class Followers {
   }
 
   /**
-   * True if the follower is caught up, or was within the last `lagTimeMs`. Source:
-   * replica.lag.time.max.ms.
+   * True if the follower is caught up, or was last caught up at most `lagTimeMs` (`replica.lag.time.max.ms`) ago.
    */
   isCaughtUp(
     brokerId: number,

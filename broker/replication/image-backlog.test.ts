@@ -3,18 +3,18 @@ import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { partitionImage, topicIdOf } from '../testing/group-fixture.ts'
 import { ImageBacklog } from './image-backlog.ts'
 
-function backlogOf(image: ClusterImage) {
+function createBacklogFixture(image: ClusterImage) {
   const backlog = new ImageBacklog(image)
-  const putTopic = (name: string, count: number, incarnation = 'A') => {
+  const putTopic = (name: string, partitionCount: number, incarnation = 'A') => {
     const topic = {
       name,
       topicId: topicIdOf(name, incarnation),
-      partitions: Array.from({ length: count }, (_, index) => partitionImage(index)),
+      partitions: Array.from({ length: partitionCount }, (_, index) => partitionImage(index)),
     }
     image.topics.put(topic)
     return topic
   }
-  const add = (
+  const addChanges = (
     changedTopics: readonly { topicId: string }[],
     removedTopics: readonly ReturnType<typeof putTopic>[] = [],
   ) => {
@@ -33,30 +33,30 @@ function backlogOf(image: ClusterImage) {
     }
     return items
   }
-  return { backlog, putTopic, add, drain }
+  return { backlog, putTopic, addChanges, drain }
 }
 
 describe('the backlog of image changes', () => {
   it('returns one partition at a time, and starts again with the first partition if the topic changes in the meantime', () => {
-    const { backlog, putTopic, add, drain } = backlogOf(new ClusterImage())
+    const { backlog, putTopic, addChanges, drain } = createBacklogFixture(new ClusterImage())
     const [a, b] = [putTopic('a', 3), putTopic('b', 1)]
-    add([a, b])
+    addChanges([a, b])
     expect([backlog.next(), backlog.next()]).toMatchObject([
       { partition: { partition: 0 } },
       { partition: { partition: 1 } },
     ])
-    add([a])
+    addChanges([a])
     expect(drain()).toEqual(['b-0', 'a-0', 'a-1', 'a-2'])
     expect(backlog.isEmpty).toBe(true)
   })
 
-  it('returns deleted topics first, because new topics can have the same names', () => {
+  it('returns deleted topics first, because a new topic can have the same name', () => {
     const image = new ClusterImage()
-    const { putTopic, add, drain } = backlogOf(image)
+    const { putTopic, addChanges, drain } = createBacklogFixture(image)
     const oldTopic = putTopic('a', 2)
-    add([oldTopic])
+    addChanges([oldTopic])
     image.topics.remove(oldTopic)
-    add([putTopic('a', 1, 'B')], [oldTopic])
+    addChanges([putTopic('a', 1, 'B')], [oldTopic])
     expect(drain()).toEqual(['no a', 'a-0'])
   })
 })

@@ -1,25 +1,25 @@
 /**
  * A queue of topics that have changed in the metadata image, but whose local replicas have not been updated
- * yet. Topics are in the order of their changes. If a topic changes again while its partitions are processed,
- * processing starts again with the first partition.
+ * yet. Topics are queued in the order in which they changed. If a topic changes again while its partitions are
+ * processed, processing starts again with the first partition.
  */
 import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import type { PartitionImage, TopicImage } from '../metadata/topics.ts'
 import type { Uuid } from '../wire/reader.ts'
 
 /**
- * The next item to process: one partition of a changed topic, or a deleted topic. A deleted topic is returned
- * until `markRemoved` is called.
+ * The next item to process: one partition of a changed topic, or a deleted topic. `next` keeps returning the same
+ * deleted topic until `markRemoved` is called.
  */
 export type BacklogItem =
   | { readonly kind: 'changed'; readonly topic: TopicImage; readonly partition: PartitionImage }
   | { readonly kind: 'removed'; readonly topic: TopicImage }
 
-/** The pending changes of the replica manager. */
+/** The metadata changes that the replica manager has not applied yet. */
 export class ImageBacklog {
   readonly #image: ClusterImage
   readonly #removedTopics = new Map<Uuid, TopicImage>()
-  /** Next partition to process, by topic. */
+  /** The index of the next partition to process, by topic id. */
   readonly #nextPartitionByTopic = new Map<Uuid, number>()
 
   constructor(image: ClusterImage) {

@@ -7,14 +7,19 @@ import type { Partition } from './partition.ts'
 
 const PROPOSAL = { leaderEpoch: 0, partitionEpoch: 0, inSyncReplicas: [] }
 
-/** The cast is safe: IsrChanges uses only these members. */
-const partitionOf = (partition: number) =>
-  ({ topicId: 'id', partition, isPendingProposal: () => true, rejectIsr: () => {} }) as unknown as Partition
+/** Creates a fake partition with only the members that `IsrChanges` uses. */
+const fakePartition = (partition: number) =>
+  ({
+    topicId: 'id',
+    partition,
+    isPendingProposal: () => true,
+    handleRejectedIsrProposal: () => {},
+  }) as unknown as Partition
 
 describe('IsrChanges', () => {
   it.each([0, 1, 2, 3, 4, 5, 6, 7, 8])(
-    'sends a proposal that follows another one after %i microtasks',
-    async (count) => {
+    'sends both proposals if the second is made %i microtasks after the first',
+    async (microtaskCount) => {
       const sentPartitions: number[] = []
       const changes = new IsrChanges({
         brokerId: 1,
@@ -24,13 +29,13 @@ describe('IsrChanges', () => {
         onFatal: () => expect.unreachable(),
         send: async ({ topics }) => {
           for (const { partitions } of topics)
-            sentPartitions.push(...partitions.map((one) => one.partitionIndex))
+            sentPartitions.push(...partitions.map((partitionRequest) => partitionRequest.partitionIndex))
           return { throttleTimeMs: 0, errorCode: 0, topics: [] }
         },
       })
-      changes.propose(partitionOf(0), PROPOSAL)
-      for (let index = 0; index < count; index += 1) await Promise.resolve()
-      changes.propose(partitionOf(1), PROPOSAL)
+      changes.propose(fakePartition(0), PROPOSAL)
+      for (let index = 0; index < microtaskCount; index += 1) await Promise.resolve()
+      changes.propose(fakePartition(1), PROPOSAL)
       await nextTurn()
       expect(sentPartitions).toEqual([0, 1])
     },

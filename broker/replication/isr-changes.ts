@@ -1,7 +1,7 @@
 /**
- * Sends ISR proposals of leaders to the controller. One AlterPartition request contains the proposals of many
- * partitions. There is only one request at a time. After a failure, proposals that are still valid are sent
- * again.
+ * Sends the ISR changes that partition leaders propose to the controller. One AlterPartition request contains the
+ * proposals of many partitions. At most one request is in flight. After a failure, proposals that are still valid
+ * are sent again.
  */
 import { type Clock, delay } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -17,7 +17,7 @@ import type { IsrProposal, Partition } from './partition.ts'
 /** Backoff before the next request after a failure. */
 const RETRY_DELAY_MS = 100
 
-/** Maximum number of partitions per request. The next request contains the other partitions. */
+/** Maximum number of partitions per request. The remaining partitions are sent in the next request. */
 const MAX_PARTITIONS_PER_REQUEST = 1_000
 
 interface PendingProposal {
@@ -25,7 +25,7 @@ interface PendingProposal {
   readonly proposal: IsrProposal
 }
 
-/** The broker's ids and the connection to the controller. */
+/** The dependencies of `IsrChanges`: the broker's id and epoch, and the controller connection. */
 export interface IsrChangesOptions {
   readonly brokerId: number
   readonly brokerEpoch: () => number
@@ -41,11 +41,11 @@ export interface IsrChangesOptions {
 export class IsrChanges {
   readonly #options: IsrChangesOptions
   /**
-   * The proposals to send. A partition has at most one proposal. The leader waits for its result before it proposes
-   * another change.
+   * The proposals to send. A partition has at most one proposal. The leader waits for the outcome of a proposal before
+   * it proposes another change.
    */
-  readonly #waiting = new Map<Partition, IsrProposal>()
-  readonly #stopped = new AbortController()
+  readonly #unsentProposals = new Map<Partition, IsrProposal>()
+  readonly #stopController = new AbortController()
   #isSending = false
 
   constructor(options: IsrChangesOptions) {
@@ -53,8 +53,8 @@ export class IsrChanges {
   }
 
   propose(partition: Partition, proposal: IsrProposal): void {
-    this.#waiting.set(partition, proposal)
-    if (this.#isSending || this.#stopped.signal.aborted) return
+    this.#unsentProposals.set(partition, proposal)
+    if (this.#isSending || this.#stopController.signal.aborted) return
     this.#isSending = true
     // Waits until the current tick ends. Partitions that change in the same tick then share one request.
     Promise.resolve()
@@ -63,40 +63,40 @@ export class IsrChanges {
   }
 
   stop(): void {
-    this.#stopped.abort()
-    this.#waiting.clear()
+    this.#stopController.abort()
+    this.#unsentProposals.clear()
   }
 
   async #sendAll(): Promise<void> {
-    while (!this.#stopped.signal.aborted) {
+    while (!this.#stopController.signal.aborted) {
       const batch = this.#takeBatch()
       if (batch.length === 0) break
       try {
-        this.#applyResults(batch, await this.#options.send(this.#requestOf(batch)))
+        this.#applyResults(batch, await this.#options.send(this.#buildRequest(batch)))
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
         this.#options.logger.warn('changing the in-sync replicas failed', { error: describeError(error) })
         for (const { partition, proposal } of batch) {
-          if (partition.isPendingProposal(proposal)) this.#waiting.set(partition, proposal)
+          if (partition.isPendingProposal(proposal)) this.#unsentProposals.set(partition, proposal)
         }
-        await delay(this.#options.clock, RETRY_DELAY_MS, this.#stopped.signal).catch(() => {}) // `stop` has ended the delay
+        await delay(this.#options.clock, RETRY_DELAY_MS, this.#stopController.signal).catch(() => {}) // rejects if `stop` aborts the delay
       }
     }
-    // A proposal in a later microtask must start another request.
+    // Clear `#isSending` synchronously, so that a proposal in the next microtask starts a new request.
     this.#isSending = false
   }
 
   #takeBatch(): PendingProposal[] {
     const batch: PendingProposal[] = []
-    for (const [partition, proposal] of this.#waiting) {
+    for (const [partition, proposal] of this.#unsentProposals) {
       if (batch.length === MAX_PARTITIONS_PER_REQUEST) break
-      this.#waiting.delete(partition)
+      this.#unsentProposals.delete(partition)
       if (partition.isPendingProposal(proposal)) batch.push({ partition, proposal })
     }
     return batch
   }
 
-  #requestOf(batch: readonly PendingProposal[]): AlterPartitionRequestInput {
+  #buildRequest(batch: readonly PendingProposal[]): AlterPartitionRequestInput {
     const topics = new Map<Uuid, AlterPartitionRequestPartitionInput[]>()
     for (const { partition, proposal } of batch) {
       const partitions = topics.get(partition.topicId) ?? []
@@ -126,22 +126,22 @@ export class IsrChanges {
         'The controller rejected the AlterPartition request',
       )
     }
-    const codes = new Map<string, number>()
+    const errorCodeByPartition = new Map<string, number>()
     for (const topic of response.topics) {
       for (const result of topic.partitions) {
-        codes.set(`${topic.topicId}/${result.partitionIndex}`, result.errorCode)
+        errorCodeByPartition.set(`${topic.topicId}/${result.partitionIndex}`, result.errorCode)
       }
     }
     for (const { partition, proposal } of batch) {
-      const code = codes.get(`${partition.topicId}/${partition.partition}`)
+      const code = errorCodeByPartition.get(`${partition.topicId}/${partition.partition}`)
       if (code === 0) continue
       const error = code === undefined ? 'UNKNOWN_SERVER_ERROR' : errorNameOf(code)
-      this.#options.logger.info('the controller rejected the in-sync replicas', {
+      this.#options.logger.info('the controller rejected the ISR change', {
         topic: partition.topic,
         partition: partition.partition,
         error,
       })
-      partition.rejectIsr(proposal)
+      partition.handleRejectedIsrProposal(proposal)
     }
   }
 }

@@ -8,8 +8,11 @@ import { partitionForKey } from './partition-for-key.ts'
 const TOPIC = '__consumer_offsets'
 const TOPIC_ID = 'AAECAwQFBgcICQoLDA0ODw'
 
-/** An image with 50 partitions of the internal topic. */
-function clusterImage({ isNew }: { readonly isNew: boolean }): ClusterImage {
+/**
+ * Creates a metadata image in which `__consumer_offsets` has 50 partitions. In a new cluster, the topic is created
+ * after the key hash records are replayed.
+ */
+function clusterImage({ isNewCluster }: { readonly isNewCluster: boolean }): ClusterImage {
   const image = new ClusterImage()
   const putTopic = () =>
     image.topics.put({
@@ -17,27 +20,27 @@ function clusterImage({ isNew }: { readonly isNew: boolean }): ClusterImage {
       topicId: TOPIC_ID,
       partitions: Array.from({ length: 50 }, (_, index) => partitionImage(index)),
     })
-  if (!isNew) putTopic()
+  if (!isNewCluster) putTopic()
   for (const record of initialKeyHashRecords(image)) replay(image, record, new ImageChanges())
-  if (isNew) putTopic()
+  if (isNewCluster) putTopic()
   return image
 }
 
-describe('the partition of a group id', () => {
-  // `Utils.abs(key.hashCode()) % 50` in Java
+describe('the `__consumer_offsets` partition of a group id', () => {
+  // The expected values are the results of `Utils.abs(key.hashCode()) % 50` in Java.
   it.each([
     ['test', 48],
     ['foobar', 13],
     ['polygenelubricants', 0],
   ])('is the same as in Kafka for %s', (groupId, partition) => {
-    expect(partitionForKey(clusterImage({ isNew: true }), TOPIC, groupId)).toBe(partition)
+    expect(partitionForKey(clusterImage({ isNewCluster: true }), TOPIC, groupId)).toBe(partition)
   })
 
-  it('uses the legacy hash in a cluster that already has the internal topic', () => {
-    expect(partitionForKey(clusterImage({ isNew: false }), TOPIC, 'foobar')).toBe(35)
+  it('uses the legacy hash in a cluster that already has `__consumer_offsets`', () => {
+    expect(partitionForKey(clusterImage({ isNewCluster: false }), TOPIC, 'foobar')).toBe(35)
   })
 
-  it('is -1 without the internal topic', () => {
+  it('is -1 if `__consumer_offsets` does not exist', () => {
     expect(partitionForKey(new ClusterImage(), TOPIC, 'test')).toBe(-1)
   })
 })

@@ -4,21 +4,21 @@ import { usesKafkaKeyHash } from '../metadata/key-hash.ts'
 /**
  * Returns the partition of an internal topic that stores a key, or -1 if the topic does not exist. The partition is the
  * absolute value of the hash code (Java's String.hashCode) modulo the number of partitions, as in Kafka. Clusters that
- * were created by early versions of Loupe use the hash code without its sign bit. They keep this rule, because their
- * groups and transactions are stored in these partitions.
+ * were created by early versions of Loupe clear the sign bit instead of taking the absolute value. Those clusters keep
+ * this legacy rule, because their existing groups and transactions are stored in the partitions that it selects.
  */
 export function partitionForKey(
   image: Pick<ClusterImage, 'features' | 'topics'>,
   topic: string,
   key: string,
 ): number {
-  const count = image.topics.get(topic)?.partitions.length ?? 0
-  if (count === 0) return -1
+  const partitionCount = image.topics.get(topic)?.partitions.length ?? 0
+  if (partitionCount === 0) return -1
   let hash = 0
   for (let index = 0; index < key.length; index += 1) hash = (Math.imul(hash, 31) + key.charCodeAt(index)) | 0
-  if (!usesKafkaKeyHash(image)) return (hash & 0x7fff_ffff) % count
+  if (!usesKafkaKeyHash(image)) return (hash & 0x7fff_ffff) % partitionCount
   // Kafka's `Utils.abs` returns 0 for Integer.MIN_VALUE, whose absolute value does not fit in an int32.
-  return hash === MIN_INT32 ? 0 : Math.abs(hash) % count
+  return hash === MIN_INT32 ? 0 : Math.abs(hash) % partitionCount
 }
 
 const MIN_INT32 = -0x8000_0000

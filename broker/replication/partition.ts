@@ -3,7 +3,7 @@
  * followers.
  *
  * Invariants: the high watermark never exceeds the log end offset of an in-sync replica and never decreases;
- * only a leader appends records from clients; an acknowledged record has been written.
+ * only a leader appends records from clients; a record is written to the log before it is acknowledged.
  */
 
 import { assert } from '../base/assert.ts'
@@ -12,7 +12,7 @@ import type { Clock } from '../base/clock.ts'
 import type { Int64 } from '../base/int64.ts'
 import type { AppendOrigin, AppendResult, ReadResult, TimestampedOffset } from '../log/log-types.ts'
 import type { PartitionLog } from '../log/partition-log.ts'
-import { type BrokerImage, isEligible } from '../metadata/brokers.ts'
+import { type BrokerImage, isEligibleBroker } from '../metadata/brokers.ts'
 import type { PartitionImage } from '../metadata/topics.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
@@ -22,18 +22,18 @@ import type { ReplicaMetrics } from './replica-metrics.ts'
 
 /** Special timestamp in ListOffsets requests: the latest offset. */
 export const LATEST_TIMESTAMP = -1
-/** The log start offset. */
+/** Special ListOffsets timestamp for the log start offset. */
 export const EARLIEST_TIMESTAMP = -2
-/** The record with the largest timestamp. */
+/** Special ListOffsets timestamp for the record with the largest timestamp. */
 export const MAX_TIMESTAMP = -3
-/** The first offset in local storage. */
+/** Special ListOffsets timestamp for the first offset in local storage. */
 export const EARLIEST_LOCAL_TIMESTAMP = -4
-/** The last offset in remote storage. */
+/** Special ListOffsets timestamp for the last offset in remote storage. */
 export const LATEST_TIERED_TIMESTAMP = -5
-/** The first offset that has not been copied to remote storage. */
+/** Special ListOffsets timestamp for the first offset that has not been copied to remote storage. */
 export const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6
 
-/** Placeholder for requests without a leader epoch. It skips the epoch check. */
+/** The leader epoch of a request that does not send one. `checkEpoch` always accepts this value. */
 const ANY_EPOCH = -1
 
 /**
@@ -43,8 +43,8 @@ const ANY_EPOCH = -1
 export type IsolationLevel = 'readUncommitted' | 'readCommitted' | 'logEnd'
 
 /**
- * In-sync replicas that the leader has proposed to the controller. The leader uses them for the high
- * watermark immediately, before the controller commits the change.
+ * In-sync replicas that the leader has proposed to the controller. The leader immediately includes these replicas when
+ * it computes the high watermark, even before the controller commits the change.
  */
 export interface IsrProposal {
   readonly inSyncReplicas: readonly number[]
@@ -56,7 +56,7 @@ export interface IsrProposal {
 /** The state of an append with acks=all. */
 export type CommitState = 'waiting' | 'committed' | 'tooFewReplicas' | 'notLeader' | 'notSynced'
 
-/** The settings of a topic for one replica. */
+/** The topic configs that apply to one replica. */
 export interface PartitionSettings {
   readonly minInSyncReplicas: number
   /** True if `leader.replication.throttled.replicas` includes this replica. */
@@ -69,9 +69,12 @@ export interface PartitionServices {
   readonly metrics?: ReplicaMetrics
   readonly clock: Clock
   /** replica.lag.time.max.ms */
-  readonly lagTimeMs: () => number
+  readonly maxLagTimeMs: () => number
   readonly brokerOf: (brokerId: number) => BrokerImage | undefined
-  /** Sends a proposal to the controller. If the controller rejects it, `rejectIsr` is called. */
+  /**
+   * Sends a proposal to the controller. If the controller rejects the proposal, the implementation calls
+   * `Partition.handleRejectedIsrProposal`.
+   */
   readonly proposeIsr: (partition: Partition, proposal: IsrProposal) => void
 }
 
@@ -95,10 +98,10 @@ export class Partition {
   #image: PartitionImage
   #settings: PartitionSettings
   #proposal: IsrProposal | null = null
-  #nextProposalMs = Number.NEGATIVE_INFINITY
-  /** Log end offset when this replica became the leader. */
+  #nextProposalAtMs = Number.NEGATIVE_INFINITY
+  /** The log end offset at the time when this replica became the leader. */
   #epochStartOffset = 0
-  /** True after a sync that flush.messages requires has failed. */
+  /** True if the last fsync that `flush.messages` required has failed. */
   #hasSyncFailed = false
 
   constructor(options: {
@@ -127,8 +130,14 @@ export class Partition {
 
   /** Replaces the log with a complete copy in another directory. */
   replaceLog(log: PartitionLog): void {
-    assert(log.logEndOffset === this.#log.logEndOffset, 'the copy of the log is complete')
-    assert(log.highWatermark === this.#log.highWatermark, 'the copy has the same high watermark')
+    assert(
+      log.logEndOffset === this.#log.logEndOffset,
+      'the new log must have the same end offset as the old log',
+    )
+    assert(
+      log.highWatermark === this.#log.highWatermark,
+      'the new log must have the same high watermark as the old log',
+    )
     this.#log = log
   }
 
@@ -157,8 +166,8 @@ export class Partition {
   }
 
   /**
-   * The maximal ISR: the union of the committed and the proposed ISR. All of them must have a record before it is
-   * acknowledged.
+   * The maximal ISR: the union of the committed and the proposed ISR. A record is acknowledged only after all replicas
+   * in this set have it.
    */
   get maximalInSyncReplicas(): readonly number[] {
     const committedReplicas = this.#image.inSyncReplicas
@@ -168,13 +177,16 @@ export class Partition {
 
   /** The smallest log start offset of all live replicas, for DeleteRecords. */
   get lowWatermark(): number {
-    const starts = this.#image.replicas
-      .filter((replica) => replica !== this.#brokerId && isEligible(this.#services.brokerOf(replica)))
+    const followerStartOffsets = this.#image.replicas
+      .filter((replica) => replica !== this.#brokerId && isEligibleBroker(this.#services.brokerOf(replica)))
       .map((replica) => this.#followers.logStartOffsetOf(replica))
-    return Math.min(this.log.logStartOffset, ...starts)
+    return Math.min(this.log.logStartOffset, ...followerStartOffsets)
   }
 
-  /** Applies the new state of the partition. Returns true if this replica has just become the leader. */
+  /**
+   * Applies the new state of the partition. Returns true if this replica has just become the leader, or has started a
+   * new leader epoch.
+   */
   update(image: PartitionImage): boolean {
     assert(image.partition === this.partition, 'the image belongs to this partition')
     assert(image.partitionEpoch >= this.#image.partitionEpoch, 'the partition epoch never decreases')
@@ -211,7 +223,10 @@ export class Partition {
     return this.#settings.isThrottledAsFollower
   }
 
-  /** In-sync replicas are never throttled, but their traffic counts towards the rate limit. */
+  /**
+   * True if the broker is in the ISR. In-sync replicas are never throttled, but their traffic counts towards the
+   * replication quota.
+   */
   isInSync(brokerId: number): boolean {
     return this.#image.inSyncReplicas.includes(brokerId)
   }
@@ -226,7 +241,7 @@ export class Partition {
     let bestReplica: number | null = null
     for (const replica of this.#followerIds) {
       if (!this.#image.inSyncReplicas.includes(replica) || brokerOf(replica)?.rack !== rack) continue
-      if (!isEligible(brokerOf(replica))) continue
+      if (!isEligibleBroker(brokerOf(replica))) continue
       const endOffset = this.#followers.endOffsetOf(replica)
       if (endOffset < fetchOffset || this.#followers.logStartOffsetOf(replica) > fetchOffset) continue
       if (bestReplica === null || endOffset > this.#followers.endOffsetOf(bestReplica)) bestReplica = replica
@@ -241,8 +256,8 @@ export class Partition {
   }
 
   /**
-   * Checks the leader epoch of a request that a follower can also serve. @throws KafkaError
-   * FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH.
+   * Checks only the leader epoch. Use this method for requests that both leaders and followers can serve. @throws
+   * KafkaError FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH.
    */
   checkEpoch(currentLeaderEpoch: number): void {
     if (currentLeaderEpoch === ANY_EPOCH) return
@@ -257,7 +272,7 @@ export class Partition {
    */
   append(records: Buffer, options: { readonly acks: number; readonly origin: AppendOrigin }): AppendResult {
     this.checkLeadership()
-    if (options.acks === -1 && this.#image.inSyncReplicas.length < this.effectiveMinInSync) {
+    if (options.acks === -1 && this.#image.inSyncReplicas.length < this.effectiveMinIsr) {
       throw new KafkaError(
         'NOT_ENOUGH_REPLICAS',
         `${this.#image.inSyncReplicas.length} in-sync replicas are less than min.insync.replicas=${this.#settings.minInSyncReplicas}`,
@@ -269,7 +284,7 @@ export class Partition {
   }
 
   /**
-   * Appends records that a follower has fetched from the leader of `leaderEpoch`. Applies the leader's high
+   * Appends the records that this follower has fetched from the leader. Applies the leader's high
    * watermark and log start offset. Returns true if consumers can read more records. @throws KafkaError from
    * the log.
    */
@@ -279,27 +294,27 @@ export class Partition {
   ): boolean {
     assert(!this.isLeader, 'this broker is a follower')
     if (records.length > 0) this.log.appendAsFollower(records)
-    const end = this.log.logEndOffset
-    this.lagRecords = Math.max(0, leader.highWatermark - end)
+    const logEndOffset = this.log.logEndOffset
+    this.lagRecords = Math.max(0, leader.highWatermark - logEndOffset)
     this.#services.metrics?.countReplication(
       'In',
       records.length,
       this.#image.addingReplicas.includes(this.#brokerId),
     )
-    const hasAdvanced = this.log.advanceHighWatermark(Math.min(leader.highWatermark, end))
+    const hasAdvanced = this.log.advanceHighWatermark(Math.min(leader.highWatermark, logEndOffset))
     if (leader.logStartOffset > this.log.logStartOffset) {
-      this.log.advanceLogStartOffset(Math.min(leader.logStartOffset, end))
+      this.log.advanceLogStartOffset(Math.min(leader.logStartOffset, logEndOffset))
     }
     return hasAdvanced
   }
 
   /**
    * Records the fetch offset of a follower. The follower has all records below this offset, so the high
-   * watermark can increase and the follower can join the ISR. Returns true if the high watermark or the low
-   * watermark has increased. @throws KafkaError NOT_LEADER_OR_FOLLOWER if the broker has no replica, or if
-   * the broker has registered again since it sent the request.
+   * watermark can increase and the follower can join the ISR. Returns true if the high watermark has increased or the
+   * follower's log start offset has changed. @throws KafkaError NOT_LEADER_OR_FOLLOWER if the fetching broker is not a
+   * replica, or if its broker epoch is stale.
    */
-  recordFetch(fetch: FollowerFetch): boolean {
+  handleFollowerFetch(fetch: FollowerFetch): boolean {
     assert(this.isLeader, 'this broker is the leader')
     if (!this.#followers.has(fetch.brokerId)) {
       throw new KafkaError('NOT_LEADER_OR_FOLLOWER', `Broker ${fetch.brokerId} is not a replica`)
@@ -310,13 +325,13 @@ export class Partition {
         `Broker ${fetch.brokerId} has been registered again in the meantime`,
       )
     }
-    const hasNewStart = this.#followers.logStartOffsetOf(fetch.brokerId) !== fetch.logStartOffset
-    this.#followers.record(fetch, this.log.logEndOffset, this.#services.clock.monotonicMs())
+    const hasNewLogStartOffset = this.#followers.logStartOffsetOf(fetch.brokerId) !== fetch.logStartOffset
+    this.#followers.updateFromFetch(fetch, this.log.logEndOffset, this.#services.clock.monotonicMs())
     this.#expandIsr(fetch.brokerId)
-    return this.#advanceHighWatermark() || hasNewStart
+    return this.#advanceHighWatermark() || hasNewLogStartOffset
   }
 
-  /** Proposes to remove followers from the ISR that have fallen behind. */
+  /** Proposes a smaller ISR without the followers that have fallen behind. */
   shrinkIsr(): void {
     if (!this.isLeader || !this.#canPropose) return
     const inSyncReplicas = this.#image.inSyncReplicas.filter(
@@ -329,11 +344,11 @@ export class Partition {
    * Discards a proposal that the controller has rejected. An accepted proposal remains active until the
    * metadata log contains the change.
    */
-  rejectIsr(proposal: IsrProposal): void {
+  handleRejectedIsrProposal(proposal: IsrProposal): void {
     this.#services.metrics?.failedIsrUpdates.mark()
     if (this.#proposal !== proposal) return
     this.#proposal = null
-    this.#nextProposalMs = this.#services.clock.monotonicMs() + REJECTED_ISR_BACKOFF_MS
+    this.#nextProposalAtMs = this.#services.clock.monotonicMs() + REJECTED_ISR_BACKOFF_MS
   }
 
   /** True if the partition still waits for the result of `proposal`. */
@@ -341,7 +356,7 @@ export class Partition {
     return this.#proposal === proposal
   }
 
-  /** The broker epoch of a replica in a proposal, or -1 if it is unknown. */
+  /** Returns the broker epoch to send for a replica in an ISR proposal, or -1 if the epoch is unknown. */
   brokerEpochOf(brokerId: number): number {
     return brokerId === this.#brokerId
       ? (this.#services.brokerOf(brokerId)?.brokerEpoch ?? -1)
@@ -349,15 +364,18 @@ export class Partition {
   }
 
   /**
-   * Records the result of a sync that flush.messages requires. Returns true if consumers can read more
+   * Handles the result of an fsync that `flush.messages` required. Returns true if consumers can read more
    * records.
    */
-  recordSync(hasSucceeded: boolean): boolean {
+  handleSyncResult(hasSucceeded: boolean): boolean {
     this.#hasSyncFailed = !hasSucceeded
     return hasSucceeded && this.isLeader && this.#advanceHighWatermark()
   }
 
-  /** Returns whether the records up to `lastOffset` are synced to disk as far as flush.messages requires. */
+  /**
+   * Returns `committed` if the records up to `lastOffset` need no further fsync to satisfy `flush.messages`. Otherwise
+   * returns `waiting`, or `notSynced` after a disk failure.
+   */
   syncState(lastOffset: number): CommitState {
     if (this.#isOffline) return 'notSynced'
     if (this.log.acknowledgeableEndOffset > lastOffset) return 'committed'
@@ -365,19 +383,19 @@ export class Partition {
   }
 
   /**
-   * Returns the state of an append: whether enough in-sync replicas have all records up to `lastOffset`.
-   * `leaderEpoch` is the leader epoch of the append.
+   * Returns the state of an append. The state is `committed` if enough in-sync replicas have all records up to
+   * `lastOffset`. `leaderEpoch` is the leader epoch of the append.
    */
   commitState(leaderEpoch: number, lastOffset: number): CommitState {
     if (!this.isLeader || this.leaderEpoch !== leaderEpoch) return 'notLeader'
     if (this.syncState(lastOffset) === 'notSynced') return 'notSynced'
     if (this.highWatermark <= lastOffset) return 'waiting'
-    return this.maximalInSyncReplicas.length < this.effectiveMinInSync ? 'tooFewReplicas' : 'committed'
+    return this.maximalInSyncReplicas.length < this.effectiveMinIsr ? 'tooFewReplicas' : 'committed'
   }
 
   /**
    * Reads whole batches from `fetchOffset` up to the offset that the isolation level allows. `allocate` provides the
-   * memory.
+   * buffer for the batches.
    * @throws KafkaError OFFSET_OUT_OF_RANGE, KAFKA_STORAGE_ERROR.
    */
   read(options: {
@@ -392,28 +410,28 @@ export class Partition {
       fetchOffset: options.fetchOffset,
       maxBytes: options.maxBytes,
       minOneMessage: options.minOneMessage,
-      upperBoundOffset: this.visibleEnd(options.isolation),
+      upperBoundOffset: this.visibleEndOffset(options.isolation),
     })
   }
 
-  /** The first offset that consumers cannot read. */
-  visibleEnd(isolation: IsolationLevel): number {
+  /** Returns the first offset that a fetch with this isolation level cannot read. */
+  visibleEndOffset(isolation: IsolationLevel): number {
     if (isolation === 'logEnd') return this.log.logEndOffset
     return isolation === 'readCommitted' ? this.log.lastStableOffset : this.highWatermark
   }
 
   /**
-   * Returns the ListOffsets result for this partition. Returns null if all records have earlier timestamps.
+   * Returns the ListOffsets result for this partition. Returns null if no record matches `timestampMs`.
    * @throws KafkaError UNSUPPORTED_VERSION for an unknown special timestamp; OFFSET_NOT_AVAILABLE after an
-   * election, until the leader knows the offsets of the followers.
+   * election, until the high watermark reaches the start offset of the new leader epoch.
    */
-  offsetFor(timestampMs: Int64, isolation: IsolationLevel): TimestampedOffset | null {
+  offsetForTimestamp(timestampMs: Int64, isolation: IsolationLevel): TimestampedOffset | null {
     switch (timestampMs) {
       case LATEST_TIMESTAMP:
         if (isolation !== 'logEnd' && this.highWatermark < this.#epochStartOffset) {
           throw new KafkaError('OFFSET_NOT_AVAILABLE')
         }
-        return this.#resultWithoutTimestamp(this.visibleEnd(isolation), this.leaderEpoch)
+        return this.#resultWithoutTimestamp(this.visibleEndOffset(isolation), this.leaderEpoch)
       case EARLIEST_TIMESTAMP:
       case EARLIEST_LOCAL_TIMESTAMP:
         return this.#resultWithoutTimestamp(
@@ -425,12 +443,14 @@ export class Partition {
         return null
       case MAX_TIMESTAMP: {
         const newestRecord = this.log.findMaxTimestamp()
-        return newestRecord !== null && newestRecord.offset < this.visibleEnd(isolation) ? newestRecord : null
+        return newestRecord !== null && newestRecord.offset < this.visibleEndOffset(isolation)
+          ? newestRecord
+          : null
       }
       default: {
         if (timestampMs < 0)
           throw new KafkaError('UNSUPPORTED_VERSION', `Unknown special timestamp ${timestampMs}`)
-        return this.log.findOffsetByTimestamp(timestampMs, this.visibleEnd(isolation))
+        return this.log.findOffsetByTimestamp(timestampMs, this.visibleEndOffset(isolation))
       }
     }
   }
@@ -447,18 +467,18 @@ export class Partition {
         'Records can be deleted only if cleanup.policy includes delete',
       )
     }
-    const target = offset === -1 ? this.highWatermark : offset
-    if (target < 0 || target > this.highWatermark) {
+    const newStartOffset = offset === -1 ? this.highWatermark : offset
+    if (newStartOffset < 0 || newStartOffset > this.highWatermark) {
       throw new KafkaError(
         'OFFSET_OUT_OF_RANGE',
-        `Offset ${target} is above the high watermark ${this.highWatermark}`,
+        `Offset ${newStartOffset} is above the high watermark ${this.highWatermark}`,
       )
     }
-    if (target > this.log.logStartOffset) this.log.deleteRecordsBefore(target)
+    if (newStartOffset > this.log.logStartOffset) this.log.deleteRecordsBefore(newStartOffset)
     return this.log.logStartOffset
   }
 
-  get effectiveMinInSync(): number {
+  get effectiveMinIsr(): number {
     return Math.min(this.#settings.minInSyncReplicas, this.#image.replicas.length)
   }
 
@@ -471,14 +491,14 @@ export class Partition {
   }
 
   get #canPropose(): boolean {
-    return this.#proposal === null && this.#services.clock.monotonicMs() >= this.#nextProposalMs
+    return this.#proposal === null && this.#services.clock.monotonicMs() >= this.#nextProposalAtMs
   }
 
   #becomeLeader(): void {
     this.log.assignLeaderEpoch(this.leaderEpoch)
     this.#epochStartOffset = this.log.logEndOffset
     this.#proposal = null
-    this.#nextProposalMs = Number.NEGATIVE_INFINITY
+    this.#nextProposalAtMs = Number.NEGATIVE_INFINITY
     const { inSyncReplicas } = this.#image
     const nowMs = this.#services.clock.monotonicMs()
     this.#followers.reset(this.#followerIds, (replica) => inSyncReplicas.includes(replica), nowMs)
@@ -489,20 +509,20 @@ export class Partition {
     return this.#followers.isCaughtUp(replica, {
       leaderEndOffset: this.log.logEndOffset,
       nowMs: this.#services.clock.monotonicMs(),
-      lagTimeMs: this.#services.lagTimeMs(),
+      lagTimeMs: this.#services.maxLagTimeMs(),
     })
   }
 
   /**
-   * A follower can join the ISR once it has reached both the high watermark and the start offset of this leader epoch.
-   * Source: KIP-497, KIP-903.
+   * Proposes to add a follower to the ISR once the follower has reached both the high watermark and the start offset of
+   * this leader epoch. Source: KIP-497, KIP-903.
    */
   #expandIsr(brokerId: number): void {
     if (this.#image.inSyncReplicas.includes(brokerId) || !this.#canPropose) return
     const endOffset = this.#followers.endOffsetOf(brokerId)
     if (endOffset < this.highWatermark || endOffset < this.#epochStartOffset) return
     const broker = this.#services.brokerOf(brokerId)
-    if (broker === undefined || !isEligible(broker)) return
+    if (broker === undefined || !isEligibleBroker(broker)) return
     const brokerEpoch = this.#followers.brokerEpochOf(brokerId)
     if (brokerEpoch !== -1 && brokerEpoch !== broker.brokerEpoch) return
     this.#propose([...this.#image.inSyncReplicas, brokerId])
@@ -519,13 +539,14 @@ export class Partition {
   }
 
   /**
-   * Increases the high watermark to the smallest log end offset of the maximal ISR. Also waits for followers
-   * that are about to join the ISR. Otherwise, these followers might never catch up. If the ISR is smaller than
-   * min.insync.replicas, the high watermark does not change (KIP-966).
+   * Increases the high watermark to the smallest log end offset of the maximal ISR. Also waits for caught-up followers
+   * outside the ISR. A follower must reach the high watermark to join the ISR, and might never do so if the high
+   * watermark kept moving ahead of it. If the ISR is smaller than min.insync.replicas, the high watermark does not
+   * change (KIP-966).
    */
   #advanceHighWatermark(): boolean {
     const maximalIsr = this.maximalInSyncReplicas
-    if (this.#image.inSyncReplicas.length < this.effectiveMinInSync) return false
+    if (this.#image.inSyncReplicas.length < this.effectiveMinIsr) return false
     let highWatermark = this.log.acknowledgeableEndOffset
     for (const replica of this.#image.replicas) {
       if (replica === this.#brokerId) continue
@@ -533,7 +554,7 @@ export class Partition {
       if (endOffset >= highWatermark) continue
       const mustWaitForReplica =
         maximalIsr.includes(replica) ||
-        (this.#isCaughtUp(replica) && isEligible(this.#services.brokerOf(replica)))
+        (this.#isCaughtUp(replica) && isEligibleBroker(this.#services.brokerOf(replica)))
       if (mustWaitForReplica) highWatermark = endOffset
     }
     return highWatermark > this.highWatermark && this.log.advanceHighWatermark(highWatermark)

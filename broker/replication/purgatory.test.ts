@@ -2,13 +2,16 @@ import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
 import { MAX_WAITING_OPERATIONS, Purgatory, WatchList } from './purgatory.ts'
 
-/** Creates an operation. Tests set `isReady` and check how the operation was completed. */
-function operation() {
+/**
+ * Creates a delayed operation that can complete when a test sets `isReady`. `outcome` contains the `isTimeout` argument
+ * of each `complete` call.
+ */
+function createOperation() {
   const outcome: boolean[] = []
   const state = { isReady: false, checks: 0, outcome }
   return {
     state,
-    check: () => {
+    canComplete: () => {
       state.checks += 1
       return state.isReady
     },
@@ -21,7 +24,7 @@ describe('the purgatory', () => {
     const clock = new ManualClock()
     const purgatory = new Purgatory(clock)
     const lists = [new WatchList(), new WatchList()]
-    const waitingOperation = operation()
+    const waitingOperation = createOperation()
     purgatory.wait(waitingOperation, { lists, maxWaitMs: 100 })
     for (const list of lists) purgatory.wake(list)
     expect(waitingOperation.state).toMatchObject({ checks: 2, outcome: [] })
@@ -39,7 +42,7 @@ describe('the purgatory', () => {
   it('completes an operation as timed out after its maximum wait', () => {
     const clock = new ManualClock()
     const purgatory = new Purgatory(clock)
-    const waitingOperation = operation()
+    const waitingOperation = createOperation()
     purgatory.wait(waitingOperation, { lists: [new WatchList()], maxWaitMs: 100 })
     clock.advance(99)
     expect(waitingOperation.state.outcome).toEqual([])
@@ -51,17 +54,17 @@ describe('the purgatory', () => {
     const clock = new ManualClock()
     const purgatory = new Purgatory(clock)
     const list = new WatchList()
-    const client = new AbortController()
-    const waitingOperation = operation()
-    purgatory.wait(waitingOperation, { lists: [list], maxWaitMs: 100, signal: client.signal })
-    client.abort()
+    const clientAbort = new AbortController()
+    const waitingOperation = createOperation()
+    purgatory.wait(waitingOperation, { lists: [list], maxWaitMs: 100, signal: clientAbort.signal })
+    clientAbort.abort()
     expect(waitingOperation.state.outcome).toEqual([true])
     expect([purgatory.waitingCount, clock.pendingCount, list.isEmpty]).toEqual([0, 0, true])
   })
 
   it.each([0, -1])('completes an operation immediately if the maximum wait is %i ms', (maxWaitMs) => {
     const purgatory = new Purgatory(new ManualClock())
-    const waitingOperation = operation()
+    const waitingOperation = createOperation()
     purgatory.wait(waitingOperation, { lists: [new WatchList()], maxWaitMs })
     expect([waitingOperation.state.outcome, purgatory.waitingCount]).toEqual([[true], 0])
   })
@@ -70,31 +73,31 @@ describe('the purgatory', () => {
     const purgatory = new Purgatory(new ManualClock())
     const list = new WatchList()
     for (let count = 0; count < MAX_WAITING_OPERATIONS; count += 1) {
-      purgatory.wait(operation(), { lists: [list], maxWaitMs: 100 })
+      purgatory.wait(createOperation(), { lists: [list], maxWaitMs: 100 })
     }
-    const lateOperation = operation()
+    const lateOperation = createOperation()
     purgatory.wait(lateOperation, { lists: [list], maxWaitMs: 100 })
     expect([lateOperation.state.outcome, purgatory.waitingCount]).toEqual([[true], MAX_WAITING_OPERATIONS])
   })
 
-  it('allows an operation to wake the list on which it waits', () => {
+  it('allows an operation to call `wake` on its own watch list while it completes', () => {
     const purgatory = new Purgatory(new ManualClock())
     const list = new WatchList()
-    const second = operation()
-    const first = operation()
+    const secondOperation = createOperation()
+    const firstOperation = createOperation()
     purgatory.wait(
       {
-        check: () => first.state.isReady,
+        canComplete: () => firstOperation.state.isReady,
         complete: () => {
-          second.state.isReady = true
+          secondOperation.state.isReady = true
           purgatory.wake(list)
         },
       },
       { lists: [list], maxWaitMs: 100 },
     )
-    purgatory.wait(second, { lists: [list], maxWaitMs: 100 })
-    first.state.isReady = true
+    purgatory.wait(secondOperation, { lists: [list], maxWaitMs: 100 })
+    firstOperation.state.isReady = true
     purgatory.wake(list)
-    expect([second.state.outcome, purgatory.waitingCount]).toEqual([[false], 0])
+    expect([secondOperation.state.outcome, purgatory.waitingCount]).toEqual([[false], 0])
   })
 })

@@ -1,7 +1,7 @@
 /**
- * The purgatory, as in Kafka: waiting fetch requests that need more records, and produce requests that wait
- * for the high watermark. Each operation watches a list of partitions and has a timeout. It completes exactly once. The
- * number of operations is limited.
+ * As in Kafka, the purgatory holds delayed operations: fetch requests that wait for more records, and produce requests
+ * that wait for the high watermark. Each operation watches a list of partitions and has a timeout. It completes exactly
+ * once. The number of operations is limited.
  */
 import { assert } from '../base/assert.ts'
 import type { Clock } from '../base/clock.ts'
@@ -12,18 +12,18 @@ import type { Clock } from '../base/clock.ts'
  */
 export const MAX_WAITING_OPERATIONS = 50_000
 
-/** A waiting operation. `check` is called after each change of its partitions. */
+/** A waiting operation. `canComplete` is called whenever one of the watched partitions changes. */
 export interface WaitingOperation {
   /** Returns true if the operation can complete. */
-  check(): boolean
-  /** Completes the operation. Called exactly once. `isTimeout` is true if the maximum wait has passed. */
+  canComplete(): boolean
+  /** Completes the operation. Called exactly once. `isTimeout` is true if the operation timed out or was aborted. */
   complete(isTimeout: boolean): void
 }
 
 interface WaitingEntry {
   readonly operation: WaitingOperation
   readonly lists: readonly WatchList[]
-  cancelTimer: () => void
+  cleanup: () => void
   isDone: boolean
 }
 
@@ -50,7 +50,7 @@ export class Purgatory {
   }
 
   /**
-   * Adds `operation` to `lists` for at most `maxWaitMs`. If `signal` aborts, the operation completes as timed
+   * Adds `operation` to the watch lists for at most `maxWaitMs`. If `signal` aborts, the operation completes as timed
    * out.
    */
   wait(
@@ -65,33 +65,33 @@ export class Purgatory {
       operation.complete(true)
       return
     }
-    const entry: WaitingEntry = { operation, lists: options.lists, cancelTimer: () => {}, isDone: false }
+    const entry: WaitingEntry = { operation, lists: options.lists, cleanup: () => {}, isDone: false }
     this.#waitingCount += 1
     for (const list of options.lists) list.entries.add(entry)
-    const cancelTimer = this.#clock.after(options.maxWaitMs, () => this.#finish(entry, true))
+    const cleanup = this.#clock.after(options.maxWaitMs, () => this.#finish(entry, true))
     const onAbort = () => this.#finish(entry, true)
     options.signal?.addEventListener('abort', onAbort, { once: true })
-    entry.cancelTimer = () => {
-      cancelTimer()
+    entry.cleanup = () => {
+      cleanup()
       options.signal?.removeEventListener('abort', onAbort)
     }
   }
 
-  /** Checks all operations on `list` again. */
+  /** Checks all operations on `list` again, and completes those that are ready. */
   wake(list: WatchList): void {
     if (list.isEmpty) return
     for (const entry of Array.from(list.entries)) {
-      if (!entry.isDone && entry.operation.check()) this.#finish(entry, false)
+      if (!entry.isDone && entry.operation.canComplete()) this.#finish(entry, false)
     }
   }
 
   #finish(entry: WaitingEntry, isTimeout: boolean): void {
     if (entry.isDone) return
     entry.isDone = true
-    entry.cancelTimer()
+    entry.cleanup()
     for (const list of entry.lists) list.entries.delete(entry)
     this.#waitingCount -= 1
-    assert(this.#waitingCount >= 0, 'waiting operations are counted')
+    assert(this.#waitingCount >= 0, 'the number of waiting operations must not be negative')
     entry.operation.complete(isTimeout)
   }
 }

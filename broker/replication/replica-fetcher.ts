@@ -2,8 +2,8 @@
  * Replicates partitions from one leader: fetches over one connection, truncates diverging logs and appends
  * the records. It does not decide which broker is the leader.
  *
- * Invariants: a partition is fetched from its log end offset, in the leader epoch of the metadata image; a
- * response for an older epoch, or for a removed partition, is ignored.
+ * Invariants: a fetch starts at the log end offset of the local replica and uses the leader epoch from the metadata
+ * image; a response for an older epoch, or for a removed partition, is ignored.
  */
 
 import { BufferPool } from '../base/buffer-pool.ts'
@@ -24,7 +24,7 @@ import type { ReplicationQuota } from './replication-quota.ts'
 
 const CONNECT_TIMEOUT_MS = 2 * SECOND_MS
 
-/** Memory for the responses of one leader. */
+/** The size of the buffer pool for the fetch responses from one leader. */
 const RESPONSE_POOL_BYTES = 8 * MIB
 
 /**
@@ -32,7 +32,7 @@ const RESPONSE_POOL_BYTES = 8 * MIB
  */
 const RESPONSE_TIMEOUT_MS = 30 * SECOND_MS
 
-/** Errors after which the next fetch immediately starts a new session. */
+/** Fetch session errors. After these errors, the fetcher starts a new session without a backoff. */
 const SESSION_ERRORS: ReadonlySet<ErrorName> = new Set([
   'FETCH_SESSION_ID_NOT_FOUND',
   'INVALID_FETCH_SESSION_EPOCH',
@@ -63,7 +63,7 @@ export interface FetcherSettings {
   readonly replicaFetchBackoffMs: number
 }
 
-/** The leader to follow, the settings and the callbacks. */
+/** The options of a `ReplicaFetcher`: the leader to fetch from, the fetch settings and the callbacks. */
 export interface ReplicaFetcherOptions {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>
   readonly brokerId: number
@@ -72,7 +72,10 @@ export interface ReplicaFetcherOptions {
   /** Address of the leader, or null while it is unknown. */
   readonly address: () => { readonly host: string; readonly port: number } | null
   readonly settings: () => FetcherSettings
-  /** Counts the bytes of throttled replicas. All fetchers share it. */
+  /**
+   * The follower replication quota, which counts the bytes fetched for throttled replicas. All fetchers of the broker
+   * share it.
+   */
   readonly quota: ReplicationQuota
   readonly logger: Logger
   /** Called when consumers of a partition may be able to read more records. */
@@ -85,28 +88,28 @@ interface FollowedPartition {
   readonly partition: Partition
   /** The partition is not fetched before this time. */
   notBeforeMs: number
-  /** True if the replica had all committed records at the last response. Source: KIP-73. */
+  /** True if the replica had reached the leader's high watermark after the last fetch response. Source: KIP-73. */
   hasCaughtUp: boolean
 }
 
 /** Fetches partitions from one leader. */
 export class ReplicaFetcher {
-  readonly fetches: Meter
+  readonly fetchMeter: Meter
   readonly #options: ReplicaFetcherOptions
   readonly #followedPartitions = new Map<string, FollowedPartition>()
   readonly #session = new FollowerFetchSession()
   readonly #buffers = new BufferPool(RESPONSE_POOL_BYTES)
-  readonly #stopped = new AbortController()
+  readonly #stopController = new AbortController()
   #connection: ClientConnection | null = null
   #wake: () => void = () => {}
   /** True if `follow` was called after the last `refresh`. */
-  #isStale = false
-  /** True when `refresh` closed the connection. */
+  #needsRefresh = false
+  /** True if `refresh` or `stop` closed the connection on purpose. */
   #isInterrupted = false
 
   constructor(options: ReplicaFetcherOptions) {
     this.#options = options
-    this.fetches = new Meter(options.runtime.clock)
+    this.fetchMeter = new Meter(options.runtime.clock)
     this.#run().catch(options.onFatal)
   }
 
@@ -114,40 +117,40 @@ export class ReplicaFetcher {
     return this.#followedPartitions.size === 0
   }
 
-  /** Adds a partition, or applies a new leader epoch. */
+  /** Starts to replicate a partition. Call this method again when the leader epoch of the partition changes. */
   follow(partition: Partition): void {
-    this.#followedPartitions.set(keyOf(partition), {
+    this.#followedPartitions.set(partitionKey(partition), {
       partition,
       notBeforeMs: Number.NEGATIVE_INFINITY,
       hasCaughtUp: false,
     })
-    this.#isStale = true
-    // Fetch the first partition immediately. Opening the other logs can be slow, so those partitions join later
-    // fetches.
+    this.#needsRefresh = true
+    // Start fetching as soon as there is one partition. The broker can take a long time to open the logs of the other
+    // partitions, so those partitions join later fetches.
     if (this.#followedPartitions.size === 1) this.#wake()
   }
 
   remove(partition: Partition): void {
-    this.#followedPartitions.delete(keyOf(partition))
+    this.#followedPartitions.delete(partitionKey(partition))
   }
 
   /** Cancels the current long poll if `follow` was called after the last `refresh`. The next fetch starts immediately. */
   refresh(): void {
-    if (!this.#isStale) return
-    this.#isStale = false
+    if (!this.#needsRefresh) return
+    this.#needsRefresh = false
     this.#disconnect()
     this.#wake()
   }
 
   stop(): void {
-    this.#stopped.abort()
+    this.#stopController.abort()
     this.#followedPartitions.clear()
     this.#disconnect()
     this.#wake()
   }
 
   async #run(): Promise<void> {
-    while (!this.#stopped.signal.aborted) {
+    while (!this.#stopController.signal.aborted) {
       const pauseMs = this.#msUntilReady()
       if (pauseMs === null || pauseMs > 0) {
         await this.#sleep(pauseMs)
@@ -156,15 +159,18 @@ export class ReplicaFetcher {
       try {
         await this.#fetchOnce()
       } catch (error) {
-        if (this.#stopped.signal.aborted) return
+        if (this.#stopController.signal.aborted) return
         if (!(error instanceof KafkaError) && !(error instanceof NetworkError)) throw error
-        await this.#afterFailure(error)
+        await this.#handleFetchFailure(error)
       }
     }
   }
 
-  /** If `refresh` has closed the connection, the next fetch starts immediately. */
-  async #afterFailure(error: KafkaError | NetworkError): Promise<void> {
+  /**
+   * Closes the connection after a failed fetch, and backs off. Skips the backoff if `refresh` interrupted the fetch on
+   * purpose.
+   */
+  async #handleFetchFailure(error: KafkaError | NetworkError): Promise<void> {
     const wasInterrupted = this.#isInterrupted
     this.#isInterrupted = false
     this.#connection?.close()
@@ -177,18 +183,21 @@ export class ReplicaFetcher {
     await this.#sleep(this.#options.settings().replicaFetchBackoffMs)
   }
 
-  /** The partitions to fetch now. Throttled replicas wait while the rate limit is exceeded. */
+  /**
+   * Returns the partitions for the next fetch. While the replication quota is exceeded, pauses the throttled replicas
+   * that have not caught up.
+   */
   #partitionsToFetch(): FollowedPartition[] {
     const nowMs = this.#options.runtime.clock.monotonicMs()
     const { isExceeded } = this.#options.quota
-    const result: FollowedPartition[] = []
-    for (const followed of this.#followedPartitions.values()) {
-      if (followed.notBeforeMs > nowMs) continue
-      if (isExceeded && followed.partition.isThrottledAsFollower && !followed.hasCaughtUp) {
-        this.#pause(followed, THROTTLED_BACKOFF_MS)
-      } else result.push(followed)
+    const fetchablePartitions: FollowedPartition[] = []
+    for (const followedPartition of this.#followedPartitions.values()) {
+      if (followedPartition.notBeforeMs > nowMs) continue
+      if (isExceeded && followedPartition.partition.isThrottledAsFollower && !followedPartition.hasCaughtUp) {
+        this.#pause(followedPartition, THROTTLED_BACKOFF_MS)
+      } else fetchablePartitions.push(followedPartition)
     }
-    return result
+    return fetchablePartitions
   }
 
   /** The time until the next partition can be fetched, or null if there is no partition. */
@@ -219,41 +228,44 @@ export class ReplicaFetcher {
     const followedPartitions = await this.#flushFetchablePartitions()
     if (followedPartitions.length === 0) return
     const requestedPartitions = new Map(
-      followedPartitions.map((followed) => [
-        keyOf(followed.partition),
-        { followed, epoch: followed.partition.leaderEpoch },
+      followedPartitions.map((followedPartition) => [
+        partitionKey(followedPartition.partition),
+        { followedPartition, epoch: followedPartition.partition.leaderEpoch },
       ]),
     )
     const response = await connection.send(
       fetch,
       {
-        ...this.#session.next(
+        ...this.#session.nextRequestFields(
           followedPartitions.map(({ partition }) => fetchPositionOf(partition, settings)),
         ),
         replicaState: { replicaId: brokerId, replicaEpoch: brokerEpoch() },
-        maxWaitMs: Math.min(settings.replicaFetchWaitMaxMs, this.#shortestPauseMs()),
+        maxWaitMs: Math.min(settings.replicaFetchWaitMaxMs, this.#msUntilFirstPauseEnds()),
         minBytes: settings.replicaFetchMinBytes,
         maxBytes: settings.replicaFetchResponseMaxBytes,
       },
       {
         version: fetch.maxVersion,
         timeoutMs: settings.replicaFetchWaitMaxMs + RESPONSE_TIMEOUT_MS,
-        signal: this.#stopped.signal,
+        signal: this.#stopController.signal,
       },
     )
-    this.fetches.mark()
-    this.#session.recordResponse(response.sessionId)
+    this.fetchMeter.mark()
+    this.#session.handleResponse(response.sessionId)
     if (response.errorCode !== 0) {
       this.#session.reset()
-      const name = errorNameOf(response.errorCode)
-      if (!SESSION_ERRORS.has(name)) await this.#sleep(settings.replicaFetchBackoffMs)
+      const errorName = errorNameOf(response.errorCode)
+      if (!SESSION_ERRORS.has(errorName)) await this.#sleep(settings.replicaFetchBackoffMs)
       return
     }
-    await this.#apply(response, requestedPartitions)
+    await this.#applyResponse(response, requestedPartitions)
   }
 
-  /** Caps the long poll, so that it does not outlast another partition's backoff. */
-  #shortestPauseMs(): number {
+  /**
+   * Returns the time until the first paused partition can be fetched again. This limits `maxWaitMs`, so that a long
+   * poll does not delay that partition.
+   */
+  #msUntilFirstPauseEnds(): number {
     const nowMs = this.#options.runtime.clock.monotonicMs()
     let ms = Number.POSITIVE_INFINITY
     for (const { notBeforeMs } of this.#followedPartitions.values()) {
@@ -262,106 +274,106 @@ export class ReplicaFetcher {
     return ms
   }
 
-  async #apply(
+  async #applyResponse(
     response: FetchResponse,
     requestedPartitions: ReadonlyMap<
       string,
-      { readonly followed: FollowedPartition; readonly epoch: number }
+      { readonly followedPartition: FollowedPartition; readonly epoch: number }
     >,
   ): Promise<void> {
     const errors: {
-      readonly followed: FollowedPartition
+      readonly followedPartition: FollowedPartition
       readonly epoch: number
       readonly errorCode: number
     }[] = []
-    // Append the records first. Error handling can send other requests, and their responses reuse the buffer
-    // with the records.
+    // Append the records first. Error handling can send more requests, and their responses would overwrite the buffer
+    // that holds the records.
     for (const topic of response.responses) {
       for (const data of topic.partitions) {
         const requestedPartition = requestedPartitions.get(`${topic.topicId}/${data.partitionIndex}`)
         if (
           requestedPartition === undefined ||
-          !this.#isCurrent(requestedPartition.followed, requestedPartition.epoch)
+          !this.#isFollowingInEpoch(requestedPartition.followedPartition, requestedPartition.epoch)
         )
           continue
         try {
-          if (data.errorCode === 0) this.#append(requestedPartition.followed, data)
+          if (data.errorCode === 0) this.#append(requestedPartition.followedPartition, data)
           else errors.push({ ...requestedPartition, errorCode: data.errorCode })
         } catch (error) {
-          this.#backOffAfterError(error, requestedPartition.followed)
+          this.#backOffAfterError(error, requestedPartition.followedPartition)
         }
       }
     }
-    for (const { followed, epoch, errorCode } of errors) {
-      if (!this.#isCurrent(followed, epoch)) continue
-      await this.#handleError(followed, errorNameOf(errorCode)).catch((error: unknown) =>
-        this.#backOffAfterError(error, followed),
+    for (const { followedPartition, epoch, errorCode } of errors) {
+      if (!this.#isFollowingInEpoch(followedPartition, epoch)) continue
+      await this.#handleError(followedPartition, errorNameOf(errorCode)).catch((error: unknown) =>
+        this.#backOffAfterError(error, followedPartition),
       )
     }
   }
 
   /**
-   * The fetch offset tells the leader which records the follower has. If a flush is due, flush the log before the next
-   * fetch.
+   * Flushes the logs that are due for a flush, and returns the partitions to fetch. The flush must come first, because
+   * the leader treats all records below the fetch offset as stored by this follower.
    */
   async #flushFetchablePartitions(): Promise<FollowedPartition[]> {
     const followedPartitions = this.#partitionsToFetch()
     const unsyncedPartitions = followedPartitions.filter(({ partition }) => partition.log.isSyncDue)
     if (unsyncedPartitions.length === 0) return followedPartitions
     await Promise.all(
-      unsyncedPartitions.map(async (followed) => {
+      unsyncedPartitions.map(async (followedPartition) => {
         try {
-          while (followed.partition.log.isSyncDue) await followed.partition.log.flush()
+          while (followedPartition.partition.log.isSyncDue) await followedPartition.partition.log.flush()
         } catch (error) {
-          this.#backOffAfterError(error, followed)
+          this.#backOffAfterError(error, followedPartition)
         }
       }),
-    ) // bounded by the leader's partition count
+    ) // at most one concurrent flush per followed partition
     return this.#partitionsToFetch()
   }
 
   /** Pauses a partition after an error. Any error other than KafkaError is a bug and is rethrown. */
-  #backOffAfterError(error: unknown, followed: FollowedPartition): void {
+  #backOffAfterError(error: unknown, followedPartition: FollowedPartition): void {
     if (!(error instanceof KafkaError)) throw error
-    this.#pause(followed, this.#options.settings().replicaFetchBackoffMs)
+    this.#pause(followedPartition, this.#options.settings().replicaFetchBackoffMs)
     this.#options.logger.warn('replicating a partition failed', {
-      topic: followed.partition.topic,
-      partition: followed.partition.partition,
+      topic: followedPartition.partition.topic,
+      partition: followedPartition.partition.partition,
       leaderId: this.#options.leaderId,
       error: describeError(error),
     })
   }
 
-  #isCurrent(followed: FollowedPartition, epoch: number): boolean {
-    const { partition } = followed
-    const currentPartition = this.#followedPartitions.get(keyOf(partition))
+  #isFollowingInEpoch(followedPartition: FollowedPartition, epoch: number): boolean {
+    const { partition } = followedPartition
+    const currentPartition = this.#followedPartitions.get(partitionKey(partition))
     return currentPartition?.partition === partition && !partition.isLeader && partition.leaderEpoch === epoch
   }
 
-  #append(followed: FollowedPartition, data: FetchResponsePartition): void {
-    const { partition } = followed
+  #append(followedPartition: FollowedPartition, data: FetchResponsePartition): void {
+    const { partition } = followedPartition
     const { divergingEpoch } = data
     if (divergingEpoch.epoch >= 0 || divergingEpoch.endOffset >= 0) {
-      truncate(partition, divergingEpoch)
+      truncateDivergingLog(partition, divergingEpoch)
       return
     }
     const records = data.records ?? NO_RECORDS
     if (partition.isThrottledAsFollower) this.#options.quota.record(records.length)
-    const previousEnd = partition.log.logEndOffset
-    if (partition.appendFromLeader(records, data) || partition.log.logEndOffset !== previousEnd) {
+    const previousEndOffset = partition.log.logEndOffset
+    if (partition.appendFromLeader(records, data) || partition.log.logEndOffset !== previousEndOffset) {
       this.#options.onRecordsAvailable(partition)
     }
-    followed.hasCaughtUp = partition.log.logEndOffset >= data.highWatermark
+    followedPartition.hasCaughtUp = partition.log.logEndOffset >= data.highWatermark
   }
 
-  async #handleError(followed: FollowedPartition, error: ErrorName): Promise<void> {
+  async #handleError(followedPartition: FollowedPartition, error: ErrorName): Promise<void> {
     if (error === 'OFFSET_OUT_OF_RANGE') {
-      await this.#resetOffset(followed)
+      await this.#resetOffset(followedPartition)
       return
     }
     const isTransient = TRANSIENT_ERRORS.has(error)
     this.#pause(
-      followed,
+      followedPartition,
       isTransient ? TRANSIENT_ERROR_BACKOFF_MS : this.#options.settings().replicaFetchBackoffMs,
     )
     if (!isTransient) throw new KafkaError(error, 'The leader rejected the fetch')
@@ -369,27 +381,27 @@ export class ReplicaFetcher {
 
   /**
    * Handles OFFSET_OUT_OF_RANGE. A follower that is ahead truncates to the leader's log end offset. A follower that is
-   * behind the leader's log start offset discards its log and restarts there.
+   * behind the leader's log start offset discards its log and continues from that offset.
    */
-  async #resetOffset(followed: FollowedPartition): Promise<void> {
-    const { partition } = followed
+  async #resetOffset(followedPartition: FollowedPartition): Promise<void> {
+    const { partition } = followedPartition
     const epoch = partition.leaderEpoch
-    const [start, end] = await Promise.all([
-      this.#offsetAtLeader(partition, EARLIEST_TIMESTAMP),
-      this.#offsetAtLeader(partition, LATEST_TIMESTAMP),
+    const [leaderStartOffset, leaderEndOffset] = await Promise.all([
+      this.#fetchLeaderOffset(partition, EARLIEST_TIMESTAMP),
+      this.#fetchLeaderOffset(partition, LATEST_TIMESTAMP),
     ])
-    if (!this.#isCurrent(followed, epoch)) return
+    if (!this.#isFollowingInEpoch(followedPartition, epoch)) return
     const { log } = partition
-    if (end < log.logEndOffset) log.truncateTo(Math.max(end, log.logStartOffset))
-    else if (start > log.logEndOffset) log.truncateFullyAndStartAt(start)
-    this.#options.logger.info('replica continues at another offset', {
+    if (leaderEndOffset < log.logEndOffset) log.truncateTo(Math.max(leaderEndOffset, log.logStartOffset))
+    else if (leaderStartOffset > log.logEndOffset) log.truncateFullyAndStartAt(leaderStartOffset)
+    this.#options.logger.info('reset the fetch offset of a replica after OFFSET_OUT_OF_RANGE', {
       topic: partition.topic,
       partition: partition.partition,
       logEndOffset: log.logEndOffset,
     })
   }
 
-  async #offsetAtLeader(partition: Partition, timestamp: number): Promise<number> {
+  async #fetchLeaderOffset(partition: Partition, timestamp: number): Promise<number> {
     const connection = await this.#connect()
     const response = await connection.send(
       listOffsets,
@@ -405,7 +417,11 @@ export class ReplicaFetcher {
           },
         ],
       },
-      { version: listOffsets.maxVersion, timeoutMs: RESPONSE_TIMEOUT_MS, signal: this.#stopped.signal },
+      {
+        version: listOffsets.maxVersion,
+        timeoutMs: RESPONSE_TIMEOUT_MS,
+        signal: this.#stopController.signal,
+      },
     )
     const data = response.topics[0]?.partitions[0]
     if (data === undefined || data.errorCode !== 0) {
@@ -414,8 +430,8 @@ export class ReplicaFetcher {
     return data.offset
   }
 
-  #pause(followed: FollowedPartition, ms: number): void {
-    followed.notBeforeMs = this.#options.runtime.clock.monotonicMs() + ms
+  #pause(followedPartition: FollowedPartition, ms: number): void {
+    followedPartition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + ms
   }
 
   async #connect(): Promise<ClientConnection> {
@@ -428,7 +444,7 @@ export class ReplicaFetcher {
       ...address,
       clientId: `broker-${this.#options.brokerId}-fetcher-${this.#options.leaderId}`,
       connectTimeoutMs: CONNECT_TIMEOUT_MS,
-      signal: this.#stopped.signal,
+      signal: this.#stopController.signal,
       buffers: this.#buffers,
     })
     connection.onClose(() => {
@@ -448,7 +464,7 @@ export class ReplicaFetcher {
 
 const NO_RECORDS = Buffer.alloc(0)
 
-function keyOf(partition: Partition): string {
+function partitionKey(partition: Partition): string {
   return `${partition.topicId}/${partition.partition}`
 }
 
@@ -466,10 +482,10 @@ function fetchPositionOf(partition: Partition, settings: FetcherSettings): Fetch
 }
 
 /**
- * Truncates the log to the end of the last epoch that it shares with the leader. If the logs still diverge, the next
- * fetch reports it. Source: KIP-101, KIP-595.
+ * Truncates the log to the end of the last leader epoch that this replica and the leader have in common. If the logs
+ * still diverge, the next fetch response contains a diverging epoch again. Source: KIP-101, KIP-595.
  */
-export function truncate(
+export function truncateDivergingLog(
   partition: Partition,
   leader: { readonly epoch: number; readonly endOffset: number },
 ): void {

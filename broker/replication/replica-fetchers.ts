@@ -1,6 +1,6 @@
 /**
- * Manages one fetcher per leader. The first partition of a leader creates the fetcher. The fetcher stops when
- * it has no partitions left.
+ * Manages one fetcher per leader. A fetcher is created when this broker follows the first partition of that leader, and
+ * stopped when no such partition remains.
  */
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { NO_LEADER } from '../metadata/topics.ts'
@@ -15,46 +15,49 @@ export interface ReplicaFetchersOptions extends Omit<ReplicaFetcherOptions, 'lea
 /** The fetchers of a broker. */
 export class ReplicaFetchers {
   readonly #options: ReplicaFetchersOptions
-  readonly #byLeader = new Map<number, ReplicaFetcher>()
-  readonly #leaderOf = new Map<Partition, { readonly leaderId: number; readonly leaderEpoch: number }>()
+  readonly #fetcherByLeader = new Map<number, ReplicaFetcher>()
+  readonly #leaderByPartition = new Map<
+    Partition,
+    { readonly leaderId: number; readonly leaderEpoch: number }
+  >()
 
   constructor(options: ReplicaFetchersOptions) {
     this.#options = options
   }
 
-  /** Fetches per second of the slowest fetcher. 0 without fetchers. */
+  /** The fetch requests per second of the slowest fetcher, or 0 if there are no fetchers. */
   get minFetchRate(): number {
-    const rates = [...this.#byLeader.values()].map(({ fetches }) => fetches.rate)
+    const rates = [...this.#fetcherByLeader.values()].map(({ fetchMeter }) => fetchMeter.rate)
     return rates.length === 0 ? 0 : Math.min(...rates)
   }
 
   /** Starts to fetch `partition` from the current leader, if there is one. */
   update(partition: Partition): void {
     const { leaderId, leaderEpoch } = partition.image
-    const previousLeader = this.#leaderOf.get(partition)
+    const previousLeader = this.#leaderByPartition.get(partition)
     if (previousLeader?.leaderId === leaderId && previousLeader.leaderEpoch === leaderEpoch) return
     this.remove(partition)
     if (partition.isLeader || leaderId === NO_LEADER) return
-    this.#leaderOf.set(partition, { leaderId, leaderEpoch })
-    this.#fetcherOf(leaderId).follow(partition)
+    this.#leaderByPartition.set(partition, { leaderId, leaderEpoch })
+    this.#getOrCreateFetcher(leaderId).follow(partition)
   }
 
   remove(partition: Partition): void {
-    const previousLeader = this.#leaderOf.get(partition)
+    const previousLeader = this.#leaderByPartition.get(partition)
     if (previousLeader === undefined) return
-    this.#leaderOf.delete(partition)
-    this.#byLeader.get(previousLeader.leaderId)?.remove(partition)
+    this.#leaderByPartition.delete(partition)
+    this.#fetcherByLeader.get(previousLeader.leaderId)?.remove(partition)
   }
 
   /**
-   * Stops the fetchers without partitions, and cancels outdated long polls of the other fetchers. Call it
-   * after you have updated or removed partitions.
+   * Stops the fetchers without partitions, and cancels the long polls of fetchers that have new partitions. Call this
+   * method after you have updated or removed partitions.
    */
   refresh(): void {
-    for (const [leaderId, fetcher] of this.#byLeader) {
+    for (const [leaderId, fetcher] of this.#fetcherByLeader) {
       if (fetcher.isIdle) {
         fetcher.stop()
-        this.#byLeader.delete(leaderId)
+        this.#fetcherByLeader.delete(leaderId)
       } else {
         fetcher.refresh()
       }
@@ -62,20 +65,20 @@ export class ReplicaFetchers {
   }
 
   stop(): void {
-    for (const fetcher of this.#byLeader.values()) fetcher.stop()
-    this.#byLeader.clear()
-    this.#leaderOf.clear()
+    for (const fetcher of this.#fetcherByLeader.values()) fetcher.stop()
+    this.#fetcherByLeader.clear()
+    this.#leaderByPartition.clear()
   }
 
-  #fetcherOf(leaderId: number): ReplicaFetcher {
-    const existing = this.#byLeader.get(leaderId)
-    if (existing !== undefined) return existing
+  #getOrCreateFetcher(leaderId: number): ReplicaFetcher {
+    const existingFetcher = this.#fetcherByLeader.get(leaderId)
+    if (existingFetcher !== undefined) return existingFetcher
     const fetcher = new ReplicaFetcher({
       ...this.#options,
       leaderId,
       address: () => this.#options.image.brokers.get(leaderId)?.endpoints[0] ?? null,
     })
-    this.#byLeader.set(leaderId, fetcher)
+    this.#fetcherByLeader.set(leaderId, fetcher)
     return fetcher
   }
 }

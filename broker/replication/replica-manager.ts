@@ -1,28 +1,21 @@
 /**
  * Manages all replicas of this broker. It applies changes of the metadata image. Handlers and coordinators
- * append and read records only through the manager. Opening and deleting many logs takes seconds, so this
- * happens in the background. If a request uses a partition, the pending change of this partition is applied
- * first.
+ * append and read records only through the manager. Opening and deleting many logs takes seconds, so the manager does
+ * that work in the background. If a request needs a partition that has a pending change, the manager applies that
+ * change immediately.
  */
 
 import { assert } from '../base/assert.ts'
 import { runInSlices } from '../base/background-work.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
 import { deferred } from '../base/deferred.ts'
-import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
-import type { Runtime } from '../base/runtime.ts'
 import type { FailedDirectory, LogDirectories } from '../log/log-directories.ts'
 import type { AppendOrigin, AppendResult } from '../log/log-types.ts'
 import { partitionDirectoryName } from '../log/segment-names.ts'
 import { findFullDiskError } from '../log/storage-error.ts'
 import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { directoryOf, type PartitionImage, type TopicImage } from '../metadata/topics.ts'
-import type { AlterPartitionRequestInput, AlterPartitionResponse } from '../wire/generated/alter-partition.ts'
-import type {
-  AssignReplicasToDirsRequestInput,
-  AssignReplicasToDirsResponse,
-} from '../wire/generated/assign-replicas-to-dirs.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { DirectoryAssignments, type UnreportedReplica } from './directory-assignments.ts'
@@ -32,61 +25,30 @@ import { IsrChanges } from './isr-changes.ts'
 import { type CommitState, Partition, type PartitionServices, type PartitionSettings } from './partition.ts'
 import { Purgatory, type WaitingOperation } from './purgatory.ts'
 import { ReplicaFetchers } from './replica-fetchers.ts'
+import type { ReplicaManagerOptions, ThrottledReplicas, TopicSettings } from './replica-manager-options.ts'
 import { ReplicaMetrics } from './replica-metrics.ts'
 import { ReplicaMoves } from './replica-moves.ts'
 import { ReplicationQuota } from './replication-quota.ts'
-import { quotaLimitsOf, type ReplicationSettings } from './replication-settings.ts'
+import { quotaLimitsOf } from './replication-settings.ts'
 
-/** The topic settings that replicas use. */
-export interface TopicSettings {
-  readonly logConfig: LogConfig
-  readonly minInSyncReplicas: number
-  readonly leaderThrottledReplicas: ThrottledReplicas
-  readonly followerThrottledReplicas: ThrottledReplicas
-}
-
-/** All replicas of a topic, or a list of `partition:broker`. */
-type ThrottledReplicas = 'all' | ReadonlySet<string>
-
-/** Minimum interval between two ISR checks. */
-const MIN_ISR_CHECK_MS = 100
+/** Minimum interval between the checks that remove lagging followers from the ISR. */
+const MIN_ISR_CHECK_INTERVAL_MS = 100
 
 /** Receives leadership changes. Coordinators use them to load and unload their partitions. */
 export interface LeadershipListener {
   onLeader(partition: Partition): void
-  /** Called when another broker becomes the leader, or when the topic is deleted. */
+  /** Called when this broker loses the leadership of a partition, or when its replica is deleted or goes offline. */
   onNotLeader(topic: string, partition: number): void
 }
 
 /** An append that waits for acknowledgement. */
 export interface PendingCommit {
   readonly partition: Partition
-  /** 1 waits only for the leader. All other values wait for all in-sync replicas. */
+  /** With acks=1, the append waits only for the leader. With any other value, it waits for all in-sync replicas. */
   readonly acks?: number
   /** The leader epoch of the append. After a new election, the records may have been truncated. */
   readonly leaderEpoch: number
   readonly lastOffset: number
-}
-
-/** The logs, the metadata image, the settings and the connection to the controller. */
-export interface ReplicaManagerOptions {
-  readonly brokerId: number
-  readonly runtime: Pick<Runtime, 'clock' | 'network'>
-  readonly logs: LogDirectories
-  readonly logger: Logger
-  readonly image: ClusterImage
-  readonly topicSettings: (topic: string) => TopicSettings
-  readonly settings: () => ReplicationSettings
-  /** The current broker epoch, or -1 before the registration. */
-  readonly brokerEpoch: () => number
-  /** Rejects with KafkaError if the controller cannot be reached. */
-  readonly alterPartition: (request: AlterPartitionRequestInput) => Promise<AlterPartitionResponse>
-  /** Rejects with KafkaError if the controller cannot be reached. */
-  readonly assignReplicas: (
-    request: AssignReplicasToDirsRequestInput,
-  ) => Promise<AssignReplicasToDirsResponse>
-  /** Called after an unexpected error, which is a bug. */
-  readonly onFatal: (error: unknown) => void
 }
 
 /** An offline replica: its directory has failed, or its log could not be opened. */
@@ -113,12 +75,14 @@ export class ReplicaManager {
   readonly #fetchers: ReplicaFetchers
   readonly #services: PartitionServices
   readonly #cancelIsrCheck: CancelTimer
-  /** Counts the bytes that followers of throttled replicas fetch from this broker. */
+  /**
+   * The leader replication quota, which counts the bytes that followers fetch from this broker's throttled replicas.
+   */
   readonly leaderQuota: ReplicationQuota
-  readonly #byTopic = new Map<string, Map<number, Partition>>()
+  readonly #replicasByTopic = new Map<string, Map<number, Partition>>()
   /** Offline replicas by directory name, for example `orders-3`. */
-  readonly #offline = new Map<string, OfflineReplica>()
-  readonly #syncing = new Set<Partition>()
+  readonly #offlineReplicas = new Map<string, OfflineReplica>()
+  readonly #syncingPartitions = new Set<Partition>()
   readonly #backlog: ImageBacklog
   #isCatchingUp = false
   #upToDate = deferred<void>()
@@ -126,7 +90,7 @@ export class ReplicaManager {
   readonly #onFatal: (error: unknown) => void
   #listeners: LeadershipListener[] = []
   #image: ClusterImage
-  /** Number of records that clients have appended since the start, for metrics. */
+  /** Number of records that clients have appended since the broker started. Used for metrics. */
   recordsIn = 0
 
   constructor(options: ReplicaManagerOptions) {
@@ -178,8 +142,8 @@ export class ReplicaManager {
       quota: new ReplicationQuota(runtime.clock, () => quotaLimitsOf(settings(), 'alterLogDirsRate')),
       onMoved: (partition) => {
         this.#purgatory.wake(partition.watchers)
-        if (partition.log.isSyncDue) this.#sync(partition).catch(onFatal)
-        this.#assignments.check()
+        if (partition.log.isSyncDue) this.#flushIfDue(partition).catch(onFatal)
+        this.#assignments.scheduleReport()
       },
       onFatal,
     })
@@ -187,14 +151,14 @@ export class ReplicaManager {
     this.#services = {
       metrics: this.metrics,
       clock: runtime.clock,
-      lagTimeMs: () => settings().replicaLagTimeMaxMs,
+      maxLagTimeMs: () => settings().replicaLagTimeMaxMs,
       brokerOf: (id) => image.brokers.get(id),
       proposeIsr: (partition, proposal) => this.#isrChanges.propose(partition, proposal),
     }
     // Half of replica.lag.time.max.ms, as in Kafka. A stopped follower therefore leaves the ISR after at most
     // 1.5 times replica.lag.time.max.ms.
-    const checkMs = Math.max(MIN_ISR_CHECK_MS, settings().replicaLagTimeMaxMs / 2)
-    this.#cancelIsrCheck = runtime.clock.every(checkMs, () => {
+    const isrCheckIntervalMs = Math.max(MIN_ISR_CHECK_INTERVAL_MS, settings().replicaLagTimeMaxMs / 2)
+    this.#cancelIsrCheck = runtime.clock.every(isrCheckIntervalMs, () => {
       for (const partition of this.partitions()) partition.shrinkIsr()
     })
   }
@@ -218,8 +182,8 @@ export class ReplicaManager {
     return this.#purgatory.waitingCount
   }
 
-  get offlineCount(): number {
-    return this.#offline.size
+  get offlineReplicaCount(): number {
+    return this.#offlineReplicas.size
   }
 
   get minFetchRate(): number {
@@ -228,17 +192,17 @@ export class ReplicaManager {
 
   /** All replicas of this broker. */
   *partitions(): Generator<Partition> {
-    for (const partitions of this.#byTopic.values()) yield* partitions.values()
+    for (const partitions of this.#replicasByTopic.values()) yield* partitions.values()
   }
 
   /** The replica of a partition on this broker, or undefined. */
   find(topic: string, partition: number): Partition | undefined {
-    if (!this.#backlog.isEmpty) this.#applyPending(topic, partition)
+    if (!this.#backlog.isEmpty) this.#applyPendingChange(topic, partition)
     return this.#findOpenReplica(topic, partition)
   }
 
   #findOpenReplica(topic: string, partition: number): Partition | undefined {
-    return this.#byTopic.get(topic)?.get(partition)
+    return this.#replicasByTopic.get(topic)?.get(partition)
   }
 
   /** Returns the name of a topic, or undefined if the topic does not exist. */
@@ -250,7 +214,7 @@ export class ReplicaManager {
   get(topic: string, partition: number): Partition {
     const replica = this.find(topic, partition)
     if (replica !== undefined) return replica
-    if (this.#offline.has(partitionDirectoryName(topic, partition))) {
+    if (this.#offlineReplicas.has(partitionDirectoryName(topic, partition))) {
       throw new KafkaError('KAFKA_STORAGE_ERROR', 'The log directory of the replica is offline')
     }
     if (this.#image.topics.get(topic)?.partitions[partition] === undefined) {
@@ -260,7 +224,8 @@ export class ReplicaManager {
   }
 
   /**
-   * Applies image changes to the replicas: as many as fit into one time slice immediately, the rest in the background.
+   * Applies metadata image changes to the replicas. Works synchronously for one time slice, and applies any remaining
+   * changes in the background.
    */
   apply(changes: ImageChanges): void {
     this.#backlog.add(changes)
@@ -278,50 +243,50 @@ export class ReplicaManager {
   #catchUpStep(): boolean {
     const item = this.#backlog.next()
     if (item !== null) {
-      this.#applyOne(item)
+      this.#applyBacklogItem(item)
       return true
     }
     this.#isCatchingUp = false
     this.#fetchers.refresh()
-    this.#assignments.check()
+    this.#assignments.scheduleReport()
     this.#upToDate.resolve()
     return false
   }
 
-  #applyOne(item: BacklogItem): void {
+  #applyBacklogItem(item: BacklogItem): void {
     if (item.kind === 'changed') {
-      this.#update(item.topic, item.partition)
+      this.#reconcileReplica(item.topic, item.partition)
       return
     }
     const { topic } = item
-    for (const partition of this.#byTopic.get(topic.name)?.values() ?? []) {
+    for (const partition of this.#replicasByTopic.get(topic.name)?.values() ?? []) {
       if (partition.topicId !== topic.topicId) continue
-      this.#remove(partition)
+      this.#deleteReplica(partition)
       return
     }
-    for (const [name, offline] of this.#offline) {
-      if (offline.topicId === topic.topicId) this.#offline.delete(name)
+    for (const [directoryName, offlineReplica] of this.#offlineReplicas) {
+      if (offlineReplica.topicId === topic.topicId) this.#offlineReplicas.delete(directoryName)
     }
     this.#backlog.markRemoved(topic)
   }
 
   /** Applies the pending change of a partition immediately, because a request needs it. */
-  #applyPending(name: string, partition: number): void {
+  #applyPendingChange(name: string, partition: number): void {
     const topic = this.#image.topics.get(name)
     const image = topic?.partitions[partition]
-    const existing = this.#findOpenReplica(name, partition)
+    const existingReplica = this.#findOpenReplica(name, partition)
     if (topic !== undefined && image !== undefined) {
-      if (existing?.image !== image) this.#update(topic, image)
-    } else if (existing !== undefined) this.#remove(existing)
+      if (existingReplica?.image !== image) this.#reconcileReplica(topic, image)
+    } else if (existingReplica !== undefined) this.#deleteReplica(existingReplica)
   }
 
   /**
-   * Moves the replica to another log directory of this broker. If the broker does not host the partition yet, it
-   * remembers the directory for when it does. @throws KafkaError LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR,
-   * UNKNOWN_TOPIC_OR_PARTITION, REPLICA_NOT_AVAILABLE.
+   * Moves the replica to another log directory of this broker. If the broker does not host the partition yet, it stores
+   * the requested directory and uses it when the replica is created. @throws KafkaError LOG_DIR_NOT_FOUND,
+   * KAFKA_STORAGE_ERROR, UNKNOWN_TOPIC_OR_PARTITION, REPLICA_NOT_AVAILABLE.
    */
-  move(topic: string, partition: number, path: string): void {
-    this.#logs.at(path)
+  moveToDirectory(topic: string, partition: number, path: string): void {
+    this.#logs.getByPath(path)
     if (this.find(topic, partition) === undefined && this.#image.topics.get(topic) !== undefined) {
       this.#logs.requestDirectory({ topic, partition, path })
     }
@@ -339,21 +304,21 @@ export class ReplicaManager {
 
   /** Applies changed topic configs to the logs of the topic. */
   applySettings(topic: string): void {
-    const partitions = this.#byTopic.get(topic)
+    const partitions = this.#replicasByTopic.get(topic)
     if (partitions === undefined) return
     const settings = this.#topicSettings(topic)
     for (const partition of partitions.values()) {
       partition.log.applyConfig(settings.logConfig)
-      partition.applySettings(this.#settingsOf(settings, partition.partition))
+      partition.applySettings(this.#partitionSettings(settings, partition.partition))
     }
   }
 
-  /** Deletes the directories of replicas that were removed while this broker was stopped. */
-  removeStrays(): void {
+  /** Deletes the logs of replicas that were deleted or reassigned while this broker was stopped. */
+  removeStrayReplicas(): void {
     for (const { topic, partition } of this.#logs.storedPartitions()) {
       if (this.#findOpenReplica(topic, partition) !== undefined) continue
       const knownTopic = this.#image.topics.get(topic)
-      if (knownTopic !== undefined && this.#isReplica(knownTopic, partition)) continue // still assigned, but its log could not be opened
+      if (knownTopic !== undefined && this.#isAssignedToThisBroker(knownTopic, partition)) continue // still assigned, but its log could not be opened
       this.#logger.info('deleting a replica that no longer belongs to this broker', { topic, partition })
       this.#logs.delete(topic, partition)
     }
@@ -371,33 +336,42 @@ export class ReplicaManager {
     if (!result.isDuplicate) {
       this.recordsIn += recordCount
       this.#purgatory.wake(partition.watchers)
-      if (partition.log.isSyncDue) this.#sync(partition).catch(this.#onFatal)
+      if (partition.log.isSyncDue) this.#flushIfDue(partition).catch(this.#onFatal)
     }
     return result
   }
 
-  /** As in Kafka, a full disk takes the directory offline if another replica can become the leader. */
-  #appendAsLeader(partition: Partition, ...append: Parameters<Partition['append']>): AppendResult {
+  /**
+   * Appends records. If the disk is full and another replica can become the leader, takes the log directory offline, as
+   * Kafka does.
+   */
+  #appendAsLeader(partition: Partition, ...appendArguments: Parameters<Partition['append']>): AppendResult {
     try {
-      return partition.append(...append)
+      return partition.append(...appendArguments)
     } catch (error) {
-      const fullDisk = findFullDiskError(error)
-      const canMove = partition.image.inSyncReplicas.some((replica) => replica !== this.brokerId)
-      if (fullDisk !== null && canMove) this.#logs.failFullDirectory(partition.log, fullDisk)
+      const fullDiskError = findFullDiskError(error)
+      const hasOtherInSyncReplica = partition.image.inSyncReplicas.some(
+        (replica) => replica !== this.brokerId,
+      )
+      if (fullDiskError !== null && hasOtherInSyncReplica)
+        this.#logs.failFullDirectory(partition.log, fullDiskError)
       throw error
     }
   }
 
-  /** Syncs the records if flush.messages requires it. Appends during a sync share the next sync. */
-  async #sync(partition: Partition): Promise<void> {
-    if (this.#syncing.has(partition)) return
-    this.#syncing.add(partition)
+  /**
+   * Flushes the log to disk if `flush.messages` requires it. Records that are appended during a flush are all covered
+   * by the next flush.
+   */
+  async #flushIfDue(partition: Partition): Promise<void> {
+    if (this.#syncingPartitions.has(partition)) return
+    this.#syncingPartitions.add(partition)
     let { log } = partition
     try {
       while (partition.log.isSyncDue) {
         log = partition.log
         await log.flush()
-        partition.recordSync(true)
+        partition.handleSyncResult(true)
         this.#purgatory.wake(partition.watchers)
       }
     } catch (error) {
@@ -408,16 +382,16 @@ export class ReplicaManager {
         partition: partition.partition,
         error: describeError(error),
       })
-      partition.recordSync(false)
+      partition.handleSyncResult(false)
       this.#purgatory.wake(partition.watchers)
     } finally {
-      this.#syncing.delete(partition)
+      this.#syncingPartitions.delete(partition)
     }
   }
 
   /** Records the follower's fetch offset and notifies waiting requests. @throws KafkaError. */
-  recordFetch(partition: Partition, fetch: FollowerFetch): void {
-    if (partition.recordFetch(fetch)) this.#purgatory.wake(partition.watchers)
+  handleFollowerFetch(partition: Partition, fetch: FollowerFetch): void {
+    if (partition.handleFollowerFetch(fetch)) this.#purgatory.wake(partition.watchers)
   }
 
   /** Returns the state of an append that waits for acknowledgement. */
@@ -425,12 +399,18 @@ export class ReplicaManager {
     return acks === 1 ? partition.syncState(lastOffset) : partition.commitState(leaderEpoch, lastOffset)
   }
 
-  /** Checks waiting requests again after a change other than an append. */
+  /**
+   * Completes the waiting requests of a partition that are ready. `append` does this automatically; call this method
+   * after any other change.
+   */
   wake(partition: Partition): void {
     this.#purgatory.wake(partition.watchers)
   }
 
-  /** `operation` waits for a change of `partitions`, until it times out or `signal` aborts. */
+  /**
+   * Puts `operation` into the purgatory. It is checked again whenever one of `partitions` changes, until it completes,
+   * times out or `signal` aborts.
+   */
   wait(
     operation: WaitingOperation,
     options: {
@@ -446,16 +426,17 @@ export class ReplicaManager {
     })
   }
 
-  #update(topic: TopicImage, image: PartitionImage): void {
-    const existing = this.#findOpenReplica(topic.name, image.partition)
+  #reconcileReplica(topic: TopicImage, image: PartitionImage): void {
+    const existingReplica = this.#findOpenReplica(topic.name, image.partition)
     if (!image.replicas.includes(this.brokerId)) {
-      if (existing !== undefined) this.#remove(existing)
-      this.#offline.delete(partitionDirectoryName(topic.name, image.partition))
+      if (existingReplica !== undefined) this.#deleteReplica(existingReplica)
+      this.#offlineReplicas.delete(partitionDirectoryName(topic.name, image.partition))
       return
     }
     if (this.#isOffline(topic, image.partition)) return
-    if (existing === undefined || existing.topicId !== topic.topicId) this.#openReplica(topic, image)
-    else this.#applyPartitionImage(existing, image)
+    if (existingReplica === undefined || existingReplica.topicId !== topic.topicId)
+      this.#openReplica(topic, image)
+    else this.#applyPartitionImage(existingReplica, image)
   }
 
   #applyPartitionImage(partition: Partition, image: PartitionImage): void {
@@ -469,9 +450,9 @@ export class ReplicaManager {
   }
 
   #openReplica(topic: TopicImage, image: PartitionImage): void {
-    const existing = this.#findOpenReplica(topic.name, image.partition)
-    if (existing !== undefined) this.#remove(existing)
-    this.#offline.delete(partitionDirectoryName(topic.name, image.partition))
+    const existingReplica = this.#findOpenReplica(topic.name, image.partition)
+    if (existingReplica !== undefined) this.#deleteReplica(existingReplica)
+    this.#offlineReplicas.delete(partitionDirectoryName(topic.name, image.partition))
     const settings = this.#topicSettings(topic.name)
     let partition: Partition
     try {
@@ -488,7 +469,7 @@ export class ReplicaManager {
         brokerId: this.brokerId,
         image,
         log,
-        settings: this.#settingsOf(settings, image.partition),
+        settings: this.#partitionSettings(settings, image.partition),
         services: this.#services,
       })
     } catch (error) {
@@ -506,25 +487,25 @@ export class ReplicaManager {
       })
       return
     }
-    const partitions = this.#byTopic.get(topic.name) ?? new Map<number, Partition>()
+    const partitions = this.#replicasByTopic.get(topic.name) ?? new Map<number, Partition>()
     partitions.set(image.partition, partition)
-    this.#byTopic.set(topic.name, partitions)
+    this.#replicasByTopic.set(topic.name, partitions)
     if (this.#logs.all.length > 1) this.#moves.resume(partition)
     if (partition.isLeader) for (const listener of this.#listeners) listener.onLeader(partition)
     this.#fetchers.update(partition)
   }
 
-  #remove(partition: Partition): void {
+  #deleteReplica(partition: Partition): void {
     this.#moves.cancel(partition)
-    this.#release(partition)
+    this.#closeReplica(partition)
     this.#logs.delete(partition.topic, partition.partition)
   }
 
-  #release(partition: Partition): void {
-    const partitions = this.#byTopic.get(partition.topic)
-    assert(partitions !== undefined, 'a removed partition exists')
+  #closeReplica(partition: Partition): void {
+    const partitions = this.#replicasByTopic.get(partition.topic)
+    assert(partitions !== undefined, 'the partition to close must be open')
     partitions.delete(partition.partition)
-    if (partitions.size === 0) this.#byTopic.delete(partition.topic)
+    if (partitions.size === 0) this.#replicasByTopic.delete(partition.topic)
     this.#fetchers.remove(partition)
     this.#notifyNotLeader(partition)
     this.#purgatory.wake(partition.watchers)
@@ -538,10 +519,10 @@ export class ReplicaManager {
       const { topic, topicId } = partition
       this.#markOffline({ topic, topicId, partition: partition.partition, directoryId })
       partition.markOffline()
-      this.#release(partition)
+      this.#closeReplica(partition)
     }
     this.#fetchers.refresh()
-    this.#assignments.check()
+    this.#assignments.scheduleReport()
     this.#logger.error('log directory failed; its replicas are offline', {
       path,
       count: failedPartitions.length,
@@ -549,14 +530,17 @@ export class ReplicaManager {
   }
 
   #markOffline(replica: OfflineReplica): void {
-    this.#offline.set(partitionDirectoryName(replica.topic, replica.partition), replica)
+    this.#offlineReplicas.set(partitionDirectoryName(replica.topic, replica.partition), replica)
   }
 
   #isOffline(topic: TopicImage, partition: number): boolean {
-    return this.#offline.get(partitionDirectoryName(topic.name, partition))?.topicId === topic.topicId
+    return this.#offlineReplicas.get(partitionDirectoryName(topic.name, partition))?.topicId === topic.topicId
   }
 
-  /** Replicas whose directory is unknown to the controller. Empty with only one log directory. */
+  /**
+   * Yields the replicas whose log directory has not been reported to the controller. Yields nothing if the broker has
+   * only one log directory.
+   */
   *#unreportedReplicas(): Generator<UnreportedReplica> {
     if (this.#logs.all.length === 1) return
     for (const { topicId, partition, image, log } of this.partitions()) {
@@ -564,7 +548,7 @@ export class ReplicaManager {
       if (directoryId === null || directoryOf(image, this.brokerId) === directoryId) continue
       yield { topicId, partition, directoryId }
     }
-    for (const { topicId, partition, directoryId } of this.#offline.values()) {
+    for (const { topicId, partition, directoryId } of this.#offlineReplicas.values()) {
       const image = this.#image.topics.getById(topicId)?.partitions[partition]
       if (image === undefined || directoryId === null || !image.replicas.includes(this.brokerId)) continue
       if (directoryOf(image, this.brokerId) !== directoryId) yield { topicId, partition, directoryId }
@@ -575,17 +559,17 @@ export class ReplicaManager {
     for (const listener of this.#listeners) listener.onNotLeader(partition.topic, partition.partition)
   }
 
-  #settingsOf(settings: TopicSettings, partition: number): PartitionSettings {
+  #partitionSettings(settings: TopicSettings, partition: number): PartitionSettings {
     const replica = `${partition}:${this.brokerId}`
-    const matchesList = (replicas: ThrottledReplicas) => replicas === 'all' || replicas.has(replica)
+    const includesThisReplica = (replicas: ThrottledReplicas) => replicas === 'all' || replicas.has(replica)
     return {
       minInSyncReplicas: settings.minInSyncReplicas,
-      isThrottledAsLeader: matchesList(settings.leaderThrottledReplicas),
-      isThrottledAsFollower: matchesList(settings.followerThrottledReplicas),
+      isThrottledAsLeader: includesThisReplica(settings.leaderThrottledReplicas),
+      isThrottledAsFollower: includesThisReplica(settings.followerThrottledReplicas),
     }
   }
 
-  #isReplica(topic: TopicImage, partition: number): boolean {
+  #isAssignedToThisBroker(topic: TopicImage, partition: number): boolean {
     return topic.partitions[partition]?.replicas.includes(this.brokerId) ?? false
   }
 }

@@ -19,12 +19,12 @@ export class ReplicaMetrics {
 
   /** Counts an ISR change of a partition that this broker leads. */
   countIsrChange(before: PartitionImage, after: PartitionImage): void {
-    const growth = after.inSyncReplicas.length - before.inSyncReplicas.length
-    if (growth < 0) this.isrShrinks.mark()
-    if (growth > 0) this.isrExpands.mark()
+    const isrSizeChange = after.inSyncReplicas.length - before.inSyncReplicas.length
+    if (isrSizeChange < 0) this.isrShrinks.mark()
+    if (isrSizeChange > 0) this.isrExpands.mark()
   }
 
-  /** Counts bytes that a follower has fetched. */
+  /** Counts replicated bytes. `In` means that this broker is the follower, and `Out` that it is the leader. */
   countReplication(direction: 'In' | 'Out', sizeBytes: number, isReassignment: boolean): void {
     this.topics.meters[direction === 'In' ? 'ReplicationBytesIn' : 'ReplicationBytesOut'].mark(
       null,

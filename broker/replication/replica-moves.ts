@@ -3,8 +3,8 @@
  * future replica, which then replaces the original. The replica keeps serving clients during the move. Source:
  * KIP-113.
  *
- * Invariants: the copy replaces the original only when it has all batches of the original. All batches that
- * are synced in the original are then also synced in the copy. If the original was truncated, the copy is
+ * Invariants: the copy replaces the original only when it has all batches of the original. At that point, every batch
+ * that is flushed to disk in the original is also flushed in the copy. If the original was truncated, the copy is
  * truncated first, based on leader epochs.
  */
 import { assert } from '../base/assert.ts'
@@ -19,14 +19,14 @@ import { splitBatches } from '../wire/record-batch.ts'
 import type { Partition } from './partition.ts'
 import type { ReplicationQuota } from './replication-quota.ts'
 
-/** Size of one copy step in bytes. A larger batch is copied completely. */
+/** The maximum number of bytes that one step copies. A batch that is larger than this is still copied in one step. */
 export const MOVE_SLICE_BYTES = 256 * KIB
 
 /**
- * The copy can replace the original if at most this many bytes are missing. They are copied immediately
- * before the replacement.
+ * The copy can replace the original if the copy is at most this many bytes behind. The remaining bytes are copied
+ * immediately before the replacement.
  */
-const LAST_SLICE_BYTES = MIB
+const MAX_FINAL_COPY_BYTES = MIB
 
 /** Backoff after a disk error, or while the rate limit is exceeded. */
 const PAUSE_MS = 100
@@ -35,11 +35,11 @@ interface ReplicaMove {
   readonly partition: Partition
   readonly path: string
   readonly manager: LogManager
-  readonly future: PartitionLog
+  readonly futureLog: PartitionLog
   notBeforeMs: number
 }
 
-/** The moves between log directories of a broker. */
+/** Runs the moves of replicas between the log directories of one broker. */
 export class ReplicaMoves {
   readonly #clock: Clock
   readonly #logger: Logger
@@ -48,7 +48,7 @@ export class ReplicaMoves {
   readonly #onMoved: (partition: Partition) => void
   readonly #onFatal: (error: unknown) => void
   readonly #moves = new Map<Partition, ReplicaMove>()
-  readonly #stopped = new AbortController()
+  readonly #stopController = new AbortController()
   #isRunning = false
 
   constructor(options: {
@@ -70,31 +70,32 @@ export class ReplicaMoves {
   }
 
   /**
-   * Starts to move a replica. Cancels an active move to another directory. Does nothing if the replica is
-   * already in this directory. @throws KafkaError LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR.
+   * Starts to move a replica. If the replica is already moving to a different directory, cancels that move first.
+   * Starts no move if the replica is already in the directory at `path`. @throws KafkaError LOG_DIR_NOT_FOUND,
+   * KAFKA_STORAGE_ERROR.
    */
   begin(partition: Partition, path: string): void {
-    const target = this.#logs.at(path)
+    const targetDirectory = this.#logs.getByPath(path)
     if (this.#moves.get(partition)?.path === path) return
     this.cancel(partition)
     const currentDirectory = this.#logs.directoryOf(partition.log)
     if (currentDirectory === null) throw new KafkaError('KAFKA_STORAGE_ERROR')
     if (currentDirectory.path === path) return
-    this.#add(partition, target)
+    this.#addMove(partition, targetDirectory)
   }
 
   /** Continues a move after a restart. */
   resume(partition: Partition): void {
     const { topic, log } = partition
     const currentDirectory = this.#logs.directoryOf(log)
-    const name = `${topic}-${partition.partition}`
+    const partitionName = `${topic}-${partition.partition}`
     for (const directory of this.#logs.online) {
       try {
-        if (!directory.manager.futures.storedPartitions().has(name)) continue
+        if (!directory.manager.futures.storedPartitions().has(partitionName)) continue
         if (directory.path === currentDirectory?.path || this.#moves.has(partition)) {
           directory.manager.futures.remove(topic, partition.partition)
         } else {
-          this.#add(partition, directory)
+          this.#addMove(partition, directory)
         }
       } catch (error) {
         this.#logFailure(partition, error)
@@ -115,25 +116,33 @@ export class ReplicaMoves {
   }
 
   /** Cancels moves from or to a failed directory. */
-  cancelAfterDirectoryFailure(hasFailed: (partition: Partition) => boolean): void {
+  cancelAfterDirectoryFailure(isSourceOffline: (partition: Partition) => boolean): void {
     for (const [partition, move] of this.#moves) {
-      const isTargetGone = this.#logs.online.every(({ manager }) => manager !== move.manager)
-      if (isTargetGone || hasFailed(partition)) this.#moves.delete(partition)
+      const isTargetOffline = this.#logs.online.every(({ manager }) => manager !== move.manager)
+      if (isTargetOffline || isSourceOffline(partition)) this.#moves.delete(partition)
     }
   }
 
   /** Stops copying. The moves resume after the next startup. */
   stop(): void {
-    this.#stopped.abort()
+    this.#stopController.abort()
     this.#moves.clear()
   }
 
-  #add(partition: Partition, target: { readonly path: string; readonly manager: LogManager }): void {
+  #addMove(
+    partition: Partition,
+    targetDirectory: { readonly path: string; readonly manager: LogManager },
+  ): void {
     const { topic, topicId, log } = partition
     const { config } = log
-    const future = target.manager.futures.open({ topic, partition: partition.partition, topicId, config })
-    const { path, manager } = target
-    this.#moves.set(partition, { partition, path, manager, future, notBeforeMs: Number.NEGATIVE_INFINITY })
+    const futureLog = targetDirectory.manager.futures.open({
+      topic,
+      partition: partition.partition,
+      topicId,
+      config,
+    })
+    const { path, manager } = targetDirectory
+    this.#moves.set(partition, { partition, path, manager, futureLog, notBeforeMs: Number.NEGATIVE_INFINITY })
     this.#logger.info('moving a replica', { topic, partition: partition.partition, path })
     if (this.#isRunning) return
     this.#isRunning = true
@@ -142,10 +151,10 @@ export class ReplicaMoves {
 
   async #run(): Promise<void> {
     try {
-      while (this.#moves.size > 0 && !this.#stopped.signal.aborted) {
+      while (this.#moves.size > 0 && !this.#stopController.signal.aborted) {
         let isIdle = true
         for (const move of this.#moves.values()) {
-          if (!this.#isCurrent(move) || this.#clock.monotonicMs() < move.notBeforeMs) continue
+          if (!this.#isActive(move) || this.#clock.monotonicMs() < move.notBeforeMs) continue
           if (await this.#runStep(move)) isIdle = false
           await this.#pause(0)
         }
@@ -156,25 +165,25 @@ export class ReplicaMoves {
     }
   }
 
-  /** Returns false if there was nothing to copy. */
+  /** Runs one step of a move. Returns false if the move is throttled or the step failed. */
   async #runStep(move: ReplicaMove): Promise<boolean> {
-    const { partition, future } = move
+    const { partition, futureLog } = move
     try {
-      alignWithOriginal(partition.log, future)
-      if (future.logEndOffset < partition.log.logEndOffset) {
+      alignWithOriginal(partition.log, futureLog)
+      if (futureLog.logEndOffset < partition.log.logEndOffset) {
         if (this.#quota.isExceeded) return false
-        this.#quota.record(copySlice(partition.log, future))
+        this.#quota.record(copySlice(partition.log, futureLog))
         return true
       }
-      await future.flush()
-      if (this.#isCurrent(move)) this.#replaceWithCopy(move)
+      await futureLog.flush()
+      if (this.#isActive(move)) this.#replaceWithCopy(move)
       return true
     } catch (error) {
       this.#logFailure(partition, error)
       move.notBeforeMs = this.#clock.monotonicMs() + PAUSE_MS
       if (
-        this.#isCurrent(move) &&
-        move.manager.futures.get(partition.topic, partition.partition) !== future
+        this.#isActive(move) &&
+        move.manager.futures.get(partition.topic, partition.partition) !== futureLog
       ) {
         this.#moves.delete(partition) // the copy was closed to replace the original, but the replacement failed
       }
@@ -183,23 +192,24 @@ export class ReplicaMoves {
   }
 
   /**
-   * Copies the batches that were appended during the sync, and replaces the original with the copy. Does
-   * nothing if too many bytes are missing.
+   * Copies the batches that were appended while the copy was being flushed, and replaces the original with the copy.
+   * Skips the replacement if the copy is still too far behind.
    */
-  #replaceWithCopy({ partition, future, manager, path }: ReplicaMove): void {
+  #replaceWithCopy({ partition, futureLog, manager, path }: ReplicaMove): void {
     const { log } = partition
-    alignWithOriginal(log, future)
+    alignWithOriginal(log, futureLog)
     let copiedBytes = 0
-    while (future.logEndOffset < log.logEndOffset && copiedBytes < LAST_SLICE_BYTES) {
-      copiedBytes += copySlice(log, future)
+    while (futureLog.logEndOffset < log.logEndOffset && copiedBytes < MAX_FINAL_COPY_BYTES) {
+      copiedBytes += copySlice(log, futureLog)
     }
     this.#quota.record(copiedBytes)
-    if (future.logEndOffset !== log.logEndOffset || future.recoveryPoint < log.recoveryPoint) return
-    if (log.latestLeaderEpoch > future.latestLeaderEpoch) future.assignLeaderEpoch(log.latestLeaderEpoch)
-    const newLog = this.#logs.replaceWithCopy(log, { manager, syncedTo: future.recoveryPoint })
+    if (futureLog.logEndOffset !== log.logEndOffset || futureLog.recoveryPoint < log.recoveryPoint) return
+    if (log.latestLeaderEpoch > futureLog.latestLeaderEpoch)
+      futureLog.assignLeaderEpoch(log.latestLeaderEpoch)
+    const newLog = this.#logs.replaceWithCopy(log, { manager, syncedOffset: futureLog.recoveryPoint })
     partition.replaceLog(newLog)
     this.#moves.delete(partition)
-    this.#logger.info('a replica has moved', {
+    this.#logger.info('moved a replica to another log directory', {
       topic: partition.topic,
       partition: partition.partition,
       path,
@@ -208,12 +218,12 @@ export class ReplicaMoves {
     this.#onMoved(partition)
   }
 
-  #isCurrent(move: ReplicaMove): boolean {
-    return !this.#stopped.signal.aborted && this.#moves.get(move.partition) === move
+  #isActive(move: ReplicaMove): boolean {
+    return !this.#stopController.signal.aborted && this.#moves.get(move.partition) === move
   }
 
   async #pause(ms: number): Promise<void> {
-    await delay(this.#clock, ms, this.#stopped.signal).catch(() => {}) // `stop` has ended the delay
+    await delay(this.#clock, ms, this.#stopController.signal).catch(() => {}) // rejects if `stop` aborts the delay
   }
 
   #logFailure(partition: Partition, error: unknown): void {
@@ -230,24 +240,25 @@ export class ReplicaMoves {
  * Gives the copy the same log start offset as the original, and truncates batches that the original does not
  * have.
  */
-function alignWithOriginal(log: PartitionLog, future: PartitionLog): void {
-  if (future.logEndOffset > 0 && future.latestLeaderEpoch >= 0) {
-    const { leaderEpoch, endOffset } = log.endOffsetForEpoch(future.latestLeaderEpoch)
-    const futureEnd = leaderEpoch < 0 ? null : future.endOffsetForEpoch(leaderEpoch)
+function alignWithOriginal(log: PartitionLog, futureLog: PartitionLog): void {
+  if (futureLog.logEndOffset > 0 && futureLog.latestLeaderEpoch >= 0) {
+    const { leaderEpoch, endOffset } = log.endOffsetForEpoch(futureLog.latestLeaderEpoch)
+    const futureEnd = leaderEpoch < 0 ? null : futureLog.endOffsetForEpoch(leaderEpoch)
     const commonEnd = futureEnd === null ? log.logStartOffset : Math.min(futureEnd.endOffset, endOffset)
-    if (commonEnd < future.logEndOffset) future.truncateTo(Math.max(commonEnd, future.logStartOffset))
+    if (commonEnd < futureLog.logEndOffset)
+      futureLog.truncateTo(Math.max(commonEnd, futureLog.logStartOffset))
   }
-  if (future.logEndOffset > log.logEndOffset) future.truncateTo(log.logEndOffset)
-  if (future.logEndOffset < log.logStartOffset) {
-    const start = batchBaseOffsetAt(log, log.logStartOffset)
-    if (future.logEndOffset !== start) future.truncateFullyAndStartAt(start)
+  if (futureLog.logEndOffset > log.logEndOffset) futureLog.truncateTo(log.logEndOffset)
+  if (futureLog.logEndOffset < log.logStartOffset) {
+    const firstBatchOffset = batchBaseOffsetAt(log, log.logStartOffset)
+    if (futureLog.logEndOffset !== firstBatchOffset) futureLog.truncateFullyAndStartAt(firstBatchOffset)
   }
-  if (log.logStartOffset <= future.logEndOffset) future.advanceLogStartOffset(log.logStartOffset)
+  if (log.logStartOffset <= futureLog.logEndOffset) futureLog.advanceLogStartOffset(log.logStartOffset)
 }
 
-/** Copies batches. Returns the number of copied bytes. */
-function copySlice(log: PartitionLog, future: PartitionLog): number {
-  const fetchOffset = Math.max(future.logEndOffset, log.logStartOffset)
+/** Copies the next batches from the original to the future replica. Returns the number of copied bytes. */
+function copySlice(log: PartitionLog, futureLog: PartitionLog): number {
+  const fetchOffset = Math.max(futureLog.logEndOffset, log.logStartOffset)
   const { records } = log.read({
     fetchOffset,
     maxBytes: MOVE_SLICE_BYTES,
@@ -255,9 +266,12 @@ function copySlice(log: PartitionLog, future: PartitionLog): number {
     upperBoundOffset: log.logEndOffset,
   })
   assert(records.length > 0, 'a read below the log end offset returns a batch', { from: fetchOffset })
-  const previousEnd = future.logEndOffset
-  future.appendAsFollower(records)
-  assert(future.logEndOffset > previousEnd, 'a slice contains a complete batch')
+  const previousEndOffset = futureLog.logEndOffset
+  futureLog.appendAsFollower(records)
+  assert(
+    futureLog.logEndOffset > previousEndOffset,
+    'a copied slice must contain at least one complete batch',
+  )
   return records.length
 }
 
@@ -272,6 +286,6 @@ function batchBaseOffsetAt(log: PartitionLog, offset: number): number {
     minOneMessage: true,
     upperBoundOffset: log.logEndOffset,
   })
-  const [first] = splitBatches(records, 'tolerant')
-  return first === undefined ? offset : Math.min(first.baseOffset, offset)
+  const [firstBatch] = splitBatches(records, 'tolerant')
+  return firstBatch === undefined ? offset : Math.min(firstBatch.baseOffset, offset)
 }

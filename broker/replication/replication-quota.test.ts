@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { ReplicationQuota } from './replication-quota.ts'
 
-function quotaOf(rate: number) {
+function createQuota(rate: number) {
   const clock = { nowMs: 0, monotonicMs: () => clock.nowMs }
   const quota = new ReplicationQuota(clock, () => ({ rate, sampleCount: 11, sampleMs: 1_000 }))
   return { clock, quota }
 }
 
 describe('a replication quota', () => {
-  it('allows the first bytes', () => {
-    expect(quotaOf(0).quota.isExceeded).toBe(false)
+  it('is not exceeded before any bytes are recorded, even with a rate of 0', () => {
+    expect(createQuota(0).quota.isExceeded).toBe(false)
   })
 
-  it('measures the initial rate over at least N - 1 sample windows', () => {
-    const { quota } = quotaOf(100)
+  it('measures the initial rate over at least `sampleCount - 1` sample windows', () => {
+    const { quota } = createQuota(100)
     quota.record(1_000)
     expect(quota.isExceeded).toBe(false)
     quota.record(1)
@@ -21,7 +21,7 @@ describe('a replication quota', () => {
   })
 
   it('allows more bytes after enough time has passed', () => {
-    const { clock, quota } = quotaOf(100)
+    const { clock, quota } = createQuota(100)
     quota.record(1_050)
     clock.nowMs = 10_400
     expect(quota.isExceeded).toBe(true)
@@ -33,7 +33,7 @@ describe('a replication quota', () => {
   })
 
   it('limits a sender that checks the quota before each chunk', () => {
-    const { clock, quota } = quotaOf(1_000)
+    const { clock, quota } = createQuota(1_000)
     let sentBytes = 0
     for (clock.nowMs = 0; clock.nowMs < 100_000; clock.nowMs += 50) {
       if (quota.isExceeded) continue

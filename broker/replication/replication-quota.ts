@@ -5,13 +5,16 @@
 import type { Clock } from '../base/clock.ts'
 import { RateWindow, type WindowSize } from '../base/rate-window.ts'
 
-/** Settings from replication.quota.window.num and replication.quota.window.size.seconds. */
+/**
+ * A rate limit and the window in which the rate is measured. The window size comes from replication.quota.window.num
+ * and replication.quota.window.size.seconds.
+ */
 export interface QuotaLimits extends WindowSize {
   /** Bytes per second. */
   readonly rate: number
 }
 
-/** A byte rate with a limit. */
+/** Measures a byte rate and compares it with a limit. */
 export class ReplicationQuota {
   readonly #limits: () => QuotaLimits
   readonly #window: RateWindow

@@ -15,10 +15,10 @@ export interface ReplicationSettings extends FetcherSettings {
 /** Returns the limits of one replication quota. */
 export function quotaLimitsOf(
   settings: ReplicationSettings,
-  rate: 'leaderThrottledRate' | 'followerThrottledRate' | 'alterLogDirsRate',
+  rateSetting: 'leaderThrottledRate' | 'followerThrottledRate' | 'alterLogDirsRate',
 ): QuotaLimits {
   return {
-    rate: settings[rate],
+    rate: settings[rateSetting],
     sampleCount: settings.replicationQuotaSampleCount,
     sampleMs: settings.replicationQuotaSampleMs,
   }

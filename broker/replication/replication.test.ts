@@ -27,16 +27,16 @@ async function start(configs: Readonly<Record<string, string>> = {}): Promise<Cl
 }
 
 afterEach(async () => {
-  for (const brokerId of [1, 2, 3]) cluster?.heal(brokerId)
+  for (const brokerId of [1, 2, 3]) cluster?.reconnect(brokerId)
   await cluster?.stop()
   cluster = null
 })
 
-const record = (value: string) => ({
+const batchOf = (value: string) => ({
   records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }],
 })
 
-async function valuesAt(fixture: ClusterFixture, broker: number, topic = 'orders'): Promise<string[]> {
+async function valuesOnBroker(fixture: ClusterFixture, broker: number, topic = 'orders'): Promise<string[]> {
   const { records } = await fixture.fetch(topic, 0, { broker })
   if (records === null) return []
   return splitBatches(records, 'tolerant').flatMap((header) =>
@@ -48,16 +48,16 @@ const isrOf = async (fixture: ClusterFixture, broker: number) =>
   [...(await fixture.partition('orders', 0, broker)).isrNodes].sort((a, b) => a - b)
 
 describe('replication', () => {
-  it('starts with all replicas in sync and copies acknowledged records to the followers', async () => {
+  it('starts with all replicas in the ISR and replicates records to the followers', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
     expect(await isrOf(fixture, 1)).toEqual([1, 2, 3])
     for (const value of ['a', 'b', 'c']) {
-      expect(await fixture.produce('orders', record(value))).toMatchObject({ errorCode: 0 })
+      expect(await fixture.produce('orders', batchOf(value))).toMatchObject({ errorCode: 0 })
     }
     for (const broker of [2, 3]) {
-      await fixture.until(async () => (await valuesAt(fixture, broker)).length === 3)
-      expect(await valuesAt(fixture, broker)).toEqual(['a', 'b', 'c'])
+      await fixture.until(async () => (await valuesOnBroker(fixture, broker)).length === 3)
+      expect(await valuesOnBroker(fixture, broker)).toEqual(['a', 'b', 'c'])
     }
     expect(await isrOf(fixture, 1)).toEqual([1, 2, 3])
   })
@@ -65,48 +65,48 @@ describe('replication', () => {
   it('returns records to consumers only after all in-sync replicas have them', async () => {
     const fixture = await start({ 'replica.lag.time.max.ms': '60000', 'broker.session.timeout.ms': '60000' })
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    await fixture.produce('orders', record('seen'))
-    fixture.cut(2)
-    expect(await fixture.produce('orders', record('hidden'), { acks: 1 })).toMatchObject({ errorCode: 0 })
-    expect(await valuesAt(fixture, 1)).toEqual(['seen'])
-    fixture.heal(2)
-    await fixture.until(async () => (await valuesAt(fixture, 1)).length === 2)
+    await fixture.produce('orders', batchOf('seen'))
+    fixture.isolate(2)
+    expect(await fixture.produce('orders', batchOf('hidden'), { acks: 1 })).toMatchObject({ errorCode: 0 })
+    expect(await valuesOnBroker(fixture, 1)).toEqual(['seen'])
+    fixture.reconnect(2)
+    await fixture.until(async () => (await valuesOnBroker(fixture, 1)).length === 2)
   })
 
   it('removes a stopped follower from the ISR and adds it again when it has caught up', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
-    fixture.cut(3)
-    await fixture.produce('orders', record('ISR without broker 3'))
+    fixture.isolate(3)
+    await fixture.produce('orders', batchOf('ISR without broker 3'))
     await fixture.until(async () => (await isrOf(fixture, 1)).join() === '1,2')
-    fixture.heal(3)
+    fixture.reconnect(3)
     await fixture.until(async () => (await isrOf(fixture, 1)).join() === '1,2,3')
-    expect(await valuesAt(fixture, 3)).toEqual(['ISR without broker 3'])
+    expect(await valuesOnBroker(fixture, 3)).toEqual(['ISR without broker 3'])
   })
 
   it('elects another leader after a failure and truncates records that only the previous leader had', async () => {
     const fixture = await start({ 'replica.lag.time.max.ms': '60000' })
     await fixture.topic('orders', { assignment: [[1, 2, 3]] })
-    await fixture.produce('orders', record('kept'))
-    await fixture.until(async () => (await valuesAt(fixture, 2)).length === 1)
+    await fixture.produce('orders', batchOf('kept'))
+    await fixture.until(async () => (await valuesOnBroker(fixture, 2)).length === 1)
     // Only the leader receives this record, because the followers are disconnected.
-    fixture.cut(2)
-    fixture.cut(3)
-    expect(await fixture.produce('orders', record('lost'), { acks: 1 })).toMatchObject({ errorCode: 0 })
-    fixture.cut(1)
-    fixture.heal(2)
-    fixture.heal(3)
+    fixture.isolate(2)
+    fixture.isolate(3)
+    expect(await fixture.produce('orders', batchOf('lost'), { acks: 1 })).toMatchObject({ errorCode: 0 })
+    fixture.isolate(1)
+    fixture.reconnect(2)
+    fixture.reconnect(3)
     await fixture.until(async () => [2, 3].includes((await fixture.partition('orders', 0, 2)).leaderId))
     const { leaderId, leaderEpoch } = await fixture.partition('orders', 0, 2)
     expect(leaderEpoch).toBeGreaterThan(0)
     await fixture.until(
-      async () => (await fixture.produce('orders', record('after'), { broker: leaderId })).errorCode === 0,
+      async () => (await fixture.produce('orders', batchOf('after'), { broker: leaderId })).errorCode === 0,
     )
-    fixture.heal(1)
+    fixture.reconnect(1)
     await fixture.until(async () => (await isrOf(fixture, leaderId)).includes(1))
-    await fixture.until(async () => (await valuesAt(fixture, 1)).length >= 2)
-    const values = await valuesAt(fixture, 1)
-    expect(values).toEqual(await valuesAt(fixture, leaderId))
+    await fixture.until(async () => (await valuesOnBroker(fixture, 1)).length >= 2)
+    const values = await valuesOnBroker(fixture, 1)
+    expect(values).toEqual(await valuesOnBroker(fixture, leaderId))
     expect(values.includes('lost')).toBe(false)
     expect(new Set(values)).toEqual(new Set(['kept', 'after']))
   })
@@ -114,23 +114,23 @@ describe('replication', () => {
   it('rejects acks=all below min.insync.replicas and hides acks=1 records from consumers', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2]], configs: { 'min.insync.replicas': '2' } })
-    await fixture.produce('orders', record('safe'))
-    fixture.cut(2)
+    await fixture.produce('orders', batchOf('safe'))
+    fixture.isolate(2)
     await fixture.until(async () => (await isrOf(fixture, 1)).join() === '1')
-    const { errorCode } = await fixture.produce('orders', record('refused'))
+    const { errorCode } = await fixture.produce('orders', batchOf('refused'))
     expect(errorNameOf(errorCode)).toBe('NOT_ENOUGH_REPLICAS')
-    expect(await fixture.produce('orders', record('unsafe'), { acks: 1 })).toMatchObject({ errorCode: 0 })
-    expect(await valuesAt(fixture, 1)).toEqual(['safe'])
-    fixture.heal(2)
-    await fixture.until(async () => (await valuesAt(fixture, 1)).length === 2)
+    expect(await fixture.produce('orders', batchOf('unsafe'), { acks: 1 })).toMatchObject({ errorCode: 0 })
+    expect(await valuesOnBroker(fixture, 1)).toEqual(['safe'])
+    fixture.reconnect(2)
+    await fixture.until(async () => (await valuesOnBroker(fixture, 1)).length === 2)
   })
 
   it('returns the latest offset from the new leader after a failover', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    await fixture.produce('orders', record('a'))
-    await fixture.until(async () => (await valuesAt(fixture, 2)).length === 1)
-    fixture.cut(1)
+    await fixture.produce('orders', batchOf('a'))
+    await fixture.until(async () => (await valuesOnBroker(fixture, 2)).length === 1)
+    fixture.isolate(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 2)).leaderId === 2)
     const requestOffset = async () => {
       const { topics } = await fixture.call(
@@ -151,9 +151,9 @@ describe('replication', () => {
   it('returns the end offset of a leader epoch', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    await fixture.produce('orders', record('a'))
-    await fixture.until(async () => (await valuesAt(fixture, 2)).length === 1)
-    fixture.cut(1)
+    await fixture.produce('orders', batchOf('a'))
+    await fixture.until(async () => (await valuesOnBroker(fixture, 2)).length === 1)
+    fixture.isolate(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 2)).leaderId === 2)
     const { leaderEpoch } = await fixture.partition('orders', 0, 2)
     const requestOffset = async (broker: number, currentLeaderEpoch: number) => {
@@ -193,11 +193,11 @@ describe('replication', () => {
     expect(await elect()).toBe('ELECTION_NOT_NEEDED')
   })
 
-  it('moves replicas to other brokers while records are written', async () => {
+  it('reassigns a partition to other brokers without losing records', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    for (const value of ['a', 'b']) await fixture.produce('orders', record(value))
-    const move = async (replicas: number[] | null) => {
+    for (const value of ['a', 'b']) await fixture.produce('orders', batchOf(value))
+    const reassign = async (replicas: number[] | null) => {
       const { responses } = await fixture.call(
         alterPartitionReassignments,
         { timeoutMs: 1_000, topics: [{ name: 'orders', partitions: [{ partitionIndex: 0, replicas }] }] },
@@ -205,15 +205,15 @@ describe('replication', () => {
       )
       return errorNameOf(responses[0]?.partitions[0]?.errorCode ?? -1)
     }
-    expect(await move(null)).toBe('NO_REASSIGNMENT_IN_PROGRESS')
-    expect(await move([3, 3])).toBe('INVALID_REPLICA_ASSIGNMENT')
-    expect(await move([3, 2])).toBe('NONE')
+    expect(await reassign(null)).toBe('NO_REASSIGNMENT_IN_PROGRESS')
+    expect(await reassign([3, 3])).toBe('INVALID_REPLICA_ASSIGNMENT')
+    expect(await reassign([3, 2])).toBe('NONE')
     await fixture.until(async () => {
       const { replicaNodes, isrNodes } = await fixture.partition('orders', 0, 2)
       return [...replicaNodes].join() === '3,2' && isrNodes.includes(3)
     })
     await fixture.until(async () => [2, 3].includes((await fixture.partition('orders', 0, 2)).leaderId))
-    expect(await valuesAt(fixture, 3)).toEqual(['a', 'b'])
+    expect(await valuesOnBroker(fixture, 3)).toEqual(['a', 'b'])
     const { topics } = await fixture.call(
       listPartitionReassignments,
       { timeoutMs: 1_000, topics: null },
@@ -222,11 +222,11 @@ describe('replication', () => {
     expect(topics).toEqual([])
   })
 
-  it('deletes records on every replica before it responds', async () => {
+  it('deletes records on every replica before it responds to DeleteRecords', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2, 3]], configs: { 'retention.ms': '-1' } })
-    for (const value of ['a', 'b', 'c']) await fixture.produce('orders', record(value))
-    await fixture.until(async () => (await valuesAt(fixture, 3)).length === 3)
+    for (const value of ['a', 'b', 'c']) await fixture.produce('orders', batchOf(value))
+    await fixture.until(async () => (await valuesOnBroker(fixture, 3)).length === 3)
     const { topics } = await fixture.call(
       deleteRecords,
       { topics: [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 2 }] }], timeoutMs: 3_000 },
@@ -247,14 +247,14 @@ describe('replication', () => {
       const { leaderId } = await fixture.partition('orders', 0, broker)
       const value = `before ${broker}`
       await fixture.until(
-        async () => (await fixture.produce('orders', record(value), { broker: leaderId })).errorCode === 0,
+        async () => (await fixture.produce('orders', batchOf(value), { broker: leaderId })).errorCode === 0,
       )
       sentValues.push(value)
       await fixture.restart(broker)
       await fixture.until(async () => (await isrOf(fixture, broker)).join() === '1,2,3')
     }
     const { leaderId } = await fixture.partition('orders', 0, 1)
-    await fixture.until(async () => (await valuesAt(fixture, leaderId)).length === sentValues.length)
-    expect(await valuesAt(fixture, leaderId)).toEqual(sentValues)
+    await fixture.until(async () => (await valuesOnBroker(fixture, leaderId)).length === sentValues.length)
+    expect(await valuesOnBroker(fixture, leaderId)).toEqual(sentValues)
   })
 })

@@ -1,6 +1,6 @@
 /**
- * Tests flush.messages. Records are acknowledged and visible only after a sync. One sync can include many
- * records.
+ * Tests `flush.messages`. Records are acknowledged and visible to consumers only after an fsync. One fsync can cover
+ * many records.
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import { deferred } from '../base/deferred.ts'
@@ -9,35 +9,38 @@ import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { offsetForLeaderEpoch } from '../wire/generated/offset-for-leader-epoch.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-const SYNCED = { 'flush.messages': '1' }
+const FLUSH_EVERY_MESSAGE = { 'flush.messages': '1' }
 
 let cluster: ClusterFixture | null = null
-let release: () => void = () => {}
+let releaseSyncs: () => void = () => {}
 
-async function start(brokers: number): Promise<ClusterFixture> {
-  cluster = await ClusterFixture.start({ brokers, configs: { 'replica.fetch.backoff.ms': '20' } })
+async function start(brokerCount: number): Promise<ClusterFixture> {
+  cluster = await ClusterFixture.start({
+    brokers: brokerCount,
+    configs: { 'replica.fetch.backoff.ms': '20' },
+  })
   return cluster
 }
 
 afterEach(async () => {
-  release()
+  releaseSyncs()
   await cluster?.stop()
   cluster = null
 })
 
-/** Blocks the syncs of the topic on a broker's disk, and counts them. */
-function holdSyncs(fixture: ClusterFixture, broker: number): { readonly count: number } {
+/** Blocks and counts the fsync calls for the `orders` log on a broker's disk, until `releaseSyncs` is called. */
+function blockSyncs(fixture: ClusterFixture, broker: number): { readonly count: number } {
   const unblock = deferred<void>()
   const syncs = { count: 0 }
   const disk = fixture.disks.get(broker)
   if (disk === undefined) throw new TypeError('the broker has no disk')
-  disk.holdSyncOf = (path) => {
+  disk.delaySync = (path) => {
     if (!path.includes('orders-0') || !path.endsWith('.log')) return null
     syncs.count += 1
     return unblock.promise
   }
-  release = () => {
-    disk.holdSyncOf = (path) => {
+  releaseSyncs = () => {
+    disk.delaySync = (path) => {
       if (path.includes('orders-0') && path.endsWith('.log')) syncs.count += 1
       return null
     }
@@ -46,7 +49,7 @@ function holdSyncs(fixture: ClusterFixture, broker: number): { readonly count: n
   return syncs
 }
 
-const record = (value: string) => ({ records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }] })
+const batchOf = (value: string) => ({ records: [{ timestampMs: 1, key: null, value: Buffer.from(value) }] })
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, 50))
 
@@ -54,68 +57,68 @@ describe('a producer to a topic with flush.messages=1', () => {
   for (const acks of [1, -1]) {
     it(`receives the response with acks=${acks} only after the sync, and the records stay invisible until then`, async () => {
       const fixture = await start(1)
-      await fixture.topic('orders', { configs: SYNCED })
-      holdSyncs(fixture, 1)
+      await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
+      blockSyncs(fixture, 1)
       let hasResponse = false
-      const response = fixture.produce('orders', record('a'), { acks }).finally(() => {
+      const response = fixture.produce('orders', batchOf('a'), { acks }).finally(() => {
         hasResponse = true
       })
       await pause()
       expect(hasResponse).toBe(false)
       expect(await fixture.fetch('orders', 0)).toMatchObject({ highWatermark: 0 })
-      release()
+      releaseSyncs()
       expect(await response).toMatchObject({ errorCode: 0, baseOffset: 0 })
       expect(await fixture.fetch('orders', 0)).toMatchObject({ highWatermark: 1 })
     })
   }
 
-  it('shares one sync with all requests that arrived during the previous sync', async () => {
+  it('needs only one sync for all requests that arrived during the previous sync', async () => {
     const fixture = await start(1)
-    await fixture.topic('orders', { configs: SYNCED })
-    const syncs = holdSyncs(fixture, 1)
+    await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
+    const syncs = blockSyncs(fixture, 1)
     const pendingResponses = Array.from({ length: 20 }, (_, index) =>
-      fixture.produce('orders', record(`${index}`)),
+      fixture.produce('orders', batchOf(`${index}`)),
     )
-    await fixture.until(async () => (await logEndOf(fixture)) === 20)
+    await fixture.until(async () => (await requestLogEndOffset(fixture)) === 20)
     expect(syncs.count).toBe(1)
-    release()
+    releaseSyncs()
     for (const response of await Promise.all(pendingResponses)) expect(response.errorCode).toBe(0)
     expect(syncs.count).toBe(2)
   })
 
   it('receives an error if the sync fails, and can retry', async () => {
     const fixture = await start(1)
-    await fixture.topic('orders', { configs: SYNCED })
+    await fixture.topic('orders', { configs: FLUSH_EVERY_MESSAGE })
     const disk = fixture.disks.get(1)
     if (disk === undefined) throw new TypeError('the broker has no disk')
-    disk.holdSyncOf = (path) =>
+    disk.delaySync = (path) =>
       path.includes('orders-0') ? Promise.reject(new DiskError('IO', path, 'injected')) : null
     for (const acks of [1, -1]) {
-      const { errorCode } = await fixture.produce('orders', record('lost'), { acks })
+      const { errorCode } = await fixture.produce('orders', batchOf('lost'), { acks })
       expect(errorNameOf(errorCode)).toBe('KAFKA_STORAGE_ERROR')
     }
-    disk.holdSyncOf = () => null
-    expect(await fixture.produce('orders', record('kept'))).toMatchObject({ errorCode: 0 })
+    disk.delaySync = () => null
+    expect(await fixture.produce('orders', batchOf('kept'))).toMatchObject({ errorCode: 0 })
   })
 
   it('also waits until the followers have synced the records', async () => {
     const fixture = await start(2)
-    await fixture.topic('orders', { assignment: [[1, 2]], configs: SYNCED })
-    await fixture.produce('orders', record('a'))
-    holdSyncs(fixture, 2)
+    await fixture.topic('orders', { assignment: [[1, 2]], configs: FLUSH_EVERY_MESSAGE })
+    await fixture.produce('orders', batchOf('a'))
+    blockSyncs(fixture, 2)
     let hasResponse = false
-    const response = fixture.produce('orders', record('b')).finally(() => {
+    const response = fixture.produce('orders', batchOf('b')).finally(() => {
       hasResponse = true
     })
     await pause()
     expect(hasResponse).toBe(false)
-    release()
+    releaseSyncs()
     expect(await response).toMatchObject({ errorCode: 0, baseOffset: 1 })
   })
 })
 
 /** Returns the leader's log end offset, using OffsetForLeaderEpoch. */
-async function logEndOf(fixture: ClusterFixture): Promise<number> {
+async function requestLogEndOffset(fixture: ClusterFixture): Promise<number> {
   const { topics } = await fixture.call(
     offsetForLeaderEpoch,
     { replicaId: -1, topics: [{ topic: 'orders', partitions: [{ partition: 0, leaderEpoch: 0 }] }] },

@@ -19,27 +19,31 @@ const RACK_AWARE = {
 }
 const TOPIC_RESOURCE = 2
 const BROKER_RESOURCE = 4
-const SET = 0
+const SET_OPERATION = 0
 
 let cluster: ClusterFixture | null = null
 
 afterEach(async () => {
-  for (const brokerId of cluster?.brokerIds ?? []) cluster?.heal(brokerId)
+  for (const brokerId of cluster?.brokerIds ?? []) cluster?.reconnect(brokerId)
   await cluster?.stop()
   cluster = null
 })
 
-const record = (bytes: number) => ({
+const batchOfSize = (bytes: number) => ({
   records: [{ timestampMs: 1, key: null, value: Buffer.alloc(bytes, 'v') }],
 })
 
-async function configure(
+async function setConfigs(
   fixture: ClusterFixture,
   type: number,
   name: string,
   values: Record<string, string>,
 ) {
-  const configs = Object.entries(values).map(([key, value]) => ({ name: key, configOperation: SET, value }))
+  const configs = Object.entries(values).map(([key, value]) => ({
+    name: key,
+    configOperation: SET_OPERATION,
+    value,
+  }))
   const { responses } = await fixture.call(
     incrementalAlterConfigs,
     { resources: [{ resourceType: type, resourceName: name, configs }], validateOnly: false },
@@ -52,7 +56,7 @@ const isInSync = async (fixture: ClusterFixture, brokerId: number) =>
   (await fixture.partition('orders', 0, 1)).isrNodes.includes(brokerId)
 
 /** Size of the replica on a broker, in bytes. */
-async function sizeAt(fixture: ClusterFixture, broker: number): Promise<number> {
+async function replicaSizeOnBroker(fixture: ClusterFixture, broker: number): Promise<number> {
   const { results } = await fixture.call(
     describeLogDirs,
     { topics: [{ topic: 'orders', partitions: [0] }] },
@@ -61,17 +65,21 @@ async function sizeAt(fixture: ClusterFixture, broker: number): Promise<number> 
   return results[0]?.topics[0]?.partitions[0]?.partitionSize ?? 0
 }
 
-/** Creates a follower that is disconnected, out of sync and 200 kB behind the leader. */
-async function replicaBehind(
-  throttles: Record<string, string>,
-  throttle: { readonly broker: string; readonly rate: string },
+/**
+ * Starts a cluster with two brokers and a throttle of 1 byte/s. The follower is disconnected, out of sync and 200 kB
+ * behind the leader.
+ */
+async function startWithLaggingFollower(
+  topicConfigs: Record<string, string>,
+  throttle: { readonly broker: string; readonly rateConfigName: string },
 ): Promise<ClusterFixture> {
   cluster = await ClusterFixture.start({ brokers: 2, configs: SHORT_TIMEOUTS })
   const fixture = cluster
-  await configure(fixture, BROKER_RESOURCE, throttle.broker, { [throttle.rate]: '1' })
-  await fixture.topic('orders', { assignment: [[1, 2]], configs: throttles })
-  fixture.cut(2)
-  for (let index = 0; index < 20; index += 1) await fixture.produce('orders', record(10_000), { acks: 1 })
+  await setConfigs(fixture, BROKER_RESOURCE, throttle.broker, { [throttle.rateConfigName]: '1' })
+  await fixture.topic('orders', { assignment: [[1, 2]], configs: topicConfigs })
+  fixture.isolate(2)
+  for (let index = 0; index < 20; index += 1)
+    await fixture.produce('orders', batchOfSize(10_000), { acks: 1 })
   await fixture.until(async () => !(await isInSync(fixture, 2)))
   return fixture
 }
@@ -80,57 +88,57 @@ describe('a throttled replica', () => {
   for (const role of ['leader', 'follower'] as const) {
     it(`is slowed by the ${role} throttle and catches up when the rate is raised`, async () => {
       const broker = role === 'leader' ? '1' : '2'
-      const rate = `${role}.replication.throttled.rate`
-      const fixture = await replicaBehind(
+      const rateConfigName = `${role}.replication.throttled.rate`
+      const fixture = await startWithLaggingFollower(
         { [`${role}.replication.throttled.replicas`]: '*' },
-        { broker, rate },
+        { broker, rateConfigName },
       )
-      fixture.heal(2)
-      await fixture.until(async () => (await sizeAt(fixture, 2)) > 0)
+      fixture.reconnect(2)
+      await fixture.until(async () => (await replicaSizeOnBroker(fixture, 2)) > 0)
       await new Promise((resolve) => setTimeout(resolve, 300))
-      expect(await sizeAt(fixture, 2)).toBeLessThan(100_000)
+      expect(await replicaSizeOnBroker(fixture, 2)).toBeLessThan(100_000)
       expect(await isInSync(fixture, 2)).toBe(false)
-      await configure(fixture, BROKER_RESOURCE, broker, { [rate]: '100000000' })
+      await setConfigs(fixture, BROKER_RESOURCE, broker, { [rateConfigName]: '100000000' })
       await fixture.until(() => isInSync(fixture, 2))
     })
   }
 
-  it('replicates without a limit if the list of throttled replicas does not contain it', async () => {
-    const fixture = await replicaBehind(
+  it('replicates at full speed if `leader.replication.throttled.replicas` does not list the leader', async () => {
+    const fixture = await startWithLaggingFollower(
       { 'leader.replication.throttled.replicas': '1:1,0:2' },
-      { broker: '1', rate: 'leader.replication.throttled.rate' },
+      { broker: '1', rateConfigName: 'leader.replication.throttled.rate' },
     )
-    fixture.heal(2)
+    fixture.reconnect(2)
     await fixture.until(() => isInSync(fixture, 2))
   })
 
-  it('replicates without a limit while it is in sync', async () => {
+  it('replicates at full speed while it is in the ISR', async () => {
     cluster = await ClusterFixture.start({ brokers: 2, configs: SHORT_TIMEOUTS })
     const fixture = cluster
     await fixture.topic('orders', { assignment: [[1, 2]] })
-    await configure(fixture, TOPIC_RESOURCE, 'orders', {
+    await setConfigs(fixture, TOPIC_RESOURCE, 'orders', {
       'leader.replication.throttled.replicas': '*',
       'follower.replication.throttled.replicas': '*',
     })
     for (const broker of ['1', '2'])
-      await configure(fixture, BROKER_RESOURCE, broker, {
+      await setConfigs(fixture, BROKER_RESOURCE, broker, {
         'leader.replication.throttled.rate': '1',
         'follower.replication.throttled.rate': '1',
       })
     for (let index = 0; index < 5; index += 1)
-      expect(await fixture.produce('orders', record(10_000))).toMatchObject({ errorCode: 0 })
+      expect(await fixture.produce('orders', batchOfSize(10_000))).toMatchObject({ errorCode: 0 })
   })
 })
 
 describe('a consumer with a rack id', () => {
-  async function racks(configs: Record<string, string>): Promise<ClusterFixture> {
+  async function startRackCluster(configs: Record<string, string>): Promise<ClusterFixture> {
     cluster = await ClusterFixture.start({
       brokers: 3,
       racks: ['north', 'south', 'west'],
       configs: { ...SHORT_TIMEOUTS, ...configs },
     })
     await cluster.topic('orders', { assignment: [[1, 2]] })
-    await cluster.produce('orders', record(10))
+    await cluster.produce('orders', batchOfSize(10))
     return cluster
   }
 
@@ -155,34 +163,34 @@ describe('a consumer with a rack id', () => {
   }
 
   it('reads from the replica in the same rack after a redirect from the leader', async () => {
-    const fixture = await racks(RACK_AWARE)
-    const preferredReplica = await fetchFrom(fixture, { rackId: 'south' })
-    expect(preferredReplica).toMatchObject({ errorCode: 0, preferredReadReplica: 2 })
-    expect(preferredReplica?.records?.length).toBe(0)
-    const answer = await fetchFrom(fixture, { rackId: 'south', broker: 2 })
-    expect(answer).toMatchObject({ errorCode: 0, preferredReadReplica: -1 })
-    expect(answer?.records?.length).toBeGreaterThan(0)
+    const fixture = await startRackCluster(RACK_AWARE)
+    const redirectResponse = await fetchFrom(fixture, { rackId: 'south' })
+    expect(redirectResponse).toMatchObject({ errorCode: 0, preferredReadReplica: 2 })
+    expect(redirectResponse?.records?.length).toBe(0)
+    const partitionResponse = await fetchFrom(fixture, { rackId: 'south', broker: 2 })
+    expect(partitionResponse).toMatchObject({ errorCode: 0, preferredReadReplica: -1 })
+    expect(partitionResponse?.records?.length).toBeGreaterThan(0)
   })
 
   it('reads from the leader if the leader is in its rack, or if its rack has no replica', async () => {
-    const fixture = await racks(RACK_AWARE)
+    const fixture = await startRackCluster(RACK_AWARE)
     for (const rackId of ['north', 'west', 'nowhere', '']) {
-      const answer = await fetchFrom(fixture, { rackId })
-      expect(answer).toMatchObject({ errorCode: 0, preferredReadReplica: -1 })
-      expect(answer?.records?.length).toBeGreaterThan(0)
+      const partitionResponse = await fetchFrom(fixture, { rackId })
+      expect(partitionResponse).toMatchObject({ errorCode: 0, preferredReadReplica: -1 })
+      expect(partitionResponse?.records?.length).toBeGreaterThan(0)
     }
   })
 
   it('reads from the leader if the replica in the same rack is out of sync', async () => {
-    const fixture = await racks({ ...RACK_AWARE })
-    fixture.cut(2)
-    await fixture.produce('orders', record(10), { acks: 1 })
+    const fixture = await startRackCluster({ ...RACK_AWARE })
+    fixture.isolate(2)
+    await fixture.produce('orders', batchOfSize(10), { acks: 1 })
     await fixture.until(async () => !(await isInSync(fixture, 2)))
     expect(await fetchFrom(fixture, { rackId: 'south' })).toMatchObject({ preferredReadReplica: -1 })
   })
 
   it('reads from the leader if the rack-aware selector is not configured', async () => {
-    const fixture = await racks({})
+    const fixture = await startRackCluster({})
     expect(await fetchFrom(fixture, { rackId: 'south' })).toMatchObject({ preferredReadReplica: -1 })
   })
 })

@@ -1,6 +1,7 @@
 /**
- * Runs the transcripts in `testdata/*.txt`. They test the replica on broker 1. Brokers 2 and 3 have the other
- * replicas. `0-2@5` means offsets 0 to 2, written in epoch 5.
+ * Runs the transcripts in `testdata/*.txt`: scripts of events with their expected output. The transcripts test the
+ * replica on broker 1. Brokers 2 and 3 have the other replicas. In the output, `0-2@5` means offsets 0 to 2, written in
+ * epoch 5.
  */
 import path from 'node:path'
 import { assert } from '../base/assert.ts'
@@ -20,10 +21,10 @@ import {
   LATEST_TIMESTAMP,
   Partition,
 } from './partition.ts'
-import { truncate } from './replica-fetcher.ts'
+import { truncateDivergingLog } from './replica-fetcher.ts'
 
-const OWN_ID = 1
-const LAG_TIME_MS = 30_000
+const LOCAL_BROKER_ID = 1
+const MAX_LAG_TIME_MS = 30_000
 
 class ReplicaTranscript {
   readonly #clock = new ManualClock()
@@ -32,25 +33,25 @@ class ReplicaTranscript {
   #partition: Partition | null = null
   #proposal: IsrProposal | null = null
   /** The output of the current event. */
-  #lines: string[] = []
+  #outputLines: string[] = []
 
   readonly run: RunEvent = (line) => {
     const words = new EventWords(line)
-    this.#lines = []
+    this.#outputLines = []
     const previousHighWatermark = words.verb === 'start' ? undefined : this.#partition?.highWatermark
     try {
-      this.#run(words)
+      this.#runEvent(words)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      this.#lines.push(error.errorName)
+      this.#outputLines.push(error.errorName)
     }
     const newHighWatermark = this.#partition?.highWatermark
     if (previousHighWatermark !== undefined && newHighWatermark !== previousHighWatermark)
-      this.#lines.push(`high ${newHighWatermark}`)
-    return this.#lines
+      this.#outputLines.push(`high ${newHighWatermark}`)
+    return this.#outputLines
   }
 
-  #run(words: EventWords): void {
+  #runEvent(words: EventWords): void {
     switch (words.verb) {
       case 'start':
         return this.#start(words)
@@ -66,7 +67,7 @@ class ReplicaTranscript {
         return
       }
       case 'fetch':
-        this.#replica.recordFetch({
+        this.#replica.handleFollowerFetch({
           brokerId: words.number('by'),
           brokerEpoch: words.number('broker-epoch', words.number('by')),
           fetchOffset: words.number('fetch'),
@@ -74,8 +75,8 @@ class ReplicaTranscript {
         })
         return
       case 'refused':
-        assert(this.#proposal !== null, 'the leader has proposed an ISR')
-        return this.#replica.rejectIsr(this.#proposal)
+        assert(this.#proposal !== null, 'the leader must propose an ISR before a refused event')
+        return this.#replica.handleRejectedIsrProposal(this.#proposal)
       case 'check':
         return this.#replica.shrinkIsr()
       case 'wait':
@@ -92,44 +93,50 @@ class ReplicaTranscript {
       case 'read':
         return this.#read(words)
       case 'offset':
-        return this.#offset(words)
+        return this.#printOffset(words)
       case 'asked':
         this.#replica.checkLeadership(words.number('epoch'))
         return this.#print('fine')
       case 'end':
-        return this.#endOf(words.number('of'))
+        return this.#printEpochEnd(words.number('of'))
       case 'received':
         return this.#receive(words)
       case 'diverging':
-        truncate(this.#replica, { epoch: words.number('epoch'), endOffset: words.number('end') })
-        return this.#showLog()
+        truncateDivergingLog(this.#replica, { epoch: words.number('epoch'), endOffset: words.number('end') })
+        return this.#printLog()
       case 'log':
-        return this.#showLog()
+        return this.#printLog()
       default:
         throw new TypeError(`unknown event "${words.verb}"`)
     }
   }
 
-  /** `start leader|follower epoch 5 replicas 1,2,3 [isr 1,2] [min 2] [log 3@4,2@5] [high 3]`. */
+  /** Handles the event `start leader|follower epoch 5 replicas 1,2,3 [isr 1,2] [min 2] [log 3@4,2@5] [high 3]`. */
   #start(words: EventWords): void {
     this.#brokers.clear()
     const { log } = openTestLog({ clock: this.#clock })
-    for (const run of words.has('log') ? words.text('log').split(',') : []) {
-      const [count, epoch] = run.split('@').map(Number)
-      assert(count !== undefined && epoch !== undefined, 'a log is written as 3@4')
+    for (const batchSpec of words.has('log') ? words.text('log').split(',') : []) {
+      const [count, epoch] = batchSpec.split('@').map(Number)
+      assert(
+        count !== undefined && epoch !== undefined,
+        'each log entry must have the form count@epoch, for example 3@4',
+      )
       log.appendAsLeader(batchOf(Array.from({ length: count }, () => 'v')), {
         leaderEpoch: epoch,
         origin: 'client',
       })
     }
     log.advanceHighWatermark(words.number('high', 0))
-    const image = this.#imageOf(words, { partitionEpoch: 0, leaderEpoch: words.number('epoch', 0) })
+    const image = this.#parsePartitionImage(words, {
+      partitionEpoch: 0,
+      leaderEpoch: words.number('epoch', 0),
+    })
     for (const brokerId of image.replicas) this.#putBroker(brokerId, { brokerEpoch: brokerId })
     this.#log = log
     this.#partition = new Partition({
       topic: 'orders',
       topicId: TEST_TOPIC_ID,
-      brokerId: OWN_ID,
+      brokerId: LOCAL_BROKER_ID,
       image,
       log,
       settings: {
@@ -139,7 +146,7 @@ class ReplicaTranscript {
       },
       services: {
         clock: this.#clock,
-        lagTimeMs: () => LAG_TIME_MS,
+        maxLagTimeMs: () => MAX_LAG_TIME_MS,
         brokerOf: (brokerId) => this.#brokers.get(brokerId),
         proposeIsr: (_partition, proposal) => {
           this.#proposal = proposal
@@ -156,7 +163,7 @@ class ReplicaTranscript {
   #applyChange(words: EventWords): void {
     const { image } = this.#replica
     const isNewLeader = this.#replica.update(
-      this.#imageOf(words, {
+      this.#parsePartitionImage(words, {
         partitionEpoch: image.partitionEpoch + 1,
         leaderEpoch: words.number('epoch', image.leaderEpoch),
         replicas: image.replicas,
@@ -166,7 +173,7 @@ class ReplicaTranscript {
     if (isNewLeader) this.#print(`leads from ${this.#replica.log.logEndOffset}`)
   }
 
-  #imageOf(words: EventWords, base: Partial<PartitionImage>): PartitionImage {
+  #parsePartitionImage(words: EventWords, base: Partial<PartitionImage>): PartitionImage {
     const replicas = words.list('replicas', base.replicas)
     return {
       partition: 0,
@@ -177,17 +184,17 @@ class ReplicaTranscript {
       addingReplicas: [],
       eligibleLeaderReplicas: [],
       lastKnownLeaders: [],
-      leaderId: words.has('leader') ? OWN_ID : OWN_ID + 1,
+      leaderId: words.has('leader') ? LOCAL_BROKER_ID : LOCAL_BROKER_ID + 1,
       leaderEpoch: base.leaderEpoch ?? 0,
       partitionEpoch: base.partitionEpoch ?? 0,
     }
   }
 
-  /** `read 3 [by consumer|committed|follower]`. */
+  /** Handles the event `read 3 [by consumer|committed|follower]`. */
   #read(words: EventWords): void {
-    const reader = words.has('by') ? words.text('by') : 'consumer'
+    const readerType = words.has('by') ? words.text('by') : 'consumer'
     const isolation: IsolationLevel =
-      reader === 'follower' ? 'logEnd' : reader === 'committed' ? 'readCommitted' : 'readUncommitted'
+      readerType === 'follower' ? 'logEnd' : readerType === 'committed' ? 'readCommitted' : 'readUncommitted'
     const { records } = this.#replica.read({
       fetchOffset: words.number('read'),
       maxBytes: 1_000_000,
@@ -195,21 +202,23 @@ class ReplicaTranscript {
       isolation,
     })
     const batches = splitBatches(records, 'strict')
-    const [first] = batches
-    const last = batches.at(-1)
+    const [firstBatch] = batches
+    const lastBatch = batches.at(-1)
     this.#print(
-      first === undefined || last === undefined ? 'nothing' : `${first.baseOffset}-${last.lastOffset}`,
+      firstBatch === undefined || lastBatch === undefined
+        ? 'nothing'
+        : `${firstBatch.baseOffset}-${lastBatch.lastOffset}`,
     )
   }
 
-  /** `offset latest|earliest [by follower]`. */
-  #offset(words: EventWords): void {
+  /** Handles the event `offset latest|earliest [by follower]`. */
+  #printOffset(words: EventWords): void {
     const timestamp = words.has('latest') ? LATEST_TIMESTAMP : EARLIEST_TIMESTAMP
     const isolation = words.has('follower') ? 'logEnd' : 'readUncommitted'
-    this.#print(String(this.#replica.offsetFor(timestamp, isolation)?.offset))
+    this.#print(String(this.#replica.offsetForTimestamp(timestamp, isolation)?.offset))
   }
 
-  #endOf(epoch: number): void {
+  #printEpochEnd(epoch: number): void {
     const { leaderEpoch, endOffset } = this.#replica.log.endOffsetForEpoch(epoch)
     this.#print(`epoch ${leaderEpoch} ends at ${endOffset}`)
   }
@@ -222,14 +231,14 @@ class ReplicaTranscript {
       writeBaseOffset(records, 0, this.#replica.log.logEndOffset)
       writePartitionLeaderEpoch(records, 0, words.number('epoch'))
     }
-    const isVisible = this.#replica.appendFromLeader(records, {
+    const hasNewVisibleRecords = this.#replica.appendFromLeader(records, {
       highWatermark: words.number('high'),
       logStartOffset: words.number('start', 0),
     })
-    if (isVisible) this.#print('consumers can read more')
+    if (hasNewVisibleRecords) this.#print('consumers can read more')
   }
 
-  #showLog(): void {
+  #printLog(): void {
     const { logStartOffset, logEndOffset } = this.#replica.log
     const { records } = this.#replica.log.read({
       fetchOffset: logStartOffset,
@@ -237,11 +246,11 @@ class ReplicaTranscript {
       minOneMessage: true,
       upperBoundOffset: logEndOffset,
     })
-    const runs = splitBatches(records, 'strict').map(
+    const batchRanges = splitBatches(records, 'strict').map(
       ({ baseOffset, lastOffset, partitionLeaderEpoch }) =>
         `${baseOffset}-${lastOffset}@${partitionLeaderEpoch}`,
     )
-    this.#print(`log ${runs.join(' ') || 'empty'} end ${logEndOffset}`)
+    this.#print(`log ${batchRanges.join(' ') || 'empty'} end ${logEndOffset}`)
   }
 
   #putBroker(brokerId: number, change: Partial<BrokerImage>): void {
@@ -261,11 +270,11 @@ class ReplicaTranscript {
   }
 
   #print(line: string): void {
-    this.#lines.push(line)
+    this.#outputLines.push(line)
   }
 
   get #replica(): Partition {
-    assert(this.#partition !== null && this.#log !== null, 'a transcript starts with a start event')
+    assert(this.#partition !== null && this.#log !== null, 'a transcript must begin with a start event')
     return this.#partition
   }
 }

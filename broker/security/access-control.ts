@@ -10,17 +10,17 @@ export interface AuditEvent extends Requester, Pick<AccessDecision, 'isAllowed' 
   readonly resourceName: string
 }
 
-/** Receives authorization decisions. It must not block. */
-export type Audit = (event: AuditEvent) => void
+/** A callback that receives each authorization decision. It must not block. */
+export type AuditListener = (event: AuditEvent) => void
 
 /** Authorizes all requests to a broker. */
 export class AccessControl {
   readonly #settings: AuthorizerSettings
   readonly #logger: Logger
-  readonly #audit: Audit | null
+  readonly #audit: AuditListener | null
   #authorizer: Authorizer
 
-  constructor(settings: AuthorizerSettings, logger: Logger, audit: Audit | null = null) {
+  constructor(settings: AuthorizerSettings, logger: Logger, audit: AuditListener | null = null) {
     this.#audit = audit
     this.#settings = settings
     this.#logger = logger
@@ -32,7 +32,10 @@ export class AccessControl {
     this.#authorizer = new Authorizer(this.#settings, acls)
   }
 
-  /** Returns true if the requester may perform the operation. Use it to filter a list. */
+  /**
+   * Returns true if the requester is authorized for the operation. This method logs nothing, so use it to filter lists
+   * of resources.
+   */
   allows(
     requester: Requester,
     operation: Operation,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Acl, type AclFilter, findAclProblem, isKnownFilter, matchesFilter } from './acl.ts'
+import { type Acl, type AclFilter, findAclProblem, isValidFilter, matchesFilter } from './acl.ts'
 
 const ACL: Acl = {
   resourceType: 2,
@@ -11,7 +11,7 @@ const ACL: Acl = {
   permissionType: 3,
 }
 
-const ANY: AclFilter = {
+const MATCH_ALL_FILTER: AclFilter = {
   resourceTypeFilter: 1,
   resourceNameFilter: null,
   patternTypeFilter: 1,
@@ -24,19 +24,19 @@ const ANY: AclFilter = {
 describe('matchesFilter', () => {
   it.each([
     ['anything', {}, true],
-    ['another type', { resourceTypeFilter: 3 }, false],
+    ['another resource type', { resourceTypeFilter: 3 }, false],
     ['another host', { hostFilter: '10.0.0.1' }, false],
     ['another principal', { principalFilter: 'User:bob' }, false],
     ['the literal name', { resourceNameFilter: 'orders', patternTypeFilter: 3 }, true],
     ['a PREFIXED pattern with the same name', { resourceNameFilter: 'orders', patternTypeFilter: 4 }, false],
-    ['everything that applies to the resource', { resourceNameFilter: 'orders', patternTypeFilter: 2 }, true],
-    ['everything that applies to another resource', { resourceNameFilter: 'x', patternTypeFilter: 2 }, false],
-  ] as const)('matches ACLs against a filter for %s', (_title, fields, expected) => {
-    expect(matchesFilter({ ...ANY, ...fields }, ACL)).toBe(expected)
+    ['all ACLs that apply to the resource', { resourceNameFilter: 'orders', patternTypeFilter: 2 }, true],
+    ['all ACLs that apply to another resource', { resourceNameFilter: 'x', patternTypeFilter: 2 }, false],
+  ] as const)('returns the expected result for a filter that selects %s', (_title, fields, expected) => {
+    expect(matchesFilter({ ...MATCH_ALL_FILTER, ...fields }, ACL)).toBe(expected)
   })
 
-  it('finds prefixes and wildcards that apply to a resource', () => {
-    const filter = { ...ANY, resourceNameFilter: 'orders.eu', patternTypeFilter: 2 }
+  it('matches prefixed and wildcard ACLs that apply to the resource if the pattern type is MATCH', () => {
+    const filter = { ...MATCH_ALL_FILTER, resourceNameFilter: 'orders.eu', patternTypeFilter: 2 }
     expect(matchesFilter(filter, { ...ACL, patternType: 4 })).toBe(true)
     expect(matchesFilter(filter, { ...ACL, resourceName: '*' })).toBe(true)
     expect(matchesFilter(filter, ACL)).toBe(false)
@@ -58,7 +58,7 @@ describe('invalid ACLs and filters', () => {
 
   it('accepts a valid ACL and filter', () => {
     expect(findAclProblem(ACL)).toBeNull()
-    expect(isKnownFilter(ANY)).toBe(true)
-    expect(isKnownFilter({ ...ANY, operation: 99 })).toBe(false)
+    expect(isValidFilter(MATCH_ALL_FILTER)).toBe(true)
+    expect(isValidFilter({ ...MATCH_ALL_FILTER, operation: 99 })).toBe(false)
   })
 })

@@ -1,4 +1,7 @@
-/** The ids of ACL operations, resource types, pattern types and permissions in Kafka's protocol, and ACL filters. */
+/**
+ * Defines Kafka's protocol ids for ACL operations, resource types, pattern types and permissions. Also validates ACLs
+ * and matches them against filters.
+ */
 import type { AccessControlEntryRecord } from '../wire/generated/access-control-entry-record.ts'
 
 /** Operations that a client can perform on a resource. */
@@ -23,7 +26,7 @@ export type Operation = keyof typeof OPERATION
 /** The id of the ACL operation ALL, which matches every operation. */
 export const ALL_OPERATIONS = 2
 
-const MAX_OPERATION = Math.max(...Object.values(OPERATION))
+const MAX_OPERATION_ID = Math.max(...Object.values(OPERATION))
 
 /** Types of resources. */
 export const RESOURCE = {
@@ -39,7 +42,7 @@ export const RESOURCE = {
 export type ResourceType = keyof typeof RESOURCE
 
 /** The name of the only resource of type CLUSTER. */
-export const CLUSTER_NAME = 'kafka-cluster'
+export const CLUSTER_RESOURCE_NAME = 'kafka-cluster'
 
 /** The wildcard for the resource name or host of an ACL. */
 export const WILDCARD = '*'
@@ -56,7 +59,7 @@ const ANY = 1
 /** An ACL without its id. */
 export type Acl = Omit<AccessControlEntryRecord, 'id'>
 
-/** Selects ACLs. A name, principal or host filter that is null matches every value. */
+/** Selects ACLs. For the resource name, principal and host, null matches every value. */
 export interface AclFilter {
   readonly resourceTypeFilter: number
   readonly resourceNameFilter: string | null
@@ -68,12 +71,12 @@ export interface AclFilter {
 }
 
 /** Returns true if all numeric fields of the filter have known values. */
-export function isKnownFilter(filter: AclFilter): boolean {
+export function isValidFilter(filter: AclFilter): boolean {
   const { resourceTypeFilter: type, patternTypeFilter: pattern, operation, permissionType } = filter
   return (
     isWithin(type, ANY, RESOURCE.USER) &&
     isWithin(pattern, PATTERN.ANY, PATTERN.PREFIXED) &&
-    isWithin(operation, ANY, MAX_OPERATION) &&
+    isWithin(operation, ANY, MAX_OPERATION_ID) &&
     isWithin(permissionType, ANY, PERMISSION.ALLOW)
   )
 }
@@ -84,30 +87,33 @@ export function findAclProblem(acl: Acl): string | null {
     return `Invalid resource type ${acl.resourceType}`
   if (!isWithin(acl.patternType, PATTERN.LITERAL, PATTERN.PREFIXED))
     return `Invalid pattern type ${acl.patternType}`
-  if (!isWithin(acl.operation, ALL_OPERATIONS, MAX_OPERATION)) return `Invalid operation ${acl.operation}`
+  if (!isWithin(acl.operation, ALL_OPERATIONS, MAX_OPERATION_ID)) return `Invalid operation ${acl.operation}`
   if (!isWithin(acl.permissionType, PERMISSION.DENY, PERMISSION.ALLOW))
     return `Invalid permission type ${acl.permissionType}`
   if (acl.resourceName === '') return 'The resource name is empty'
-  if (acl.resourceType === RESOURCE.CLUSTER && acl.resourceName !== CLUSTER_NAME)
-    return `The only valid name of a CLUSTER resource is ${CLUSTER_NAME}`
+  if (acl.resourceType === RESOURCE.CLUSTER && acl.resourceName !== CLUSTER_RESOURCE_NAME)
+    return `The only valid name of a CLUSTER resource is ${CLUSTER_RESOURCE_NAME}`
   if (!/^[^:]+:./.test(acl.principal)) return `The principal ${acl.principal} is not of the form type:name`
   return null
 }
 
 /** Returns true if the filter selects the ACL. Source: AclBindingFilter. */
 export function matchesFilter(filter: AclFilter, acl: Acl): boolean {
-  const isEqual = (filterValue: number, value: number) => filterValue === ANY || filterValue === value
+  const matchesField = (filterValue: number, value: number) => filterValue === ANY || filterValue === value
   return (
-    isEqual(filter.resourceTypeFilter, acl.resourceType) &&
-    isEqual(filter.operation, acl.operation) &&
-    isEqual(filter.permissionType, acl.permissionType) &&
+    matchesField(filter.resourceTypeFilter, acl.resourceType) &&
+    matchesField(filter.operation, acl.operation) &&
+    matchesField(filter.permissionType, acl.permissionType) &&
     (filter.principalFilter === null || filter.principalFilter === acl.principal) &&
     (filter.hostFilter === null || filter.hostFilter === acl.host) &&
     matchesPattern(filter, acl)
   )
 }
 
-/** With MATCH, a filter selects all ACLs that apply to the resource with this name. Source: ResourcePatternFilter. */
+/**
+ * Compares the resource patterns of a filter and an ACL. A MATCH filter selects every literal, wildcard and prefixed
+ * ACL that applies to the resource name in the filter. Source: ResourcePatternFilter.
+ */
 function matchesPattern({ resourceNameFilter: name, patternTypeFilter: pattern }: AclFilter, acl: Acl) {
   if (pattern !== PATTERN.ANY && pattern !== PATTERN.MATCH && pattern !== acl.patternType) return false
   if (name === null) return true

@@ -19,12 +19,12 @@ function acl(fields: Partial<Omit<Acl, 'operation'>> & { readonly operation?: Op
   }
 }
 
-function authorizer(acls: readonly Acl[], settings: Partial<AuthorizerSettings> = {}): Authorizer {
-  return new Authorizer({ superUsers: new Set(), allowsWithoutAcl: false, ...settings }, acls)
+function createAuthorizer(acls: readonly Acl[], settings: Partial<AuthorizerSettings> = {}): Authorizer {
+  return new Authorizer({ superUsers: new Set(), allowEveryoneIfNoAclFound: false, ...settings }, acls)
 }
 
 function isAllowed(acls: readonly Acl[], operation: Operation, name = 'orders', requester = ALICE): boolean {
-  return authorizer(acls).decide(requester, operation, { type: 'TOPIC', name }).isAllowed
+  return createAuthorizer(acls).decide(requester, operation, { type: 'TOPIC', name }).isAllowed
 }
 
 const DENY = { permissionType: PERMISSION.DENY }
@@ -50,25 +50,25 @@ describe('Authorizer', () => {
     ['another user', acl({ principal: 'User:bob' }), 'orders', false],
     ['all users', acl({ principal: 'User:*' }), 'orders', true],
     ['all operations', acl({ operation: 'ALL' }), 'orders', true],
-  ] as const)('evaluates an ACL for %s', (_title, rule, name, expected) => {
-    expect(isAllowed([rule], 'READ', name)).toBe(expected)
+  ] as const)('evaluates an ACL for %s', (_title, testAcl, name, expected) => {
+    expect(isAllowed([testAcl], 'READ', name)).toBe(expected)
   })
 
   it.each(['READ', 'WRITE', 'DELETE', 'ALTER'] as const)(
-    'allows DESCRIBE with an ACL for %s',
+    'allows DESCRIBE, but not DESCRIBE_CONFIGS, with an ACL for %s',
     (operation) => {
       expect(isAllowed([acl({ operation })], 'DESCRIBE')).toBe(true)
       expect(isAllowed([acl({ operation })], 'DESCRIBE_CONFIGS')).toBe(false)
     },
   )
 
-  it('derives DESCRIBE_CONFIGS, but not DESCRIBE, from an ACL for ALTER_CONFIGS', () => {
+  it('allows DESCRIBE_CONFIGS, but not DESCRIBE, with an ACL for ALTER_CONFIGS', () => {
     const acls = [acl({ operation: 'ALTER_CONFIGS' })]
     expect(isAllowed(acls, 'DESCRIBE_CONFIGS')).toBe(true)
     expect(isAllowed(acls, 'DESCRIBE')).toBe(false)
   })
 
-  it('does not deny DESCRIBE with a DENY ACL for READ', () => {
+  it('still allows DESCRIBE if an ACL denies READ', () => {
     const acls = [acl({ operation: 'DESCRIBE' }), acl({ ...DENY })]
     expect(isAllowed(acls, 'DESCRIBE')).toBe(true)
     expect(isAllowed(acls, 'READ')).toBe(false)
@@ -78,22 +78,24 @@ describe('Authorizer', () => {
     ['a literal', {}],
     ['a wildcard', { resourceName: '*' }],
     ['a prefixed', { ...PREFIXED, resourceName: 'o' }],
-  ])('gives %s DENY precedence over every ALLOW', (_title, fields) => {
-    const allowed = [acl({}), acl({ resourceName: '*' }), acl({ ...PREFIXED, resourceName: 'ord' })]
-    const denied = acl({ ...DENY, ...fields })
-    expect(isAllowed([...allowed, denied], 'READ')).toBe(false)
-    expect(isAllowed([denied, ...allowed], 'READ')).toBe(false)
+  ])('lets %s DENY ACL override every ALLOW ACL', (_title, fields) => {
+    const allowAcls = [acl({}), acl({ resourceName: '*' }), acl({ ...PREFIXED, resourceName: 'ord' })]
+    const denyAcl = acl({ ...DENY, ...fields })
+    expect(isAllowed([...allowAcls, denyAcl], 'READ')).toBe(false)
+    expect(isAllowed([denyAcl, ...allowAcls], 'READ')).toBe(false)
   })
 
-  it('allows everything to super users, even with a DENY', () => {
-    const rules = authorizer([acl({ ...DENY })], { superUsers: new Set(['User:alice']) })
-    const decision = rules.decide(ALICE, 'ALTER', { type: 'TOPIC', name: 'orders' })
+  it('allows super users to perform any operation, even if a DENY ACL exists', () => {
+    const testAuthorizer = createAuthorizer([acl({ ...DENY })], { superUsers: new Set(['User:alice']) })
+    const decision = testAuthorizer.decide(ALICE, 'ALTER', { type: 'TOPIC', name: 'orders' })
     expect(decision).toEqual({ isAllowed: true, rule: 'super-user', acl: null })
   })
 
   it('applies allow.everyone.if.no.acl.found only to resources without ACLs', () => {
-    const rules = authorizer([acl({ principal: 'User:bob' })], { allowsWithoutAcl: true })
-    const decide = (name: string) => rules.decide(ALICE, 'READ', { type: 'TOPIC', name })
+    const testAuthorizer = createAuthorizer([acl({ principal: 'User:bob' })], {
+      allowEveryoneIfNoAclFound: true,
+    })
+    const decide = (name: string) => testAuthorizer.decide(ALICE, 'READ', { type: 'TOPIC', name })
     expect(decide('payments')).toMatchObject({ isAllowed: true, rule: 'no-acl-for-resource' })
     expect(decide('orders')).toMatchObject({ isAllowed: false, rule: 'no-matching-acl' })
   })
@@ -121,7 +123,10 @@ describe('Authorizer', () => {
       [acl({ operation: 'WRITE', resourceName: '*' }), acl({ ...DENY, operation: 'WRITE' })],
       true,
     ],
-  ] as const)('checks whether the user can write to any topic with %s', (_title, acls, expected) => {
-    expect(authorizer(acls).allowsAny(ALICE, 'WRITE', 'TOPIC')).toBe(expected)
-  })
+  ] as const)(
+    'decides whether the user can write to at least one topic, given %s',
+    (_title, acls, expected) => {
+      expect(createAuthorizer(acls).allowsAny(ALICE, 'WRITE', 'TOPIC')).toBe(expected)
+    },
+  )
 })

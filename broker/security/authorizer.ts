@@ -23,7 +23,7 @@ export interface AuthorizerSettings {
   /** Principals such as `User:admin` that bypass ACLs (super.users). */
   readonly superUsers: ReadonlySet<string>
   /** Whether all users may access resources that have no ACLs (allow.everyone.if.no.acl.found). */
-  readonly allowsWithoutAcl: boolean
+  readonly allowEveryoneIfNoAclFound: boolean
 }
 
 /** The principal and host of a request, for example `User:alice` from `10.0.0.4`. */
@@ -39,7 +39,7 @@ export interface AccessDecision {
   readonly acl: Acl | null
 }
 
-const SUPER_USER: AccessDecision = { isAllowed: true, rule: 'super-user', acl: null }
+const SUPER_USER_DECISION: AccessDecision = { isAllowed: true, rule: 'super-user', acl: null }
 const NO_MATCHING_ACL: AccessDecision = { isAllowed: false, rule: 'no-matching-acl', acl: null }
 
 /** ALLOW ACLs for these operations also allow DESCRIBE. */
@@ -53,14 +53,14 @@ const IMPLIES_DESCRIBE: ReadonlySet<number> = new Set([
 
 /** The ACLs of one resource type. */
 class AclIndex {
-  readonly literal = new Map<string, Acl[]>()
-  readonly prefixed = new Map<string, Acl[]>()
+  readonly literalAclsByName = new Map<string, Acl[]>()
+  readonly prefixedAclsByName = new Map<string, Acl[]>()
   /** The distinct lengths of the prefixed resource names. */
   readonly prefixLengths = new Set<number>()
 
   add(acl: Acl): void {
     const isPrefixed = acl.patternType === PATTERN.PREFIXED
-    const byName = isPrefixed ? this.prefixed : this.literal
+    const byName = isPrefixed ? this.prefixedAclsByName : this.literalAclsByName
     if (isPrefixed) this.prefixLengths.add(acl.resourceName.length)
     const acls = byName.get(acl.resourceName)
     if (acls === undefined) byName.set(acl.resourceName, [acl])
@@ -68,33 +68,34 @@ class AclIndex {
   }
 
   /** Yields the literal, wildcard and prefixed ACLs that match a resource name, as one list per pattern. */
-  *groupsFor(name: string): Generator<readonly Acl[]> {
-    const literalAcls = this.literal.get(name)
+  *aclListsFor(name: string): Generator<readonly Acl[]> {
+    const literalAcls = this.literalAclsByName.get(name)
     if (literalAcls !== undefined) yield literalAcls
-    const wildcardAcls = name === WILDCARD ? undefined : this.literal.get(WILDCARD)
+    const wildcardAcls = name === WILDCARD ? undefined : this.literalAclsByName.get(WILDCARD)
     if (wildcardAcls !== undefined) yield wildcardAcls
     for (const length of this.prefixLengths) {
-      const matching = length > name.length ? undefined : this.prefixed.get(name.slice(0, length))
-      if (matching !== undefined) yield matching
+      const matchingAcls =
+        length > name.length ? undefined : this.prefixedAclsByName.get(name.slice(0, length))
+      if (matchingAcls !== undefined) yield matchingAcls
     }
   }
 
   *all(): Generator<Acl> {
-    for (const acls of this.literal.values()) yield* acls
-    for (const acls of this.prefixed.values()) yield* acls
+    for (const acls of this.literalAclsByName.values()) yield* acls
+    for (const acls of this.prefixedAclsByName.values()) yield* acls
   }
 }
 
 /** Authorizes requests against a fixed list of ACLs. Create a new authorizer when the ACLs change. */
 export class Authorizer {
   readonly #settings: AuthorizerSettings
-  readonly #byType = new Map<number, AclIndex>()
+  readonly #indexByResourceType = new Map<number, AclIndex>()
 
   constructor(settings: AuthorizerSettings, acls: Iterable<Acl>) {
     this.#settings = settings
     for (const acl of acls) {
-      const index = this.#byType.get(acl.resourceType) ?? new AclIndex()
-      this.#byType.set(acl.resourceType, index)
+      const index = this.#indexByResourceType.get(acl.resourceType) ?? new AclIndex()
+      this.#indexByResourceType.set(acl.resourceType, index)
       index.add(acl)
     }
   }
@@ -105,10 +106,11 @@ export class Authorizer {
     operation: Operation,
     resource: { readonly type: ResourceType; readonly name: string },
   ): AccessDecision {
-    if (this.#settings.superUsers.has(requester.principal)) return SUPER_USER
+    if (this.#settings.superUsers.has(requester.principal)) return SUPER_USER_DECISION
     let allowingAcl: Acl | null = null
     let hasAcls = false
-    for (const acls of this.#byType.get(RESOURCE[resource.type])?.groupsFor(resource.name) ?? []) {
+    for (const acls of this.#indexByResourceType.get(RESOURCE[resource.type])?.aclListsFor(resource.name) ??
+      []) {
       hasAcls = true
       for (const acl of acls) {
         if (!appliesTo(acl, requester) || !coversOperation(acl, OPERATION[operation])) continue
@@ -118,7 +120,7 @@ export class Authorizer {
     }
     if (allowingAcl !== null) return { isAllowed: true, rule: 'acl', acl: allowingAcl }
     if (hasAcls) return NO_MATCHING_ACL
-    return { isAllowed: this.#settings.allowsWithoutAcl, rule: 'no-acl-for-resource', acl: null }
+    return { isAllowed: this.#settings.allowEveryoneIfNoAclFound, rule: 'no-acl-for-resource', acl: null }
   }
 
   /**
@@ -126,23 +128,25 @@ export class Authorizer {
    * resource exists. Source: Authorizer.authorizeByResourceType.
    */
   allowsAny(requester: Requester, operation: Operation, type: ResourceType): boolean {
-    if (this.#settings.superUsers.has(requester.principal) || this.#settings.allowsWithoutAcl) return true
-    const id = OPERATION[operation]
-    const matching = [...(this.#byType.get(RESOURCE[type])?.all() ?? [])].filter(
-      (acl) => appliesTo(acl, requester) && (acl.operation === id || acl.operation === ALL_OPERATIONS),
+    if (this.#settings.superUsers.has(requester.principal) || this.#settings.allowEveryoneIfNoAclFound)
+      return true
+    const operationId = OPERATION[operation]
+    const matchingAcls = [...(this.#indexByResourceType.get(RESOURCE[type])?.all() ?? [])].filter(
+      (acl) =>
+        appliesTo(acl, requester) && (acl.operation === operationId || acl.operation === ALL_OPERATIONS),
     )
-    const denied = matching.filter(({ permissionType }) => permissionType === PERMISSION.DENY)
+    const denyAcls = matchingAcls.filter(({ permissionType }) => permissionType === PERMISSION.DENY)
     const isWildcard = ({ patternType, resourceName }: Acl) =>
       patternType === PATTERN.LITERAL && resourceName === WILDCARD
-    if (denied.some(isWildcard)) return false
-    return matching
+    if (denyAcls.some(isWildcard)) return false
+    return matchingAcls
       .filter(({ permissionType }) => permissionType === PERMISSION.ALLOW)
-      .some((allow) => isWildcard(allow) || !denied.some((deny) => contains(deny, allow)))
+      .some((allow) => isWildcard(allow) || !denyAcls.some((deny) => coversPattern(deny, allow)))
   }
 }
 
 /** Returns true if `outer` matches every resource name that `inner` matches. */
-function contains(outer: Acl, inner: Acl): boolean {
+function coversPattern(outer: Acl, inner: Acl): boolean {
   if (outer.patternType === PATTERN.PREFIXED) return inner.resourceName.startsWith(outer.resourceName)
   return inner.patternType === PATTERN.LITERAL && inner.resourceName === outer.resourceName
 }

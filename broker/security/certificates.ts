@@ -10,7 +10,7 @@ import { type Asn1, forge } from './forge.ts'
 const KEY_BITS = 2_048
 const AUTHORITY_LIFETIME_MS = 3_650 * DAY_MS
 
-/** Lifetime of a signed certificate. Clients reject certificates that are valid for more than 825 days. */
+/** Lifetime of a certificate that the CA issues. Clients reject certificates that are valid for more than 825 days. */
 const CERTIFICATE_LIFETIME_MS = 820 * DAY_MS
 
 /** A certificate and its private key in PEM format. */
@@ -21,9 +21,9 @@ export interface Certificate {
 
 /** Creates a certificate authority. */
 export function createAuthority(commonName: string, nowMs: number): Certificate {
-  return create({
+  return createKeyAndCertificate({
     commonName,
-    endsAtMs: nowMs + AUTHORITY_LIFETIME_MS,
+    expiresAtMs: nowMs + AUTHORITY_LIFETIME_MS,
     nowMs,
     issuer: null,
     extensions: [
@@ -46,9 +46,9 @@ export function createCertificate(
   }: { readonly commonName: string; readonly hosts: readonly string[]; readonly nowMs: number },
 ): Certificate {
   const altNames = hosts.map((host) => (isIpAddress(host) ? { type: 7, ip: host } : { type: 2, value: host }))
-  return create({
+  return createKeyAndCertificate({
     commonName,
-    endsAtMs: nowMs + CERTIFICATE_LIFETIME_MS,
+    expiresAtMs: nowMs + CERTIFICATE_LIFETIME_MS,
     nowMs,
     issuer,
     extensions: [
@@ -60,21 +60,23 @@ export function createCertificate(
   })
 }
 
-/** Returns a PKCS #12 key store with the key and its certificates. Java and browsers can read it. */
-export function toKeyStore(identity: Certificate, authority: string, password: string): Buffer {
+/**
+ * Returns a PKCS #12 key store that contains the private key and its certificate chain. Java and browsers can read it.
+ */
+export function toKeyStore(identity: Certificate, caCertificate: string, password: string): Buffer {
   const store = forge().pkcs12.toPkcs12Asn1(
     forge().pki.privateKeyFromPem(identity.key),
-    [identity.certificate, authority].map((pem) => forge().pki.certificateFromPem(pem)),
+    [identity.certificate, caCertificate].map((pem) => forge().pki.certificateFromPem(pem)),
     password,
     { algorithm: 'aes256', friendlyName: 'loupe' },
   )
   return toBuffer(store)
 }
 
-function create(options: {
+function createKeyAndCertificate(options: {
   readonly commonName: string
   readonly nowMs: number
-  readonly endsAtMs: number
+  readonly expiresAtMs: number
   /** The CA that signs the certificate, or null to self-sign it. */
   readonly issuer: Certificate | null
   readonly extensions: readonly object[]
@@ -88,7 +90,7 @@ function create(options: {
   certificate.publicKey = forge().pki.publicKeyFromPem(publicKey)
   certificate.serialNumber = `01${randomBytes(15).toString('hex')}` // the serial number must be positive
   certificate.validity.notBefore = new Date(options.nowMs - DAY_MS) // allows for clock skew
-  certificate.validity.notAfter = new Date(options.endsAtMs)
+  certificate.validity.notAfter = new Date(options.expiresAtMs)
   const subject = [{ name: 'commonName', value: options.commonName }]
   certificate.setSubject(subject)
   certificate.setIssuer(

@@ -1,12 +1,12 @@
 /**
- * Delegation tokens (KIP-48): a client with a token can authenticate as the owner of the token. The secret of a token
- * is calculated from its id and the cluster's secret key, so the metadata log does not contain it.
+ * Delegation tokens (KIP-48): a client with a token can authenticate as the owner of the token. The HMAC of a token is
+ * calculated from its id and the cluster's secret key, so the metadata log does not contain it.
  */
 import { createHmac } from 'node:crypto'
 import type { DelegationTokenRecord } from '../wire/generated/delegation-token-record.ts'
 import { createScramCredential, type ScramName, type StoredScramUser } from './sasl/scram.ts'
 
-/** Returns the HMAC of a token. The client uses it as its password, in base64. */
+/** Returns the HMAC of a token. The client uses the Base64-encoded HMAC as its password. */
 export function tokenHmac(tokenId: string, secretKey: string): Buffer {
   return createHmac('sha512', secretKey).update(tokenId).digest()
 }
@@ -16,11 +16,11 @@ export function parsePrincipal(text: string): {
   readonly principalType: string
   readonly principalName: string
 } {
-  const end = text.indexOf(':')
-  return { principalType: text.slice(0, end), principalName: text.slice(end + 1) }
+  const colonIndex = text.indexOf(':')
+  return { principalType: text.slice(0, colonIndex), principalName: text.slice(colonIndex + 1) }
 }
 
-/** Returns true while clients can use the token. */
+/** Returns true if the token has not expired. */
 export function isTokenValid(
   { expirationTimestamp, maxTimestamp }: DelegationTokenRecord,
   nowMs: number,
@@ -44,7 +44,7 @@ export async function scramUserForToken(
     identity: {
       username: parsePrincipal(token.owner).principalName,
       expiresAtMs: Math.min(token.expirationTimestamp, token.maxTimestamp),
-      isToken: true,
+      isDelegationToken: true,
     },
   }
 }

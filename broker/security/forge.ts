@@ -6,7 +6,7 @@ export type Asn1 = Forge.asn1.Asn1
 
 /**
  * Loads node-forge on first use. Most threads import this module but never use a key store, so they avoid the cost of
- * loading it.
+ * loading the library.
  */
 export function forge(): typeof Forge {
   return createRequire(import.meta.url)('node-forge')

@@ -4,7 +4,7 @@ import { createAuthority } from './certificates.ts'
 import { readKeyStore, readTrustStore } from './key-store.ts'
 
 /** Key stores created by Java 17's `keytool`. The store password is `secret1`. The JKS key password is `secret2`. */
-const FILES = {
+const BASE64_KEY_STORES = {
   'key.jks':
     '/u3+7QAAAAIAAAABAAAAAQAGb3JkZXJzAAABoqn6tZoAAAB/MH0wDgYKKwYBBAEqAhEBAQUABGvKLTHHlX1iCaKtc1RBawG2Y/PI' +
     '9N9y5XL+BG6K+XHQM+Bh1f6KptpmTcSuK9QBRPusrZOqPtj0MpYHahui0X4XuvCTGUER8ZYhbi+gtsm0mPExlwreLPSJnipzgfbZ' +
@@ -48,7 +48,7 @@ const FILES = {
     '89FZGjLqMH6IRWtRhHRSAgInEA==',
 } as const
 
-const bytesOf = (name: keyof typeof FILES) => Buffer.from(FILES[name], 'base64')
+const bytesOf = (name: keyof typeof BASE64_KEY_STORES) => Buffer.from(BASE64_KEY_STORES[name], 'base64')
 
 describe('readTrustStore', () => {
   it.each(['trust.jks', 'trust.p12', 'key.jks'] as const)('reads the certificate in %s', (name) => {
@@ -57,8 +57,13 @@ describe('readTrustStore', () => {
   })
 
   it('reads all certificates of a PEM file, and ignores other text', () => {
-    const [first, second] = [createAuthority('one', Date.now()), createAuthority('two', Date.now())]
-    const bytes = Buffer.from(`A comment\n${first.certificate}\n# two\n${second.certificate}`)
+    const [firstAuthority, secondAuthority] = [
+      createAuthority('one', Date.now()),
+      createAuthority('two', Date.now()),
+    ]
+    const bytes = Buffer.from(
+      `A comment\n${firstAuthority.certificate}\n# two\n${secondAuthority.certificate}`,
+    )
     const pem = readTrustStore({ bytes, password: '' })
     expect(pem.match(/BEGIN CERTIFICATE/g)).toHaveLength(2)
     expect(new X509Certificate(pem).subject).toBe('CN=one')
@@ -71,7 +76,7 @@ describe('readTrustStore', () => {
 
   it.each(['trust.jks', 'trust.p12'] as const)('reports a wrong password for %s', (name) => {
     expect(() => readTrustStore({ bytes: bytesOf(name), password: 'wrong' })).toThrow(
-      /needs another password/,
+      /the password is incorrect/,
     )
   })
 
@@ -97,7 +102,7 @@ describe('readKeyStore', () => {
 
   it('reports a wrong key password', () => {
     const file = { bytes: bytesOf('key.jks'), password: 'secret1' }
-    expect(() => readKeyStore(file, '')).toThrow('needs another password for its private key')
+    expect(() => readKeyStore(file, '')).toThrow('the private key password is incorrect')
   })
 
   it('rejects files without a private key', () => {
@@ -107,7 +112,7 @@ describe('readKeyStore', () => {
     expect(() => readKeyStore({ bytes: pem, password: '' }, '')).toThrow('contains no private key')
   })
 
-  it('returns PKCS #12 files unchanged, because Node reads them', () => {
+  it('returns PKCS #12 files unchanged, because Node.js supports that format natively', () => {
     const file = { bytes: bytesOf('key.p12'), password: 'secret1' }
     expect(readKeyStore(file, '')).toEqual({ pkcs12: file.bytes, password: 'secret1' })
   })

@@ -1,12 +1,12 @@
 /**
- * Reads keys and certificates from the files that Kafka's clients use: PEM, PKCS #12 and JKS. The content determines the
- * format, not the file name.
+ * Reads keys and certificates from the files that Kafka's clients use: PEM, PKCS #12 and JKS. The format is detected
+ * from the content, not from the file name.
  */
 import { createHash, timingSafeEqual, X509Certificate } from 'node:crypto'
 import type { TlsIdentity } from '../base/network.ts'
 import { forge } from './forge.ts'
 
-/** The first bytes of a JKS file. Source: JavaKeyStore of the JDK. */
+/** The magic number at the start of a JKS file. Source: JavaKeyStore of the JDK. */
 const JKS_MAGIC = 0xfeed_feed
 
 /** The JDK adds this text to the password before it computes the checksum of a JKS file. */
@@ -69,10 +69,10 @@ function isJks({ bytes }: KeyStoreFile): boolean {
 }
 
 function pemCertificates({ bytes }: KeyStoreFile): X509Certificate[] {
-  const texts = bytes
+  const pemBlocks = bytes
     .toString('utf8')
     .match(/-----BEGIN (TRUSTED )?CERTIFICATE-----[\s\S]+?-----END (TRUSTED )?CERTIFICATE-----/g)
-  return (texts ?? []).map((text) => parseCertificate(text))
+  return (pemBlocks ?? []).map((text) => parseCertificate(text))
 }
 
 function pkcs12Certificates({ bytes, password }: KeyStoreFile): X509Certificate[] {
@@ -91,7 +91,7 @@ function pkcs12Certificates({ bytes, password }: KeyStoreFile): X509Certificate[
     if (error instanceof KeyStoreError) throw error
     const isWrongPassword = error instanceof Error && /password|MAC/i.test(error.message)
     throw new KeyStoreError(
-      isWrongPassword ? 'needs another password' : 'is not a PEM, PKCS #12 or JKS file',
+      isWrongPassword ? 'cannot be opened: the password is incorrect' : 'is not a PEM, PKCS #12 or JKS file',
       {
         cause: error,
       },
@@ -118,12 +118,12 @@ function readJks({ bytes, password }: KeyStoreFile): JksEntry[] {
     .digest()
   // Without a password, Java reads the certificates and skips the integrity check.
   if (password !== '' && !checksum.equals(bytes.subarray(-SHA1_BYTES)))
-    throw new KeyStoreError('needs another password, or is damaged')
+    throw new KeyStoreError('cannot be opened: the password is incorrect, or the file is damaged')
   const reader = new JksReader(content)
   try {
     reader.skip(4)
-    const version = reader.uint32()
-    return Array.from({ length: reader.count() }, () => reader.entry(version))
+    const version = reader.readUint32()
+    return Array.from({ length: reader.readCount() }, () => reader.readEntry(version))
   } catch (error) {
     if (error instanceof KeyStoreError) throw error
     throw new KeyStoreError('is a damaged JKS file', { cause: error })
@@ -139,40 +139,43 @@ class JksReader {
     this.#bytes = bytes
   }
 
-  entry(version: number): JksEntry {
-    const tag = this.uint32()
+  readEntry(version: number): JksEntry {
+    const tag = this.readUint32()
     this.#skipString()
     this.skip(8) // the creation time
-    if (tag === 2) return { key: null, certificates: [this.#certificate(version)] }
+    if (tag === 2) return { key: null, certificates: [this.#readCertificate(version)] }
     if (tag !== 1) throw new KeyStoreError('contains an unknown kind of entry')
-    const key = this.#take(this.uint32())
-    return { key, certificates: Array.from({ length: this.count() }, () => this.#certificate(version)) }
+    const key = this.#readBytes(this.readUint32())
+    return {
+      key,
+      certificates: Array.from({ length: this.readCount() }, () => this.#readCertificate(version)),
+    }
   }
 
-  count(): number {
-    const count = this.uint32()
+  readCount(): number {
+    const count = this.readUint32()
     if (count > MAX_ENTRIES) throw new RangeError('too many entries')
     return count
   }
 
-  uint32(): number {
-    return this.#take(4).readUInt32BE(0)
+  readUint32(): number {
+    return this.#readBytes(4).readUInt32BE(0)
   }
 
   skip(count: number): void {
-    this.#take(count)
+    this.#readBytes(count)
   }
 
-  #certificate(version: number): X509Certificate {
-    if (version > 1) this.#skipString() // the type, which is always X.509
-    return parseCertificate(this.#take(this.uint32()))
+  #readCertificate(version: number): X509Certificate {
+    if (version > 1) this.#skipString() // the certificate type, which is always X.509
+    return parseCertificate(this.#readBytes(this.readUint32()))
   }
 
   #skipString(): void {
-    this.skip(this.#take(2).readUInt16BE(0))
+    this.skip(this.#readBytes(2).readUInt16BE(0))
   }
 
-  #take(count: number): Buffer {
+  #readBytes(count: number): Buffer {
     const end = this.#position + count
     if (end > this.#bytes.length) throw new RangeError('the file is too short')
     const bytes = this.#bytes.subarray(this.#position, end)
@@ -186,21 +189,22 @@ function decryptJksKey(encrypted: Buffer, password: string): Buffer {
   const info = forge().asn1.fromDer(encrypted.toString('binary'))
   const [, data] = Array.isArray(info.value) ? info.value : []
   const bytes = Buffer.from(typeof data?.value === 'string' ? data.value : '', 'binary')
-  const secret = utf16(password)
-  const masked = bytes.subarray(SHA1_BYTES, -SHA1_BYTES)
-  const key = Buffer.alloc(masked.length)
-  let mask = bytes.subarray(0, SHA1_BYTES)
-  for (const [index, byte] of masked.entries()) {
-    if (index % SHA1_BYTES === 0) mask = createHash('sha1').update(secret).update(mask).digest()
-    key[index] = byte ^ (mask[index % SHA1_BYTES] ?? 0)
+  const passwordBytes = utf16(password)
+  const encryptedKeyBytes = bytes.subarray(SHA1_BYTES, -SHA1_BYTES)
+  const key = Buffer.alloc(encryptedKeyBytes.length)
+  let keystream = bytes.subarray(0, SHA1_BYTES)
+  for (const [index, byte] of encryptedKeyBytes.entries()) {
+    if (index % SHA1_BYTES === 0)
+      keystream = createHash('sha1').update(passwordBytes).update(keystream).digest()
+    key[index] = byte ^ (keystream[index % SHA1_BYTES] ?? 0)
   }
-  const checksum = createHash('sha1').update(secret).update(key).digest()
-  const expected = bytes.subarray(-SHA1_BYTES)
-  if (expected.length === SHA1_BYTES && timingSafeEqual(checksum, expected)) return key
-  throw new KeyStoreError('needs another password for its private key')
+  const checksum = createHash('sha1').update(passwordBytes).update(key).digest()
+  const expectedChecksum = bytes.subarray(-SHA1_BYTES)
+  if (expectedChecksum.length === SHA1_BYTES && timingSafeEqual(checksum, expectedChecksum)) return key
+  throw new KeyStoreError('cannot be opened: the private key password is incorrect')
 }
 
-/** Java encodes JKS passwords as UTF-16BE. */
+/** Encodes text as UTF-16BE, which is how Java encodes JKS passwords. */
 function utf16(text: string): Buffer {
   return Buffer.from(text, 'utf16le').swap16()
 }

@@ -11,8 +11,8 @@ describe('parsePrincipalMapping', () => {
     ['RULE:^CN=(.*)$/$1 $4/', 'CN=Duke', 'Duke $4'],
     ['RULE:^CN=(.*)$/$1/', 'OU=Tools', null],
     ['RULE:^CN=a\\/b,(.*)$/$1/', 'CN=a/b,O=c', 'O=c'],
-  ])('applies %s to %s', (rules, name, expected) => {
-    expect(parsePrincipalMapping(rules)(name)).toBe(expected)
+  ])('applies %s to %s', (rules, distinguishedName, expected) => {
+    expect(parsePrincipalMapping(rules)(distinguishedName)).toBe(expected)
   })
 
   it.each(['RULE:^CN=(.*)$', 'default', 'RULE:(/$1/', 'RULE:a/b/X'])('rejects %s', (rules) => {

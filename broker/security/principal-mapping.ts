@@ -1,6 +1,6 @@
 /**
- * Maps the distinguished name of a client certificate to a user name with the rules of
- * `ssl.principal.mapping.rules`, for example `RULE:^CN=(.*?),.*$/$1/L,DEFAULT`. Source: SslPrincipalMapper.
+ * Applies `ssl.principal.mapping.rules` to map the distinguished name of a client certificate to a user name. Example
+ * config value: `RULE:^CN=(.*?),.*$/$1/L,DEFAULT`. Source: SslPrincipalMapper.
  */
 import { KafkaError } from '../wire/kafka-error.ts'
 
@@ -27,8 +27,8 @@ export function parsePrincipalMapping(text: string): PrincipalMapping {
         `ssl.principal.mapping.rules has an invalid rule: ${text.slice(position)}`,
       )
     }
-    const [, isDefault, pattern = '', replacement = '', option = ''] = match
-    rules.push(isDefault === undefined ? createRule(pattern, replacement, option) : (name) => name)
+    const [, defaultKeyword, pattern = '', replacement = '', caseOption = ''] = match
+    rules.push(defaultKeyword === undefined ? createRule(pattern, replacement, caseOption) : (name) => name)
   }
   return (distinguishedName) => {
     for (const rule of rules) {
@@ -40,7 +40,7 @@ export function parsePrincipalMapping(text: string): PrincipalMapping {
 }
 
 /** @throws KafkaError INVALID_CONFIG for an invalid regular expression. */
-function createRule(pattern: string, replacement: string, option: string): Rule {
+function createRule(pattern: string, replacement: string, caseOption: string): Rule {
   let expression: RegExp
   try {
     expression = new RegExp(`^(?:${pattern})$`)
@@ -53,8 +53,8 @@ function createRule(pattern: string, replacement: string, option: string): Rule 
     const groups = expression.exec(distinguishedName)
     if (groups === null) return null
     // As in Kafka, a reference to a missing capture group is kept as literal text.
-    const name = replacement.replace(/\$(\d)/g, (reference, index) => groups[Number(index)] ?? reference)
-    if (option === 'L') return name.toLowerCase()
-    return option === 'U' ? name.toUpperCase() : name
+    const userName = replacement.replace(/\$(\d)/g, (reference, index) => groups[Number(index)] ?? reference)
+    if (caseOption === 'L') return userName.toLowerCase()
+    return caseOption === 'U' ? userName.toUpperCase() : userName
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Writes a PKCS #12 trust store for Java. Java reads a certificate without a key only if it has the attribute
- * `trustedKeyUsage`, which node-forge cannot write. Source: RFC 7292, and PKCS12KeyStore of the JDK.
+ * Writes a PKCS #12 trust store for Java. Java loads a certificate that has no private key only if the certificate has
+ * the attribute `trustedKeyUsage`, which node-forge cannot write. Source: RFC 7292, and PKCS12KeyStore of the JDK.
  */
 import { createHmac, randomBytes } from 'node:crypto'
 import { type Asn1, forge } from './forge.ts'
@@ -92,7 +92,9 @@ function contentInfo(bytes: string): Asn1 {
   return sequence(oid(OID.data), contextSpecific(octets(bytes)))
 }
 
-/** node-forge represents bytes as strings with one character per byte. */
+/**
+ * Encodes a value as DER. The result is a string with one character per byte, which is how node-forge represents bytes.
+ */
 function der(value: Asn1): string {
   return forge().asn1.toDer(value).getBytes()
 }

@@ -1,14 +1,14 @@
 /** The interface of payload formats, which decode keys, values and headers to text. */
 
-/** The topic and the part of the record that contains the bytes. Formats with schemas use it to find the schema. */
+/** Identifies where the bytes come from. Schema-based formats use this information to find the schema. */
 export interface PayloadSource {
   readonly topic: string
   readonly part: 'key' | 'value' | 'header'
 }
 
 /**
- * The decoded text, or the reason why the bytes do not have this format. JSON is returned as text, so that
- * numbers keep all digits.
+ * The decoded text, or the reason why the bytes could not be decoded. JSON is returned as text, so that large numbers
+ * do not lose precision.
  */
 export type DecodeResult =
   | { readonly isDecoded: true; readonly kind: 'json' | 'text'; readonly text: string }
@@ -20,7 +20,7 @@ export interface Decoder {
   readonly name: string
   /**
    * Decodes the bytes. If the bytes are invalid, the promise resolves with the reason and does not reject.
-   * Asynchronous, because some formats load a schema.
+   * The method is asynchronous because some formats must load a schema.
    */
   decode(bytes: Buffer, source: PayloadSource): Promise<DecodeResult>
 }

@@ -1,4 +1,4 @@
-/** JSON whose numbers keep all their digits, for example the default of a `long` field. */
+/** Parses JSON without rounding large integers, such as the default of a `long` field. */
 import { InvalidSchemaError } from './schema-source.ts'
 
 export type JsonValue =
@@ -12,22 +12,24 @@ export type JsonValue =
 /** Matches JSON strings, numbers and white space. */
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 
-/** Marks a number that JavaScript cannot represent. No schema contains this character. */
+/**
+ * The prefix of a string that holds an integer that JavaScript would round. Real schemas do not contain this character.
+ */
 const EXACT_NUMBER_PREFIX = '\u0000'
 
 /**
- * Parses JSON. A number that JavaScript would round becomes a string that starts with `\u0000`, so that
- * different numbers stay different. @throws InvalidSchemaError.
+ * Parses JSON. An integer that JavaScript would round becomes a string: `\u0000` followed by the original digits.
+ * @throws InvalidSchemaError.
  */
 export function parseExactJson(text: string): JsonValue {
   try {
-    JSON.parse(text) // checks the syntax before the tokens are replaced
+    JSON.parse(text) // validate the original text first, so that syntax errors refer to it
     const markedText = text.replace(TOKENS, (token) =>
       /^[-\d]/.test(token) && String(Number(token)) !== token && isInteger(token)
         ? JSON.stringify(EXACT_NUMBER_PREFIX + token)
         : token,
     )
-    return JSON.parse(markedText) as JsonValue // JSON.parse returns nothing else
+    return JSON.parse(markedText) as JsonValue // JSON.parse always returns a JsonValue
   } catch (error) {
     throw new InvalidSchemaError(
       `The schema is not valid JSON: ${error instanceof Error ? error.message : String(error)}`,
@@ -40,7 +42,7 @@ export function compactJson(text: string): string {
   return text.replace(TOKENS, (token) => (/^\s/.test(token) ? '' : token))
 }
 
-/** The JSON text of a value with sorted keys. */
+/** Serializes a value to JSON, and sorts the keys of all objects. */
 export function sortedJson(value: JsonValue): string {
   if (Array.isArray(value)) return `[${value.map(sortedJson).join(',')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)

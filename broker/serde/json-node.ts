@@ -1,11 +1,11 @@
 /**
- * Parses JSON for the encoders. Unlike `JSON.parse`, it keeps the digits of numbers, the order of keys, and the
- * position of each value.
+ * Parses JSON for the encoders. Unlike `JSON.parse`, this parser preserves the original text of numbers, the order of
+ * keys, and the position of each value.
  */
 import { PayloadError } from './payload-error.ts'
 
 interface Range {
-  /** Offset of the first character, and offset after the last character. */
+  /** The position of a value in the text. `start` is inclusive, and `end` is exclusive. */
   readonly start: number
   readonly end: number
 }
@@ -33,7 +33,7 @@ const SPACE = /[ \t\r\n]*/y
 const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
 const SCALAR = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.+-])/y
 
-/** @throws PayloadError with the position of the first syntax error. */
+/** Parses JSON text into a tree of nodes. @throws PayloadError with the position of the first syntax error. */
 export function parseJsonNode(text: string): JsonNode {
   const parser = new Parser(text)
   const node = parser.readValue(0)
@@ -41,7 +41,7 @@ export function parseJsonNode(text: string): JsonNode {
   return node
 }
 
-/** Returns the value of a key. Undefined if the node is not an object with this key. */
+/** Returns the value of a key, or undefined if the node is not an object or lacks the key. */
 export function memberOf(node: JsonNode, key: string): JsonNode | undefined {
   return node.kind === 'object' ? node.entries.findLast((entry) => entry.key === key)?.value : undefined
 }
@@ -54,7 +54,7 @@ export function pathTo(root: JsonNode, { start, end }: Range): string {
   let path = ''
   let node = root
   for (;;) {
-    const child = childAround(node, { start, end })
+    const child = childContaining(node, { start, end })
     if (child === null) return path
     path += child.step
     node = child.node
@@ -80,7 +80,7 @@ export function nodeAt(root: JsonNode, path: readonly string[]): JsonNode {
   return node
 }
 
-function childAround(node: JsonNode, { start, end }: Range): { step: string; node: JsonNode } | null {
+function childContaining(node: JsonNode, { start, end }: Range): { step: string; node: JsonNode } | null {
   const contains = (child: JsonNode) => child.start <= start && end <= child.end
   if (node.kind === 'array') {
     const index = node.items.findIndex(contains)
@@ -90,8 +90,8 @@ function childAround(node: JsonNode, { start, end }: Range): { step: string; nod
   if (node.kind !== 'object') return null
   const entry = node.entries.find(({ value }) => contains(value))
   if (entry === undefined) return null
-  const isName = /^[A-Za-z_$][\w$]*$/.test(entry.key)
-  return { step: isName ? `.${entry.key}` : `[${JSON.stringify(entry.key)}]`, node: entry.value }
+  const isIdentifier = /^[A-Za-z_$][\w$]*$/.test(entry.key)
+  return { step: isIdentifier ? `.${entry.key}` : `[${JSON.stringify(entry.key)}]`, node: entry.value }
 }
 
 class Parser {
@@ -103,21 +103,21 @@ class Parser {
   }
 
   readValue(depth: number): JsonNode {
-    this.#match(SPACE)
+    this.#consume(SPACE)
     const start = this.#offset
     if (depth > MAX_DEPTH) this.#fail(`JSON can have at most ${MAX_DEPTH} levels.`)
-    const first = this.#text[start]
-    if (first === '{') {
+    const firstChar = this.#text[start]
+    if (firstChar === '{') {
       const entries = this.#readEntries(depth)
       return { kind: 'object', entries, start, end: this.#offset }
     }
-    if (first === '[') {
+    if (firstChar === '[') {
       const items: JsonNode[] = []
       this.#readList(']', () => items.push(this.readValue(depth + 1)))
       return { kind: 'array', items, start, end: this.#offset }
     }
-    if (first === '"') return { kind: 'string', value: this.#readString(), start, end: this.#offset }
-    const scalar = this.#match(SCALAR)
+    if (firstChar === '"') return { kind: 'string', value: this.#readString(), start, end: this.#offset }
+    const scalar = this.#consume(SCALAR)
     if (scalar === null) return this.#fail('A JSON value is expected here.')
     const range = { start, end: this.#offset }
     if (scalar === 'null') return { kind: 'null', ...range }
@@ -127,7 +127,7 @@ class Parser {
   }
 
   expectEnd(): void {
-    this.#match(SPACE)
+    this.#consume(SPACE)
     if (this.#offset < this.#text.length) this.#fail('The JSON document must end here.')
   }
 
@@ -140,7 +140,7 @@ class Parser {
       const key = this.#readString()
       if (keys.has(key)) throw new PayloadError(`The key ${key} occurs twice.`, { start, end: this.#offset })
       keys.add(key)
-      this.#match(SPACE)
+      this.#consume(SPACE)
       if (this.#text[this.#offset] !== ':') this.#fail('A colon is expected here.')
       this.#offset += 1
       entries.push({ key, value: this.readValue(depth + 1) })
@@ -149,35 +149,36 @@ class Parser {
   }
 
   /** Reads a comma-separated list in brackets. */
-  #readList(bracket: '}' | ']', readPart: () => void): void {
+  #readList(closingBracket: '}' | ']', readElement: () => void): void {
     this.#offset += 1
-    this.#match(SPACE)
-    if (this.#text[this.#offset] === bracket) {
+    this.#consume(SPACE)
+    if (this.#text[this.#offset] === closingBracket) {
       this.#offset += 1
       return
     }
     for (;;) {
-      this.#match(SPACE)
-      readPart()
-      this.#match(SPACE)
-      const next = this.#text[this.#offset]
-      if (next !== ',' && next !== bracket) this.#fail(`A comma or ${bracket} is expected here.`)
+      this.#consume(SPACE)
+      readElement()
+      this.#consume(SPACE)
+      const nextChar = this.#text[this.#offset]
+      if (nextChar !== ',' && nextChar !== closingBracket)
+        this.#fail(`A comma or ${closingBracket} is expected here.`)
       this.#offset += 1
-      if (next === bracket) return
+      if (nextChar === closingBracket) return
     }
   }
 
   #readString(): string {
-    const source = this.#match(STRING)
+    const source = this.#consume(STRING)
     if (source === null) return this.#fail('This string is not valid JSON.')
-    return JSON.parse(source) as string // the pattern accepts only strings
+    return JSON.parse(source) as string // `STRING` matches only string literals
   }
 
-  #match(pattern: RegExp): string | null {
+  #consume(pattern: RegExp): string | null {
     pattern.lastIndex = this.#offset
-    const found = pattern.exec(this.#text)?.[0] ?? null
-    this.#offset += found?.length ?? 0
-    return found
+    const matchedText = pattern.exec(this.#text)?.[0] ?? null
+    this.#offset += matchedText?.length ?? 0
+    return matchedText
   }
 
   #fail(message: string): never {

@@ -3,7 +3,10 @@ import { openJsonCodec } from './json/json-codec.ts'
 import { openProtobufCodec } from './protobuf/protobuf-codec.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from './schema-codec.ts'
 
-/** @throws InvalidSchemaError; PayloadError for an unknown message. */
+/**
+ * Creates the codec for a schema. @throws InvalidSchemaError if the schema is invalid, or PayloadError if `options`
+ * names an unknown Protobuf message type.
+ */
 export function openSchemaCodec(schema: SchemaText, options: CodecOptions = {}): SchemaCodec {
   switch (schema.type) {
     case 'AVRO':

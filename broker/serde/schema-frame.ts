@@ -1,6 +1,6 @@
 /**
  * The frame is the prefix that Confluent's serializers add to a payload: the magic byte 0 and the id of the schema, or
- * the magic byte 1 and the GUID of the schema. The same bytes can be in a header instead.
+ * the magic byte 1 and the GUID of the schema. A serializer can also put the frame into a record header instead.
  */
 
 /** The id of a schema in its registry, or its GUID. */
@@ -12,18 +12,20 @@ export interface SchemaFrame {
   readonly sizeBytes: number
 }
 
-/** The headers that contain the frame if the key or value does not start with it. */
+/** The names of the record headers that hold the frame when it is not a prefix of the key or value. */
 export const SCHEMA_HEADERS = { key: '__key_schema_id', value: '__value_schema_id' } as const
 
 /** Size of the magic byte and the id. */
-export const SCHEMA_ID_BYTES = 5
+export const ID_FRAME_BYTES = 5
 const GUID_FRAME_BYTES = 17
 
-/** Returns null if the bytes do not start with a frame. Ids start at 1. */
+/**
+ * Reads the frame at the start of `bytes`. Returns null if there is no frame, or if the schema id is below 1.
+ */
 export function readSchemaFrame(bytes: Buffer): SchemaFrame | null {
-  if (bytes[0] === 0 && bytes.length >= SCHEMA_ID_BYTES) {
+  if (bytes[0] === 0 && bytes.length >= ID_FRAME_BYTES) {
     const id = bytes.readInt32BE(1)
-    return id > 0 ? { key: id, sizeBytes: SCHEMA_ID_BYTES } : null
+    return id > 0 ? { key: id, sizeBytes: ID_FRAME_BYTES } : null
   }
   if (bytes[0] !== 1 || bytes.length < GUID_FRAME_BYTES) return null
   const hex = bytes.toString('hex', 1, GUID_FRAME_BYTES)
@@ -33,8 +35,8 @@ export function readSchemaFrame(bytes: Buffer): SchemaFrame | null {
 
 /** Adds the frame to an encoded payload. */
 export function withSchemaFrame(id: number, payload: Uint8Array): Buffer {
-  const bytes = Buffer.alloc(SCHEMA_ID_BYTES + payload.length)
+  const bytes = Buffer.alloc(ID_FRAME_BYTES + payload.length)
   bytes.writeInt32BE(id, 1)
-  bytes.set(payload, SCHEMA_ID_BYTES)
+  bytes.set(payload, ID_FRAME_BYTES)
   return bytes
 }

@@ -3,7 +3,7 @@ import type { DecodeResult, Decoder } from './decoder.ts'
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 /** Control characters that are not allowed in text: all except tab, newline and carriage return. */
-// oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+// oxlint-disable-next-line no-control-regex -- the pattern must match control characters
 const CONTROL_CHARACTER = /[\u0000-\u0008\u000b\u000c\u000e-\u001f]/
 
 /** Decodes UTF-8 text, and detects valid JSON. */
@@ -24,9 +24,9 @@ export function readText(bytes: Buffer): string | Extract<DecodeResult, { isDeco
   } catch {
     return { isDecoded: false, reason: 'The bytes are not valid UTF-8.' }
   }
-  const control = CONTROL_CHARACTER.exec(text)
-  if (control !== null) {
-    const code = control[0].charCodeAt(0).toString(16).padStart(2, '0')
+  const controlMatch = CONTROL_CHARACTER.exec(text)
+  if (controlMatch !== null) {
+    const code = controlMatch[0].charCodeAt(0).toString(16).padStart(2, '0')
     return { isDecoded: false, reason: `The text contains the control character 0x${code}.` }
   }
   return text
@@ -43,8 +43,11 @@ export function isJson(text: string): boolean {
   }
 }
 
-/** Decodes the first `maxBytes` of a payload. Returns null when the bytes are not text. Synchronous, for previews. */
-export function decodeStart(bytes: Buffer, maxBytes: number): string | null {
+/**
+ * Decodes the first `maxBytes` of a payload. Returns null when the bytes are not text. This function is synchronous, so
+ * that previews can use it.
+ */
+export function decodeTextPrefix(bytes: Buffer, maxBytes: number): string | null {
   const isTruncated = bytes.length > maxBytes
   const text = readText(isTruncated ? trimPartialCharacter(bytes.subarray(0, maxBytes)) : bytes)
   return typeof text === 'string' ? text : null

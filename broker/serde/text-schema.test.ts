@@ -3,7 +3,7 @@ import { openSchemaCodec } from './open-schema-codec.ts'
 import type { SchemaText } from './schema-codec.ts'
 import { sampleText } from './text-schema.ts'
 
-const AVRO = {
+const AVRO_SCHEMA = {
   type: 'record',
   name: 'Order',
   fields: [
@@ -17,7 +17,7 @@ const AVRO = {
     { name: 'day', type: { type: 'array', items: { type: 'int', logicalType: 'date' } } },
   ],
 }
-const PROTO = `syntax = "proto3";
+const PROTOBUF_SCHEMA = `syntax = "proto3";
 import "google/protobuf/timestamp.proto";
 message Order {
   int64 id = 1; // Never reused.
@@ -40,8 +40,8 @@ const JSON_SCHEMA = {
 }
 
 it.each<readonly [SchemaText['type'], string]>([
-  ['AVRO', JSON.stringify(AVRO)],
-  ['PROTOBUF', PROTO],
+  ['AVRO', JSON.stringify(AVRO_SCHEMA)],
+  ['PROTOBUF', PROTOBUF_SCHEMA],
   ['JSON', JSON.stringify(JSON_SCHEMA)],
 ])('generates a sample value that the %s codec can encode', (type, text) => {
   const codec = openSchemaCodec({ type, text, references: [] })

@@ -22,11 +22,11 @@ export interface TextSchema {
   readonly oneOf?: readonly TextSchema[]
   readonly allOf?: readonly TextSchema[]
   readonly definitions?: Readonly<Record<string, TextSchema>>
-  /** False if samples do not contain the field. Not a keyword of JSON Schema. */
+  /** Set to `false` to omit the field from generated sample values. This is not a standard JSON Schema keyword. */
   readonly isInSample?: false
 }
 
-/** The path of a definition inside a schema. */
+/** Returns the `$ref` value that points to the definition with this name. */
 export function definitionRef(name: string): string {
   return `#/definitions/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`
 }
@@ -34,38 +34,46 @@ export function definitionRef(name: string): string {
 /** Maximum nesting depth of references in a sample. */
 const MAX_SAMPLE_DEPTH = 8
 
-/** Returns an example of a value, indented with two spaces. */
+/** Returns a sample value for the schema, as JSON that is indented with two spaces. */
 export function sampleText(schema: TextSchema): string {
-  return JSON.stringify(sample(schema, { root: schema, open: [] }) ?? null, null, 2)
+  return JSON.stringify(createSample(schema, { root: schema, activeReferences: [] }) ?? null, null, 2)
 }
 
 interface SampleScope {
   readonly root: TextSchema
   /** The references that are being expanded. Used to detect recursion. */
-  readonly open: readonly string[]
+  readonly activeReferences: readonly string[]
 }
 
-/** Returns undefined if a recursive type would contain itself. */
-function sample(schema: TextSchema | boolean, scope: SampleScope): JsonValue | undefined {
+/** Creates a sample value. Returns undefined for a reference that is already being expanded or is nested too deeply. */
+function createSample(schema: TextSchema | boolean, scope: SampleScope): JsonValue | undefined {
   if (typeof schema === 'boolean') return null
   const { $ref: reference } = schema
   if (reference !== undefined) {
-    if (scope.open.includes(reference) || scope.open.length >= MAX_SAMPLE_DEPTH) return undefined
-    const target = resolve(reference, scope.root)
-    return target === undefined ? null : sample(target, { ...scope, open: [...scope.open, reference] })
+    if (scope.activeReferences.includes(reference) || scope.activeReferences.length >= MAX_SAMPLE_DEPTH)
+      return undefined
+    const referencedSchema = resolveReference(reference, scope.root)
+    return referencedSchema === undefined
+      ? null
+      : createSample(referencedSchema, { ...scope, activeReferences: [...scope.activeReferences, reference] })
   }
   const declaredExample = schema.examples?.[0] ?? schema.const ?? schema.default ?? schema.enum?.[0]
   if (declaredExample !== undefined && declaredExample !== null) return declaredExample
   const branches = schema.anyOf ?? schema.oneOf
   if (branches !== undefined) {
-    const values = branches.map((branch) => sample(branch, scope)).filter((value) => value !== undefined)
+    const values = branches
+      .map((branch) => createSample(branch, scope))
+      .filter((value) => value !== undefined)
     return values.find((value) => value !== null) ?? values[0]
   }
-  if (schema.allOf !== undefined) return sampleOfAll(schema, scope)
-  const type = typeof schema.type === 'string' ? schema.type : schema.type?.find((one) => one !== 'null')
+  if (schema.allOf !== undefined) return sampleAllOf(schema, scope)
+  const type =
+    typeof schema.type === 'string' ? schema.type : schema.type?.find((typeName) => typeName !== 'null')
   if (schema.properties !== undefined || type === 'object') return sampleObject(schema, scope)
   if (type === 'array') {
-    const item = Array.isArray(schema.items) ? undefined : sample((schema.items ?? true) as TextSchema, scope)
+    const item = Array.isArray(schema.items)
+      ? undefined
+      : createSample((schema.items ?? true) as TextSchema, scope)
     return item === undefined || item === null ? [] : [item]
   }
   return SCALAR_SAMPLES[type ?? ''] ?? null
@@ -85,17 +93,18 @@ function sampleObject(
   const values: Record<string, JsonValue> = {}
   for (const [name, property] of Object.entries(properties)) {
     if (property.isInSample === false) continue
-    const value = sample(property, scope)
+    const value = createSample(property, scope)
     if (value !== undefined) values[name] = value
     else if (required.includes(name)) return undefined
   }
   return values
 }
 
-function sampleOfAll({ allOf = [], ...schema }: TextSchema, scope: SampleScope): JsonValue | undefined {
-  const parts = [sampleObject(schema, scope), ...allOf.map((part) => sample(part, scope))]
-  return parts.reduce<JsonValue>(
-    (all, part) => (isObject(all) && isObject(part) ? { ...all, ...part } : (part ?? all)),
+function sampleAllOf({ allOf = [], ...schema }: TextSchema, scope: SampleScope): JsonValue | undefined {
+  const partialSamples = [sampleObject(schema, scope), ...allOf.map((part) => createSample(part, scope))]
+  return partialSamples.reduce<JsonValue>(
+    (mergedSample, part) =>
+      isObject(mergedSample) && isObject(part) ? { ...mergedSample, ...part } : (part ?? mergedSample),
     {},
   )
 }
@@ -105,12 +114,14 @@ function isObject(value: JsonValue | undefined): value is { readonly [key: strin
 }
 
 /** Follows a JSON pointer such as `#/definitions/Address`. */
-function resolve(reference: string, root: TextSchema): TextSchema | undefined {
+function resolveReference(reference: string, root: TextSchema): TextSchema | undefined {
   if (!reference.startsWith('#')) return undefined
   const steps = reference.slice(1).split('/').slice(1)
-  const target = steps.reduce<unknown>(
+  const referencedSchema = steps.reduce<unknown>(
     (value, step) => Reflect.get(Object(value), step.replaceAll('~1', '/').replaceAll('~0', '~')),
     root,
   )
-  return typeof target === 'object' && target !== null ? (target as TextSchema) : undefined // a part of a JSON schema
+  return typeof referencedSchema === 'object' && referencedSchema !== null
+    ? (referencedSchema as TextSchema)
+    : undefined // the pointer is assumed to lead to a subschema
 }

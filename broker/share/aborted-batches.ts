@@ -5,11 +5,11 @@ import type { BatchSpan } from './ranges.ts'
 
 /**
  * Returns the offset ranges of aborted batches in `records`, in order.
- * @param getAbortedTransactions returns the aborted transactions up to an end offset.
+ * @param getAbortedTransactions Returns the aborted transactions that start before the given offset.
  */
-export function abortedSpans(
+export function findAbortedRanges(
   records: Buffer,
-  getAbortedTransactions: (end: number) => readonly AbortedTransaction[],
+  getAbortedTransactions: (endOffset: number) => readonly AbortedTransaction[],
 ): BatchSpan[] {
   const batches = splitBatches(records, 'tolerant')
   const end = batches.at(-1)?.lastOffset

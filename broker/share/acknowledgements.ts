@@ -1,4 +1,4 @@
-/** Validates acknowledgements and groups them into ranges of one type. */
+/** Validates acknowledgements and groups consecutive offsets with the same acknowledge type into ranges. */
 import { KafkaError } from '../wire/kafka-error.ts'
 import { MAX_ACKNOWLEDGEMENT_BATCHES } from './limits.ts'
 
@@ -16,11 +16,11 @@ export interface AcknowledgementBatch {
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew'
 
 /** Acknowledge types, indexed by their protocol id. Source: KIP-932, KIP-1222. */
-const TYPES: readonly AcknowledgeType[] = ['gap', 'accept', 'release', 'reject', 'renew']
+const ACKNOWLEDGE_TYPES: readonly AcknowledgeType[] = ['gap', 'accept', 'release', 'reject', 'renew']
 
-const RENEW = 4
+const RENEW_TYPE_ID = 4
 
-/** Offsets with the same type; both ends are inclusive. */
+/** A range of offsets with the same acknowledge type. Both ends are inclusive. */
 export interface Acknowledgement {
   readonly first: number
   readonly last: number
@@ -29,37 +29,40 @@ export interface Acknowledgement {
 
 /**
  * Validates the acknowledgements for one partition.
- * @throws KafkaError INVALID_REQUEST for unordered offsets, a wrong number of types, an unknown type, or a renewal in a
- * request that does not allow it.
+ * @throws KafkaError INVALID_REQUEST for unordered offsets, a wrong number of types, an unknown type, or the `renew`
+ * type if `allowsRenew` is false.
  */
 export function checkAcknowledgements(
   batches: readonly AcknowledgementBatch[],
-  { mayRenew }: { readonly mayRenew: boolean },
+  { allowsRenew }: { readonly allowsRenew: boolean },
 ): void {
   const invalidRequestError = () => new KafkaError('INVALID_REQUEST')
   if (batches.length > MAX_ACKNOWLEDGEMENT_BATCHES) throw invalidRequestError()
-  let last = -1
+  let previousLastOffset = -1
   for (const { firstOffset, lastOffset, acknowledgeTypes } of batches) {
-    if (firstOffset > lastOffset || firstOffset <= last) throw invalidRequestError()
+    if (firstOffset > lastOffset || firstOffset <= previousLastOffset) throw invalidRequestError()
     const { length } = acknowledgeTypes
     if (length !== 1 && length !== lastOffset - firstOffset + 1) throw invalidRequestError()
-    const maxType = mayRenew ? RENEW : RENEW - 1
+    const maxType = allowsRenew ? RENEW_TYPE_ID : RENEW_TYPE_ID - 1
     if (acknowledgeTypes.some((type) => type < 0 || type > maxType)) throw invalidRequestError()
-    last = lastOffset
+    previousLastOffset = lastOffset
   }
 }
 
-/** Converts validated batches to ranges of one type, in order. */
-export function acknowledgementsOf(batches: readonly AcknowledgementBatch[]): Acknowledgement[] {
+/**
+ * Converts acknowledgement batches to ordered offset ranges that each have a single type. The batches must already be
+ * validated.
+ */
+export function toAcknowledgementRanges(batches: readonly AcknowledgementBatch[]): Acknowledgement[] {
   const ranges: Acknowledgement[] = []
   for (const { firstOffset, lastOffset, acknowledgeTypes } of batches) {
     if (acknowledgeTypes.length === 1) {
-      ranges.push({ first: firstOffset, last: lastOffset, type: typeOf(acknowledgeTypes[0]) })
+      ranges.push({ first: firstOffset, last: lastOffset, type: acknowledgeTypeFromId(acknowledgeTypes[0]) })
       continue
     }
     acknowledgeTypes.forEach((id, index) => {
       const offset = firstOffset + index
-      const type = typeOf(id)
+      const type = acknowledgeTypeFromId(id)
       const previousRange = ranges.at(-1)
       if (index > 0 && previousRange !== undefined && previousRange.type === type) {
         ranges[ranges.length - 1] = { ...previousRange, last: offset }
@@ -69,8 +72,8 @@ export function acknowledgementsOf(batches: readonly AcknowledgementBatch[]): Ac
   return ranges
 }
 
-function typeOf(id: number | undefined): AcknowledgeType {
-  const type = id === undefined ? undefined : TYPES[id]
+function acknowledgeTypeFromId(id: number | undefined): AcknowledgeType {
+  const type = id === undefined ? undefined : ACKNOWLEDGE_TYPES[id]
   if (type === undefined) throw new KafkaError('INVALID_REQUEST')
   return type
 }

@@ -4,19 +4,19 @@
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { ACK, initializeState, ShareMember, storedState } from '../testing/share-fixture.ts'
+import { ACK, initializeState, readStoredState, ShareMember } from '../testing/share-fixture.ts'
 import { metadata } from '../wire/generated/metadata.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { SHARE_STATE_TOPIC } from './share-state-topic.ts'
 
 const GROUP = 'readers'
-const RECORDS = 20
+const RECORD_COUNT = 20
 
 let cluster: ClusterFixture
 
 afterEach(() => cluster.stop())
 
-async function start(configs: Readonly<Record<string, string>> = {}) {
+async function startClusterWithRecords(configs: Readonly<Record<string, string>> = {}) {
   cluster = await ClusterFixture.start({
     brokers: 3,
     configs: {
@@ -29,11 +29,15 @@ async function start(configs: Readonly<Record<string, string>> = {}) {
     },
   })
   const topicId = await cluster.topic('work', { assignment: [[1, 2, 3]] })
-  const key = { groupId: GROUP, topicId }
-  await initializeState(cluster, key)
+  const stateKey = { groupId: GROUP, topicId }
+  await initializeState(cluster, stateKey)
   const record = { timestampMs: Date.now(), key: null, value: Buffer.from('job') }
-  await cluster.produce('work', { records: Array.from({ length: RECORDS }, () => record) }, { broker: 1 })
-  return key
+  await cluster.produce(
+    'work',
+    { records: Array.from({ length: RECORD_COUNT }, () => record) },
+    { broker: 1 },
+  )
+  return stateKey
 }
 
 const leaderOf = async (topic: string, brokerId: number) => {
@@ -50,7 +54,7 @@ async function acquireFromLeader(
   memberId: string,
   topicId: string,
 ): Promise<[ShareMember, [number, number, number][]]> {
-  let result: [ShareMember, [number, number, number][]] | null = null
+  let memberAndRanges: [ShareMember, [number, number, number][]] | null = null
   await cluster.until(async () => {
     const broker = await leaderOf('work', 2)
     if (broker < 0) return false
@@ -62,19 +66,19 @@ async function acquireFromLeader(
       member.disconnect()
       return false
     }
-    result = [
+    memberAndRanges = [
       member,
       partition.acquiredRecords.map((range) => [range.firstOffset, range.lastOffset, range.deliveryCount]),
     ]
     return true
   })
-  if (result === null) throw new TypeError('no records were acquired')
-  return result
+  if (memberAndRanges === null) throw new TypeError('no records were acquired')
+  return memberAndRanges
 }
 
 describe('failover', () => {
-  it('keeps all acknowledgements after the partition leader has failed, and delivers other records again', async () => {
-    const { topicId } = await start()
+  it('keeps all acknowledgements after the partition leader has failed, and redelivers the remaining records', async () => {
+    const { topicId } = await startClusterWithRecords()
     const [member, acquiredRanges] = await acquireFromLeader('a', topicId)
     expect(acquiredRanges).toEqual([[0, 19, 1]])
     const acks = [
@@ -85,7 +89,8 @@ describe('failover', () => {
     expect(errorNameOf(await member.acknowledge(acks))).toBe('NONE')
     await moveLeadershipFrom(1)
     const [, redeliveredRanges] = await acquireFromLeader('b', topicId)
-    // Delivery counts are stored only on acknowledgement, so the counts of unacknowledged records restart.
+    // Delivery counts are stored only on acknowledgement, so records that were never acknowledged have the delivery
+    // count 1 again.
     expect(redeliveredRanges).toEqual([
       [5, 7, 1],
       [10, 11, 1],
@@ -96,50 +101,52 @@ describe('failover', () => {
   })
 
   it('keeps all confirmed acknowledgements after the share coordinator has failed', async () => {
-    const key = await start({ 'share.coordinator.snapshot.update.records.per.snapshot': '2' })
-    const [member] = await acquireFromLeader('a', key.topicId)
+    const stateKey = await startClusterWithRecords({
+      'share.coordinator.snapshot.update.records.per.snapshot': '2',
+    })
+    const [member] = await acquireFromLeader('a', stateKey.topicId)
     for (let offset = 0; offset < 7; offset += 1) {
       expect(
         errorNameOf(await member.acknowledge([{ first: offset, last: offset, types: [ACK.accept] }])),
       ).toBe('NONE')
     }
-    const coordinator = await leaderOf(SHARE_STATE_TOPIC, 1)
-    await cluster.restart(coordinator)
-    let state = await storedState(cluster, key)
+    const coordinatorId = await leaderOf(SHARE_STATE_TOPIC, 1)
+    await cluster.restart(coordinatorId)
+    let state = await readStoredState(cluster, stateKey)
     await cluster.until(async () => {
-      state ??= await storedState(cluster, key)
+      state ??= await readStoredState(cluster, stateKey)
       return state !== null
     })
-    const completeCount =
-      (state?.startOffset ?? 0) + (state?.stateBatches ?? []).filter(isFinal).reduce(sizeOf, 0)
-    expect(completeCount).toBe(7)
+    const acknowledgedCount =
+      (state?.startOffset ?? 0) + (state?.stateBatches ?? []).filter(isAcknowledged).reduce(addBatchSize, 0)
+    expect(acknowledgedCount).toBe(7)
   })
 })
 
 describe('share states', () => {
-  it('are stored by a single coordinator, whichever broker leads the partition', async () => {
-    await start()
+  it('are stored by the same share coordinator, regardless of which broker leads the partition', async () => {
+    await startClusterWithRecords()
     for (const broker of [1, 2, 3]) {
       const topicId = await cluster.topic(`led-by-${broker}`, { assignment: [[broker]] })
-      const key = { groupId: GROUP, topicId }
-      await initializeState(cluster, key)
+      const stateKey = { groupId: GROUP, topicId }
+      await initializeState(cluster, stateKey)
       const record = { timestampMs: Date.now(), key: null, value: Buffer.from('job') }
       await cluster.produce(`led-by-${broker}`, { records: [record, record] }, { broker })
-      const member = await ShareMember.join(cluster, { ...key, memberId: 'a', broker })
+      const member = await ShareMember.join(cluster, { ...stateKey, memberId: 'a', broker })
       expect(await member.acquire({ maxWaitMs: 2_000 })).toEqual([[0, 1, 1]])
       expect(errorNameOf(await member.acknowledge([{ first: 0, last: 1, types: [ACK.accept] }]))).toBe('NONE')
-      expect((await storedState(cluster, key))?.stateBatches).toMatchObject([
+      expect((await readStoredState(cluster, stateKey))?.stateBatches).toMatchObject([
         { lastOffset: 1, deliveryState: 2 },
       ])
     }
   })
 })
 
-const isFinal = ({ deliveryState }: { deliveryState: number }) => deliveryState === 2
-const sizeOf = (sum: number, batch: { firstOffset: number; lastOffset: number }) =>
+const isAcknowledged = ({ deliveryState }: { deliveryState: number }) => deliveryState === 2
+const addBatchSize = (sum: number, batch: { firstOffset: number; lastOffset: number }) =>
   sum + batch.lastOffset - batch.firstOffset + 1
 
-/** Restarts a broker, so that other brokers lead the partitions. */
+/** Restarts a broker, so that leadership of its partitions moves to other brokers. */
 async function moveLeadershipFrom(broker: number): Promise<void> {
   await cluster.restart(broker)
   await cluster.until(async () => (await leaderOf('work', 2)) !== -1)

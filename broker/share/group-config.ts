@@ -1,7 +1,7 @@
 /** Configs of share groups as typed values. */
 import { unreachable } from '../base/assert.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../base/units.ts'
-import { numericValue } from '../config/definition.ts'
+import { parseNumericValue } from '../config/definition.ts'
 import {
   type BrokerConfigSources,
   type ConfigValues,
@@ -23,40 +23,40 @@ export interface ShareGroupConfig extends InFlightLimits {
   readonly recordLockDurationMs: number
 }
 
-/** Combines the configs of the group and the broker. The values are already validated. */
+/** Combines the configs of the group and the broker. Assumes that the values have been validated. */
 export function shareGroupConfigFrom(overrides: ConfigValues, broker: BrokerConfigSources): ShareGroupConfig {
-  const group = (name: string) => resolveGroupConfig(name, overrides, broker)
-  const brokerNumber = (name: string) =>
-    numericValue(
+  const groupConfig = (name: string) => resolveGroupConfig(name, overrides, broker)
+  const numericBrokerConfig = (name: string) =>
+    parseNumericValue(
       resolveBrokerConfig(name, broker) ?? unreachable('the broker config has a default', { name }),
     )
   return {
-    autoOffsetReset: autoOffsetResetOf(group('share.auto.offset.reset')),
-    isReadCommitted: group('share.isolation.level') === 'read_committed',
-    recordLockDurationMs: numericValue(group('share.record.lock.duration.ms')),
-    maxDeliveryCount: brokerNumber('group.share.delivery.count.limit'),
-    maxRecordLocks: brokerNumber('group.share.partition.max.record.locks'),
+    autoOffsetReset: parseAutoOffsetReset(groupConfig('share.auto.offset.reset')),
+    isReadCommitted: groupConfig('share.isolation.level') === 'read_committed',
+    recordLockDurationMs: parseNumericValue(groupConfig('share.record.lock.duration.ms')),
+    maxDeliveryCount: numericBrokerConfig('group.share.delivery.count.limit'),
+    maxRecordLocks: numericBrokerConfig('group.share.partition.max.record.locks'),
   }
 }
 
-/** Parses `share.auto.offset.reset`. An invalid duration counts as latest. */
-export function autoOffsetResetOf(value: string): AutoOffsetReset {
+/** Parses `share.auto.offset.reset`. An invalid duration is treated as `latest`. */
+export function parseAutoOffsetReset(value: string): AutoOffsetReset {
   if (value === 'earliest') return { kind: 'earliest' }
   const durationMs = value.startsWith(DURATION_PREFIX)
-    ? durationMsOf(value.slice(DURATION_PREFIX.length))
+    ? parseDurationMs(value.slice(DURATION_PREFIX.length))
     : null
   return durationMs === null ? { kind: 'latest' } : { kind: 'by_duration', durationMs }
 }
 
 const DURATION_PREFIX = 'by_duration:'
 
-const DURATION = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d{1,9})?)S)?)?$/i
+const DURATION_PATTERN = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d{1,9})?)S)?)?$/i
 
-/** Parses an ISO 8601 duration without years and months. @returns milliseconds, or null. */
-export function durationMsOf(text: string): number | null {
-  const parts = DURATION.exec(text)
-  if (parts === null || /[PT]$/i.test(text)) return null
-  const [days, hours, minutes, seconds] = parts.slice(1).map((part) => Number(part ?? 0))
+/** Parses an ISO 8601 duration without years and months. Returns milliseconds, or null if the text is invalid. */
+export function parseDurationMs(text: string): number | null {
+  const match = DURATION_PATTERN.exec(text)
+  if (match === null || /[PT]$/i.test(text)) return null
+  const [days, hours, minutes, seconds] = match.slice(1).map((part) => Number(part ?? 0))
   return (
     (days ?? 0) * DAY_MS + (hours ?? 0) * HOUR_MS + (minutes ?? 0) * MINUTE_MS + (seconds ?? 0) * SECOND_MS
   )

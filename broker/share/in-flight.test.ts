@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
 import { testSeeds } from '../testing/run-counts.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
-import { InFlight } from './in-flight.ts'
+import { InFlightRecords } from './in-flight.ts'
 import { RECORD_STATE_IDS } from './ranges.ts'
-import { combine, type StateBatch } from './state-batches.ts'
+import { combineStateBatches, type StateBatch } from './state-batches.ts'
 
 const LIMITS = { maxDeliveryCount: 5, maxRecordLocks: 100 }
 const GAP = 0
@@ -14,21 +14,24 @@ const REJECT = 3
 const RENEW = 4
 
 function createInFlight(startOffset = 0, storedBatches: readonly StateBatch[] = [], limits = LIMITS) {
-  return new InFlight(startOffset, storedBatches, () => limits)
+  return new InFlightRecords(startOffset, storedBatches, () => limits)
 }
 
-/** Acquires all records up to `last`, in log batches of ten records. */
+/**
+ * Acquires records up to the offset `last` from a log whose batches contain ten records each. Returns `[firstOffset,
+ * lastOffset, deliveryCount]` for each acquired range.
+ */
 function acquire(
-  inFlight: InFlight,
+  inFlight: InFlightRecords,
   last: number,
-  options: Partial<Parameters<InFlight['acquire']>[0]> = {},
+  options: Partial<Parameters<InFlightRecords['acquire']>[0]> = {},
 ) {
   const first = inFlight.nextFetchOffset() ?? last + 1
   const spans = []
-  for (let next = first; next <= last; ) {
-    const end = Math.min(last, next - (next % 10) + 9)
-    spans.push({ first: next, last: end })
-    next = end + 1
+  for (let batchStart = first; batchStart <= last; ) {
+    const end = Math.min(last, batchStart - (batchStart % 10) + 9)
+    spans.push({ first: batchStart, last: end })
+    batchStart = end + 1
   }
   return inFlight
     .acquire({
@@ -43,11 +46,11 @@ function acquire(
     .map((range) => [range.first, range.last, range.deliveryCount])
 }
 
-function acknowledge(inFlight: InFlight, first: number, last: number, ...types: number[]) {
+function acknowledge(inFlight: InFlightRecords, first: number, last: number, ...types: number[]) {
   return inFlight.acknowledge('a', [{ firstOffset: first, lastOffset: last, acknowledgeTypes: types }], 2_000)
 }
 
-function errorOf(task: () => unknown): string {
+function errorNameThrownBy(task: () => unknown): string {
   try {
     task()
   } catch (error) {
@@ -66,17 +69,17 @@ describe('in-flight records', () => {
     expect(acquire(inFlight, 19)).toEqual([])
   })
 
-  it('are acquired up to the end of the last batch', () => {
+  it('are acquired in whole batches, even if this exceeds `maxRecords`', () => {
     expect(acquire(createInFlight(), 39, { maxRecords: 11 })).toEqual([[0, 19, 1]])
   })
 
-  it('are limited to the requested number in strict mode', () => {
+  it('are limited to the requested number in `record_limit` mode', () => {
     const inFlight = createInFlight()
     expect(acquire(inFlight, 39, { maxRecords: 11, isRecordLimitMode: true })).toEqual([[0, 10, 1]])
     expect(inFlight.nextFetchOffset()).toBe(11)
   })
 
-  it('are limited to the maximum number of locks until the start offset advances', () => {
+  it('are limited to `maxRecordLocks` until the start offset advances', () => {
     const inFlight = createInFlight()
     expect(acquire(inFlight, 199)).toEqual([[0, 99, 1]])
     expect(inFlight.nextFetchOffset()).toBeNull()
@@ -85,18 +88,18 @@ describe('in-flight records', () => {
     expect(inFlight.nextFetchOffset()).toBe(100)
   })
 
-  it('are available after a release, and archived after the last delivery', () => {
+  it('are available after a release, and archived when they reach the delivery count limit', () => {
     const inFlight = createInFlight(0, [], { ...LIMITS, maxDeliveryCount: 2 })
-    for (const count of [1, 2]) {
-      expect(acquire(inFlight, 9)).toEqual([[0, 9, count]])
+    for (const deliveryCount of [1, 2]) {
+      expect(acquire(inFlight, 9)).toEqual([[0, 9, deliveryCount]])
       inFlight.commit(acknowledge(inFlight, 0, 9, RELEASE).id)
     }
     expect(acquire(inFlight, 9)).toEqual([])
     expect(inFlight.startOffset).toBe(10)
   })
 
-  it('are delivered in smaller batches after repeated failures, and one by one on the last attempt', () => {
-    const limitAfter = (deliveryCount: number) =>
+  it('are delivered in smaller batches after repeated failed deliveries, and one by one on the last attempt', () => {
+    const inFlightAfterDeliveries = (deliveryCount: number) =>
       createInFlight(
         0,
         [{ firstOffset: 0, lastOffset: 9, deliveryState: RECORD_STATE_IDS.available, deliveryCount }],
@@ -105,13 +108,13 @@ describe('in-flight records', () => {
           maxDeliveryCount: 6,
         },
       )
-    expect(acquire(limitAfter(2), 19)).toEqual([
+    expect(acquire(inFlightAfterDeliveries(2), 19)).toEqual([
       [0, 9, 3],
       [10, 19, 1],
     ])
-    expect(acquire(limitAfter(3), 19)).toEqual([[0, 4, 4]])
-    expect(acquire(limitAfter(4), 19)).toEqual([[0, 1, 5]])
-    expect(acquire(limitAfter(5), 19)).toEqual([[0, 0, 6]])
+    expect(acquire(inFlightAfterDeliveries(3), 19)).toEqual([[0, 4, 4]])
+    expect(acquire(inFlightAfterDeliveries(4), 19)).toEqual([[0, 1, 5]])
+    expect(acquire(inFlightAfterDeliveries(5), 19)).toEqual([[0, 0, 6]])
   })
 
   it('are not delivered together with other records after repeated failures', () => {
@@ -124,12 +127,12 @@ describe('in-flight records', () => {
     expect(acquire(inFlight, 9)).toEqual([[4, 9, 1]])
   })
 
-  it('cannot be acquired while a change is pending', () => {
+  it('cannot be acquired while a state change is waiting to be stored', () => {
     const inFlight = createInFlight()
     acquire(inFlight, 9)
     const transition = acknowledge(inFlight, 0, 9, RELEASE)
     expect(inFlight.nextFetchOffset()).toBe(10)
-    expect(errorOf(() => acknowledge(inFlight, 0, 0, ACCEPT))).toBe('INVALID_RECORD_STATE')
+    expect(errorNameThrownBy(() => acknowledge(inFlight, 0, 0, ACCEPT))).toBe('INVALID_RECORD_STATE')
     expect(inFlight.expireLocks(5_000)).toEqual([])
     inFlight.commit(transition.id)
     expect(inFlight.nextFetchOffset()).toBe(0)
@@ -169,16 +172,16 @@ describe('in-flight records', () => {
       { firstOffset: 0, lastOffset: 1, acknowledgeTypes: [ACCEPT] },
       { firstOffset: 8, lastOffset: 10, acknowledgeTypes: [ACCEPT] },
     ]
-    expect(errorOf(() => inFlight.acknowledge('a', batches, 0))).toBe('INVALID_REQUEST')
-    expect(inFlight.ranges.every(({ pendingTransition: pending }) => pending === null)).toBe(true)
+    expect(errorNameThrownBy(() => inFlight.acknowledge('a', batches, 0))).toBe('INVALID_REQUEST')
+    expect(inFlight.ranges.every(({ pendingTransition }) => pendingTransition === null)).toBe(true)
   })
 
   it('can only be acknowledged by the member that has acquired them', () => {
     const inFlight = createInFlight()
     acquire(inFlight, 9, { memberId: 'b' })
-    expect(errorOf(() => acknowledge(inFlight, 0, 9, ACCEPT))).toBe('INVALID_RECORD_STATE')
-    expect(inFlight.release('a').changes).toEqual([])
-    expect(inFlight.release('b').changes).toHaveLength(1)
+    expect(errorNameThrownBy(() => acknowledge(inFlight, 0, 9, ACCEPT))).toBe('INVALID_RECORD_STATE')
+    expect(inFlight.releaseMemberRecords('a').changes).toEqual([])
+    expect(inFlight.releaseMemberRecords('b').changes).toHaveLength(1)
   })
 
   it('have the correct stored state for each acknowledgement type', () => {
@@ -193,17 +196,17 @@ describe('in-flight records', () => {
     ])
   })
 
-  it('are removed when the log deletes them', () => {
+  it('are removed when the log start offset moves past them', () => {
     const inFlight = createInFlight()
     acquire(inFlight, 19)
-    inFlight.advanceTo(15)
+    inFlight.advanceToLogStartOffset(15)
     expect(inFlight.startOffset).toBe(15)
     expect(acknowledge(inFlight, 0, 9, ACCEPT).changes).toEqual([])
-    inFlight.advanceTo(100)
+    inFlight.advanceToLogStartOffset(100)
     expect([inFlight.startOffset, inFlight.endOffset]).toEqual([100, 99])
   })
 
-  it('are restored from stored states, and offsets without a state are available', () => {
+  it('are restored from stored state batches, and offsets that are in no batch are available', () => {
     const inFlight = createInFlight(0, [
       { firstOffset: 0, lastOffset: 3, deliveryState: 2, deliveryCount: 1 },
       { firstOffset: 6, lastOffset: 7, deliveryState: 0, deliveryCount: 2 },
@@ -222,39 +225,39 @@ describe('in-flight records', () => {
 
 /** A simple model of the expected state, which does not use the tested code. */
 class Model {
-  readonly owners = new Map<number, string>()
-  readonly accepted = new Set<number>()
-  readonly deliveries = new Map<number, number>()
+  readonly ownerByOffset = new Map<number, string>()
+  readonly acceptedOffsets = new Set<number>()
+  readonly deliveryCounts = new Map<number, number>()
 }
 
-describe('in-flight records of random members', () => {
+describe('in-flight records under random operations by several members', () => {
   it.each(testSeeds(30))('satisfy the invariants (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
     const limits = { maxDeliveryCount: 2 + random.below(4), maxRecordLocks: 20 + random.below(60) }
     const end = 200
     let storedBatches: StateBatch[] = []
-    let storedStart = 0
+    let storedStartOffset = 0
     let inFlight = createInFlight(0, [], limits)
     let model = new Model()
-    const allAccepted = new Set<number>()
+    const allAcceptedOffsets = new Set<number>()
     let nowMs = 0
-    const members = ['a', 'b', 'c']
-    const pendingChanges: { id: number; changes: readonly StateBatch[]; accepted: number[] }[] = []
+    const memberIds = ['a', 'b', 'c']
+    const pendingChanges: { id: number; changes: readonly StateBatch[]; acceptedOffsets: number[] }[] = []
     const completeChange = (isStored: boolean) => {
-      const next = pendingChanges.shift()
-      if (next === undefined) return
+      const pendingChange = pendingChanges.shift()
+      if (pendingChange === undefined) return
       if (!isStored) {
-        inFlight.rollBack(next.id)
+        inFlight.rollBack(pendingChange.id)
         return
       }
-      storedStart = Math.max(storedStart, inFlight.startOffset)
-      storedBatches = combine(storedBatches, next.changes, storedStart)
-      inFlight.commit(next.id)
-      for (const offset of next.accepted) allAccepted.add(offset)
+      storedStartOffset = Math.max(storedStartOffset, inFlight.startOffset)
+      storedBatches = combineStateBatches(storedBatches, pendingChange.changes, storedStartOffset)
+      inFlight.commit(pendingChange.id)
+      for (const offset of pendingChange.acceptedOffsets) allAcceptedOffsets.add(offset)
     }
     for (let step = 0; step < 400; step += 1) {
       nowMs += random.below(20)
-      const memberId = members[random.below(members.length)] ?? 'a'
+      const memberId = memberIds[random.below(memberIds.length)] ?? 'a'
       switch (random.below(7)) {
         case 0:
         case 1:
@@ -266,19 +269,19 @@ describe('in-flight records of random members', () => {
             isRecordLimitMode: random.below(2) === 0,
             lockUntilMs: nowMs + 50 + random.below(100),
           })
-          for (const [first = 0, end = -1, count = 0] of acquiredRanges) {
-            expect(count).toBeLessThanOrEqual(limits.maxDeliveryCount)
+          for (const [first = 0, end = -1, deliveryCount = 0] of acquiredRanges) {
+            expect(deliveryCount).toBeLessThanOrEqual(limits.maxDeliveryCount)
             for (let offset = first; offset <= end; offset += 1) {
-              expect(allAccepted.has(offset)).toBe(false)
-              expect(model.owners.has(offset)).toBe(false)
-              model.owners.set(offset, memberId)
-              model.deliveries.set(offset, count)
+              expect(allAcceptedOffsets.has(offset)).toBe(false)
+              expect(model.ownerByOffset.has(offset)).toBe(false)
+              model.ownerByOffset.set(offset, memberId)
+              model.deliveryCounts.set(offset, deliveryCount)
             }
           }
           break
         }
         case 3: {
-          const ownOffsets = [...model.owners]
+          const ownOffsets = [...model.ownerByOffset]
             .filter(([, owner]) => owner === memberId)
             .map(([offset]) => offset)
           const first = ownOffsets[random.below(Math.max(1, ownOffsets.length))]
@@ -287,8 +290,8 @@ describe('in-flight records of random members', () => {
           const batches = [{ firstOffset: first, lastOffset: first, acknowledgeTypes: [type] }]
           try {
             const transition = inFlight.acknowledge(memberId, batches, nowMs + 100)
-            pendingChanges.push({ ...transition, accepted: type === ACCEPT ? [first] : [] })
-            model.owners.delete(first)
+            pendingChanges.push({ ...transition, acceptedOffsets: type === ACCEPT ? [first] : [] })
+            model.ownerByOffset.delete(first)
           } catch (error) {
             expect(error).toBeInstanceOf(KafkaError)
           }
@@ -299,29 +302,29 @@ describe('in-flight records of random members', () => {
           break
         case 5: {
           const changes = inFlight.expireLocks(nowMs)
-          storedBatches = combine(storedBatches, changes, storedStart)
+          storedBatches = combineStateBatches(storedBatches, changes, storedStartOffset)
           break
         }
         default:
           if (random.below(10) === 0) {
-            // The leader fails and loses the changes that are not stored.
+            // The leader fails and loses the changes that have not been stored yet.
             pendingChanges.length = 0
-            inFlight = createInFlight(storedStart, storedBatches, limits)
+            inFlight = createInFlight(storedStartOffset, storedBatches, limits)
             model = new Model()
           }
       }
       // Locks may have expired in the meantime. Read the current owners from the tested code.
-      model.owners.clear()
+      model.ownerByOffset.clear()
       for (const range of inFlight.ranges) {
         expect((range.state === 'acquired') === (range.memberId !== null)).toBe(true)
         if (range.memberId === null) continue
         for (let offset = range.first; offset <= range.last; offset += 1)
-          model.owners.set(offset, range.memberId)
+          model.ownerByOffset.set(offset, range.memberId)
       }
       for (const { firstOffset, lastOffset, deliveryState } of storedBatches) {
         if (deliveryState !== RECORD_STATE_IDS.acknowledged) continue
         for (let offset = firstOffset; offset <= lastOffset; offset += 1)
-          expect(allAccepted.has(offset)).toBe(true)
+          expect(allAcceptedOffsets.has(offset)).toBe(true)
       }
     }
     // At the end, every record is acknowledged or archived.

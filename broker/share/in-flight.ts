@@ -1,10 +1,10 @@
 /**
  * The in-flight records of a share partition: all offsets from the first record that is neither acknowledged
- * nor archived, to the last acquired record. They are stored as ranges with the same state. This class does
- * not access the clock, the log or the network.
+ * nor archived, to the last acquired record. They are stored as offset ranges, and all records in a range have the same
+ * state. This class does not access the clock, the log or the network.
  *
- * Invariants: the ranges cover `startOffset` to `endOffset` without gaps or overlaps; at most one member has
- * acquired an offset; the delivery count never exceeds the limit; acknowledged and archived records are never
+ * Invariants: the ranges cover `startOffset` to `endOffset` without gaps or overlaps; each offset is acquired by at
+ * most one member at a time; the delivery count never exceeds the limit; acknowledged and archived records are never
  * acquired again.
  *
  * A state change stays in the range's `pendingTransition` until the share coordinator has stored it, or until it is
@@ -13,11 +13,11 @@
  */
 import { assert } from '../base/assert.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { type AcknowledgementBatch, acknowledgementsOf } from './acknowledgements.ts'
+import { type AcknowledgementBatch, toAcknowledgementRanges } from './acknowledgements.ts'
 import { MAX_RANGES } from './limits.ts'
 import {
   type AcquiredRange,
-  addAcquired,
+  addAcquiredRange,
   type BatchSpan,
   canMerge,
   isAvailable,
@@ -26,8 +26,8 @@ import {
   type PendingTransition,
   type Range,
   type RecordState,
+  recordStateFromId,
   sizeOf,
-  stateOf,
   toStateBatch,
 } from './ranges.ts'
 import type { StateBatch } from './state-batches.ts'
@@ -42,7 +42,9 @@ export interface AcquireOptions {
   readonly maxRecords: number
   /** True for the `record_limit` acquire mode (KIP-1206). */
   readonly isRecordLimitMode: boolean
-  /** Maximum number of records in an acquired range of the response. */
+  /**
+   * Preferred number of records per acquired range in the response. A range that has reached this size is not extended.
+   */
   readonly batchSize: number
   readonly lockUntilMs: number
   /** The offset ranges of the fetched batches, in order and without gaps. */
@@ -55,7 +57,7 @@ export interface InFlightLimits {
   readonly maxRecordLocks: number
 }
 
-/** A change to store. Call `commit` or `rollBack` with its id afterwards. */
+/** A state change that the share coordinator must store. Call `commit` or `rollBack` with its id afterwards. */
 export interface Transition {
   readonly id: number
   /** The states to store; may be empty. */
@@ -63,10 +65,10 @@ export interface Transition {
 }
 
 /** The in-flight records of one share partition. */
-export class InFlight {
+export class InFlightRecords {
   #ranges: Range[] = []
   #startOffset: number
-  #lastTransition = 0
+  #lastTransitionId = 0
   readonly #limits: () => InFlightLimits
 
   /**
@@ -76,19 +78,19 @@ export class InFlight {
   constructor(startOffset: number, storedBatches: readonly StateBatch[], limits: () => InFlightLimits) {
     this.#startOffset = startOffset
     this.#limits = limits
-    let next = startOffset
+    let nextOffset = startOffset
     for (const batch of storedBatches) {
-      const first = Math.max(batch.firstOffset, next)
+      const first = Math.max(batch.firstOffset, nextOffset)
       if (batch.lastOffset < first) continue
-      if (first > next) this.#ranges.push(newRange(next, first - 1))
+      if (first > nextOffset) this.#ranges.push(newRange(nextOffset, first - 1))
       this.#ranges.push({
         ...newRange(first, batch.lastOffset),
-        state: stateOf(batch.deliveryState),
+        state: recordStateFromId(batch.deliveryState),
         deliveryCount: batch.deliveryCount,
       })
-      next = batch.lastOffset + 1
+      nextOffset = batch.lastOffset + 1
     }
-    this.#advanceStart()
+    this.#advanceStartOffset()
   }
 
   /** The first offset that is not acknowledged or archived. */
@@ -96,7 +98,7 @@ export class InFlight {
     return this.#startOffset
   }
 
-  /** The last acquired offset, or `startOffset - 1`. */
+  /** The last in-flight offset, or `startOffset - 1` if no records are in flight. */
   get endOffset(): number {
     return this.#ranges.at(-1)?.last ?? this.#startOffset - 1
   }
@@ -115,11 +117,11 @@ export class InFlight {
     return count
   }
 
-  /** The offset of the next read, or null while no more records can be acquired. */
+  /** The offset at which the next log read starts, or null while no more records can be acquired. */
   nextFetchOffset(): number | null {
     const availableRange = this.#ranges.find(isAvailable)
     if (availableRange !== undefined) return availableRange.first
-    return this.#canGrow ? this.endOffset + 1 : null
+    return this.#canAddRecords ? this.endOffset + 1 : null
   }
 
   /** Acquires the available records in the fetched batches for the member. */
@@ -127,32 +129,44 @@ export class InFlight {
     const acquiredRanges: AcquiredRange[] = []
     let remainingCount = options.maxRecords
     for (const span of options.spans) {
-      // The maximum number of in-flight records was reached, so later batches must wait.
+      // Stop at `maxRecords`, or at a gap. A gap means that the in-flight limit prevented an earlier batch from being
+      // acquired.
       if (remainingCount <= 0 || span.first > this.endOffset + 1) break
-      for (const piece of this.#availablePieces(Math.max(this.#startOffset, span.first), span.last)) {
+      for (const availableRange of this.#availableRangesBetween(
+        Math.max(this.#startOffset, span.first),
+        span.last,
+      )) {
         if (options.isRecordLimitMode && remainingCount <= 0) break
-        const maxAfterFailures = limitAfterFailures(piece, sizeOf(span), this.#limits().maxDeliveryCount)
-        // Records that have failed repeatedly are delivered on their own, so that a poison record does not make others
-        // fail with it.
-        if (maxAfterFailures !== null && acquiredRanges.length > 0)
+        const throttledLimit = throttledRecordLimit(
+          availableRange,
+          sizeOf(span),
+          this.#limits().maxDeliveryCount,
+        )
+        // Records that have failed repeatedly are delivered in a separate response, so that a poison record does not
+        // cause other records to fail too.
+        if (throttledLimit !== null && acquiredRanges.length > 0)
           return this.#mergeAfterAcquire(acquiredRanges)
         const maxCount = Math.min(
           options.isRecordLimitMode ? remainingCount : Infinity,
-          maxAfterFailures ?? Infinity,
+          throttledLimit ?? Infinity,
         )
-        const last = Math.min(piece.last, piece.first + maxCount - 1)
-        const deliveryCount = piece.deliveryCount + 1
+        const last = Math.min(availableRange.last, availableRange.first + maxCount - 1)
+        const deliveryCount = availableRange.deliveryCount + 1
         const { memberId, lockUntilMs } = options
-        this.#replace({
-          ...newRange(piece.first, last),
+        this.#replaceRange({
+          ...newRange(availableRange.first, last),
           state: 'acquired',
           deliveryCount,
           memberId,
           lockUntilMs,
         })
-        remainingCount -= last - piece.first + 1
-        addAcquired(acquiredRanges, { first: piece.first, last, deliveryCount }, options.batchSize)
-        if (maxAfterFailures !== null) return this.#mergeAfterAcquire(acquiredRanges)
+        remainingCount -= last - availableRange.first + 1
+        addAcquiredRange(
+          acquiredRanges,
+          { first: availableRange.first, last, deliveryCount },
+          options.batchSize,
+        )
+        if (throttledLimit !== null) return this.#mergeAfterAcquire(acquiredRanges)
       }
     }
     return this.#mergeAfterAcquire(acquiredRanges)
@@ -164,47 +178,47 @@ export class InFlight {
    */
   acknowledge(memberId: string, batches: readonly AcknowledgementBatch[], renewUntilMs: number): Transition {
     const changes: { readonly range: Range; readonly state: RecordState | 'renewed' }[] = []
-    for (const { first, last, type } of acknowledgementsOf(batches)) {
+    for (const { first, last, type } of toAcknowledgementRanges(batches)) {
       if (last < this.#startOffset) continue
-      for (const range of this.#acquiredPieces(Math.max(first, this.#startOffset), last, memberId)) {
+      for (const range of this.#acquiredRangesBetween(Math.max(first, this.#startOffset), last, memberId)) {
         changes.push({ range, state: type === 'renew' ? 'renewed' : this.#stateAfter(type, range) })
       }
     }
-    const id = this.#newTransition()
+    const id = this.#nextTransitionId()
     for (const { range, state } of changes) {
-      if (state === 'renewed') this.#replace({ ...range, lockUntilMs: renewUntilMs })
-      else this.#replace({ ...range, pendingTransition: { transitionId: id, state } })
+      if (state === 'renewed') this.#replaceRange({ ...range, lockUntilMs: renewUntilMs })
+      else this.#replaceRange({ ...range, pendingTransition: { transitionId: id, state } })
     }
-    this.#merge()
+    this.#mergeAdjacentRanges()
     return this.#transitionOf(id)
   }
 
   /** Releases all records of a member that has left. As in Kafka, this counts as a delivery attempt. */
-  release(memberId: string): Transition {
-    const id = this.#newTransition()
+  releaseMemberRecords(memberId: string): Transition {
+    const id = this.#nextTransitionId()
     for (const range of this.#ranges.slice()) {
       if (range.memberId !== memberId || range.pendingTransition !== null) continue
       const state = this.#availableOrArchived(range.deliveryCount)
-      this.#replace({ ...range, pendingTransition: { transitionId: id, state } })
+      this.#replaceRange({ ...range, pendingTransition: { transitionId: id, state } })
     }
-    this.#merge()
+    this.#mergeAdjacentRanges()
     return this.#transitionOf(id)
   }
 
-  /** Applies a stored change. */
+  /** Applies a pending change after the share coordinator has stored it. */
   commit(id: number): void {
-    this.#finish(id, (range, transition) => ({
+    this.#finishTransition(id, (range, transition) => ({
       ...newRange(range.first, range.last),
       state: transition.state,
       deliveryCount: range.deliveryCount,
     }))
-    this.#advanceStart()
+    this.#advanceStartOffset()
   }
 
   /** Reverts a change that could not be stored. The records remain acquired by the same member. */
   rollBack(id: number): void {
-    this.#finish(id, (range) => ({ ...range, pendingTransition: null }))
-    this.#merge()
+    this.#finishTransition(id, (range) => ({ ...range, pendingTransition: null }))
+    this.#mergeAdjacentRanges()
   }
 
   /** Releases records with expired locks. @returns the states to store. */
@@ -219,14 +233,14 @@ export class InFlight {
         state,
         deliveryCount: range.deliveryCount,
       }
-      this.#replace(releasedRange)
+      this.#replaceRange(releasedRange)
       changes.push(toStateBatch(releasedRange))
     }
-    this.#advanceStart()
+    this.#advanceStartOffset()
     return changes
   }
 
-  /** Time when the next lock expires; null without locks. */
+  /** Time when the next acquisition lock expires, or null if no records are locked. */
   nextLockExpiryMs(): number | null {
     let earliestMs: number | null = null
     for (const range of this.#ranges) {
@@ -236,42 +250,42 @@ export class InFlight {
     return earliestMs
   }
 
-  /** Archives the records of aborted transactions. */
+  /** Archives the offsets from `first` to `last`. This is used for the records of aborted transactions. */
   archive(first: number, last: number): void {
-    for (const range of this.#pieces(first, last)) {
+    for (const range of this.#rangesBetween(first, last)) {
       if (isFinal(range.state) || range.pendingTransition !== null) continue
-      this.#replace({
+      this.#replaceRange({
         ...newRange(range.first, range.last),
         state: 'archived',
         deliveryCount: range.deliveryCount,
       })
     }
-    this.#advanceStart()
+    this.#advanceStartOffset()
   }
 
   /** Removes the offsets before a new log start offset, even if they are acquired. */
-  advanceTo(logStartOffset: number): void {
+  advanceToLogStartOffset(logStartOffset: number): void {
     if (logStartOffset <= this.#startOffset) return
     this.#ranges = this.#ranges.flatMap((range) => {
       if (range.last < logStartOffset) return []
       return range.first < logStartOffset ? [{ ...range, first: logStartOffset }] : [range]
     })
     this.#startOffset = logStartOffset
-    this.#advanceStart()
+    this.#advanceStartOffset()
   }
 
-  get #canGrow(): boolean {
+  get #canAddRecords(): boolean {
     if (this.#ranges.length >= MAX_RANGES) return false
     return this.endOffset - this.#startOffset + 1 < this.#limits().maxRecordLocks
   }
 
-  #newTransition(): number {
-    this.#lastTransition += 1
-    return this.#lastTransition
+  #nextTransitionId(): number {
+    this.#lastTransitionId += 1
+    return this.#lastTransitionId
   }
 
   #mergeAfterAcquire(acquiredRanges: AcquiredRange[]): AcquiredRange[] {
-    this.#merge()
+    this.#mergeAdjacentRanges()
     return acquiredRanges
   }
 
@@ -285,10 +299,9 @@ export class InFlight {
   }
 
   /**
-   * Returns the ranges, clipped to `first` and `last`. @throws KafkaError if the member has not acquired all
-   * of them.
+   * Like `#rangesBetween`, but throws a KafkaError unless the member has acquired all offsets from `first` to `last`.
    */
-  #acquiredPieces(first: number, last: number, memberId: string): readonly Range[] {
+  #acquiredRangesBetween(first: number, last: number, memberId: string): readonly Range[] {
     if (first > this.endOffset) {
       throw new KafkaError(
         'INVALID_REQUEST',
@@ -301,8 +314,8 @@ export class InFlight {
         'Batch record not found. The last offset in request is past acquired records.',
       )
     }
-    const pieces = this.#pieces(first, last)
-    for (const range of pieces) {
+    const clippedRanges = this.#rangesBetween(first, last)
+    for (const range of clippedRanges) {
       if (range.state !== 'acquired' || range.pendingTransition !== null) {
         throw new KafkaError('INVALID_RECORD_STATE', 'The record is not acquired.')
       }
@@ -310,26 +323,30 @@ export class InFlight {
         throw new KafkaError('INVALID_RECORD_STATE', 'Member is not the owner of offset')
       }
     }
-    return pieces
+    return clippedRanges
   }
 
-  /** Returns the ranges, clipped to `first` and `last`. */
-  #pieces(first: number, last: number): Range[] {
-    const pieces: Range[] = []
+  /** Returns the ranges that overlap the offsets from `first` to `last`, clipped to these bounds. */
+  #rangesBetween(first: number, last: number): Range[] {
+    const clippedRanges: Range[] = []
     for (let index = this.#indexOf(first); index < this.#ranges.length; index += 1) {
       const range = this.#ranges[index]
       if (range === undefined || range.first > last) break
       if (range.last < first) continue
-      pieces.push({ ...range, first: Math.max(range.first, first), last: Math.min(range.last, last) })
+      clippedRanges.push({ ...range, first: Math.max(range.first, first), last: Math.min(range.last, last) })
     }
-    return pieces
+    return clippedRanges
   }
 
-  /** Returns the parts that can be acquired: available ranges, and offsets after the last range. */
-  #availablePieces(first: number, last: number): Range[] {
-    const availableRanges = this.#pieces(first, last).filter(isAvailable)
-    const next = this.endOffset + 1
-    if (last >= next && this.#canGrow) availableRanges.push(newRange(Math.max(first, next), last))
+  /**
+   * Returns the ranges between `first` and `last` that can be acquired: available ranges, and offsets that are not in
+   * flight yet.
+   */
+  #availableRangesBetween(first: number, last: number): Range[] {
+    const availableRanges = this.#rangesBetween(first, last).filter(isAvailable)
+    const nextOffset = this.endOffset + 1
+    if (last >= nextOffset && this.#canAddRecords)
+      availableRanges.push(newRange(Math.max(first, nextOffset), last))
     return availableRanges
   }
 
@@ -342,24 +359,24 @@ export class InFlight {
     return { id, changes }
   }
 
-  #finish(id: number, change: (range: Range, pending: PendingTransition) => Range): void {
+  #finishTransition(id: number, change: (range: Range, pending: PendingTransition) => Range): void {
     this.#ranges = this.#ranges.map((range) =>
       range.pendingTransition?.transitionId === id ? change(range, range.pendingTransition) : range,
     )
   }
 
   /** Inserts a range, replacing the parts of existing ranges that it overlaps. */
-  #replace(range: Range): void {
-    assert(range.first <= range.last, 'a range has offsets')
+  #replaceRange(range: Range): void {
+    assert(range.first <= range.last, 'a range is not empty')
     assert(range.first <= this.endOffset + 1, 'ranges leave no gap')
     assert((range.state === 'acquired') === (range.memberId !== null), 'an acquired range has a member')
     const firstIndex = this.#indexOf(range.first)
     const newRanges: Range[] = []
     let endIndex = firstIndex
     for (; endIndex < this.#ranges.length; endIndex += 1) {
-      const existing = this.#ranges[endIndex]
-      if (existing === undefined || existing.first > range.last) break
-      if (existing.first < range.first) newRanges.push({ ...existing, last: range.first - 1 })
+      const existingRange = this.#ranges[endIndex]
+      if (existingRange === undefined || existingRange.first > range.last) break
+      if (existingRange.first < range.first) newRanges.push({ ...existingRange, last: range.first - 1 })
     }
     newRanges.push(range)
     const lastOverlap = this.#ranges[endIndex - 1]
@@ -382,21 +399,21 @@ export class InFlight {
   }
 
   /** Advances `startOffset` past ranges that are acknowledged or archived. */
-  #advanceStart(): void {
-    let completeCount = 0
+  #advanceStartOffset(): void {
+    let completeRangeCount = 0
     for (const range of this.#ranges) {
       if (!isFinal(range.state)) break
-      completeCount += 1
+      completeRangeCount += 1
     }
-    const lastComplete = this.#ranges[completeCount - 1]
-    if (lastComplete !== undefined) {
-      this.#startOffset = lastComplete.last + 1
-      this.#ranges.splice(0, completeCount)
+    const lastCompleteRange = this.#ranges[completeRangeCount - 1]
+    if (lastCompleteRange !== undefined) {
+      this.#startOffset = lastCompleteRange.last + 1
+      this.#ranges.splice(0, completeRangeCount)
     }
-    this.#merge()
+    this.#mergeAdjacentRanges()
   }
 
-  #merge(): void {
+  #mergeAdjacentRanges(): void {
     const mergedRanges: Range[] = []
     for (const range of this.#ranges) {
       const previous = mergedRanges.at(-1)
@@ -414,13 +431,17 @@ export class InFlight {
 }
 
 /**
- * Maximum number of records that are delivered together after repeated failures. It is halved with each
- * delivery, and is 1 for the last delivery. Null if there were no repeated failures. Source: SharePartition,
- * throttleRecordsDeliveryLimit.
+ * Returns how many records may be delivered together after repeated failed deliveries. The number is halved with each
+ * delivery attempt, and is 1 for the last attempt. Returns null while the delivery count is too low for throttling.
+ * Source: SharePartition, throttleRecordsDeliveryLimit.
  */
-function limitAfterFailures(piece: Range, batchSize: number, maxDeliveryCount: number): number | null {
+function throttledRecordLimit(
+  availableRange: Range,
+  batchSize: number,
+  maxDeliveryCount: number,
+): number | null {
   const throttleThreshold = Math.max(2, Math.ceil(maxDeliveryCount / 2))
-  const { deliveryCount } = piece
+  const { deliveryCount } = availableRange
   if (maxDeliveryCount > 2 && deliveryCount === maxDeliveryCount - 1) return 1
   if (deliveryCount < throttleThreshold) return null
   return Math.max(1, Math.floor(batchSize / 2 ** (deliveryCount - throttleThreshold + 1)))

@@ -9,8 +9,8 @@ describe('asLeaderError', () => {
     ['NOT_LEADER_OR_FOLLOWER', 'NOT_LEADER_OR_FOLLOWER'],
     ['GROUP_ID_NOT_FOUND', 'GROUP_ID_NOT_FOUND'],
     ['UNKNOWN_TOPIC_OR_PARTITION', 'UNKNOWN_TOPIC_OR_PARTITION'],
-  ] as const)('converts %s to %s', (name, response) => {
-    expect(asLeaderError(new KafkaError(name)).errorName).toBe(response)
+  ] as const)('converts %s to %s', (name, expectedName) => {
+    expect(asLeaderError(new KafkaError(name)).errorName).toBe(expectedName)
   })
 
   it.each([
@@ -25,10 +25,10 @@ describe('asLeaderError', () => {
     'KAFKA_STORAGE_ERROR',
     'LEADER_NOT_AVAILABLE',
   ] as const)('converts the retriable error %s to COORDINATOR_NOT_AVAILABLE', (name) => {
-    const response = asLeaderError(new KafkaError(name, 'why'))
-    expect(response.errorName).toBe('COORDINATOR_NOT_AVAILABLE')
-    expect(response.isRetriable).toBe(true)
-    expect(response.message).toContain('why')
+    const leaderError = asLeaderError(new KafkaError(name, 'why'))
+    expect(leaderError.errorName).toBe('COORDINATOR_NOT_AVAILABLE')
+    expect(leaderError.isRetriable).toBe(true)
+    expect(leaderError.message).toContain('why')
   })
 
   it.each(['INVALID_REQUEST', 'UNSUPPORTED_VERSION', 'UNKNOWN_SERVER_ERROR'] as const)(

@@ -2,10 +2,10 @@ import { KafkaError } from '../wire/kafka-error.ts'
 
 /**
  * Converts a share coordinator error to the error that the partition leader returns to group members. A retriable error
- * becomes COORDINATOR_NOT_AVAILABLE, and the records remain acquired by the same member. Other errors become
+ * becomes COORDINATOR_NOT_AVAILABLE, and the records remain acquired by the same member. Unexpected errors become
  * UNKNOWN_SERVER_ERROR.
  *
- * Source: SharePartition.fetchPersisterError. Kafka returns UNKNOWN_SERVER_ERROR for retriable errors too.
+ * Source: SharePartition.fetchPersisterError. Unlike Loupe, Kafka returns UNKNOWN_SERVER_ERROR for retriable errors.
  */
 export function asLeaderError(error: KafkaError): KafkaError {
   switch (error.errorName) {

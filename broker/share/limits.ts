@@ -14,8 +14,8 @@ export const MAX_ACKNOWLEDGEMENT_BATCHES = 10_000
 export const MAX_WAITING_CHANGES = 10_000
 
 /**
- * Maximum number of ranges in a share partition. At this limit, the broker acquires no new records until some
- * ranges are complete.
+ * Maximum number of in-flight offset ranges in a share partition. At this limit, the broker acquires no new records
+ * until some ranges have been acknowledged or archived.
  */
 export const MAX_RANGES = 50_000
 
@@ -23,18 +23,18 @@ export const MAX_RANGES = 50_000
  * Maximum number of consecutive log reads that find only aborted records. After that, the fetch returns no records for
  * the partition.
  */
-export const MAX_EMPTY_READS = 16
+export const MAX_ABORTED_ONLY_READS = 16
 
 /**
- * Maximum size of the records that a fetch reads from one partition, in bytes. A larger first batch is
- * returned completely.
+ * Maximum size of the records that a fetch reads from one partition, in bytes. The first batch is returned in full even
+ * if it exceeds this limit.
  */
 export const MAX_PARTITION_READ_BYTES = MIB
 
 /** Maximum number of share partitions whose state is stored in one partition of `__share_group_state`. */
 export const MAX_STATES_PER_PARTITION = 100_000
 
-/** Maximum number of ranges in a stored state. */
+/** Maximum number of offset ranges in the stored state of one share partition. */
 export const MAX_STATE_BATCHES = 50_000
 
 /** Maximum time to store a change at the share coordinator, including retries. */
@@ -43,7 +43,10 @@ export const PERSIST_TIMEOUT_MS = 15 * SECOND_MS
 /** Maximum number of attempts to reach the share coordinator. */
 export const MAX_PERSIST_ATTEMPTS = 40
 
-/** Backoff before the first retry. It doubles up to `MAX_PERSIST_BACKOFF_MS`. */
+/**
+ * Backoff before the first retry of a request to the share coordinator. The backoff doubles up to
+ * `MAX_PERSIST_BACKOFF_MS`.
+ */
 export const PERSIST_BACKOFF_MS = 20
 export const MAX_PERSIST_BACKOFF_MS = SECOND_MS
 
@@ -51,16 +54,16 @@ export const MAX_PERSIST_BACKOFF_MS = SECOND_MS
 export const MAX_PENDING_PERSISTS = 10_000
 
 /** Maximum number of share partitions in a request to a share coordinator. */
-export const MAX_PERSIST_BATCH = 500
+export const MAX_PARTITIONS_PER_PERSIST = 500
 
-/** Maximum number of ranges in a request to a share coordinator, for all share partitions. */
+/** Maximum total number of offset ranges in one request to a share coordinator. */
 export const MAX_PERSIST_RANGES = 20_000
 
 /** Interval at which old records in `__share_group_state` are deleted. */
 export const PRUNE_INTERVAL_MS = 5 * MINUTE_MS
 
 /**
- * Maximum number of old snapshots to rewrite per prune interval. Rewriting them makes the records before them
- * deletable.
+ * Maximum number of old snapshots to rewrite per prune interval. A snapshot is rewritten at the end of the log, so that
+ * the older part of the log can be deleted.
  */
 export const MAX_REWRITTEN_SNAPSHOTS = 1_000

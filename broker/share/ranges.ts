@@ -7,7 +7,7 @@ export type RecordState = 'available' | 'acquired' | 'acknowledged' | 'archived'
 /** The numeric ids under which the states are stored. Source: KIP-932, RecordState. */
 export const RECORD_STATE_IDS = { available: 0, acquired: 1, acknowledged: 2, archived: 4 } as const
 
-/** A state change that the share coordinator is storing. */
+/** A state change that the share coordinator has not confirmed yet. */
 export interface PendingTransition {
   readonly transitionId: number
   readonly state: RecordState
@@ -21,7 +21,7 @@ export interface Range {
   readonly deliveryCount: number
   /** The member that has acquired the range, or null. */
   readonly memberId: string | null
-  /** Time when the lock expires, on the monotonic clock; 0 when not acquired. */
+  /** Time on the monotonic clock at which the acquisition lock expires, or 0 if the range is not acquired. */
   readonly lockUntilMs: number
   readonly pendingTransition: PendingTransition | null
 }
@@ -39,7 +39,7 @@ export interface BatchSpan {
   readonly last: number
 }
 
-/** A range that was never delivered. */
+/** Creates an available range whose records have never been delivered. */
 export function newRange(first: number, last: number): Range {
   return {
     first,
@@ -80,21 +80,25 @@ export function canMerge(a: Range, b: Range): boolean {
 }
 
 /**
- * Adds an acquired range. Merges it with the previous range if both are compatible and the previous range is
- * smaller than the batch size.
+ * Appends an acquired range to `ranges`. The previous range is extended instead if it is adjacent, has the same
+ * delivery count and is smaller than `batchSize`.
  */
-export function addAcquired(ranges: AcquiredRange[], piece: AcquiredRange, batchSize: number): void {
+export function addAcquiredRange(
+  ranges: AcquiredRange[],
+  acquiredRange: AcquiredRange,
+  batchSize: number,
+): void {
   const previous = ranges.at(-1)
   const canExtend =
     previous !== undefined &&
-    previous.last + 1 === piece.first &&
-    previous.deliveryCount === piece.deliveryCount &&
+    previous.last + 1 === acquiredRange.first &&
+    previous.deliveryCount === acquiredRange.deliveryCount &&
     sizeOf(previous) < batchSize
-  if (canExtend) ranges[ranges.length - 1] = { ...previous, last: piece.last }
-  else ranges.push(piece)
+  if (canExtend) ranges[ranges.length - 1] = { ...previous, last: acquiredRange.last }
+  else ranges.push(acquiredRange)
 }
 
-/** Converts a range to a batch for the share coordinator. */
+/** Converts a range to a `StateBatch`, the form in which the share coordinator stores it. */
 export function toStateBatch(range: Pick<Range, 'first' | 'last' | 'state' | 'deliveryCount'>): StateBatch {
   return {
     firstOffset: range.first,
@@ -105,9 +109,9 @@ export function toStateBatch(range: Pick<Range, 'first' | 'last' | 'state' | 'de
 }
 
 /**
- * Converts a stored state id to a state. `acquired` is never stored. An unknown id counts as available.
+ * Converts a stored state id to a state. `acquired` is never stored. An unknown id is treated as `available`.
  */
-export function stateOf(id: number): RecordState {
+export function recordStateFromId(id: number): RecordState {
   if (id === RECORD_STATE_IDS.acknowledged) return 'acknowledged'
   return id === RECORD_STATE_IDS.archived ? 'archived' : 'available'
 }

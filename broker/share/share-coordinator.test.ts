@@ -8,14 +8,14 @@ import { LogDirectories } from '../log/log-directories.ts'
 import { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import { ReplicaManager } from '../replication/replica-manager.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
-import { standaloneReplicas } from '../testing/replica-fixture.ts'
+import { standaloneReplicaManagerOptions } from '../testing/replica-fixture.ts'
 import { ShareCoordinator } from './share-coordinator.ts'
 import { SHARE_STATE_TOPIC } from './share-state-topic.ts'
 
 const TOPIC_ID = 'AAECAwQFBgcICQoLDA0ODw'
 const STATE_TOPIC_ID = 'BAECAwQFBgcICQoLDA0ODw'
 const PARTITION_COUNT = 3
-const keyOf = (partition: number) => ({ groupId: 'g', topicId: TOPIC_ID, partition })
+const sharePartitionKey = (partition: number) => ({ groupId: 'g', topicId: TOPIC_ID, partition })
 
 const partitionImage = (partition: number) => ({
   partition,
@@ -31,7 +31,7 @@ const partitionImage = (partition: number) => ({
   directories: [],
 })
 
-/** A share coordinator with one partition, on an in-memory disk. */
+/** A share coordinator on an in-memory disk. Its state topic has one partition. */
 class CoordinatorFixture {
   readonly clock = new ManualClock()
   readonly disk: MemoryDisk
@@ -49,7 +49,7 @@ class CoordinatorFixture {
       logger: silentLogger,
     })
     this.replicas = new ReplicaManager({
-      ...standaloneReplicas(this.clock),
+      ...standaloneReplicaManagerOptions(this.clock),
       brokerId: 1,
       logs: this.#logs,
       image: this.image,
@@ -81,7 +81,7 @@ class CoordinatorFixture {
   }
 
   async write(partition: number, offset: number): Promise<void> {
-    await this.coordinator.write(keyOf(partition), {
+    await this.coordinator.write(sharePartitionKey(partition), {
       stateEpoch: 0,
       leaderEpoch: 0,
       startOffset: offset,
@@ -93,9 +93,9 @@ class CoordinatorFixture {
   /** Restarts the broker with the same disk. */
   async restart(): Promise<CoordinatorFixture> {
     await this.stop()
-    const next = new CoordinatorFixture(this.disk)
-    next.clock.advance(1_000)
-    return next
+    const restartedFixture = new CoordinatorFixture(this.disk)
+    restartedFixture.clock.advance(1_000)
+    return restartedFixture
   }
 
   async stop(): Promise<void> {
@@ -110,41 +110,42 @@ let fixture: CoordinatorFixture
 beforeEach(async () => {
   fixture = new CoordinatorFixture()
   for (let partition = 0; partition < PARTITION_COUNT; partition += 1) {
-    await fixture.coordinator.initialize(keyOf(partition), { stateEpoch: 0, startOffset: 0 })
+    await fixture.coordinator.initialize(sharePartitionKey(partition), { stateEpoch: 0, startOffset: 0 })
   }
 })
 afterEach(() => fixture.stop())
 
 describe('the share coordinator', () => {
-  it('deletes outdated records and keeps all states', async () => {
+  it('deletes outdated records from the state topic without losing the state of any share partition', async () => {
     for (let offset = 0; offset < 40; offset += 1) await fixture.write(0, offset)
-    const previousState = await fixture.coordinator.read(keyOf(0), 0)
-    // The first run rewrites old snapshots. The second run deletes the records before them.
+    const previousState = await fixture.coordinator.read(sharePartitionKey(0), 0)
+    // The first `prune` call rewrites old snapshots at the end of the log. The second call deletes the records before
+    // them.
     fixture.coordinator.prune()
     expect(fixture.log.logStartOffset).toBeLessThan(PARTITION_COUNT)
     fixture.coordinator.prune()
     expect(fixture.log.logStartOffset).toBeGreaterThan(30)
-    expect(await fixture.coordinator.read(keyOf(0), 0)).toEqual(previousState)
+    expect(await fixture.coordinator.read(sharePartitionKey(0), 0)).toEqual(previousState)
     fixture = await fixture.restart()
-    expect(await fixture.coordinator.read(keyOf(0), 0)).toEqual(previousState)
-    expect(await fixture.coordinator.read(keyOf(2), 0)).toEqual({
+    expect(await fixture.coordinator.read(sharePartitionKey(0), 0)).toEqual(previousState)
+    expect(await fixture.coordinator.read(sharePartitionKey(2), 0)).toEqual({
       stateEpoch: 0,
       startOffset: 0,
       batches: [],
     })
   })
 
-  it('writes no records if there are no outdated records', async () => {
-    const end = fixture.log.logEndOffset
+  it('rewrites no snapshots when pruning if there are no outdated records', async () => {
+    const logEndOffset = fixture.log.logEndOffset
     for (let round = 0; round < 5; round += 1) fixture.coordinator.prune()
-    expect(fixture.log.logEndOffset).toBe(end)
+    expect(fixture.log.logEndOffset).toBe(logEndOffset)
   })
 
   it('removes the states of deleted topics', async () => {
     const topic = fixture.image.topics.get('work')
     if (topic !== undefined) fixture.image.topics.remove(topic)
     fixture.coordinator.prune()
-    await expect(fixture.coordinator.read(keyOf(0), 0)).rejects.toMatchObject({
+    await expect(fixture.coordinator.read(sharePartitionKey(0), 0)).rejects.toMatchObject({
       errorName: 'INVALID_REQUEST',
     })
     fixture.coordinator.prune()
@@ -152,18 +153,18 @@ describe('the share coordinator', () => {
   })
 
   it('rejects unknown partitions', async () => {
-    const start = { stateEpoch: 0, startOffset: 0 }
-    await expect(fixture.coordinator.initialize(keyOf(7), start)).rejects.toMatchObject({
+    const initialState = { stateEpoch: 0, startOffset: 0 }
+    await expect(fixture.coordinator.initialize(sharePartitionKey(7), initialState)).rejects.toMatchObject({
       errorName: 'UNKNOWN_TOPIC_OR_PARTITION',
     })
-    await expect(fixture.coordinator.initialize(keyOf(-1), start)).rejects.toMatchObject({
+    await expect(fixture.coordinator.initialize(sharePartitionKey(-1), initialState)).rejects.toMatchObject({
       errorName: 'INVALID_REQUEST',
     })
   })
 
   it('rejects requests after it has stopped', async () => {
     fixture.coordinator.stop()
-    await expect(fixture.coordinator.read(keyOf(0), 0)).rejects.toMatchObject({
+    await expect(fixture.coordinator.read(sharePartitionKey(0), 0)).rejects.toMatchObject({
       errorName: 'NOT_COORDINATOR',
     })
     fixture = new CoordinatorFixture()

@@ -1,8 +1,8 @@
 /**
  * The share coordinator of one broker. For each share partition, it stores the start offset and the delivery states of
- * the records after it. It does not store members or record locks.
+ * the records from that offset onwards. It does not store members or record locks.
  *
- * Invariants: a response is sent after the change is committed; requests with an old leader epoch or state
+ * Invariants: a response is sent only after the change has been committed; requests with an old leader epoch or state
  * epoch are fenced. Source: KIP-932.
  */
 
@@ -56,7 +56,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
       commitTimeoutMs: writeTimeoutMs,
       createShard: (log) => new StateShard(log, clock),
       survivesReelection: false,
-      housekeeping: [{ intervalMs: PRUNE_INTERVAL_MS, run: () => this.prune() }],
+      periodicTasks: [{ intervalMs: PRUNE_INTERVAL_MS, run: () => this.prune() }],
     })
   }
 
@@ -68,7 +68,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     this.#shards.onNotLeader(topic, partition)
   }
 
-  /** Closes all shards and stops the deletion of old records. */
+  /** Unloads all partitions of `__share_group_state` and stops the periodic deletion of old records. */
   stop(): void {
     this.#shards.stop()
   }
@@ -76,15 +76,15 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
   async read(key: SharePartitionKey, leaderEpoch: number): Promise<StoredState> {
     const shard = this.#shardOf(key)
     const state = shard.table.read(key, leaderEpoch)
-    this.#requirePartition(key)
-    await shard.store(shard.table.recordOfLeaderEpoch(key, leaderEpoch, this.#snapshotRule))
+    this.#checkPartitionExists(key)
+    await shard.store(shard.table.createLeaderEpochRecord(key, leaderEpoch, this.#snapshotRule))
     return state
   }
 
   async write(key: SharePartitionKey, change: StateChange): Promise<void> {
     const shard = this.#shardOf(key)
-    const record = shard.table.recordOfChange(key, change, this.#snapshotRule)
-    this.#requirePartition(key)
+    const record = shard.table.createChangeRecord(key, change, this.#snapshotRule)
+    this.#checkPartitionExists(key)
     await shard.store(record)
   }
 
@@ -93,14 +93,14 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     start: { readonly stateEpoch: number; readonly startOffset: number },
   ): Promise<void> {
     const shard = this.#shardOf(key)
-    const record = shard.table.recordOfInitialization(key, start, this.#options.clock.nowMs())
-    this.#requirePartition(key)
+    const record = shard.table.createInitializationRecord(key, start, this.#options.clock.nowMs())
+    this.#checkPartitionExists(key)
     await shard.store(record)
   }
 
   async remove(key: SharePartitionKey): Promise<void> {
     const shard = this.#shardOf(key)
-    await shard.store(shard.table.recordOfRemoval(key))
+    await shard.store(shard.table.createRemovalRecord(key))
   }
 
   async summarize(key: SharePartitionKey): Promise<StateSummary> {
@@ -111,7 +111,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     return summary
   }
 
-  /** Deletes outdated records in every partition that this broker leads. */
+  /** Deletes outdated records in every partition of `__share_group_state` that this broker leads. */
   prune(): void {
     for (const shard of this.#shards.loadedShards()) {
       try {
@@ -138,7 +138,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     return this.#shards.require(coordinatorKeyOf(key))
   }
 
-  #requirePartition({ topicId, partition }: SharePartitionKey): void {
+  #checkPartitionExists({ topicId, partition }: SharePartitionKey): void {
     if (this.#options.image.topics.getById(topicId)?.partitions[partition] === undefined) {
       throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
     }

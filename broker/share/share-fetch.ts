@@ -1,7 +1,7 @@
 /**
- * A fetch of a share group member. It waits until one of the requested partitions has records to acquire.
- * Records are acquired only when the response is built, so a waiting fetch or a disconnected client holds no
- * locks.
+ * Handles a fetch request from a share group member. The fetch waits until one of the requested partitions has records
+ * to acquire. Records are acquired only when the response is built, so a waiting fetch or a disconnected client holds
+ * no locks.
  */
 import type { Allocate } from '../base/buffer-pool.ts'
 import type { ReplicaManager } from '../replication/replica-manager.ts'
@@ -11,7 +11,7 @@ import { type AcquiredRecords, NO_RECORDS, type SharePartition } from './share-p
 import type { SharePartitions } from './share-partitions.ts'
 import type { SessionMember, SessionPartition } from './share-sessions.ts'
 
-/** A ShareFetch request. */
+/** The parameters of a ShareFetch request. */
 export interface ShareFetchOptions {
   readonly member: SessionMember
   /** The broker reads the partitions in this order. */
@@ -23,7 +23,7 @@ export interface ShareFetchOptions {
   readonly batchSize: number
   readonly isRecordLimitMode: boolean
   readonly allocate: Allocate
-  /** Aborts when the client disconnects. */
+  /** This signal is aborted when the client disconnects. */
   readonly signal: AbortSignal
 }
 
@@ -33,37 +33,41 @@ export interface ShareFetchResult extends AcquiredRecords {
   readonly error: KafkaError | null
 }
 
-interface FetchTarget {
+interface OpenedPartition {
   readonly partition: SessionPartition
   /** Null if the partition cannot be read on this broker. */
   readonly sharePartition: SharePartition | null
   readonly error: KafkaError | null
 }
 
-/** Fetches and acquires records. One result per partition, in the requested order. */
-export function fetchShared(
-  partitions: SharePartitions,
+/** Fetches and acquires records. Returns one result per partition, in the requested order. */
+export function fetchAndAcquire(
+  sharePartitions: SharePartitions,
   replicas: Pick<ReplicaManager, 'wait'>,
   options: ShareFetchOptions,
 ): Promise<ShareFetchResult[]> {
-  const targets = options.partitions.map((partition) =>
-    openTarget(partitions, options.member.groupId, partition),
+  const openedPartitions = options.partitions.map((partition) =>
+    openPartition(sharePartitions, options.member.groupId, partition),
   )
-  const watchedPartitions = targets.flatMap(({ sharePartition: shared }) => shared?.partition ?? [])
+  const watchedPartitions = openedPartitions.flatMap(({ sharePartition }) => sharePartition?.partition ?? [])
   return new Promise((resolve) => {
-    const complete = () => resolve(options.signal.aborted ? [] : acquireAll(targets, options))
-    const check = () => isReady(targets, options)
-    if (options.maxRecords <= 0 || check()) complete()
+    const complete = () => resolve(options.signal.aborted ? [] : acquireAll(openedPartitions, options))
+    const canComplete = () => isReady(openedPartitions, options)
+    if (options.maxRecords <= 0 || canComplete()) complete()
     else {
       replicas.wait(
-        { check, complete },
+        { canComplete, complete },
         { partitions: watchedPartitions, maxWaitMs: options.maxWaitMs, signal: options.signal },
       )
     }
   })
 }
 
-function openTarget(partitions: SharePartitions, groupId: string, partition: SessionPartition): FetchTarget {
+function openPartition(
+  partitions: SharePartitions,
+  groupId: string,
+  partition: SessionPartition,
+): OpenedPartition {
   try {
     return { partition, sharePartition: partitions.open({ groupId, ...partition }), error: null }
   } catch (error) {
@@ -73,43 +77,47 @@ function openTarget(partitions: SharePartitions, groupId: string, partition: Ses
 }
 
 /** True when enough records are available, or all partitions have failed. */
-function isReady(targets: readonly FetchTarget[], options: ShareFetchOptions): boolean {
-  if (targets.every((target) => errorOf(target) !== null)) return true
-  const readyPartitions = targets.flatMap(({ sharePartition: shared }) =>
-    shared?.canAcquire === true ? [shared] : [],
+function isReady(openedPartitions: readonly OpenedPartition[], options: ShareFetchOptions): boolean {
+  if (openedPartitions.every((openedPartition) => errorOf(openedPartition) !== null)) return true
+  const readyPartitions = openedPartitions.flatMap(({ sharePartition }) =>
+    sharePartition?.canAcquire === true ? [sharePartition] : [],
   )
   if (readyPartitions.length === 0) return false
   if (options.minBytes <= 1) return true
-  let bytes = 0
+  let availableBytes = 0
   for (const sharePartition of readyPartitions) {
-    bytes += readableBytesOf(sharePartition, Math.min(options.maxBytes(), MAX_PARTITION_READ_BYTES))
-    if (bytes >= Math.min(options.minBytes, options.maxBytes())) return true
+    availableBytes += readableBytesOf(sharePartition, Math.min(options.maxBytes(), MAX_PARTITION_READ_BYTES))
+    if (availableBytes >= Math.min(options.minBytes, options.maxBytes())) return true
   }
   return false
 }
 
 function readableBytesOf(sharePartition: SharePartition, maxBytes: number): number {
   try {
-    return sharePartition.readableBytes(maxBytes)
+    return sharePartition.readableSizeBytes(maxBytes)
   } catch (error) {
-    // Complete the fetch now. The actual read will hit the same error and return it to the client.
+    // Report unlimited bytes, so that the fetch completes immediately. The actual read fails with the same error, and
+    // the client receives it.
     if (error instanceof KafkaError) return Number.POSITIVE_INFINITY
     throw error
   }
 }
 
-function acquireAll(targets: readonly FetchTarget[], options: ShareFetchOptions): ShareFetchResult[] {
+function acquireAll(
+  openedPartitions: readonly OpenedPartition[],
+  options: ShareFetchOptions,
+): ShareFetchResult[] {
   let remainingBytes = options.maxBytes()
   let remainingRecords = options.maxRecords
   let hasRecords = false
-  return targets.map((target) => {
-    const error = errorOf(target)
-    const { partition, sharePartition: shared } = target
-    if (error !== null || shared === null) return { ...NO_RECORDS, partition, error }
+  return openedPartitions.map((openedPartition) => {
+    const error = errorOf(openedPartition)
+    const { partition, sharePartition } = openedPartition
+    if (error !== null || sharePartition === null) return { ...NO_RECORDS, partition, error }
     if (remainingRecords <= 0 || (remainingBytes <= 0 && hasRecords))
       return { ...NO_RECORDS, partition, error: null }
     try {
-      const result = shared.acquire({
+      const acquiredRecords = sharePartition.acquire({
         memberId: options.member.memberId,
         maxBytes: Math.max(0, Math.min(remainingBytes, MAX_PARTITION_READ_BYTES)),
         minOneMessage: !hasRecords,
@@ -118,10 +126,10 @@ function acquireAll(targets: readonly FetchTarget[], options: ShareFetchOptions)
         isRecordLimitMode: options.isRecordLimitMode,
         allocate: options.allocate,
       })
-      remainingBytes -= result.records.length
-      for (const { first, last } of result.acquired) remainingRecords -= last - first + 1
-      hasRecords ||= result.acquired.length > 0
-      return { ...result, partition, error: null }
+      remainingBytes -= acquiredRecords.records.length
+      for (const { first, last } of acquiredRecords.acquiredRanges) remainingRecords -= last - first + 1
+      hasRecords ||= acquiredRecords.acquiredRanges.length > 0
+      return { ...acquiredRecords, partition, error: null }
     } catch (failure) {
       if (!(failure instanceof KafkaError)) throw failure
       return { ...NO_RECORDS, partition, error: failure }
@@ -129,6 +137,6 @@ function acquireAll(targets: readonly FetchTarget[], options: ShareFetchOptions)
   })
 }
 
-function errorOf({ sharePartition: shared, error }: FetchTarget): KafkaError | null {
-  return error ?? shared?.failure ?? null
+function errorOf({ sharePartition, error }: OpenedPartition): KafkaError | null {
+  return error ?? sharePartition?.failure ?? null
 }

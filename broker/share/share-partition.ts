@@ -1,7 +1,8 @@
 /**
  * A share partition on the partition leader. It loads the stored state, acquires records for members,
- * releases records with expired locks, and confirms acknowledgements after they are stored. It closes when
- * the leadership ends or the share coordinator fences the leader. The next leader loads the stored state.
+ * releases records with expired locks, and confirms acknowledgements after the share coordinator has stored them. It
+ * closes when this broker stops being the leader, or when the share coordinator fences this broker. The next leader
+ * then loads the stored state.
  */
 import type { Allocate } from '../base/buffer-pool.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
@@ -9,14 +10,14 @@ import { describeError, type Logger } from '../base/logger.ts'
 import type { Partition } from '../replication/partition.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
-import { abortedSpans } from './aborted-batches.ts'
+import { findAbortedRanges } from './aborted-batches.ts'
 import type { AcknowledgementBatch } from './acknowledgements.ts'
-import { batchesAround, partsOutside, spansOf } from './acquired-batches.ts'
+import { batchSpansOf, sliceAcquiredBatches, subtractSpans } from './acquired-batches.ts'
 import type { ShareGroupConfig } from './group-config.ts'
-import { InFlight, type Transition } from './in-flight.ts'
+import { InFlightRecords, type Transition } from './in-flight.ts'
 import { asLeaderError } from './leader-errors.ts'
-import { MAX_EMPTY_READS, MAX_WAITING_CHANGES } from './limits.ts'
-import { resetOffset } from './offset-reset.ts'
+import { MAX_ABORTED_ONLY_READS, MAX_WAITING_CHANGES } from './limits.ts'
+import { resolveStartOffset } from './offset-reset.ts'
 import type { AcquiredRange } from './ranges.ts'
 import type { StateBatch } from './state-batches.ts'
 import { NO_START_OFFSET, type SharePartitionKey, type ShareStateStore } from './state-store.ts'
@@ -32,13 +33,13 @@ export interface SharePartitionOptions {
   /** Called when more records may be available. */
   readonly onChange: () => void
   /** Called once when the share partition closes. */
-  readonly onClosed: (ended: SharePartition) => void
+  readonly onClosed: (closedPartition: SharePartition) => void
   /** Called with an unexpected error. */
   readonly onFatal: (error: unknown) => void
 }
 
-/** A request of a member to acquire records. */
-export interface ShareRead {
+/** A member's request to acquire records. */
+export interface AcquireRequest {
   readonly memberId: string
   readonly maxBytes: number
   readonly minOneMessage: boolean
@@ -48,15 +49,15 @@ export interface ShareRead {
   readonly allocate?: Allocate
 }
 
-/** The records of a read, and the ranges that the member has acquired. */
+/** The record batches that were read from the log, and the offset ranges that the member has acquired in them. */
 export interface AcquiredRecords {
   readonly records: Buffer
-  readonly acquired: readonly AcquiredRange[]
+  readonly acquiredRanges: readonly AcquiredRange[]
 }
 
 type Phase = 'loading' | 'active' | 'ended'
 
-/** State changes that are queued behind the write in progress. */
+/** State changes that wait until the current write to the share coordinator has completed. */
 interface WaitingChange {
   readonly changes: readonly StateBatch[]
   readonly resolve: () => void
@@ -64,7 +65,7 @@ interface WaitingChange {
 }
 
 /** The result of a read without records. */
-export const NO_RECORDS: AcquiredRecords = { records: Buffer.alloc(0), acquired: [] }
+export const NO_RECORDS: AcquiredRecords = { records: Buffer.alloc(0), acquiredRanges: [] }
 
 /** Errors after which this leader can no longer change the state. */
 const FENCING_ERRORS: ReadonlySet<ErrorName> = new Set([
@@ -83,9 +84,9 @@ export class SharePartition {
   readonly leaderEpoch: number
   readonly #options: SharePartitionOptions
   #phase: Phase = 'loading'
-  #inFlight: InFlight | null = null
+  #inFlight: InFlightRecords | null = null
   #stateEpoch = 0
-  readonly #waiting: WaitingChange[] = []
+  readonly #waitingChanges: WaitingChange[] = []
   #isStoring = false
   #cancelExpiry: CancelTimer = () => {}
   #expiryAtMs: number | null = null
@@ -104,13 +105,13 @@ export class SharePartition {
     return this.#phase === 'loading'
   }
 
-  /** The error for all requests after the share partition has closed, or null while it is open. */
+  /** The error with which all requests fail after the share partition has closed, or null while it is open. */
   get failure(): KafkaError | null {
     return this.#failure
   }
 
   /** The in-flight records, or null before they are loaded. Only tests use this property. */
-  get inFlight(): InFlight | null {
+  get inFlight(): InFlightRecords | null {
     return this.#inFlight
   }
 
@@ -123,19 +124,19 @@ export class SharePartition {
    * Size of the records that can be acquired now. The result is at most `maxBytes`, or the size of the first batch if
    * it is larger.
    */
-  readableBytes(maxBytes: number): number {
+  readableSizeBytes(maxBytes: number): number {
     const offset = this.#nextOffset()
     return offset === null ? 0 : this.#readAt(offset, { maxBytes, minOneMessage: true }).length
   }
 
   /** Reads and acquires records. @throws KafkaError. */
-  acquire(request: ShareRead): AcquiredRecords {
-    for (let attempt = 0; attempt < MAX_EMPTY_READS; attempt += 1) {
+  acquire(request: AcquireRequest): AcquiredRecords {
+    for (let attempt = 0; attempt < MAX_ABORTED_ONLY_READS; attempt += 1) {
       const offset = this.#nextOffset()
       if (offset === null) return NO_RECORDS
       const inFlight = this.#activeInFlight
       const records = this.#readAt(offset, request)
-      const spans = spansOf(records, offset)
+      const spans = batchSpansOf(records, offset)
       if (spans.length === 0) return NO_RECORDS
       const { clock, config } = this.#options
       const acquiredRanges = inFlight.acquire({
@@ -146,10 +147,10 @@ export class SharePartition {
         lockUntilMs: clock.monotonicMs() + config().recordLockDurationMs,
         spans,
       })
-      const visibleRanges = this.#withoutAborted(records, offset, acquiredRanges)
-      this.#scheduleExpiry()
+      const visibleRanges = this.#excludeAbortedRecords(records, offset, acquiredRanges)
+      this.#scheduleLockExpiry()
       if (visibleRanges.length > 0)
-        return { records: batchesAround(records, visibleRanges), acquired: visibleRanges }
+        return { records: sliceAcquiredBatches(records, visibleRanges), acquiredRanges: visibleRanges }
     }
     return NO_RECORDS
   }
@@ -159,14 +160,14 @@ export class SharePartition {
     const { clock, config } = this.#options
     const renewUntilMs = clock.monotonicMs() + config().recordLockDurationMs
     const transition = this.#activeInFlight.acknowledge(memberId, batches, renewUntilMs)
-    this.#scheduleExpiry()
+    this.#scheduleLockExpiry()
     await this.#storeTransition(transition)
   }
 
   /** Releases all records of a member. Rejects with KafkaError when the change cannot be stored. */
   async release(memberId: string): Promise<void> {
     if (this.#phase !== 'active') return
-    await this.#storeTransition(this.#activeInFlight.release(memberId))
+    await this.#storeTransition(this.#activeInFlight.releaseMemberRecords(memberId))
   }
 
   /** Closes the share partition. All later requests fail with `reason`. */
@@ -184,19 +185,21 @@ export class SharePartition {
   }
 
   /** @throws KafkaError while the share partition is loading or after it has closed. */
-  get #activeInFlight(): InFlight {
+  get #activeInFlight(): InFlightRecords {
     if (this.#failure !== null) throw this.#failure
     if (this.#inFlight === null)
       throw new KafkaError('NOT_LEADER_OR_FOLLOWER', 'The share partition is loading')
     return this.#inFlight
   }
 
-  /** The next offset to acquire, or null. Skips records that the log has deleted. */
+  /**
+   * Returns the next offset to acquire, or null if no record is available. Skips records below the log start offset.
+   */
   #nextOffset(): number | null {
     if (this.#phase !== 'active' || this.#inFlight === null) return null
-    this.#inFlight.advanceTo(this.partition.log.logStartOffset)
+    this.#inFlight.advanceToLogStartOffset(this.partition.log.logStartOffset)
     const offset = this.#inFlight.nextFetchOffset()
-    return offset !== null && offset < this.partition.visibleEnd(this.#isolation) ? offset : null
+    return offset !== null && offset < this.partition.visibleEndOffset(this.#isolation) ? offset : null
   }
 
   async #load(): Promise<void> {
@@ -208,7 +211,7 @@ export class SharePartition {
       this.#stateEpoch = state.stateEpoch
       const initialOffset =
         state.startOffset === NO_START_OFFSET
-          ? resetOffset(config().autoOffsetReset, this.partition, {
+          ? resolveStartOffset(config().autoOffsetReset, this.partition, {
               isolation: this.#isolation,
               nowMs: clock.nowMs(),
             })
@@ -216,8 +219,8 @@ export class SharePartition {
       // After an unclean leader election, the log may end before the stored start offset.
       const startOffset = Math.min(initialOffset, log.logEndOffset)
       const batches = state.batches.filter(({ lastOffset }) => lastOffset < log.logEndOffset)
-      this.#inFlight = new InFlight(startOffset, batches, config)
-      this.#inFlight.advanceTo(log.logStartOffset)
+      this.#inFlight = new InFlightRecords(startOffset, batches, config)
+      this.#inFlight.advanceToLogStartOffset(log.logStartOffset)
       this.#phase = 'active'
       this.#options.onChange()
     } catch (error) {
@@ -230,7 +233,10 @@ export class SharePartition {
     }
   }
 
-  #readAt(fetchOffset: number, request: Pick<ShareRead, 'maxBytes' | 'minOneMessage' | 'allocate'>): Buffer {
+  #readAt(
+    fetchOffset: number,
+    request: Pick<AcquireRequest, 'maxBytes' | 'minOneMessage' | 'allocate'>,
+  ): Buffer {
     return this.partition.read({
       fetchOffset,
       maxBytes: request.maxBytes,
@@ -241,18 +247,18 @@ export class SharePartition {
   }
 
   /** With `read_committed`, archives aborted records and removes them from the result. */
-  #withoutAborted(
+  #excludeAbortedRecords(
     records: Buffer,
     fetchOffset: number,
     acquiredRanges: readonly AcquiredRange[],
   ): readonly AcquiredRange[] {
     const { log } = this.partition
     if (this.#isolation !== 'readCommitted' || !log.hasAbortedTransactions) return acquiredRanges
-    const spans = abortedSpans(records, (end) => log.abortedTransactions(fetchOffset, end))
+    const spans = findAbortedRanges(records, (end) => log.abortedTransactions(fetchOffset, end))
     if (spans.length === 0) return acquiredRanges
     const inFlight = this.#activeInFlight
     for (const { first, last } of spans) inFlight.archive(first, last)
-    return acquiredRanges.flatMap((range) => partsOutside(range, spans))
+    return acquiredRanges.flatMap((range) => subtractSpans(range, spans))
   }
 
   async #storeTransition(transition: Transition): Promise<void> {
@@ -265,34 +271,34 @@ export class SharePartition {
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       this.#inFlight?.rollBack(transition.id)
-      this.#afterFailure(error)
-      this.#scheduleExpiry()
+      this.#handleStoreFailure(error)
+      this.#scheduleLockExpiry()
       throw asLeaderError(error)
     }
     if (this.#phase === 'ended') return
     this.#activeInFlight.commit(transition.id)
-    this.#scheduleExpiry()
+    this.#scheduleLockExpiry()
     this.#options.onChange()
   }
 
   /**
-   * Sends one request at a time to keep the changes in order. The next request contains all changes that have
-   * arrived in the meantime.
+   * Stores changes at the share coordinator. Only one request is in flight at a time, which keeps the changes in order.
+   * The next request contains all changes that have arrived in the meantime.
    */
   #store(changes: readonly StateBatch[]): Promise<void> {
-    if (this.#waiting.length >= MAX_WAITING_CHANGES) {
+    if (this.#waitingChanges.length >= MAX_WAITING_CHANGES) {
       return Promise.reject(new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many pending changes'))
     }
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ changes, resolve, reject })
+      this.#waitingChanges.push({ changes, resolve, reject })
       if (!this.#isStoring) void this.#storeWaitingChanges()
     })
   }
 
   async #storeWaitingChanges(): Promise<void> {
     this.#isStoring = true
-    while (this.#waiting.length > 0) {
-      const waitingChanges = this.#waiting.splice(0)
+    while (this.#waitingChanges.length > 0) {
+      const waitingChanges = this.#waitingChanges.splice(0)
       try {
         const inFlight = this.#activeInFlight
         await this.#options.store.write(this.key, {
@@ -310,7 +316,7 @@ export class SharePartition {
     this.#isStoring = false
   }
 
-  #afterFailure(error: KafkaError): void {
+  #handleStoreFailure(error: KafkaError): void {
     this.#options.logger.info('cannot store the state of a share partition', {
       ...this.key,
       error: describeError(error),
@@ -318,31 +324,33 @@ export class SharePartition {
     if (FENCING_ERRORS.has(error.errorName)) this.close(asLeaderError(error))
   }
 
-  #scheduleExpiry(): void {
+  #scheduleLockExpiry(): void {
     if (this.#phase !== 'active') return
-    const atMs = this.#activeInFlight.nextLockExpiryMs()
-    if (atMs === this.#expiryAtMs) return
+    const nextExpiryMs = this.#activeInFlight.nextLockExpiryMs()
+    if (nextExpiryMs === this.#expiryAtMs) return
     this.#cancelExpiry()
-    this.#expiryAtMs = atMs
-    if (atMs === null) {
+    this.#expiryAtMs = nextExpiryMs
+    if (nextExpiryMs === null) {
       this.#cancelExpiry = () => {}
       return
     }
     const { clock } = this.#options
-    this.#cancelExpiry = clock.after(Math.max(0, atMs - clock.monotonicMs()), () => this.#expire())
+    this.#cancelExpiry = clock.after(Math.max(0, nextExpiryMs - clock.monotonicMs()), () =>
+      this.#expireLocks(),
+    )
   }
 
-  #expire(): void {
+  #expireLocks(): void {
     this.#expiryAtMs = null
     if (this.#phase !== 'active') return
     const changes = this.#activeInFlight.expireLocks(this.#options.clock.monotonicMs())
-    this.#scheduleExpiry()
+    this.#scheduleLockExpiry()
     if (changes.length === 0) return
     this.#options.onChange()
     // No client waits for this change. If it cannot be stored, the next leader starts with a delivery count that is
     // too low by 1.
     this.#store(changes).catch((error: unknown) => {
-      if (error instanceof KafkaError) this.#afterFailure(error)
+      if (error instanceof KafkaError) this.#handleStoreFailure(error)
       else this.#options.onFatal(error)
     })
   }

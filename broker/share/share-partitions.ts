@@ -1,6 +1,6 @@
 /**
- * The share partitions of this broker. A share partition is created by the first fetch of a group. It is
- * closed when the leadership ends, or when no member of the group has a session with this broker.
+ * The share partitions of this broker. A share partition is created by the first fetch of a group. It is closed when
+ * this broker stops being the partition leader, or when no member of the group has a session with this broker.
  */
 import type { Clock } from '../base/clock.ts'
 import type { Logger } from '../base/logger.ts'
@@ -30,7 +30,7 @@ export interface SharePartitionsOptions {
 export class SharePartitions implements LeadershipListener {
   readonly sessions: ShareSessions
   readonly #options: SharePartitionsOptions
-  /** By topic and partition, then by group. */
+  /** Share partitions, keyed by `topic/partition` and then by group id. */
   readonly #partitions = new Map<string, Map<string, SharePartition>>()
   #count = 0
   #isStopped = false
@@ -38,7 +38,7 @@ export class SharePartitions implements LeadershipListener {
   constructor(options: SharePartitionsOptions) {
     this.#options = options
     this.sessions = new ShareSessions(options.maxSessions, (session) => {
-      this.releaseAll(session).catch((error: unknown) => options.onFatal(error))
+      this.releaseSessionRecords(session).catch((error: unknown) => options.onFatal(error))
     })
   }
 
@@ -57,8 +57,8 @@ export class SharePartitions implements LeadershipListener {
 
   stop(): void {
     this.#isStopped = true
-    for (const groups of Array.from(this.#partitions.values())) {
-      for (const sharePartition of Array.from(groups.values())) sharePartition.close()
+    for (const partitionsByGroup of Array.from(this.#partitions.values())) {
+      for (const sharePartition of Array.from(partitionsByGroup.values())) sharePartition.close()
     }
   }
 
@@ -67,12 +67,13 @@ export class SharePartitions implements LeadershipListener {
    * @throws KafkaError UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION, NOT_LEADER_OR_FOLLOWER, KAFKA_STORAGE_ERROR.
    */
   open(key: SharePartitionKey): SharePartition {
-    const partition = this.#leaderOf(key)
+    const partition = this.#requireLeaderPartition(key)
     const partitionKey = `${partition.topic}/${partition.partition}`
-    const groups = this.#partitions.get(partitionKey) ?? new Map<string, SharePartition>()
-    const existing = groups.get(key.groupId)
-    if (existing !== undefined && existing.key.topicId === key.topicId) return existing
-    existing?.close()
+    const partitionsByGroup = this.#partitions.get(partitionKey) ?? new Map<string, SharePartition>()
+    const existingPartition = partitionsByGroup.get(key.groupId)
+    if (existingPartition !== undefined && existingPartition.key.topicId === key.topicId)
+      return existingPartition
+    existingPartition?.close()
     if (this.#isStopped || this.#count >= MAX_SHARE_PARTITIONS) throw new KafkaError('NOT_LEADER_OR_FOLLOWER')
     const { clock, logger, store, groupConfig, replicas, onFatal } = this.#options
     const sharePartition = new SharePartition({
@@ -86,23 +87,23 @@ export class SharePartitions implements LeadershipListener {
       onClosed: (closedPartition) => this.#remove(partitionKey, closedPartition),
       onFatal,
     })
-    this.#partitions.set(partitionKey, groups)
-    groups.set(key.groupId, sharePartition)
+    this.#partitions.set(partitionKey, partitionsByGroup)
+    partitionsByGroup.set(key.groupId, sharePartition)
     this.#count += 1
     return sharePartition
   }
 
-  /** An open share partition, or undefined. @throws the same errors as `open`. */
+  /** Returns the share partition if it is open, otherwise undefined. @throws the same errors as `open`. */
   find(key: SharePartitionKey): SharePartition | undefined {
-    const partition = this.#leaderOf(key)
+    const partition = this.#requireLeaderPartition(key)
     return this.#partitions.get(`${partition.topic}/${partition.partition}`)?.get(key.groupId)
   }
 
   /**
-   * Releases all records of a member whose session has ended. If this fails, the records remain acquired
-   * until the lock expires.
+   * Releases all records of a member whose session has ended. If the release fails, the records remain acquired until
+   * their locks expire.
    */
-  async releaseAll(session: ShareSession): Promise<void> {
+  async releaseSessionRecords(session: ShareSession): Promise<void> {
     await Promise.all(
       [...session.partitions.values()].map(async ({ topicId, partition }) => {
         try {
@@ -115,7 +116,7 @@ export class SharePartitions implements LeadershipListener {
     if (!this.sessions.hasGroup(session.groupId)) this.#closeGroup(session.groupId)
   }
 
-  #leaderOf({ topicId, partition }: SharePartitionKey): Partition {
+  #requireLeaderPartition({ topicId, partition }: SharePartitionKey): Partition {
     const topic = this.#options.replicas.topicName(topicId)
     if (topic === undefined) throw new KafkaError('UNKNOWN_TOPIC_ID')
     const replica = this.#options.replicas.get(topic, partition)
@@ -128,20 +129,21 @@ export class SharePartitions implements LeadershipListener {
    * empty, so the next session must reload the state.
    */
   #closeGroup(groupId: string): void {
-    for (const groups of Array.from(this.#partitions.values())) groups.get(groupId)?.close()
+    for (const partitionsByGroup of Array.from(this.#partitions.values()))
+      partitionsByGroup.get(groupId)?.close()
   }
 
   #closeForPartition(topic: string, partition: number): void {
-    const groups = this.#partitions.get(`${topic}/${partition}`)
-    if (groups === undefined) return
-    for (const sharePartition of Array.from(groups.values())) sharePartition.close()
+    const partitionsByGroup = this.#partitions.get(`${topic}/${partition}`)
+    if (partitionsByGroup === undefined) return
+    for (const sharePartition of Array.from(partitionsByGroup.values())) sharePartition.close()
   }
 
   #remove(partitionKey: string, closedPartition: SharePartition): void {
-    const groups = this.#partitions.get(partitionKey)
-    if (groups?.get(closedPartition.key.groupId) !== closedPartition) return
-    groups.delete(closedPartition.key.groupId)
+    const partitionsByGroup = this.#partitions.get(partitionKey)
+    if (partitionsByGroup?.get(closedPartition.key.groupId) !== closedPartition) return
+    partitionsByGroup.delete(closedPartition.key.groupId)
     this.#count -= 1
-    if (groups.size === 0) this.#partitions.delete(partitionKey)
+    if (partitionsByGroup.size === 0) this.#partitions.delete(partitionKey)
   }
 }

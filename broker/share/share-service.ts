@@ -2,9 +2,9 @@ import type { ReplicaManager } from '../replication/replica-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type AcknowledgementBatch, checkAcknowledgements } from './acknowledgements.ts'
 import type { ShareGroupConfig } from './group-config.ts'
-import type { PartitionEnds } from './partition-ends.ts'
+import type { HighWatermarkLookup } from './high-watermark-lookup.ts'
 import type { ShareCoordinator } from './share-coordinator.ts'
-import { fetchShared, type ShareFetchOptions, type ShareFetchResult } from './share-fetch.ts'
+import { fetchAndAcquire, type ShareFetchOptions, type ShareFetchResult } from './share-fetch.ts'
 import type { SharePartitions } from './share-partitions.ts'
 import type { SessionMember, SessionPartition } from './share-sessions.ts'
 import type { ShareStateStore } from './state-store.ts'
@@ -25,7 +25,7 @@ export interface ShareServiceOptions {
   readonly partitions: SharePartitions
   readonly coordinator: ShareCoordinator
   readonly store: ShareStateStore
-  readonly ends: PartitionEnds
+  readonly highWatermarks: HighWatermarkLookup
   readonly replicas: Pick<ReplicaManager, 'wait'>
   readonly groupConfig: (groupId: string) => ShareGroupConfig
 }
@@ -34,16 +34,19 @@ export interface ShareServiceOptions {
 export class ShareService {
   /** The share coordinator of this broker. */
   readonly coordinator: ShareCoordinator
-  /** The states of all share partitions in the cluster. */
+  /**
+   * Reads and writes the stored state of any share partition, whether its share coordinator is on this broker or on
+   * another broker.
+   */
   readonly store: ShareStateStore
-  readonly ends: PartitionEnds
+  readonly highWatermarks: HighWatermarkLookup
   readonly #partitions: SharePartitions
   readonly #options: ShareServiceOptions
 
   constructor(options: ShareServiceOptions) {
     this.coordinator = options.coordinator
     this.store = options.store
-    this.ends = options.ends
+    this.highWatermarks = options.highWatermarks
     this.#partitions = options.partitions
     this.#options = options
   }
@@ -57,16 +60,18 @@ export class ShareService {
     return this.#options.groupConfig(groupId)
   }
 
-  /** Fetches and acquires records. One result per partition; empty when the client has disconnected. */
+  /**
+   * Fetches and acquires records. Returns one result per partition, or an empty list if the client has disconnected.
+   */
   fetch(options: ShareFetchOptions): Promise<ShareFetchResult[]> {
-    return fetchShared(this.#partitions, this.#options.replicas, options)
+    return fetchAndAcquire(this.#partitions, this.#options.replicas, options)
   }
 
-  /** Applies acknowledgements, with one result per partition. */
+  /** Applies acknowledgements. Returns one result per partition. */
   acknowledge(
     member: SessionMember,
     acknowledgements: readonly PartitionAcknowledgements[],
-    options: { readonly mayRenew: boolean },
+    options: { readonly allowsRenew: boolean },
   ): Promise<AcknowledgeResult[]> {
     return Promise.all(
       acknowledgements.map(async ({ topicId, partition, batches }) => {
@@ -89,6 +94,6 @@ export class ShareService {
    * Closes a session and releases the records of the member. Rejects with KafkaError SHARE_SESSION_NOT_FOUND.
    */
   async closeSession(member: SessionMember): Promise<void> {
-    await this.#partitions.releaseAll(this.sessions.close(member))
+    await this.#partitions.releaseSessionRecords(this.sessions.close(member))
   }
 }

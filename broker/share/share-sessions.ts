@@ -1,7 +1,7 @@
 /**
- * Share sessions store the partitions that each member reads from this broker, so that requests contain only
- * changes. A session ends with its connection. Its epoch increases with each request, to detect lost and
- * repeated requests.
+ * Share sessions store the partitions that each member reads from this broker, so that a request needs to list only the
+ * added and removed partitions. A session is removed when its connection closes. The session epoch increases with each
+ * request, so that the broker can detect lost and repeated requests.
  *
  * Source: KIP-932, ShareSessionCache.
  */
@@ -22,7 +22,7 @@ export interface SessionPartition {
   readonly partition: number
 }
 
-/** The connection of a session. */
+/** The client connection on which a session was opened. */
 export interface SessionConnection {
   readonly closed: AbortSignal
 }
@@ -44,7 +44,7 @@ export interface ShareSession extends SessionMember {
 interface StoredSession extends ShareSession {
   readonly partitions: Map<string, SessionPartition>
   readonly connection: SessionConnection
-  readonly onClose: () => void
+  readonly onConnectionClose: () => void
   epoch: number
 }
 
@@ -52,14 +52,14 @@ interface StoredSession extends ShareSession {
 export class ShareSessions {
   readonly #sessions = new Map<string, StoredSession>()
   /** Number of sessions by group id. */
-  readonly #groups = new Map<string, number>()
+  readonly #sessionCountByGroup = new Map<string, number>()
   readonly #maxSessions: () => number
-  readonly #onLost: (session: ShareSession) => void
+  readonly #onConnectionLost: (session: ShareSession) => void
 
-  /** @param onLost called when a session ends because its connection closed. */
-  constructor(maxSessions: () => number, onLost: (session: ShareSession) => void) {
+  /** @param onConnectionLost Called when a session ends because its connection closed. */
+  constructor(maxSessions: () => number, onConnectionLost: (session: ShareSession) => void) {
     this.#maxSessions = maxSessions
-    this.#onLost = onLost
+    this.#onConnectionLost = onConnectionLost
   }
 
   get count(): number {
@@ -68,52 +68,61 @@ export class ShareSessions {
 
   /** True while a member of the group has a session. */
   hasGroup(groupId: string): boolean {
-    return this.#groups.has(groupId)
+    return this.#sessionCountByGroup.has(groupId)
   }
 
-  /** Opens a session and replaces the previous one of the member. @throws KafkaError SHARE_SESSION_LIMIT_REACHED. */
+  /**
+   * Opens a session. It replaces any existing session of the member. @throws KafkaError SHARE_SESSION_LIMIT_REACHED.
+   */
   open(
     member: SessionMember,
     partitions: readonly SessionPartition[],
     connection: SessionConnection,
   ): ShareSession {
-    this.#remove(keyOf(member))
+    this.#remove(sessionKeyOf(member))
     if (this.#sessions.size >= this.#maxSessions()) throw new KafkaError('SHARE_SESSION_LIMIT_REACHED')
     const session: StoredSession = {
       ...member,
       partitions: new Map(partitions.map((partition) => [partitionKeyOf(partition), partition])),
       connection,
       epoch: 1,
-      onClose: () => {
-        if (this.#sessions.get(keyOf(member)) !== session) return
-        this.#remove(keyOf(member))
-        this.#onLost(session)
+      onConnectionClose: () => {
+        if (this.#sessions.get(sessionKeyOf(member)) !== session) return
+        this.#remove(sessionKeyOf(member))
+        this.#onConnectionLost(session)
       },
     }
     if (session.partitions.size > MAX_SESSION_PARTITIONS) throw new KafkaError('INVALID_REQUEST')
-    this.#sessions.set(keyOf(member), session)
-    this.#groups.set(member.groupId, (this.#groups.get(member.groupId) ?? 0) + 1)
-    connection.closed.addEventListener('abort', session.onClose, { once: true })
+    this.#sessions.set(sessionKeyOf(member), session)
+    this.#sessionCountByGroup.set(member.groupId, (this.#sessionCountByGroup.get(member.groupId) ?? 0) + 1)
+    connection.closed.addEventListener('abort', session.onConnectionClose, { once: true })
     return session
   }
 
   /**
-   * Applies the next request of a session.
+   * Validates and increments the session epoch, then adds and removes the given partitions.
    * @throws KafkaError SHARE_SESSION_NOT_FOUND, INVALID_SHARE_SESSION_EPOCH.
    */
-  advance(
+  update(
     member: SessionMember,
     epoch: number,
-    change: { readonly added: readonly SessionPartition[]; readonly removed: readonly SessionPartition[] },
+    change: {
+      readonly addedPartitions: readonly SessionPartition[]
+      readonly removedPartitions: readonly SessionPartition[]
+    },
   ): ShareSession {
     const session = this.#get(member)
     if (session.epoch !== epoch) throw new KafkaError('INVALID_SHARE_SESSION_EPOCH')
-    if (session.partitions.size + change.added.length > MAX_SESSION_PARTITIONS + change.removed.length) {
+    if (
+      session.partitions.size + change.addedPartitions.length >
+      MAX_SESSION_PARTITIONS + change.removedPartitions.length
+    ) {
       throw new KafkaError('INVALID_REQUEST', 'The session has too many partitions')
     }
     session.epoch = epoch === MAX_EPOCH ? 1 : epoch + 1
-    for (const partition of change.added) session.partitions.set(partitionKeyOf(partition), partition)
-    for (const partition of change.removed) session.partitions.delete(partitionKeyOf(partition))
+    for (const partition of change.addedPartitions)
+      session.partitions.set(partitionKeyOf(partition), partition)
+    for (const partition of change.removedPartitions) session.partitions.delete(partitionKeyOf(partition))
     return session
   }
 
@@ -122,15 +131,15 @@ export class ShareSessions {
     return this.#get(member)
   }
 
-  /** Ends a session. @throws KafkaError SHARE_SESSION_NOT_FOUND. */
+  /** Closes a session. @throws KafkaError SHARE_SESSION_NOT_FOUND. */
   close(member: SessionMember): ShareSession {
     const session = this.#get(member)
-    this.#remove(keyOf(member))
+    this.#remove(sessionKeyOf(member))
     return session
   }
 
   #get(member: SessionMember): StoredSession {
-    const session = this.#sessions.get(keyOf(member))
+    const session = this.#sessions.get(sessionKeyOf(member))
     if (session === undefined) throw new KafkaError('SHARE_SESSION_NOT_FOUND')
     return session
   }
@@ -138,13 +147,13 @@ export class ShareSessions {
   #remove(key: string): void {
     const session = this.#sessions.get(key)
     if (session === undefined) return
-    session.connection.closed.removeEventListener('abort', session.onClose)
+    session.connection.closed.removeEventListener('abort', session.onConnectionClose)
     const isRemoved = this.#sessions.delete(key)
     assert(isRemoved, 'the session exists')
-    const count = (this.#groups.get(session.groupId) ?? 0) - 1
+    const count = (this.#sessionCountByGroup.get(session.groupId) ?? 0) - 1
     assert(count >= 0, 'the number of sessions is not negative')
-    if (count > 0) this.#groups.set(session.groupId, count)
-    else this.#groups.delete(session.groupId)
+    if (count > 0) this.#sessionCountByGroup.set(session.groupId, count)
+    else this.#sessionCountByGroup.delete(session.groupId)
   }
 }
 
@@ -153,6 +162,6 @@ export function partitionKeyOf({ topicId, partition }: SessionPartition): string
   return `${topicId}/${partition}`
 }
 
-function keyOf({ groupId, memberId }: SessionMember): string {
+function sessionKeyOf({ groupId, memberId }: SessionMember): string {
   return `${memberId}/${groupId}`
 }

@@ -3,9 +3,9 @@ import { NO_BROKER_CONFIGS } from '../config/resolve.ts'
 import { encodeMarkerBatch } from '../wire/control-record.ts'
 import { writeBaseOffset } from '../wire/record-batch.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
-import { abortedSpans } from './aborted-batches.ts'
-import { acknowledgementsOf, checkAcknowledgements } from './acknowledgements.ts'
-import { autoOffsetResetOf, durationMsOf, shareGroupConfigFrom } from './group-config.ts'
+import { findAbortedRanges } from './aborted-batches.ts'
+import { checkAcknowledgements, toAcknowledgementRanges } from './acknowledgements.ts'
+import { parseAutoOffsetReset, parseDurationMs, shareGroupConfigFrom } from './group-config.ts'
 import { coordinatorKeyOf, isCoordinatorKey } from './state-store.ts'
 
 describe('configs of share groups', () => {
@@ -18,13 +18,13 @@ describe('configs of share groups', () => {
     ['1h', null],
     ['P1Y', null],
   ])('parse the duration %s as %s', (text, expected) => {
-    expect(durationMsOf(text)).toBe(expected)
+    expect(parseDurationMs(text)).toBe(expected)
   })
 
   it('parse share.auto.offset.reset', () => {
-    expect(autoOffsetResetOf('earliest')).toEqual({ kind: 'earliest' })
-    expect(autoOffsetResetOf('latest')).toEqual({ kind: 'latest' })
-    expect(autoOffsetResetOf('by_duration:PT1M')).toEqual({ kind: 'by_duration', durationMs: 60_000 })
+    expect(parseAutoOffsetReset('earliest')).toEqual({ kind: 'earliest' })
+    expect(parseAutoOffsetReset('latest')).toEqual({ kind: 'latest' })
+    expect(parseAutoOffsetReset('by_duration:PT1M')).toEqual({ kind: 'by_duration', durationMs: 60_000 })
   })
 
   it("are read from the group, the broker and Kafka's defaults, in this order", () => {
@@ -32,11 +32,11 @@ describe('configs of share groups', () => {
       ['share.isolation.level', 'read_committed'],
       ['share.auto.offset.reset', 'earliest'],
     ])
-    const broker = {
+    const brokerConfigs = {
       ...NO_BROKER_CONFIGS,
       static: new Map([['group.share.record.lock.duration.ms', '15000']]),
     }
-    expect(shareGroupConfigFrom(overrides, broker)).toEqual({
+    expect(shareGroupConfigFrom(overrides, brokerConfigs)).toEqual({
       autoOffsetReset: { kind: 'earliest' },
       isReadCommitted: true,
       recordLockDurationMs: 15_000,
@@ -66,13 +66,13 @@ describe('keys of share partitions', () => {
 })
 
 describe('acknowledgements', () => {
-  it('are grouped into ranges of one type', () => {
+  it('are grouped into ranges with the same acknowledge type', () => {
     const batches = [
       { firstOffset: 0, lastOffset: 4, acknowledgeTypes: [1, 1, 2, 2, 1] },
       { firstOffset: 5, lastOffset: 9, acknowledgeTypes: [1] },
     ]
-    checkAcknowledgements(batches, { mayRenew: false })
-    expect(acknowledgementsOf(batches)).toEqual([
+    checkAcknowledgements(batches, { allowsRenew: false })
+    expect(toAcknowledgementRanges(batches)).toEqual([
       { first: 0, last: 1, type: 'accept' },
       { first: 2, last: 3, type: 'release' },
       { first: 4, last: 4, type: 'accept' },
@@ -82,7 +82,7 @@ describe('acknowledgements', () => {
 })
 
 describe('aborted batches', () => {
-  it('include all batches of an aborted transaction up to the marker', () => {
+  it('include all batches of an aborted transaction up to its abort marker', () => {
     const record = { timestampMs: 1, key: null, value: Buffer.from('v') }
     const transactionFields = { producerEpoch: 0, baseSequence: 0, isTransactional: true }
     const batches = [
@@ -99,10 +99,10 @@ describe('aborted batches', () => {
       encodeBatch({ records: [record], producerId: 1, ...transactionFields }),
     ]
     batches.forEach((batch, offset) => writeBaseOffset(batch, 0, offset))
-    const spans = abortedSpans(Buffer.concat(batches), (end) => {
-      expect(end).toBe(5)
+    const abortedRanges = findAbortedRanges(Buffer.concat(batches), (endOffset) => {
+      expect(endOffset).toBe(5)
       return [{ producerId: 1, firstOffset: 0 }]
     })
-    expect(spans).toEqual([{ first: 0, last: 0 }])
+    expect(abortedRanges).toEqual([{ first: 0, last: 0 }])
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
-import { combine, type StateBatch } from './state-batches.ts'
+import { combineStateBatches, type StateBatch } from './state-batches.ts'
 
 const batch = (firstOffset: number, lastOffset: number, deliveryState: number, deliveryCount: number) => ({
   firstOffset,
@@ -9,9 +9,9 @@ const batch = (firstOffset: number, lastOffset: number, deliveryState: number, d
   deliveryCount,
 })
 
-describe('combine', () => {
+describe('combineStateBatches', () => {
   it('applies a change in the middle of a range', () => {
-    expect(combine([batch(0, 9, 0, 1)], [batch(3, 5, 2, 1)], 0)).toEqual([
+    expect(combineStateBatches([batch(0, 9, 0, 1)], [batch(3, 5, 2, 1)], 0)).toEqual([
       batch(0, 2, 0, 1),
       batch(3, 5, 2, 1),
       batch(6, 9, 0, 1),
@@ -19,46 +19,48 @@ describe('combine', () => {
   })
 
   it('merges adjacent ranges with the same state', () => {
-    expect(combine([batch(0, 4, 2, 1)], [batch(5, 9, 2, 1)], 0)).toEqual([batch(0, 9, 2, 1)])
+    expect(combineStateBatches([batch(0, 4, 2, 1)], [batch(5, 9, 2, 1)], 0)).toEqual([batch(0, 9, 2, 1)])
   })
 
   it('keeps the state with the higher delivery count, or the higher state if the counts are equal', () => {
-    expect(combine([batch(0, 9, 0, 3)], [batch(0, 9, 2, 2)], 0)).toEqual([batch(0, 9, 0, 3)])
-    expect(combine([batch(0, 9, 4, 2)], [batch(0, 9, 0, 2)], 0)).toEqual([batch(0, 9, 4, 2)])
-    expect(combine([batch(0, 9, 0, 2)], [batch(0, 9, 2, 2)], 0)).toEqual([batch(0, 9, 2, 2)])
+    expect(combineStateBatches([batch(0, 9, 0, 3)], [batch(0, 9, 2, 2)], 0)).toEqual([batch(0, 9, 0, 3)])
+    expect(combineStateBatches([batch(0, 9, 4, 2)], [batch(0, 9, 0, 2)], 0)).toEqual([batch(0, 9, 4, 2)])
+    expect(combineStateBatches([batch(0, 9, 0, 2)], [batch(0, 9, 2, 2)], 0)).toEqual([batch(0, 9, 2, 2)])
   })
 
   it('removes offsets before the start offset', () => {
-    expect(combine([batch(0, 4, 0, 1), batch(5, 9, 0, 2)], [], 7)).toEqual([batch(7, 9, 0, 2)])
+    expect(combineStateBatches([batch(0, 4, 0, 1), batch(5, 9, 0, 2)], [], 7)).toEqual([batch(7, 9, 0, 2)])
   })
 
   it('ignores an invalid range', () => {
-    expect(combine([], [batch(9, 7, 2, 1)], 0)).toEqual([])
+    expect(combineStateBatches([], [batch(9, 7, 2, 1)], 0)).toEqual([])
   })
 
   it.each(Array.from({ length: 50 }, (_, index) => index + 1))(
     'matches a simple per-offset model (seed %i)',
     (seed) => {
       const random = new SeededRandom(seed)
-      const expected = new Map<number, StateBatch>()
+      const expectedStateByOffset = new Map<number, StateBatch>()
       let batches: StateBatch[] = []
-      let start = 0
+      let startOffset = 0
       for (let step = 0; step < 40; step += 1) {
-        if (random.below(5) === 0) start += random.below(5)
-        const first = start + random.below(40)
+        if (random.below(5) === 0) startOffset += random.below(5)
+        const first = startOffset + random.below(40)
         const change = batch(
           first,
           first + random.below(10),
           [0, 2, 4][random.below(3)] ?? 0,
           random.below(5),
         )
-        batches = combine(batches, [change], start)
+        batches = combineStateBatches(batches, [change], startOffset)
         for (let offset = change.firstOffset; offset <= change.lastOffset; offset += 1) {
-          const existing = expected.get(offset)
+          const existingState = expectedStateByOffset.get(offset)
           const priority = (batch: StateBatch) => batch.deliveryCount * 10 + batch.deliveryState
-          if (existing === undefined || priority(existing) <= priority(change)) expected.set(offset, change)
+          if (existingState === undefined || priority(existingState) <= priority(change))
+            expectedStateByOffset.set(offset, change)
         }
-        for (const offset of expected.keys()) if (offset < start) expected.delete(offset)
+        for (const offset of expectedStateByOffset.keys())
+          if (offset < startOffset) expectedStateByOffset.delete(offset)
       }
       const actualStates = batches.flatMap((batch) =>
         Array.from({ length: batch.lastOffset - batch.firstOffset + 1 }, (_, index) => [
@@ -67,7 +69,7 @@ describe('combine', () => {
           batch.deliveryCount,
         ]),
       )
-      const expectedStates = [...expected]
+      const expectedStates = [...expectedStateByOffset]
         .sort(([a], [b]) => a - b)
         .map(([offset, { deliveryState, deliveryCount }]) => [offset, deliveryState, deliveryCount])
       expect(actualStates).toEqual(expectedStates)

@@ -1,8 +1,8 @@
 /**
- * Combines the stored states of offset ranges with changes. The functions are pure.
+ * Merges state changes into the stored delivery states of a share partition. The functions are pure.
  *
- * For each offset, the result is the state with the higher delivery count or, if equal, the higher delivery
- * state. Retried and delayed changes therefore have no effect. Source: KIP-932, PersisterStateBatchCombiner.
+ * For each offset, the state with the higher delivery count wins. If the counts are equal, the higher `deliveryState`
+ * value wins. A duplicate or outdated change therefore has no effect. Source: KIP-932, PersisterStateBatchCombiner.
  */
 import { assert } from '../base/assert.ts'
 
@@ -10,7 +10,7 @@ import { assert } from '../base/assert.ts'
 export interface StateBatch {
   readonly firstOffset: number
   readonly lastOffset: number
-  /** 0 available, 2 acknowledged, 4 archived. */
+  /** 0 for available, 2 for acknowledged, 4 for archived. */
   readonly deliveryState: number
   readonly deliveryCount: number
 }
@@ -19,41 +19,45 @@ export interface StateBatch {
  * Applies `changes` to `storedBatches` and removes offsets before `startOffset`. The resulting ranges are in
  * order and do not overlap.
  */
-export function combine(
+export function combineStateBatches(
   storedBatches: readonly StateBatch[],
   changes: readonly StateBatch[],
   startOffset: number,
 ): StateBatch[] {
-  let result = storedBatches.filter(({ lastOffset }) => lastOffset >= startOffset)
+  let combinedBatches = storedBatches.filter(({ lastOffset }) => lastOffset >= startOffset)
   for (const change of changes) {
     // Ignore an invalid range.
-    if (change.firstOffset <= change.lastOffset) result = applyChange(result, change)
+    if (change.firstOffset <= change.lastOffset) combinedBatches = applyChange(combinedBatches, change)
   }
-  return mergeBatches(removeBefore(result, startOffset))
+  return mergeBatches(removeBefore(combinedBatches, startOffset))
 }
 
 /** Applies one change to `storedBatches`, which are in order. */
 function applyChange(storedBatches: readonly StateBatch[], change: StateBatch): StateBatch[] {
   const firstIndex = indexOf(storedBatches, change.firstOffset)
   const newBatches: StateBatch[] = []
-  let next = change.firstOffset
+  let nextOffset = change.firstOffset
   let endIndex = firstIndex
   for (; endIndex < storedBatches.length; endIndex += 1) {
     const batch = storedBatches[endIndex]
     if (batch === undefined || batch.firstOffset > change.lastOffset) break
     if (batch.firstOffset < change.firstOffset)
       newBatches.push({ ...batch, lastOffset: change.firstOffset - 1 })
-    if (next < batch.firstOffset) {
-      newBatches.push({ ...change, firstOffset: next, lastOffset: batch.firstOffset - 1 })
+    if (nextOffset < batch.firstOffset) {
+      newBatches.push({ ...change, firstOffset: nextOffset, lastOffset: batch.firstOffset - 1 })
     }
-    const first = Math.max(batch.firstOffset, change.firstOffset)
-    const last = Math.min(batch.lastOffset, change.lastOffset)
-    newBatches.push({ ...laterState(batch, change), firstOffset: first, lastOffset: last })
+    const overlapFirstOffset = Math.max(batch.firstOffset, change.firstOffset)
+    const overlapLastOffset = Math.min(batch.lastOffset, change.lastOffset)
+    newBatches.push({
+      ...winningState(batch, change),
+      firstOffset: overlapFirstOffset,
+      lastOffset: overlapLastOffset,
+    })
     if (batch.lastOffset > change.lastOffset)
       newBatches.push({ ...batch, firstOffset: change.lastOffset + 1 })
-    next = last + 1
+    nextOffset = overlapLastOffset + 1
   }
-  if (next <= change.lastOffset) newBatches.push({ ...change, firstOffset: next })
+  if (nextOffset <= change.lastOffset) newBatches.push({ ...change, firstOffset: nextOffset })
   return storedBatches.slice(0, firstIndex).concat(newBatches, storedBatches.slice(endIndex))
 }
 
@@ -69,7 +73,7 @@ function indexOf(batches: readonly StateBatch[], offset: number): number {
   return low
 }
 
-function laterState(storedBatch: StateBatch, change: StateBatch): StateBatch {
+function winningState(storedBatch: StateBatch, change: StateBatch): StateBatch {
   if (storedBatch.deliveryCount !== change.deliveryCount) {
     return storedBatch.deliveryCount > change.deliveryCount ? storedBatch : change
   }
@@ -84,17 +88,17 @@ function removeBefore(batches: readonly StateBatch[], startOffset: number): Stat
 }
 
 function mergeBatches(batches: readonly StateBatch[]): StateBatch[] {
-  const result: StateBatch[] = []
+  const mergedBatches: StateBatch[] = []
   for (const batch of batches) {
-    const previous = result.at(-1)
+    const previous = mergedBatches.at(-1)
     assert(previous === undefined || previous.lastOffset < batch.firstOffset, 'stored ranges do not overlap')
     const canMerge =
       previous !== undefined &&
       previous.lastOffset + 1 === batch.firstOffset &&
       previous.deliveryState === batch.deliveryState &&
       previous.deliveryCount === batch.deliveryCount
-    if (canMerge) result[result.length - 1] = { ...previous, lastOffset: batch.lastOffset }
-    else result.push(batch)
+    if (canMerge) mergedBatches[mergedBatches.length - 1] = { ...previous, lastOffset: batch.lastOffset }
+    else mergedBatches.push(batch)
   }
-  return result
+  return mergedBatches
 }

@@ -1,16 +1,17 @@
 /**
  * Sends requests to the share coordinators, on this broker or on other brokers. It batches requests to the same broker,
- * and retries while a coordinator moves. To preserve order, at most one request is in flight per broker, group and API.
+ * and retries while a coordinator is moving to another broker. To preserve order, at most one request is in flight per
+ * broker, group and API.
  */
 import type { Clock } from '../base/clock.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import {
+  MAX_PARTITIONS_PER_PERSIST,
   MAX_PENDING_PERSISTS,
   MAX_PERSIST_ATTEMPTS,
   MAX_PERSIST_BACKOFF_MS,
-  MAX_PERSIST_BATCH,
   MAX_PERSIST_RANGES,
   PERSIST_BACKOFF_MS,
   PERSIST_TIMEOUT_MS,
@@ -32,13 +33,13 @@ export interface ShareStateClientOptions {
   readonly clock: Clock
   readonly channels: BrokerChannels
   /** The coordinator on this broker. */
-  readonly local: ShareStateStore
-  /** The share coordinator of a key, or null if there is none. */
+  readonly localCoordinator: ShareStateStore
+  /** Returns the broker id of the share coordinator for a key, or null if there is no coordinator. */
   readonly coordinatorOf: (coordinatorKey: string) => number | null
 }
 
 /** Errors after which the client retries: the coordinator is moving, loading or not reachable. */
-const RETRIABLE: ReadonlySet<ErrorName> = new Set([
+const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
   'NOT_COORDINATOR',
   'COORDINATOR_NOT_AVAILABLE',
   'COORDINATOR_LOAD_IN_PROGRESS',
@@ -49,32 +50,32 @@ const RETRIABLE: ReadonlySet<ErrorName> = new Set([
 
 interface WaitingRequest {
   readonly item: StateRpcItem<unknown>
-  /** Number of offset ranges in the item. It counts towards `MAX_PERSIST_RANGES`. */
+  /** Number of offset ranges in this request. It counts towards `MAX_PERSIST_RANGES`. */
   readonly rangeCount: number
   readonly resolve: (value: unknown) => void
   readonly reject: (error: Error) => void
 }
 
 /** An operation in two forms: a direct call for the local coordinator, and a request for a remote one. */
-interface StateOperation<Part, Value> {
-  readonly local: (store: ShareStateStore) => Promise<Value>
-  readonly rpc: StateRpc<Part, Value>
-  /** The part of the request that belongs to this share partition. */
-  readonly part: NoInfer<Part>
+interface StateOperation<PartitionData, Value> {
+  readonly callLocal: (store: ShareStateStore) => Promise<Value>
+  readonly rpc: StateRpc<PartitionData, Value>
+  /** The entry for this share partition in the request body. */
+  readonly partitionData: NoInfer<PartitionData>
   readonly rangeCount?: number
 }
 
 /** The queued requests for one combination of API, broker and group. */
 interface RequestQueue {
-  readonly waiting: WaitingRequest[]
-  isBusy: boolean
+  readonly waitingRequests: WaitingRequest[]
+  isSending: boolean
 }
 
 /** Access to the states of all share partitions in the cluster. */
 export class ShareStateClient implements ShareStateStore {
   readonly #options: ShareStateClientOptions
   readonly #queues = new Map<string, RequestQueue>()
-  readonly #closed = new AbortController()
+  readonly #closeController = new AbortController()
   #pendingCount = 0
 
   constructor(options: ShareStateClientOptions) {
@@ -83,59 +84,62 @@ export class ShareStateClient implements ShareStateStore {
 
   read(key: SharePartitionKey, leaderEpoch: number): Promise<StoredState> {
     return this.#call(key, {
-      local: (store) => store.read(key, leaderEpoch),
+      callLocal: (store) => store.read(key, leaderEpoch),
       rpc: STATE_RPCS.read,
-      part: { partition: key.partition, leaderEpoch },
+      partitionData: { partition: key.partition, leaderEpoch },
     })
   }
 
   write(key: SharePartitionKey, change: StateChange): Promise<void> {
-    const { batches, ...rest } = change
+    const { batches, ...otherFields } = change
     return this.#call(key, {
-      local: (store) => store.write(key, change),
+      callLocal: (store) => store.write(key, change),
       rpc: STATE_RPCS.write,
-      part: { partition: key.partition, ...rest, stateBatches: batches },
+      partitionData: { partition: key.partition, ...otherFields, stateBatches: batches },
       rangeCount: batches.length,
     })
   }
 
   initialize(
     key: SharePartitionKey,
-    start: { readonly stateEpoch: number; readonly startOffset: number },
+    initialState: { readonly stateEpoch: number; readonly startOffset: number },
   ): Promise<void> {
     return this.#call(key, {
-      local: (store) => store.initialize(key, start),
+      callLocal: (store) => store.initialize(key, initialState),
       rpc: STATE_RPCS.initialize,
-      part: { partition: key.partition, ...start },
+      partitionData: { partition: key.partition, ...initialState },
     })
   }
 
   remove(key: SharePartitionKey): Promise<void> {
     return this.#call(key, {
-      local: (store) => store.remove(key),
+      callLocal: (store) => store.remove(key),
       rpc: STATE_RPCS.remove,
-      part: { partition: key.partition },
+      partitionData: { partition: key.partition },
     })
   }
 
   summarize(key: SharePartitionKey): Promise<StateSummary> {
     return this.#call(key, {
-      local: (store) => store.summarize(key),
+      callLocal: (store) => store.summarize(key),
       rpc: STATE_RPCS.summarize,
-      part: { partition: key.partition, leaderEpoch: NO_EPOCH },
+      partitionData: { partition: key.partition, leaderEpoch: NO_EPOCH },
     })
   }
 
-  /** Cancels all retries. */
+  /** Stops retrying failed requests. */
   close(): void {
-    this.#closed.abort(new KafkaError('COORDINATOR_NOT_AVAILABLE', 'This broker is stopping'))
+    this.#closeController.abort(new KafkaError('COORDINATOR_NOT_AVAILABLE', 'This broker is stopping'))
   }
 
-  async #call<Part, Value>(key: SharePartitionKey, call: StateOperation<Part, Value>): Promise<Value> {
+  async #call<PartitionData, Value>(
+    key: SharePartitionKey,
+    operation: StateOperation<PartitionData, Value>,
+  ): Promise<Value> {
     if (this.#pendingCount >= MAX_PENDING_PERSISTS) {
       throw new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many requests to share coordinators')
     }
-    const { brokerId, clock, coordinatorOf, local } = this.#options
+    const { brokerId, clock, coordinatorOf, localCoordinator } = this.#options
     const coordinatorKey = coordinatorKeyOf(key)
     const deadlineMs = clock.monotonicMs() + PERSIST_TIMEOUT_MS
     let backoffMs = PERSIST_BACKOFF_MS
@@ -143,16 +147,17 @@ export class ShareStateClient implements ShareStateStore {
     try {
       for (let attempt = 1; ; attempt += 1) {
         try {
-          const coordinator = coordinatorOf(coordinatorKey)
-          if (coordinator === null) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
-          if (coordinator === brokerId) return await call.local(local)
-          return await this.#send(coordinator, key, call)
+          const coordinatorId = coordinatorOf(coordinatorKey)
+          if (coordinatorId === null) throw new KafkaError('COORDINATOR_NOT_AVAILABLE')
+          if (coordinatorId === brokerId) return await operation.callLocal(localCoordinator)
+          return await this.#send(coordinatorId, key, operation)
         } catch (error) {
-          if (!(error instanceof KafkaError) || !RETRIABLE.has(error.errorName)) throw error
-          const isLast = attempt >= MAX_PERSIST_ATTEMPTS || clock.monotonicMs() + backoffMs > deadlineMs
-          if (isLast || this.#closed.signal.aborted) throw error
+          if (!(error instanceof KafkaError) || !RETRIABLE_ERRORS.has(error.errorName)) throw error
+          const isLastAttempt =
+            attempt >= MAX_PERSIST_ATTEMPTS || clock.monotonicMs() + backoffMs > deadlineMs
+          if (isLastAttempt || this.#closeController.signal.aborted) throw error
         }
-        await this.#pause(backoffMs)
+        await this.#sleep(backoffMs)
         backoffMs = Math.min(backoffMs * 2, MAX_PERSIST_BACKOFF_MS)
       }
     } finally {
@@ -160,24 +165,24 @@ export class ShareStateClient implements ShareStateStore {
     }
   }
 
-  #send<Part, Value>(
+  #send<PartitionData, Value>(
     brokerId: number,
     key: SharePartitionKey,
-    { rpc, part, rangeCount = 0 }: StateOperation<Part, Value>,
+    { rpc, partitionData, rangeCount = 0 }: StateOperation<PartitionData, Value>,
   ): Promise<Value> {
     const queueKey = `${rpc.name}/${brokerId}/${key.groupId}`
-    const queue = this.#queues.get(queueKey) ?? { waiting: [], isBusy: false }
+    const queue = this.#queues.get(queueKey) ?? { waitingRequests: [], isSending: false }
     this.#queues.set(queueKey, queue)
     return new Promise((resolve, reject) => {
       // The cast is safe, because a queue contains only one type of request.
-      queue.waiting.push({
-        item: { key, part },
+      queue.waitingRequests.push({
+        item: { key, partitionData },
         rangeCount,
         resolve: resolve as (value: unknown) => void,
         reject,
       })
-      if (queue.isBusy) return
-      queue.isBusy = true
+      if (queue.isSending) return
+      queue.isSending = true
       // Waits for the end of the current tick, so that requests from the same tick are sent together.
       queueMicrotask(() => void this.#sendQueued(brokerId, rpc, { queue, queueKey }))
     })
@@ -188,8 +193,8 @@ export class ShareStateClient implements ShareStateStore {
     rpc: StateRpc<unknown, unknown>,
     { queue, queueKey }: { readonly queue: RequestQueue; readonly queueKey: string },
   ): Promise<void> {
-    while (queue.waiting.length > 0) {
-      const batch = takeBatch(queue.waiting)
+    while (queue.waitingRequests.length > 0) {
+      const batch = takeBatch(queue.waitingRequests)
       try {
         const outcomes = await rpc.send(
           this.#options.channels,
@@ -210,12 +215,12 @@ export class ShareStateClient implements ShareStateStore {
         for (const { reject } of batch) reject(failure)
       }
     }
-    queue.isBusy = false
+    queue.isSending = false
     this.#queues.delete(queueKey)
   }
 
-  #pause(delayMs: number): Promise<void> {
-    const { signal } = this.#closed
+  #sleep(delayMs: number): Promise<void> {
+    const { signal } = this.#closeController
     return new Promise((resolve) => {
       const cancel = this.#options.clock.after(delayMs, () => {
         signal.removeEventListener('abort', onAbort)
@@ -230,19 +235,22 @@ export class ShareStateClient implements ShareStateStore {
   }
 }
 
-/** Removes the requests for the next batch, with at most one change per share partition. */
+/**
+ * Removes the next batch of requests from the queue and returns it. A batch has at most one request per share
+ * partition.
+ */
 function takeBatch(requests: WaitingRequest[]): WaitingRequest[] {
   const batch: WaitingRequest[] = []
   const keys = new Set<string>()
-  let ranges = 0
-  while (batch.length < MAX_PERSIST_BATCH) {
-    const next = requests[0]
-    if (next === undefined) break
-    const key = coordinatorKeyOf(next.item.key)
-    ranges += 1 + next.rangeCount
-    if (keys.has(key) || (batch.length > 0 && ranges > MAX_PERSIST_RANGES)) break
+  let totalRangeCount = 0
+  while (batch.length < MAX_PARTITIONS_PER_PERSIST) {
+    const nextRequest = requests[0]
+    if (nextRequest === undefined) break
+    const key = coordinatorKeyOf(nextRequest.item.key)
+    totalRangeCount += 1 + nextRequest.rangeCount
+    if (keys.has(key) || (batch.length > 0 && totalRangeCount > MAX_PERSIST_RANGES)) break
     keys.add(key)
-    batch.push(next)
+    batch.push(nextRequest)
     requests.shift()
   }
   return batch

@@ -1,7 +1,7 @@
 /**
- * Records of `__share_group_state`. A snapshot contains the complete state of a share partition. An update
- * contains the changes since the last snapshot. The key starts with an int16 record type, and the value with
- * an int16 version.
+ * Records of `__share_group_state`. A snapshot contains the complete state of a share partition. An update contains one
+ * change that applies on top of the last snapshot and the earlier updates. The key starts with an int16 record type,
+ * and the value with an int16 version.
  */
 import { shareSnapshotKey } from '../wire/generated/share-snapshot-key.ts'
 import { shareSnapshotValue } from '../wire/generated/share-snapshot-value.ts'
@@ -25,7 +25,7 @@ export interface ShareSnapshot {
   readonly stateBatches: readonly StateBatch[]
 }
 
-/** Changes since the last snapshot. -1 means that an epoch or offset has not changed. */
+/** One change to the state after the last snapshot. An epoch or offset of -1 means that this value has not changed. */
 export interface ShareUpdate {
   readonly snapshotEpoch: number
   readonly leaderEpoch: number
@@ -41,40 +41,40 @@ export type ShareStateRecord =
   | { readonly type: 'removal'; readonly key: SharePartitionKey }
 
 /** Record types. Source: the share coordinator's CoordinatorRecordType. */
-const SNAPSHOT = 0
-const UPDATE = 1
+const SNAPSHOT_RECORD_TYPE = 0
+const UPDATE_RECORD_TYPE = 1
 
 const VERSION = 0
 const CHUNK_BYTES = 256
 
-/** Encodes a record into a batch. */
+/** Encodes a state record as a record batch that contains only this record. */
 export function encodeShareStateRecord(record: ShareStateRecord, timestampMs: number): Buffer {
   const key = new Writer(CHUNK_BYTES)
-  key.int16(record.type === 'update' ? UPDATE : SNAPSHOT)
-  keyOf(record.type).encode(key, record.key, VERSION)
-  return encodeBatch({ records: [{ timestampMs, key: key.toBuffer(), value: valueOf(record) }] })
+  key.int16(record.type === 'update' ? UPDATE_RECORD_TYPE : SNAPSHOT_RECORD_TYPE)
+  keyCodecOf(record.type).encode(key, record.key, VERSION)
+  return encodeBatch({ records: [{ timestampMs, key: key.toBuffer(), value: encodeValue(record) }] })
 }
 
-/** Decodes a record; null for an unknown type. @throws KafkaError for a malformed record. */
+/** Decodes a record. Returns null for an unknown record type. @throws KafkaError for a malformed record. */
 export function decodeShareStateRecord(key: Buffer, value: Buffer | null): ShareStateRecord | null {
   const reader = new Reader(key)
   const type = reader.int16()
-  if (type !== SNAPSHOT && type !== UPDATE) return null
-  const decodedKey = keyOf(type === UPDATE ? 'update' : 'snapshot').decode(reader, VERSION)
+  if (type !== SNAPSHOT_RECORD_TYPE && type !== UPDATE_RECORD_TYPE) return null
+  const decodedKey = keyCodecOf(type === UPDATE_RECORD_TYPE ? 'update' : 'snapshot').decode(reader, VERSION)
   if (value === null) return { type: 'removal', key: decodedKey }
   const valueReader = new Reader(value)
   const version = valueReader.int16()
-  return type === SNAPSHOT
+  return type === SNAPSHOT_RECORD_TYPE
     ? { type: 'snapshot', key: decodedKey, snapshot: shareSnapshotValue.decode(valueReader, version) }
     : { type: 'update', key: decodedKey, update: shareUpdateValue.decode(valueReader, version) }
 }
 
-/** A tombstone uses the key of the snapshot. */
-function keyOf(type: ShareStateRecord['type']) {
+/** Returns the codec for the key of a record type. A tombstone uses the same key as a snapshot. */
+function keyCodecOf(type: ShareStateRecord['type']) {
   return type === 'update' ? shareUpdateKey : shareSnapshotKey
 }
 
-function valueOf(record: ShareStateRecord): Buffer | null {
+function encodeValue(record: ShareStateRecord): Buffer | null {
   if (record.type === 'removal') return null
   const writer = new Writer(CHUNK_BYTES)
   writer.int16(VERSION)

@@ -16,30 +16,33 @@ import type { Outcome, SharePartitionKey, StateSummary, StoredState } from './st
 /** Timeout of one request. It is shorter than `PERSIST_TIMEOUT_MS`, which includes retries. */
 const RESPONSE_TIMEOUT_MS = 7_000
 
-/** Latest versions of the write and summary requests. The other requests have only version 0. */
+/** Latest versions of WriteShareGroupState and ReadShareGroupStateSummary. The other requests have only version 0. */
 const WRITE_VERSION = 1
 const SUMMARY_VERSION = 1
 
-/** One share partition of a request, with the corresponding part of the request body. */
-export interface StateRpcItem<Part> {
+/** One share partition of a request, with the data that the request body contains for it. */
+export interface StateRpcItem<PartitionData> {
   readonly key: SharePartitionKey
-  readonly part: Part
+  readonly partitionData: PartitionData
 }
 
-/** A type of request. All items belong to one group. The results have the same order as the items. */
-export interface StateRpc<Part, Value> {
+/**
+ * One API of the share coordinator. All items passed to `send` must belong to the same group. The results are in the
+ * same order as the items.
+ */
+export interface StateRpc<PartitionData, Value> {
   readonly name: string
   /** Rejects with KafkaError when the request fails. */
   send(
     channels: BrokerChannels,
     brokerId: number,
-    items: readonly StateRpcItem<Part>[],
+    items: readonly StateRpcItem<PartitionData>[],
   ): Promise<readonly (Outcome<Value> | undefined)[]>
 }
 
-interface RequestBody<Part> {
+interface RequestBody<PartitionData> {
   readonly groupId: string
-  readonly topics: readonly { readonly topicId: Uuid; readonly partitions: readonly Part[] }[]
+  readonly topics: readonly { readonly topicId: Uuid; readonly partitions: readonly PartitionData[] }[]
 }
 
 interface PartitionResult {
@@ -48,26 +51,26 @@ interface PartitionResult {
   readonly errorMessage: string | null
 }
 
-interface Results<Result extends PartitionResult> {
+interface ResponseBody<Result extends PartitionResult> {
   readonly results: readonly { readonly topicId: Uuid; readonly partitions: readonly Result[] }[]
 }
 
-/** The requests by operation. */
+/** The share coordinator API for each operation of `ShareStateStore`. */
 export const STATE_RPCS = {
   read: stateRpc(readShareGroupState, {
     version: 0,
-    valueOf: ({ stateEpoch, startOffset, stateBatches }): StoredState => ({
+    toValue: ({ stateEpoch, startOffset, stateBatches }): StoredState => ({
       stateEpoch,
       startOffset,
       batches: stateBatches,
     }),
   }),
-  write: stateRpc(writeShareGroupState, { version: WRITE_VERSION, valueOf: (): void => {} }),
-  initialize: stateRpc(initializeShareGroupState, { version: 0, valueOf: (): void => {} }),
-  remove: stateRpc(deleteShareGroupState, { version: 0, valueOf: (): void => {} }),
+  write: stateRpc(writeShareGroupState, { version: WRITE_VERSION, toValue: (): void => {} }),
+  initialize: stateRpc(initializeShareGroupState, { version: 0, toValue: (): void => {} }),
+  remove: stateRpc(deleteShareGroupState, { version: 0, toValue: (): void => {} }),
   summarize: stateRpc(readShareGroupStateSummary, {
     version: SUMMARY_VERSION,
-    valueOf: ({ stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount }): StateSummary => ({
+    toValue: ({ stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount }): StateSummary => ({
       stateEpoch,
       leaderEpoch,
       startOffset,
@@ -76,25 +79,27 @@ export const STATE_RPCS = {
   }),
 } as const
 
-function stateRpc<Part, Result extends PartitionResult, Value>(
-  api: ApiCodec<unknown, RequestBody<Part>, Results<Result>, unknown>,
-  { version, valueOf }: { readonly version: number; readonly valueOf: (result: Result) => Value },
-): StateRpc<Part, Value> {
+function stateRpc<PartitionData, Result extends PartitionResult, Value>(
+  api: ApiCodec<unknown, RequestBody<PartitionData>, ResponseBody<Result>, unknown>,
+  { version, toValue }: { readonly version: number; readonly toValue: (result: Result) => Value },
+): StateRpc<PartitionData, Value> {
   return {
     name: api.name,
     async send(channels, brokerId, items) {
-      const request = { body: bodyOf(items), version, timeoutMs: RESPONSE_TIMEOUT_MS }
-      return outcomesOf(items, await channels.send(brokerId, api, request), valueOf)
+      const request = { body: buildRequestBody(items), version, timeoutMs: RESPONSE_TIMEOUT_MS }
+      return matchOutcomesToItems(items, await channels.send(brokerId, api, request), toValue)
     },
   }
 }
 
-function bodyOf<Part>(items: readonly StateRpcItem<Part>[]): RequestBody<Part> {
-  const topics = new Map<Uuid, Part[]>()
-  for (const { key, part } of items) {
-    const parts = topics.get(key.topicId) ?? []
-    parts.push(part)
-    topics.set(key.topicId, parts)
+function buildRequestBody<PartitionData>(
+  items: readonly StateRpcItem<PartitionData>[],
+): RequestBody<PartitionData> {
+  const topics = new Map<Uuid, PartitionData[]>()
+  for (const { key, partitionData } of items) {
+    const topicPartitions = topics.get(key.topicId) ?? []
+    topicPartitions.push(partitionData)
+    topics.set(key.topicId, topicPartitions)
   }
   return {
     groupId: items[0]?.key.groupId ?? unreachable('a request has items'),
@@ -102,10 +107,10 @@ function bodyOf<Part>(items: readonly StateRpcItem<Part>[]): RequestBody<Part> {
   }
 }
 
-function outcomesOf<Result extends PartitionResult, Value>(
+function matchOutcomesToItems<Result extends PartitionResult, Value>(
   items: readonly StateRpcItem<unknown>[],
-  response: Results<Result>,
-  valueOf: (result: Result) => Value,
+  response: ResponseBody<Result>,
+  toValue: (result: Result) => Value,
 ): (Outcome<Value> | undefined)[] {
   const outcomes = new Map<string, Outcome<Value>>()
   for (const { topicId, partitions } of response.results) {
@@ -114,7 +119,7 @@ function outcomesOf<Result extends PartitionResult, Value>(
       outcomes.set(
         `${topicId}/${result.partition}`,
         name === 'NONE'
-          ? { ok: true, value: valueOf(result) }
+          ? { ok: true, value: toValue(result) }
           : { ok: false, error: new KafkaError(name, result.errorMessage ?? undefined) },
       )
     }

@@ -1,4 +1,4 @@
-/** The states of share partitions that one partition of `__share_group_state` stores. */
+/** Manages the share partition states that are stored in one partition of `__share_group_state`. */
 import type { Clock } from '../base/clock.ts'
 import type { ShardLog } from '../coordinator/shard-log.ts'
 import type { CoordinatorShard } from '../coordinator/shards.ts'
@@ -33,25 +33,29 @@ export class StateShard implements CoordinatorShard {
     await this.log.waitForCommit()
   }
 
-  /** Removes the states of deleted topics, and deletes records before the oldest current snapshot. */
-  prune(isDeleted: (key: SharePartitionKey) => boolean): void {
+  /** Removes the states of deleted topics, and deletes the records before the oldest snapshot that is still needed. */
+  prune(isTopicDeleted: (key: SharePartitionKey) => boolean): void {
     for (const key of this.table.keys()) {
-      const removal = isDeleted(key) ? this.table.recordOfRemoval(key) : null
+      const removal = isTopicDeleted(key) ? this.table.createRemovalRecord(key) : null
       if (removal !== null) this.#append(removal)
     }
     const { partition } = this.log
     const { log } = partition
     const endOffset = log.logEndOffset
-    // Delete records only after all later snapshots are committed. An uncommitted snapshot could still be lost.
+    // Delete old records only after the snapshots that replace them are committed. An uncommitted snapshot could still
+    // be lost.
     if (this.log.isCommitted) {
       const firstNeededOffset = Math.min(this.table.oldestSnapshotOffset ?? endOffset, log.highWatermark)
       if (firstNeededOffset > log.logStartOffset) partition.deleteRecordsBefore(firstNeededOffset)
     }
-    // If there are many outdated records, rewrite the oldest snapshots at the end of the log. The next run can then
-    // delete everything before them.
+    // If there are many outdated records, rewrite the oldest snapshots at the end of the log. The next call of `prune`
+    // can then delete everything before them.
     if (endOffset - log.logStartOffset <= 2 * this.table.size) return
-    for (const key of this.table.snapshotsBefore(endOffset - this.table.size, MAX_REWRITTEN_SNAPSHOTS)) {
-      const snapshot = this.table.recordOfSnapshot(key, this.#clock.nowMs())
+    for (const key of this.table.keysWithSnapshotBefore(
+      endOffset - this.table.size,
+      MAX_REWRITTEN_SNAPSHOTS,
+    )) {
+      const snapshot = this.table.createSnapshotRecord(key, this.#clock.nowMs())
       if (snapshot !== null) this.#append(snapshot)
     }
   }

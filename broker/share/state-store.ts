@@ -15,16 +15,16 @@ export interface SharePartitionKey {
 /** Placeholder for the start offset of a share partition that has not delivered any record yet. */
 export const NO_START_OFFSET = -1
 
-/** The epoch is unknown or is not checked. */
+/** Placeholder for an epoch that is unknown or should not be checked. */
 export const NO_EPOCH = -1
 
-/** The value for an unknown number of acknowledged or archived offsets. */
+/** The value of `deliveryCompleteCount` (the number of acknowledged or archived offsets) when it is unknown. */
 export const UNKNOWN_COUNT = -1
 
 /** The stored state of a share partition. */
 export interface StoredState {
   readonly stateEpoch: number
-  /** -1 before the first delivery. Then `share.auto.offset.reset` determines the start offset. */
+  /** -1 if no record has been delivered yet. In that case, `share.auto.offset.reset` determines the start offset. */
   readonly startOffset: number
   readonly batches: readonly StateBatch[]
 }
@@ -38,7 +38,7 @@ export interface StateChange {
   readonly batches: readonly StateBatch[]
 }
 
-/** Summary of a state for the group coordinator. */
+/** The stored state of a share partition without its state batches. The group coordinator reads this summary. */
 export interface StateSummary {
   readonly stateEpoch: number
   readonly leaderEpoch: number
@@ -51,12 +51,15 @@ export type Outcome<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: Error }
 
-/** Access to the stored states. Every method rejects with KafkaError. */
+/** Access to the stored states. On failure, the methods reject with KafkaError. */
 export interface ShareStateStore {
-  /** Reads a state for the leader of `leaderEpoch`. Leaders with an older epoch are then fenced. */
+  /**
+   * Reads a state on behalf of the partition leader with epoch `leaderEpoch`. After this call, leaders with an older
+   * epoch are fenced.
+   */
   read(key: SharePartitionKey, leaderEpoch: number): Promise<StoredState>
   write(key: SharePartitionKey, change: StateChange): Promise<void>
-  /** Creates a state, or resets it with a higher state epoch. */
+  /** Creates the state of a share partition. Resets an existing state, unless that state has a higher state epoch. */
   initialize(
     key: SharePartitionKey,
     state: { readonly stateEpoch: number; readonly startOffset: number },
@@ -70,15 +73,16 @@ export function coordinatorKeyOf({ groupId, topicId, partition }: SharePartition
   return `${groupId}:${topicId}:${partition}`
 }
 
-const UUID_TEXT = /^[A-Za-z0-9_-]{22}$/
-const PARTITION_TEXT = /^-?\d{1,10}$/
+const UUID_PATTERN = /^[A-Za-z0-9_-]{22}$/
+const PARTITION_PATTERN = /^-?\d{1,10}$/
 
 /** True when a FindCoordinator key identifies a share partition: group id, topic id and partition. */
 export function isCoordinatorKey(key: string): boolean {
-  const partitionAt = key.lastIndexOf(':')
-  const topicAt = key.lastIndexOf(':', partitionAt - 1)
-  if (topicAt <= 0) return false
+  const partitionSeparatorIndex = key.lastIndexOf(':')
+  const topicSeparatorIndex = key.lastIndexOf(':', partitionSeparatorIndex - 1)
+  if (topicSeparatorIndex <= 0) return false
   return (
-    UUID_TEXT.test(key.slice(topicAt + 1, partitionAt)) && PARTITION_TEXT.test(key.slice(partitionAt + 1))
+    UUID_PATTERN.test(key.slice(topicSeparatorIndex + 1, partitionSeparatorIndex)) &&
+    PARTITION_PATTERN.test(key.slice(partitionSeparatorIndex + 1))
   )
 }

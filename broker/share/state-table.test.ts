@@ -6,7 +6,7 @@ import type { StateChange } from './state-store.ts'
 import { StateTable } from './state-table.ts'
 
 const KEY = { groupId: 'g', topicId: 'AAECAwQFBgcICQoLDA0ODw', partition: 3 }
-const RULE = { updatesPerSnapshot: 2, nowMs: 7 }
+const SNAPSHOT_OPTIONS = { updatesPerSnapshot: 2, nowMs: 7 }
 
 function change(options: Partial<StateChange> = {}): StateChange {
   return {
@@ -20,30 +20,30 @@ function change(options: Partial<StateChange> = {}): StateChange {
 }
 
 /** A state table that encodes and decodes every record before it replays the record. */
-class EncodingTable {
+class RoundTripTable {
   readonly table = new StateTable()
-  offset = 0
+  nextOffset = 0
 
   apply(record: ShareStateRecord | null): ShareStateRecord['type'] | 'none' {
     if (record === null) return 'none'
     const bytes = encodeShareStateRecord(record, 1)
     const [header] = splitBatches(bytes, 'strict')
-    if (header === undefined) throw new TypeError('a record has a batch')
+    if (header === undefined) throw new TypeError('the encoded record contains no batch')
     for (const { key, value } of decodeRecords(bytes, header)) {
       const decodedRecord = decodeShareStateRecord(key ?? Buffer.alloc(0), value)
-      if (decodedRecord !== null) this.table.replay(decodedRecord, this.offset)
-      this.offset += 1
+      if (decodedRecord !== null) this.table.replay(decodedRecord, this.nextOffset)
+      this.nextOffset += 1
       return decodedRecord?.type ?? 'none'
     }
     return 'none'
   }
 
   initialize(stateEpoch = 1, startOffset = 0) {
-    return this.apply(this.table.recordOfInitialization(KEY, { stateEpoch, startOffset }, 5))
+    return this.apply(this.table.createInitializationRecord(KEY, { stateEpoch, startOffset }, 5))
   }
 
   write(options: Partial<StateChange> = {}) {
-    return this.apply(this.table.recordOfChange(KEY, change(options), RULE))
+    return this.apply(this.table.createChangeRecord(KEY, change(options), SNAPSHOT_OPTIONS))
   }
 }
 
@@ -51,20 +51,22 @@ const errorNamed = (errorName: string) => expect.objectContaining({ errorName })
 
 describe('states of share partitions', () => {
   it('cannot be read or written before they are initialized', () => {
-    const { table } = new EncodingTable()
+    const { table } = new RoundTripTable()
     expect(() => table.read(KEY, 0)).toThrow(errorNamed('INVALID_REQUEST'))
-    expect(() => table.recordOfChange(KEY, change(), RULE)).toThrow(errorNamed('INVALID_REQUEST'))
+    expect(() => table.createChangeRecord(KEY, change(), SNAPSHOT_OPTIONS)).toThrow(
+      errorNamed('INVALID_REQUEST'),
+    )
     expect(table.summary(KEY)).toEqual({
       stateEpoch: 0,
       leaderEpoch: 0,
       startOffset: -1,
       deliveryCompleteCount: -1,
     })
-    expect(table.recordOfRemoval(KEY)).toBeNull()
+    expect(table.createRemovalRecord(KEY)).toBeNull()
   })
 
   it('are stored as updates, with a snapshot after `updatesPerSnapshot` updates', () => {
-    const table = new EncodingTable()
+    const table = new RoundTripTable()
     expect(table.initialize()).toBe('snapshot')
     expect([table.write(), table.write(), table.write(), table.write()]).toEqual([
       'update',
@@ -76,17 +78,17 @@ describe('states of share partitions', () => {
   })
 
   it('fence an older leader after a newer leader has read the state', () => {
-    const table = new EncodingTable()
+    const table = new RoundTripTable()
     table.initialize()
-    expect(table.apply(table.table.recordOfLeaderEpoch(KEY, 4, RULE))).toBe('update')
-    expect(table.table.recordOfLeaderEpoch(KEY, 4, RULE)).toBeNull()
+    expect(table.apply(table.table.createLeaderEpochRecord(KEY, 4, SNAPSHOT_OPTIONS))).toBe('update')
+    expect(table.table.createLeaderEpochRecord(KEY, 4, SNAPSHOT_OPTIONS)).toBeNull()
     expect(() => table.write({ leaderEpoch: 3 })).toThrow(errorNamed('FENCED_LEADER_EPOCH'))
     expect(() => table.table.read(KEY, 3)).toThrow(errorNamed('FENCED_LEADER_EPOCH'))
     expect(table.write({ leaderEpoch: 4 })).toBe('update')
   })
 
   it('fence changes with an old state epoch', () => {
-    const table = new EncodingTable()
+    const table = new RoundTripTable()
     table.initialize(1)
     table.initialize(2, 50)
     expect(() => table.write({ stateEpoch: 1 })).toThrow(errorNamed('FENCED_STATE_EPOCH'))
@@ -95,7 +97,7 @@ describe('states of share partitions', () => {
   })
 
   it('never decrease the start offset within a state epoch', () => {
-    const table = new EncodingTable()
+    const table = new RoundTripTable()
     table.initialize()
     table.write({ startOffset: 10 })
     table.write({ startOffset: 5 })
@@ -103,21 +105,21 @@ describe('states of share partitions', () => {
   })
 
   it('are the same whether they are built from updates or from a snapshot', () => {
-    const fromUpdates = new EncodingTable()
+    const fromUpdates = new RoundTripTable()
     fromUpdates.initialize()
     const batches = [{ firstOffset: 2, lastOffset: 4, deliveryState: 2, deliveryCount: 1 }]
     fromUpdates.write({ startOffset: 1, deliveryCompleteCount: 3, batches, leaderEpoch: 2 })
-    const fromSnapshot = new EncodingTable()
-    fromSnapshot.apply(fromUpdates.table.recordOfSnapshot(KEY, 9))
+    const fromSnapshot = new RoundTripTable()
+    fromSnapshot.apply(fromUpdates.table.createSnapshotRecord(KEY, 9))
     expect(fromSnapshot.table.read(KEY, 2)).toEqual(fromUpdates.table.read(KEY, 2))
     expect(fromSnapshot.table.summary(KEY)).toEqual(fromUpdates.table.summary(KEY))
     expect(() => fromSnapshot.table.read(KEY, 1)).toThrow(errorNamed('FENCED_LEADER_EPOCH'))
   })
 
-  it('forget their epochs when they are removed', () => {
-    const table = new EncodingTable()
+  it('can be initialized with a lower state epoch after they were removed', () => {
+    const table = new RoundTripTable()
     table.initialize(5)
-    table.apply(table.table.recordOfRemoval(KEY))
+    table.apply(table.table.createRemovalRecord(KEY))
     expect(table.table.size).toBe(0)
     expect(table.initialize(1)).toBe('snapshot')
   })

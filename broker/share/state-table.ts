@@ -1,6 +1,6 @@
 /**
  * The states of share partitions in one partition of `__share_group_state`. Only `replay` changes a state.
- * The other methods return the records for a change.
+ * The other methods validate a change and return the record to append, without applying it.
  *
  * Invariants: requests with an older leader epoch or state epoch are fenced; the start offset never decreases
  * within a state epoch.
@@ -8,7 +8,7 @@
 import { assert } from '../base/assert.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { MAX_STATE_BATCHES, MAX_STATES_PER_PARTITION } from './limits.ts'
-import { combine } from './state-batches.ts'
+import { combineStateBatches } from './state-batches.ts'
 import type { ShareSnapshot, ShareStateRecord, ShareUpdate } from './state-records.ts'
 import {
   coordinatorKeyOf,
@@ -52,7 +52,10 @@ export class StateTable {
     return [...this.#entries.values()].map(({ key }) => key)
   }
 
-  /** Offset of the oldest current snapshot, or null if there is none. Records before it are not needed. */
+  /**
+   * The lowest log offset among the latest snapshots of all share partitions, or null if the table is empty. Records
+   * before this offset are not needed.
+   */
   get oldestSnapshotOffset(): number | null {
     let oldestOffset: number | null = null
     for (const { snapshotOffset } of this.#entries.values()) {
@@ -62,7 +65,7 @@ export class StateTable {
   }
 
   /** Returns share partitions whose last snapshot is before `offset`, starting with the oldest snapshot. */
-  snapshotsBefore(offset: number, limit: number): SharePartitionKey[] {
+  keysWithSnapshotBefore(offset: number, limit: number): SharePartitionKey[] {
     return [...this.#entries.values()]
       .filter((entry) => entry.snapshotOffset < offset)
       .toSorted((a, b) => a.snapshotOffset - b.snapshotOffset)
@@ -72,20 +75,20 @@ export class StateTable {
 
   /** Reads a state for a partition leader. @throws KafkaError FENCED_LEADER_EPOCH, INVALID_REQUEST. */
   read(key: SharePartitionKey, leaderEpoch: number): StoredState {
-    const { state, leaderEpoch: highestEpoch } = this.#require(key, 'Read')
-    if (highestEpoch > leaderEpoch) throw new KafkaError('FENCED_LEADER_EPOCH')
+    const { state, leaderEpoch: highestLeaderEpoch } = this.#requireEntry(key, 'Read')
+    if (highestLeaderEpoch > leaderEpoch) throw new KafkaError('FENCED_LEADER_EPOCH')
     return { stateEpoch: state.stateEpoch, startOffset: state.startOffset, batches: state.stateBatches }
   }
 
-  /** Returns the record that stores a new leader epoch, or null if it is already stored. */
-  recordOfLeaderEpoch(
+  /** Returns the record that stores a new leader epoch, or null if this epoch is already stored. */
+  createLeaderEpochRecord(
     key: SharePartitionKey,
     leaderEpoch: number,
     rule: SnapshotRule,
   ): ShareStateRecord | null {
-    const entry = this.#require(key, 'Read')
+    const entry = this.#requireEntry(key, 'Read')
     if (leaderEpoch === NO_EPOCH || entry.leaderEpoch === leaderEpoch) return null
-    return this.#recordOf(
+    return this.#createUpdateOrSnapshot(
       entry,
       {
         stateEpoch: NO_EPOCH,
@@ -109,38 +112,38 @@ export class StateTable {
   }
 
   /** @throws KafkaError INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH. */
-  recordOfChange(key: SharePartitionKey, change: StateChange, rule: SnapshotRule): ShareStateRecord {
-    const entry = this.#require(key, 'Write')
+  createChangeRecord(key: SharePartitionKey, change: StateChange, rule: SnapshotRule): ShareStateRecord {
+    const entry = this.#requireEntry(key, 'Write')
     if (change.leaderEpoch !== NO_EPOCH && entry.leaderEpoch > change.leaderEpoch) {
       throw new KafkaError('FENCED_LEADER_EPOCH')
     }
     if (change.stateEpoch !== NO_EPOCH && entry.stateEpoch > change.stateEpoch) {
       throw new KafkaError('FENCED_STATE_EPOCH')
     }
-    return this.#recordOf(entry, change, rule)
+    return this.#createUpdateOrSnapshot(entry, change, rule)
   }
 
-  /** @throws KafkaError FENCED_STATE_EPOCH, COORDINATOR_NOT_AVAILABLE when `MAX_STATES_PER_PARTITION` is reached. */
-  recordOfInitialization(
+  /** @throws KafkaError FENCED_STATE_EPOCH; COORDINATOR_NOT_AVAILABLE if `MAX_STATES_PER_PARTITION` is reached. */
+  createInitializationRecord(
     key: SharePartitionKey,
-    start: { readonly stateEpoch: number; readonly startOffset: number },
+    initialState: { readonly stateEpoch: number; readonly startOffset: number },
     nowMs: number,
   ): ShareStateRecord {
-    const existing = this.#entries.get(coordinatorKeyOf(key))
-    if (existing === undefined && this.#entries.size >= MAX_STATES_PER_PARTITION) {
+    const existingEntry = this.#entries.get(coordinatorKeyOf(key))
+    if (existingEntry === undefined && this.#entries.size >= MAX_STATES_PER_PARTITION) {
       throw new KafkaError('COORDINATOR_NOT_AVAILABLE', 'Too many share partitions')
     }
-    if (existing !== undefined && existing.stateEpoch > start.stateEpoch) {
+    if (existingEntry !== undefined && existingEntry.stateEpoch > initialState.stateEpoch) {
       throw new KafkaError('FENCED_STATE_EPOCH')
     }
     return {
       type: 'snapshot',
       key,
       snapshot: {
-        snapshotEpoch: existing === undefined ? 0 : existing.state.snapshotEpoch + 1,
-        stateEpoch: start.stateEpoch,
+        snapshotEpoch: existingEntry === undefined ? 0 : existingEntry.state.snapshotEpoch + 1,
+        stateEpoch: initialState.stateEpoch,
         leaderEpoch: 0,
-        startOffset: start.startOffset,
+        startOffset: initialState.startOffset,
         deliveryCompleteCount: UNKNOWN_COUNT,
         createTimestamp: nowMs,
         writeTimestamp: nowMs,
@@ -150,15 +153,15 @@ export class StateTable {
   }
 
   /** Returns the tombstone of a state, or null if the state does not exist. */
-  recordOfRemoval(key: SharePartitionKey): ShareStateRecord | null {
+  createRemovalRecord(key: SharePartitionKey): ShareStateRecord | null {
     return this.#entries.has(coordinatorKeyOf(key)) ? { type: 'removal', key } : null
   }
 
   /**
-   * Returns a new snapshot of a state, so that earlier records are no longer needed. Returns null if the
-   * state does not exist.
+   * Returns a new snapshot record for a state. Once it is appended, the earlier records of this state are no longer
+   * needed. Returns null if the state does not exist.
    */
-  recordOfSnapshot(key: SharePartitionKey, nowMs: number): ShareStateRecord | null {
+  createSnapshotRecord(key: SharePartitionKey, nowMs: number): ShareStateRecord | null {
     const state = this.#entries.get(coordinatorKeyOf(key))?.state
     if (state === undefined) return null
     const snapshot = { ...state, snapshotEpoch: state.snapshotEpoch + 1, writeTimestamp: nowMs }
@@ -167,45 +170,45 @@ export class StateTable {
 
   /** Applies one record. */
   replay(record: ShareStateRecord, offset: number): void {
-    const id = coordinatorKeyOf(record.key)
-    const existing = this.#entries.get(id)
+    const coordinatorKey = coordinatorKeyOf(record.key)
+    const existingEntry = this.#entries.get(coordinatorKey)
     if (record.type === 'removal') {
-      this.#entries.delete(id)
+      this.#entries.delete(coordinatorKey)
       return
     }
     if (record.type === 'snapshot') {
       const { snapshot: state } = record
-      this.#entries.set(id, {
+      this.#entries.set(coordinatorKey, {
         key: record.key,
         state,
-        leaderEpoch: Math.max(existing?.leaderEpoch ?? 0, state.leaderEpoch),
-        stateEpoch: Math.max(existing?.stateEpoch ?? 0, state.stateEpoch),
+        leaderEpoch: Math.max(existingEntry?.leaderEpoch ?? 0, state.leaderEpoch),
+        stateEpoch: Math.max(existingEntry?.stateEpoch ?? 0, state.stateEpoch),
         updateCount: 0,
         snapshotOffset: offset,
       })
       return
     }
     // Ignore an update whose snapshot was pruned. A newer snapshot or a tombstone follows later in the log.
-    if (existing === undefined) return
-    this.#entries.set(id, {
-      ...existing,
-      state: applyUpdate(existing.state, record.update),
-      leaderEpoch: Math.max(existing.leaderEpoch, record.update.leaderEpoch),
-      updateCount: existing.updateCount + 1,
+    if (existingEntry === undefined) return
+    this.#entries.set(coordinatorKey, {
+      ...existingEntry,
+      state: applyUpdate(existingEntry.state, record.update),
+      leaderEpoch: Math.max(existingEntry.leaderEpoch, record.update.leaderEpoch),
+      updateCount: existingEntry.updateCount + 1,
     })
   }
 
-  #recordOf(entry: StateEntry, change: StateChange, rule: SnapshotRule): ShareStateRecord {
+  #createUpdateOrSnapshot(entry: StateEntry, change: StateChange, rule: SnapshotRule): ShareStateRecord {
     const { key, state } = entry
     const update: ShareUpdate = {
       snapshotEpoch: state.snapshotEpoch,
       leaderEpoch: change.leaderEpoch,
       startOffset: change.startOffset,
       deliveryCompleteCount: change.deliveryCompleteCount,
-      stateBatches: combine([], change.batches, change.startOffset),
+      stateBatches: combineStateBatches([], change.batches, change.startOffset),
     }
-    const complete = applyUpdate(state, update)
-    if (complete.stateBatches.length > MAX_STATE_BATCHES) {
+    const updatedState = applyUpdate(state, update)
+    if (updatedState.stateBatches.length > MAX_STATE_BATCHES) {
       throw new KafkaError('INVALID_REQUEST', 'The state has too many ranges')
     }
     if (entry.updateCount < rule.updatesPerSnapshot) return { type: 'update', key, update }
@@ -213,7 +216,7 @@ export class StateTable {
       type: 'snapshot',
       key,
       snapshot: {
-        ...complete,
+        ...updatedState,
         snapshotEpoch: state.snapshotEpoch + 1,
         stateEpoch: change.stateEpoch === NO_EPOCH ? state.stateEpoch : change.stateEpoch,
         writeTimestamp: rule.nowMs,
@@ -222,7 +225,7 @@ export class StateTable {
   }
 
   /** @throws KafkaError INVALID_REQUEST when the state does not exist. */
-  #require(key: SharePartitionKey, operation: 'Read' | 'Write'): StateEntry {
+  #requireEntry(key: SharePartitionKey, operation: 'Read' | 'Write'): StateEntry {
     const entry = this.#entries.get(coordinatorKeyOf(key))
     if (entry === undefined) {
       throw new KafkaError(
@@ -243,6 +246,6 @@ function applyUpdate(state: ShareSnapshot, update: ShareUpdate): ShareSnapshot {
     leaderEpoch: update.leaderEpoch === NO_EPOCH ? state.leaderEpoch : update.leaderEpoch,
     startOffset,
     deliveryCompleteCount: update.deliveryCompleteCount,
-    stateBatches: combine(state.stateBatches, update.stateBatches, startOffset),
+    stateBatches: combineStateBatches(state.stateBatches, update.stateBatches, startOffset),
   }
 }

@@ -11,34 +11,34 @@ const CLIENT = {
   sourceAddress: '127.0.0.1',
   sourcePort: 50_000,
 }
-const ID = 'AAECAwQFBgcICQoLDA0ODw'
+const INSTANCE_ID = 'AAECAwQFBgcICQoLDA0ODw'
 const ALL_METRICS = { metrics: '*', 'interval.ms': '1000' }
 const ZSTD = 4
 
 function telemetryWith(...subscriptions: Record<string, string>[]) {
-  const state = { nowMs: 0, subscriptions, ids: 0 }
+  const state = { nowMs: 0, subscriptions, createdIdCount: 0 }
   const telemetry = new ClientTelemetry({
     clock: { monotonicMs: () => state.nowMs },
-    newId: () => `instance-${(state.ids += 1)}-AAAAAAAAAAAA`,
+    newId: () => `instance-${(state.createdIdCount += 1)}-AAAAAAAAAAAA`,
     subscriptions: () => state.subscriptions.map((configs) => new Map(Object.entries(configs))),
     maxBytes: () => 1_000,
   })
-  const push = (subscriptionId: number, change: Partial<TelemetryPush> = {}) =>
+  const push = (subscriptionId: number, overrides: Partial<TelemetryPush> = {}) =>
     telemetry.push(
       {
-        clientInstanceId: ID,
+        clientInstanceId: INSTANCE_ID,
         subscriptionId,
         terminating: false,
         compressionType: 0,
         metrics: Buffer.from('metrics'),
-        ...change,
+        ...overrides,
       },
       CLIENT,
     )
   return { state, telemetry, push }
 }
 
-function errorOf(call: () => unknown): string {
+function thrownErrorName(call: () => unknown): string {
   try {
     call()
   } catch (error) {
@@ -51,8 +51,8 @@ function errorOf(call: () => unknown): string {
 describe('ClientTelemetry.subscribe', () => {
   it('requests no metrics and an interval of five minutes if no subscription is configured', () => {
     const { telemetry } = telemetryWith()
-    expect(telemetry.subscribe(ID, CLIENT)).toMatchObject({
-      clientInstanceId: ID,
+    expect(telemetry.subscribe(INSTANCE_ID, CLIENT)).toMatchObject({
+      clientInstanceId: INSTANCE_ID,
       pushIntervalMs: 300_000,
       requestedMetrics: [],
       acceptedCompressionTypes: [4, 3, 1, 2],
@@ -76,69 +76,69 @@ describe('ClientTelemetry.subscribe', () => {
       },
       { metrics: 'other', 'interval.ms': '100', match: 'client_id=sho' },
     )
-    expect(telemetry.subscribe(ID, CLIENT)).toMatchObject({
+    expect(telemetry.subscribe(INSTANCE_ID, CLIENT)).toMatchObject({
       pushIntervalMs: 30_000,
       requestedMetrics: ['org.apache.kafka.consumer.', 'org.apache.kafka.producer.'],
     })
   })
 
-  it('requests all metrics with an empty prefix if the configured metric is *', () => {
+  it('returns an empty prefix, which selects all metrics, if `metrics` is `*`', () => {
     const { telemetry } = telemetryWith(ALL_METRICS)
-    expect(telemetry.subscribe(ID, CLIENT).requestedMetrics).toEqual([''])
+    expect(telemetry.subscribe(INSTANCE_ID, CLIENT).requestedMetrics).toEqual([''])
   })
 
   it('rejects a second request before the end of the interval', () => {
     const { telemetry, state } = telemetryWith(ALL_METRICS)
-    telemetry.subscribe(ID, CLIENT)
-    expect(errorOf(() => telemetry.subscribe(ID, CLIENT))).toBe('THROTTLING_QUOTA_EXCEEDED')
+    telemetry.subscribe(INSTANCE_ID, CLIENT)
+    expect(thrownErrorName(() => telemetry.subscribe(INSTANCE_ID, CLIENT))).toBe('THROTTLING_QUOTA_EXCEEDED')
     state.nowMs = 1_000
-    expect(errorOf(() => telemetry.subscribe(ID, CLIENT))).toBe('NONE')
+    expect(thrownErrorName(() => telemetry.subscribe(INSTANCE_ID, CLIENT))).toBe('NONE')
   })
 })
 
 describe('ClientTelemetry.push', () => {
   it('accepts one push per interval, with or without compression', () => {
     const { telemetry, state, push } = telemetryWith(ALL_METRICS)
-    const { subscriptionId } = telemetry.subscribe(ID, CLIENT)
+    const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     push(subscriptionId)
-    expect(errorOf(() => push(subscriptionId))).toBe('THROTTLING_QUOTA_EXCEEDED')
+    expect(thrownErrorName(() => push(subscriptionId))).toBe('THROTTLING_QUOTA_EXCEEDED')
     state.nowMs = 1_000
     push(subscriptionId, { compressionType: ZSTD, metrics: compress('zstd', Buffer.from('metrics')) })
   })
 
-  it('accepts a push before the end of the interval if the client terminates', () => {
+  it('accepts a push before the end of the interval if the client is terminating', () => {
     const { telemetry, state, push } = telemetryWith(ALL_METRICS)
-    const { subscriptionId } = telemetry.subscribe(ID, CLIENT)
+    const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     push(subscriptionId)
     push(subscriptionId, { terminating: true })
     state.nowMs = 5_000
-    expect(errorOf(() => push(subscriptionId))).toBe('INVALID_REQUEST')
+    expect(thrownErrorName(() => push(subscriptionId))).toBe('INVALID_REQUEST')
   })
 
-  it('rejects a push for an outdated subscription, and the client can request the new subscription immediately', () => {
+  it('rejects a push for an outdated subscription, and lets the client request the new subscription immediately', () => {
     const { telemetry, state, push } = telemetryWith(ALL_METRICS)
-    const { subscriptionId } = telemetry.subscribe(ID, CLIENT)
+    const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     state.subscriptions = [{ metrics: 'less', 'interval.ms': '1000' }]
-    expect(errorOf(() => push(subscriptionId))).toBe('UNKNOWN_SUBSCRIPTION_ID')
-    expect(telemetry.subscribe(ID, CLIENT).requestedMetrics).toEqual(['less'])
+    expect(thrownErrorName(() => push(subscriptionId))).toBe('UNKNOWN_SUBSCRIPTION_ID')
+    expect(telemetry.subscribe(INSTANCE_ID, CLIENT).requestedMetrics).toEqual(['less'])
   })
 
   it('rejects an invalid push with a specific error', () => {
-    const errorOfPush = (change: Partial<TelemetryPush>) => {
+    const pushErrorName = (overrides: Partial<TelemetryPush>) => {
       const { telemetry, push } = telemetryWith(ALL_METRICS)
-      const { subscriptionId } = telemetry.subscribe(ID, CLIENT)
-      return errorOf(() => push(subscriptionId, change))
+      const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
+      return thrownErrorName(() => push(subscriptionId, overrides))
     }
-    expect(errorOfPush({ clientInstanceId: ZERO_UUID })).toBe('INVALID_REQUEST')
-    expect(errorOfPush({ compressionType: 9 })).toBe('UNSUPPORTED_COMPRESSION_TYPE')
-    expect(errorOfPush({ metrics: Buffer.alloc(1_001) })).toBe('TELEMETRY_TOO_LARGE')
-    expect(errorOfPush({ compressionType: ZSTD, metrics: Buffer.from('no frame') })).toBe('INVALID_RECORD')
+    expect(pushErrorName({ clientInstanceId: ZERO_UUID })).toBe('INVALID_REQUEST')
+    expect(pushErrorName({ compressionType: 9 })).toBe('UNSUPPORTED_COMPRESSION_TYPE')
+    expect(pushErrorName({ metrics: Buffer.alloc(1_001) })).toBe('TELEMETRY_TOO_LARGE')
+    expect(pushErrorName({ compressionType: ZSTD, metrics: Buffer.from('no frame') })).toBe('INVALID_RECORD')
   })
 
-  it('accepts a push from a client that the broker no longer remembers', () => {
+  it('accepts a push from a client that was evicted from the instance cache', () => {
     const { telemetry, push } = telemetryWith(ALL_METRICS)
-    const { subscriptionId } = telemetry.subscribe(ID, CLIENT)
+    const { subscriptionId } = telemetry.subscribe(INSTANCE_ID, CLIENT)
     for (let index = 0; index < 16_384; index += 1) telemetry.subscribe(`other-${index}`, CLIENT)
-    expect(errorOf(() => push(subscriptionId))).toBe('NONE')
+    expect(thrownErrorName(() => push(subscriptionId))).toBe('NONE')
   })
 })

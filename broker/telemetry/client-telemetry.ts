@@ -8,7 +8,7 @@ import { MIB } from '../base/units.ts'
 import {
   type ClientAttribute,
   DEFAULT_PUSH_INTERVAL_MS,
-  matchesFrom,
+  parseClientMatches,
 } from '../config/client-metrics-configs.ts'
 import { listItems } from '../config/definition.ts'
 import type { ConfigValues } from '../config/resolve.ts'
@@ -24,9 +24,10 @@ import { readOtlpValues } from './otlp-values.ts'
 const MAX_INSTANCES = 16_384
 
 /**
- * Longer client attributes never match a subscription. This bounds the time spent in regular expressions.
+ * A client attribute that is longer than this limit never matches a subscription pattern. This bounds the time spent in
+ * regular expressions.
  */
-const MAX_MATCHED_CHARS = 256
+const MAX_ATTRIBUTE_CHARS = 256
 
 /** Maximum number of clients whose values are kept. The client with the oldest push is removed first. */
 const MAX_REPORTING_CLIENTS = 500
@@ -37,7 +38,7 @@ const MAX_DECOMPRESSED_BYTES = 16 * MIB
 /** Compression types that clients can use, in order of preference. */
 const ACCEPTED_COMPRESSIONS = (['zstd', 'lz4', 'gzip', 'snappy'] as const).map(compressionIdOf)
 
-/** The value that selects all metrics, in configs and in the protocol. */
+/** The value that selects all metrics: `*` in a subscription config, and an empty prefix in the response. */
 const ALL_METRICS = { config: '*', wire: '' } as const
 
 /** The attributes of a client's connection. */
@@ -78,14 +79,14 @@ interface ClientReport {
 interface ClientInstance {
   subscriptionId: number
   pushIntervalMs: number
-  lastGetMs: number
-  lastPushMs: number
+  lastSubscribeAtMs: number
+  lastPushAtMs: number
   isTerminating: boolean
   /**
    * True after a push with an outdated subscription id or an unknown compression type. The client can then
    * request its subscription before the end of the push interval.
    */
-  canRequestAgain: boolean
+  canResubscribeEarly: boolean
 }
 
 /** The configured subscriptions and limits. */
@@ -109,15 +110,19 @@ export class ClientTelemetry {
   }
 
   /**
-   * Returns the subscription of a client. A client with a zero id gets a new id. @throws KafkaError
-   * THROTTLING_QUOTA_EXCEEDED before the end of the push interval.
+   * Handles GetTelemetrySubscriptions. Assigns a new client instance id if the id is the zero UUID. @throws KafkaError
+   * THROTTLING_QUOTA_EXCEEDED if the client repeats the request before the end of the push interval.
    */
   subscribe(clientInstanceId: Uuid, client: TelemetryClient): TelemetrySubscription {
     const id = clientInstanceId === ZERO_UUID ? this.#options.newId() : clientInstanceId
     const nowMs = this.#options.clock.monotonicMs()
     const instance = this.#instances.get(id)
     const subscription = this.#combinedSubscription(id, client)
-    if (instance !== undefined && !instance.canRequestAgain && !this.#isDue(instance, nowMs)) {
+    if (
+      instance !== undefined &&
+      !instance.canResubscribeEarly &&
+      !this.#hasIntervalElapsed(instance, nowMs)
+    ) {
       throw new KafkaError(
         'THROTTLING_QUOTA_EXCEEDED',
         'The client must wait until the end of the push interval',
@@ -126,10 +131,10 @@ export class ClientTelemetry {
     this.#storeInstance(id, {
       subscriptionId: subscription.subscriptionId,
       pushIntervalMs: subscription.pushIntervalMs,
-      lastGetMs: nowMs,
-      lastPushMs: instance?.lastPushMs ?? Number.NEGATIVE_INFINITY,
+      lastSubscribeAtMs: nowMs,
+      lastPushAtMs: instance?.lastPushAtMs ?? Number.NEGATIVE_INFINITY,
       isTerminating: false,
-      canRequestAgain: false,
+      canResubscribeEarly: false,
     })
     return {
       ...subscription,
@@ -141,7 +146,7 @@ export class ClientTelemetry {
   }
 
   /**
-   * Validates a push.
+   * Validates a PushTelemetry request and stores its metric values.
    * @throws KafkaError INVALID_REQUEST if the id is missing or the client has already sent its terminating push,
    * UNKNOWN_SUBSCRIPTION_ID if the subscription has changed, THROTTLING_QUOTA_EXCEEDED, TELEMETRY_TOO_LARGE,
    * UNSUPPORTED_COMPRESSION_TYPE, INVALID_RECORD.
@@ -153,30 +158,30 @@ export class ClientTelemetry {
     const subscription = this.#combinedSubscription(id, client)
     const instance: ClientInstance = this.#instances.get(id) ?? {
       ...subscription,
-      lastGetMs: Number.NEGATIVE_INFINITY,
-      lastPushMs: Number.NEGATIVE_INFINITY,
+      lastSubscribeAtMs: Number.NEGATIVE_INFINITY,
+      lastPushAtMs: Number.NEGATIVE_INFINITY,
       isTerminating: false,
-      canRequestAgain: false,
+      canResubscribeEarly: false,
     }
     this.#storeInstance(id, instance)
     if (instance.isTerminating)
       throw new KafkaError('INVALID_REQUEST', 'The client has already sent its last push')
-    // A client that terminates can push immediately.
-    if (!push.terminating && nowMs - instance.lastPushMs < instance.pushIntervalMs) {
+    // A terminating client may send its final push without waiting for the interval.
+    if (!push.terminating && nowMs - instance.lastPushAtMs < instance.pushIntervalMs) {
       throw new KafkaError(
         'THROTTLING_QUOTA_EXCEEDED',
         'The client must wait until the end of the push interval',
       )
     }
-    instance.lastPushMs = nowMs
+    instance.lastPushAtMs = nowMs
     instance.isTerminating = push.terminating
     if (push.subscriptionId !== subscription.subscriptionId) {
-      instance.canRequestAgain = true
+      instance.canResubscribeEarly = true
       throw new KafkaError('UNKNOWN_SUBSCRIPTION_ID', `Subscription ${push.subscriptionId} is out of date`)
     }
     const compression = compressionNameOf(push.compressionType)
     if (compression === null) {
-      instance.canRequestAgain = true
+      instance.canResubscribeEarly = true
       throw new KafkaError('UNSUPPORTED_COMPRESSION_TYPE', `Unknown compression type ${push.compressionType}`)
     }
     if (push.metrics.length > this.#options.maxBytes()) {
@@ -185,7 +190,7 @@ export class ClientTelemetry {
     try {
       const values = readOtlpValues(decompress(compression, push.metrics, MAX_DECOMPRESSED_BYTES))
       this.#reports.delete(id)
-      const clientId = client.clientId.slice(0, MAX_MATCHED_CHARS)
+      const clientId = client.clientId.slice(0, MAX_ATTRIBUTE_CHARS)
       if (!push.terminating)
         this.#reports.set(id, { clientId, values, expiresAtMs: nowMs + 3 * instance.pushIntervalMs })
       const [oldestId = id] = this.#reports.keys()
@@ -196,7 +201,7 @@ export class ClientTelemetry {
     }
   }
 
-  /** The last pushed values of each client. A client disappears after three push intervals without a push. */
+  /** The last pushed values of each client. Clients that have not pushed for three push intervals are omitted. */
   latestValues() {
     const nowMs = this.#options.clock.monotonicMs()
     return [...this.#reports]
@@ -207,12 +212,12 @@ export class ClientTelemetry {
       )
   }
 
-  #isDue(instance: ClientInstance, nowMs: number): boolean {
-    return nowMs - Math.max(instance.lastGetMs, instance.lastPushMs) >= instance.pushIntervalMs
+  #hasIntervalElapsed(instance: ClientInstance, nowMs: number): boolean {
+    return nowMs - Math.max(instance.lastSubscribeAtMs, instance.lastPushAtMs) >= instance.pushIntervalMs
   }
 
   /**
-   * Combines all matching subscriptions: all metrics that at least one of them requests, and the shortest
+   * Merges all subscriptions that match the client. The result has the union of their metrics and their shortest
    * interval.
    */
   #combinedSubscription(id: Uuid, client: TelemetryClient) {
@@ -220,7 +225,7 @@ export class ClientTelemetry {
     let pushIntervalMs = DEFAULT_PUSH_INTERVAL_MS
     let hasMatch = false
     for (const configs of this.#options.subscriptions()) {
-      if (!isMatch(configs.get('match') ?? '', { id, client })) continue
+      if (!matchesClient(configs.get('match') ?? '', { id, client })) continue
       const intervalMs = Number(configs.get('interval.ms') ?? DEFAULT_PUSH_INTERVAL_MS)
       pushIntervalMs = hasMatch ? Math.min(pushIntervalMs, intervalMs) : intervalMs
       hasMatch = true
@@ -240,7 +245,7 @@ export class ClientTelemetry {
   }
 }
 
-function isMatch(
+function matchesClient(
   match: string,
   clientInfo: { readonly id: Uuid; readonly client: TelemetryClient },
 ): boolean {
@@ -253,8 +258,8 @@ function isMatch(
     client_source_address: client.sourceAddress,
     client_source_port: String(client.sourcePort),
   }
-  return (matchesFrom(match) ?? []).every(({ attribute, pattern }) => {
+  return (parseClientMatches(match) ?? []).every(({ attribute, pattern }) => {
     const value = values[attribute]
-    return value.length <= MAX_MATCHED_CHARS && pattern.testExact(value)
+    return value.length <= MAX_ATTRIBUTE_CHARS && pattern.testExact(value)
   })
 }

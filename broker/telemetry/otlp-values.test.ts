@@ -2,21 +2,27 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readOtlpValues } from './otlp-values.ts'
 
-const field = (id: number, ...parts: Buffer[]) =>
-  Buffer.concat([Buffer.of(id * 8 + 2, Buffer.concat(parts).length), ...parts])
-const point = (value: number) => field(1, Buffer.of(4 * 8 + 1), Buffer.from(Float64Array.of(value).buffer))
+const field = (fieldNumber: number, ...parts: Buffer[]) =>
+  Buffer.concat([Buffer.of(fieldNumber * 8 + 2, Buffer.concat(parts).length), ...parts])
+const dataPoint = (value: number) =>
+  field(1, Buffer.of(4 * 8 + 1), Buffer.from(Float64Array.of(value).buffer))
 const metric = (name: string, type: number) =>
-  field(2, field(1, Buffer.from(name)), field(type, point(2), point(5)))
-const PUSH = field(1, field(2, metric('latency.max', 5), metric('sent.total', 7), metric('bad name', 5)))
+  field(2, field(1, Buffer.from(name)), field(type, dataPoint(2), dataPoint(5)))
+const PUSH_PAYLOAD = field(
+  1,
+  field(2, metric('latency.max', 5), metric('sent.total', 7), metric('bad name', 5)),
+)
 
-it('returns the maximum data point of a gauge, and the total of a sum', () => {
-  expect(Object.fromEntries(readOtlpValues(PUSH))).toEqual({ 'latency.max': 5, 'sent.total': 7 })
+it('returns the largest data point of a Gauge metric, and the total of the data points of a Sum metric', () => {
+  expect(Object.fromEntries(readOtlpValues(PUSH_PAYLOAD))).toEqual({ 'latency.max': 5, 'sent.total': 7 })
 })
 
 it('ignores the malformed parts of a push', () => {
   fc.assert(
-    fc.property(fc.nat(PUSH.length - 1), fc.nat(255), (index, byte) =>
-      [...readOtlpValues(Buffer.from(PUSH).fill(byte, index, index + 1)).values()].every(Number.isFinite),
+    fc.property(fc.nat(PUSH_PAYLOAD.length - 1), fc.nat(255), (index, byte) =>
+      [...readOtlpValues(Buffer.from(PUSH_PAYLOAD).fill(byte, index, index + 1)).values()].every(
+        Number.isFinite,
+      ),
     ),
     { seed: 1, numRuns: 500 },
   )

@@ -1,23 +1,27 @@
 /**
- * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. The few fields are decoded by hand, because
- * loading a Protobuf library would slow down broker startup.
+ * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. Only a few fields are needed, and they are
+ * decoded by hand, because loading a Protobuf library would slow down broker startup.
  */
 import { readInt64 } from '../base/int64.ts'
 
-/** Limits of one push. Further metrics are ignored. */
+/** Limits on the metrics and Protobuf fields that are read from one push. Anything beyond these limits is ignored. */
 const MAX_METRICS = 200
 const MAX_FIELDS = 50_000
 const METRIC_NAME = /^[\w.-]{1,200}$/
 
 /**
- * Returns the value of each metric. If a metric has several data points, returns their maximum for a gauge and their
- * total for a sum. Malformed parts are ignored, because Kafka also accepts them.
+ * Returns the value of each metric. If a metric has several data points, returns their maximum for a Gauge metric and
+ * their total for a Sum metric. Skips malformed data without an error, because Kafka does not reject such a push
+ * either.
  */
 export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
   const budget = { fields: MAX_FIELDS }
   const fieldsAtPath = (message: Buffer, ...path: readonly number[]) =>
-    path.reduce((parents, field) => parents.flatMap((parent) => fieldsOf(parent, field, budget)), [message])
-  const numbersOf = (points: readonly Buffer[]) =>
+    path.reduce(
+      (parents, fieldNumber) => parents.flatMap((parent) => readFieldValues(parent, fieldNumber, budget)),
+      [message],
+    )
+  const readDataPointValues = (points: readonly Buffer[]) =>
     points
       .flatMap((point) => [
         ...fieldsAtPath(point, 4).flatMap((double) => (double.length === 8 ? [double.readDoubleLE()] : [])),
@@ -27,18 +31,19 @@ export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
       ])
       .filter(Number.isFinite)
   const values = new Map<string, number>()
-  // Fields 1, 2 and 2 are resource_metrics, scope_metrics and metrics.
+  // The field path 1, 2, 2 is `resource_metrics.scope_metrics.metrics`.
   for (const metric of fieldsAtPath(bytes, 1, 2, 2)) {
     const name = fieldsAtPath(metric, 1)[0]?.toString() ?? ''
     if (!METRIC_NAME.test(name) || values.size === MAX_METRICS) continue
-    for (const gauge of numbersOf(fieldsAtPath(metric, 5, 1)))
+    for (const gauge of readDataPointValues(fieldsAtPath(metric, 5, 1)))
       values.set(name, Math.max(values.get(name) ?? gauge, gauge))
-    for (const sum of numbersOf(fieldsAtPath(metric, 7, 1))) values.set(name, (values.get(name) ?? 0) + sum)
+    for (const sum of readDataPointValues(fieldsAtPath(metric, 7, 1)))
+      values.set(name, (values.get(name) ?? 0) + sum)
   }
   return values
 }
 
-function fieldsOf(message: Buffer, field: number, budget: { fields: number }): Buffer[] {
+function readFieldValues(message: Buffer, fieldNumber: number, budget: { fields: number }): Buffer[] {
   let position = 0
   const readVarint = () => {
     let value = 0
@@ -49,7 +54,7 @@ function fieldsOf(message: Buffer, field: number, budget: { fields: number }): B
     }
     return value
   }
-  const found: Buffer[] = []
+  const fieldValues: Buffer[] = []
   while (position < message.length && budget.fields-- > 0) {
     const tag = readVarint()
     const wireType = tag & 7
@@ -60,8 +65,8 @@ function fieldsOf(message: Buffer, field: number, budget: { fields: number }): B
     const fixedBytes = wireType === 1 ? 8 : 4
     const sizeBytes = wireType === 2 ? readVarint() : fixedBytes
     if (position + sizeBytes > message.length) break
-    if (tag >>> 3 === field) found.push(message.subarray(position, position + sizeBytes))
+    if (tag >>> 3 === fieldNumber) fieldValues.push(message.subarray(position, position + sizeBytes))
     position += sizeBytes
   }
-  return found
+  return fieldValues
 }

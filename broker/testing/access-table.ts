@@ -1,7 +1,10 @@
-/** A request for every API that needs a permission, and the ACLs that Apache Kafka requires for it. */
+/**
+ * A table for authorization tests. For each API that needs a permission, it lists a sample request and the ACLs that
+ * Apache Kafka requires.
+ */
 import {
   type Acl,
-  CLUSTER_NAME,
+  CLUSTER_RESOURCE_NAME,
   OPERATION,
   type Operation,
   PATTERN,
@@ -14,68 +17,85 @@ import { ZERO_UUID } from '../wire/reader.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 
-/** An operation, and the type and name of a resource. */
+/** Permission to perform an operation on a resource, as `[operation, resourceType, resourceName]`. */
 export type Permission = readonly [Operation, ResourceType, string]
 
-/** One API: a request, the ACLs that allow it, and the error without them. */
-export interface Row {
+/**
+ * The test case for one API: a request, the ACLs that it requires, and the error that is returned if they are missing.
+ */
+export interface AccessCase {
   readonly key: number
   readonly request: (topicId: string) => object
-  readonly needs: readonly Permission[]
-  readonly denied: ErrorName
+  readonly requiredPermissions: readonly Permission[]
+  readonly deniedError: ErrorName
   readonly version?: number
 }
 
 const GROUP = 'shop'
-const TXN = 'tx'
-/** The topic of the requests. */
+const TRANSACTIONAL_ID = 'tx'
+/** The topic that the sample requests refer to. */
 export const TOPIC = 'orders'
 
-const cluster = (operation: Operation): Permission => [operation, 'CLUSTER', CLUSTER_NAME]
+const cluster = (operation: Operation): Permission => [operation, 'CLUSTER', CLUSTER_RESOURCE_NAME]
 const topic = (operation: Operation): Permission => [operation, 'TOPIC', TOPIC]
 const group = (operation: Operation): Permission => [operation, 'GROUP', GROUP]
-const txn = (operation: Operation): Permission => [operation, 'TRANSACTIONAL_ID', TXN]
+const txn = (operation: Operation): Permission => [operation, 'TRANSACTIONAL_ID', TRANSACTIONAL_ID]
 
 const partitions = [{ partitionIndex: 0 }]
 const groupRequest = () => ({ groupId: GROUP, memberId: 'm' })
-const stateRequest = (topicId: string) => ({
+const shareStateRequest = (topicId: string) => ({
   groupId: GROUP,
   topics: [{ topicId, partitions: [{ partition: 0 }] }],
 })
 
-function onCluster(key: number, operation: Operation, request: object = {}): Row {
-  return { key, request: () => request, needs: [cluster(operation)], denied: 'CLUSTER_AUTHORIZATION_FAILED' }
+function onCluster(apiKey: number, operation: Operation, request: object = {}): AccessCase {
+  return {
+    key: apiKey,
+    request: () => request,
+    requiredPermissions: [cluster(operation)],
+    deniedError: 'CLUSTER_AUTHORIZATION_FAILED',
+  }
 }
 
 function onTopic(
-  key: number,
+  apiKey: number,
   operation: Operation,
-  request: Row['request'],
-  needs: readonly Permission[] = [],
-): Row {
-  return { key, request, needs: [topic(operation), ...needs], denied: 'TOPIC_AUTHORIZATION_FAILED' }
+  request: AccessCase['request'],
+  additionalPermissions: readonly Permission[] = [],
+): AccessCase {
+  return {
+    key: apiKey,
+    request,
+    requiredPermissions: [topic(operation), ...additionalPermissions],
+    deniedError: 'TOPIC_AUTHORIZATION_FAILED',
+  }
 }
 
 function onGroup(
-  key: number,
+  apiKey: number,
   operation: Operation,
-  request: Row['request'],
-  needs: readonly Permission[] = [],
-): Row {
-  return { key, request, needs: [group(operation), ...needs], denied: 'GROUP_AUTHORIZATION_FAILED' }
+  request: AccessCase['request'],
+  additionalPermissions: readonly Permission[] = [],
+): AccessCase {
+  return {
+    key: apiKey,
+    request,
+    requiredPermissions: [group(operation), ...additionalPermissions],
+    deniedError: 'GROUP_AUTHORIZATION_FAILED',
+  }
 }
 
 function onTransaction(
-  key: number,
+  apiKey: number,
   operation: Operation,
   request: object,
-  needs: readonly Permission[] = [],
-): Row {
+  additionalPermissions: readonly Permission[] = [],
+): AccessCase {
   return {
-    key,
-    request: () => ({ transactionalId: TXN, producerId: 0, producerEpoch: 0, ...request }),
-    needs: [txn(operation), ...needs],
-    denied: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
+    key: apiKey,
+    request: () => ({ transactionalId: TRANSACTIONAL_ID, producerId: 0, producerEpoch: 0, ...request }),
+    requiredPermissions: [txn(operation), ...additionalPermissions],
+    deniedError: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
   }
 }
 
@@ -84,8 +104,8 @@ const records = encodeBatch({
 })
 const configResource = { resourceType: 2, resourceName: TOPIC, configs: [], configurationKeys: null }
 
-/** The requests, by API key. */
-export const ROWS: readonly Row[] = [
+/** The test cases, sorted by API key. */
+export const ACCESS_CASES: readonly AccessCase[] = [
   onTopic(0, 'WRITE', (topicId) => ({
     transactionalId: null,
     acks: 1,
@@ -151,11 +171,11 @@ export const ROWS: readonly Row[] = [
     replicaId: -1,
     topics: [{ topic: TOPIC, partitions: [{ partition: 0, leaderEpoch: 0 }] }],
   })),
-  // Apache Kafka does not respond to an empty list of transactions.
+  // The request needs at least one transaction, because Apache Kafka never responds if the list is empty.
   onCluster(24, 'CLUSTER_ACTION', {
     transactions: [
       {
-        transactionalId: TXN,
+        transactionalId: TRANSACTIONAL_ID,
         producerId: 1,
         producerEpoch: 0,
         verifyOnly: true,
@@ -166,7 +186,7 @@ export const ROWS: readonly Row[] = [
   {
     ...onTransaction(24, 'WRITE', {}, [topic('WRITE')]),
     request: () => ({
-      v3AndBelowTransactionalId: TXN,
+      v3AndBelowTransactionalId: TRANSACTIONAL_ID,
       v3AndBelowTopics: [{ name: TOPIC, partitions: [0] }],
     }),
     version: 3,
@@ -254,7 +274,7 @@ export const ROWS: readonly Row[] = [
   onCluster(64, 'ALTER', { brokerId: 99 }),
   {
     ...onTransaction(65, 'DESCRIBE', {}),
-    request: () => ({ transactionalIds: [TXN] }),
+    request: () => ({ transactionalIds: [TRANSACTIONAL_ID] }),
   },
   onGroup(68, 'READ', () => ({ ...groupRequest(), memberEpoch: -1 })),
   onGroup(69, 'DESCRIBE', () => ({ groupIds: [GROUP], includeAuthorizedOperations: false })),
@@ -280,7 +300,7 @@ export const ROWS: readonly Row[] = [
   ...[83, 84, 85, 86, 87].map((key) => ({
     ...onCluster(key, 'CLUSTER_ACTION'),
     request: (topicId: string) => ({
-      ...stateRequest(topicId),
+      ...shareStateRequest(topicId),
       topics: [
         {
           topicId,
@@ -308,8 +328,8 @@ export const ROWS: readonly Row[] = [
   onGroup(92, 'DELETE', () => ({ groupId: GROUP, topics: [] })),
 ]
 
-/** Returns the ACL that gives a permission to a principal. */
-export function aclOf(principal: string, [operation, type, resourceName]: Permission): Acl {
+/** Returns the ALLOW ACL that grants a permission to a principal. */
+export function toAllowAcl(principal: string, [operation, type, resourceName]: Permission): Acl {
   return {
     resourceType: RESOURCE[type],
     resourceName,
@@ -322,15 +342,18 @@ export function aclOf(principal: string, [operation, type, resourceName]: Permis
 }
 
 /** Returns the names of the authorization errors in a response. */
-export function denialsIn(response: unknown): Set<ErrorName> {
+export function authorizationErrorsIn(response: unknown): Set<ErrorName> {
   return new Set(
-    [...codesIn(response)].map(errorNameOf).filter((name) => name.endsWith('AUTHORIZATION_FAILED')),
+    [...errorCodesIn(response)].map(errorNameOf).filter((name) => name.endsWith('AUTHORIZATION_FAILED')),
   )
 }
 
-/** Finds the error codes in a response, except those that only mean that topic configs were withheld. */
-function* codesIn(value: unknown, name = ''): Generator<number> {
+/**
+ * Yields all error codes in a response except `topicConfigErrorCode`, which only means that the topic configs were
+ * omitted.
+ */
+function* errorCodesIn(value: unknown, name = ''): Generator<number> {
   if (typeof value === 'number' && /errorCode$/i.test(name) && name !== 'topicConfigErrorCode') yield value
   if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return
-  for (const [key, child] of Object.entries(value)) yield* codesIn(child, key)
+  for (const [key, child] of Object.entries(value)) yield* errorCodesIn(child, key)
 }

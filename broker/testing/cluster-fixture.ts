@@ -26,12 +26,12 @@ import type { Uuid } from '../wire/reader.ts'
 import { type BatchInput, encodeBatch } from '../wire/record-batch-records.ts'
 import { MemoryDisk } from './memory-disk.ts'
 import { MemoryNetwork, type NetworkView } from './memory-network.ts'
-import { PATIENCE_MS } from './time-limits.ts'
+import { WAIT_TIMEOUT_MS } from './time-limits.ts'
 
 const CLUSTER_ID = 'memory-cluster-000000A'
-const CONTROLLER_ID = 101
+const FIRST_CONTROLLER_ID = 101
 const HOST = '127.0.0.1'
-const FIRST_CONTROLLER_PORT = 20_000
+const CONTROLLER_BASE_PORT = 20_000
 
 const CHECK_INTERVAL_MS = 2
 
@@ -41,13 +41,13 @@ export interface ClusterFixtureOptions {
   /** Number of controllers. Their ids start at 101. Default: 1. */
   readonly controllers?: number
   readonly configs?: Readonly<Record<string, string>>
-  /** The Kafka release that clients see. Default: the newest. */
+  /** The Kafka release whose API versions the brokers advertise. Default: the newest. */
   readonly release?: KafkaRelease
   /** Racks of the brokers, in order. Default: none. */
   readonly racks?: readonly string[]
-  /** Log directories per broker. Default: 1. */
+  /** Number of log directories per broker. Default: 1. */
   readonly logDirs?: number
-  /** Default: no authentication. */
+  /** Authentication and authorization settings. Default: no authentication. */
   readonly security?: NodeSecurity
 }
 
@@ -65,34 +65,37 @@ export interface CallOptions {
 /** A running test cluster. */
 export class ClusterFixture {
   readonly network = new MemoryNetwork()
-  /** By node id. The first controller is 101. */
+  /** The disk of each node, by node id. Controller ids start at 101. */
   readonly disks = new Map<number, MemoryDisk>()
-  /** All log records of the nodes. */
+  /** The application log entries that the nodes have written. */
   readonly logs: LogRecord[] = []
   /** Failed assertions in the nodes. They always mean that there is a bug. */
   readonly fatalErrors: unknown[] = []
-  /** Nodes without a usable log directory. A real worker would exit. */
-  readonly storageLost = new Set<number>()
+  /**
+   * The ids of nodes that have no usable log directory left. Outside tests, the worker thread of such a node would
+   * exit.
+   */
+  readonly nodesWithoutStorage = new Set<number>()
   readonly #nodes = new Map<number, RunningNode>()
-  readonly #views = new Map<number, NetworkView>()
+  readonly #networkViews = new Map<number, NetworkView>()
   readonly #clients: ClientConnection[] = []
   readonly #configs: ReadonlyMap<string, string>
   readonly #controllerIds: readonly number[]
   readonly #racks: readonly string[]
   readonly #release: KafkaRelease
-  readonly #logDirs: number
+  readonly #logDirCount: number
   readonly #security: NodeSecurity | null
 
-  /** Resolves when all brokers serve requests. */
+  /** Starts a cluster. Resolves when all brokers are ready to serve requests. */
   static async start(options: ClusterFixtureOptions = {}): Promise<ClusterFixture> {
     const fixture = new ClusterFixture(options)
     for (const nodeId of fixture.#controllerIds) {
-      fixture.#nodes.set(nodeId, await startControllerNode(...fixture.#argumentsOf(nodeId)))
+      fixture.#nodes.set(nodeId, await startControllerNode(...fixture.#startArgumentsOf(nodeId)))
     }
     const brokerIds = Array.from({ length: options.brokers ?? 1 }, (_, index) => index + 1)
     await Promise.all(
       brokerIds.map(async (brokerId) => {
-        fixture.#nodes.set(brokerId, await startBrokerNode(...fixture.#argumentsOf(brokerId)))
+        fixture.#nodes.set(brokerId, await startBrokerNode(...fixture.#startArgumentsOf(brokerId)))
       }),
     ) // at most 9 brokers
     return fixture
@@ -101,10 +104,10 @@ export class ClusterFixture {
   private constructor(options: ClusterFixtureOptions) {
     this.#controllerIds = Array.from(
       { length: options.controllers ?? 1 },
-      (_, index) => CONTROLLER_ID + index,
+      (_, index) => FIRST_CONTROLLER_ID + index,
     )
     this.#racks = options.racks ?? []
-    this.#logDirs = options.logDirs ?? 1
+    this.#logDirCount = options.logDirs ?? 1
     this.#security = options.security ?? null
     this.#release = options.release ?? NEWEST_RELEASE
     this.#configs = new Map(
@@ -128,25 +131,27 @@ export class ClusterFixture {
     return this.#node(nodeId).port
   }
 
-  /** Opens a new connection, which is closed with the fixture. */
+  /** Opens a new connection, which is closed when the fixture stops. */
   async connect(
     options: { readonly broker?: number; readonly clientId?: string; readonly user?: string } = {},
   ): Promise<ClientConnection> {
     const client = await ClientConnection.open(
-      { clock: systemClock, network: this.#networkOf(options.user ?? 'admin') },
+      { clock: systemClock, network: this.#clientNetworkFor(options.user ?? 'admin') },
       {
         host: HOST,
         port: this.portOf(options.broker ?? 1),
         clientId: options.clientId ?? 'test',
-        connectTimeoutMs: PATIENCE_MS,
+        connectTimeoutMs: WAIT_TIMEOUT_MS,
       },
     )
     this.#clients.push(client)
     return client
   }
 
-  /** The network of a client that authenticates with SASL/PLAIN, if the cluster is secured. */
-  #networkOf(username: string): Network {
+  /**
+   * Returns the network for a client. In a secured cluster, its connections authenticate as `username` with SASL/PLAIN.
+   */
+  #clientNetworkFor(username: string): Network {
     if (this.#security === null) return this.network
     const password = this.#security.users[username] ?? ''
     return securedNetwork(
@@ -155,7 +160,7 @@ export class ClusterFixture {
     )
   }
 
-  /** Sends one request on a new connection. Rejects with NETWORK_EXCEPTION when the broker closes it. */
+  /** Sends one request on a new connection. Rejects with NETWORK_EXCEPTION when the broker closes the connection. */
   async call<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
     request: ReqInput,
@@ -163,7 +168,7 @@ export class ClusterFixture {
   ): Promise<Res> {
     const client = await this.connect(options)
     try {
-      const { version, timeoutMs = PATIENCE_MS } = options
+      const { version, timeoutMs = WAIT_TIMEOUT_MS } = options
       return await client.send(api, request, { version, timeoutMs })
     } finally {
       client.close()
@@ -178,9 +183,9 @@ export class ClusterFixture {
       readonly configs?: Readonly<Record<string, string>>
       /** One broker per partition, or a list of replicas per partition. */
       readonly assignment?: readonly (number | readonly number[])[]
-      /** Brokers that must know the topic before the promise resolves. Default: all. */
+      /** The brokers whose metadata must contain the topic before the promise resolves. Default: all. */
       readonly knownBy?: readonly number[]
-      /** As in `CallOptions`. */
+      /** The timeout for the CreateTopics response. */
       readonly timeoutMs?: number
     } = {},
   ): Promise<Uuid> {
@@ -199,7 +204,7 @@ export class ClusterFixture {
             configs: Object.entries(options.configs ?? {}).map(([key, value]) => ({ name: key, value })),
           },
         ],
-        timeoutMs: options.timeoutMs ?? PATIENCE_MS,
+        timeoutMs: options.timeoutMs ?? WAIT_TIMEOUT_MS,
       },
       { version: 7, ...(options.timeoutMs === undefined ? {} : { timeoutMs: options.timeoutMs }) },
     )
@@ -214,28 +219,28 @@ export class ClusterFixture {
 
   /** Log directories of a node. */
   logDirectoriesOf(nodeId: number): string[] {
-    const additional = Array.from(
-      { length: this.#logDirs - 1 },
+    const additionalDirectories = Array.from(
+      { length: this.#logDirCount - 1 },
       (_, index) => `/node-${nodeId}.dir-${index + 2}`,
     )
-    return [`/node-${nodeId}`, ...additional]
+    return [`/node-${nodeId}`, ...additionalDirectories]
   }
 
   /** Disconnects a node from all other nodes. */
-  cut(brokerId: number): void {
-    this.#view(brokerId).cut()
+  isolate(nodeId: number): void {
+    this.#networkView(nodeId).isolate()
   }
 
-  heal(nodeId: number): void {
-    this.#views.get(nodeId)?.heal()
+  reconnect(nodeId: number): void {
+    this.#networkViews.get(nodeId)?.reconnect()
   }
 
-  /** Kills a broker and starts it again with the same disk. */
-  async restart(brokerId: number): Promise<void> {
-    this.#view(brokerId).cut()
-    await this.#node(brokerId).stop()
-    const start = brokerId >= CONTROLLER_ID ? startControllerNode : startBrokerNode
-    this.#nodes.set(brokerId, await start(...this.#argumentsOf(brokerId)))
+  /** Kills a broker or controller and starts it again with the same disk. */
+  async restart(nodeId: number): Promise<void> {
+    this.#networkView(nodeId).isolate()
+    await this.#node(nodeId).stop()
+    const start = nodeId >= FIRST_CONTROLLER_ID ? startControllerNode : startBrokerNode
+    this.#nodes.set(nodeId, await start(...this.#startArgumentsOf(nodeId)))
   }
 
   /** The state of a partition in a broker's Metadata response. */
@@ -246,7 +251,7 @@ export class ClusterFixture {
       { version: 12, broker },
     )
     const state = topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === partition)
-    assert(state !== undefined, 'the partition exists')
+    assert(state !== undefined, 'the Metadata response must contain the partition')
     return state
   }
 
@@ -256,7 +261,7 @@ export class ClusterFixture {
   }
 
   get brokerIds(): readonly number[] {
-    return [...this.#nodes.keys()].filter((nodeId) => nodeId < CONTROLLER_ID)
+    return [...this.#nodes.keys()].filter((nodeId) => nodeId < FIRST_CONTROLLER_ID)
   }
 
   /** Produces one batch. Returns the response for the partition. */
@@ -278,7 +283,7 @@ export class ClusterFixture {
       {
         transactionalId: null,
         acks: options.acks ?? -1,
-        timeoutMs: PATIENCE_MS,
+        timeoutMs: WAIT_TIMEOUT_MS,
         topicData: [
           {
             ...(version >= 13 ? { topicId: options.topicId ?? '' } : { name: topic }),
@@ -294,7 +299,7 @@ export class ClusterFixture {
       { ...options, version },
     )
     const partition = response.responses[0]?.partitionResponses[0]
-    assert(partition !== undefined, 'a produce response contains the partition')
+    assert(partition !== undefined, 'the Produce response must contain the partition')
     return partition
   }
 
@@ -333,7 +338,7 @@ export class ClusterFixture {
       { version: options.version ?? 12, broker: options.broker ?? 1 },
     )
     const partition = response.responses[0]?.partitions[0]
-    assert(partition !== undefined, 'a fetch response contains the partition')
+    assert(partition !== undefined, 'the Fetch response must contain the partition')
     return partition
   }
 
@@ -354,35 +359,35 @@ export class ClusterFixture {
       { topics: [{ name }], allowAutoTopicCreation: false },
       { version: 12, broker },
     )
-    // The broker can still have a deleted topic with the same name.
+    // Compare the ids, because the broker’s metadata can still contain a deleted topic with the same name.
     return topics[0]?.topicId === topicId && topics[0].partitions.every(({ errorCode }) => errorCode === 0)
   }
 
   async #until(condition: () => Promise<boolean>): Promise<void> {
-    const deadlineMs = systemClock.monotonicMs() + PATIENCE_MS
+    const deadlineMs = systemClock.monotonicMs() + WAIT_TIMEOUT_MS
     while (!(await condition())) {
-      assert(systemClock.monotonicMs() < deadlineMs, 'the condition becomes true in time')
+      assert(systemClock.monotonicMs() < deadlineMs, 'the condition must become true before the timeout')
       await new Promise<void>((resolve) => systemClock.after(CHECK_INTERVAL_MS, resolve))
     }
   }
 
   #node(nodeId: number): RunningNode {
     const node = this.#nodes.get(nodeId)
-    assert(node !== undefined, 'the node is running', { nodeId })
+    assert(node !== undefined, 'the node must be running', { nodeId })
     return node
   }
 
-  #view(nodeId: number): NetworkView {
-    const view = this.#views.get(nodeId)
-    assert(view !== undefined, 'the node was started', { nodeId })
+  #networkView(nodeId: number): NetworkView {
+    const view = this.#networkViews.get(nodeId)
+    assert(view !== undefined, 'the node must have been started', { nodeId })
     return view
   }
 
-  #argumentsOf(nodeId: number): Parameters<typeof startBrokerNode> {
+  #startArgumentsOf(nodeId: number): Parameters<typeof startBrokerNode> {
     const disk = this.disks.get(nodeId) ?? new MemoryDisk()
     this.disks.set(nodeId, disk)
     const view = this.network.view()
-    this.#views.set(nodeId, view)
+    this.#networkViews.set(nodeId, view)
     const runtime: Runtime = {
       clock: systemClock,
       random: new SeededRandom(nodeId),
@@ -399,11 +404,11 @@ export class ClusterFixture {
       nodeId,
       clusterId: CLUSTER_ID,
       host: HOST,
-      port: nodeId >= CONTROLLER_ID ? FIRST_CONTROLLER_PORT + nodeId : 0,
+      port: nodeId >= FIRST_CONTROLLER_ID ? CONTROLLER_BASE_PORT + nodeId : 0,
       controllers: this.#controllerIds.map((id) => ({
         nodeId: id,
         host: HOST,
-        port: FIRST_CONTROLLER_PORT + id,
+        port: CONTROLLER_BASE_PORT + id,
       })),
       dataDirectory: `/node-${nodeId}`,
       logDirectories: this.logDirectoriesOf(nodeId),
@@ -413,8 +418,8 @@ export class ClusterFixture {
       security: this.#security,
       onFatal: (error: unknown) => void this.fatalErrors.push(error),
       onStorageLost: () => {
-        this.storageLost.add(nodeId)
-        view.cut() // closes the connections, as if the worker had exited
+        this.nodesWithoutStorage.add(nodeId)
+        view.isolate() // closes the connections, as if the worker had exited
       },
     }
     return [runtime, options, logger]

@@ -7,7 +7,7 @@ import { type BatchHeader, splitBatches } from '../wire/record-batch.ts'
 import { type BatchInput, decodeRecords, encodeBatch } from '../wire/record-batch-records.ts'
 
 /** Settings of a small compacted topic, with about two batches per segment. */
-export const COMPACTED = {
+export const COMPACTED_LOG_CONFIG = {
   cleanupPolicy: { isDelete: false, isCompact: true },
   segmentBytes: 300,
   minCleanableDirtyRatio: 0,
@@ -16,8 +16,8 @@ export const COMPACTED = {
 /** Key and value of a record. A null value is a tombstone. */
 export type KeyedRecord = readonly [key: string | null, value: string | null]
 
-/** Appends one batch of keyed records and commits it. */
-export function put(
+/** Appends one batch of keyed records and advances the high watermark past it. */
+export function appendKeyed(
   log: PartitionLog,
   records: readonly KeyedRecord[],
   options: Partial<BatchInput> & { readonly timestampMs?: number } = {},
@@ -36,7 +36,7 @@ export function put(
   return result
 }
 
-/** Ends a transaction with producer epoch 0. */
+/** Appends a commit or abort marker for the producer, with producer epoch 0. */
 export function endTransaction(log: PartitionLog, producerId: number, isCommit: boolean): void {
   const marker = {
     producerId,
@@ -49,7 +49,7 @@ export function endTransaction(log: PartitionLog, producerId: number, isCommit: 
   log.advanceHighWatermark(log.logEndOffset)
 }
 
-/** A throttle without pauses. */
+/** A throttle that never pauses compaction. */
 export const NO_PAUSES: CompactionThrottle = {
   addBytes: () => {},
   mustPause: () => false,
@@ -91,7 +91,7 @@ export function readBatches(
   return batches
 }
 
-/** All records except markers, as `offset:key=value`, or `offset:key` for a tombstone. */
+/** Returns all records except transaction markers, formatted as `offset:key=value`, or `offset:key` for a tombstone. */
 export function readKeyed(log: PartitionLog, fromOffset = log.logStartOffset): string[] {
   return readBatches(log, fromOffset)
     .filter(({ header }) => !header.isControl)

@@ -7,12 +7,12 @@ import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
 import { SECOND_MS } from '../base/units.ts'
 import { validateTopicConfigs } from '../config/alter.ts'
-import { heartbeat, registerBroker } from '../controller/broker-commands.ts'
+import { handleBrokerHeartbeat, registerBroker } from '../controller/broker-commands.ts'
 import { Controller } from '../controller/controller.ts'
 import type { SnapshotLimits } from '../controller/metadata-snapshots.ts'
 import { QuorumDriver } from '../controller/quorum-driver.ts'
 import type { QuorumPeers } from '../controller/quorum-peers.ts'
-import { type CreateSettings, createTopics } from '../controller/topic-commands.ts'
+import { createTopics, type TopicCreationSettings } from '../controller/topic-commands.ts'
 import { LogManager } from '../log/log-manager.ts'
 import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
 import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.ts'
@@ -24,7 +24,7 @@ const CONTROLLER_ID = 101
 /** Segments are small, so that truncating the log frees disk space. */
 const SEGMENT_BYTES = 4_096
 
-/** A quorum with one voter sends no requests. */
+/** Peer stubs that fail if they are called, because a quorum with one voter sends no requests. */
 const NO_PEERS: QuorumPeers = {
   vote: () => unreachable('there are no other voters'),
   beginQuorumEpoch: () => unreachable('there are no other voters'),
@@ -34,14 +34,14 @@ const NO_PEERS: QuorumPeers = {
 }
 
 /** Session timeout of the fixture's brokers. */
-export const SESSION_MS = 9 * SECOND_MS
+export const SESSION_TIMEOUT_MS = 9 * SECOND_MS
 
-/** A controller and its environment. */
+/** A controller, with the clock, disk and topic creation settings that it uses. */
 export interface ControllerFixture {
   readonly controller: Controller
   readonly clock: ManualClock
   readonly disk: MemoryDisk
-  readonly createSettings: CreateSettings
+  readonly createSettings: TopicCreationSettings
 }
 
 /** Opens a controller. Pass the disk of an earlier controller to simulate a restart. */
@@ -63,7 +63,7 @@ export async function openController(
     settings: {
       nodeId: CONTROLLER_ID,
       clusterId: CLUSTER_ID,
-      brokerSessionTimeoutMs: SESSION_MS,
+      brokerSessionTimeoutMs: SESSION_TIMEOUT_MS,
       leaderBalanceIntervalMs: null,
       release: NEWEST_RELEASE,
       staticConfigs: new Map(),
@@ -89,7 +89,7 @@ export async function openController(
   })
   controller.start()
   let topicCount = 0
-  const createSettings: CreateSettings = {
+  const createSettings: TopicCreationSettings = {
     defaultPartitionCount: 1,
     defaultReplicationFactor: 1,
     random,
@@ -101,7 +101,7 @@ export async function openController(
 }
 
 /** Registers a broker and sends its first heartbeat. Returns the broker epoch. */
-export async function joinBroker(
+export async function registerAndUnfenceBroker(
   controller: Controller,
   brokerId: number,
   incarnation = 'a',
@@ -124,8 +124,8 @@ export async function joinBroker(
       },
       {
         clusterId: CLUSTER_ID,
-        isPreviousAlive: controller.sessions.isAlive(brokerId),
-        policy: controller.policy(),
+        isPreviousIncarnationAlive: controller.sessions.isAlive(brokerId),
+        policy: controller.electionPolicy(),
       },
     ),
   )
@@ -133,7 +133,7 @@ export async function joinBroker(
   return brokerEpoch
 }
 
-/** Sends a heartbeat of a broker that has replayed the whole log. */
+/** Sends a broker heartbeat. By default, the broker reports that it has replayed the whole metadata log. */
 export function sendHeartbeat(
   controller: Controller,
   brokerId: number,
@@ -145,7 +145,7 @@ export function sendHeartbeat(
   },
 ) {
   return controller.submit((image) =>
-    heartbeat(
+    handleBrokerHeartbeat(
       image,
       {
         brokerId,
@@ -156,7 +156,7 @@ export function sendHeartbeat(
         offlineLogDirs: [...(options.offlineLogDirs ?? [])],
         cordonedLogDirs: [],
       },
-      controller.policy(),
+      controller.electionPolicy(),
     ),
   )
 }

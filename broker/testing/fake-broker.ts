@@ -1,6 +1,6 @@
 /**
- * Scripted brokers on an in-memory network, for client tests. Frames and codecs are real. The tests define the
- * responses.
+ * Scripted brokers on an in-memory network, for client tests. They use the real framing and codecs. A test defines the
+ * responses with a script: a handler function for one API.
  */
 import { assert } from '../base/assert.ts'
 import {
@@ -12,7 +12,7 @@ import {
 } from '../base/network.ts'
 import { MIB } from '../base/units.ts'
 import type { AnyApiCodec, ApiCodec } from '../wire/codec.ts'
-import { FrameAssembler, frameOf } from '../wire/frame.ts'
+import { FrameAssembler, withLengthPrefix } from '../wire/frame.ts'
 import { apiVersions } from '../wire/generated/api-versions.ts'
 import { apiByKey } from '../wire/generated/table.ts'
 import { decodeRequestHeader, encodeResponseHeader } from '../wire/header.ts'
@@ -26,7 +26,7 @@ export const CLOSE_CONNECTION = Symbol('close the connection')
 export const NO_RESPONSE = Symbol('no response')
 
 /** Supported versions by API name. */
-export type ServedRanges = Readonly<Record<string, readonly [min: number, max: number]>>
+export type ApiVersionRanges = Readonly<Record<string, readonly [min: number, max: number]>>
 
 /** A request that a scripted broker has received. */
 export interface ReceivedRequest {
@@ -43,9 +43,12 @@ export class FakeBroker {
   readonly host: string
   readonly port: number
   readonly requests: ReceivedRequest[] = []
-  readonly ranges: ServedRanges
-  /** Whether an unsupported ApiVersions version gets UNSUPPORTED_VERSION or a closed connection. */
-  onUnknownApiVersions: 'answer' | 'hangUp' = 'answer'
+  readonly versionRanges: ApiVersionRanges
+  /**
+   * How to handle an ApiVersions request with an unsupported version: `answer` returns UNSUPPORTED_VERSION, and
+   * `hangUp` closes the connection.
+   */
+  unsupportedApiVersionsBehavior: 'answer' | 'hangUp' = 'answer'
   isDown = false
   readonly connections = new Set<FakeConnection>()
   readonly #scripts = new Map<number, Script>()
@@ -54,12 +57,12 @@ export class FakeBroker {
     readonly brokerId: number
     readonly host?: string
     readonly port?: number
-    readonly ranges?: ServedRanges
+    readonly versionRanges?: ApiVersionRanges
   }) {
     this.brokerId = options.brokerId
     this.host = options.host ?? `broker-${options.brokerId}`
     this.port = options.port ?? 9092
-    this.ranges = options.ranges ?? ALL_VERSIONS
+    this.versionRanges = options.versionRanges ?? ALL_VERSIONS
   }
 
   /** Sets the script that responds to requests of an API. */
@@ -67,7 +70,7 @@ export class FakeBroker {
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
     script: (request: Req, version: number) => ResInput | symbol | Promise<ResInput | symbol>,
   ): this {
-    this.#scripts.set(api.key, script as Script) // the script receives the values that the codec of this API has decoded
+    this.#scripts.set(api.key, script as Script) // safe cast: the script only receives requests of this API
     return this
   }
 
@@ -76,8 +79,8 @@ export class FakeBroker {
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
   ): { readonly version: number; readonly request: Req }[] {
     return this.requests
-      .filter((row) => row.api === api.name)
-      .map(({ version, request }) => ({ version, request: request as Req })) // the codec of this API has decoded the values
+      .filter((receivedRequest) => receivedRequest.api === api.name)
+      .map(({ version, request }) => ({ version, request: request as Req })) // safe cast: the codec of this API decoded these requests
   }
 
   /** Refuses new connections and closes the open connections. */
@@ -87,18 +90,19 @@ export class FakeBroker {
   }
 
   /**
-   * Returns the frame of one response, or null if the broker must not respond. Closes the connection if the API has
-   * no script or the version is not supported.
+   * Returns the frame of one response, or null if the broker must not respond. Returns `CLOSE_CONNECTION` if the API
+   * has no script or the version is not supported.
    */
   async respond(frame: Buffer): Promise<Uint8Array[] | null | typeof CLOSE_CONNECTION> {
     const reader = new Reader(frame)
     const header = decodeRequestHeader(reader)
     const api: AnyApiCodec | undefined = apiByKey.get(header.apiKey)
-    const range = api === undefined ? undefined : this.ranges[api.name]
-    if (api === undefined || range === undefined) return CLOSE_CONNECTION
-    if (header.apiVersion < range[0] || header.apiVersion > range[1]) {
-      if (api.key !== apiVersions.key || this.onUnknownApiVersions === 'hangUp') return CLOSE_CONNECTION
-      return this.#frame(
+    const versionRange = api === undefined ? undefined : this.versionRanges[api.name]
+    if (api === undefined || versionRange === undefined) return CLOSE_CONNECTION
+    if (header.apiVersion < versionRange[0] || header.apiVersion > versionRange[1]) {
+      if (api.key !== apiVersions.key || this.unsupportedApiVersionsBehavior === 'hangUp')
+        return CLOSE_CONNECTION
+      return this.#encodeResponse(
         api,
         { ...header, apiVersion: 0 },
         { errorCode: errorCode('UNSUPPORTED_VERSION'), apiKeys: [] },
@@ -108,25 +112,27 @@ export class FakeBroker {
     this.requests.push({ api: api.name, version: header.apiVersion, request })
     const script = this.#scripts.get(api.key)
     if (script === undefined) {
-      return api.key === apiVersions.key ? this.#frame(api, header, this.#versions()) : CLOSE_CONNECTION
+      return api.key === apiVersions.key
+        ? this.#encodeResponse(api, header, this.#apiVersionsResponse())
+        : CLOSE_CONNECTION
     }
     // The script was registered for this API, so the types match.
     const responseValue = await script(request as never, header.apiVersion)
     if (responseValue === CLOSE_CONNECTION) return CLOSE_CONNECTION
-    return responseValue === NO_RESPONSE ? null : this.#frame(api, header, responseValue)
+    return responseValue === NO_RESPONSE ? null : this.#encodeResponse(api, header, responseValue)
   }
 
-  #versions() {
+  #apiVersionsResponse() {
     return {
       errorCode: 0,
-      apiKeys: Object.entries(this.ranges).flatMap(([name, [minVersion, maxVersion]]) => {
+      apiKeys: Object.entries(this.versionRanges).flatMap(([name, [minVersion, maxVersion]]) => {
         const api = [...apiByKey.values()].find((candidate) => candidate.name === name)
         return api === undefined ? [] : [{ apiKey: api.key, minVersion, maxVersion }]
       }),
     }
   }
 
-  #frame(
+  #encodeResponse(
     api: AnyApiCodec,
     header: ReturnType<typeof decodeRequestHeader>,
     responseValue: unknown,
@@ -134,18 +140,18 @@ export class FakeBroker {
     const writer = new Writer()
     encodeResponseHeader(writer, api, header)
     api.response.encode(writer, responseValue, header.apiVersion)
-    return frameOf(writer.finish())
+    return withLengthPrefix(writer.finish())
   }
 }
 
-const ALL_VERSIONS: ServedRanges = Object.fromEntries(
+const ALL_VERSIONS: ApiVersionRanges = Object.fromEntries(
   [...apiByKey.values()].map((api) => [api.name, [api.minVersion, api.maxVersion] as const]),
 )
 
 /** A network that contains only scripted brokers. */
 export class FakeNetwork implements Network {
   /** All connection attempts, as `host:port`. */
-  readonly attempts: string[] = []
+  readonly connectionAttempts: string[] = []
   readonly #brokers: readonly FakeBroker[]
 
   constructor(brokers: readonly FakeBroker[]) {
@@ -157,13 +163,13 @@ export class FakeNetwork implements Network {
   }
 
   connect(options: { readonly host: string; readonly port: number }): Promise<NetworkConnection> {
-    const target = `${options.host}:${options.port}`
-    this.attempts.push(target)
+    const address = `${options.host}:${options.port}`
+    this.connectionAttempts.push(address)
     const broker = this.#brokers.find(({ host, port }) => host === options.host && port === options.port)
     if (broker === undefined) {
-      return Promise.reject(new NetworkError('UNKNOWN_HOST', `${target} does not resolve`))
+      return Promise.reject(new NetworkError('UNKNOWN_HOST', `${address} does not resolve`))
     }
-    if (broker.isDown) return Promise.reject(new NetworkError('REFUSED', `${target} refused the connection`))
+    if (broker.isDown) return Promise.reject(new NetworkError('REFUSED', `${address} refused the connection`))
     const connection = new FakeConnection(broker)
     broker.connections.add(connection)
     return Promise.resolve(connection)
@@ -189,8 +195,8 @@ export class FakeConnection implements NetworkConnection {
     this.remotePort = broker.port
   }
 
-  handle(handler: ConnectionHandler): void {
-    assert(this.#handler === null, 'a connection has one handler')
+  setHandler(handler: ConnectionHandler): void {
+    assert(this.#handler === null, 'the handler of a connection must be set only once')
     this.#handler = handler
   }
 
@@ -214,23 +220,25 @@ export class FakeConnection implements NetworkConnection {
   }
 
   destroy(): void {
-    this.#end(null)
+    this.#closeWithError(null)
   }
 
   /** Closes the connection from the broker's side. */
   reset(): void {
-    this.#end(new NetworkError('RESET', `${this.remoteHost}:${this.remotePort} reset the connection`))
+    this.#closeWithError(
+      new NetworkError('RESET', `${this.remoteHost}:${this.remotePort} reset the connection`),
+    )
   }
 
   async #sendResponse(frame: Buffer): Promise<void> {
     if (this.#isClosed) return
-    const responseValue = await this.#broker.respond(frame)
-    if (this.#isClosed || responseValue === null) return
-    if (responseValue === CLOSE_CONNECTION) this.#end(null)
-    else this.#handler?.onData(Buffer.concat(responseValue))
+    const responseFrame = await this.#broker.respond(frame)
+    if (this.#isClosed || responseFrame === null) return
+    if (responseFrame === CLOSE_CONNECTION) this.#closeWithError(null)
+    else this.#handler?.onData(Buffer.concat(responseFrame))
   }
 
-  #end(error: NetworkError | null): void {
+  #closeWithError(error: NetworkError | null): void {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#broker.connections.delete(this)

@@ -1,6 +1,6 @@
 /**
  * A group coordinator with real replicas, an in-memory disk and a manual clock. Requests go through the real handlers
- * and codecs. `settle` waits for pending promises.
+ * and codecs. Tests call `settle` to wait for pending promises.
  */
 
 import { assert } from '../base/assert.ts'
@@ -40,11 +40,14 @@ import { decodeRecords } from '../wire/record-batch-records.ts'
 import { Writer } from '../wire/writer.ts'
 import { MemoryDisk } from './memory-disk.ts'
 import { MemoryShareStates } from './memory-share-states.ts'
-import { standaloneReplicas } from './replica-fixture.ts'
+import { standaloneReplicaManagerOptions } from './replica-fixture.ts'
 
 const BROKER_ID = 1
 
-/** Number of microtask turns after which all requests have completed. */
+/**
+ * The number of microtask turns that `settle` waits. This is enough to complete every request that does not wait for a
+ * timer.
+ */
 const SETTLE_TURNS = 30
 
 /** Default settings of the group coordinator in tests. */
@@ -69,11 +72,11 @@ export const GROUP_SETTINGS: BrokerGroupSettings = {
 /** The value or the error of a promise, once it has settled. Tests can read it without `await`. */
 export interface TrackedPromise<Value> {
   value: Value | null
-  /** Kafka's name of the error. */
+  /** The Kafka error name, or null unless the promise was rejected. */
   error: string | null
 }
 
-/** Records the result of a promise. */
+/** Returns an object that receives the value or the error of the promise when it settles. */
 export function track<Value>(promise: Promise<Value>): TrackedPromise<Value> {
   const state: TrackedPromise<Value> = { value: null, error: null }
   promise.then(
@@ -83,9 +86,9 @@ export function track<Value>(promise: Promise<Value>): TrackedPromise<Value> {
   return state
 }
 
-/** Name of the error in a response. */
-export function errorOf(answer: { readonly errorCode: number } | null | undefined): string {
-  return answer === null || answer === undefined ? 'no answer' : errorNameOf(answer.errorCode)
+/** Returns the Kafka error name for the error code of a response. */
+export function errorOf(response: { readonly errorCode: number } | null | undefined): string {
+  return response === null || response === undefined ? 'no answer' : errorNameOf(response.errorCode)
 }
 
 /** Returns the subscription metadata of a consumer that subscribes to the topics. */
@@ -144,7 +147,7 @@ export class GroupFixture {
       logger: silentLogger,
     })
     this.replicas = new ReplicaManager({
-      ...standaloneReplicas(this.clock),
+      ...standaloneReplicaManagerOptions(this.clock),
       brokerId: BROKER_ID,
       logs: this.#logs,
       image: this.image,
@@ -186,7 +189,7 @@ export class GroupFixture {
     this.image.lastOffset += 1
   }
 
-  /** Changes the partitions of a topic, as the metadata log does. */
+  /** Replaces the partitions of a topic in the metadata image, and applies the change to the replicas. */
   putPartitions(name: string, partitions: readonly PartitionImage[]): void {
     const topicId = topicIdOf(name)
     this.image.topics.put({ name, topicId, partitions })
@@ -195,7 +198,7 @@ export class GroupFixture {
     this.replicas.apply(changes)
   }
 
-  /** Changes the leader of the offsets partition. */
+  /** Changes the leader of the `__consumer_offsets` partition. */
   moveCoordinator(options: Partial<PartitionImage>): void {
     this.putPartitions(OFFSETS_TOPIC, [partitionImage(0, options)])
   }
@@ -203,14 +206,14 @@ export class GroupFixture {
   /** Restarts this broker with the same disk. */
   async restart(): Promise<GroupFixture> {
     await this.stop()
-    const next = new GroupFixture({
+    const restartedFixture = new GroupFixture({
       disk: this.disk,
       clock: this.clock,
       seed: this.#seed + 1,
       settings: this.settings,
     })
-    await next.advance(0)
-    return next
+    await restartedFixture.advance(0)
+    return restartedFixture
   }
 
   async stop(): Promise<void> {
@@ -224,8 +227,8 @@ export class GroupFixture {
   }
 
   /** Advances the clock in steps, so that the work of a timer finishes before the next timer starts. */
-  async advance(byMs: number): Promise<void> {
-    const targetMs = this.clock.nowMs() + byMs
+  async advance(durationMs: number): Promise<void> {
+    const targetMs = this.clock.nowMs() + durationMs
     for (;;) {
       await this.settle()
       const { nextDueMs } = this.clock
@@ -236,10 +239,10 @@ export class GroupFixture {
     await this.settle()
   }
 
-  /** All records of the offsets partition, in order. */
+  /** Returns all records of the `__consumer_offsets` partition, in order. */
   storedRecords(): CoordinatorRecord[] {
     const { log } = this.replicas.get(OFFSETS_TOPIC, 0)
-    const stored: CoordinatorRecord[] = []
+    const coordinatorRecords: CoordinatorRecord[] = []
     let fetchOffset = log.logStartOffset
     while (fetchOffset < log.logEndOffset) {
       const { records } = log.read({
@@ -251,12 +254,12 @@ export class GroupFixture {
       for (const header of splitBatches(records, 'tolerant')) {
         for (const { key, value } of decodeRecords(records, header)) {
           const record = key === null ? null : decodeRecord(key, value)
-          if (record !== null) stored.push(record)
+          if (record !== null) coordinatorRecords.push(record)
         }
         fetchOffset = header.lastOffset + 1
       }
     }
-    return stored
+    return coordinatorRecords
   }
 
   join(
@@ -283,7 +286,7 @@ export class GroupFixture {
         {
           clientId: 'app',
           clientHost: '/10.0.0.1',
-          closed: client.closed ?? new AbortController().signal,
+          connectionClosed: client.closed ?? new AbortController().signal,
           requiresKnownMemberId: client.requiresKnownMemberId ?? false,
           canSkipAssignment: client.canSkipAssignment ?? true,
         },
@@ -293,10 +296,10 @@ export class GroupFixture {
 
   sync(
     request: Partial<SyncGroupRequest> & { readonly memberId: string; readonly generationId: number },
-    closed: AbortSignal = new AbortController().signal,
+    connectionClosed: AbortSignal = new AbortController().signal,
   ): TrackedPromise<SyncGroupResponseInput> {
     const defaults = { groupId: 'shop', groupInstanceId: null, protocolType: null, protocolName: null }
-    return track(this.coordinator.syncGroup({ ...defaults, assignments: [], ...request }, closed))
+    return track(this.coordinator.syncGroup({ ...defaults, assignments: [], ...request }, connectionClosed))
   }
 
   /** Sends a Heartbeat. Returns 'NONE' or the name of the error. */
@@ -315,7 +318,7 @@ export class GroupFixture {
   ): string[] {
     const identities = members.map(({ memberId, groupInstanceId = null }) => ({ memberId, groupInstanceId }))
     const outcomes = this.coordinator.leaveGroup('shop', identities)
-    assert(!(outcomes instanceof Promise), 'classic members leave synchronously')
+    assert(!(outcomes instanceof Promise), 'classic members must leave synchronously')
     return outcomes.map(errorOf)
   }
 
@@ -385,10 +388,10 @@ export class GroupFixture {
 
   /** The committed offset, or -1. */
   async committedOffset(partition = 0, topic = 'orders', groupId = 'shop'): Promise<Int64> {
-    const [result] = await this.coordinator.fetchOffsets(groupId, [
+    const [topicOffsets] = await this.coordinator.fetchOffsets(groupId, [
       { name: topic, partitionIndexes: [partition] },
     ])
-    return result?.partitions[0]?.committedOffset ?? -1
+    return topicOffsets?.partitions[0]?.committedOffset ?? -1
   }
 
   state(groupId = 'shop'): string {
@@ -410,7 +413,7 @@ export class GroupFixture {
       clientId: 'app',
       session: new Session('PLAINTEXT', CONNECTION),
       services: { groups: this.coordinator, image: this.image, replicas: this.replicas },
-    } as unknown as Parameters<typeof handler.handle>[1] // the services that group handlers use
+    } as unknown as Parameters<typeof handler.handle>[1] // a partial context with only the services that group handlers use
     let response: unknown
     try {
       response = await handler.handle(request, context)
@@ -418,42 +421,46 @@ export class GroupFixture {
       if (!(error instanceof KafkaError) || handler.fail === undefined) throw error
       response = handler.fail(error, request, version)
     }
-    const answer = new Writer()
-    handler.api.response.encode(answer, response, version)
-    return api.response.decode(new Reader(answer.toBuffer()), version)
+    const responseWriter = new Writer()
+    handler.api.response.encode(responseWriter, response, version)
+    return api.response.decode(new Reader(responseWriter.toBuffer()), version)
   }
 
   /** Creates a stable group of two members with one partition each. Member `a` is the leader. */
-  async stablePair(): Promise<{ readonly a: string; readonly b: string; readonly generation: number }> {
-    const first = this.join()
-    const second = this.join()
+  async createStableGroupOfTwo(): Promise<{
+    readonly a: string
+    readonly b: string
+    readonly generation: number
+  }> {
+    const leaderJoin = this.join()
+    const followerJoin = this.join()
     await this.advance(10_000)
-    const leader = first.value?.memberId ?? ''
-    const followerId = second.value?.memberId ?? ''
-    const generation = first.value?.generationId ?? -1
+    const leaderId = leaderJoin.value?.memberId ?? ''
+    const followerId = followerJoin.value?.memberId ?? ''
+    const generation = leaderJoin.value?.generationId ?? -1
     this.sync({
-      memberId: leader,
+      memberId: leaderId,
       generationId: generation,
       assignments: [
-        { memberId: leader, assignment: Buffer.from('p0') },
+        { memberId: leaderId, assignment: Buffer.from('p0') },
         { memberId: followerId, assignment: Buffer.from('p1') },
       ],
     })
     this.sync({ memberId: followerId, generationId: generation })
     await this.settle()
-    return { a: leader, b: followerId, generation }
+    return { a: leaderId, b: followerId, generation }
   }
 }
 
-/** The parts of a connection that a session uses. */
+/** A stub connection with only the fields that `Session` uses. */
 const CONNECTION = {
   remoteHost: '10.0.0.1',
   remotePort: 50_000,
   peerName: null,
-  closed: new AbortController().signal,
+  closeSignal: new AbortController().signal,
 } as ServerConnection
 
-/** Returns the state of a partition. By default, this broker is its leader. */
+/** Returns the metadata image of a partition. By default, broker 1 is the leader. */
 export function partitionImage(partition: number, options: Partial<PartitionImage> = {}): PartitionImage {
   return {
     partition,

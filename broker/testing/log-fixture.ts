@@ -36,7 +36,7 @@ export function openTestLog(
   return { log, disk, clock }
 }
 
-/** A batch of string values from a producer. */
+/** Encodes a record batch with the given string values, as a producer would send it. */
 export function batchOf(
   values: readonly string[],
   options: Partial<BatchInput> & { readonly timestampMs?: number; readonly key?: string } = {},
@@ -59,7 +59,7 @@ export function append(
   return log.appendAsLeader(batchOf(values, options), { leaderEpoch: 0, origin: 'client' })
 }
 
-/** Reads all records from `fromOffset` to the log end, as a consumer does. */
+/** Reads all records from `fromOffset` to the log end offset. */
 export function readAll(
   log: PartitionLog,
   fromOffset = log.logStartOffset,

@@ -5,62 +5,72 @@ import type { Random } from '../base/random.ts'
  * An in-memory disk that can simulate a full disk, a process that is killed during a write, and failed reads. Written
  * bytes remain after the process is killed, as in the page cache.
  *
- * After a power failure, bytes at the end of a file that were not fsynced can be missing or zero, as in a journalling
+ * After a power failure, the trailing bytes of a file that were not fsynced can be missing or zero, as in a journalling
  * file system. Files that were created, renamed or deleted since the last fsync can be reverted, starting with the
- * latest change. Directories are durable immediately.
+ * latest change. Changes to directories themselves are durable immediately.
  */
 export class MemoryDisk implements Disk {
-  readonly #files = new Map<string, Content>()
+  readonly #files = new Map<string, FileContent>()
   readonly #directories = new Set<string>(['/'])
-  /** Number of bytes that can be written before the error DISK_FULL. The failed write stores the bytes that fit. */
+  /**
+   * Number of bytes that can be written before a write fails with DISK_FULL. The failed write stores the bytes that
+   * fit.
+   */
   freeBytes = Number.POSITIVE_INFINITY
-  /** Paths for which the disk is full. */
+  /** Returns true for the paths at which the disk is full. */
   isFullAt: (path: string) => boolean = () => false
-  /** Number of bytes that can be written before the simulated process is killed. All later calls throw IO. */
+  /**
+   * Number of bytes that can be written before the simulated process is killed. After that, disk operations throw a
+   * `DiskError` with the code `IO`.
+   */
   bytesUntilKill = Number.POSITIVE_INFINITY
-  /** Paths for which reads fail. */
-  failReadOf: (path: string) => boolean = () => false
-  /** Paths for which writes fail with IO before any byte is written. */
-  failWriteOf: (path: string) => boolean = () => false
-  /** Paths for which truncation fails. */
-  failTruncateOf: (path: string) => boolean = () => false
+  /** Returns true for the paths whose reads fail. */
+  shouldFailRead: (path: string) => boolean = () => false
+  /** Returns true for the paths whose writes fail with an `IO` error before any byte is written. */
+  shouldFailWrite: (path: string) => boolean = () => false
+  /** Returns true for the paths whose truncation fails. */
+  shouldFailTruncate: (path: string) => boolean = () => false
   /** Lets a test delay fsync: the sync of a path waits for the returned promise. Null means no delay. */
-  holdSyncOf: (path: string) => Promise<void> | null = () => null
-  /** Number of writes. */
+  delaySync: (path: string) => Promise<void> | null = () => null
+  /** Number of successful writes. */
   writeCount = 0
   readCount = 0
   openFileCount = 0
-  /** Number of files that can be created, renamed or deleted before the simulated process is killed. */
-  changesUntilKill = Number.POSITIVE_INFINITY
+  /** Number of file creations, renames and deletions that succeed before the simulated process is killed. */
+  fileChangesUntilKill = Number.POSITIVE_INFINITY
   /** Functions that revert the renames, deletions and new files since the last sync, in order. */
-  #journal: ((files: Map<string, Content>) => void)[] = []
+  #journal: ((files: Map<string, FileContent>) => void)[] = []
   #isKilled = false
 
-  /** Returns a copy with all written bytes and without faults, as after a restart of the process. */
+  /**
+   * Returns a copy of the disk as a restarted process would see it: all written bytes are present, and no faults are
+   * injected.
+   */
   clone(): MemoryDisk {
     const copy = new MemoryDisk()
-    for (const [path, content] of this.#files) copy.#files.set(path, durable(contentBytes(content)))
+    for (const [path, content] of this.#files) copy.#files.set(path, durableContent(contentBytes(content)))
     for (const directory of this.#directories) copy.#directories.add(directory)
     return copy
   }
 
-  /** Returns a copy with the files in a random state that a power failure could leave. */
+  /** Returns a copy of the disk after a simulated power failure. A random part of the unsynced changes is lost. */
   afterPowerLoss(random: Random): MemoryDisk {
     const copy = new MemoryDisk()
     const files = new Map(this.#files)
-    const lostChanges = random.below(this.#journal.length + 1)
-    for (const undo of this.#journal.toReversed().slice(0, lostChanges)) undo(files)
-    for (const [path, content] of files) copy.#files.set(path, durable(survivingBytes(content, random)))
+    const lostChangeCount = random.below(this.#journal.length + 1)
+    for (const undo of this.#journal.toReversed().slice(0, lostChangeCount)) undo(files)
+    for (const [path, content] of files)
+      copy.#files.set(path, durableContent(survivingBytes(content, random)))
     for (const directory of this.#directories) copy.#directories.add(directory)
     return copy
   }
 
-  /** A sync of any file also makes earlier renames, deletions and new files durable. */
-  commitNames(): void {
+  /** Makes all earlier renames, deletions and new files durable. A sync of any file calls this method. */
+  commitJournal(): void {
     this.#journal = []
   }
 
-  /** The content of a file in a new buffer. */
+  /** Returns a copy of the content of a file. */
   contentOf(path: string): Buffer {
     const content = this.#content(path)
     return Buffer.from(content.bytes.subarray(0, content.size))
@@ -68,15 +78,15 @@ export class MemoryDisk implements Disk {
 
   /** Replaces the content of a file, to simulate corruption. */
   overwrite(path: string, bytes: Uint8Array): void {
-    Object.assign(this.#content(path), durable(Buffer.from(bytes)))
+    Object.assign(this.#content(path), durableContent(Buffer.from(bytes)))
   }
 
   open(path: string, options: { readonly create: boolean }): DiskFile {
     this.#requireAlive(path)
     if (!this.#files.has(path)) {
-      if (!options.create || !this.#directories.has(parentOf(path))) throw notFound(path)
+      if (!options.create || !this.#directories.has(parentOf(path))) throw notFoundError(path)
       this.#journalChange(path, [path])
-      this.#files.set(path, durable(Buffer.alloc(0)))
+      this.#files.set(path, durableContent(Buffer.alloc(0)))
     }
     this.openFileCount += 1
     return new MemoryFile(path, this.#content(path), this)
@@ -84,18 +94,18 @@ export class MemoryDisk implements Disk {
 
   readFile(path: string): Uint8Array {
     this.#requireAlive(path)
-    if (this.failReadOf(path)) throw new DiskError('IO', path, 'injected read failure')
+    if (this.shouldFailRead(path)) throw new DiskError('IO', path, 'injected read failure')
     return this.contentOf(path)
   }
 
   replaceFile(path: string, content: Uint8Array): void {
     this.#requireAlive(path)
-    if (!this.#directories.has(parentOf(path))) throw notFound(path)
+    if (!this.#directories.has(parentOf(path))) throw notFoundError(path)
     // This is atomic. If the process is killed or the disk is full, the old content remains.
-    this.admit(path, content.length, () => {})
-    this.commitNames()
+    this.performWrite(path, content.length, () => {})
+    this.commitJournal()
     this.#journalChange(path, [path])
-    this.#files.set(path, durable(Buffer.from(content)))
+    this.#files.set(path, durableContent(Buffer.from(content)))
   }
 
   async writeFile(path: string, content: Uint8Array): Promise<void> {
@@ -114,7 +124,7 @@ export class MemoryDisk implements Disk {
 
   list(path: string): { name: string; isDirectory: boolean; sizeBytes: number }[] {
     this.#requireAlive(path)
-    if (!this.#directories.has(path)) throw notFound(path)
+    if (!this.#directories.has(path)) throw notFoundError(path)
     const prefix = path === '/' ? '/' : `${path}/`
     const entries: { name: string; isDirectory: boolean; sizeBytes: number }[] = []
     const isChild = (file: string) =>
@@ -158,7 +168,7 @@ export class MemoryDisk implements Disk {
 
   removeTree(path: string): void {
     this.#requireAlive(path)
-    this.commitNames()
+    this.commitJournal()
     for (const file of this.#files.keys()) if (file.startsWith(`${path}/`)) this.#files.delete(file)
     for (const directory of this.#directories) {
       if (directory === path || directory.startsWith(`${path}/`)) this.#directories.delete(directory)
@@ -177,20 +187,23 @@ export class MemoryDisk implements Disk {
     return { totalBytes: usedBytes + usableBytes, usableBytes }
   }
 
-  /** Calls `take` with the number of bytes that can be written. Throws if this number is less than `length`. */
-  admit(path: string, length: number, take: (allowed: number) => void): void {
+  /**
+   * Applies the injected faults to a write of `length` bytes. Calls `writeBytes` with the number of bytes that can be
+   * written, and then throws if that number is less than `length`.
+   */
+  performWrite(path: string, length: number, writeBytes: (allowedBytes: number) => void): void {
     this.#requireAlive(path)
-    if (this.failWriteOf(path)) throw new DiskError('IO', path, 'injected write failure')
+    if (this.shouldFailWrite(path)) throw new DiskError('IO', path, 'injected write failure')
     const freeBytes = this.isFullAt(path) ? 0 : this.freeBytes
     const allowedBytes = Math.min(length, freeBytes, this.bytesUntilKill)
     if (allowedBytes === length) {
-      take(length)
+      writeBytes(length)
       this.freeBytes -= length
       this.bytesUntilKill -= length
       this.writeCount += 1
       return
     }
-    take(allowedBytes)
+    writeBytes(allowedBytes)
     this.freeBytes -= allowedBytes
     if (this.bytesUntilKill < length) {
       this.#isKilled = true
@@ -200,13 +213,13 @@ export class MemoryDisk implements Disk {
   }
 
   /** Records how to revert the creation, renaming or deletion of a file. */
-  #journalChange(path: string, names: readonly string[]): void {
-    if (this.changesUntilKill <= 0) {
+  #journalChange(path: string, changedPaths: readonly string[]): void {
+    if (this.fileChangesUntilKill <= 0) {
       this.#isKilled = true
       throw new DiskError('IO', path, 'the process was killed here')
     }
-    this.changesUntilKill -= 1
-    const previousFiles = names.map((name) => [name, this.#files.get(name)] as const)
+    this.fileChangesUntilKill -= 1
+    const previousFiles = changedPaths.map((name) => [name, this.#files.get(name)] as const)
     this.#journal.push((files) => {
       for (const [name, content] of previousFiles) {
         if (content === undefined) files.delete(name)
@@ -216,12 +229,12 @@ export class MemoryDisk implements Disk {
   }
 
   /** Frees the disk space of truncated bytes. */
-  release(byteCount: number): void {
+  releaseSpace(byteCount: number): void {
     this.freeBytes += byteCount
   }
 
   #renameDirectory(from: string, to: string): void {
-    this.commitNames()
+    this.commitJournal()
     for (const [path, content] of this.#files) {
       if (!path.startsWith(`${from}/`)) continue
       this.#files.delete(path)
@@ -234,9 +247,9 @@ export class MemoryDisk implements Disk {
     }
   }
 
-  #content(path: string): Content {
+  #content(path: string): FileContent {
     const content = this.#files.get(path)
-    if (content === undefined) throw notFound(path)
+    if (content === undefined) throw notFoundError(path)
     return content
   }
 
@@ -245,7 +258,7 @@ export class MemoryDisk implements Disk {
   }
 }
 
-interface Content {
+interface FileContent {
   bytes: Buffer
   size: number
   /** Number of durable bytes. They are in `syncedBytes`, or at the start of `bytes` if `syncedBytes` is null. */
@@ -253,21 +266,23 @@ interface Content {
   syncedBytes: Buffer | null
 }
 
-function durable(bytes: Buffer): Content {
+function durableContent(bytes: Buffer): FileContent {
   return { bytes, size: bytes.length, syncedSize: bytes.length, syncedBytes: null }
 }
 
-function contentBytes(content: Content): Buffer {
+function contentBytes(content: FileContent): Buffer {
   return Buffer.from(content.bytes.subarray(0, content.size))
 }
 
-/** Copies durable bytes before they are overwritten. */
-function keepSynced(content: Content, changedFrom: number): void {
-  if (content.syncedBytes !== null || changedFrom >= content.syncedSize) return
+/**
+ * Saves a copy of the durable bytes before a write overwrites them, so that a simulated power loss can restore them.
+ */
+function preserveSyncedBytes(content: FileContent, changePosition: number): void {
+  if (content.syncedBytes !== null || changePosition >= content.syncedSize) return
   content.syncedBytes = Buffer.from(content.bytes.subarray(0, content.syncedSize))
 }
 
-function survivingBytes(content: Content, random: Random): Buffer {
+function survivingBytes(content: FileContent, random: Random): Buffer {
   if (content.syncedBytes !== null && random.below(2) === 0) return Buffer.from(content.syncedBytes)
   const start = Math.min(content.syncedSize, content.size)
   const end = start + random.below(content.size - start + 1)
@@ -278,11 +293,11 @@ function survivingBytes(content: Content, random: Random): Buffer {
 
 class MemoryFile implements DiskFile {
   readonly path: string
-  readonly #content: Content
+  readonly #content: FileContent
   readonly #disk: MemoryDisk
   #isOpen = true
 
-  constructor(path: string, content: Content, disk: MemoryDisk) {
+  constructor(path: string, content: FileContent, disk: MemoryDisk) {
     this.path = path
     this.#content = content
     this.#disk = disk
@@ -295,7 +310,7 @@ class MemoryFile implements DiskFile {
 
   read(target: Uint8Array, position: number): number {
     this.#requireOpen()
-    if (this.#disk.failReadOf(this.path)) throw new DiskError('IO', this.path, 'injected read failure')
+    if (this.#disk.shouldFailRead(this.path)) throw new DiskError('IO', this.path, 'injected read failure')
     this.#disk.readCount += 1
     const end = Math.min(this.#content.size, position + target.length)
     if (end <= position) return 0
@@ -306,14 +321,14 @@ class MemoryFile implements DiskFile {
   write(chunks: readonly Uint8Array[], position: number): void {
     this.#requireOpen()
     const bytes = chunks.length === 1 ? (chunks[0] ?? Buffer.alloc(0)) : Buffer.concat(chunks)
-    this.#disk.admit(this.path, bytes.length, (allowedBytes) => {
+    this.#disk.performWrite(this.path, bytes.length, (allowedBytes) => {
       if (allowedBytes === 0) return
-      keepSynced(this.#content, position)
+      preserveSyncedBytes(this.#content, position)
       const end = position + allowedBytes
       if (end > this.#content.bytes.length) {
-        const larger = Buffer.alloc(Math.max(end, this.#content.bytes.length * 2))
-        this.#content.bytes.copy(larger)
-        this.#content.bytes = larger
+        const largerBuffer = Buffer.alloc(Math.max(end, this.#content.bytes.length * 2))
+        this.#content.bytes.copy(largerBuffer)
+        this.#content.bytes = largerBuffer
       }
       this.#content.bytes.set(bytes.subarray(0, allowedBytes), position)
       this.#content.size = Math.max(this.#content.size, end)
@@ -322,19 +337,19 @@ class MemoryFile implements DiskFile {
 
   truncate(sizeBytes: number): void {
     this.#requireOpen()
-    if (this.#disk.failTruncateOf(this.path))
+    if (this.#disk.shouldFailTruncate(this.path))
       throw new DiskError('IO', this.path, 'injected truncate failure')
-    this.#disk.admit(this.path, 0, () => {})
-    keepSynced(this.#content, sizeBytes)
+    this.#disk.performWrite(this.path, 0, () => {})
+    preserveSyncedBytes(this.#content, sizeBytes)
     if (sizeBytes < this.#content.size) {
-      this.#disk.release(this.#content.size - sizeBytes)
+      this.#disk.releaseSpace(this.#content.size - sizeBytes)
       this.#content.bytes.fill(0, sizeBytes)
     }
     this.#content.size = sizeBytes
   }
 
   sync(): Promise<void> {
-    const syncAllowed = this.#disk.holdSyncOf(this.path)
+    const syncAllowed = this.#disk.delaySync(this.path)
     if (syncAllowed !== null) return syncAllowed.then(() => this.syncNow())
     this.syncNow()
     return Promise.resolve()
@@ -342,7 +357,7 @@ class MemoryFile implements DiskFile {
 
   syncNow(): void {
     this.#requireOpen()
-    this.#disk.commitNames()
+    this.#disk.commitJournal()
     this.#content.syncedBytes = null
     this.#content.syncedSize = this.#content.size
   }
@@ -359,10 +374,10 @@ class MemoryFile implements DiskFile {
 }
 
 function parentOf(path: string): string {
-  const separator = path.lastIndexOf('/')
-  return separator <= 0 ? '/' : path.slice(0, separator)
+  const separatorIndex = path.lastIndexOf('/')
+  return separatorIndex <= 0 ? '/' : path.slice(0, separatorIndex)
 }
 
-function notFound(path: string): DiskError {
+function notFoundError(path: string): DiskError {
   return new DiskError('NOT_FOUND', path, 'no such file or directory')
 }

@@ -1,6 +1,6 @@
 /**
- * An in-memory network. Bytes arrive in the next microtask, ordered and lossless as with TCP. When the reader pauses,
- * the writer's queue grows.
+ * An in-memory network. Bytes arrive in the next microtask. As with TCP, they arrive in order and are never lost. When
+ * the reader pauses, the writer's queue grows.
  */
 import { unreachable } from '../base/assert.ts'
 import {
@@ -14,16 +14,18 @@ import {
 const FIRST_FREE_PORT = 40_000
 
 /** The writer must wait if more than this many bytes are queued. */
-const HIGH_WATER_BYTES = 64 * 1024
+const MAX_QUEUED_BYTES = 64 * 1024
 
-/** Overwrites reused memory with this byte. */
-const OVERWRITTEN_BYTE = 0xee
+/** The byte with which a reused read buffer is overwritten. */
+const OVERWRITE_BYTE = 0xee
 
-/** The network as one machine sees it. The machine can be disconnected. */
+/** One simulated machine's access to the network. A test can disconnect the machine from all others. */
 export interface NetworkView extends Network {
-  /** Closes all connections of this machine. New connections from and to this machine fail until `heal` is called. */
-  cut(): void
-  heal(): void
+  /**
+   * Closes all connections of this machine. New connections from and to this machine fail until `reconnect` is called.
+   */
+  isolate(): void
+  reconnect(): void
 }
 
 /** Connects servers and clients in one process. */
@@ -31,7 +33,7 @@ export class MemoryNetwork implements Network {
   readonly #listeners = new Map<number, (connection: NetworkConnection) => void>()
   #nextPort = FIRST_FREE_PORT
 
-  /** Creates the network of one machine. */
+  /** Creates a `NetworkView` for a new simulated machine. */
   view(): NetworkView {
     return new MachineView(this)
   }
@@ -50,7 +52,7 @@ export class MemoryNetwork implements Network {
     this.#listeners.set(port, options.onConnection)
     return Promise.resolve({
       port,
-      replaceIdentity: () => unreachable('the network in memory has no TLS'),
+      replaceIdentity: () => unreachable('the in-memory network does not support TLS'),
       close: () => {
         this.#listeners.delete(port)
         return Promise.resolve()
@@ -80,7 +82,7 @@ export class MemoryNetwork implements Network {
 class MachineView implements NetworkView {
   readonly #network: MemoryNetwork
   readonly #connections = new Set<NetworkConnection>()
-  #isCut = false
+  #isIsolated = false
 
   constructor(network: MemoryNetwork) {
     this.#network = network
@@ -90,25 +92,25 @@ class MachineView implements NetworkView {
     return this.#network.listen({
       ...options,
       onConnection: (connection) => {
-        if (this.#isCut) connection.destroy()
+        if (this.#isIsolated) connection.destroy()
         else options.onConnection(this.#track(connection))
       },
     })
   }
 
   async connect(options: Parameters<Network['connect']>[0]): Promise<NetworkConnection> {
-    if (this.#isCut) throw new NetworkError('REFUSED', 'this machine is disconnected')
+    if (this.#isIsolated) throw new NetworkError('REFUSED', 'this machine is disconnected')
     return this.#track(await this.#network.connect(options))
   }
 
-  cut(): void {
-    this.#isCut = true
+  isolate(): void {
+    this.#isIsolated = true
     for (const connection of this.#connections) connection.destroy()
     this.#connections.clear()
   }
 
-  heal(): void {
-    this.#isCut = false
+  reconnect(): void {
+    this.#isIsolated = false
   }
 
   #track(connection: NetworkConnection): NetworkConnection {
@@ -127,7 +129,7 @@ class MemoryConnection implements NetworkConnection {
   #inbox: Buffer[] = []
   #isPaused = false
   #isClosed = false
-  #isFull = false
+  #needsDrain = false
   #reusesMemory = false
   /** The last chunk passed to the handler. It is overwritten when the next chunk arrives. */
   #reusedChunk = Buffer.alloc(0)
@@ -145,7 +147,10 @@ class MemoryConnection implements NetworkConnection {
     this.localPort = localPort
   }
 
-  /** Overwrites each chunk when the next chunk arrives, because the real network reuses its memory. */
+  /**
+   * Makes the connection overwrite each chunk when the next one arrives. This simulates the real network, which reuses
+   * its read buffer.
+   */
   reuseMemory(): void {
     this.#reusesMemory = true
   }
@@ -154,7 +159,7 @@ class MemoryConnection implements NetworkConnection {
     return this.#peer === null ? 0 : this.#peer.#inbox.reduce((sum, chunk) => sum + chunk.length, 0)
   }
 
-  handle(handler: ConnectionHandler): void {
+  setHandler(handler: ConnectionHandler): void {
     this.#handler = handler
     if (this.#isClosed)
       queueMicrotask(() => handler.onClose(null)) // the connection closed before a handler was set
@@ -167,8 +172,8 @@ class MemoryConnection implements NetworkConnection {
     if (this.#isClosed || peer === null) return true
     peer.#inbox.push(Buffer.concat(chunks))
     peer.#deliverSoon()
-    this.#isFull = this.queuedBytes > HIGH_WATER_BYTES
-    return !this.#isFull
+    this.#needsDrain = this.queuedBytes > MAX_QUEUED_BYTES
+    return !this.#needsDrain
   }
 
   cork(): void {}
@@ -190,9 +195,9 @@ class MemoryConnection implements NetworkConnection {
 
   destroy(): void {
     if (this.#isClosed) return
-    this.#end()
+    this.#markClosed()
     const peer = this.#peer
-    if (peer !== null) queueMicrotask(() => peer.#end())
+    if (peer !== null) queueMicrotask(() => peer.#markClosed())
   }
 
   #deliverSoon(): void {
@@ -203,21 +208,21 @@ class MemoryConnection implements NetworkConnection {
     while (this.#handler !== null && !this.#isPaused && !this.#isClosed) {
       const chunk = this.#inbox.shift()
       if (chunk === undefined) break
-      this.#handler.onData(this.#reusesMemory ? this.#reuseChunk(chunk) : chunk)
+      this.#handler.onData(this.#reusesMemory ? this.#overwritePreviousChunk(chunk) : chunk)
     }
     const writer = this.#peer
-    if (this.#inbox.length > 0 || writer === null || !writer.#isFull) return
-    writer.#isFull = false
+    if (this.#inbox.length > 0 || writer === null || !writer.#needsDrain) return
+    writer.#needsDrain = false
     writer.#handler?.onDrain()
   }
 
-  #reuseChunk(chunk: Buffer): Buffer {
-    this.#reusedChunk.fill(OVERWRITTEN_BYTE)
+  #overwritePreviousChunk(chunk: Buffer): Buffer {
+    this.#reusedChunk.fill(OVERWRITE_BYTE)
     this.#reusedChunk = Buffer.from(chunk)
     return this.#reusedChunk
   }
 
-  #end(): void {
+  #markClosed(): void {
     if (this.#isClosed) return
     this.#isClosed = true
     queueMicrotask(() => this.#handler?.onClose(null))

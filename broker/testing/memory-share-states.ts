@@ -1,6 +1,6 @@
-/** Share-partition states in memory. Replaces the share coordinators in tests of the group coordinator. */
+/** An in-memory `ShareStateStore` that replaces the share coordinators in tests of the group coordinator. */
 
-import { combine } from '../share/state-batches.ts'
+import { combineStateBatches } from '../share/state-batches.ts'
 import {
   coordinatorKeyOf,
   NO_START_OFFSET,
@@ -16,7 +16,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 /** Stores share-partition states in a map. */
 export class MemoryShareStates implements ShareStateStore {
   readonly #states = new Map<string, StoredState & { deliveryCompleteCount: number; leaderEpoch: number }>()
-  /** The error of every request; null for none. */
+  /** If set, every method except `has` and `summarize` rejects with this error. */
   failure: KafkaError | null = null
 
   has(key: SharePartitionKey): boolean {
@@ -24,14 +24,14 @@ export class MemoryShareStates implements ShareStateStore {
   }
 
   async read(key: SharePartitionKey, leaderEpoch: number): Promise<StoredState> {
-    const state = this.#get(key)
+    const state = this.#requireState(key)
     if (state.leaderEpoch > leaderEpoch) throw new KafkaError('FENCED_LEADER_EPOCH')
     this.#states.set(coordinatorKeyOf(key), { ...state, leaderEpoch })
     return state
   }
 
   async write(key: SharePartitionKey, change: StateChange): Promise<void> {
-    const state = this.#get(key)
+    const state = this.#requireState(key)
     if (state.leaderEpoch > change.leaderEpoch) throw new KafkaError('FENCED_LEADER_EPOCH')
     if (state.stateEpoch > change.stateEpoch) throw new KafkaError('FENCED_STATE_EPOCH')
     const startOffset = Math.max(state.startOffset, change.startOffset)
@@ -39,17 +39,17 @@ export class MemoryShareStates implements ShareStateStore {
       ...state,
       startOffset,
       deliveryCompleteCount: change.deliveryCompleteCount,
-      batches: combine(state.batches, change.batches, startOffset),
+      batches: combineStateBatches(state.batches, change.batches, startOffset),
     })
   }
 
   async initialize(
     key: SharePartitionKey,
-    start: { readonly stateEpoch: number; readonly startOffset: number },
+    initialState: { readonly stateEpoch: number; readonly startOffset: number },
   ): Promise<void> {
     if (this.failure !== null) throw this.failure
     this.#states.set(coordinatorKeyOf(key), {
-      ...start,
+      ...initialState,
       leaderEpoch: 0,
       deliveryCompleteCount: UNKNOWN_COUNT,
       batches: [],
@@ -71,7 +71,7 @@ export class MemoryShareStates implements ShareStateStore {
     }
   }
 
-  #get(key: SharePartitionKey) {
+  #requireState(key: SharePartitionKey) {
     if (this.failure !== null) throw this.failure
     const state = this.#states.get(coordinatorKeyOf(key))
     if (state === undefined) throw new KafkaError('INVALID_REQUEST')

@@ -1,26 +1,26 @@
-/** Services for tests of single partitions and replica managers. */
+/** Stub dependencies for tests that run a partition or a replica manager without a cluster. */
 
 import { unreachable } from '../base/assert.ts'
 import type { Clock } from '../base/clock.ts'
 import { silentLogger } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { PartitionServices } from '../replication/partition.ts'
-import type { ReplicaManagerOptions } from '../replication/replica-manager.ts'
+import type { ReplicaManagerOptions } from '../replication/replica-manager-options.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { MemoryNetwork } from './memory-network.ts'
 
-/** The services of a partition without other brokers. */
+/** Returns the dependencies for a partition that has no replicas on other brokers. */
 export function standaloneServices(clock: Clock): PartitionServices {
   return {
     clock,
-    lagTimeMs: () => 30 * SECOND_MS,
+    maxLagTimeMs: () => 30 * SECOND_MS,
     brokerOf: () => undefined,
     proposeIsr: () => unreachable('a single replica does not propose ISR changes'),
   }
 }
 
-/** Options of a replica manager without other brokers. Requests to the controller fail. */
-export function standaloneReplicas(
+/** Returns the options for a replica manager that runs without other brokers. Requests to the controller fail. */
+export function standaloneReplicaManagerOptions(
   clock: Clock,
 ): Pick<
   ReplicaManagerOptions,

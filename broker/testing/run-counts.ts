@@ -1,9 +1,9 @@
 /**
- * The number of runs of randomized tests and crash tests. `npm run check` sets LOUPE_QUICK_TESTS, and runs a tenth of
- * the cases. `npm test` runs all cases.
+ * Controls how many cases the randomized tests and crash tests run. `npm run check` sets LOUPE_QUICK_TESTS, and runs a
+ * tenth of the cases. `npm test` runs all cases.
  */
 
-/** The increment of a loop over all cases, such as all crash points. */
+/** The step size for loops over test cases, such as crash points. A quick run tests only every tenth case. */
 export const CASE_STEP = process.env['LOUPE_QUICK_TESTS'] === '1' ? 10 : 1
 
 /** Returns `fullCount`, or a tenth of it in a quick run. */

@@ -6,7 +6,7 @@ import { SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
 type Exchange = (message: Buffer) => Promise<Buffer>
 
 /**
- * Authenticates and returns true if the server has proved that it knows the user. `tamper` lets a test tamper with the
+ * Runs a SCRAM exchange and returns true if the server signature is valid. A test can pass `tamper` to modify the
  * client-final message.
  */
 export async function authenticateWithScram(
@@ -15,22 +15,32 @@ export async function authenticateWithScram(
     readonly mechanism: ScramName
     readonly username: string
     readonly password: string
-    readonly isToken?: boolean
+    readonly isDelegationToken?: boolean
   },
-  tamper: (final: string) => string = (final) => final,
+  tamper: (clientFinal: string) => string = (clientFinal) => clientFinal,
 ): Promise<boolean> {
   const { hash, keyBytes } = SCRAM_MECHANISMS[user.mechanism]
-  const name = user.username.replaceAll('=', '=3D').replaceAll(',', '=2C')
-  const clientFirst = `n=${name},r=nonce${user.isToken === true ? ',tokenauth=true' : ''}`
-  const first = (await exchange(Buffer.from(`n,,${clientFirst}`))).toString()
-  const [, nonce = '', salt = '', iterations = ''] = /^r=(.*),s=(.*),i=(.*)$/.exec(first) ?? []
-  const salted = pbkdf2Sync(user.password, Buffer.from(salt, 'base64'), Number(iterations), keyBytes, hash)
+  const escapedUsername = user.username.replaceAll('=', '=3D').replaceAll(',', '=2C')
+  const clientFirst = `n=${escapedUsername},r=nonce${user.isDelegationToken === true ? ',tokenauth=true' : ''}`
+  const serverFirst = (await exchange(Buffer.from(`n,,${clientFirst}`))).toString()
+  const [, nonce = '', salt = '', iterations = ''] = /^r=(.*),s=(.*),i=(.*)$/.exec(serverFirst) ?? []
+  const saltedPassword = pbkdf2Sync(
+    user.password,
+    Buffer.from(salt, 'base64'),
+    Number(iterations),
+    keyBytes,
+    hash,
+  )
   const hmac = (key: Buffer, text: string) => createHmac(hash, key).update(text).digest()
-  const clientKey = hmac(salted, 'Client Key')
-  const withoutProof = `c=biws,r=${nonce}`
-  const authMessage = `${clientFirst},${first},${withoutProof}`
+  const clientKey = hmac(saltedPassword, 'Client Key')
+  const clientFinalWithoutProof = `c=biws,r=${nonce}`
+  const authMessage = `${clientFirst},${serverFirst},${clientFinalWithoutProof}`
   const signature = hmac(createHash(hash).update(clientKey).digest(), authMessage)
   const proof = Buffer.from(clientKey.map((byte, index) => byte ^ (signature[index] ?? 0)))
-  const final = await exchange(Buffer.from(tamper(`${withoutProof},p=${proof.toString('base64')}`)))
-  return final.toString() === `v=${hmac(hmac(salted, 'Server Key'), authMessage).toString('base64')}`
+  const serverFinal = await exchange(
+    Buffer.from(tamper(`${clientFinalWithoutProof},p=${proof.toString('base64')}`)),
+  )
+  return (
+    serverFinal.toString() === `v=${hmac(hmac(saltedPassword, 'Server Key'), authMessage).toString('base64')}`
+  )
 }

@@ -1,4 +1,4 @@
-/** Members of share groups for tests. Each member has a separate connection and session. */
+/** Members of share groups for tests. Each member has its own connection and share session. */
 import { assert } from '../base/assert.ts'
 import type { ClientConnection } from '../net/client-connection.ts'
 import { findCoordinator } from '../wire/generated/find-coordinator.ts'
@@ -8,7 +8,7 @@ import { shareAcknowledge } from '../wire/generated/share-acknowledge.ts'
 import { type ShareFetchRequestInput, shareFetch } from '../wire/generated/share-fetch.ts'
 import type { Uuid } from '../wire/reader.ts'
 import type { ClusterFixture } from './cluster-fixture.ts'
-import { PATIENCE_MS } from './time-limits.ts'
+import { WAIT_TIMEOUT_MS } from './time-limits.ts'
 
 /** Acknowledgement types for a range of offsets. */
 export interface AckInput {
@@ -17,7 +17,7 @@ export interface AckInput {
   readonly types: readonly number[]
 }
 
-/** Acknowledgement types by number. */
+/** The wire value of each acknowledgement type. */
 export const ACK = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 } as const
 
 /** Initializes the state of a share partition, as the group coordinator does for a new subscription. */
@@ -28,7 +28,7 @@ export async function initializeState(
 ): Promise<void> {
   const { startOffset = 0, stateEpoch = 0 } = options
   await cluster.until(async () => {
-    // FindCoordinator creates the state topic.
+    // The FindCoordinator request makes the broker create `__share_group_state`.
     const coordinatorKeys = [`${key.groupId}:${key.topicId}:${key.partition ?? 0}`]
     await cluster.call(findCoordinator, { keyType: 2, coordinatorKeys }, { version: 6 })
     for (const broker of options.broker === undefined ? cluster.brokerIds : [options.broker]) {
@@ -52,7 +52,7 @@ export async function initializeState(
 }
 
 /** Reads the stored state of a share partition from its coordinator. */
-export async function storedState(
+export async function readStoredState(
   cluster: ClusterFixture,
   key: { readonly groupId: string; readonly topicId: Uuid; readonly partition?: number },
   leaderEpoch = 0,
@@ -66,8 +66,8 @@ export async function storedState(
       },
       { version: 0, broker },
     )
-    const result = results[0]?.partitions[0]
-    if (result?.errorCode === 0) return result
+    const partitionState = results[0]?.partitions[0]
+    if (partitionState?.errorCode === 0) return partitionState
   }
   return null
 }
@@ -81,7 +81,7 @@ export async function loadSharePartition(
   // The first fetch makes the leader load the partition. The second fetch ensures that loading has started.
   await member.fetch({ maxRecords: 0 })
   await member.fetch({ maxRecords: 0, maxWaitMs: 0 })
-  // Keep the session, because the leader unloads the partition when the last session of the group ends.
+  // Leave the share session open, because the leader unloads the partition when the last session of the group ends.
 }
 
 /** A member of a share group with a session on one broker. */
@@ -90,7 +90,7 @@ export class ShareMember {
   readonly #connection: ClientConnection
   readonly #groupId: string
   readonly #topicId: Uuid
-  #epoch = 0
+  #sessionEpoch = 0
 
   static async join(
     cluster: ClusterFixture,
@@ -114,7 +114,7 @@ export class ShareMember {
     this.#topicId = options.topicId
   }
 
-  /** Fetches partition 0 and acknowledges records in the same request. */
+  /** Sends a ShareFetch request for partition 0. The request also contains the acknowledgements in `acks`. */
   async fetch(
     options: Partial<ShareFetchRequestInput> & {
       readonly acks?: readonly AckInput[]
@@ -127,7 +127,7 @@ export class ShareMember {
       {
         groupId: this.#groupId,
         memberId: this.memberId,
-        shareSessionEpoch: this.#epoch,
+        shareSessionEpoch: this.#sessionEpoch,
         maxWaitMs: 0,
         minBytes: 1,
         maxBytes: 1_000_000,
@@ -136,26 +136,30 @@ export class ShareMember {
         topics: [
           {
             topicId: this.#topicId,
-            partitions: [{ partitionIndex: 0, acknowledgementBatches: acks.map(batchOf) }],
+            partitions: [{ partitionIndex: 0, acknowledgementBatches: acks.map(toAcknowledgementBatch) }],
           },
         ],
         forgottenTopicsData: [],
         ...rest,
       },
-      { version, timeoutMs: PATIENCE_MS },
+      { version, timeoutMs: WAIT_TIMEOUT_MS },
     )
-    if (response.errorCode === 0 && rest.shareSessionEpoch === undefined) this.#epoch += 1
+    if (response.errorCode === 0 && rest.shareSessionEpoch === undefined) this.#sessionEpoch += 1
     return response
   }
 
-  /** The acquired records of a fetch, as [first, last, delivery count]. */
+  /** Sends a ShareFetch request and returns the acquired ranges as `[firstOffset, lastOffset, deliveryCount]`. */
   async acquire(options: Parameters<ShareMember['fetch']>[0] = {}): Promise<[number, number, number][]> {
     const { responses, errorCode } = await this.fetch(options)
-    assert(errorCode === 0, 'the fetch succeeds', { errorCode })
+    assert(errorCode === 0, 'the ShareFetch request must succeed', { errorCode })
     const partition = responses[0]?.partitions[0]
-    assert(partition === undefined || partition.errorCode === 0, 'the partition has no error', {
-      errorCode: partition?.errorCode,
-    })
+    assert(
+      partition === undefined || partition.errorCode === 0,
+      'the partition response must not contain an error',
+      {
+        errorCode: partition?.errorCode,
+      },
+    )
     return (partition?.acquiredRecords ?? []).map(({ firstOffset, lastOffset, deliveryCount }) => [
       firstOffset,
       lastOffset,
@@ -163,7 +167,10 @@ export class ShareMember {
     ])
   }
 
-  /** Acknowledges records of partition 0. Returns the error code of the request or partition. */
+  /**
+   * Acknowledges records of partition 0. Returns the top-level error code if it is not 0, and otherwise the partition's
+   * error code.
+   */
   async acknowledge(
     acks: readonly AckInput[],
     options: { readonly epoch?: number; readonly isRenewAck?: boolean } = {},
@@ -173,19 +180,19 @@ export class ShareMember {
       {
         groupId: this.#groupId,
         memberId: this.memberId,
-        shareSessionEpoch: options.epoch ?? this.#epoch,
+        shareSessionEpoch: options.epoch ?? this.#sessionEpoch,
         isRenewAck: options.isRenewAck ?? false,
         topics: [
           {
             topicId: this.#topicId,
-            partitions: [{ partitionIndex: 0, acknowledgementBatches: acks.map(batchOf) }],
+            partitions: [{ partitionIndex: 0, acknowledgementBatches: acks.map(toAcknowledgementBatch) }],
           },
         ],
       },
-      { version: 2, timeoutMs: PATIENCE_MS },
+      { version: 2, timeoutMs: WAIT_TIMEOUT_MS },
     )
     if (response.errorCode !== 0) return response.errorCode
-    if (options.epoch === undefined) this.#epoch += 1
+    if (options.epoch === undefined) this.#sessionEpoch += 1
     return response.responses[0]?.partitions[0]?.errorCode ?? 0
   }
 
@@ -195,6 +202,6 @@ export class ShareMember {
   }
 }
 
-function batchOf({ first, last, types }: AckInput) {
+function toAcknowledgementBatch({ first, last, types }: AckInput) {
   return { firstOffset: first, lastOffset: last, acknowledgeTypes: [...types] }
 }

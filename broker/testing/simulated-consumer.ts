@@ -1,7 +1,8 @@
 /**
- * Simulated consumers that send their requests with delays. `ConsumerProtocolClient` uses the consumer protocol.
- * `ClassicProtocolClient` uses the classic protocol, revokes all partitions before JoinGroup and can be the group
- * leader. `ownedPartitions` contains the partitions that the consumer currently reads.
+ * Simulated consumers for group coordinator tests. A test decides when each consumer sends its next request.
+ * `ConsumerProtocolClient` uses the consumer protocol. `ClassicProtocolClient` uses the classic protocol, revokes all
+ * partitions before JoinGroup and can be the group leader. `ownedPartitions` contains the partitions that the consumer
+ * currently reads.
  */
 import type { SeededRandom } from '../base/random.ts'
 import { type ClusterImage } from '../metadata/cluster-image.ts'
@@ -18,7 +19,7 @@ import type { JoinGroupResponseInput } from '../wire/generated/join-group.ts'
 import type { SyncGroupResponseInput } from '../wire/generated/sync-group.ts'
 import { errorOf, type GroupFixture, subscriptionOf, type TrackedPromise } from './group-fixture.ts'
 
-/** Partitions as `topic:partition`. */
+/** A set of partitions, each formatted as `topicId:partition`. */
 export type OwnedPartitions = ReadonlySet<string>
 
 /** A member of a group in a simulation. */
@@ -26,24 +27,24 @@ export interface SimulatedConsumer {
   readonly name: string
   readonly ownedPartitions: OwnedPartitions
   readonly subscription: { readonly topics: readonly string[]; readonly regex: string | null }
-  /** Sends the next request or continues to wait. */
+  /** Sends the next request, unless a response is still pending. */
   sendRequests(fixture: GroupFixture): void
   /** Handles completed responses. */
-  collect(): void
-  /** Leaves the group and revokes all partitions. */
+  handleResponses(): void
+  /** Revokes the partitions of this consumer and leaves the group. */
   leave(fixture: GroupFixture): void
 }
 
 const NO_PARTITIONS: OwnedPartitions = new Set()
 
-/** Uses the consumer protocol. */
+/** A simulated member that uses the consumer group protocol (KIP-848). */
 export class ConsumerProtocolClient implements SimulatedConsumer {
   readonly name: string
   readonly subscription: SimulatedConsumer['subscription']
   readonly #random: SeededRandom
-  #epoch = 0
-  #owned: OwnedPartitions = NO_PARTITIONS
-  /** The last assignment that has not been applied yet. */
+  #memberEpoch = 0
+  #ownedPartitions: OwnedPartitions = NO_PARTITIONS
+  /** The latest assignment from the coordinator, or null if the consumer has already applied it. */
   #newAssignment: NonNullable<ConsumerGroupHeartbeatResponseInput['assignment']> | null = null
   #pendingHeartbeat: TrackedPromise<ConsumerGroupHeartbeatResponseInput> | null = null
 
@@ -54,7 +55,7 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
   }
 
   get ownedPartitions(): OwnedPartitions {
-    return this.#owned
+    return this.#ownedPartitions
   }
 
   sendRequests(fixture: GroupFixture): void {
@@ -63,46 +64,46 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
     // Applies the new assignment after a random number of heartbeats.
     if (pendingAssignment !== null && this.#random.below(3) > 0) {
       this.#newAssignment = null
-      this.#owned = new Set(
+      this.#ownedPartitions = new Set(
         (pendingAssignment.topicPartitions ?? []).flatMap(({ topicId, partitions }) =>
           partitions.map((partition) => `${topicId}:${partition}`),
         ),
       )
     }
-    this.#pendingHeartbeat = fixture.consumerHeartbeat(this.#request())
+    this.#pendingHeartbeat = fixture.consumerHeartbeat(this.#buildHeartbeat())
   }
 
-  collect(): void {
-    const result = this.#pendingHeartbeat
-    if (result === null || (result.value === null && result.error === null)) return
+  handleResponses(): void {
+    const heartbeat = this.#pendingHeartbeat
+    if (heartbeat === null || (heartbeat.value === null && heartbeat.error === null)) return
     this.#pendingHeartbeat = null
-    if (result.value === null) {
-      // After a fencing error, revokes all partitions and joins again.
-      this.#epoch = 0
-      this.#owned = NO_PARTITIONS
+    if (heartbeat.value === null) {
+      // The heartbeat failed, for example because the member was fenced. Revoke all partitions and rejoin.
+      this.#memberEpoch = 0
+      this.#ownedPartitions = NO_PARTITIONS
       this.#newAssignment = null
       return
     }
-    this.#epoch = result.value.memberEpoch
-    if (result.value.assignment !== null && result.value.assignment !== undefined) {
-      this.#newAssignment = result.value.assignment
+    this.#memberEpoch = heartbeat.value.memberEpoch
+    if (heartbeat.value.assignment !== null && heartbeat.value.assignment !== undefined) {
+      this.#newAssignment = heartbeat.value.assignment
     }
   }
 
   leave(fixture: GroupFixture): void {
-    this.#owned = NO_PARTITIONS
+    this.#ownedPartitions = NO_PARTITIONS
     fixture.consumerHeartbeat({ memberId: this.name, memberEpoch: -1 })
   }
 
-  #request(): Partial<ConsumerGroupHeartbeatRequest> & { readonly memberId: string } {
+  #buildHeartbeat(): Partial<ConsumerGroupHeartbeatRequest> & { readonly memberId: string } {
     const { name: memberId, subscription } = this
-    const memberEpoch = this.#epoch
+    const memberEpoch = this.#memberEpoch
     const isJoining = memberEpoch === 0
-    if (isJoining) this.#owned = NO_PARTITIONS
+    if (isJoining) this.#ownedPartitions = NO_PARTITIONS
     return {
       memberId,
       memberEpoch,
-      topicPartitions: this.#ownedList(),
+      topicPartitions: this.#ownedTopicPartitions(),
       ...(isJoining
         ? {
             rebalanceTimeoutMs: 60_000,
@@ -113,25 +114,25 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
     }
   }
 
-  #ownedList(): { readonly topicId: string; readonly partitions: number[] }[] {
-    const byTopic = new Map<string, number[]>()
-    for (const owned of this.#owned) {
-      const [topicId = '', partition] = owned.split(':')
-      byTopic.set(topicId, [...(byTopic.get(topicId) ?? []), Number(partition)])
+  #ownedTopicPartitions(): { readonly topicId: string; readonly partitions: number[] }[] {
+    const partitionsByTopicId = new Map<string, number[]>()
+    for (const partitionKey of this.#ownedPartitions) {
+      const [topicId = '', partition] = partitionKey.split(':')
+      partitionsByTopicId.set(topicId, [...(partitionsByTopicId.get(topicId) ?? []), Number(partition)])
     }
-    return [...byTopic].map(([topicId, partitions]) => ({ topicId, partitions }))
+    return [...partitionsByTopicId].map(([topicId, partitions]) => ({ topicId, partitions }))
   }
 }
 
-/** Uses the classic protocol. */
+/** A simulated member that uses the classic group protocol. */
 export class ClassicProtocolClient implements SimulatedConsumer {
   readonly name: string
   readonly subscription: SimulatedConsumer['subscription']
   #memberId = ''
   #generation = -1
-  #owned: OwnedPartitions = NO_PARTITIONS
-  #join: TrackedPromise<JoinGroupResponseInput> | null = null
-  #sync: TrackedPromise<SyncGroupResponseInput> | null = null
+  #ownedPartitions: OwnedPartitions = NO_PARTITIONS
+  #pendingJoin: TrackedPromise<JoinGroupResponseInput> | null = null
+  #pendingSync: TrackedPromise<SyncGroupResponseInput> | null = null
   #mustJoin = true
   #image: ClusterImage | null = null
   #joinResponseToSync: JoinGroupResponseInput | null = null
@@ -142,26 +143,26 @@ export class ClassicProtocolClient implements SimulatedConsumer {
   }
 
   get ownedPartitions(): OwnedPartitions {
-    return this.#owned
+    return this.#ownedPartitions
   }
 
   sendRequests(fixture: GroupFixture): void {
     this.#image = fixture.image
-    if (this.#join !== null || this.#sync !== null) return
+    if (this.#pendingJoin !== null || this.#pendingSync !== null) return
     if (this.#joinResponseToSync !== null) {
       this.#startSync(fixture, this.#joinResponseToSync)
       this.#joinResponseToSync = null
       return
     }
     if (!this.#mustJoin) {
-      const outcome = fixture.heartbeat(this.#memberId, this.#generation)
-      if (outcome === 'NONE') return
-      if (outcome === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
+      const heartbeatErrorName = fixture.heartbeat(this.#memberId, this.#generation)
+      if (heartbeatErrorName === 'NONE') return
+      if (heartbeatErrorName === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
       this.#mustJoin = true
     }
-    this.#owned = NO_PARTITIONS
+    this.#ownedPartitions = NO_PARTITIONS
     this.#mustJoin = false
-    this.#join = fixture.join(
+    this.#pendingJoin = fixture.join(
       {
         memberId: this.#memberId,
         sessionTimeoutMs: 45_000,
@@ -171,55 +172,55 @@ export class ClassicProtocolClient implements SimulatedConsumer {
     )
   }
 
-  collect(): void {
-    this.#collectJoin()
-    this.#collectSync()
+  handleResponses(): void {
+    this.#handleJoinResponse()
+    this.#handleSyncResponse()
   }
 
   leave(fixture: GroupFixture): void {
-    this.#owned = NO_PARTITIONS
+    this.#ownedPartitions = NO_PARTITIONS
     if (this.#memberId === '') return
     void fixture.coordinator.leaveGroup('shop', [{ memberId: this.#memberId, groupInstanceId: null }])
   }
 
-  #collectJoin(): void {
-    const response = this.#join
-    if (response === null || (response.value === null && response.error === null)) return
-    this.#join = null
-    const result = response.value
-    const error = result === null ? response.error : errorOf(result)
-    if (result !== null && error === 'NONE') {
-      this.#memberId = result.memberId
-      this.#generation = result.generationId ?? -1
-      this.#joinResponseToSync = result
+  #handleJoinResponse(): void {
+    const pendingJoin = this.#pendingJoin
+    if (pendingJoin === null || (pendingJoin.value === null && pendingJoin.error === null)) return
+    this.#pendingJoin = null
+    const response = pendingJoin.value
+    const error = response === null ? pendingJoin.error : errorOf(response)
+    if (response !== null && error === 'NONE') {
+      this.#memberId = response.memberId
+      this.#generation = response.generationId ?? -1
+      this.#joinResponseToSync = response
       return
     }
     this.#mustJoin = true
-    if (error === 'MEMBER_ID_REQUIRED') this.#memberId = result?.memberId ?? ''
+    if (error === 'MEMBER_ID_REQUIRED') this.#memberId = response?.memberId ?? ''
     else if (error !== 'REBALANCE_IN_PROGRESS') this.#memberId = ''
   }
 
   #startSync(fixture: GroupFixture, response: JoinGroupResponseInput): void {
-    this.#sync = fixture.sync({
+    this.#pendingSync = fixture.sync({
       memberId: this.#memberId,
       generationId: this.#generation,
       assignments: assignRoundRobin(response, fixture.image),
     })
   }
 
-  #collectSync(): void {
-    const response = this.#sync
-    if (response === null || (response.value === null && response.error === null)) return
-    this.#sync = null
-    if (response.value === null || response.value.errorCode !== 0) {
+  #handleSyncResponse(): void {
+    const pendingSync = this.#pendingSync
+    if (pendingSync === null || (pendingSync.value === null && pendingSync.error === null)) return
+    this.#pendingSync = null
+    if (pendingSync.value === null || pendingSync.value.errorCode !== 0) {
       this.#mustJoin = true
-      if (response.error === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
+      if (pendingSync.error === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
       return
     }
-    const { assignment } = response.value
+    const { assignment } = pendingSync.value
     const topics =
       assignment.length === 0 ? [] : decodeConsumerAssignment(Buffer.from(assignment)).assignedPartitions
-    this.#owned = new Set(
+    this.#ownedPartitions = new Set(
       topics.flatMap(({ topic, partitions }) => {
         const topicId = this.#image?.topics.get(topic)?.topicId
         return topicId === undefined ? [] : partitions.map((partition) => `${topicId}:${partition}`)
@@ -228,25 +229,26 @@ export class ClassicProtocolClient implements SimulatedConsumer {
   }
 }
 
-/** The leader's assignment for the members in the JoinGroup response. */
+/** Computes the assignment for the members in a JoinGroup response, as the group leader does. */
 function assignRoundRobin(response: JoinGroupResponseInput, image: ClusterImage) {
   const members = (response.members ?? []).map(({ memberId, metadata }) => ({
     memberId,
     topics: decodeConsumerSubscription(Buffer.from(metadata)).topics,
-    assigned: new Map<string, number[]>(),
+    partitionsByTopic: new Map<string, number[]>(),
   }))
   for (const { name, partitions } of image.topics.all()) {
     const subscribers = members.filter(({ topics }) => topics.includes(name))
     for (const { partition } of partitions) {
       const member = subscribers[partition % Math.max(1, subscribers.length)]
-      if (member !== undefined) member.assigned.set(name, [...(member.assigned.get(name) ?? []), partition])
+      if (member !== undefined)
+        member.partitionsByTopic.set(name, [...(member.partitionsByTopic.get(name) ?? []), partition])
     }
   }
-  return members.map(({ memberId, assigned }) => ({
+  return members.map(({ memberId, partitionsByTopic }) => ({
     memberId,
     assignment: encodeConsumerAssignment(
       {
-        assignedPartitions: [...assigned].map(([topic, partitions]) => ({ topic, partitions })),
+        assignedPartitions: [...partitionsByTopic].map(([topic, partitions]) => ({ topic, partitions })),
         userData: null,
       },
       1,

@@ -1,22 +1,28 @@
 /**
- * Time limits for tests. Only failed tests reach a limit, so the limits are long. They increase with the load of the
- * machine.
+ * Time limits for tests. A passing test never reaches a limit, so the limits can be generous. They increase with the
+ * system load.
  */
 import os from 'node:os'
 
 /** Time limits grow by at most this factor. Under a higher load, tests might time out. */
-const MAX_SLOWNESS = 10
+const MAX_SLOWDOWN_FACTOR = 10
 
-/** How many times slower this machine is than an idle machine. 1 if the system does not report its load. */
-const slowness = Math.min(MAX_SLOWNESS, Math.max(1, (os.loadavg()[0] ?? 0) / os.availableParallelism()))
+/**
+ * The load average per CPU, as an estimate of how much slower tests run than on an idle machine. It is 1 if the system
+ * does not report its load.
+ */
+const slowdownFactor = Math.min(
+  MAX_SLOWDOWN_FACTOR,
+  Math.max(1, (os.loadavg()[0] ?? 0) / os.availableParallelism()),
+)
 
-/** Scales a limit for an idle machine to this machine. */
-export function scaledMs(idleMs: number): number {
-  return Math.round(idleMs * slowness)
+/** Scales a time limit for an idle machine to the current system load. */
+export function scaledMs(limitWhenIdleMs: number): number {
+  return Math.round(limitWhenIdleMs * slowdownFactor)
 }
 
 /** Time limit for one response or event. */
-export const PATIENCE_MS = scaledMs(20_000)
+export const WAIT_TIMEOUT_MS = scaledMs(20_000)
 
 /** Time limit for one test or its setup. */
 export const TEST_LIMIT_MS = scaledMs(120_000)

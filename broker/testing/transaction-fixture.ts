@@ -22,18 +22,20 @@ export const FAST_FAILOVER = {
   'replica.fetch.wait.max.ms': '100',
 }
 
-/** Starts one broker, or three with replicated topics. */
+/**
+ * Starts a cluster for transaction tests. The transaction log and the offsets topic are replicated to all its brokers.
+ */
 export function startForTransactions(
-  brokers = 1,
+  brokerCount = 1,
   configs: Readonly<Record<string, string>> = {},
 ): Promise<ClusterFixture> {
   return ClusterFixture.start({
-    brokers,
+    brokers: brokerCount,
     configs: {
       'transaction.state.log.num.partitions': '2',
-      'transaction.state.log.replication.factor': String(brokers),
+      'transaction.state.log.replication.factor': String(brokerCount),
       'transaction.state.log.min.isr': '1',
-      'offsets.topic.replication.factor': String(brokers),
+      'offsets.topic.replication.factor': String(brokerCount),
       ...configs,
     },
   })
@@ -45,7 +47,7 @@ export interface Producer {
   readonly producerEpoch: number
 }
 
-/** Sends a request to the coordinator of a key. Waits until a coordinator is available. */
+/** Sends a request to the coordinator of a group id or transactional id. Waits until a coordinator is available. */
 export async function sendToCoordinator<Req, ReqInput, Res, ResInput>(
   fixture: ClusterFixture,
   coordinator: { readonly key: string; readonly keyType: number },
@@ -59,14 +61,14 @@ export async function sendToCoordinator<Req, ReqInput, Res, ResInput>(
   let attempt = 0
   await fixture.until(async () => {
     const broker = fixture.brokerIds[attempt++ % fixture.brokerIds.length] ?? 1
-    const result = await fixture
+    const lookupResponse = await fixture
       .call(
         findCoordinator,
         { keyType: coordinator.keyType, coordinatorKeys: [coordinator.key] },
         { version: 4, broker },
       )
       .catch(() => null) // the broker is disconnected: try another broker
-    nodeId = result?.coordinators[0]?.nodeId ?? -1
+    nodeId = lookupResponse?.coordinators[0]?.nodeId ?? -1
     return nodeId > 0
   })
   return fixture.call(call.api, call.body, { version: call.version, broker: nodeId })
@@ -75,8 +77,8 @@ export async function sendToCoordinator<Req, ReqInput, Res, ResInput>(
 /** The FindCoordinator key of the test's transactional id. */
 export const TRANSACTIONAL_KEY = { key: TRANSACTIONAL_ID, keyType: 1 }
 
-/** Sends InitProducerId until no earlier transaction is pending. */
-export async function init(
+/** Sends InitProducerId, and retries while an earlier transaction is completing or the coordinator is not ready. */
+export async function initProducer(
   fixture: ClusterFixture,
   identity: Producer = { producerId: -1, producerEpoch: -1 },
   transactionTimeoutMs = 60_000,
@@ -101,8 +103,12 @@ export async function init(
 }
 
 /** Sends AddPartitionsToTxn as clients with transaction version 1 do. */
-export async function add(fixture: ClusterFixture, producer: Producer, topic = 'orders'): Promise<string> {
-  let name = ''
+export async function addPartitionToTxn(
+  fixture: ClusterFixture,
+  producer: Producer,
+  topic = 'orders',
+): Promise<string> {
+  let errorName = ''
   await fixture.until(async () => {
     const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
       api: addPartitionsToTxn,
@@ -116,10 +122,10 @@ export async function add(fixture: ClusterFixture, producer: Producer, topic = '
     })
     const code =
       coordinatorResponse.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode ?? -1
-    name = errorNameOf(code)
-    return name !== 'CONCURRENT_TRANSACTIONS'
+    errorName = errorNameOf(code)
+    return errorName !== 'CONCURRENT_TRANSACTIONS'
   })
-  return name
+  return errorName
 }
 
 /** A batch with one record for a partition of `orders`. */
@@ -154,8 +160,8 @@ export function produceBody(producer: Producer, batches: readonly TransactionalB
   }
 }
 
-/** Produces one record in the transaction. Returns the error. */
-export async function send(
+/** Produces one record in the transaction. Returns the name of the error code. */
+export async function produceInTxn(
   fixture: ClusterFixture,
   producer: Producer,
   record: TransactionalBatch & { readonly version?: number; readonly broker?: number },
@@ -166,7 +172,12 @@ export async function send(
 }
 
 /** Sends EndTxn. */
-export async function end(fixture: ClusterFixture, producer: Producer, isCommit: boolean, version = 3) {
+export async function endTransaction(
+  fixture: ClusterFixture,
+  producer: Producer,
+  isCommit: boolean,
+  version = 3,
+) {
   const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
     api: endTxn,
     body: { transactionalId: TRANSACTIONAL_ID, ...producer, committed: isCommit },
@@ -175,7 +186,7 @@ export async function end(fixture: ClusterFixture, producer: Producer, isCommit:
   return { ...coordinatorResponse, error: errorNameOf(coordinatorResponse.errorCode) }
 }
 
-/** Returns the values that a read_committed consumer sees. Filters aborted transactions as Kafka's clients do. */
+/** Returns the values that a read_committed consumer sees. Skips aborted transactions as Kafka's clients do. */
 export async function readCommittedValues(fixture: ClusterFixture, broker = 1): Promise<string[]> {
   const values: string[] = []
   const abortedProducers = new Set<Int64>()
@@ -183,15 +194,17 @@ export async function readCommittedValues(fixture: ClusterFixture, broker = 1): 
     const { records, abortedTransactions } = await fetchCommitted(fixture, { fetchOffset, broker })
     const headers = splitBatches(records ?? Buffer.alloc(0), 'tolerant')
     if (records === null || headers.length === 0) return values
-    const abortedList = [...(abortedTransactions ?? [])]
+    const remainingAbortedTransactions = [...(abortedTransactions ?? [])]
     for (const header of headers) {
       fetchOffset = header.lastOffset + 1
-      for (const { producerId, firstOffset } of abortedList)
+      for (const { producerId, firstOffset } of remainingAbortedTransactions)
         if (firstOffset <= header.lastOffset) abortedProducers.add(producerId)
       if (header.isControl) {
         if (abortedProducers.delete(header.producerId)) {
-          const index = abortedList.findIndex(({ producerId }) => producerId === header.producerId)
-          abortedList.splice(index, 1)
+          const index = remainingAbortedTransactions.findIndex(
+            ({ producerId }) => producerId === header.producerId,
+          )
+          remainingAbortedTransactions.splice(index, 1)
         }
         continue
       }

@@ -1,7 +1,7 @@
 /**
- * Runs transcripts: text files with events and their expected output. A line with `> ` is an event, the lines
- * below it are its output, and `#` starts a comment. UPDATE_TRANSCRIPTS=1 writes the actual output to the
- * files. Review the changes.
+ * Runs transcripts: text files with events and their expected output. A line that starts with `> ` is an event, the
+ * lines below it are its output, and `#` starts a comment. Run the tests with `UPDATE_TRANSCRIPTS=1` to write the
+ * actual output to the files, and then review the diff.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -11,8 +11,11 @@ import { assert } from '../base/assert.ts'
 /** Runs an event (the line without `> `) and returns its output lines. */
 export type RunEvent = (line: string) => string[]
 
-/** Creates one test per file in `directory`. `begin` creates a new state for each file. */
-export function describeTranscripts(directory: string, begin: () => RunEvent): void {
+/**
+ * Creates one test per file in `directory`. `createRunner` is called for each file, so that every transcript starts
+ * with fresh state.
+ */
+export function describeTranscripts(directory: string, createRunner: () => RunEvent): void {
   const files = fs.readdirSync(directory).filter((name) => name.endsWith('.txt'))
 
   describe('transcripts', () => {
@@ -20,17 +23,17 @@ export function describeTranscripts(directory: string, begin: () => RunEvent): v
       const file = path.join(directory, name)
       const expected = fs.readFileSync(file, 'utf8')
       const actual: string[] = []
-      const run = begin()
-      let isOutput = false
+      const runEvent = createRunner()
+      let isAfterEvent = false
       for (const line of expected.split('\n')) {
         if (line.startsWith('> ')) {
-          actual.push(line, ...run(line.slice(2)))
-          isOutput = true
+          actual.push(line, ...runEvent(line.slice(2)))
+          isAfterEvent = true
         } else if (line === '' || line.startsWith('#')) {
           actual.push(line)
-          isOutput = false
+          isAfterEvent = false
         } else {
-          assert(isOutput, 'output follows an event', { name, line })
+          assert(isAfterEvent, 'an output line must follow an event', { name, line })
         }
       }
       if (process.env['UPDATE_TRANSCRIPTS'] === '1') fs.writeFileSync(file, actual.join('\n'))
@@ -58,7 +61,10 @@ export class EventWords {
   /** The word after `name`. */
   text(name: string): string {
     const word = this.#words[this.#words.indexOf(name) + 1]
-    assert(this.has(name) && word !== undefined, 'the event contains the value', { line: this.#line, name })
+    assert(this.has(name) && word !== undefined, 'the event must contain the name, followed by a value', {
+      line: this.#line,
+      name,
+    })
     return word
   }
 
@@ -66,11 +72,14 @@ export class EventWords {
   number(name: string, fallback?: number): number {
     if (!this.has(name) && fallback !== undefined) return fallback
     const value = Number(this.text(name))
-    assert(!Number.isNaN(value), 'the value is a number', { line: this.#line, name })
+    assert(!Number.isNaN(value), 'the value must be a number', { line: this.#line, name })
     return value
   }
 
-  /** A list like `1,2,3` after `name`, `-` for an empty list, or `fallback` if `name` is missing. */
+  /**
+   * Parses the list after `name`, such as `1,2,3`. The text `-` means an empty list. Returns `fallback` if `name` is
+   * missing.
+   */
   list(name: string, fallback?: readonly number[]): readonly number[] {
     if (!this.has(name) && fallback !== undefined) return fallback
     const text = this.text(name)

@@ -1,7 +1,10 @@
-/** The worker of `start-worker.test.ts`: it fails on request, or returns every message with a prefix. */
+/**
+ * A worker for `start-worker.test.ts`. It echoes every message with a prefix, and a test can make it fail at startup or
+ * crash later.
+ */
 import { runWorker } from '../cluster/run-worker.ts'
 
-/** Start data of the fixture. */
+/** The data that the worker receives at startup. */
 export interface FixtureData {
   readonly prefix: string
   readonly isBroken?: boolean

@@ -2,9 +2,9 @@
  * The transaction coordinator of one broker. It assigns producer epochs, records the partitions of each transaction,
  * and ends transactions atomically.
  *
- * Invariants: a response is sent after the change is committed; a prepared transaction ends in every partition, even
- * if another broker becomes the coordinator; a new producer fences all earlier producers with the same transactional
- * id.
+ * Invariants: a response is sent only after its state change is replicated; a prepared transaction is completed in all
+ * its partitions, even if another broker becomes the coordinator; a new producer fences all earlier producers with the
+ * same transactional id.
  */
 import { delay } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -14,7 +14,7 @@ import { Shards } from '../coordinator/shards.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { LeadershipListener } from '../replication/replica-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { decideEnd, decideNextIdentity, requireKnownId, requireProducer } from './decisions.ts'
+import { decideEndTxn, decideNextIdentity, requireKnownProducerId, requireProducer } from './decisions.ts'
 import type { TransactionMarkers } from './markers.ts'
 import { TransactionShard } from './shard.ts'
 import {
@@ -36,19 +36,23 @@ import {
 /** The internal topic that stores transactions. */
 export const TRANSACTIONS_TOPIC = '__transaction_state'
 
-/** Maximum length of a transactional id, in characters. The record key stores at most 32,767 bytes. */
+/**
+ * Maximum length of a transactional id, in characters. The id must fit into the record key, which allows at most 32,767
+ * bytes for it.
+ */
 const MAX_TRANSACTIONAL_ID_LENGTH = 8_000
 
 /**
- * How many times a request waits for another state change of its transaction before it fails with a retriable error.
+ * Maximum number of concurrent state changes that a request waits for. After that, the request fails with
+ * CONCURRENT_TRANSACTIONS.
  */
 const MAX_TRANSITION_WAITS = 100
 
 /** Maximum time to wait for a state change to be replicated to the ISR. */
 const COMMIT_TIMEOUT_MS = 5_000
 
-/** Backoff before the coordinator retries storing a completed transaction. */
-const STORE_RETRY_MS = 100
+/** Backoff before the coordinator retries a write to the transaction log that failed with COORDINATOR_NOT_AVAILABLE. */
+const STORE_RETRY_BACKOFF_MS = 100
 
 /** Settings of the transaction coordinator. */
 export interface TransactionCoordinatorSettings {
@@ -72,7 +76,10 @@ export interface TransactionCoordinatorOptions {
   readonly partitionOf: (transactionalId: string) => number
   readonly settings: () => TransactionCoordinatorSettings
   readonly nextProducerId: () => Promise<number>
-  /** The finalized transaction.version. It determines the protocol for clients and the record format. */
+  /**
+   * Returns the finalized level of the `transaction.version` feature. It determines the client protocol and the format
+   * of the transaction log records.
+   */
   readonly transactionVersion: () => number
   /** Called with an unexpected error. */
   readonly onFatal: (error: unknown) => void
@@ -100,7 +107,7 @@ export class TransactionCoordinator implements LeadershipListener {
       // The leader epoch is also the coordinator epoch of the markers, so a re-elected leader must load the
       // shard again.
       survivesReelection: false,
-      housekeeping: [
+      periodicTasks: [
         { intervalMs: abortIntervalMs, run: () => this.#abortTimedOut() },
         { intervalMs: expirationIntervalMs, run: () => this.#removeExpired() },
       ],
@@ -120,19 +127,19 @@ export class TransactionCoordinator implements LeadershipListener {
     this.#shards.stop()
   }
 
-  /** Measures how long the partitions take to load. */
+  /** Measures how long the partitions of `__transaction_state` take to load. */
   get loadTimer() {
     return this.#shards.loadTimer
   }
 
   /**
    * Assigns a producer id and a new epoch to a transactional id, which fences earlier producers.
-   * Rejects with KafkaError: CONCURRENT_TRANSACTIONS while an earlier transaction is ending, and others.
+   * Rejects with a KafkaError, for example CONCURRENT_TRANSACTIONS while an earlier transaction is completing.
    */
   async initProducer(request: {
     readonly transactionalId: string
     readonly timeoutMs: number
-    /** The producer id and epoch that the client has now; -1 for both if it has none. */
+    /** The client's current producer id and epoch. Both are -1 if the client has none. */
     readonly expectedProducer: ProducerIdentity
   }): Promise<ProducerIdentity> {
     const { transactionalId, timeoutMs, expectedProducer } = request
@@ -140,55 +147,60 @@ export class TransactionCoordinator implements LeadershipListener {
     if (timeoutMs <= 0 || timeoutMs > this.#options.settings().maxTimeoutMs) {
       throw new KafkaError('INVALID_TRANSACTION_TIMEOUT')
     }
-    const current = shard.find(transactionalId)
-    if (current === undefined) return this.#create(shard, transactionalId, timeoutMs)
-    if (shard.hasPendingChange(transactionalId) || isEnding(current))
+    const currentTransaction = shard.find(transactionalId)
+    if (currentTransaction === undefined) return this.#createTransaction(shard, transactionalId, timeoutMs)
+    if (shard.hasPendingChange(transactionalId) || isEnding(currentTransaction))
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
-    requireKnownId(current, expectedProducer)
-    if (current.state === 'Ongoing') {
-      this.#fence(shard, current)
+    requireKnownProducerId(currentTransaction, expectedProducer)
+    if (currentTransaction.state === 'Ongoing') {
+      this.#abortAndFence(shard, currentTransaction)
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
     }
-    const next = decideNextIdentity(current, expectedProducer)
-    const hasNewId = next.producerId === null
-    const producerId = next.producerId ?? (await this.#options.nextProducerId())
-    const { producerEpoch } = next
-    const updated: Transaction = {
-      ...current,
+    const nextIdentity = decideNextIdentity(currentTransaction, expectedProducer)
+    const needsNewProducerId = nextIdentity.producerId === null
+    const producerId = nextIdentity.producerId ?? (await this.#options.nextProducerId())
+    const { producerEpoch } = nextIdentity
+    const updatedTransaction: Transaction = {
+      ...currentTransaction,
       producerId,
       producerEpoch,
-      previousProducerId: hasNewId ? current.producerId : current.previousProducerId,
-      lastProducerEpoch: next.lastProducerEpoch,
+      previousProducerId: needsNewProducerId
+        ? currentTransaction.producerId
+        : currentTransaction.previousProducerId,
+      lastProducerEpoch: nextIdentity.lastProducerEpoch,
       timeoutMs,
       state: 'Empty',
       partitions: NO_PARTITIONS,
-      startedMs: NONE,
-      changedMs: this.#nowMs,
+      startedAtMs: NONE,
+      updatedAtMs: this.#nowMs,
     }
-    await shard.store(transactionalId, { before: current, after: updated })
+    await shard.store(transactionalId, { before: currentTransaction, after: updatedTransaction })
     return { producerId, producerEpoch }
   }
 
   /**
-   * Adds partitions to the transaction, and starts it if necessary. Rejects with KafkaError. If another
-   * change is being stored, Kafka returns an error, and the client retries after 20 ms. This coordinator
-   * waits for the other change instead, which takes less time.
+   * Adds partitions to the producer's transaction, and starts the transaction if none is open. Rejects with KafkaError.
+   * If an earlier state change of this transaction is still being written, this method waits for it. Apache Kafka
+   * returns CONCURRENT_TRANSACTIONS instead, which is slower because the client retries only after 20 ms.
    */
   async addPartitions(
     transactionalId: string,
     producer: ProducerIdentity,
-    addition: { readonly partitions: TransactionPartitions; readonly clientVersion: number },
+    addition: { readonly partitions: TransactionPartitions; readonly clientTransactionVersion: number },
   ): Promise<void> {
     const shard = this.#shardOf(transactionalId)
     for (let changeCount = 0; shard.hasPendingChange(transactionalId); changeCount += 1) {
       await waitForChange(shard, transactionalId, changeCount)
     }
-    const current = this.#requireTransaction(shard, transactionalId, producer)
-    if (current.state === 'Ongoing' && hasPartitions(current, addition.partitions))
+    const currentTransaction = this.#requireTransaction(shard, transactionalId, producer)
+    if (currentTransaction.state === 'Ongoing' && hasPartitions(currentTransaction, addition.partitions))
       return shard.log.waitForCommit()
-    const { clientVersion } = addition
-    const updated = withPartitions(current, addition.partitions, { nowMs: this.#nowMs, clientVersion })
-    await shard.store(transactionalId, { before: current, after: updated })
+    const { clientTransactionVersion } = addition
+    const updatedTransaction = withPartitions(currentTransaction, addition.partitions, {
+      nowMs: this.#nowMs,
+      clientTransactionVersion,
+    })
+    await shard.store(transactionalId, { before: currentTransaction, after: updatedTransaction })
   }
 
   /**
@@ -212,23 +224,29 @@ export class TransactionCoordinator implements LeadershipListener {
   async endTransaction(
     transactionalId: string,
     producer: ProducerIdentity,
-    end: { readonly isCommit: boolean; readonly clientVersion: number },
+    endRequest: { readonly isCommit: boolean; readonly clientTransactionVersion: number },
   ): Promise<ProducerIdentity> {
     const shard = this.#shardOf(transactionalId)
-    const current = shard.find(transactionalId)
-    if (current === undefined) throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
-    const increasesEpoch = end.clientVersion >= TRANSACTION_V2
+    const currentTransaction = shard.find(transactionalId)
+    if (currentTransaction === undefined) throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
+    const bumpsEpoch = endRequest.clientTransactionVersion >= TRANSACTION_V2
     const hasPendingChange = shard.hasPendingChange(transactionalId)
     if (
-      decideEnd(current, producer, { isCommit: end.isCommit, increasesEpoch, hasPendingChange }) === 'ended'
+      decideEndTxn(currentTransaction, producer, {
+        isCommit: endRequest.isCommit,
+        bumpsEpoch,
+        hasPendingChange,
+      }) === 'ended'
     ) {
       await shard.log.waitForCommit()
-      return { producerId: current.producerId, producerEpoch: current.producerEpoch }
+      return { producerId: currentTransaction.producerId, producerEpoch: currentTransaction.producerEpoch }
     }
     const nextProducerId =
-      increasesEpoch && isEpochExhausted(current.producerEpoch) ? await this.#options.nextProducerId() : NONE
-    const preparedTransaction = await this.#prepareAndWriteMarkers(shard, current, {
-      ...end,
+      bumpsEpoch && isEpochExhausted(currentTransaction.producerEpoch)
+        ? await this.#options.nextProducerId()
+        : NONE
+    const preparedTransaction = await this.#prepareAndWriteMarkers(shard, currentTransaction, {
+      ...endRequest,
       mustFence: false,
       nextProducerId,
     })
@@ -238,7 +256,8 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /**
-   * A transaction by its transactional id. @throws KafkaError TRANSACTIONAL_ID_NOT_FOUND, NOT_COORDINATOR and others.
+   * Returns the transaction with this transactional id. @throws KafkaError TRANSACTIONAL_ID_NOT_FOUND, NOT_COORDINATOR
+   * and others.
    */
   describe(transactionalId: string): Transaction {
     const transaction = this.#shardOf(transactionalId).find(transactionalId)
@@ -247,7 +266,8 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /**
-   * All transactions of this coordinator. @throws KafkaError COORDINATOR_LOAD_IN_PROGRESS while a partition is loading.
+   * Returns all transactions of this coordinator. @throws KafkaError COORDINATOR_LOAD_IN_PROGRESS while a partition is
+   * loading.
    */
   list(): Transaction[] {
     const transactions: Transaction[] = []
@@ -285,7 +305,7 @@ export class TransactionCoordinator implements LeadershipListener {
     return transaction
   }
 
-  async #create(
+  async #createTransaction(
     shard: TransactionShard,
     transactionalId: string,
     timeoutMs: number,
@@ -301,19 +321,19 @@ export class TransactionCoordinator implements LeadershipListener {
       timeoutMs,
       state: 'Empty',
       partitions: NO_PARTITIONS,
-      startedMs: NONE,
-      changedMs: this.#nowMs,
-      clientVersion: 0,
+      startedAtMs: NONE,
+      updatedAtMs: this.#nowMs,
+      clientTransactionVersion: 0,
     }
     await shard.store(transactionalId, { before: undefined, after: newTransaction })
     return { producerId, producerEpoch: 0 }
   }
 
   /** Aborts an open transaction and fences the producer. */
-  #fence(shard: TransactionShard, transaction: Transaction): void {
+  #abortAndFence(shard: TransactionShard, transaction: Transaction): void {
     this.#prepareAndWriteMarkers(shard, transaction, {
       isCommit: false,
-      clientVersion: this.#options.transactionVersion(),
+      clientTransactionVersion: this.#options.transactionVersion(),
       mustFence: true,
       nextProducerId: NONE,
     }).catch((error: unknown) => this.#handleBackgroundError(error, transaction.transactionalId))
@@ -326,9 +346,9 @@ export class TransactionCoordinator implements LeadershipListener {
   async #prepareAndWriteMarkers(
     shard: TransactionShard,
     transaction: Transaction,
-    end: Omit<TransactionEnd, 'nowMs'>,
+    endRequest: Omit<TransactionEnd, 'nowMs'>,
   ): Promise<Transaction> {
-    const preparedTransaction = prepareTransaction(transaction, { ...end, nowMs: this.#nowMs })
+    const preparedTransaction = prepareTransaction(transaction, { ...endRequest, nowMs: this.#nowMs })
     const whenStored = shard.store(transaction.transactionalId, {
       before: transaction,
       after: preparedTransaction,
@@ -339,22 +359,25 @@ export class TransactionCoordinator implements LeadershipListener {
     return preparedTransaction
   }
 
-  /** Writes the markers of a prepared transaction and completes it. Stops when the leadership ends. */
+  /**
+   * Writes the markers of a prepared transaction and completes it. Stops if this broker loses leadership of the shard's
+   * partition.
+   */
   #writeMarkersAndComplete(shard: TransactionShard, preparedTransaction: Transaction): void {
     const { transactionalId } = preparedTransaction
     const complete = async () => {
       // The client's request may time out before the prepared state is replicated. Continue anyway.
-      await this.#retry(shard, () => shard.log.waitForCommit())
+      await this.#retryWhileUnavailable(shard, () => shard.log.waitForCommit())
       await this.#options.markers.write({
         producerId: preparedTransaction.producerId,
         producerEpoch: preparedTransaction.producerEpoch,
         coordinatorEpoch: shard.log.leaderEpoch,
         isCommit: preparedTransaction.state === 'PrepareCommit',
-        transactionVersion: preparedTransaction.clientVersion,
+        transactionVersion: preparedTransaction.clientTransactionVersion,
         partitions: preparedTransaction.partitions,
         signal: shard.log.closeSignal,
       })
-      await this.#retry(shard, async () => {
+      await this.#retryWhileUnavailable(shard, async () => {
         await shard.waitForChange(transactionalId)
         if (shard.find(transactionalId) === preparedTransaction) {
           await shard.store(transactionalId, {
@@ -367,14 +390,17 @@ export class TransactionCoordinator implements LeadershipListener {
     complete().catch((error: unknown) => this.#handleBackgroundError(error, transactionalId))
   }
 
-  /** Retries on COORDINATOR_NOT_AVAILABLE until the leadership ends. */
-  async #retry(shard: TransactionShard, operation: () => Promise<void>): Promise<void> {
+  /**
+   * Retries `operation` on COORDINATOR_NOT_AVAILABLE, until it succeeds or this broker loses leadership of the shard's
+   * partition.
+   */
+  async #retryWhileUnavailable(shard: TransactionShard, operation: () => Promise<void>): Promise<void> {
     for (;;) {
       try {
         return await operation()
       } catch (error) {
         if (!(error instanceof KafkaError) || error.errorName !== 'COORDINATOR_NOT_AVAILABLE') throw error
-        await delay(this.#options.runtime.clock, STORE_RETRY_MS, shard.log.closeSignal)
+        await delay(this.#options.runtime.clock, STORE_RETRY_BACKOFF_MS, shard.log.closeSignal)
       }
     }
   }
@@ -402,10 +428,10 @@ export class TransactionCoordinator implements LeadershipListener {
   #abortTimedOut(): void {
     const nowMs = this.#nowMs
     for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
-      const { state, startedMs, timeoutMs, transactionalId } = transaction
-      if (state !== 'Ongoing' || nowMs - startedMs < timeoutMs) continue
+      const { state, startedAtMs, timeoutMs, transactionalId } = transaction
+      if (state !== 'Ongoing' || nowMs - startedAtMs < timeoutMs) continue
       this.#options.logger.info('transaction timed out', { transactionalId })
-      this.#fence(shard, transaction)
+      this.#abortAndFence(shard, transaction)
     }
   }
 
@@ -414,15 +440,15 @@ export class TransactionCoordinator implements LeadershipListener {
     const nowMs = this.#nowMs
     const { expirationMs } = this.#options.settings()
     for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
-      const { state, changedMs, transactionalId } = transaction
-      if (state === 'Ongoing' || nowMs - changedMs < expirationMs) continue
+      const { state, updatedAtMs, transactionalId } = transaction
+      if (state === 'Ongoing' || nowMs - updatedAtMs < expirationMs) continue
       shard
         .store(transactionalId, { before: transaction, after: null })
         .catch((error: unknown) => this.#handleBackgroundError(error, transactionalId))
     }
   }
 
-  /** Transactions of this coordinator without a change in progress. */
+  /** Returns the transactions that have no pending state change and are not in a Prepare state. */
   #transactionsWithoutPendingChange(): {
     readonly shard: TransactionShard
     readonly transaction: Transaction
@@ -439,7 +465,7 @@ export class TransactionCoordinator implements LeadershipListener {
 
 /**
  * Waits until the pending change of a transaction is committed. Rejects with KafkaError
- * CONCURRENT_TRANSACTIONS after `MAX_TRANSITION_WAITS` changes.
+ * CONCURRENT_TRANSACTIONS if the caller has already waited for `MAX_TRANSITION_WAITS` changes.
  */
 async function waitForChange(
   shard: TransactionShard,

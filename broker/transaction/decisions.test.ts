@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { decideEnd, decideNextIdentity, requireKnownId } from './decisions.ts'
+import { decideEndTxn, decideNextIdentity, requireKnownProducerId } from './decisions.ts'
 import {
   completeTransaction,
   MAX_EPOCH,
@@ -21,13 +21,13 @@ const transaction = (changes: Partial<Transaction> = {}): Transaction => ({
   timeoutMs: 60_000,
   state: 'Empty',
   partitions: NO_PARTITIONS,
-  startedMs: NONE,
-  changedMs: 0,
-  clientVersion: 2,
+  startedAtMs: NONE,
+  updatedAtMs: 0,
+  clientTransactionVersion: 2,
   ...changes,
 })
 
-function outcome<Result>(action: () => Result): Result | string {
+function resultOrErrorName<Result>(action: () => Result): Result | string {
   try {
     return action()
   } catch (error) {
@@ -41,17 +41,18 @@ describe('EndTxn', () => {
     state: TransactionState,
     producerEpoch: number,
     isCommit: boolean,
-    increasesEpoch: boolean,
+    bumpsEpoch: boolean,
   ) =>
-    outcome(() =>
-      decideEnd(
+    resultOrErrorName(() =>
+      decideEndTxn(
         transaction({ state }),
         { producerId: 10, producerEpoch },
-        { isCommit, increasesEpoch, hasPendingChange: false },
+        { isCommit, bumpsEpoch, hasPendingChange: false },
       ),
     )
 
-  // Columns: state; abort and commit with the previous epoch (a retry); abort and commit with the current epoch.
+  // Each row has the state, then the results of an abort and a commit with the previous epoch (a retry), then the
+  // results of an abort and a commit with the current epoch.
   it.each([
     ['Ongoing', 'PRODUCER_FENCED', 'PRODUCER_FENCED', 'end', 'end'],
     ['Empty', 'PRODUCER_FENCED', 'PRODUCER_FENCED', 'end', 'INVALID_TXN_STATE'],
@@ -60,12 +61,12 @@ describe('EndTxn', () => {
     ['PrepareAbort', ...Array<string>(4).fill('CONCURRENT_TRANSACTIONS')],
     ['PrepareCommit', ...Array<string>(4).fill('CONCURRENT_TRANSACTIONS')],
   ] as [TransactionState, ...string[]][])(
-    'returns the expected result in state %s if the transaction increases the epoch',
+    'returns the expected result in state %s if EndTxn bumps the epoch (transaction version 2)',
     (state, ...expected) => {
-      const calls = [4, 5].flatMap((epoch) =>
+      const results = [4, 5].flatMap((epoch) =>
         [false, true].map((isCommit) => endTxnOutcome(state, epoch, isCommit, true)),
       )
-      expect(calls).toEqual(expected)
+      expect(results).toEqual(expected)
     },
   )
 
@@ -77,7 +78,7 @@ describe('EndTxn', () => {
     ['PrepareAbort', 'CONCURRENT_TRANSACTIONS', 'CONCURRENT_TRANSACTIONS'],
     ['PrepareCommit', 'CONCURRENT_TRANSACTIONS', 'CONCURRENT_TRANSACTIONS'],
   ] as [TransactionState, ...string[]][])(
-    'returns the expected result in state %s if the transaction keeps the epoch',
+    'returns the expected result in state %s if EndTxn does not bump the epoch',
     (state, ...expected) => {
       expect([false, true].map((isCommit) => endTxnOutcome(state, 5, isCommit, false))).toEqual(expected)
       expect(endTxnOutcome(state, 4, true, false)).toBe('PRODUCER_FENCED')
@@ -85,10 +86,14 @@ describe('EndTxn', () => {
   )
 
   it('accepts a retry with the old producer id after an epoch overflow', () => {
-    const current = transaction({ state: 'CompleteCommit', previousProducerId: 9, producerEpoch: 0 })
-    const end = { isCommit: true, increasesEpoch: true, hasPendingChange: false }
+    const currentTransaction = transaction({
+      state: 'CompleteCommit',
+      previousProducerId: 9,
+      producerEpoch: 0,
+    })
+    const endTxnOptions = { isCommit: true, bumpsEpoch: true, hasPendingChange: false }
     const endTxnOutcomeFor = (producerId: number, producerEpoch: number) =>
-      outcome(() => decideEnd(current, { producerId, producerEpoch }, end))
+      resultOrErrorName(() => decideEndTxn(currentTransaction, { producerId, producerEpoch }, endTxnOptions))
     expect(endTxnOutcomeFor(9, MAX_EPOCH - 1)).toBe('ended')
     expect(endTxnOutcomeFor(9, MAX_EPOCH - 2)).toBe('INVALID_PRODUCER_ID_MAPPING')
   })
@@ -97,7 +102,7 @@ describe('EndTxn', () => {
 describe('InitProducerId', () => {
   const unknownProducer = { producerId: NONE, producerEpoch: NONE }
 
-  it('increases the epoch', () => {
+  it('bumps the producer epoch', () => {
     expect(decideNextIdentity(transaction(), unknownProducer)).toEqual({
       producerId: 10,
       producerEpoch: 6,
@@ -106,28 +111,33 @@ describe('InitProducerId', () => {
   })
 
   it('returns the same epoch for a retry, and fences older producers', () => {
-    const currentResult = decideNextIdentity(transaction(), { producerId: 10, producerEpoch: 5 })
-    expect(currentResult).toEqual({ producerId: 10, producerEpoch: 6, lastProducerEpoch: 5 })
+    const nextIdentity = decideNextIdentity(transaction(), { producerId: 10, producerEpoch: 5 })
+    expect(nextIdentity).toEqual({ producerId: 10, producerEpoch: 6, lastProducerEpoch: 5 })
     const nextTransaction = transaction({ producerEpoch: 6, lastProducerEpoch: 5 })
-    expect(decideNextIdentity(nextTransaction, { producerId: 10, producerEpoch: 5 })).toEqual(currentResult)
-    const olderResult = outcome(() =>
+    expect(decideNextIdentity(nextTransaction, { producerId: 10, producerEpoch: 5 })).toEqual(nextIdentity)
+    const olderProducerOutcome = resultOrErrorName(() =>
       decideNextIdentity(nextTransaction, { producerId: 10, producerEpoch: 4 }),
     )
-    expect(olderResult).toBe('PRODUCER_FENCED')
+    expect(olderProducerOutcome).toBe('PRODUCER_FENCED')
   })
 
-  it('fences a producer after another producer has initialized without an epoch', () => {
-    const otherProducer = transaction({ producerEpoch: 6, lastProducerEpoch: NONE })
-    const previousResult = outcome(() =>
-      decideNextIdentity(otherProducer, { producerId: 10, producerEpoch: 5 }),
+  it('fences a producer after a new producer has sent InitProducerId without a producer id and epoch', () => {
+    const reinitializedTransaction = transaction({ producerEpoch: 6, lastProducerEpoch: NONE })
+    const previousProducerOutcome = resultOrErrorName(() =>
+      decideNextIdentity(reinitializedTransaction, { producerId: 10, producerEpoch: 5 }),
     )
-    expect(previousResult).toBe('PRODUCER_FENCED')
+    expect(previousProducerOutcome).toBe('PRODUCER_FENCED')
   })
 
   it('accepts the previous producer id only if its epochs are exhausted', () => {
-    const current = transaction({ previousProducerId: 9, producerEpoch: 0, lastProducerEpoch: MAX_EPOCH - 1 })
+    const currentTransaction = transaction({
+      previousProducerId: 9,
+      producerEpoch: 0,
+      lastProducerEpoch: MAX_EPOCH - 1,
+    })
     const checkProducerId = (producerId: number, producerEpoch: number) =>
-      outcome(() => requireKnownId(current, { producerId, producerEpoch })) ?? 'accepted'
+      resultOrErrorName(() => requireKnownProducerId(currentTransaction, { producerId, producerEpoch })) ??
+      'accepted'
     expect(checkProducerId(9, MAX_EPOCH - 1)).toBe('accepted')
     expect(checkProducerId(9, 3)).toBe('PRODUCER_FENCED')
     expect(checkProducerId(8, MAX_EPOCH - 1)).toBe('PRODUCER_FENCED')
@@ -144,10 +154,16 @@ describe('InitProducerId', () => {
 })
 
 describe('a producer id with exhausted epochs', () => {
-  it('is replaced when the transaction ends, and the markers have the last epoch of the old id', () => {
+  it('is replaced when the transaction ends, and the transaction markers use the maximum epoch of the old id', () => {
     const openTransaction = transaction({ state: 'Ongoing', producerEpoch: MAX_EPOCH - 1 })
-    const end = { isCommit: true, clientVersion: 2, mustFence: false, nextProducerId: 11, nowMs: 1 }
-    const preparedTransaction = prepareTransaction(openTransaction, end)
+    const endTxnOptions = {
+      isCommit: true,
+      clientTransactionVersion: 2,
+      mustFence: false,
+      nextProducerId: 11,
+      nowMs: 1,
+    }
+    const preparedTransaction = prepareTransaction(openTransaction, endTxnOptions)
     expect(preparedTransaction).toMatchObject({
       producerId: 10,
       producerEpoch: MAX_EPOCH,
@@ -156,8 +172,8 @@ describe('a producer id with exhausted epochs', () => {
     const completedTransaction = completeTransaction(preparedTransaction, 2)
     expect(completedTransaction).toMatchObject({ producerId: 11, producerEpoch: 0, previousProducerId: 10 })
     const previousProducer = { producerId: 10, producerEpoch: MAX_EPOCH - 1 }
-    const repeatedRequest = { isCommit: true, increasesEpoch: true, hasPendingChange: false }
-    expect(decideEnd(completedTransaction, previousProducer, repeatedRequest)).toBe('ended')
+    const repeatedRequest = { isCommit: true, bumpsEpoch: true, hasPendingChange: false }
+    expect(decideEndTxn(completedTransaction, previousProducer, repeatedRequest)).toBe('ended')
     expect(decideNextIdentity(completedTransaction, previousProducer)).toMatchObject({
       producerId: 11,
       producerEpoch: 0,

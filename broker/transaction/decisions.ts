@@ -4,7 +4,7 @@
  */
 import { KafkaError } from '../wire/kafka-error.ts'
 import {
-  hasProducer,
+  belongsToProducer,
   isEnding,
   isEpochExhausted,
   MAX_EPOCH,
@@ -23,64 +23,69 @@ export interface NextIdentity {
 }
 
 /**
- * Decides how to handle an EndTxn request. Returns `end` if the transaction must be ended now, and `ended` for a retry
- * of a request that has already completed.
+ * Decides how to handle an EndTxn request. Returns `'end'` if the coordinator must end the transaction. Returns
+ * `'ended'` if the request is a retry and the transaction has already completed.
  * @throws KafkaError CONCURRENT_TRANSACTIONS while a change is in progress or markers are being written,
  * INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED, INVALID_TXN_STATE.
  */
-export function decideEnd(
+export function decideEndTxn(
   transaction: Transaction,
   producer: ProducerIdentity,
-  end: { readonly isCommit: boolean; readonly increasesEpoch: boolean; readonly hasPendingChange: boolean },
+  endRequest: {
+    readonly isCommit: boolean
+    readonly bumpsEpoch: boolean
+    readonly hasPendingChange: boolean
+  },
 ): 'end' | 'ended' {
-  const isPending = end.hasPendingChange || isEnding(transaction)
-  if (end.increasesEpoch) {
+  const isPending = endRequest.hasPendingChange || isEnding(transaction)
+  if (endRequest.bumpsEpoch) {
     // Check this first: the client might already be using the next producer id, which is valid only after the markers
     // are written.
     if (isPending) throw new KafkaError('CONCURRENT_TRANSACTIONS')
-    return decideEndWithNewEpoch(transaction, producer, end.isCommit)
+    return decideEndTxnWithEpochBump(transaction, producer, endRequest.isCommit)
   }
   requireProducer(transaction, producer)
   if (isPending) throw new KafkaError('CONCURRENT_TRANSACTIONS')
   if (transaction.state === 'Ongoing') return 'end'
-  if (transaction.state === completeState(end.isCommit)) return 'ended'
+  if (transaction.state === completeState(endRequest.isCommit)) return 'ended'
   throw invalidStateError(transaction)
 }
 
 /**
- * EndTxn for transaction version 2. Ending a transaction bumps the epoch, so a retry carries the current epoch minus 1.
+ * Decides how to handle EndTxn with transaction version 2. Ending a transaction bumps the epoch, so a retry carries the
+ * current epoch minus 1.
  */
-function decideEndWithNewEpoch(
+function decideEndTxnWithEpochBump(
   transaction: Transaction,
   producer: ProducerIdentity,
   isCommit: boolean,
 ): 'end' | 'ended' {
   const { state, producerId, previousProducerId, producerEpoch } = transaction
-  const isRetryAfterOverflow =
+  const isRetryAfterEpochOverflow =
     previousProducerId === producer.producerId &&
     producer.producerEpoch === MAX_EPOCH - 1 &&
     producerEpoch === 0
-  if (producerId !== producer.producerId && !isRetryAfterOverflow) {
+  if (producerId !== producer.producerId && !isRetryAfterEpochOverflow) {
     throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
   }
   const hasEnded = state === 'CompleteCommit' || state === 'CompleteAbort'
-  const isRetry = isRetryAfterOverflow || producerEpoch === producer.producerEpoch + 1
+  const isRetry = isRetryAfterEpochOverflow || producerEpoch === producer.producerEpoch + 1
   if (hasEnded && isRetry) {
     if (state === completeState(isCommit)) return 'ended'
     throw invalidStateError(transaction)
   }
-  if (!hasProducer(transaction, producer)) throw new KafkaError('PRODUCER_FENCED')
-  // A transaction without partitions can be aborted, but not committed.
+  if (!belongsToProducer(transaction, producer)) throw new KafkaError('PRODUCER_FENCED')
+  // If no transaction is open, because the producer added no partitions, an abort is allowed but a commit is not.
   if (state === 'Ongoing' || !isCommit) return 'end'
   throw invalidStateError(transaction)
 }
 
 /**
- * Checks the producer id of an InitProducerId request. It must be the current producer id, or the previous producer
- * id if the epochs of the previous id are exhausted. @param clientIdentity the current producer id and epoch of the client, or
- * -1 for both. @throws KafkaError PRODUCER_FENCED.
+ * Checks the producer id of an InitProducerId request. If the client sends a producer id, it must be the current
+ * producer id, or the previous producer id together with an exhausted epoch. @param clientIdentity the current producer
+ * id and epoch of the client, or -1 for both. @throws KafkaError PRODUCER_FENCED.
  */
-export function requireKnownId(transaction: Transaction, clientIdentity: ProducerIdentity): void {
+export function requireKnownProducerId(transaction: Transaction, clientIdentity: ProducerIdentity): void {
   const { producerId, previousProducerId } = transaction
   if (clientIdentity.producerId === NONE || clientIdentity.producerId === producerId) return
   if (clientIdentity.producerId === previousProducerId && isEpochExhausted(clientIdentity.producerEpoch))
@@ -89,21 +94,21 @@ export function requireKnownId(transaction: Transaction, clientIdentity: Produce
 }
 
 /**
- * Returns the next producer id and epoch of a known transactional id. Call this after `requireKnownId`.
+ * Returns the next producer id and epoch for an existing transactional id. Call this after `requireKnownProducerId`.
  * @param clientIdentity the current producer id and epoch of the client, or -1 for both. @throws KafkaError
  * PRODUCER_FENCED.
  */
 export function decideNextIdentity(transaction: Transaction, clientIdentity: ProducerIdentity): NextIdentity {
   const { producerId, producerEpoch, lastProducerEpoch } = transaction
-  const isKnown = clientIdentity.producerId !== NONE
-  if (isKnown && !hasProducer(transaction, clientIdentity)) {
+  const hasClientIdentity = clientIdentity.producerId !== NONE
+  if (hasClientIdentity && !belongsToProducer(transaction, clientIdentity)) {
     const isRetry = lastProducerEpoch !== NONE && clientIdentity.producerEpoch === lastProducerEpoch
     if (!isRetry) throw new KafkaError('PRODUCER_FENCED')
     return { producerId, producerEpoch, lastProducerEpoch }
   }
-  const next = { lastProducerEpoch: isKnown ? producerEpoch : NONE }
-  if (isEpochExhausted(producerEpoch)) return { ...next, producerId: null, producerEpoch: 0 }
-  return { ...next, producerId, producerEpoch: producerEpoch + 1 }
+  const lastEpochField = { lastProducerEpoch: hasClientIdentity ? producerEpoch : NONE }
+  if (isEpochExhausted(producerEpoch)) return { ...lastEpochField, producerId: null, producerEpoch: 0 }
+  return { ...lastEpochField, producerId, producerEpoch: producerEpoch + 1 }
 }
 
 /**

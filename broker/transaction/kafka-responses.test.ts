@@ -26,7 +26,7 @@ import { produce } from '../wire/generated/produce.ts'
 import { txnOffsetCommit } from '../wire/generated/txn-offset-commit.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-const DIRECTORY = path.join(import.meta.dirname, 'testdata')
+const RECORDINGS_DIRECTORY = path.join(import.meta.dirname, 'testdata')
 const GROUP = 'readers'
 
 /** Errors after which a client retries. */
@@ -38,7 +38,7 @@ const RETRIABLE_ERRORS = new Set([
   'NOT_ENOUGH_REPLICAS',
 ])
 
-/** The error code and some other fields of a response. */
+/** The error code of a response, and optionally other response fields in the text format of the recording. */
 type RecordedResponse = readonly [errorCode: number | undefined, rest?: string]
 
 class RequestReplay {
@@ -49,61 +49,65 @@ class RequestReplay {
     this.#fixture = fixture
   }
 
-  /** Sends the request of a recorded line. @returns the line with the response of this broker. */
-  async run(line: string, index: number): Promise<string> {
+  /**
+   * Sends the request of a recorded line. Returns the same line, with this broker's response in place of the recorded
+   * one.
+   */
+  async run(line: string, lineIndex: number): Promise<string> {
     const [request = ''] = line.split(' -> ')
     const outcomes: string[] = []
-    for (const send of this.#requestSenders(request.split(' '), index))
-      outcomes.push(await this.#untilCompleted(send))
-    return `${request} -> ${outcomes.join(' ')} ${await this.#state()}`
+    for (const send of this.#requestSenders(request.split(' '), lineIndex))
+      outcomes.push(await this.#sendWithRetries(send))
+    return `${request} -> ${outcomes.join(' ')} ${await this.#describeState()}`
   }
 
-  /** The producers in a DescribeProducers response. */
-  async producers(partition: number): Promise<string[]> {
+  /** Sends DescribeProducers and returns one line of text for each active producer of the partition. */
+  async describeActiveProducers(partition: number): Promise<string[]> {
     const topics = [{ name: 'orders', partitionIndexes: [partition] }]
     const response = await this.#fixture.call(describeProducers, { topics }, { version: 0 })
     return (response.topics[0]?.partitions[0]?.activeProducers ?? []).map(
       (producer) =>
-        `p${partition} ${this.#name(producer)} last=${producer.lastSequence} open=${producer.currentTxnStartOffset}`,
+        `p${partition} ${this.#formatProducer(producer)} last=${producer.lastSequence} open=${producer.currentTxnStartOffset}`,
     )
   }
 
-  async groupOffset(): Promise<string> {
+  async describeGroupOffset(): Promise<string> {
     const groups = [{ groupId: GROUP, topics: [{ name: 'orders', partitionIndexes: [0] }] }]
     const response = await this.#fixture.call(offsetFetch, { groups }, { version: 8 })
     const offset = response.groups[0]?.topics[0]?.partitions[0]?.committedOffset ?? -1
     return `group offset ${offset < 0 ? 'none' : offset}`
   }
 
-  #requestSenders(words: readonly string[], index: number): (() => Promise<RecordedResponse>)[] {
+  #requestSenders(words: readonly string[], lineIndex: number): (() => Promise<RecordedResponse>)[] {
     const verb = words[0]
     const isV2 = words.includes('v2')
-    if (verb === 'init') return [() => this.#init(words.at(-1) ?? '', isV2)]
-    const producer = this.#producerOf(words[verb === 'add' ? 1 : 2] ?? '')
+    if (verb === 'init') return [() => this.#initProducerId(words.at(-1) ?? '', isV2)]
+    const producer = this.#parseProducer(words[verb === 'add' ? 1 : 2] ?? '')
     const partition = Number(words.find((word) => /^p\d$/.test(word))?.slice(1) ?? 0)
-    if (verb === 'add') return [() => this.#add(producer, partition)]
+    if (verb === 'add') return [() => this.#addPartition(producer, partition)]
     if (verb === 'offsets') {
       return [
         ...(isV2 ? [] : [() => this.#addOffsets(producer)]),
-        () => this.#commit(producer, { isV2, index }),
+        () => this.#commitOffset(producer, { isV2, lineIndex }),
       ]
     }
-    if (verb === 'end') return [() => this.#end(producer, { isV2, isCommit: words.includes('commit=true') })]
-    assert(verb === 'produce', 'the verb is known', { verb })
+    if (verb === 'end')
+      return [() => this.#endTxn(producer, { isV2, isCommit: words.includes('commit=true') })]
+    assert(verb === 'produce', 'the verb must be init, add, offsets, end or produce', { verb })
     const sequence = Number(words.find((word) => word.startsWith('seq='))?.slice(4))
     const isTransactional = words.includes('txn=true')
     return [() => this.#produce(producer, { isV2, partition, sequence, isTransactional })]
   }
 
-  async #init(clientIdentity: string, isV2: boolean): Promise<RecordedResponse> {
-    const producer = this.#producerOf(clientIdentity.slice('known='.length))
+  async #initProducerId(clientIdentity: string, isV2: boolean): Promise<RecordedResponse> {
+    const producer = this.#parseProducer(clientIdentity.slice('known='.length))
     const body = { transactionalId: TRANSACTIONAL_ID, transactionTimeoutMs: 60_000, ...producer }
     const response = await this.#fixture.call(initProducerId, body, { version: isV2 ? 5 : 4 })
     if (response.errorCode === 0) this.#producerId = response.producerId
-    return [response.errorCode, this.#name(response)]
+    return [response.errorCode, this.#formatProducer(response)]
   }
 
-  async #add({ producerId, producerEpoch }: Producer, partition: number): Promise<RecordedResponse> {
+  async #addPartition({ producerId, producerEpoch }: Producer, partition: number): Promise<RecordedResponse> {
     const body = {
       v3AndBelowTransactionalId: TRANSACTIONAL_ID,
       v3AndBelowProducerId: producerId,
@@ -125,8 +129,8 @@ class RequestReplay {
   ): Promise<RecordedResponse> {
     const body = produceBody(producer, [{ ...batch, value: 'v' }])
     const response = await this.#fixture.call(produce, body, { version: batch.isV2 ? 12 : 11 })
-    const result = response.responses[0]?.partitionResponses[0]
-    return [result?.errorCode, `@${result?.baseOffset}`]
+    const partitionResponse = response.responses[0]?.partitionResponses[0]
+    return [partitionResponse?.errorCode, `@${partitionResponse?.baseOffset}`]
   }
 
   async #addOffsets(producer: Producer): Promise<RecordedResponse> {
@@ -134,62 +138,62 @@ class RequestReplay {
     return [(await this.#fixture.call(addOffsetsToTxn, body, { version: 4 })).errorCode]
   }
 
-  async #commit(
+  async #commitOffset(
     producer: Producer,
-    { isV2, index }: { readonly isV2: boolean; readonly index: number },
+    { isV2, lineIndex }: { readonly isV2: boolean; readonly lineIndex: number },
   ): Promise<RecordedResponse> {
-    const partitions = [{ partitionIndex: 0, committedOffset: index, committedMetadata: null }]
+    const partitions = [{ partitionIndex: 0, committedOffset: lineIndex, committedMetadata: null }]
     const topics = [{ name: 'orders', partitions }]
     const body = { transactionalId: TRANSACTIONAL_ID, groupId: GROUP, ...producer, topics }
     const response = await this.#fixture.call(txnOffsetCommit, body, { version: isV2 ? 5 : 4 })
     return [response.topics[0]?.partitions[0]?.errorCode]
   }
 
-  async #end(
+  async #endTxn(
     producer: Producer,
     { isV2, isCommit }: { readonly isV2: boolean; readonly isCommit: boolean },
   ): Promise<RecordedResponse> {
     const body = { transactionalId: TRANSACTIONAL_ID, ...producer, committed: isCommit }
     const response = await this.#fixture.call(endTxn, body, { version: isV2 ? 5 : 4 })
-    return isV2 ? [response.errorCode, this.#name(response)] : [response.errorCode]
+    return isV2 ? [response.errorCode, this.#formatProducer(response)] : [response.errorCode]
   }
 
-  async #untilCompleted(send: () => Promise<RecordedResponse>): Promise<string> {
+  async #sendWithRetries(send: () => Promise<RecordedResponse>): Promise<string> {
     let outcome = ''
     await this.#fixture.until(async () => {
-      const [errorCode, ...rest] = await send()
+      const [errorCode, ...otherFields] = await send()
       const error = errorNameOf(errorCode ?? -1)
-      outcome = [error, ...rest].join(' ')
+      outcome = [error, ...otherFields].join(' ')
       return !RETRIABLE_ERRORS.has(error)
     })
     return outcome
   }
 
-  /** The transaction after all markers have been written. */
-  async #state(): Promise<string> {
+  /** Waits until all markers are written, and returns the transaction state as text. */
+  async #describeState(): Promise<string> {
     let state = ''
     await this.#fixture.until(async () => {
       const body = { transactionalIds: [TRANSACTIONAL_ID] }
       const { transactionStates } = await this.#fixture.call(describeTransactions, body, { version: 0 })
       const [description] = transactionStates
-      assert(description !== undefined, 'the transaction is described')
+      assert(description !== undefined, 'the DescribeTransactions response must contain the transaction')
       const partitionCount = description.topics.reduce(
         (count, { partitions }) => count + partitions.length,
         0,
       )
       const startTime = description.transactionStartTimeMs < 0 ? '-' : 'started'
-      state = `[${errorNameOf(description.errorCode)} ${this.#name(description)} parts=${partitionCount} ${description.transactionState} ${startTime}]`
+      state = `[${errorNameOf(description.errorCode)} ${this.#formatProducer(description)} parts=${partitionCount} ${description.transactionState} ${startTime}]`
       return !description.transactionState.startsWith('Prepare')
     })
     return state
   }
 
-  #producerOf(name: string): Producer {
+  #parseProducer(name: string): Producer {
     if (name === 'none' || name === '-/-1') return { producerId: -1, producerEpoch: -1 }
     return { producerId: this.#producerId, producerEpoch: Number(name.slice('P/'.length)) }
   }
 
-  #name({
+  #formatProducer({
     producerId,
     producerEpoch,
   }: {
@@ -207,9 +211,9 @@ afterEach(async () => {
   cluster = null
 })
 
-describe('responses to transaction requests are the same as from Kafka', () => {
-  it.each(fs.readdirSync(DIRECTORY))('%s', async (name) => {
-    const lines = fs.readFileSync(path.join(DIRECTORY, name), 'utf8').trimEnd().split('\n')
+describe('responses to transaction requests match the responses recorded from Apache Kafka', () => {
+  it.each(fs.readdirSync(RECORDINGS_DIRECTORY))('%s', async (name) => {
+    const lines = fs.readFileSync(path.join(RECORDINGS_DIRECTORY, name), 'utf8').trimEnd().split('\n')
     const recordedLines = lines.filter((line) => !line.startsWith('#'))
     cluster = await startForTransactions()
     await cluster.topic('orders', { partitions: 2 })
@@ -223,10 +227,14 @@ describe('responses to transaction requests are the same as from Kafka', () => {
     }
     const replay = new RequestReplay(cluster)
     const responses: string[] = []
-    for (const [index, line] of recordedLines.entries()) {
-      if (line.includes(' -> ')) responses.push(await replay.run(line, index))
+    for (const [lineIndex, line] of recordedLines.entries()) {
+      if (line.includes(' -> ')) responses.push(await replay.run(line, lineIndex))
     }
-    responses.push(...(await replay.producers(0)), ...(await replay.producers(1)), await replay.groupOffset())
+    responses.push(
+      ...(await replay.describeActiveProducers(0)),
+      ...(await replay.describeActiveProducers(1)),
+      await replay.describeGroupOffset(),
+    )
     expect(responses).toEqual(recordedLines)
   })
 })

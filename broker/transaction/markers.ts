@@ -1,6 +1,6 @@
 /**
- * Writes transaction markers to all partitions of a transaction. Markers for the same broker are sent in one request,
- * and are retried until every partition has a marker. Deleted partitions are skipped.
+ * Writes transaction markers to all partitions of a transaction. Markers for the same broker are sent in one request.
+ * Failed writes are retried until every partition has a marker. Deleted partitions are skipped.
  */
 import { type Clock, delay } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -32,8 +32,8 @@ export interface EndedTransaction {
   readonly coordinatorEpoch: number
   readonly isCommit: boolean
   /**
-   * 2 if the epoch of the marker is higher than the epoch of the batches. The partition can then detect a late
-   * marker.
+   * The transaction version. With version 2, the marker has a higher producer epoch than the transaction's batches, so
+   * the partition leader can detect a marker that arrives late.
    */
   readonly transactionVersion: number
   readonly partitions: TransactionPartitions
@@ -41,15 +41,15 @@ export interface EndedTransaction {
   readonly signal: AbortSignal
 }
 
-interface WaitingMarker {
+interface QueuedMarker {
   readonly transaction: EndedTransaction
   readonly topic: string
   readonly partition: number
   readonly resolve: (outcome: ErrorName) => void
 }
 
-/** After these results, a marker is not sent again. */
-const FINAL_RESULTS: ReadonlySet<ErrorName> = new Set([
+/** The error codes after which a marker is not sent again. */
+const NON_RETRIABLE_OUTCOMES: ReadonlySet<ErrorName> = new Set([
   'NONE',
   'INVALID_PRODUCER_EPOCH',
   'TRANSACTION_COORDINATOR_FENCED',
@@ -68,7 +68,7 @@ export interface TransactionMarkersOptions {
 /** Sends transaction markers to partition leaders. */
 export class TransactionMarkers {
   readonly #options: TransactionMarkersOptions
-  readonly #queues = new Map<number, WaitingMarker[]>()
+  readonly #queueByLeader = new Map<number, QueuedMarker[]>()
   readonly #busyBrokers = new Set<number>()
 
   constructor(options: TransactionMarkersOptions) {
@@ -80,13 +80,13 @@ export class TransactionMarkers {
    * another broker has become the coordinator, or with the reason of `signal` when it aborts.
    */
   async write(transaction: EndedTransaction): Promise<void> {
-    const all = [...transaction.partitions].flatMap(([topic, indexes]) =>
-      Array.from(indexes, (partition) => this.#writeOne(transaction, topic, partition)),
+    const writes = [...transaction.partitions].flatMap(([topic, indexes]) =>
+      Array.from(indexes, (partition) => this.#writeMarker(transaction, topic, partition)),
     )
-    await Promise.all(all) // the number of promises is limited by the partitions of the transaction
+    await Promise.all(writes) // bounded: there is one promise for each partition of the transaction
   }
 
-  async #writeOne(transaction: EndedTransaction, topic: string, partition: number): Promise<void> {
+  async #writeMarker(transaction: EndedTransaction, topic: string, partition: number): Promise<void> {
     for (;;) {
       transaction.signal.throwIfAborted()
       const image = this.#options.image.topics.get(topic)?.partitions[partition]
@@ -96,23 +96,23 @@ export class TransactionMarkers {
           ? 'LEADER_NOT_AVAILABLE'
           : await this.#enqueue(transaction, { topic, partition, leaderId: image.leaderId })
       if (outcome === 'TRANSACTION_COORDINATOR_FENCED') throw new KafkaError(outcome)
-      if (FINAL_RESULTS.has(outcome)) return
+      if (NON_RETRIABLE_OUTCOMES.has(outcome)) return
       await delay(this.#options.clock, RETRY_DELAY_MS, transaction.signal)
     }
   }
 
   #enqueue(
     transaction: EndedTransaction,
-    target: { readonly topic: string; readonly partition: number; readonly leaderId: number },
+    destination: { readonly topic: string; readonly partition: number; readonly leaderId: number },
   ): Promise<ErrorName> {
-    const { leaderId, topic, partition } = target
+    const { leaderId, topic, partition } = destination
     return new Promise((resolve) => {
-      const queue = this.#queues.get(leaderId) ?? []
+      const queue = this.#queueByLeader.get(leaderId) ?? []
       queue.push({ transaction, topic, partition, resolve })
-      this.#queues.set(leaderId, queue)
+      this.#queueByLeader.set(leaderId, queue)
       if (this.#busyBrokers.has(leaderId)) return
       this.#busyBrokers.add(leaderId)
-      // Waits until the current tick has ended, so that one request contains all partitions of a transaction.
+      // Send in a microtask, so that one request contains all partitions of a transaction.
       Promise.resolve()
         .then(() => this.#sendQueued(leaderId))
         .catch(this.#options.onFatal)
@@ -121,43 +121,43 @@ export class TransactionMarkers {
 
   async #sendQueued(leaderId: number): Promise<void> {
     for (;;) {
-      const queue = this.#queues.get(leaderId) ?? []
+      const queue = this.#queueByLeader.get(leaderId) ?? []
       const batch = queue.splice(0, MAX_MARKERS_PER_REQUEST)
-      if (queue.length === 0) this.#queues.delete(leaderId)
+      if (queue.length === 0) this.#queueByLeader.delete(leaderId)
       if (batch.length === 0) {
-        this.#busyBrokers.delete(leaderId) // There is no `await` after the last check, so a marker that arrives later starts a new loop.
+        this.#busyBrokers.delete(leaderId) // This runs in the same tick as the check for an empty queue, so no marker is missed.
         return
       }
       await this.#send(leaderId, batch)
     }
   }
 
-  async #send(leaderId: number, batch: readonly WaitingMarker[]): Promise<void> {
-    const byTransaction = new Map<EndedTransaction, WaitingMarker[]>()
+  async #send(leaderId: number, batch: readonly QueuedMarker[]): Promise<void> {
+    const markersByTransaction = new Map<EndedTransaction, QueuedMarker[]>()
     for (const marker of batch) {
-      const group = byTransaction.get(marker.transaction)
-      if (group === undefined) byTransaction.set(marker.transaction, [marker])
-      else group.push(marker)
+      const transactionMarkers = markersByTransaction.get(marker.transaction)
+      if (transactionMarkers === undefined) markersByTransaction.set(marker.transaction, [marker])
+      else transactionMarkers.push(marker)
     }
-    const groups = [...byTransaction]
+    const markerLists = [...markersByTransaction]
     try {
       const response = await this.#options.channels.send(leaderId, writeTxnMarkers, {
         version: MARKERS_VERSION,
         timeoutMs: RESPONSE_TIMEOUT_MS,
         body: {
-          markers: groups.map(([transaction, waitingMarkers]) => ({
+          markers: markerLists.map(([transaction, queuedMarkers]) => ({
             producerId: transaction.producerId,
             producerEpoch: transaction.producerEpoch,
             transactionResult: transaction.isCommit,
             coordinatorEpoch: transaction.coordinatorEpoch,
             transactionVersion: transaction.transactionVersion,
-            topics: groupByTopic(waitingMarkers),
+            topics: groupByTopic(queuedMarkers),
           })),
         },
       })
-      groups.forEach(([, waitingMarkers], index) => {
+      markerLists.forEach(([, queuedMarkers], index) => {
         const topics = response.markers[index]?.topics ?? []
-        for (const { topic, partition, resolve } of waitingMarkers) {
+        for (const { topic, partition, resolve } of queuedMarkers) {
           const result = topics
             .find(({ name }) => name === topic)
             ?.partitions.find(({ partitionIndex }) => partitionIndex === partition)
@@ -176,10 +176,10 @@ export class TransactionMarkers {
 }
 
 function groupByTopic(
-  waitingMarkers: readonly WaitingMarker[],
+  queuedMarkers: readonly QueuedMarker[],
 ): { name: string; partitionIndexes: number[] }[] {
   const topics = new Map<string, number[]>()
-  for (const { topic, partition } of waitingMarkers) {
+  for (const { topic, partition } of queuedMarkers) {
     topics.set(topic, [...(topics.get(topic) ?? []), partition])
   }
   return [...topics].map(([name, partitionIndexes]) => ({ name, partitionIndexes }))

@@ -7,7 +7,7 @@ import { encodeBatch } from '../wire/record-batch-records.ts'
 import { Writer } from '../wire/writer.ts'
 import { NONE, TRANSACTION_STATES, type Transaction } from './transaction.ts'
 
-/** A record of the topic. A null transaction is a tombstone. */
+/** A record of `__transaction_state`. If `transaction` is null, the record is a tombstone. */
 export interface TransactionRecord {
   readonly transactionalId: string
   readonly transaction: Transaction | null
@@ -65,9 +65,9 @@ function encodeValue(transaction: Transaction, version: number): Buffer {
         transaction.state === 'Empty'
           ? null
           : [...transaction.partitions].map(([topic, indexes]) => ({ topic, partitionIds: [...indexes] })),
-      transactionLastUpdateTimestampMs: transaction.changedMs,
-      transactionStartTimestampMs: transaction.startedMs,
-      clientTransactionVersion: transaction.clientVersion,
+      transactionLastUpdateTimestampMs: transaction.updatedAtMs,
+      transactionStartTimestampMs: transaction.startedAtMs,
+      clientTransactionVersion: transaction.clientTransactionVersion,
     },
     version,
   )
@@ -93,8 +93,8 @@ function decodeValue(transactionalId: string, bytes: Buffer): Transaction {
     partitions: new Map(
       (value.transactionPartitions ?? []).map(({ topic, partitionIds }) => [topic, new Set(partitionIds)]),
     ),
-    startedMs: value.transactionStartTimestampMs,
-    changedMs: value.transactionLastUpdateTimestampMs,
-    clientVersion: value.clientTransactionVersion,
+    startedAtMs: value.transactionStartTimestampMs,
+    updatedAtMs: value.transactionLastUpdateTimestampMs,
+    clientTransactionVersion: value.clientTransactionVersion,
   }
 }

@@ -1,14 +1,14 @@
 /**
- * Keeps the requests on a connection in order. If a request must wait before its append, later requests wait too.
- * If no request is waiting, requests run synchronously. `MAX_IN_FLIGHT_REQUESTS` limits the waiting requests of a
- * connection.
+ * Keeps the requests on a connection in order. If a request needs an asynchronous step before it can append to the log,
+ * later requests on the same connection wait for it. If no request is waiting, requests run synchronously.
+ * `MAX_IN_FLIGHT_REQUESTS` limits how many requests can wait on one connection.
  */
 export class RequestOrder {
-  readonly #last = new WeakMap<object, Promise<void>>()
+  readonly #lastRequestByConnection = new WeakMap<object, Promise<void>>()
 
-  /** True while a request of the connection waits. */
+  /** True while a request on this connection is waiting to append. */
   isWaiting(connection: object): boolean {
-    return this.#last.has(connection)
+    return this.#lastRequestByConnection.has(connection)
   }
 
   /**
@@ -20,18 +20,19 @@ export class RequestOrder {
     prepare: () => Prepared | Promise<Prepared>,
     append: (prepared: Prepared) => Result | Promise<Result>,
   ): Result | Promise<Result> {
-    const previousRequest = this.#last.get(connection)
-    const preparing = previousRequest === undefined ? prepare() : previousRequest.then(prepare)
-    if (!(preparing instanceof Promise)) return append(preparing)
-    const appending = preparing.then((value) => ({ result: append(value) }))
-    const request = appending.then(
+    const previousRequest = this.#lastRequestByConnection.get(connection)
+    const prepareResult = previousRequest === undefined ? prepare() : previousRequest.then(prepare)
+    if (!(prepareResult instanceof Promise)) return append(prepareResult)
+    const appendPromise = prepareResult.then((value) => ({ result: append(value) }))
+    const whenAppended = appendPromise.then(
       () => {},
-      () => {}, // the caller of that request receives the error
+      () => {}, // ignored here, because the promise that `run` returns rejects with the error
     )
-    this.#last.set(connection, request)
-    void request.then(() => {
-      if (this.#last.get(connection) === request) this.#last.delete(connection)
+    this.#lastRequestByConnection.set(connection, whenAppended)
+    void whenAppended.then(() => {
+      if (this.#lastRequestByConnection.get(connection) === whenAppended)
+        this.#lastRequestByConnection.delete(connection)
     })
-    return appending.then(({ result }) => result)
+    return appendPromise.then(({ result }) => result)
   }
 }

@@ -20,7 +20,7 @@ export interface TransactionShardOptions {
   readonly onLoaded: (shard: TransactionShard) => void
 }
 
-/** The transactions of one partition. */
+/** The transactions that one partition of `__transaction_state` stores. */
 export class TransactionShard implements CoordinatorShard {
   readonly log: ShardLog
   readonly #options: TransactionShardOptions
@@ -35,7 +35,7 @@ export class TransactionShard implements CoordinatorShard {
 
   replayRecord(key: Buffer, value: Buffer | null): void {
     const record = decodeTransactionRecord(key, value)
-    if (record !== null) this.#replay(record.transactionalId, record.transaction)
+    if (record !== null) this.#applyChange(record.transactionalId, record.transaction)
   }
 
   onLoaded(): void {
@@ -61,9 +61,9 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   /**
-   * Stores a change; resolves when it is committed. Rejects with KafkaError: CONCURRENT_TRANSACTIONS when another
-   * change of the transactional id is in progress or the transaction no longer equals `before`, or the error of the
-   * append.
+   * Stores a change; resolves when it is committed. Rejects with KafkaError CONCURRENT_TRANSACTIONS if another change
+   * of the transactional id is in progress, or if the transaction no longer equals `before`. Also rejects if the append
+   * fails.
    */
   async store(
     transactionalId: string,
@@ -80,14 +80,14 @@ export class TransactionShard implements CoordinatorShard {
     const { clock, transactionVersion } = this.#options
     const settings = { timestampMs: clock.nowMs(), transactionVersion: transactionVersion() }
     this.log.append(encodeTransactionRecord({ transactionalId, transaction: after }, settings))
-    this.#replay(transactionalId, after)
+    this.#applyChange(transactionalId, after)
     const whenCommitted = this.log.waitForCommit()
-    const end = () => void this.#pendingChanges.delete(transactionalId)
-    this.#pendingChanges.set(transactionalId, whenCommitted.then(end, end))
+    const clearPendingChange = () => void this.#pendingChanges.delete(transactionalId)
+    this.#pendingChanges.set(transactionalId, whenCommitted.then(clearPendingChange, clearPendingChange))
     await whenCommitted
   }
 
-  #replay(transactionalId: string, transaction: Transaction | null): void {
+  #applyChange(transactionalId: string, transaction: Transaction | null): void {
     if (transaction === null) this.#transactions.delete(transactionalId)
     else this.#transactions.set(transactionalId, transaction)
   }

@@ -32,27 +32,32 @@ export type TransactionPartitions = ReadonlyMap<string, ReadonlySet<number>>
 export interface Transaction {
   readonly transactionalId: string
   readonly producerId: number
-  /** The producer id before the last epoch overflow, kept so that retries are recognized; otherwise -1. */
+  /** The producer id before the last epoch overflow, or -1. The coordinator uses it to recognize retries. */
   readonly previousProducerId: number
-  /** The producer id after this transaction if the epochs of the current producer id are exhausted; otherwise -1. */
+  /**
+   * If the epoch of the current producer id is exhausted, this is the producer id to use after the transaction
+   * completes. Otherwise it is -1.
+   */
   readonly nextProducerId: number
   readonly producerEpoch: number
   /**
-   * The epoch before the last bump, kept so that a retry of the bumping request is recognized; otherwise -1. Not
-   * stored, as in Kafka.
+   * The epoch before the last bump, or -1. The coordinator uses it to recognize a retry of the request that bumped the
+   * epoch. As in Kafka, this field is not written to the transaction log.
    */
   readonly lastProducerEpoch: number
   readonly timeoutMs: number
   readonly state: TransactionState
   readonly partitions: TransactionPartitions
   /** Start time of the current or last transaction; -1 before the first transaction of the producer. */
-  readonly startedMs: number
-  readonly changedMs: number
-  /** The transaction version that the client uses. With version 2, every transaction increases the epoch (KIP-890). */
-  readonly clientVersion: number
+  readonly startedAtMs: number
+  readonly updatedAtMs: number
+  /**
+   * The transaction version that the client uses. With version 2, every transaction bumps the producer epoch (KIP-890).
+   */
+  readonly clientTransactionVersion: number
 }
 
-/** A transaction without partitions. */
+/** The empty set of partitions. */
 export const NO_PARTITIONS: TransactionPartitions = new Map()
 
 /** The value for a missing producer id, epoch or time. */
@@ -66,7 +71,7 @@ export function isEpochExhausted(producerEpoch: number): boolean {
   return producerEpoch >= MAX_EPOCH - 1
 }
 
-/** The transaction version in which every transaction increases the epoch. */
+/** The transaction version in which every transaction bumps the producer epoch. */
 export const TRANSACTION_V2 = 2
 
 /** Returns an epoch that is higher than the epoch of any client. Markers with this epoch fence the producer. */
@@ -75,22 +80,25 @@ function fencingEpoch({ producerEpoch }: Transaction): number {
 }
 
 /** True when the transaction belongs to the producer. */
-export function hasProducer(transaction: Transaction, producer: ProducerIdentity): boolean {
+export function belongsToProducer(transaction: Transaction, producer: ProducerIdentity): boolean {
   return (
     transaction.producerId === producer.producerId && transaction.producerEpoch === producer.producerEpoch
   )
 }
 
-/** True while markers are being written. Clients must retry their requests. */
+/**
+ * True in the PrepareCommit and PrepareAbort states, while markers are being written. In these states, clients must
+ * retry their requests.
+ */
 export function isEnding({ state }: Transaction): boolean {
   return state === 'PrepareCommit' || state === 'PrepareAbort'
 }
 
-/** Adds partitions to the transaction, and starts it if necessary. */
+/** Returns a copy of the transaction with `newPartitions` added. If no transaction is open, starts one. */
 export function withPartitions(
   transaction: Transaction,
   newPartitions: TransactionPartitions,
-  options: { readonly nowMs: number; readonly clientVersion: number },
+  options: { readonly nowMs: number; readonly clientTransactionVersion: number },
 ): Transaction {
   const isOpen = transaction.state === 'Ongoing'
   const partitions = new Map<string, ReadonlySet<number>>(isOpen ? transaction.partitions : [])
@@ -101,17 +109,17 @@ export function withPartitions(
     ...transaction,
     state: 'Ongoing',
     partitions,
-    startedMs: isOpen ? transaction.startedMs : options.nowMs,
-    changedMs: options.nowMs,
-    clientVersion: options.clientVersion,
+    startedAtMs: isOpen ? transaction.startedAtMs : options.nowMs,
+    updatedAtMs: options.nowMs,
+    clientTransactionVersion: options.clientTransactionVersion,
   }
 }
 
-/** True when the transaction already contains all partitions. */
+/** True when the transaction already contains all of `requestedPartitions`. */
 export function hasPartitions(transaction: Transaction, requestedPartitions: TransactionPartitions): boolean {
   for (const [topic, indexes] of requestedPartitions) {
-    const existing = transaction.partitions.get(topic)
-    for (const index of indexes) if (existing?.has(index) !== true) return false
+    const existingPartitions = transaction.partitions.get(topic)
+    for (const index of indexes) if (existingPartitions?.has(index) !== true) return false
   }
   return true
 }
@@ -121,50 +129,59 @@ export interface TransactionEnd {
   readonly isCommit: boolean
   /**
    * Transaction version of the client, or of the cluster if the coordinator ends the transaction. With version 2, the
-   * epoch increases (KIP-890).
+   * coordinator bumps the producer epoch (KIP-890).
    */
-  readonly clientVersion: number
+  readonly clientTransactionVersion: number
   /** True when the coordinator ends the transaction and must fence its producer. */
   readonly mustFence: boolean
-  /** The producer id after this transaction if the epochs are exhausted; otherwise -1. */
+  /**
+   * If the producer epoch is exhausted, this is the producer id to use after the transaction completes. Otherwise it is
+   * -1.
+   */
   readonly nextProducerId: number
   readonly nowMs: number
 }
 
-/** Returns the transaction in the state PrepareCommit or PrepareAbort, with the epoch of the markers. */
+/**
+ * Returns the transaction in the PrepareCommit or PrepareAbort state. Its producer epoch is the epoch that the markers
+ * will carry.
+ */
 export function prepareTransaction(transaction: Transaction, end: TransactionEnd): Transaction {
-  const hasNewEpoch = end.clientVersion >= TRANSACTION_V2
+  const bumpsEpoch = end.clientTransactionVersion >= TRANSACTION_V2
   return {
     ...transaction,
     state: end.isCommit ? 'PrepareCommit' : 'PrepareAbort',
-    producerEpoch: hasNewEpoch || end.mustFence ? fencingEpoch(transaction) : transaction.producerEpoch,
-    lastProducerEpoch: lastEpochAfter(transaction, { hasNewEpoch, mustFence: end.mustFence }),
+    producerEpoch: bumpsEpoch || end.mustFence ? fencingEpoch(transaction) : transaction.producerEpoch,
+    lastProducerEpoch: newLastProducerEpoch(transaction, { bumpsEpoch, mustFence: end.mustFence }),
     nextProducerId: end.nextProducerId,
-    startedMs: transaction.state === 'Ongoing' ? transaction.startedMs : end.nowMs,
-    changedMs: end.nowMs,
-    clientVersion: end.clientVersion,
+    startedAtMs: transaction.state === 'Ongoing' ? transaction.startedAtMs : end.nowMs,
+    updatedAtMs: end.nowMs,
+    clientTransactionVersion: end.clientTransactionVersion,
   }
 }
 
-function lastEpochAfter(
+function newLastProducerEpoch(
   transaction: Transaction,
-  end: { readonly hasNewEpoch: boolean; readonly mustFence: boolean },
+  end: { readonly bumpsEpoch: boolean; readonly mustFence: boolean },
 ): number {
-  if (end.hasNewEpoch) return transaction.producerEpoch
+  if (end.bumpsEpoch) return transaction.producerEpoch
   return end.mustFence ? NONE : transaction.lastProducerEpoch
 }
 
-/** Returns the transaction after all markers are written. It uses the next producer id if there is one. */
+/**
+ * Returns the transaction in the CompleteCommit or CompleteAbort state. If `nextProducerId` is set, it becomes the
+ * producer id.
+ */
 export function completeTransaction(transaction: Transaction, nowMs: number): Transaction {
-  const complete: Transaction = {
+  const completedTransaction: Transaction = {
     ...transaction,
     state: transaction.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort',
     partitions: NO_PARTITIONS,
-    changedMs: nowMs,
+    updatedAtMs: nowMs,
   }
-  if (transaction.nextProducerId === NONE) return complete
+  if (transaction.nextProducerId === NONE) return completedTransaction
   return {
-    ...complete,
+    ...completedTransaction,
     producerId: transaction.nextProducerId,
     producerEpoch: 0,
     previousProducerId: transaction.producerId,

@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import type { ClusterFixture } from '../testing/cluster-fixture.ts'
 import {
-  add,
-  end,
-  init,
+  addPartitionToTxn,
+  endTransaction,
+  initProducer,
   type Producer,
   produceBody,
+  produceInTxn,
   readCommittedValues,
-  send,
   sendToCoordinator,
   startForTransactions,
   TRANSACTIONAL_ID,
@@ -18,7 +18,7 @@ import { describeTransactions } from '../wire/generated/describe-transactions.ts
 import { produce } from '../wire/generated/produce.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 
-/** First Produce version with which the broker adds partitions to the transaction automatically. */
+/** The first Produce version in which the broker adds partitions to the transaction automatically. */
 const AUTO_ADD_VERSION = 12
 
 let cluster: ClusterFixture | null = null
@@ -47,7 +47,7 @@ async function sendPipelined(
         timeoutMs: 5_000,
       }),
     ),
-  ) // each test sends only a few requests
+  ) // `Promise.all` needs no concurrency limit, because each test sends only a few requests
   return responses.map(({ responses: topics }) =>
     topics.flatMap(({ partitionResponses }) =>
       partitionResponses.map(({ errorCode }) => errorNameOf(errorCode)),
@@ -55,12 +55,14 @@ async function sendPipelined(
   )
 }
 
-describe('a partition that is added to a transaction', () => {
-  it('keeps requests in order while one of them waits for the verification', async () => {
+describe('verification of transactional Produce requests', () => {
+  it('keeps pipelined requests in order while one of them waits for the coordinator', async () => {
     const fixture = await start()
     await fixture.topic('orders', { partitions: 3 })
-    const producer = await init(fixture)
-    expect(await send(fixture, producer, { value: 'a', sequence: 0, version: AUTO_ADD_VERSION })).toBe('NONE')
+    const producer = await initProducer(fixture)
+    expect(
+      await produceInTxn(fixture, producer, { value: 'a', sequence: 0, version: AUTO_ADD_VERSION }),
+    ).toBe('NONE')
     const outcomes = await sendPipelined(fixture, producer, [
       [
         { value: 'b', sequence: 1 },
@@ -74,19 +76,19 @@ describe('a partition that is added to a transaction', () => {
       [{ value: 'e', sequence: 4 }],
     ])
     expect(new Set(outcomes.flat())).toEqual(new Set(['NONE']))
-    expect((await end(fixture, producer, true, 5)).error).toBe('NONE')
+    expect((await endTransaction(fixture, producer, true, 5)).error).toBe('NONE')
     await fixture.until(async () => (await readCommittedValues(fixture)).length > 0)
     expect(await readCommittedValues(fixture)).toEqual(['a', 'b', 'c', 'd', 'e'])
   })
 
-  it('is added correctly while other brokers add partitions', async () => {
+  it('adds all partitions to the transaction if several brokers add partitions concurrently', async () => {
     const fixture = await start(3)
     const partitions = Array.from({ length: 12 }, (_, partition) => partition)
     await fixture.topic('orders', { assignment: partitions.map((partition) => (partition % 3) + 1) })
-    const producer = await init(fixture)
+    const producer = await initProducer(fixture)
     const outcomes = await Promise.all(
       partitions.map((partition) =>
-        send(fixture, producer, {
+        produceInTxn(fixture, producer, {
           value: 'v',
           sequence: 0,
           partition,
@@ -94,7 +96,7 @@ describe('a partition that is added to a transaction', () => {
           broker: (partition % 3) + 1,
         }),
       ),
-    ) // the test sends only twelve requests
+    ) // `Promise.all` needs no concurrency limit, because the test sends only twelve requests
     expect(outcomes).toEqual(partitions.map(() => 'NONE'))
     const { transactionStates } = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
       api: describeTransactions,
@@ -108,34 +110,36 @@ describe('a partition that is added to a transaction', () => {
   it('requires sequence number 0 for the first batch', async () => {
     const fixture = await start()
     await fixture.topic('orders')
-    const producer = await init(fixture)
+    const producer = await initProducer(fixture)
     const version = AUTO_ADD_VERSION
-    const sendOne = (sequence: number) =>
-      send(fixture, producer, { value: `v${sequence}`, sequence, version })
-    expect(await sendOne(1)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(await sendOne(0)).toBe('NONE')
-    expect(await sendOne(1)).toBe('NONE')
+    const produceWithSequence = (sequence: number) =>
+      produceInTxn(fixture, producer, { value: `v${sequence}`, sequence, version })
+    expect(await produceWithSequence(1)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+    expect(await produceWithSequence(0)).toBe('NONE')
+    expect(await produceWithSequence(1)).toBe('NONE')
   })
 
   it('rejects later batches until a batch that failed verification is retried', async () => {
     const fixture = await start()
     await fixture.topic('orders')
-    const producer = await init(fixture)
-    expect(await send(fixture, producer, { value: 'a', sequence: 0 })).toBe('TRANSACTION_ABORTABLE')
-    expect(await add(fixture, producer)).toBe('NONE')
-    expect(await send(fixture, producer, { value: 'b', sequence: 1 })).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-    expect(await send(fixture, producer, { value: 'a', sequence: 0 })).toBe('NONE')
-    expect(await send(fixture, producer, { value: 'b', sequence: 1 })).toBe('NONE')
+    const producer = await initProducer(fixture)
+    expect(await produceInTxn(fixture, producer, { value: 'a', sequence: 0 })).toBe('TRANSACTION_ABORTABLE')
+    expect(await addPartitionToTxn(fixture, producer)).toBe('NONE')
+    expect(await produceInTxn(fixture, producer, { value: 'b', sequence: 1 })).toBe(
+      'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    )
+    expect(await produceInTxn(fixture, producer, { value: 'a', sequence: 0 })).toBe('NONE')
+    expect(await produceInTxn(fixture, producer, { value: 'b', sequence: 1 })).toBe('NONE')
   })
 
   it('rejects a batch of a fenced producer with INVALID_PRODUCER_EPOCH', async () => {
     const fixture = await start()
     await fixture.topic('orders')
-    const producer = await init(fixture)
-    await init(fixture)
+    const producer = await initProducer(fixture)
+    await initProducer(fixture)
     const record = { value: 'late', sequence: 0 }
-    expect(await send(fixture, producer, record)).toBe('INVALID_PRODUCER_EPOCH')
-    expect(await send(fixture, producer, { ...record, version: AUTO_ADD_VERSION })).toBe(
+    expect(await produceInTxn(fixture, producer, record)).toBe('INVALID_PRODUCER_EPOCH')
+    expect(await produceInTxn(fixture, producer, { ...record, version: AUTO_ADD_VERSION })).toBe(
       'INVALID_PRODUCER_EPOCH',
     )
   })
@@ -143,7 +147,7 @@ describe('a partition that is added to a transaction', () => {
   it('rejects a transactional batch in a request without a transactional id', async () => {
     const fixture = await start()
     await fixture.topic('orders')
-    const { producerId, producerEpoch } = await init(fixture)
+    const { producerId, producerEpoch } = await initProducer(fixture)
     const records = [{ timestampMs: 1, key: null, value: Buffer.from('hangs') }]
     const batch = { records, producerId, producerEpoch, baseSequence: 0, isTransactional: true }
     const { errorCode } = await fixture.produce('orders', batch)
@@ -155,10 +159,10 @@ describe('the application log of the broker', () => {
   it('contains the producer and the reason for each rejected batch', async () => {
     const fixture = await start()
     await fixture.topic('orders')
-    const producer = await init(fixture)
-    await send(fixture, producer, { value: 'x', sequence: 7 })
-    const lines = fixture.logs.filter(({ message }) => message === 'rejected a batch')
-    expect(lines.map(({ fields }) => fields)).toMatchObject([
+    const producer = await initProducer(fixture)
+    await produceInTxn(fixture, producer, { value: 'x', sequence: 7 })
+    const rejectionLogs = fixture.logs.filter(({ message }) => message === 'rejected a batch')
+    expect(rejectionLogs.map(({ fields }) => fields)).toMatchObject([
       {
         partition: 'orders-0',
         producerId: producer.producerId,

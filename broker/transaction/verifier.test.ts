@@ -4,7 +4,7 @@ import type { BrokerChannels } from '../net/broker-channels.ts'
 import type { AddPartitionsToTxnRequestInput } from '../wire/generated/add-partitions-to-txn.ts'
 import { TransactionVerifier } from './verifier.ts'
 
-const GUARD = { producerId: 1 }
+const VERIFICATION_GUARD = { producerId: 1 }
 
 /** A coordinator that accepts all partitions immediately. */
 const acceptingCoordinator = {
@@ -24,7 +24,7 @@ const acceptingCoordinator = {
   }),
 } as unknown as BrokerChannels // the verifier does not send other requests
 
-it('sends a new request for a verification that arrives while the previous response is processed', async () => {
+it('sends a new AddPartitionsToTxn request if verify() is called while the previous response is being processed', async () => {
   const verifier = new TransactionVerifier({
     clock: new ManualClock(),
     channels: acceptingCoordinator,
@@ -39,11 +39,11 @@ it('sends a new request for a verification that arrives while the previous respo
       transactionalId: 'id',
       producer: { producerId: 1, producerEpoch: 0 },
       isVerifyOnly: false,
-      candidates: [{ topic: 'orders', partition: 0, begin: () => GUARD }],
+      candidates: [{ topic: 'orders', partition: 0, begin: () => VERIFICATION_GUARD }],
     })
-  for (let turns = 0; turns < 20; turns += 1) {
-    expect(await verify()).toEqual([GUARD])
-    for (let index = 0; index < turns; index += 1) await Promise.resolve()
+  for (let microtaskCount = 0; microtaskCount < 20; microtaskCount += 1) {
+    expect(await verify()).toEqual([VERIFICATION_GUARD])
+    for (let index = 0; index < microtaskCount; index += 1) await Promise.resolve()
   }
-  expect(await verify()).toEqual([GUARD])
+  expect(await verify()).toEqual([VERIFICATION_GUARD])
 })

@@ -3,8 +3,8 @@
  * (KIP-890). Without this check, a late batch of a completed transaction would start a transaction that never ends.
  * For clients that use transaction version 2, the request also adds the partition to the transaction.
  *
- * There is one request per coordinator at a time. New verifications wait for the next request. Source: Kafka's
- * AddPartitionsToTxnManager, and ReplicaManager for the retries.
+ * At most one AddPartitionsToTxn request is in flight to each coordinator. New verifications are queued for the next
+ * request. Source: Kafka's AddPartitionsToTxnManager, and ReplicaManager for the retries.
  */
 
 import { type Clock, delay } from '../base/clock.ts'
@@ -20,21 +20,24 @@ import type { ProducerIdentity } from './transaction.ts'
 
 const RESPONSE_TIMEOUT_MS = 10_000
 
-/** First AddPartitionsToTxn version with several transactions and a verify-only flag. */
+/** First AddPartitionsToTxn version that supports several transactions per request and the `verifyOnly` field. */
 const VERIFY_VERSION = 5
 
-/** Maximum number of requests that wait for one coordinator. When it is reached, clients must retry. */
-const MAX_WAITING = 10_000
+/**
+ * Maximum number of verifications that are queued for one coordinator. If the queue is full, a verification fails with
+ * COORDINATOR_NOT_AVAILABLE, and the client retries.
+ */
+const MAX_QUEUED_VERIFICATIONS = 10_000
 
 /** Maximum number of transactions in one request. */
 const MAX_TRANSACTIONS_PER_REQUEST = 500
 
-/** Backoff before the first retry. It doubles up to the configured maximum. */
-const FIRST_RETRY_MS = 2
+/** Backoff before the first retry. The backoff doubles up to `retryBackoffMs`. */
+const INITIAL_BACKOFF_MS = 2
 
 /**
- * Errors that usually clear within milliseconds: the previous transaction is still ending, or the coordinator does not
- * know a new topic yet.
+ * Errors that usually clear within milliseconds: the previous transaction is still ending, or a new topic is not in the
+ * coordinator's metadata yet.
  */
 const RETRIED_ERRORS: ReadonlySet<ErrorName> = new Set([
   'CONCURRENT_TRANSACTIONS',
@@ -46,7 +49,8 @@ export interface PartitionToVerify {
   readonly topic: string
   readonly partition: number
   /**
-   * Starts the verification in the partition's log. Returns null if the log already has batches of the transaction.
+   * Starts the verification in the partition's log. Returns null if no verification is needed, because the log already
+   * contains batches of the transaction.
    * @throws KafkaError.
    */
   readonly begin: () => VerificationGuard | null
@@ -67,7 +71,7 @@ export interface VerificationRequest {
  */
 export type VerificationResult = VerificationGuard | null | KafkaError
 
-interface WaitingVerification {
+interface QueuedVerification {
   readonly request: VerificationRequest
   readonly resolve: (outcomes: readonly ErrorName[]) => void
 }
@@ -76,7 +80,10 @@ interface WaitingVerification {
 export interface VerifierSettings {
   /** add.partitions.to.txn.retry.backoff.ms */
   readonly retryBackoffMs: number
-  /** add.partitions.to.txn.retry.backoff.max.ms: after this time, the client must retry. */
+  /**
+   * add.partitions.to.txn.retry.backoff.max.ms: the total time for which the verifier retries before it returns the
+   * error to the client.
+   */
   readonly retryBackoffMaxMs: number
 }
 
@@ -95,10 +102,10 @@ export interface TransactionVerifierOptions {
 export class TransactionVerifier {
   readonly timer: Timer
   readonly failures: Meter
-  /** Keeps the order of requests while some of them wait for a verification. */
+  /** Keeps the requests of each connection in order while some of them wait for verification. */
   readonly order = new RequestOrder()
   readonly #options: TransactionVerifierOptions
-  readonly #queues = new Map<number, WaitingVerification[]>()
+  readonly #queues = new Map<number, QueuedVerification[]>()
   readonly #busyCoordinators = new Set<number>()
 
   constructor(options: TransactionVerifierOptions) {
@@ -108,7 +115,8 @@ export class TransactionVerifier {
   }
 
   /**
-   * Returns one result per candidate, synchronously if none of them needs verification.
+   * Verifies the partitions in `request.candidates`, and returns one result for each. Returns synchronously if none of
+   * them needs verification.
    */
   verify(
     request: VerificationRequest,
@@ -121,17 +129,17 @@ export class TransactionVerifier {
 
   async #verifyWithRetries(
     request: VerificationRequest,
-    first: readonly VerificationResult[],
+    initialResults: readonly VerificationResult[],
   ): Promise<readonly VerificationResult[]> {
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options.settings()
     const stopTimer = this.timer.start()
-    let results = await this.#askCoordinator(request, first)
-    let retryMs = Math.min(FIRST_RETRY_MS, retryBackoffMs)
+    let results = await this.#verifyWithCoordinator(request, initialResults)
+    let backoffMs = Math.min(INITIAL_BACKOFF_MS, retryBackoffMs)
     for (let waitedMs = 0; waitedMs < retryBackoffMaxMs && results.some(mustRetry); ) {
-      await delay(this.#options.clock, retryMs)
-      waitedMs += retryMs
-      retryMs = Math.min(2 * retryMs, retryBackoffMs)
-      results = await this.#askCoordinator(request, request.candidates.map(begin))
+      await delay(this.#options.clock, backoffMs)
+      waitedMs += backoffMs
+      backoffMs = Math.min(2 * backoffMs, retryBackoffMs)
+      results = await this.#verifyWithCoordinator(request, request.candidates.map(begin))
     }
     stopTimer()
     this.failures.mark(results.filter((result) => result instanceof KafkaError).length)
@@ -139,17 +147,17 @@ export class TransactionVerifier {
   }
 
   /** Sends the partitions that need verification to the coordinator. */
-  async #askCoordinator(
+  async #verifyWithCoordinator(
     request: VerificationRequest,
     results: readonly VerificationResult[],
   ): Promise<readonly VerificationResult[]> {
     const candidates = request.candidates.filter((_, index) => isGuard(results[index]))
     if (candidates.length === 0) return results
     const outcomes = await this.#enqueue({ ...request, candidates })
-    let next = 0
+    let outcomeIndex = 0
     return results.map((verification) => {
       if (!isGuard(verification)) return verification
-      const outcome = outcomes[next++] ?? 'UNKNOWN_SERVER_ERROR'
+      const outcome = outcomes[outcomeIndex++] ?? 'UNKNOWN_SERVER_ERROR'
       return outcome === 'NONE'
         ? verification
         : new KafkaError(outcome, `The coordinator returned ${outcome}`)
@@ -157,49 +165,50 @@ export class TransactionVerifier {
   }
 
   #enqueue(request: VerificationRequest): Promise<readonly ErrorName[]> {
-    const coordinator = this.#options.coordinatorOf(request.transactionalId)
-    const all = (name: ErrorName) => request.candidates.map(() => name)
-    if (coordinator === null) return Promise.resolve(all('COORDINATOR_NOT_AVAILABLE'))
-    const queue = this.#queues.get(coordinator) ?? []
-    if (queue.length >= MAX_WAITING) return Promise.resolve(all('COORDINATOR_NOT_AVAILABLE'))
-    this.#queues.set(coordinator, queue)
+    const coordinatorId = this.#options.coordinatorOf(request.transactionalId)
+    const sameErrorForAll = (name: ErrorName) => request.candidates.map(() => name)
+    if (coordinatorId === null) return Promise.resolve(sameErrorForAll('COORDINATOR_NOT_AVAILABLE'))
+    const queue = this.#queues.get(coordinatorId) ?? []
+    if (queue.length >= MAX_QUEUED_VERIFICATIONS)
+      return Promise.resolve(sameErrorForAll('COORDINATOR_NOT_AVAILABLE'))
+    this.#queues.set(coordinatorId, queue)
     return new Promise((resolve) => {
       queue.push({ request, resolve })
-      if (this.#busyCoordinators.has(coordinator)) return
-      this.#busyCoordinators.add(coordinator)
-      this.#drain(coordinator).catch(this.#options.onFatal)
+      if (this.#busyCoordinators.has(coordinatorId)) return
+      this.#busyCoordinators.add(coordinatorId)
+      this.#sendQueued(coordinatorId).catch(this.#options.onFatal)
     })
   }
 
-  async #drain(coordinator: number): Promise<void> {
+  async #sendQueued(coordinatorId: number): Promise<void> {
     for (;;) {
-      const batch = this.#queues.get(coordinator)?.splice(0, MAX_TRANSACTIONS_PER_REQUEST) ?? []
+      const batch = this.#queues.get(coordinatorId)?.splice(0, MAX_TRANSACTIONS_PER_REQUEST) ?? []
       if (batch.length === 0) {
-        this.#busyCoordinators.delete(coordinator) // There is no `await` after the last check, so a verification that arrives later starts a new loop.
+        this.#busyCoordinators.delete(coordinatorId) // This runs in the same tick as the check for an empty queue, so no verification is missed.
         return
       }
-      await this.#send(coordinator, batch)
+      await this.#send(coordinatorId, batch)
     }
   }
 
-  async #send(coordinator: number, batch: readonly WaitingVerification[]): Promise<void> {
+  async #send(coordinatorId: number, batch: readonly QueuedVerification[]): Promise<void> {
     try {
       const { errorCode, resultsByTransaction } = await this.#options.channels.send(
-        coordinator,
+        coordinatorId,
         addPartitionsToTxn,
         {
           version: VERIFY_VERSION,
           timeoutMs: RESPONSE_TIMEOUT_MS,
-          body: { transactions: batch.map(({ request }) => transactionOf(request)) },
+          body: { transactions: batch.map(({ request }) => toRequestTransaction(request)) },
         },
       )
       batch.forEach(({ request, resolve }, index) => {
         const topics = resultsByTransaction[index]?.topicResults ?? []
         const outcomes = request.candidates.map(({ topic, partition }) => {
-          const code = topics
+          const partitionResult = topics
             .find(({ name }) => name === topic)
             ?.resultsByPartition.find(({ partitionIndex }) => partitionIndex === partition)
-          return errorNameOf(errorCode !== 0 ? errorCode : (code?.partitionErrorCode ?? -1))
+          return errorNameOf(errorCode !== 0 ? errorCode : (partitionResult?.partitionErrorCode ?? -1))
         })
         resolve(outcomes)
       })
@@ -227,7 +236,7 @@ function mustRetry(verification: VerificationResult): boolean {
   return verification instanceof KafkaError && RETRIED_ERRORS.has(verification.errorName)
 }
 
-function transactionOf({ transactionalId, producer, isVerifyOnly, candidates }: VerificationRequest) {
+function toRequestTransaction({ transactionalId, producer, isVerifyOnly, candidates }: VerificationRequest) {
   const topics = new Map<string, number[]>()
   for (const { topic, partition } of candidates) {
     const partitions = topics.get(topic)

@@ -2,7 +2,7 @@ import type { Int64 } from '../base/int64.ts'
 import { decodeMarker } from './control-record.ts'
 import type { BatchHeader } from './record-batch.ts'
 
-/** An aborted transaction in one partition: from the first offset to the abort marker. */
+/** An aborted transaction in one partition. It extends from `firstOffset` to the producer's next abort marker. */
 export interface AbortedTransaction {
   readonly producerId: Int64
   readonly firstOffset: number
@@ -14,13 +14,15 @@ export interface AbortedTransaction {
  * "Aborted transactions".
  */
 export class AbortedTransactionFilter {
-  /** Transactions that start after the current batch, ordered by first offset. */
-  readonly #notStarted: readonly AbortedTransaction[]
-  readonly #openProducers = new Set<Int64>()
-  #next = 0
+  /**
+   * The aborted transactions, ordered by first offset. Those from `#nextIndex` onward start after the current batch.
+   */
+  readonly #transactions: readonly AbortedTransaction[]
+  readonly #abortedProducerIds = new Set<Int64>()
+  #nextIndex = 0
 
   constructor(transactions: readonly AbortedTransaction[]) {
-    this.#notStarted = transactions.toSorted((a, b) => a.firstOffset - b.firstOffset)
+    this.#transactions = transactions.toSorted((a, b) => a.firstOffset - b.firstOffset)
   }
 
   /**
@@ -28,14 +30,14 @@ export class AbortedTransactionFilter {
    * @throws KafkaError CORRUPT_MESSAGE for a malformed marker.
    */
   isAborted(records: Buffer, batch: BatchHeader): boolean {
-    for (; this.#next < this.#notStarted.length; this.#next += 1) {
-      const transaction = this.#notStarted[this.#next]
+    for (; this.#nextIndex < this.#transactions.length; this.#nextIndex += 1) {
+      const transaction = this.#transactions[this.#nextIndex]
       if (transaction === undefined || transaction.firstOffset > batch.lastOffset) break
-      this.#openProducers.add(transaction.producerId)
+      this.#abortedProducerIds.add(transaction.producerId)
     }
-    if (this.#openProducers.size === 0) return false
-    if (!batch.isControl) return batch.isTransactional && this.#openProducers.has(batch.producerId)
-    if (decodeMarker(records, batch)?.isCommit === false) this.#openProducers.delete(batch.producerId)
+    if (this.#abortedProducerIds.size === 0) return false
+    if (!batch.isControl) return batch.isTransactional && this.#abortedProducerIds.has(batch.producerId)
+    if (decodeMarker(records, batch)?.isCommit === false) this.#abortedProducerIds.delete(batch.producerId)
     return false
   }
 }

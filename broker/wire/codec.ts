@@ -4,20 +4,21 @@ import type { Writer } from './writer.ts'
 /** The types of the generated codecs, which convert between bytes and plain objects. */
 
 /**
- * The codec of one message in all versions. `decode` sets every field; `encode` uses defaults for missing
+ * Encodes and decodes all versions of one message type. `decode` sets every field; `encode` uses defaults for missing
  * fields.
  */
 export interface MessageCodec<Value, Input> {
   /**
    * Encodes a message.
-   * @throws KafkaError UNSUPPORTED_VERSION when `version` does not exist or does not support a value.
+   * @throws KafkaError UNSUPPORTED_VERSION if `version` does not exist, or if `value` has a field that this version
+   * does not support.
    */
   encode(writer: Writer, value: Input, version: number): void
   /** Decodes a message. @throws KafkaError UNSUPPORTED_VERSION, INVALID_REQUEST. */
   decode(reader: Reader, version: number): Value
 }
 
-/** The codec of a message that is not a request or response, for example a record in a log. */
+/** The codec of a message that is not a request or response, for example a metadata record. */
 export interface RecordCodec<Value, Input> extends MessageCodec<Value, Input> {
   readonly name: string
   /** The type id of a metadata record, or null for other messages. */

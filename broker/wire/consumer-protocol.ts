@@ -14,9 +14,9 @@ import { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
 
 /**
- * The messages of the consumer protocol, which JoinGroup and SyncGroup contain as bytes. Each message starts
- * with an int16 version. Messages with a newer, unknown version are decoded as the latest known version,
- * because new versions only add fields at the end.
+ * Encodes and decodes the subscription and assignment messages that consumers embed as bytes in JoinGroup and SyncGroup
+ * (Kafka's ConsumerProtocol). Each message starts with an int16 version. Messages with a newer, unknown version are
+ * decoded as the latest known version, because new versions only add fields at the end.
  */
 
 const CHUNK_BYTES = 512
@@ -35,8 +35,8 @@ export function decodeConsumerSubscription(bytes: Buffer): ConsumerProtocolSubsc
 }
 
 /**
- * Returns the subscribed topics of a consumer. Reads only the fields of version 0, because some clients send a
- * later version without its additional fields.
+ * Returns the subscribed topics of a consumer. Reads only the fields of version 0, because some clients declare a later
+ * version but omit the fields that it adds.
  * @throws KafkaError INVALID_REQUEST.
  */
 export function decodeSubscribedTopics(bytes: Buffer): readonly string[] {

@@ -43,7 +43,7 @@ export function encodeMarkerBatch(
 }
 
 /**
- * Decodes the marker of a control batch. Returns null for other control records.
+ * Decodes the marker of a control batch. Returns null if the control record is not a commit or abort marker.
  * @throws KafkaError CORRUPT_MESSAGE.
  */
 export function decodeMarker(buffer: Buffer, header: BatchHeader): TransactionMarker | null {

@@ -18,7 +18,7 @@ import { Writer } from './writer.ts'
 /**
  * Records of `__consumer_offsets` in Kafka's format. The key and the value start with an int16 version. The
  * version of the key determines the type of the record: 0 and 1 are committed offsets, 2 is a classic group.
- * All other types are decoded as null.
+ * Decoding a key of any other type returns null.
  */
 
 /** The decoded key of a record. */
@@ -28,9 +28,12 @@ export type CoordinatorKey =
 
 const OFFSET_KEY_VERSION = 1
 const GROUP_KEY_VERSION = 2
-/** All Kafka versions can read this version. It contains all fields except the topic id. */
+/**
+ * The schema version in which values are written. All supported Kafka releases can read this version. It has every
+ * field of later versions except the topic id.
+ */
 const VALUE_VERSION = 3
-const CHUNK_BYTES = 512
+const WRITER_CHUNK_BYTES = 512
 
 /** Encodes the key of a record. */
 export function encodeCoordinatorKey(key: CoordinatorKey): Buffer {
@@ -79,7 +82,7 @@ export function decodeGroupMetadataValue(bytes: Buffer): GroupMetadataValue {
 }
 
 function encodeVersioned<Input>(codec: RecordCodec<unknown, Input>, value: Input, version: number): Buffer {
-  const writer = new Writer(CHUNK_BYTES)
+  const writer = new Writer(WRITER_CHUNK_BYTES)
   writer.int16(version)
   codec.encode(writer, value, version)
   return writer.toBuffer()

@@ -2,15 +2,18 @@ import { createRequire } from 'node:module'
 import { assert } from '../base/assert.ts'
 
 /**
- * CRC-32C (Castagnoli), the checksum of record batches and producer snapshots. `zlib.crc32` uses another
- * polynomial.
+ * CRC-32C (Castagnoli), the checksum of record batches and producer snapshots. `zlib.crc32` cannot be used, because it
+ * has a different polynomial.
  *
  * There are two implementations: an optional native package, and plain JavaScript with slice-by-8 tables (about
  * 1.1 GB/s). The JavaScript implementation is used for short input, and for all input if the native package is
  * not available.
  */
 
-/** Minimum size for the native implementation. For shorter input, the call takes longer than the calculation. */
+/**
+ * Minimum input size for the native implementation. For shorter input, the overhead of the native call outweighs the
+ * gain.
+ */
 const MIN_NATIVE_BYTES = 256
 
 /** Returns the checksum of `bytes[start, end)` as an unsigned 32-bit integer. */
@@ -80,22 +83,24 @@ function sliceTables(): Int32Array {
 }
 
 type NativeCrc32c = (bytes: Uint8Array) => number
-let cachedFunction: NativeCrc32c | null | undefined
+let cachedNativeCrc32c: NativeCrc32c | null | undefined
 
 /** The native function, or null if the optional package is not available. It is loaded once. */
 function nativeCrc32c(): NativeCrc32c | null {
-  if (cachedFunction !== undefined) return cachedFunction
+  if (cachedNativeCrc32c !== undefined) return cachedNativeCrc32c
   try {
     const loadedModule: unknown = createRequire(import.meta.url)('@node-rs/crc32')
-    cachedFunction =
-      isNative(loadedModule) && loadedModule.crc32c(CHECK_INPUT) === CHECK_SUM ? loadedModule.crc32c : null
+    cachedNativeCrc32c =
+      exportsCrc32c(loadedModule) && loadedModule.crc32c(CHECK_INPUT) === EXPECTED_CHECKSUM
+        ? loadedModule.crc32c
+        : null
   } catch {
-    cachedFunction = null // the optional package is missing or built for another platform
+    cachedNativeCrc32c = null // the optional package is missing or built for another platform
   }
-  return cachedFunction
+  return cachedNativeCrc32c
 }
 
-function isNative(loadedModule: unknown): loadedModule is { readonly crc32c: NativeCrc32c } {
+function exportsCrc32c(loadedModule: unknown): loadedModule is { readonly crc32c: NativeCrc32c } {
   return (
     typeof loadedModule === 'object' &&
     loadedModule !== null &&
@@ -104,6 +109,9 @@ function isNative(loadedModule: unknown): loadedModule is { readonly crc32c: Nat
   )
 }
 
-/** The string "123456789" and its published CRC-32C. They verify the native implementation. */
+/**
+ * The standard CRC check input, "123456789", and its CRC-32C. `nativeCrc32c` uses them to test the native
+ * implementation after loading it.
+ */
 const CHECK_INPUT = Uint8Array.from([0x31, 0x32, 0x33, 0x34, 0x35, 0x36, 0x37, 0x38, 0x39])
-const CHECK_SUM = 0xe3069283
+const EXPECTED_CHECKSUM = 0xe3069283

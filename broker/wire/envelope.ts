@@ -1,6 +1,6 @@
 /**
- * Creates and reads Envelope requests, with which a broker forwards a request on behalf of a client. Requests that do
- * not depend on the client are forwarded without an Envelope.
+ * Creates and reads Envelope requests, with which a broker forwards a request on behalf of a client. A request that
+ * does not depend on the client's principal is forwarded without an Envelope.
  */
 import type { AnyApiCodec, ApiCodec } from './codec.ts'
 import { defaultPrincipalData } from './generated/default-principal-data.ts'
@@ -17,7 +17,7 @@ import { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
 
 /** Sends a request to the controller. */
-type Send = (
+type SendToController = (
   api: typeof envelope,
   request: Pick<EnvelopeRequest, 'requestData' | 'requestPrincipal' | 'clientHostAddress'>,
 ) => Promise<EnvelopeResponse>
@@ -30,9 +30,9 @@ interface ForwardedPrincipal {
 
 const NO_ADDRESS = Buffer.alloc(4)
 
-/** Forwards a request in the newest version. Rejects with KafkaError. */
+/** Forwards a request, encoded in the newest version of its API. Rejects with KafkaError. */
 export async function sendInEnvelope<Req, ReqInput, Res, ResInput>(
-  send: Send,
+  send: SendToController,
   principal: ForwardedPrincipal,
   { api, request }: { readonly api: ApiCodec<Req, ReqInput, Res, ResInput>; readonly request: ReqInput },
 ): Promise<Res> {
@@ -51,14 +51,17 @@ export async function sendInEnvelope<Req, ReqInput, Res, ResInput>(
   return api.response.decode(reader, apiVersion)
 }
 
-/** A forwarded request. The reader is at the start of its body. */
+/** A forwarded request. The `body` reader is positioned at the start of the request body. */
 export interface OpenedEnvelope {
   readonly header: RequestHeader
   readonly body: Reader
   readonly principal: ForwardedPrincipal
 }
 
-/** @throws KafkaError PRINCIPAL_DESERIALIZATION_FAILURE, INVALID_REQUEST. */
+/**
+ * Decodes the principal and the request header in an Envelope. @throws KafkaError PRINCIPAL_DESERIALIZATION_FAILURE,
+ * INVALID_REQUEST.
+ */
 export function openEnvelope({ requestData, requestPrincipal }: EnvelopeRequest): OpenedEnvelope {
   if (requestPrincipal === null) throw new KafkaError('PRINCIPAL_DESERIALIZATION_FAILURE')
   const principalReader = new Reader(requestPrincipal)
@@ -75,7 +78,7 @@ export function encodeForwardedResponse(api: AnyApiCodec, header: RequestHeader,
   return writer.toBuffer()
 }
 
-/** The version of the data comes first, as in Kafka. */
+/** Encodes a principal as Kafka does: an int16 schema version, followed by `DefaultPrincipalData`. */
 function encodePrincipal({ type, name }: ForwardedPrincipal): Buffer {
   const writer = new Writer()
   writer.int16(defaultPrincipalData.maxVersion)

@@ -4,27 +4,27 @@ import { MIB } from '../base/units.ts'
 import { KafkaError } from './kafka-error.ts'
 
 /**
- * Frames on a connection: a length of four bytes, followed by the content.
+ * Splits the bytes of a connection into frames. A frame is a 4-byte length, followed by the content.
  *
  * If one received chunk contains the whole frame, the frame is a slice of the chunk. Other frames are collected
- * in a buffer. The buffer has at most `firstBodyBytes` at first, and its size doubles when more data arrives.
- * A client therefore cannot reserve memory by declaring a large length. The buffers can come from a pool,
- * because allocating memory for each large frame causes expensive garbage collections.
+ * in a buffer. The initial size of the buffer is at most `maxInitialBufferBytes`, and the size doubles whenever the
+ * buffer is full. A client therefore cannot reserve memory by declaring a large length. The buffers can come from a
+ * pool, because allocating memory for each large frame causes expensive garbage collections.
  */
 
 /** Size of the length prefix. */
 export const FRAME_PREFIX_BYTES = 4
 
-const DEFAULT_FIRST_BODY_BYTES = MIB
+const DEFAULT_MAX_INITIAL_BUFFER_BYTES = MIB
 
-/** Limits of a connection. */
-export interface FrameLimits {
+/** Options of a `FrameAssembler`. */
+export interface FrameAssemblerOptions {
   /** Maximum size of a frame without the length prefix (`socket.request.max.bytes`). */
   readonly maxFrameBytes: number
-  /** Memory pool for collected frames. Default: a new buffer for each frame. */
+  /** Memory pool for frames that are copied into a buffer. Default: a new buffer for each frame. */
   readonly pool?: BufferPool | undefined
   /** Maximum size of the buffer that is allocated when a frame begins. Default: 1 MiB. */
-  readonly firstBodyBytes?: number
+  readonly maxInitialBufferBytes?: number
   /** If true, a frame is never a slice of a chunk, so it stays valid when the chunk is overwritten. Default: false. */
   readonly copiesFrames?: boolean
 }
@@ -37,52 +37,52 @@ export type OnFrame = (frame: Buffer, release: (() => void) | null) => void
 
 /** Splits a byte stream into frames. Does no I/O. */
 export class FrameAssembler {
-  /** Maximum size of the next frames. */
+  /** Maximum size of a frame. A change applies to subsequent frames. */
   maxFrameBytes: number
   readonly #pool: BufferPool | null
-  readonly #firstBodyBytes: number
+  readonly #maxInitialBufferBytes: number
   readonly #copiesFrames: boolean
   readonly #prefix = Buffer.alloc(FRAME_PREFIX_BYTES)
-  #prefixBytes = 0
-  /** The incomplete frame and its received bytes. Null between frames. */
+  #receivedPrefixBytes = 0
+  /** The buffer that collects the incomplete frame. Null between frames. */
   #body: Buffer | null = null
   #lease: BufferLease | null = null
-  #bodyBytes = 0
+  #receivedBodyBytes = 0
   #frameBytes = 0
   #failure: KafkaError | null = null
 
-  constructor(limits: FrameLimits) {
-    assert(limits.maxFrameBytes > 0, 'the maximum frame size is positive')
-    this.maxFrameBytes = limits.maxFrameBytes
-    this.#pool = limits.pool ?? null
-    this.#firstBodyBytes = limits.firstBodyBytes ?? DEFAULT_FIRST_BODY_BYTES
-    this.#copiesFrames = limits.copiesFrames ?? false
+  constructor(options: FrameAssemblerOptions) {
+    assert(options.maxFrameBytes > 0, 'the maximum frame size is positive')
+    this.maxFrameBytes = options.maxFrameBytes
+    this.#pool = options.pool ?? null
+    this.#maxInitialBufferBytes = options.maxInitialBufferBytes ?? DEFAULT_MAX_INITIAL_BUFFER_BYTES
+    this.#copiesFrames = options.copiesFrames ?? false
   }
 
-  /** Number of received bytes of the incomplete frame. */
+  /** Number of bytes received so far for the incomplete frame. */
   get bufferedBytes(): number {
-    return this.#prefixBytes + this.#bodyBytes
+    return this.#receivedPrefixBytes + this.#receivedBodyBytes
   }
 
   /**
-   * The memory for the next bytes of an incomplete frame, or null between frames. Bytes that are read directly
-   * into this memory are not copied. Pass those bytes to `push` before any other chunk.
+   * The unused part of the buffer for the incomplete frame, or null between frames. To avoid a copy, read from the
+   * socket directly into this space, and then pass those bytes to `push` before any other chunk.
    */
-  get space(): Buffer | null {
-    return this.#body === null ? null : this.#bufferWithSpace(this.#body).subarray(this.#bodyBytes)
+  get freeSpace(): Buffer | null {
+    return this.#body === null ? null : this.#bufferWithSpace(this.#body).subarray(this.#receivedBodyBytes)
   }
 
-  /** Releases an incomplete frame after the end of the stream. */
+  /** Call this method when the stream ends. It releases the buffer of an incomplete frame. */
   end(): void {
     this.#lease?.release()
     this.#lease = null
     this.#body = null
-    this.#bodyBytes = 0
+    this.#receivedBodyBytes = 0
   }
 
   /**
-   * Calls `onFrame` for each complete frame, in order. A frame may be a slice of `chunk`, so copy
-   * the bytes that are used after the call.
+   * Calls `onFrame` for each complete frame, in order. A frame may be a slice of `chunk`, so the callback must copy any
+   * bytes that it needs later.
    * @throws KafkaError INVALID_REQUEST for an invalid length. Every later call throws the same error.
    */
   push(chunk: Buffer, onFrame: OnFrame): void {
@@ -94,13 +94,17 @@ export class FrameAssembler {
         this.#emitIfComplete(onFrame)
         continue
       }
-      if (!this.#copiesFrames && this.#prefixBytes === 0 && chunk.length - position >= FRAME_PREFIX_BYTES) {
+      if (
+        !this.#copiesFrames &&
+        this.#receivedPrefixBytes === 0 &&
+        chunk.length - position >= FRAME_PREFIX_BYTES
+      ) {
         const frameBytes = this.#checkLength(chunk.readInt32BE(position))
         position += FRAME_PREFIX_BYTES
         if (chunk.length - position >= frameBytes) {
           onFrame(chunk.subarray(position, position + frameBytes), null)
           position += frameBytes
-        } else this.#begin(frameBytes)
+        } else this.#beginFrame(frameBytes)
         continue
       }
       position = this.#readPrefix(chunk, position, onFrame)
@@ -109,30 +113,30 @@ export class FrameAssembler {
 
   /** Collects a length prefix, which can be split across chunks, and begins its frame. */
   #readPrefix(chunk: Buffer, start: number, onFrame: OnFrame): number {
-    const copiedBytes = chunk.copy(this.#prefix, this.#prefixBytes, start)
-    this.#prefixBytes += copiedBytes
-    if (this.#prefixBytes === FRAME_PREFIX_BYTES) {
-      this.#prefixBytes = 0
-      this.#begin(this.#checkLength(this.#prefix.readInt32BE(0)))
+    const copiedBytes = chunk.copy(this.#prefix, this.#receivedPrefixBytes, start)
+    this.#receivedPrefixBytes += copiedBytes
+    if (this.#receivedPrefixBytes === FRAME_PREFIX_BYTES) {
+      this.#receivedPrefixBytes = 0
+      this.#beginFrame(this.#checkLength(this.#prefix.readInt32BE(0)))
       this.#emitIfComplete(onFrame)
     }
     return start + copiedBytes
   }
 
-  #begin(frameBytes: number): void {
+  #beginFrame(frameBytes: number): void {
     this.#frameBytes = frameBytes
-    this.#bodyBytes = 0
+    this.#receivedBodyBytes = 0
     this.#lease = this.#pool?.lease() ?? null
-    this.#body = this.#allocate(Math.min(frameBytes, this.#firstBodyBytes))
+    this.#body = this.#allocate(Math.min(frameBytes, this.#maxInitialBufferBytes))
   }
 
   #allocate(sizeBytes: number): Buffer {
-    return this.#lease?.take(sizeBytes) ?? Buffer.allocUnsafeSlow(sizeBytes)
+    return this.#lease?.allocate(sizeBytes) ?? Buffer.allocUnsafeSlow(sizeBytes)
   }
 
-  /** Returns the buffer of the frame. It has space for at least one more byte. */
+  /** Returns the buffer of the incomplete frame, after enlarging it if it is full. */
   #bufferWithSpace(body: Buffer): Buffer {
-    if (this.#bodyBytes < body.length) return body
+    if (this.#receivedBodyBytes < body.length) return body
     const largerBuffer = this.#allocate(Math.min(this.#frameBytes, 2 * body.length))
     body.copy(largerBuffer)
     this.#body = largerBuffer
@@ -140,23 +144,26 @@ export class FrameAssembler {
   }
 
   #collectBody(body: Buffer, chunk: Buffer, start: number): number {
-    const target = this.#bufferWithSpace(body)
+    const bodyBuffer = this.#bufferWithSpace(body)
     const isInBuffer =
-      chunk.buffer === target.buffer && chunk.byteOffset + start === target.byteOffset + this.#bodyBytes
-    const copiedBytes = isInBuffer ? chunk.length - start : chunk.copy(target, this.#bodyBytes, start)
-    this.#bodyBytes += copiedBytes
+      chunk.buffer === bodyBuffer.buffer &&
+      chunk.byteOffset + start === bodyBuffer.byteOffset + this.#receivedBodyBytes
+    const copiedBytes = isInBuffer
+      ? chunk.length - start
+      : chunk.copy(bodyBuffer, this.#receivedBodyBytes, start)
+    this.#receivedBodyBytes += copiedBytes
     assert(copiedBytes > 0, 'each step collects at least one byte')
-    assert(this.#bodyBytes <= target.length, 'the received bytes fit into the buffer')
+    assert(this.#receivedBodyBytes <= bodyBuffer.length, 'the received bytes fit into the buffer')
     return copiedBytes
   }
 
   #emitIfComplete(onFrame: OnFrame): void {
     const frame = this.#body
     const lease = this.#lease
-    if (frame === null || this.#bodyBytes !== this.#frameBytes) return
+    if (frame === null || this.#receivedBodyBytes !== this.#frameBytes) return
     this.#body = null
     this.#lease = null
-    this.#bodyBytes = 0
+    this.#receivedBodyBytes = 0
     onFrame(frame, lease?.release ?? null)
   }
 
@@ -171,7 +178,7 @@ export class FrameAssembler {
 }
 
 /** Adds the length prefix to a frame that consists of `chunks`. */
-export function frameOf(chunks: readonly Uint8Array[]): Uint8Array[] {
+export function withLengthPrefix(chunks: readonly Uint8Array[]): Uint8Array[] {
   let sizeBytes = 0
   for (const chunk of chunks) sizeBytes += chunk.length
   const prefix = Buffer.allocUnsafe(FRAME_PREFIX_BYTES)

@@ -18,7 +18,7 @@ import {
 import { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
 
-interface Golden {
+interface GoldenFrame {
   readonly file: string
   readonly api: AnyApiCodec
   readonly version: number
@@ -35,7 +35,7 @@ const apiKeys = [
 const fetchRequest = { replicaId: -1, maxWaitMs: 500, minBytes: 1, maxBytes: 1_048_576 }
 const broker = { nodeId: 1, host: '127.0.0.1', port: 9092, rack: null }
 
-const goldens: Golden[] = [
+const goldenFrames: GoldenFrame[] = [
   { file: 'api-versions-v0-request', api: apiVersions, version: 0, correlationId: 1, message: {} },
   {
     file: 'api-versions-v0-response',
@@ -366,7 +366,7 @@ const goldens: Golden[] = [
   },
 ]
 
-describe.each(goldens)('$file', (golden) => {
+describe.each(goldenFrames)('$file', (golden) => {
   const isRequest = golden.file.endsWith('request')
 
   it('encodes the message to the bytes of the file', () => {
@@ -377,12 +377,12 @@ describe.each(goldens)('$file', (golden) => {
     else encodeResponseHeader(writer, api, { apiVersion: version, correlationId })
     const codec = isRequest ? api.request : api.response
     codec.encode(writer, golden.message, version)
-    expect(writer.toBuffer().toString('hex')).toBe(goldenBytes(golden.file).toString('hex'))
+    expect(writer.toBuffer().toString('hex')).toBe(readGoldenBytes(golden.file).toString('hex'))
   })
 
   it('decodes the bytes of the file to the message', () => {
     const { api, version, correlationId } = golden
-    const reader = new Reader(goldenBytes(golden.file))
+    const reader = new Reader(readGoldenBytes(golden.file))
     expect(reader.int32()).toBe(reader.remaining)
     if (isRequest) {
       const header = decodeRequestHeader(reader)
@@ -395,20 +395,20 @@ describe.each(goldens)('$file', (golden) => {
 })
 
 describe('golden frames', () => {
-  it('are all used by this test', () => {
+  it('each have a `.hex` file in `testdata`', () => {
     const names = readdirSync(join(import.meta.dirname, 'testdata')).filter((name) => name.endsWith('.hex'))
-    const usedNames = names.filter((name) => goldens.some((golden) => `${golden.file}.hex` === name))
-    expect(usedNames).toHaveLength(goldens.length)
+    const usedNames = names.filter((name) => goldenFrames.some((golden) => `${golden.file}.hex` === name))
+    expect(usedNames).toHaveLength(goldenFrames.length)
   })
 })
 
-function goldenBytes(file: string): Buffer {
+function readGoldenBytes(file: string): Buffer {
   const text = readFileSync(join(import.meta.dirname, 'testdata', `${file}.hex`), 'utf8')
-  const digits = text
+  const hexDigits = text
     .split('\n')
     .map((line) => line.split('#')[0]?.replaceAll(' ', '') ?? '')
     .join('')
-  return Buffer.from(digits, 'hex')
+  return Buffer.from(hexDigits, 'hex')
 }
 
 function produceRequest(acks: number): Record<string, unknown> {

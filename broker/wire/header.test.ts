@@ -33,7 +33,7 @@ describe('requestHeaderVersion and responseHeaderVersion', () => {
     }
   })
 
-  it('return 0 for ApiVersions responses, and a flexible version for ApiVersions requests', () => {
+  it('return 0 for every ApiVersions response, but follow the usual rule for ApiVersions requests', () => {
     for (const version of [0, 2, 3, 4, 99]) expect(responseHeaderVersion(apiOf(18), version)).toBe(0)
     expect(requestHeaderVersion(apiOf(18), 2)).toBe(1)
     expect(requestHeaderVersion(apiOf(18), 3)).toBe(2)
@@ -59,24 +59,24 @@ describe('request and response headers', () => {
         for (let apiVersion = api.minVersion; apiVersion <= api.maxVersion; apiVersion++) {
           const writer = new Writer()
           encodeRequestHeader(writer, api, { apiVersion, correlationId: 9, clientId })
-          const request = new Reader(writer.toBuffer())
-          expect(decodeRequestHeader(request)).toEqual({
+          const requestReader = new Reader(writer.toBuffer())
+          expect(decodeRequestHeader(requestReader)).toEqual({
             apiKey: api.key,
             apiVersion,
             correlationId: 9,
             clientId,
           })
-          expect(request.remaining).toBe(0)
+          expect(requestReader.remaining).toBe(0)
           encodeResponseHeader(writer, api, { apiVersion, correlationId: 9 })
-          const response = new Reader(writer.toBuffer())
-          expect(decodeResponseHeader(response, api, apiVersion)).toBe(9)
-          expect(response.remaining).toBe(0)
+          const responseReader = new Reader(writer.toBuffer())
+          expect(decodeResponseHeader(responseReader, api, apiVersion)).toBe(9)
+          expect(responseReader.remaining).toBe(0)
         }
       }
     },
   )
 
-  it('have no tagged fields for an unknown API', () => {
+  it('are decoded without tagged fields if the API key is unknown', () => {
     const reader = new Reader(Buffer.from('03e7000000000001ffff', 'hex'))
     expect(decodeRequestHeader(reader)).toMatchObject({ apiKey: 999, clientId: null })
   })

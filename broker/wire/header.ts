@@ -5,8 +5,8 @@ import type { Writer } from './writer.ts'
 
 /**
  * Headers of requests and responses. The API version determines the header version. In flexible versions, the
- * header also has tagged fields. There are two exceptions. The client id is never compact. ApiVersions
- * responses always use header version 0, because the client does not know the supported versions yet.
+ * header also has tagged fields. There are two exceptions. The client id is never encoded as a compact string.
+ * ApiVersions responses always use header version 0, because the client does not know the supported versions yet.
  */
 
 /** ControlledShutdown version 0 is the only request with header version 0. */
@@ -23,16 +23,16 @@ export interface RequestHeader {
 }
 
 /** The properties of an API that determine its header version. */
-export type HeaderApi = Pick<AnyApiCodec, 'key' | 'firstFlexibleVersion'>
+export type ApiHeaderInfo = Pick<AnyApiCodec, 'key' | 'firstFlexibleVersion'>
 
 /** Returns the version of the request header: 2 for flexible versions. */
-export function requestHeaderVersion(api: HeaderApi, apiVersion: number): 0 | 1 | 2 {
+export function requestHeaderVersion(api: ApiHeaderInfo, apiVersion: number): 0 | 1 | 2 {
   if (api.key === CONTROLLED_SHUTDOWN_KEY && apiVersion === 0) return 0
   return apiVersion >= api.firstFlexibleVersion ? 2 : 1
 }
 
 /** Returns the version of the response header: 1 for flexible versions, except for ApiVersions. */
-export function responseHeaderVersion(api: HeaderApi, apiVersion: number): 0 | 1 {
+export function responseHeaderVersion(api: ApiHeaderInfo, apiVersion: number): 0 | 1 {
   return api.key !== API_VERSIONS_KEY && apiVersion >= api.firstFlexibleVersion ? 1 : 0
 }
 
@@ -51,7 +51,7 @@ export function decodeRequestHeader(reader: Reader): RequestHeader {
 /** Writes the header of a request to `api`. */
 export function encodeRequestHeader(
   writer: Writer,
-  api: HeaderApi,
+  api: ApiHeaderInfo,
   header: Omit<RequestHeader, 'apiKey'>,
 ): void {
   const headerVersion = requestHeaderVersion(api, header.apiVersion)
@@ -63,7 +63,7 @@ export function encodeRequestHeader(
 }
 
 /** Reads a response header and returns the correlation id. @throws KafkaError INVALID_REQUEST. */
-export function decodeResponseHeader(reader: Reader, api: HeaderApi, apiVersion: number): number {
+export function decodeResponseHeader(reader: Reader, api: ApiHeaderInfo, apiVersion: number): number {
   const correlationId = reader.int32()
   if (responseHeaderVersion(api, apiVersion) === 1) reader.skipTaggedFields()
   return correlationId
@@ -72,7 +72,7 @@ export function decodeResponseHeader(reader: Reader, api: HeaderApi, apiVersion:
 /** Writes the header of the response to `request`. */
 export function encodeResponseHeader(
   writer: Writer,
-  api: HeaderApi,
+  api: ApiHeaderInfo,
   request: Pick<RequestHeader, 'apiVersion' | 'correlationId'>,
 ): void {
   writer.int32(request.correlationId)

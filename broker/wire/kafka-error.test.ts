@@ -4,7 +4,7 @@ import { errors } from './schema/errors.ts'
 
 describe('errorCode and errorNameOf', () => {
   it('support every code from -1 to 133', () => {
-    expect(Object.values(errors).map((row) => row.code)).toEqual(
+    expect(Object.values(errors).map((errorDefinition) => errorDefinition.code)).toEqual(
       Array.from({ length: 135 }, (_, index) => index - 1),
     )
   })
@@ -22,13 +22,13 @@ describe('errorCode and errorNameOf', () => {
 })
 
 describe('KafkaError', () => {
-  it('has the code, the name and the cause, and whether the client can retry', () => {
+  it('exposes `code`, `errorName`, `cause` and `isRetriable`', () => {
     const cause = new TypeError('disk')
     const error = new KafkaError('KAFKA_STORAGE_ERROR', 'append failed', { cause })
     expect(error).toMatchObject({ code: 56, errorName: 'KAFKA_STORAGE_ERROR', isRetriable: true, cause })
   })
 
-  it('uses the meaning of the code as the default message', () => {
+  it('uses the description of the error code as the default message', () => {
     expect(new KafkaError('INVALID_REQUIRED_ACKS').message).toBe('The acks value is not -1, 0 or 1.')
   })
 })

@@ -1,7 +1,7 @@
 import { type ErrorName, errors } from './schema/errors.ts'
 
 /**
- * An error with a code of the Kafka protocol. The message is used in logs and in the error message fields of
+ * An error with a Kafka protocol error code. The message is used in logs and in the error message fields of
  * responses, and never contains a stack trace.
  */
 export class KafkaError extends Error {
@@ -12,7 +12,7 @@ export class KafkaError extends Error {
   readonly isRetriable: boolean
 
   constructor(name: ErrorName, message?: string, options?: ErrorOptions) {
-    super(message ?? errors[name].meaning, options)
+    super(message ?? errors[name].description, options)
     this.name = 'KafkaError'
     this.errorName = name
     this.code = errors[name].code
@@ -20,17 +20,17 @@ export class KafkaError extends Error {
   }
 }
 
-/** Returns the code of an error name. */
+/** Returns the numeric code for an error name. */
 export function errorCode(name: ErrorName): number {
   return errors[name].code
 }
 
-/** Returns the name of an error code. Unknown codes return UNKNOWN_SERVER_ERROR. */
+/** Returns the name of an error code. Returns UNKNOWN_SERVER_ERROR for an unknown code. */
 export function errorNameOf(code: number): ErrorName {
   return nameByCode.get(code) ?? 'UNKNOWN_SERVER_ERROR'
 }
 
 const nameByCode: ReadonlyMap<number, ErrorName> = new Map(
-  // Object.entries widens the keys to string, but they are the keys of the const record.
+  // Object.entries widens the keys to string, but every key of `errors` is an `ErrorName`.
   Object.entries(errors).map(([name, row]) => [row.code, name as ErrorName]),
 )

@@ -4,16 +4,16 @@ import { CASE_STEP, runCount } from '../testing/run-counts.ts'
 import type { MessageCodec } from './codec.ts'
 import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
-import type { Fields } from './schema/vocabulary.ts'
+import type { Fields } from './schema/schema-dsl.ts'
 import { loadApis, loadMessages } from './testing/load-schemas.ts'
-import { defaultOf, includes, messageArbitrary, nonDefaultValue } from './testing/schema-arbitrary.ts'
+import { defaultOf, includesVersion, messageArbitrary, nonDefaultValue } from './testing/schema-arbitrary.ts'
 import { Writer } from './writer.ts'
 
 const SEED = 20_260_801
 const ROUND_TRIPS_PER_VERSION = runCount(12)
 const MUTATIONS_PER_VERSION = runCount(40)
 
-interface Message {
+interface MessageType {
   readonly name: string
   readonly fields: Fields
   readonly codec: MessageCodec<unknown, unknown>
@@ -22,29 +22,34 @@ interface Message {
 }
 
 const apis = await loadApis()
-const messages: Message[] = [
+const messageTypes: MessageType[] = [
   ...apis.flatMap(({ schema, codec }) => [
-    { ...versionsOf(codec), name: `${schema.name}Request`, fields: schema.request, codec: codec.request },
-    { ...versionsOf(codec), name: `${schema.name}Response`, fields: schema.response, codec: codec.response },
+    { ...versionRangeOf(codec), name: `${schema.name}Request`, fields: schema.request, codec: codec.request },
+    {
+      ...versionRangeOf(codec),
+      name: `${schema.name}Response`,
+      fields: schema.response,
+      codec: codec.response,
+    },
   ]),
   ...(await loadMessages()).map(({ schema, codec }) => ({
-    ...versionsOf(codec),
+    ...versionRangeOf(codec),
     name: schema.name,
     fields: schema.fields,
     codec,
   })),
 ]
 
-describe.each(messages)('$name', (message) => {
-  const versions = range(message.minVersion, message.maxVersion)
+describe.each(messageTypes)('$name', (messageType) => {
+  const versions = range(messageType.minVersion, messageType.maxVersion)
 
   it('keeps all values when it is encoded and decoded, in every version', () => {
     for (const version of versions) {
       fc.assert(
-        fc.property(messageArbitrary(message.fields, version), (value) => {
-          const bytes = encode(message, value, version)
+        fc.property(messageArbitrary(messageType.fields, version), (value) => {
+          const bytes = encode(messageType, value, version)
           const reader = new Reader(bytes)
-          expect(message.codec.decode(reader, version)).toEqual(value)
+          expect(messageType.codec.decode(reader, version)).toEqual(value)
           expect(reader.remaining).toBe(0)
         }),
         { numRuns: ROUND_TRIPS_PER_VERSION, seed: SEED },
@@ -54,51 +59,51 @@ describe.each(messages)('$name', (message) => {
 
   it('is rejected if it is incomplete', () => {
     for (const version of versions) {
-      const [value] = fc.sample(messageArbitrary(message.fields, version), { numRuns: 1, seed: SEED })
-      const bytes = encode(message, value, version)
+      const [value] = fc.sample(messageArbitrary(messageType.fields, version), { numRuns: 1, seed: SEED })
+      const bytes = encode(messageType, value, version)
       for (let length = 0; length < bytes.length; length += CASE_STEP) {
-        expect(outcome(message, bytes.subarray(0, length), version)).toBe('INVALID_REQUEST')
+        expect(decodeOutcome(messageType, bytes.subarray(0, length), version)).toBe('INVALID_REQUEST')
       }
     }
   })
 
-  it('decodes corrupt and random bytes to a value, or throws a KafkaError', () => {
+  it('either returns a value or throws a KafkaError when corrupt or random bytes are decoded', () => {
     for (const version of versions) {
-      const [value] = fc.sample(messageArbitrary(message.fields, version), { numRuns: 1, seed: SEED })
-      const bytes = encode(message, value, version)
-      const noise = fc.uint8Array({ maxLength: 60 })
-      const damage = fc.tuple(
+      const [value] = fc.sample(messageArbitrary(messageType.fields, version), { numRuns: 1, seed: SEED })
+      const bytes = encode(messageType, value, version)
+      const randomBytesArbitrary = fc.uint8Array({ maxLength: 60 })
+      const mutationArbitrary = fc.tuple(
         fc.nat({ max: Math.max(0, bytes.length - 1) }),
         fc.integer({ min: 0, max: 255 }),
       )
       fc.assert(
-        fc.property(noise, damage, (random, [position, byte]) => {
+        fc.property(randomBytesArbitrary, mutationArbitrary, (randomBytes, [position, byte]) => {
           const corruptBytes = Buffer.from(bytes)
           if (corruptBytes.length > 0) corruptBytes[position] = byte
-          outcome(message, Buffer.from(random), version)
-          outcome(message, corruptBytes, version)
+          decodeOutcome(messageType, Buffer.from(randomBytes), version)
+          decodeOutcome(messageType, corruptBytes, version)
         }),
         { numRuns: MUTATIONS_PER_VERSION, seed: SEED },
       )
     }
   })
 
-  it('rejects values that a version does not support, and omits values that can be ignored', () => {
+  it('rejects a non-default value in a field that the version lacks, unless the field is `ignorable`', () => {
     for (const version of versions) {
-      for (const [name, field] of Object.entries(message.fields)) {
-        if (includes(field.versions, version)) continue
-        const value = { ...defaultMessage(message.fields), [name]: nonDefaultValue(field) }
-        if (field.options.ignorable === true) encode(message, value, version)
-        else expect(() => encode(message, value, version)).toThrow(KafkaError)
+      for (const [name, field] of Object.entries(messageType.fields)) {
+        if (includesVersion(field.versions, version)) continue
+        const value = { ...defaultMessage(messageType.fields), [name]: nonDefaultValue(field) }
+        if (field.options.ignorable === true) encode(messageType, value, version)
+        else expect(() => encode(messageType, value, version)).toThrow(KafkaError)
       }
     }
   })
 
   it('rejects unknown versions', () => {
-    const value = defaultMessage(message.fields)
-    for (const version of [message.minVersion - 1, message.maxVersion + 1]) {
-      expect(() => encode(message, value, version)).toThrow(/supports versions/)
-      expect(outcome(message, Buffer.alloc(64), version)).toBe('UNSUPPORTED_VERSION')
+    const value = defaultMessage(messageType.fields)
+    for (const version of [messageType.minVersion - 1, messageType.maxVersion + 1]) {
+      expect(() => encode(messageType, value, version)).toThrow(/supports versions/)
+      expect(decodeOutcome(messageType, Buffer.alloc(64), version)).toBe('UNSUPPORTED_VERSION')
     }
   })
 })
@@ -108,8 +113,8 @@ describe('every API', () => {
     for (const { codec, schema } of apis) {
       if (codec.maxVersion < codec.firstFlexibleVersion) continue
       const version = codec.maxVersion
-      const message = {
-        ...versionsOf(codec),
+      const messageType = {
+        ...versionRangeOf(codec),
         name: schema.name,
         fields: schema.request,
         codec: codec.request,
@@ -118,7 +123,7 @@ describe('every API', () => {
         numRuns: 1,
         seed: SEED,
       })
-      const bytes = encode(message, value, version)
+      const bytes = encode(messageType, value, version)
       const unknownTag = Buffer.from([1, 99, 3, 1, 2, 3])
       const bytesWithTag = Buffer.concat([bytes.subarray(0, -1), unknownTag])
       const expected = codec.request.decode(new Reader(bytes), version)
@@ -127,9 +132,9 @@ describe('every API', () => {
   })
 })
 
-function outcome(message: Message, bytes: Buffer, version: number): string {
+function decodeOutcome(messageType: MessageType, bytes: Buffer, version: number): string {
   try {
-    message.codec.decode(new Reader(bytes), version)
+    messageType.codec.decode(new Reader(bytes), version)
     return 'read'
   } catch (error) {
     if (error instanceof KafkaError) return error.errorName
@@ -137,9 +142,9 @@ function outcome(message: Message, bytes: Buffer, version: number): string {
   }
 }
 
-function encode(message: Message, value: unknown, version: number): Buffer {
+function encode(messageType: MessageType, value: unknown, version: number): Buffer {
   const writer = new Writer(256)
-  message.codec.encode(writer, value, version)
+  messageType.codec.encode(writer, value, version)
   return writer.toBuffer()
 }
 
@@ -151,10 +156,10 @@ function withoutTaggedFields(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([, field]) => field.options.tag === undefined))
 }
 
-function versionsOf(codec: {
+function versionRangeOf(codec: {
   minVersion: number
   maxVersion: number
-}): Pick<Message, 'minVersion' | 'maxVersion'> {
+}): Pick<MessageType, 'minVersion' | 'maxVersion'> {
   return { minVersion: codec.minVersion, maxVersion: codec.maxVersion }
 }
 

@@ -120,7 +120,7 @@ export type MetadataRecord =
   | ({ readonly type: 'UserScramCredentialRecord' } & UserScramCredentialRecord)
   | ({ readonly type: 'NoOpRecord' } & NoOpRecord)
 
-/** Any record of the metadata log that can be encoded. Fields with a default value are optional. */
+/** Any metadata record, as input for encoding. Fields with a default value are optional. */
 export type MetadataRecordInput =
   | ({ readonly type: 'RegisterBrokerRecord' } & RegisterBrokerRecordInput)
   | ({ readonly type: 'UnregisterBrokerRecord' } & UnregisterBrokerRecordInput)
@@ -173,7 +173,7 @@ const codecs: Readonly<Record<MetadataRecordType, RecordCodec<unknown, unknown>>
   NoOpRecord: noOpRecord,
 }
 
-const codecByType: ReadonlyMap<number | null, RecordCodec<unknown, unknown>> = new Map(
+const codecByTypeId: ReadonlyMap<number | null, RecordCodec<unknown, unknown>> = new Map(
   Object.values(codecs).map((codec) => [codec.recordType, codec]),
 )
 
@@ -200,7 +200,7 @@ export function decodeMetadataRecord(bytes: Buffer): MetadataRecord {
   }
   const recordType = reader.unsignedVarint()
   const recordVersion = reader.unsignedVarint()
-  const codec = codecByType.get(recordType)
+  const codec = codecByTypeId.get(recordType)
   if (codec === undefined) {
     throw new KafkaError('UNSUPPORTED_VERSION', `Metadata record type ${recordType} is not supported.`)
   }

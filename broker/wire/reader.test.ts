@@ -3,7 +3,7 @@ import { metadata } from './generated/metadata.ts'
 import { KafkaError } from './kafka-error.ts'
 import { Reader, ZERO_UUID } from './reader.ts'
 
-const errorOf = (read: (reader: Reader) => unknown, hex: string): string => {
+const errorNameWhenReading = (read: (reader: Reader) => unknown, hex: string): string => {
   try {
     read(new Reader(Buffer.from(hex, 'hex')))
   } catch (error) {
@@ -32,11 +32,11 @@ describe('Reader', () => {
     expect(new Reader(Buffer.from(hex, 'hex')).clampedInt64()).toBe(nearestValue)
   })
 
-  it('returns the constant ZERO_UUID for the zero id', () => {
+  it('returns `ZERO_UUID` for 16 zero bytes', () => {
     expect(new Reader(Buffer.alloc(16)).uuid()).toBe(ZERO_UUID)
   })
 
-  it('returns bytes as a slice of the buffer', () => {
+  it('returns a `bytes` field as a view of the buffer, without copying', () => {
     const buffer = Buffer.from('0000000301020304', 'hex')
     expect(new Reader(buffer).bytes().buffer).toBe(buffer.buffer)
   })
@@ -49,7 +49,7 @@ describe('Reader', () => {
     ['bytes of length -2', (reader: Reader) => reader.nullableBytes(), 'fffffffe'],
     ['compact bytes longer than the message', (reader: Reader) => reader.compactBytes(), 'ffffffff0f'],
     ['an array longer than the message', (reader: Reader) => reader.arrayLength(), '00000002ff'],
-    ['an array of 2^31 - 1', (reader: Reader) => reader.arrayLength(), '7fffffff'],
+    ['an array of length 2^31 - 1', (reader: Reader) => reader.arrayLength(), '7fffffff'],
     ['an array of length -2', (reader: Reader) => reader.nullableArrayLength(), 'fffffffe'],
     ['a null array', (reader: Reader) => reader.arrayLength(), 'ffffffff'],
     [
@@ -61,7 +61,7 @@ describe('Reader', () => {
     ['missing tagged fields', (reader: Reader) => reader.skipTaggedFields(), '0200'],
     ['a tagged field longer than the message', (reader: Reader) => reader.skipTaggedFields(), '010005'],
   ])('rejects %s', (_, read, hex) => {
-    expect(errorOf(read, hex)).toBe('INVALID_REQUEST')
+    expect(errorNameWhenReading(read, hex)).toBe('INVALID_REQUEST')
   })
 
   it('rejects arrays with more than a million elements, even if the buffer contains them', () => {
@@ -72,11 +72,11 @@ describe('Reader', () => {
 
   it('rejects ten thousand messages that declare two billion elements, without allocating memory for the elements', () => {
     const bytes = Buffer.from('7fffffff', 'hex')
-    const previousBytes = process.memoryUsage().heapUsed
+    const heapBytesBefore = process.memoryUsage().heapUsed
     for (let round = 0; round < 10_000; round++) {
       expect(() => metadata.request.decode(new Reader(bytes), 1)).toThrow(KafkaError)
     }
-    expect(process.memoryUsage().heapUsed - previousBytes).toBeLessThan(200 * 1024 * 1024)
+    expect(process.memoryUsage().heapUsed - heapBytesBefore).toBeLessThan(200 * 1024 * 1024)
   })
 
   it('rejects a tagged field with a wrong size', () => {

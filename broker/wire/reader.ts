@@ -6,8 +6,8 @@ import { MAX_VARINT_BYTES, unzigzag } from './varint.ts'
  * Reads protocol values from a received buffer.
  *
  * Every length is compared with the remaining bytes, so a wrong length cannot cause a large allocation. Invalid
- * data throws KafkaError INVALID_REQUEST. Byte fields are slices of the buffer. Copy them if you use them after
- * the request.
+ * data throws KafkaError INVALID_REQUEST. Byte fields are slices of the buffer. Copy them if you need them after the
+ * request has been handled.
  */
 
 /**
@@ -22,12 +22,12 @@ export const ZERO_UUID: Uuid = 'AAAAAAAAAAAAAAAAAAAAAA'
 /** Maximum number of elements in an array (the same limit as in Kafka 4.4). */
 export const MAX_ARRAY_ELEMENTS = 1_000_000
 
-/** Maximum number of tagged fields in one section. */
+/** Maximum number of tagged fields in one struct or header. */
 export const MAX_TAGGED_FIELDS = 10_000
 
 const UUID_BYTES = 16
 
-/** Reads `buffer` from `offset` to `end`. */
+/** Reads protocol values from `buffer`, from `offset` (inclusive) to `end` (exclusive). */
 export class Reader {
   readonly buffer: Buffer
   /** Position in `buffer` of the next byte. */
@@ -48,46 +48,46 @@ export class Reader {
   }
 
   int8(): number {
-    return this.buffer.readInt8(this.#take(1))
+    return this.buffer.readInt8(this.#consumeBytes(1))
   }
 
   int16(): number {
-    return this.buffer.readInt16BE(this.#take(2))
+    return this.buffer.readInt16BE(this.#consumeBytes(2))
   }
 
   int32(): number {
-    return this.buffer.readInt32BE(this.#take(4))
+    return this.buffer.readInt32BE(this.#consumeBytes(4))
   }
 
   uint16(): number {
-    return this.buffer.readUInt16BE(this.#take(2))
+    return this.buffer.readUInt16BE(this.#consumeBytes(2))
   }
 
   uint32(): number {
-    return this.buffer.readUInt32BE(this.#take(4))
+    return this.buffer.readUInt32BE(this.#consumeBytes(4))
   }
 
-  /** Reads an exact signed 64-bit integer. */
+  /** Reads a signed 64-bit integer without loss of precision. */
   int64(): Int64 {
-    return readInt64(this.buffer, this.#take(8))
+    return readInt64(this.buffer, this.#consumeBytes(8))
   }
 
   /** Reads a signed 64-bit integer and returns the nearest safe integer. */
   clampedInt64(): number {
-    return readClampedInt64(this.buffer, this.#take(8))
+    return readClampedInt64(this.buffer, this.#consumeBytes(8))
   }
 
   float64(): number {
-    return this.buffer.readDoubleBE(this.#take(8))
+    return this.buffer.readDoubleBE(this.#consumeBytes(8))
   }
 
-  /** Every byte except 0 means true. */
+  /** Reads a boolean. Any non-zero byte means true. */
   boolean(): boolean {
-    return this.buffer[this.#take(1)] !== 0
+    return this.buffer[this.#consumeBytes(1)] !== 0
   }
 
   uuid(): Uuid {
-    const position = this.#take(UUID_BYTES)
+    const position = this.#consumeBytes(UUID_BYTES)
     return this.buffer.toString('base64url', position, position + UUID_BYTES)
   }
 
@@ -95,8 +95,8 @@ export class Reader {
   unsignedVarint(): number {
     let value = 0
     for (let index = 0; index < MAX_VARINT_BYTES; index++) {
-      // #take has checked that the position is within the buffer.
-      const byte = this.buffer[this.#take(1)] as number
+      // `#consumeBytes` has checked that the position is within the buffer.
+      const byte = this.buffer[this.#consumeBytes(1)] as number
       // The fifth byte contains only the highest four bits.
       if (index === MAX_VARINT_BYTES - 1 && byte > 0x0f) throw invalidMessageError('a varint exceeds 32 bits')
       value += (byte & 0x7f) * 2 ** (7 * index)
@@ -111,39 +111,39 @@ export class Reader {
   }
 
   string(): string {
-    return this.#text(this.#requireLength(this.int16()))
+    return this.#readString(this.#rejectNullLength(this.int16()))
   }
 
   nullableString(): string | null {
     const length = this.int16()
-    return length === -1 ? null : this.#text(length)
+    return length === -1 ? null : this.#readString(length)
   }
 
   compactString(): string {
-    return this.#text(this.#requireLength(this.unsignedVarint() - 1))
+    return this.#readString(this.#rejectNullLength(this.unsignedVarint() - 1))
   }
 
   compactNullableString(): string | null {
     const length = this.unsignedVarint() - 1
-    return length === -1 ? null : this.#text(length)
+    return length === -1 ? null : this.#readString(length)
   }
 
   bytes(): Buffer {
-    return this.#slice(this.#requireLength(this.int32()))
+    return this.#readSlice(this.#rejectNullLength(this.int32()))
   }
 
   nullableBytes(): Buffer | null {
     const length = this.int32()
-    return length === -1 ? null : this.#slice(length)
+    return length === -1 ? null : this.#readSlice(length)
   }
 
   compactBytes(): Buffer {
-    return this.#slice(this.#requireLength(this.unsignedVarint() - 1))
+    return this.#readSlice(this.#rejectNullLength(this.unsignedVarint() - 1))
   }
 
   compactNullableBytes(): Buffer | null {
     const length = this.unsignedVarint() - 1
-    return length === -1 ? null : this.#slice(length)
+    return length === -1 ? null : this.#readSlice(length)
   }
 
   /** Reads record batches, which are encoded like bytes. */
@@ -165,26 +165,26 @@ export class Reader {
 
   /** Reads the number of elements of an array. Checks that the remaining bytes can contain these elements. */
   arrayLength(minElementBytes = 1): number {
-    return this.#elements(this.#requireLength(this.int32()), minElementBytes)
+    return this.#checkArrayLength(this.#rejectNullLength(this.int32()), minElementBytes)
   }
 
-  /** Like `arrayLength`. -1 means null. */
+  /** Like `arrayLength`, but returns -1 for a null array. */
   nullableArrayLength(minElementBytes = 1): number {
     const length = this.int32()
-    return length === -1 ? -1 : this.#elements(length, minElementBytes)
+    return length === -1 ? -1 : this.#checkArrayLength(length, minElementBytes)
   }
 
   compactArrayLength(minElementBytes = 1): number {
-    return this.#elements(this.#requireLength(this.unsignedVarint() - 1), minElementBytes)
+    return this.#checkArrayLength(this.#rejectNullLength(this.unsignedVarint() - 1), minElementBytes)
   }
 
-  /** Like `compactArrayLength`. -1 means null. */
+  /** Like `compactArrayLength`, but returns -1 for a null array. */
   compactNullableArrayLength(minElementBytes = 1): number {
     const length = this.unsignedVarint() - 1
-    return length === -1 ? -1 : this.#elements(length, minElementBytes)
+    return length === -1 ? -1 : this.#checkArrayLength(length, minElementBytes)
   }
 
-  /** Reads whether a nullable struct is present. */
+  /** Reads the marker byte of a nullable struct. Returns false if the struct is null. */
   structPresent(): boolean {
     return this.int8() >= 0
   }
@@ -204,7 +204,9 @@ export class Reader {
     return this.offset + size
   }
 
-  /** Checks that the content of a tagged field has the declared size. */
+  /**
+   * Throws unless the reader is at `offset`. Call it after reading a tagged field, to verify the field's declared size.
+   */
   expectOffset(offset: number): void {
     if (this.offset !== offset)
       throw invalidMessageError('the size of a tagged field does not match its content')
@@ -212,44 +214,44 @@ export class Reader {
 
   /** Skips all tagged fields of a struct. */
   skipTaggedFields(): void {
-    for (let rest = this.taggedFieldCount(); rest > 0; rest--) {
+    for (let remainingFields = this.taggedFieldCount(); remainingFields > 0; remainingFields--) {
       this.unsignedVarint()
       this.offset = this.taggedFieldEnd()
     }
   }
 
   skip(sizeBytes: number): void {
-    this.#take(sizeBytes)
+    this.#consumeBytes(sizeBytes)
   }
 
   /** Returns the next `sizeBytes` bytes as a slice. */
   raw(sizeBytes: number): Buffer {
-    return this.#slice(sizeBytes)
+    return this.#readSlice(sizeBytes)
   }
 
-  #take(sizeBytes: number): number {
+  #consumeBytes(sizeBytes: number): number {
     const position = this.offset
     if (sizeBytes < 0 || sizeBytes > this.end - position) throw truncatedMessageError()
     this.offset = position + sizeBytes
     return position
   }
 
-  #requireLength(length: number): number {
+  #rejectNullLength(length: number): number {
     if (length === -1) throw invalidMessageError('a required value is null')
     return length
   }
 
-  #text(length: number): string {
-    const position = this.#take(length)
+  #readString(length: number): string {
+    const position = this.#consumeBytes(length)
     return length === 0 ? '' : this.buffer.toString('utf8', position, position + length)
   }
 
-  #slice(length: number): Buffer {
-    const position = this.#take(length)
+  #readSlice(length: number): Buffer {
+    const position = this.#consumeBytes(length)
     return this.buffer.subarray(position, position + length)
   }
 
-  #elements(length: number, minElementBytes: number): number {
+  #checkArrayLength(length: number, minElementBytes: number): number {
     if (length > MAX_ARRAY_ELEMENTS) throw invalidMessageError('an array has too many elements')
     if (length < 0 || length * minElementBytes > this.remaining) throw truncatedMessageError()
     return length

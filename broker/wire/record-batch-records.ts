@@ -8,7 +8,7 @@ import {
   MAX_DECOMPRESSED_BATCH_BYTES,
 } from './compression/codec.ts'
 import {
-  corruptRecord,
+  corruptRecordError,
   type KafkaRecord,
   type RecordContext,
   RecordCursor,
@@ -21,9 +21,9 @@ import {
 } from './record.ts'
 import {
   BATCH_ATTRIBUTES,
+  BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
   BATCH_LOG_OVERHEAD_BYTES,
-  BATCH_OFFSETS,
   type BatchHeader,
   MAGIC_V2,
   MIN_RECORD_BYTES,
@@ -68,24 +68,24 @@ export function encodeBatch(input: BatchInput): Buffer {
       : compress(compression, body.bytes.subarray(BATCH_HEADER_BYTES), input.compressionLevel)
   const batch = compression === 'none' ? body.bytes : withSpaceForHeader(payload)
   writeBaseOffset(batch, 0, baseOffset)
-  batch.writeInt32BE(batch.length - BATCH_LOG_OVERHEAD_BYTES, BATCH_OFFSETS.batchLength)
+  batch.writeInt32BE(batch.length - BATCH_LOG_OVERHEAD_BYTES, BATCH_FIELD_POSITIONS.batchLength)
   writePartitionLeaderEpoch(batch, 0, input.partitionLeaderEpoch ?? -1)
-  batch.writeInt8(MAGIC_V2, BATCH_OFFSETS.magic)
-  batch.writeInt16BE(attributesOf(input, compression), BATCH_OFFSETS.attributes)
-  batch.writeInt32BE(body.lastOffsetDelta, BATCH_OFFSETS.lastOffsetDelta)
-  writeInt64(batch, BATCH_OFFSETS.baseTimestamp, baseTimestampMs)
-  writeInt64(batch, BATCH_OFFSETS.maxTimestamp, body.maxTimestampMs)
-  writeInt64(batch, BATCH_OFFSETS.producerId, input.producerId ?? NO_PRODUCER_ID)
-  batch.writeInt16BE(input.producerEpoch ?? -1, BATCH_OFFSETS.producerEpoch)
-  batch.writeInt32BE(input.baseSequence ?? -1, BATCH_OFFSETS.baseSequence)
-  batch.writeInt32BE(records.length, BATCH_OFFSETS.recordCount)
+  batch.writeInt8(MAGIC_V2, BATCH_FIELD_POSITIONS.magic)
+  batch.writeInt16BE(attributesOf(input, compression), BATCH_FIELD_POSITIONS.attributes)
+  batch.writeInt32BE(body.lastOffsetDelta, BATCH_FIELD_POSITIONS.lastOffsetDelta)
+  writeInt64(batch, BATCH_FIELD_POSITIONS.baseTimestamp, baseTimestampMs)
+  writeInt64(batch, BATCH_FIELD_POSITIONS.maxTimestamp, body.maxTimestampMs)
+  writeInt64(batch, BATCH_FIELD_POSITIONS.producerId, input.producerId ?? NO_PRODUCER_ID)
+  batch.writeInt16BE(input.producerEpoch ?? -1, BATCH_FIELD_POSITIONS.producerEpoch)
+  batch.writeInt32BE(input.baseSequence ?? -1, BATCH_FIELD_POSITIONS.baseSequence)
+  batch.writeInt32BE(records.length, BATCH_FIELD_POSITIONS.recordCount)
   writeCrc(batch, 0, batch.length)
   return batch
 }
 
 /**
- * Compresses a batch with another compression type. Offsets, timestamps, ids and the leader epoch do not
- * change.
+ * Returns a copy of a batch, compressed with `target.compression`. Offsets, timestamps, producer fields and the leader
+ * epoch do not change.
  * @throws KafkaError CORRUPT_MESSAGE when the records cannot be decompressed.
  */
 export function recompressBatch(
@@ -93,33 +93,33 @@ export function recompressBatch(
   header: BatchHeader,
   target: { readonly compression: CompressionName; readonly level?: number },
 ): Buffer {
-  const records = batchPayload(buffer, header, MAX_DECOMPRESSED_BATCH_BYTES)
+  const records = decompressPayload(buffer, header, MAX_DECOMPRESSED_BATCH_BYTES)
   const payload = compress(target.compression, records, target.level)
   const batch = withSpaceForHeader(payload)
   buffer.copy(batch, 0, header.position, header.position + BATCH_HEADER_BYTES)
-  batch.writeInt32BE(batch.length - BATCH_LOG_OVERHEAD_BYTES, BATCH_OFFSETS.batchLength)
+  batch.writeInt32BE(batch.length - BATCH_LOG_OVERHEAD_BYTES, BATCH_FIELD_POSITIONS.batchLength)
   const attributes = header.attributes & ~BATCH_ATTRIBUTES.compressionMask
-  batch.writeInt16BE(attributes | compressionIdOf(target.compression), BATCH_OFFSETS.attributes)
+  batch.writeInt16BE(attributes | compressionIdOf(target.compression), BATCH_FIELD_POSITIONS.attributes)
   writeCrc(batch, 0, batch.length)
   return batch
 }
 
 /**
  * Reads the records of one batch without creating an object for each record. The constructor decompresses the
- * batch. The batch must be complete in `buffer`.
+ * batch. `buffer` must contain the whole batch.
  */
 export class BatchRecords {
   /** The current record. `next` reuses the same object. */
   readonly view = new RecordView()
   readonly #cursor: RecordCursor
   readonly #context: RecordContext
-  #remaining: number
+  #remainingRecords: number
 
   /** @throws KafkaError CORRUPT_MESSAGE for a malformed or oversized batch, UNSUPPORTED_COMPRESSION_TYPE. */
   constructor(buffer: Buffer, header: BatchHeader, maxDecompressedBytes = MAX_DECOMPRESSED_BATCH_BYTES) {
-    const bytes = batchPayload(buffer, header, maxDecompressedBytes)
+    const bytes = decompressPayload(buffer, header, maxDecompressedBytes)
     if (header.recordCount < 0 || header.recordCount * MIN_RECORD_BYTES > bytes.length) {
-      throw corruptRecord(`${bytes.length} bytes are too few for ${header.recordCount} records`)
+      throw corruptRecordError(`${bytes.length} bytes are too few for ${header.recordCount} records`)
     }
     this.#cursor = new RecordCursor(bytes, 0, bytes.length)
     this.#context = {
@@ -127,25 +127,25 @@ export class BatchRecords {
       baseTimestampMs: header.baseTimestampMs,
       logAppendTimeMs: header.timestampType === 'LogAppendTime' ? header.maxTimestampMs : null,
     }
-    this.#remaining = header.recordCount
+    this.#remainingRecords = header.recordCount
     this.view.bytes = bytes
   }
 
   /** Number of records after the current record. */
-  get remaining(): number {
-    return this.#remaining
+  get remainingCount(): number {
+    return this.#remainingRecords
   }
 
   /** Moves `view` to the next record. Returns false after the last record. @throws KafkaError CORRUPT_MESSAGE. */
   next(): boolean {
-    if (this.#remaining === 0) {
+    if (this.#remainingRecords === 0) {
       if (this.#cursor.position !== this.view.bytes.length) {
-        throw corruptRecord('bytes follow the last record of the batch')
+        throw corruptRecordError('bytes follow the last record of the batch')
       }
       return false
     }
     readRecord(this.#cursor, this.#context, this.view)
-    this.#remaining -= 1
+    this.#remainingRecords -= 1
     return true
   }
 }
@@ -153,7 +153,7 @@ export class BatchRecords {
 /**
  * Calls `visit` with each record of a batch, in order, until `visit` returns false. All calls receive the same
  * object.
- * @throws KafkaError as `BatchRecords`.
+ * @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE.
  */
 export function forEachRecord(
   buffer: Buffer,
@@ -165,7 +165,7 @@ export function forEachRecord(
   while (records.next()) if (visit(records.view) === false) return
 }
 
-/** Returns all records of a batch. @throws KafkaError as `forEachRecord`. */
+/** Returns all records of a batch. @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE. */
 export function decodeRecords(
   buffer: Buffer,
   header: BatchHeader,
@@ -176,9 +176,9 @@ export function decodeRecords(
   return records
 }
 
-function batchPayload(buffer: Buffer, header: BatchHeader, maxDecompressedBytes: number): Buffer {
+function decompressPayload(buffer: Buffer, header: BatchHeader, maxDecompressedBytes: number): Buffer {
   const end = header.position + header.sizeBytes
-  if (end > buffer.length) throw corruptRecord('the batch is incomplete')
+  if (end > buffer.length) throw corruptRecordError('the batch is incomplete')
   const payload = buffer.subarray(header.position + BATCH_HEADER_BYTES, end)
   // Compaction can remove all records of a batch, and some codecs do not accept empty input.
   if (payload.length === 0) return payload
@@ -197,7 +197,7 @@ function encodeRecords(
   baseOffset: number,
   baseTimestampMs: Int64,
 ): EncodedRecords {
-  let size = BATCH_HEADER_BYTES
+  let totalBytes = BATCH_HEADER_BYTES
   let maxTimestampMs: Int64 = NO_TIMESTAMP
   let lastOffsetDelta = -1
   const placements = records.map((record, index) => {
@@ -207,15 +207,18 @@ function encodeRecords(
     maxTimestampMs = maxInt64(maxTimestampMs, record.timestampMs)
     const timestampDelta = subtractInt64(record.timestampMs, baseTimestampMs)
     const bodySize = recordBodySize(record, timestampDelta, offsetDelta)
-    const position = size
-    size += varintSize(bodySize) + bodySize
+    const position = totalBytes
+    totalBytes += varintSize(bodySize) + bodySize
     return { position, bodySize, timestampDelta, offsetDelta }
   })
-  const bytes = Buffer.allocUnsafe(size)
+  const bytes = Buffer.allocUnsafe(totalBytes)
   for (const [index, placement] of placements.entries()) {
     const record = records[index] as RecordInput // `placements` has one entry per record
     const end = writeRecord(bytes, record, placement)
-    assert(end === (placements[index + 1]?.position ?? size), 'the encoded record has the calculated size')
+    assert(
+      end === (placements[index + 1]?.position ?? totalBytes),
+      'the encoded record has the calculated size',
+    )
   }
   return { bytes, maxTimestampMs, lastOffsetDelta: Math.max(0, lastOffsetDelta) }
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from './kafka-error.ts'
-import { BATCH_OFFSETS, writeBaseOffset, writeCrc } from './record-batch.ts'
+import { BATCH_FIELD_POSITIONS, writeBaseOffset, writeCrc } from './record-batch.ts'
 import { type BatchInput, encodeBatch } from './record-batch-records.ts'
-import { type ProduceLimits, validateProducedBatches } from './record-batch-validation.ts'
+import { type ProduceLimits, validateProducedBatch } from './record-batch-validation.ts'
 
 const NOW_MS = 1_700_000_000_000
 const limits: ProduceLimits = {
@@ -18,9 +18,9 @@ function batchOf(input: Partial<BatchInput> = {}, timestampMs = NOW_MS): Buffer 
   return encodeBatch({ records, ...input })
 }
 
-function errorOf(batch: Buffer, changedLimits: Partial<ProduceLimits> = {}): string {
+function validationOutcome(batch: Buffer, changedLimits: Partial<ProduceLimits> = {}): string {
   try {
-    validateProducedBatches(batch, { ...limits, ...changedLimits })
+    validateProducedBatch(batch, { ...limits, ...changedLimits })
   } catch (error) {
     if (error instanceof KafkaError) return error.errorName
     throw error
@@ -29,89 +29,99 @@ function errorOf(batch: Buffer, changedLimits: Partial<ProduceLimits> = {}): str
 }
 
 /** Returns a batch with one changed header field and a valid checksum. */
-function changeBatch(change: (batch: Buffer) => void): Buffer {
+function createModifiedBatch(change: (batch: Buffer) => void): Buffer {
   const batch = batchOf()
   change(batch)
   writeCrc(batch, 0, batch.length)
   return batch
 }
 
-describe('validateProducedBatches', () => {
+describe('validateProducedBatch', () => {
   it('accepts plain, idempotent and transactional batches with every compression type', () => {
-    expect(errorOf(batchOf())).toBe('accepted')
+    expect(validationOutcome(batchOf())).toBe('accepted')
     for (const compression of ['gzip', 'snappy', 'lz4', 'zstd'] as const) {
-      expect(errorOf(batchOf({ compression }))).toBe('accepted')
+      expect(validationOutcome(batchOf({ compression }))).toBe('accepted')
     }
-    const ids = { producerId: 4, producerEpoch: 0, baseSequence: 0 }
-    expect(errorOf(batchOf(ids))).toBe('accepted')
-    expect(errorOf(batchOf({ ...ids, isTransactional: true }))).toBe('accepted')
+    const producerFields = { producerId: 4, producerEpoch: 0, baseSequence: 0 }
+    expect(validationOutcome(batchOf(producerFields))).toBe('accepted')
+    expect(validationOutcome(batchOf({ ...producerFields, isTransactional: true }))).toBe('accepted')
   })
 
-  it('ignores the leader epoch of the client', () => {
-    expect(errorOf(batchOf({ partitionLeaderEpoch: 0 }))).toBe('accepted')
-    expect(errorOf(batchOf({ partitionLeaderEpoch: 99 }))).toBe('accepted')
+  it('ignores the partition leader epoch that the client has set', () => {
+    expect(validationOutcome(batchOf({ partitionLeaderEpoch: 0 }))).toBe('accepted')
+    expect(validationOutcome(batchOf({ partitionLeaderEpoch: 99 }))).toBe('accepted')
   })
 
   it('rejects a batch larger than max.message.bytes', () => {
     const batch = batchOf()
-    expect(errorOf(batch, { maxMessageBytes: batch.length })).toBe('accepted')
-    expect(errorOf(batch, { maxMessageBytes: batch.length - 1 })).toBe('MESSAGE_TOO_LARGE')
+    expect(validationOutcome(batch, { maxMessageBytes: batch.length })).toBe('accepted')
+    expect(validationOutcome(batch, { maxMessageBytes: batch.length - 1 })).toBe('MESSAGE_TOO_LARGE')
   })
 
-  it('rejects a wrong checksum, a wrong record count and other message formats', () => {
-    const wrongCrc = batchOf()
-    wrongCrc.writeUInt32BE(1, BATCH_OFFSETS.crc)
-    expect(errorOf(wrongCrc)).toBe('CORRUPT_MESSAGE')
-    expect(errorOf(changeBatch((batch) => batch.writeInt32BE(5, BATCH_OFFSETS.lastOffsetDelta)))).toBe(
-      'CORRUPT_MESSAGE',
-    )
-    expect(errorOf(changeBatch((batch) => batch.writeInt8(1, BATCH_OFFSETS.magic)))).toBe(
-      'UNSUPPORTED_FOR_MESSAGE_FORMAT',
-    )
-    expect(errorOf(changeBatch((batch) => batch.writeInt8(9, BATCH_OFFSETS.magic)))).toBe('CORRUPT_MESSAGE')
+  it('rejects a wrong checksum, a wrong record count and a magic byte other than 2', () => {
+    const batchWithWrongCrc = batchOf()
+    batchWithWrongCrc.writeUInt32BE(1, BATCH_FIELD_POSITIONS.crc)
+    expect(validationOutcome(batchWithWrongCrc)).toBe('CORRUPT_MESSAGE')
+    expect(
+      validationOutcome(
+        createModifiedBatch((batch) => batch.writeInt32BE(5, BATCH_FIELD_POSITIONS.lastOffsetDelta)),
+      ),
+    ).toBe('CORRUPT_MESSAGE')
+    expect(
+      validationOutcome(createModifiedBatch((batch) => batch.writeInt8(1, BATCH_FIELD_POSITIONS.magic))),
+    ).toBe('UNSUPPORTED_FOR_MESSAGE_FORMAT')
+    expect(
+      validationOutcome(createModifiedBatch((batch) => batch.writeInt8(9, BATCH_FIELD_POSITIONS.magic))),
+    ).toBe('CORRUPT_MESSAGE')
   })
 
   it('rejects a record count that is too high for the size of the batch', () => {
-    const tooManyRecords = changeBatch((batch) => {
-      batch.writeInt32BE(1_000_000, BATCH_OFFSETS.recordCount)
-      batch.writeInt32BE(999_999, BATCH_OFFSETS.lastOffsetDelta)
+    const batchWithHighRecordCount = createModifiedBatch((batch) => {
+      batch.writeInt32BE(1_000_000, BATCH_FIELD_POSITIONS.recordCount)
+      batch.writeInt32BE(999_999, BATCH_FIELD_POSITIONS.lastOffsetDelta)
     })
-    expect(errorOf(tooManyRecords)).toBe('CORRUPT_MESSAGE')
-    expect(errorOf(changeBatch((batch) => batch.writeInt32BE(0, BATCH_OFFSETS.recordCount)))).toBe(
-      'INVALID_RECORD',
-    )
+    expect(validationOutcome(batchWithHighRecordCount)).toBe('CORRUPT_MESSAGE')
+    expect(
+      validationOutcome(
+        createModifiedBatch((batch) => batch.writeInt32BE(0, BATCH_FIELD_POSITIONS.recordCount)),
+      ),
+    ).toBe('INVALID_RECORD')
   })
 
   it('rejects control batches from clients', () => {
-    expect(errorOf(batchOf({ isControl: true, producerId: 1, producerEpoch: 0, baseSequence: 0 }))).toBe(
-      'INVALID_RECORD',
-    )
+    expect(
+      validationOutcome(batchOf({ isControl: true, producerId: 1, producerEpoch: 0, baseSequence: 0 })),
+    ).toBe('INVALID_RECORD')
   })
 
   it('rejects a batch with only some of the producer fields', () => {
-    expect(errorOf(batchOf({ producerId: 4, producerEpoch: 0, baseSequence: -1 }))).toBe('INVALID_RECORD')
-    expect(errorOf(batchOf({ producerId: 4, producerEpoch: -1, baseSequence: 0 }))).toBe('INVALID_RECORD')
-    expect(errorOf(batchOf({ producerId: -5 }))).toBe('INVALID_RECORD')
-    expect(errorOf(batchOf({ isTransactional: true }))).toBe('INVALID_RECORD')
+    expect(validationOutcome(batchOf({ producerId: 4, producerEpoch: 0, baseSequence: -1 }))).toBe(
+      'INVALID_RECORD',
+    )
+    expect(validationOutcome(batchOf({ producerId: 4, producerEpoch: -1, baseSequence: 0 }))).toBe(
+      'INVALID_RECORD',
+    )
+    expect(validationOutcome(batchOf({ producerId: -5 }))).toBe('INVALID_RECORD')
+    expect(validationOutcome(batchOf({ isTransactional: true }))).toBe('INVALID_RECORD')
   })
 
   it('rejects a request with no batch, two batches, an incomplete batch, or a base offset other than 0', () => {
     const batch = batchOf()
-    expect(errorOf(Buffer.alloc(0))).toBe('INVALID_RECORD')
-    expect(errorOf(Buffer.concat([batch, batch]))).toBe('INVALID_RECORD')
-    expect(errorOf(batch.subarray(0, batch.length - 1))).toBe('CORRUPT_MESSAGE')
-    const withBaseOffset = batchOf()
-    writeBaseOffset(withBaseOffset, 0, 3)
-    expect(errorOf(withBaseOffset)).toBe('INVALID_RECORD')
+    expect(validationOutcome(Buffer.alloc(0))).toBe('INVALID_RECORD')
+    expect(validationOutcome(Buffer.concat([batch, batch]))).toBe('INVALID_RECORD')
+    expect(validationOutcome(batch.subarray(0, batch.length - 1))).toBe('CORRUPT_MESSAGE')
+    const batchWithBaseOffset = batchOf()
+    writeBaseOffset(batchWithBaseOffset, 0, 3)
+    expect(validationOutcome(batchWithBaseOffset)).toBe('INVALID_RECORD')
   })
 
   it('rejects timestamps that are too old or too new, but only for topics with CreateTime', () => {
-    expect(errorOf(batchOf({}, NOW_MS - 10_000))).toBe('accepted')
-    expect(errorOf(batchOf({}, NOW_MS - 10_001))).toBe('INVALID_TIMESTAMP')
-    expect(errorOf(batchOf({}, NOW_MS + 5_000))).toBe('accepted')
-    expect(errorOf(batchOf({}, NOW_MS + 5_001))).toBe('INVALID_TIMESTAMP')
-    expect(errorOf(batchOf({}, -1))).toBe('accepted')
-    expect(errorOf(batchOf({}, 5), { timestampType: 'LogAppendTime' })).toBe('accepted')
-    expect(errorOf(batchOf({ timestampType: 'LogAppendTime' }))).toBe('INVALID_TIMESTAMP')
+    expect(validationOutcome(batchOf({}, NOW_MS - 10_000))).toBe('accepted')
+    expect(validationOutcome(batchOf({}, NOW_MS - 10_001))).toBe('INVALID_TIMESTAMP')
+    expect(validationOutcome(batchOf({}, NOW_MS + 5_000))).toBe('accepted')
+    expect(validationOutcome(batchOf({}, NOW_MS + 5_001))).toBe('INVALID_TIMESTAMP')
+    expect(validationOutcome(batchOf({}, -1))).toBe('accepted')
+    expect(validationOutcome(batchOf({}, 5), { timestampType: 'LogAppendTime' })).toBe('accepted')
+    expect(validationOutcome(batchOf({ timestampType: 'LogAppendTime' }))).toBe('INVALID_TIMESTAMP')
   })
 })

@@ -21,13 +21,13 @@ export interface ProduceLimits {
 }
 
 /**
- * Validates the batches of a client for one partition and returns the header of the only batch. Does not read
- * the records, because `broker/log` validates them if the topic requires it.
+ * Validates the data that a client has produced to one partition. The data must be exactly one batch. Returns the
+ * header of that batch. Individual records are not checked here: `broker/log` validates them if the topic requires it.
  *
  * @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_FOR_MESSAGE_FORMAT, INVALID_RECORD, INVALID_TIMESTAMP,
  * MESSAGE_TOO_LARGE.
  */
-export function validateProducedBatches(records: Buffer, limits: ProduceLimits): BatchHeader {
+export function validateProducedBatch(records: Buffer, limits: ProduceLimits): BatchHeader {
   const headers = splitBatches(records, 'strict')
   const header = headers[0]
   if (header === undefined) throw invalidBatchError('the request contains no record batch for the partition')

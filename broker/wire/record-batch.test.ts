@@ -3,7 +3,7 @@ import { SeededRandom } from '../base/random.ts'
 import { KafkaError } from './kafka-error.ts'
 import type { RecordInput } from './record.ts'
 import {
-  BATCH_OFFSETS,
+  BATCH_FIELD_POSITIONS,
   isCrcValid,
   readBatchHeader,
   splitBatches,
@@ -34,7 +34,7 @@ function errorNameFrom(action: () => unknown): string {
   return 'nothing thrown'
 }
 
-function someRecords(random: SeededRandom, count: number): RecordInput[] {
+function randomRecords(random: SeededRandom, count: number): RecordInput[] {
   return Array.from({ length: count }, () => ({
     timestampMs: 1_700_000_000_000 + random.below(10_000) - 5_000,
     key: random.below(4) === 0 ? null : Buffer.from(random.bytes(random.below(20))),
@@ -70,7 +70,7 @@ describe('readBatchHeader', () => {
     expect(isCrcValid(buffer, header)).toBe(true)
   })
 
-  it('returns the new offset and leader epoch after they are changed, with the same checksum', () => {
+  it('returns an overwritten base offset and leader epoch, and the checksum stays valid', () => {
     const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
     writeBaseOffset(buffer, 0, 2 ** 40 + 5)
     writePartitionLeaderEpoch(buffer, 0, 12)
@@ -83,7 +83,7 @@ describe('readBatchHeader', () => {
     expect(isCrcValid(buffer, header)).toBe(true)
   })
 
-  it('returns LogAppendTime after it is set, with a new checksum', () => {
+  it('returns LogAppendTime and a valid checksum after `writeLogAppendTime`', () => {
     const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
     writeLogAppendTime(buffer, readBatchHeader(buffer, 0), 1_800_000_000_000)
     const header = readBatchHeader(buffer, 0)
@@ -96,41 +96,47 @@ describe('readBatchHeader', () => {
 
   it('detects every changed byte that the checksum covers', () => {
     const batch = Buffer.from(KAFKAJS_PLAIN, 'hex')
-    for (let position = BATCH_OFFSETS.attributes + 1; position < batch.length; position += 1) {
+    for (let position = BATCH_FIELD_POSITIONS.attributes + 1; position < batch.length; position += 1) {
       const corruptBatch = Buffer.from(batch)
       corruptBatch[position] = (corruptBatch[position] ?? 0) ^ 0x10
-      const readableBytes = errorNameFrom(() =>
+      const errorName = errorNameFrom(() =>
         expect(isCrcValid(corruptBatch, readBatchHeader(corruptBatch, 0))).toBe(false),
       )
-      expect(['nothing thrown', 'CORRUPT_MESSAGE'], `byte ${position}`).toContain(readableBytes)
+      expect(['nothing thrown', 'CORRUPT_MESSAGE'], `byte ${position}`).toContain(errorName)
     }
   })
 
-  it('rejects old formats as unsupported, and unknown magic bytes as corrupt', () => {
-    for (const [magic, name] of [
+  it('rejects magic 0 and 1 as unsupported, and unknown magic bytes as corrupt', () => {
+    for (const [magic, errorName] of [
       [0, 'UNSUPPORTED_FOR_MESSAGE_FORMAT'],
       [1, 'UNSUPPORTED_FOR_MESSAGE_FORMAT'],
       [3, 'CORRUPT_MESSAGE'],
       [-1, 'CORRUPT_MESSAGE'],
     ] as const) {
       const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
-      buffer.writeInt8(magic, BATCH_OFFSETS.magic)
-      expect(errorNameFrom(() => readBatchHeader(buffer, 0))).toBe(name)
+      buffer.writeInt8(magic, BATCH_FIELD_POSITIONS.magic)
+      expect(errorNameFrom(() => readBatchHeader(buffer, 0))).toBe(errorName)
     }
   })
 
-  it('rejects unknown compression types, invalid lengths, negative deltas and unsafe offsets', () => {
-    const damage = (change: (buffer: Buffer) => void) => {
+  it('rejects unknown compression types, invalid lengths, negative offset deltas and offsets above 2^53', () => {
+    const errorNameAfterChange = (change: (buffer: Buffer) => void) => {
       const buffer = Buffer.from(KAFKAJS_PLAIN, 'hex')
       change(buffer)
       return errorNameFrom(() => readBatchHeader(buffer, 0))
     }
-    expect(damage((buffer) => buffer.writeInt16BE(7, BATCH_OFFSETS.attributes))).toBe('CORRUPT_MESSAGE')
-    expect(damage((buffer) => buffer.writeInt32BE(48, BATCH_OFFSETS.batchLength))).toBe('CORRUPT_MESSAGE')
-    expect(damage((buffer) => buffer.writeInt32BE(-1, BATCH_OFFSETS.lastOffsetDelta))).toBe('CORRUPT_MESSAGE')
-    expect(damage((buffer) => buffer.writeInt32BE(0x7fffffff, BATCH_OFFSETS.baseOffset))).toBe(
-      'INVALID_RECORD',
+    expect(errorNameAfterChange((buffer) => buffer.writeInt16BE(7, BATCH_FIELD_POSITIONS.attributes))).toBe(
+      'CORRUPT_MESSAGE',
     )
+    expect(errorNameAfterChange((buffer) => buffer.writeInt32BE(48, BATCH_FIELD_POSITIONS.batchLength))).toBe(
+      'CORRUPT_MESSAGE',
+    )
+    expect(
+      errorNameAfterChange((buffer) => buffer.writeInt32BE(-1, BATCH_FIELD_POSITIONS.lastOffsetDelta)),
+    ).toBe('CORRUPT_MESSAGE')
+    expect(
+      errorNameAfterChange((buffer) => buffer.writeInt32BE(0x7fffffff, BATCH_FIELD_POSITIONS.baseOffset)),
+    ).toBe('INVALID_RECORD')
     expect(errorNameFrom(() => readBatchHeader(Buffer.alloc(60), 0))).toBe('CORRUPT_MESSAGE')
   })
 })
@@ -143,7 +149,7 @@ describe('splitBatches', () => {
     expect(headers.map((header) => header.position)).toEqual([0, singleBatch.length, 2 * singleBatch.length])
   })
 
-  it('ignores an incomplete last batch for consumers, and rejects it in a produce request', () => {
+  it('ignores an incomplete last batch in `tolerant` mode, and rejects it in `strict` mode', () => {
     for (let length = 1; length < singleBatch.length; length += 1) {
       const buffer = Buffer.concat([singleBatch, singleBatch.subarray(0, length)])
       expect(splitBatches(buffer, 'tolerant').length).toBe(1)
@@ -151,10 +157,10 @@ describe('splitBatches', () => {
     }
   })
 
-  it('rejects a negative length and a zero length', () => {
+  it('rejects a batch length that is negative, zero or smaller than a header', () => {
     for (const length of [-1, 0, 10]) {
       const buffer = Buffer.from(singleBatch)
-      buffer.writeInt32BE(length, BATCH_OFFSETS.batchLength)
+      buffer.writeInt32BE(length, BATCH_FIELD_POSITIONS.batchLength)
       expect(errorNameFrom(() => splitBatches(buffer, 'tolerant'))).toBe('CORRUPT_MESSAGE')
     }
   })
@@ -200,26 +206,26 @@ describe('encodeBatch and decodeRecords', () => {
     expect(batch.toString('hex')).toBe(KAFKAJS_PLAIN)
   })
 
-  it('keep all records with every compression type', () => {
+  it('round-trip all records with every compression type', () => {
     const random = new SeededRandom(11)
     for (const compression of ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const) {
       for (const count of [1, 2, 130]) {
-        const records = someRecords(random, count)
+        const records = randomRecords(random, count)
         const batch = encodeBatch({ baseOffset: 1000, compression, records })
         const header = readBatchHeader(batch, 0)
         expect(isCrcValid(batch, header)).toBe(true)
         const expected = records.map((record, index) => ({ ...record, offset: 1000 + index }))
         expect(decodeRecords(batch, header)).toEqual(expected)
         const recompressedBatch = recompressBatch(batch, header, { compression: 'lz4' })
-        const headerAgain = readBatchHeader(recompressedBatch, 0)
-        expect(headerAgain.compression).toBe('lz4')
-        expect(isCrcValid(recompressedBatch, headerAgain)).toBe(true)
-        expect(decodeRecords(recompressedBatch, headerAgain)).toEqual(expected)
+        const recompressedHeader = readBatchHeader(recompressedBatch, 0)
+        expect(recompressedHeader.compression).toBe('lz4')
+        expect(isCrcValid(recompressedBatch, recompressedHeader)).toBe(true)
+        expect(decodeRecords(recompressedBatch, recompressedHeader)).toEqual(expected)
       }
     }
   })
 
-  it('keep gaps between offsets', () => {
+  it('preserve gaps between offsets', () => {
     const records = [5, 9, 200].map((offset) => ({ offset, timestampMs: 1, key: null, value: null }))
     const batch = encodeBatch({ baseOffset: 5, records })
     const header = readBatchHeader(batch, 0)
@@ -227,7 +233,7 @@ describe('encodeBatch and decodeRecords', () => {
     expect(decodeRecords(batch, header).map((record) => record.offset)).toEqual([5, 9, 200])
   })
 
-  it('support timestamps that are far apart, and stop when the visitor returns false', () => {
+  it('support timestamps that are far apart, and `forEachRecord` stops when its callback returns false', () => {
     const records = [0, 4_000_000_000_000, -1].map((timestampMs) => ({ timestampMs, key: null, value: null }))
     const batch = encodeBatch({ records })
     const header = readBatchHeader(batch, 0)
@@ -242,41 +248,56 @@ describe('encodeBatch and decodeRecords', () => {
     expect(visitCount).toBe(2)
   })
 
-  it('keep all 64-bit timestamps and producer ids exactly', () => {
-    const times = [0, 2 ** 53 - 1, 2n ** 53n, -(2n ** 63n), 2n ** 63n - 1n, -1, 1_700_000_000_000_123_456n]
-    for (const first of times) {
-      const records = [first, ...times].map((timestampMs) => ({ timestampMs, key: null, value: null }))
+  it('round-trip 64-bit timestamps and producer ids without loss of precision', () => {
+    const timestamps = [
+      0,
+      2 ** 53 - 1,
+      2n ** 53n,
+      -(2n ** 63n),
+      2n ** 63n - 1n,
+      -1,
+      1_700_000_000_000_123_456n,
+    ]
+    for (const firstTimestamp of timestamps) {
+      const records = [firstTimestamp, ...timestamps].map((timestampMs) => ({
+        timestampMs,
+        key: null,
+        value: null,
+      }))
       const batch = encodeBatch({ records, producerId: 2n ** 60n + 1n, producerEpoch: 0, baseSequence: 0 })
       const header = readBatchHeader(batch, 0)
-      expect(header).toMatchObject({ baseTimestampMs: first, maxTimestampMs: 2n ** 63n - 1n })
+      expect(header).toMatchObject({ baseTimestampMs: firstTimestamp, maxTimestampMs: 2n ** 63n - 1n })
       expect(header.producerId).toBe(2n ** 60n + 1n)
-      expect(decodeRecords(batch, header).map(({ timestampMs }) => timestampMs)).toEqual([first, ...times])
+      expect(decodeRecords(batch, header).map(({ timestampMs }) => timestampMs)).toEqual([
+        firstTimestamp,
+        ...timestamps,
+      ])
     }
   })
 
-  it('decode a batch without records, which compaction creates', () => {
+  it('decode an empty batch, which log compaction can create', () => {
     for (const compression of ['none', 'gzip'] as const) {
       const batch = encodeBatch({ compression, records: [] })
       expect(decodeRecords(batch, readBatchHeader(batch, 0))).toEqual([])
     }
   })
 
-  it('reject a record count that is too high for the size, before a record is read', () => {
-    const batch = encodeBatch({ records: someRecords(new SeededRandom(2), 3) })
-    batch.writeInt32BE(0x7fffffff, BATCH_OFFSETS.recordCount)
+  it('reject a record count that is too high for the batch size, before reading any record', () => {
+    const batch = encodeBatch({ records: randomRecords(new SeededRandom(2), 3) })
+    batch.writeInt32BE(0x7fffffff, BATCH_FIELD_POSITIONS.recordCount)
     expect(errorNameFrom(() => decodeRecords(batch, readBatchHeader(batch, 0)))).toBe('CORRUPT_MESSAGE')
   })
 
   it('return records or throw CORRUPT_MESSAGE for corrupt bytes', () => {
     const random = new SeededRandom(23)
     for (let round = 0; round < 3_000; round += 1) {
-      const batch = encodeBatch({ records: someRecords(random, 1 + random.below(4)) })
+      const batch = encodeBatch({ records: randomRecords(random, 1 + random.below(4)) })
       for (let remainingChanges = random.below(4); remainingChanges >= 0; remainingChanges -= 1) {
         batch[61 + random.below(batch.length - 61)] = random.below(256)
       }
       writeCrc(batch, 0, batch.length)
-      const name = errorNameFrom(() => decodeRecords(batch, readBatchHeader(batch, 0)))
-      expect(['nothing thrown', 'CORRUPT_MESSAGE'], `round ${round}`).toContain(name)
+      const errorName = errorNameFrom(() => decodeRecords(batch, readBatchHeader(batch, 0)))
+      expect(['nothing thrown', 'CORRUPT_MESSAGE'], `round ${round}`).toContain(errorName)
     }
   })
 

@@ -4,15 +4,15 @@ import { crc32c } from './crc32c.ts'
 import { KafkaError } from './kafka-error.ts'
 
 /**
- * The binary format of record batches (version 2): reads headers, validates them, and changes the fields that a
- * broker sets. Offset and leader epoch are not part of the checksum.
+ * Reads and validates the headers of record batches (format version 2), and writes the header fields that a broker
+ * sets. The base offset and the leader epoch are not part of the checksum.
  *
  * `record-batch-records.ts` reads the records. Reading a header creates one small object and copies no bytes,
  * so the time for an append does not depend on the number of records. Source: KIP-98.
  */
 
 /** Positions of the fields in a batch header. */
-export const BATCH_OFFSETS = {
+export const BATCH_FIELD_POSITIONS = {
   baseOffset: 0,
   batchLength: 8,
   partitionLeaderEpoch: 12,
@@ -30,7 +30,9 @@ export const BATCH_OFFSETS = {
 
 /** Size of the batch header, in bytes. */
 export const BATCH_HEADER_BYTES = 61
-/** Size of the base offset and the length field. The length field does not include these bytes. */
+/**
+ * Combined size of the `baseOffset` and `batchLength` fields. The value of `batchLength` does not count these bytes.
+ */
 export const BATCH_LOG_OVERHEAD_BYTES = 12
 /** Position of the first byte that the checksum covers. The checksum covers all bytes up to the end of the batch. */
 export const CRC_START_POSITION = 21
@@ -60,7 +62,7 @@ export interface BatchHeader {
   /** Position of the batch in the buffer. */
   readonly position: number
   readonly baseOffset: number
-  /** The length field: number of bytes after the length field. */
+  /** The number of bytes in the batch after this field. */
   readonly batchLength: number
   /** Size of the whole batch. */
   readonly sizeBytes: number
@@ -84,23 +86,23 @@ export interface BatchHeader {
 }
 
 /**
- * Reads the header of the batch at `position`. Only the header must be complete.
+ * Reads the header of the batch at `position`. `buffer` must contain the whole header, but not necessarily the records.
  * @throws KafkaError CORRUPT_MESSAGE for impossible values, UNSUPPORTED_FOR_MESSAGE_FORMAT for magic 0 and 1,
  * INVALID_RECORD for offsets beyond 2^53.
  */
 export function readBatchHeader(buffer: Buffer, position: number): BatchHeader {
   if (position + BATCH_HEADER_BYTES > buffer.length) throw corruptBatchError('the batch header is incomplete')
-  const magic = buffer.readInt8(position + BATCH_OFFSETS.magic)
-  checkFormat(magic)
-  const batchLength = buffer.readInt32BE(position + BATCH_OFFSETS.batchLength)
+  const magic = buffer.readInt8(position + BATCH_FIELD_POSITIONS.magic)
+  checkMagic(magic)
+  const batchLength = buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.batchLength)
   if (batchLength < BATCH_HEADER_BYTES - BATCH_LOG_OVERHEAD_BYTES) {
     throw corruptBatchError(`the batch length ${batchLength} is smaller than a header`)
   }
-  const attributes = buffer.readInt16BE(position + BATCH_OFFSETS.attributes)
+  const attributes = buffer.readInt16BE(position + BATCH_FIELD_POSITIONS.attributes)
   const compression = compressionNameOf(attributes & BATCH_ATTRIBUTES.compressionMask)
   if (compression === null) throw corruptBatchError('the compression type is unknown')
-  const baseOffset = readClampedInt64(buffer, position + BATCH_OFFSETS.baseOffset)
-  const lastOffsetDelta = buffer.readInt32BE(position + BATCH_OFFSETS.lastOffsetDelta)
+  const baseOffset = readClampedInt64(buffer, position + BATCH_FIELD_POSITIONS.baseOffset)
+  const lastOffsetDelta = buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.lastOffsetDelta)
   if (lastOffsetDelta < 0) throw corruptBatchError(`the last offset delta is ${lastOffsetDelta}`)
   const lastOffset = baseOffset + lastOffsetDelta
   if (lastOffset >= Number.MAX_SAFE_INTEGER) {
@@ -111,9 +113,9 @@ export function readBatchHeader(buffer: Buffer, position: number): BatchHeader {
     baseOffset,
     batchLength,
     sizeBytes: batchLength + BATCH_LOG_OVERHEAD_BYTES,
-    partitionLeaderEpoch: buffer.readInt32BE(position + BATCH_OFFSETS.partitionLeaderEpoch),
+    partitionLeaderEpoch: buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.partitionLeaderEpoch),
     magic,
-    crc: buffer.readUInt32BE(position + BATCH_OFFSETS.crc),
+    crc: buffer.readUInt32BE(position + BATCH_FIELD_POSITIONS.crc),
     attributes,
     compression,
     timestampType: (attributes & BATCH_ATTRIBUTES.logAppendTime) === 0 ? 'CreateTime' : 'LogAppendTime',
@@ -121,33 +123,33 @@ export function readBatchHeader(buffer: Buffer, position: number): BatchHeader {
     isControl: (attributes & BATCH_ATTRIBUTES.control) !== 0,
     hasDeleteHorizon: (attributes & BATCH_ATTRIBUTES.deleteHorizon) !== 0,
     lastOffsetDelta,
-    baseTimestampMs: readInt64(buffer, position + BATCH_OFFSETS.baseTimestamp),
-    maxTimestampMs: readInt64(buffer, position + BATCH_OFFSETS.maxTimestamp),
-    producerId: readInt64(buffer, position + BATCH_OFFSETS.producerId),
-    producerEpoch: buffer.readInt16BE(position + BATCH_OFFSETS.producerEpoch),
-    baseSequence: buffer.readInt32BE(position + BATCH_OFFSETS.baseSequence),
-    recordCount: buffer.readInt32BE(position + BATCH_OFFSETS.recordCount),
+    baseTimestampMs: readInt64(buffer, position + BATCH_FIELD_POSITIONS.baseTimestamp),
+    maxTimestampMs: readInt64(buffer, position + BATCH_FIELD_POSITIONS.maxTimestamp),
+    producerId: readInt64(buffer, position + BATCH_FIELD_POSITIONS.producerId),
+    producerEpoch: buffer.readInt16BE(position + BATCH_FIELD_POSITIONS.producerEpoch),
+    baseSequence: buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.baseSequence),
+    recordCount: buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.recordCount),
     lastOffset,
   }
 }
 
 /** Sets the base offset of the batch at `position`. The checksum does not change. */
 export function writeBaseOffset(buffer: Buffer, position: number, baseOffset: number): void {
-  writeInt64(buffer, position + BATCH_OFFSETS.baseOffset, baseOffset)
+  writeInt64(buffer, position + BATCH_FIELD_POSITIONS.baseOffset, baseOffset)
 }
 
-/** Sets the leader epoch of the batch. The value from the client is ignored. */
+/** Sets the leader epoch of the batch. This overwrites the value that the client sent. */
 export function writePartitionLeaderEpoch(buffer: Buffer, position: number, leaderEpoch: number): void {
-  buffer.writeInt32BE(leaderEpoch, position + BATCH_OFFSETS.partitionLeaderEpoch)
+  buffer.writeInt32BE(leaderEpoch, position + BATCH_FIELD_POSITIONS.partitionLeaderEpoch)
 }
 
 /** Changes the batch to LogAppendTime with the broker's timestamp, and updates the checksum. */
 export function writeLogAppendTime(buffer: Buffer, header: BatchHeader, timestampMs: number): void {
   buffer.writeInt16BE(
     header.attributes | BATCH_ATTRIBUTES.logAppendTime,
-    header.position + BATCH_OFFSETS.attributes,
+    header.position + BATCH_FIELD_POSITIONS.attributes,
   )
-  writeInt64(buffer, header.position + BATCH_OFFSETS.maxTimestamp, timestampMs)
+  writeInt64(buffer, header.position + BATCH_FIELD_POSITIONS.maxTimestamp, timestampMs)
   writeCrc(buffer, header.position, header.sizeBytes)
 }
 
@@ -155,19 +157,19 @@ export function writeLogAppendTime(buffer: Buffer, header: BatchHeader, timestam
 export function writeCrc(buffer: Buffer, position: number, sizeBytes: number): void {
   buffer.writeUInt32BE(
     crc32c(buffer, position + CRC_START_POSITION, position + sizeBytes),
-    position + BATCH_OFFSETS.crc,
+    position + BATCH_FIELD_POSITIONS.crc,
   )
 }
 
-/** Returns true if the checksum is correct. The batch must be complete in `buffer`. */
+/** Returns true if the checksum is correct. Returns false if `buffer` does not contain the whole batch. */
 export function isCrcValid(buffer: Buffer, header: BatchHeader): boolean {
   const end = header.position + header.sizeBytes
   return end <= buffer.length && crc32c(buffer, header.position + CRC_START_POSITION, end) === header.crc
 }
 
 /**
- * Returns the headers of the batches in `buffer`. With `tolerant`, an incomplete last batch is ignored, because
- * a fetch response may contain it. With `strict`, it is rejected, as in produce requests.
+ * Returns the headers of the batches in `buffer`. In `tolerant` mode, an incomplete last batch is ignored, because a
+ * fetch response may end with one. In `strict` mode, which is for produce requests, an incomplete batch is an error.
  * @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_FOR_MESSAGE_FORMAT.
  */
 export function splitBatches(buffer: Buffer, mode: 'strict' | 'tolerant'): BatchHeader[] {
@@ -188,13 +190,13 @@ export function splitBatches(buffer: Buffer, mode: 'strict' | 'tolerant'): Batch
 /** Returns true if `buffer` contains the whole batch at `position`, according to its length field. */
 function isBatchComplete(buffer: Buffer, position: number): boolean {
   const remainingBytes = buffer.length - position
-  if (remainingBytes <= BATCH_OFFSETS.magic) return false
-  const batchLength = buffer.readInt32BE(position + BATCH_OFFSETS.batchLength)
+  if (remainingBytes <= BATCH_FIELD_POSITIONS.magic) return false
+  const batchLength = buffer.readInt32BE(position + BATCH_FIELD_POSITIONS.batchLength)
   // Returns true for an invalid length. The caller then reads the header and reports the error.
   return batchLength < 0 || batchLength + BATCH_LOG_OVERHEAD_BYTES <= remainingBytes
 }
 
-function checkFormat(magic: number): void {
+function checkMagic(magic: number): void {
   if (magic === MAGIC_V2) return
   if (magic === 0 || magic === 1) {
     throw new KafkaError(

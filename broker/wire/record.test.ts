@@ -22,7 +22,7 @@ describe('varints in records', () => {
   ]
   const values: readonly Int64[] = [...numbers, 2n ** 53n, -(2n ** 53n), 2n ** 63n - 1n, -(2n ** 63n)]
 
-  it('keep positive and negative int64 values, and have the calculated size', () => {
+  it('round-trip positive and negative int64 values, and have the size that `varintSize` returns', () => {
     for (const value of values) {
       const bytes = Buffer.alloc(12)
       const end = writeVarint(bytes, 0, value)
@@ -31,7 +31,7 @@ describe('varints in records', () => {
     }
   })
 
-  it('keep positive and negative int32 values', () => {
+  it('round-trip positive and negative int32 values', () => {
     for (const value of numbers.filter((number) => (number | 0) === number)) {
       const bytes = Buffer.alloc(12)
       const end = writeVarint(bytes, 0, value)
@@ -40,11 +40,11 @@ describe('varints in records', () => {
   })
 
   it('use the zigzag encoding of the specification', () => {
-    const hexOf = (value: number) => {
+    const encodeVarintAsHex = (value: number) => {
       const bytes = Buffer.alloc(12)
       return bytes.subarray(0, writeVarint(bytes, 0, value)).toString('hex')
     }
-    expect([0, -1, 1, -2, 64, -65, 8192].map(hexOf)).toEqual([
+    expect([0, -1, 1, -2, 64, -65, 8192].map(encodeVarintAsHex)).toEqual([
       '00',
       '01',
       '02',

@@ -2,14 +2,17 @@ import { addInt64, type Int64, toInt64 } from '../base/int64.ts'
 import { KafkaError } from './kafka-error.ts'
 
 /**
- * Encodes and decodes one record of a batch: zigzag varints, key, value and headers. All lengths are compared
- * with the length of the record and the batch, so a wrong length cannot cause a large allocation. Source:
- * KIP-98, "Record".
+ * Encodes and decodes one record of a batch: zigzag varints, key, value and headers. Every length field is checked
+ * against the size of the record and of the batch, so a wrong length cannot cause a large allocation. Source: KIP-98,
+ * "Record".
  */
 
-/** Maximum size of a varlong. */
+/** Maximum size of a varlong in bytes. */
 const MAX_VARLONG_BYTES = 10
-/** Up to this number of bytes, a JavaScript number represents a varlong exactly. Each byte contains seven bits. */
+/**
+ * A varlong of at most this many bytes fits in a JavaScript number without loss. Each byte holds seven bits of the
+ * value.
+ */
 const MAX_EXACT_VARLONG_BYTES = 7
 
 /** A record header. Several headers can have the same key. Their order is kept. */
@@ -19,8 +22,8 @@ export interface RecordHeader {
 }
 
 /**
- * A decoded record. Key, value and header values are slices of the batch. Copy them if you use them longer than
- * the batch.
+ * A decoded record. Key, value and header values are slices of the batch. Copy them if they must outlive the batch
+ * buffer.
  */
 export interface KafkaRecord {
   readonly offset: number
@@ -41,8 +44,9 @@ export interface RecordInput {
 }
 
 /**
- * The positions of the parts of a record. The object is reused for every record, so reading a batch allocates
- * no memory for its records. The end of a range is exclusive. `start` is -1 for null.
+ * The byte positions of the key, value and headers of a record. The object is reused for every record, so reading a
+ * batch allocates no memory for its records. The end of a range is exclusive. `keyStart` or `valueStart` is -1 if the
+ * key or value is null.
  */
 export class RecordView {
   /** The batch or its decompressed records. All positions refer to these bytes. */
@@ -55,7 +59,7 @@ export class RecordView {
   valueEnd = -1
   headerCount = 0
   headersStart = 0
-  /** Position after the record. */
+  /** Position of the first byte after the record. */
   end = 0
 
   /** Points this view at the same record as another view. */
@@ -88,7 +92,7 @@ export class RecordView {
     const headers: RecordHeader[] = []
     for (let index = 0; index < this.headerCount; index += 1) {
       const keyLength = cursor.readVarint()
-      if (keyLength < 0) throw corruptRecord('a header has no key')
+      if (keyLength < 0) throw corruptRecordError('a header has no key')
       const keyStart = cursor.skip(keyLength)
       const valueLength = cursor.readVarint()
       const valueStart = valueLength < 0 ? -1 : cursor.skip(valueLength)
@@ -97,7 +101,7 @@ export class RecordView {
         value: valueStart < 0 ? null : this.bytes.subarray(valueStart, valueStart + valueLength),
       })
     }
-    if (cursor.position !== this.end) throw corruptRecord('bytes follow the headers')
+    if (cursor.position !== this.end) throw corruptRecordError('bytes follow the headers')
     return headers
   }
 
@@ -119,7 +123,7 @@ const NO_HEADERS: readonly RecordHeader[] = []
 export interface RecordContext {
   readonly baseOffset: number
   readonly baseTimestampMs: Int64
-  /** The timestamp of all records with LogAppendTime, or null with CreateTime. */
+  /** In a LogAppendTime batch, the timestamp of every record. Null in a CreateTime batch. */
   readonly logAppendTimeMs: Int64 | null
 }
 
@@ -131,7 +135,7 @@ export function readRecord(cursor: RecordCursor, context: RecordContext, view: R
   const length = cursor.readVarint()
   const start = cursor.position
   const end = start + length
-  if (length <= 0 || end > cursor.limit) throw corruptRecord(`the record length ${length} is not valid`)
+  if (length <= 0 || end > cursor.limit) throw corruptRecordError(`the record length ${length} is not valid`)
   cursor.skip(1) // The record attributes are unused.
   const timestampDelta = cursor.readVarlong()
   const offsetDelta = cursor.readVarint()
@@ -144,18 +148,19 @@ export function readRecord(cursor: RecordCursor, context: RecordContext, view: R
   view.headerCount = cursor.readVarint()
   view.headersStart = cursor.position
   view.end = end
-  if (cursor.position > end) throw corruptRecord('the record is shorter than its fields')
-  // A header has at least two bytes, which limits the number of headers.
+  if (cursor.position > end) throw corruptRecordError('the record is shorter than its fields')
+  // Each header occupies at least two bytes, so the remaining size limits the header count.
   if (view.headerCount < 0 || view.headerCount * 2 > end - cursor.position) {
-    throw corruptRecord(`the header count ${view.headerCount} is not valid`)
+    throw corruptRecordError(`the header count ${view.headerCount} is not valid`)
   }
-  if (view.headerCount === 0 && cursor.position !== end) throw corruptRecord('bytes follow the record fields')
+  if (view.headerCount === 0 && cursor.position !== end)
+    throw corruptRecordError('bytes follow the record fields')
   view.offset = context.baseOffset + offsetDelta
   view.timestampMs = context.logAppendTimeMs ?? addInt64(context.baseTimestampMs, timestampDelta)
   cursor.position = end
 }
 
-/** Reads a buffer up to a limit. */
+/** Reads the fields of records from `bytes`, starting at `position` and never beyond `limit`. */
 export class RecordCursor {
   readonly bytes: Buffer
   readonly limit: number
@@ -171,50 +176,50 @@ export class RecordCursor {
   readVarint(): number {
     let zigzagValue = 0
     for (let shift = 0; shift < 35; shift += 7) {
-      const byte = this.#byte()
+      const byte = this.#readByte()
       zigzagValue |= (byte & 0x7f) << shift
       if (byte < 0x80) return (zigzagValue >>> 1) ^ -(zigzagValue & 1)
     }
-    throw corruptRecord('a varint is longer than five bytes')
+    throw corruptRecordError('a varint is longer than five bytes')
   }
 
   /** Reads a zigzag int64 with at most ten bytes. */
   readVarlong(): Int64 {
-    const first = this.#byte()
-    if (first < 0x80) return (first >>> 1) ^ -(first & 1) // fast path with integer arithmetic
-    let zigzagValue = first & 0x7f
+    const firstByte = this.#readByte()
+    if (firstByte < 0x80) return (firstByte >>> 1) ^ -(firstByte & 1) // fast path with integer arithmetic
+    let zigzagValue = firstByte & 0x7f
     for (let index = 1, scale = 128; index < MAX_EXACT_VARLONG_BYTES; index += 1, scale *= 128) {
-      const byte = this.#byte()
+      const byte = this.#readByte()
       zigzagValue += (byte & 0x7f) * scale
       if (byte < 0x80) return zigzagValue % 2 === 0 ? zigzagValue / 2 : -(zigzagValue + 1) / 2
     }
-    return this.#readLongVarlong(BigInt(zigzagValue))
+    return this.#readLargeVarlong(BigInt(zigzagValue))
   }
 
-  /** Reads the remaining bytes of a varlong. `first` contains the first seven bits. */
-  #readLongVarlong(first: bigint): Int64 {
-    let zigzagValue = first
+  /** Reads the rest of a varlong that is longer than seven bytes. `lowBits` is the value of the first seven bytes. */
+  #readLargeVarlong(lowBits: bigint): Int64 {
+    let zigzagValue = lowBits
     for (let index = MAX_EXACT_VARLONG_BYTES; index < MAX_VARLONG_BYTES; index += 1) {
-      const byte = this.#byte()
+      const byte = this.#readByte()
       zigzagValue += BigInt(byte & 0x7f) << BigInt(7 * index)
       if (byte < 0x80) {
         const bits = BigInt.asUintN(64, zigzagValue)
         return toInt64((bits >> 1n) ^ -(bits & 1n))
       }
     }
-    throw corruptRecord('a varlong is longer than ten bytes')
+    throw corruptRecordError('a varlong is longer than ten bytes')
   }
 
   /** Skips `length` bytes and returns their start position. */
   skip(length: number): number {
     const start = this.position
-    if (length > this.limit - start) throw corruptRecord('the record is incomplete')
+    if (length > this.limit - start) throw corruptRecordError('the record is incomplete')
     this.position = start + length
     return start
   }
 
-  #byte(): number {
-    if (this.position >= this.limit) throw corruptRecord('the record is incomplete')
+  #readByte(): number {
+    if (this.position >= this.limit) throw corruptRecordError('the record is incomplete')
     const byte = this.bytes[this.position] as number // the position is less than the limit, which is within the buffer
     this.position += 1
     return byte
@@ -225,7 +230,7 @@ export class RecordCursor {
 export function varintSize(value: Int64): number {
   if (value >= -64 && value < 64) return 1
   let size = 1
-  if (canDoubleExactly(value)) {
+  if (isSafeForZigzag(value)) {
     for (
       let zigzagValue = zigzagNumber(value);
       zigzagValue >= 128;
@@ -240,7 +245,7 @@ export function varintSize(value: Int64): number {
 
 /** Writes `value` as a zigzag varint or varlong and returns the position after it. */
 export function writeVarint(target: Buffer, position: number, value: Int64): number {
-  if (!canDoubleExactly(value)) return writeLongVarlong(target, position, BigInt(value))
+  if (!isSafeForZigzag(value)) return writeLargeVarlong(target, position, BigInt(value))
   if (value >= -64 && value < 64) {
     target[position] = (value << 1) ^ (value >> 31)
     return position + 1
@@ -255,7 +260,7 @@ export function writeVarint(target: Buffer, position: number, value: Int64): num
   return end + 1
 }
 
-function writeLongVarlong(target: Buffer, position: number, value: bigint): number {
+function writeLargeVarlong(target: Buffer, position: number, value: bigint): number {
   let zigzagValue = zigzagBigint(value)
   let end = position
   for (; zigzagValue >= 128n; zigzagValue >>= 7n) {
@@ -266,8 +271,8 @@ function writeLongVarlong(target: Buffer, position: number, value: bigint): numb
   return end + 1
 }
 
-/** Returns true if zigzag encoding, which doubles `value`, gives an exact number. */
-function canDoubleExactly(value: Int64): value is number {
+/** Returns true if `value` is still a safe integer after zigzag encoding, which doubles it. */
+function isSafeForZigzag(value: Int64): value is number {
   return typeof value === 'number' && Math.abs(value) < 2 ** 52
 }
 
@@ -282,17 +287,17 @@ function zigzagBigint(value: bigint): bigint {
 /** Returns the size of a record in bytes without the length prefix. */
 export function recordBodySize(record: RecordInput, timestampDelta: Int64, offsetDelta: number): number {
   let size = 1 + varintSize(timestampDelta) + varintSize(offsetDelta)
-  size += bytesSize(record.key) + bytesSize(record.value)
+  size += byteFieldSize(record.key) + byteFieldSize(record.value)
   const headers = record.headers ?? []
   size += varintSize(headers.length)
   for (const header of headers) {
-    const keyBytes = Buffer.byteLength(header.key)
-    size += varintSize(keyBytes) + keyBytes + bytesSize(header.value)
+    const keyLength = Buffer.byteLength(header.key)
+    size += varintSize(keyLength) + keyLength + byteFieldSize(header.value)
   }
   return size
 }
 
-/** The position and the encoding parameters of a record. */
+/** Where `writeRecord` writes a record, and the size and deltas that the caller has already calculated. */
 export interface RecordPlacement {
   readonly position: number
   readonly bodySize: number
@@ -318,7 +323,7 @@ export function writeRecord(target: Buffer, record: RecordInput, placement: Reco
   return end
 }
 
-function bytesSize(bytes: Uint8Array | null): number {
+function byteFieldSize(bytes: Uint8Array | null): number {
   return bytes === null ? 1 : varintSize(bytes.length) + bytes.length
 }
 
@@ -329,7 +334,7 @@ function writeBytes(target: Buffer, position: number, bytes: Uint8Array | null):
   return valueStart + bytes.length
 }
 
-/** The error for a malformed record. */
-export function corruptRecord(problem: string): KafkaError {
+/** Creates the CORRUPT_MESSAGE error for a malformed record. */
+export function corruptRecordError(problem: string): KafkaError {
   return new KafkaError('CORRUPT_MESSAGE', `Corrupt record: ${problem}`)
 }

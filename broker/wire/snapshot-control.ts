@@ -4,7 +4,7 @@ import type { BatchHeader } from './record-batch.ts'
 import { encodeBatch, forEachRecord } from './record-batch-records.ts'
 
 /** The type of a snapshot control record. */
-export type SnapshotControl = 'header' | 'footer'
+export type SnapshotControlType = 'header' | 'footer'
 
 const KEY_VERSION = 0
 const VALUE_VERSION = 0
@@ -29,34 +29,34 @@ export function encodeSnapshotHeader(
   const value = Buffer.alloc(HEADER_VALUE_BYTES)
   value.writeInt16BE(VALUE_VERSION, 0)
   writeInt64(value, INT16_BYTES, position.lastContainedLogTimestampMs)
-  return controlBatch(HEADER_TYPE, value, position)
+  return encodeControlBatch(HEADER_TYPE, value, position)
 }
 
 /** Encodes the last batch of a snapshot. If this batch is missing, the snapshot is incomplete. */
 export function encodeSnapshotFooter(position: SnapshotBatchPosition): Buffer {
   const value = Buffer.alloc(FOOTER_VALUE_BYTES)
   value.writeInt16BE(VALUE_VERSION, 0)
-  return controlBatch(FOOTER_TYPE, value, position)
+  return encodeControlBatch(FOOTER_TYPE, value, position)
 }
 
 /**
  * Returns the type of a snapshot control batch, or null for other control batches.
  * @throws KafkaError CORRUPT_MESSAGE.
  */
-export function decodeSnapshotControl(buffer: Buffer, header: BatchHeader): SnapshotControl | null {
-  let control: SnapshotControl | null = null
+export function decodeSnapshotControlType(buffer: Buffer, header: BatchHeader): SnapshotControlType | null {
+  let controlType: SnapshotControlType | null = null
   forEachRecord(buffer, header, (view) => {
     const key = view.key()
     if (key === null || key.length < KEY_BYTES) return false
     const type = key.readInt16BE(INT16_BYTES)
-    if (type === HEADER_TYPE) control = 'header'
-    else if (type === FOOTER_TYPE) control = 'footer'
+    if (type === HEADER_TYPE) controlType = 'header'
+    else if (type === FOOTER_TYPE) controlType = 'footer'
     return false
   })
-  return control
+  return controlType
 }
 
-function controlBatch(type: number, value: Buffer, position: SnapshotBatchPosition): Buffer {
+function encodeControlBatch(type: number, value: Buffer, position: SnapshotBatchPosition): Buffer {
   const key = Buffer.alloc(KEY_BYTES)
   key.writeInt16BE(KEY_VERSION, 0)
   key.writeInt16BE(type, INT16_BYTES)

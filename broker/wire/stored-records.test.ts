@@ -24,7 +24,7 @@ describe('encodeMetadataRecord and decodeMetadataRecord', () => {
     expect(decodeMetadataRecord(bytes)).toEqual({ type: 'TopicRecord', name: 'orders', topicId: ZERO_UUID })
   })
 
-  it('omit fields that have not changed', () => {
+  it('omit the unchanged fields of a PartitionChangeRecord', () => {
     const bytes = encodeMetadataRecord({
       type: 'PartitionChangeRecord',
       partitionId: 3,
@@ -63,7 +63,7 @@ describe('encodeMetadataRecord and decodeMetadataRecord', () => {
 })
 
 describe('records of the group coordinator', () => {
-  it('have the same format as in Kafka for committed offsets', () => {
+  it('use Kafka’s format for committed offsets', () => {
     const key = encodeCoordinatorKey({ type: 'offset', group: 'g', topic: 't', partition: 1 })
     expect(key.toString('hex')).toBe('0001000167000174' + '00000001')
     expect(decodeCoordinatorKey(key)).toEqual({ type: 'offset', group: 'g', topic: 't', partition: 1 })
@@ -72,14 +72,14 @@ describe('records of the group coordinator', () => {
     expect(decodeOffsetCommitValue(value)).toMatchObject({ offset: 42, leaderEpoch: 1, metadata: 'm' })
   })
 
-  it('are decoded in older and newer versions', () => {
+  it('can be decoded from older and newer value versions', () => {
     const v1 = Buffer.from('0001000000000000002a00000000000000000007ffffffffffffffff', 'hex')
     expect(decodeOffsetCommitValue(v1)).toMatchObject({ offset: 42, leaderEpoch: -1, expireTimestamp: -1 })
     const v4 = Buffer.from('0004000000000000002a00000001026d000000000000000700', 'hex')
     expect(decodeOffsetCommitValue(v4)).toMatchObject({ offset: 42, metadata: 'm', topicId: ZERO_UUID })
   })
 
-  it('have the same format as in Kafka for classic groups', () => {
+  it('use Kafka’s format for the metadata of classic groups', () => {
     const key = encodeCoordinatorKey({ type: 'group', group: 'g' })
     expect(key.toString('hex')).toBe('0002000167')
     expect(decodeCoordinatorKey(key)).toEqual({ type: 'group', group: 'g' })
@@ -105,14 +105,14 @@ describe('records of the group coordinator', () => {
     expect(decodeGroupMetadataValue(encodeGroupMetadataValue(group))).toEqual(group)
   })
 
-  it('are decoded as null if the key is unknown', () => {
+  it('have a key that decodes to null if the key version is unknown', () => {
     expect(decodeCoordinatorKey(Buffer.from('0003000167', 'hex'))).toBeNull()
     expect(() => decodeCoordinatorKey(Buffer.from('00', 'hex'))).toThrow(KafkaError)
   })
 })
 
 describe('messages of the consumer protocol', () => {
-  it('are decoded as subscriptions in every version', () => {
+  it('round-trip a subscription in the latest version and in version 0', () => {
     const subscription = {
       topics: ['a', 'b'],
       userData: Buffer.from([9]),
@@ -135,7 +135,7 @@ describe('messages of the consumer protocol', () => {
     expect(decodeConsumerSubscription(bytes).topics).toEqual(['a'])
   })
 
-  it('are decoded as assignments', () => {
+  it('round-trip an assignment', () => {
     const assignment = { assignedPartitions: [{ topic: 'a', partitions: [0] }], userData: null }
     const bytes = encodeConsumerAssignment(assignment, 0)
     expect(bytes.toString('hex')).toBe('0000' + '00000001' + '000161' + '0000000100000000' + 'ffffffff')

@@ -34,7 +34,7 @@ describe('varints', () => {
     expect(unzigzag(unsignedValue)).toBe(signedValue)
   })
 
-  it('keeps every int32', () => {
+  it('round-trips every int32', () => {
     fc.assert(
       fc.property(fc.integer(), (value) => {
         const writer = new Writer()
@@ -47,7 +47,10 @@ describe('varints', () => {
     )
   })
 
-  it.each(['ffffffff1f', 'ffffffffff01', '8080808080', '80'])('rejects %s', (hex) => {
-    expect(() => new Reader(Buffer.from(hex, 'hex')).unsignedVarint()).toThrow(/message/)
-  })
+  it.each(['ffffffff1f', 'ffffffffff01', '8080808080', '80'])(
+    'rejects the malformed or truncated varint %s',
+    (hex) => {
+      expect(() => new Reader(Buffer.from(hex, 'hex')).unsignedVarint()).toThrow(/message/)
+    },
+  )
 })

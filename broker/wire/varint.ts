@@ -1,9 +1,9 @@
 import { assert } from '../base/assert.ts'
 
 /**
- * Sizes and conversions of variable-length integers. `Reader` and `Writer` read and write the bytes. Each byte
- * contains seven bits, the least significant first. Signed values use zigzag encoding: 0, -1, 1, -2 become 0,
- * 1, 2, 3.
+ * Sizes and conversions of variable-length integers. `Reader` and `Writer` read and write the bytes. Each byte holds
+ * seven bits of the value, starting with the least significant bits. Signed values use zigzag encoding: 0, -1, 1, -2
+ * become 0, 1, 2, 3.
  */
 
 /** Maximum size of an unsigned 32-bit varint. */
@@ -11,7 +11,7 @@ export const MAX_VARINT_BYTES = 5
 
 const UINT32_MAX = 0xffff_ffff
 
-/** Returns the size of `value` in bytes as an unsigned varint. `value` is 0 to 2^32 - 1. */
+/** Returns the size of `value` in bytes as an unsigned varint. `value` must be between 0 and 2^32 - 1. */
 export function unsignedVarintSize(value: number): number {
   assert(value >= 0 && value <= UINT32_MAX, 'unsigned varint is a uint32', { value })
   if (value < 0x80) return 1

@@ -1,38 +1,38 @@
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
-import { MIN_EXTERNAL_BYTES, Writer } from './writer.ts'
+import { MIN_ZERO_COPY_BYTES, Writer } from './writer.ts'
 
 describe('Writer', () => {
   it('does not copy large byte fields', () => {
     const writer = new Writer()
-    const records = Buffer.alloc(MIN_EXTERNAL_BYTES, 1)
+    const records = Buffer.alloc(MIN_ZERO_COPY_BYTES, 1)
     writer.int16(7)
     writer.compactRecords(records)
     writer.int16(8)
     const chunks = writer.finish()
     expect(chunks[1]).toBe(records)
-    expect(Buffer.concat(chunks)).toHaveLength(2 + 2 + MIN_EXTERNAL_BYTES + 2)
+    expect(Buffer.concat(chunks)).toHaveLength(2 + 2 + MIN_ZERO_COPY_BYTES + 2)
   })
 
-  it('writes records in several pieces as one field', () => {
+  it('writes several buffers as one `records` field', () => {
     const writer = new Writer()
-    writer.records([Buffer.from([1]), Buffer.alloc(MIN_EXTERNAL_BYTES), Buffer.from([2, 3])])
+    writer.records([Buffer.from([1]), Buffer.alloc(MIN_ZERO_COPY_BYTES), Buffer.from([2, 3])])
     const reader = new Reader(writer.toBuffer())
-    expect(reader.records()).toHaveLength(MIN_EXTERNAL_BYTES + 3)
+    expect(reader.records()).toHaveLength(MIN_ZERO_COPY_BYTES + 3)
     expect(reader.remaining).toBe(0)
   })
 
   it('does not change a finished message when it writes the next message', () => {
     const writer = new Writer(64)
     writer.string('first')
-    const first = Buffer.concat(writer.finish())
+    const firstMessage = Buffer.concat(writer.finish())
     const chunks = writer.finish()
     writer.string('second')
-    const second = writer.finish()
+    const secondMessageChunks = writer.finish()
     expect(chunks).toEqual([])
-    expect(new Reader(first).string()).toBe('first')
-    expect(new Reader(Buffer.concat(second)).string()).toBe('second')
+    expect(new Reader(firstMessage).string()).toBe('first')
+    expect(new Reader(Buffer.concat(secondMessageChunks)).string()).toBe('second')
   })
 
   it('continues in a second chunk when a chunk is full', () => {
@@ -48,7 +48,7 @@ describe('Writer', () => {
   it('writes the length prefix of a frame', () => {
     const writer = new Writer(16)
     writer.startFrame()
-    writer.bytes(Buffer.alloc(MIN_EXTERNAL_BYTES))
+    writer.bytes(Buffer.alloc(MIN_ZERO_COPY_BYTES))
     writer.int64(-1)
     const frame = writer.toBuffer()
     expect(frame.readInt32BE(0)).toBe(frame.length - 4)
@@ -56,7 +56,7 @@ describe('Writer', () => {
     expect(writer.toBuffer()).toEqual(Buffer.from([1]))
   })
 
-  it('removes discarded bytes', () => {
+  it('drops the bytes written so far when `discard` is called', () => {
     const writer = new Writer()
     writer.startFrame()
     writer.string('gone')
@@ -73,7 +73,7 @@ describe('Writer', () => {
   })
 
   it.each(['', 'short', 'AAAAAAAAAAAAAAAAAAAA!!', 'AAAAAAAAAAAAAAAAAAAAAAA'])(
-    'rejects the invalid id "%s"',
+    'rejects the invalid UUID "%s"',
     (id) => {
       expect(() => new Writer().uuid(id)).toThrow(KafkaError)
     },

@@ -7,15 +7,15 @@ import { unsignedVarintSize, zigzag } from './varint.ts'
 /**
  * Encodes protocol values into chunks, which are sent with one socket write.
  *
- * Several messages share a chunk for their small values. Byte fields of at least `MIN_EXTERNAL_BYTES` bytes are not
- * copied, so do not change them before they are sent. The writer never changes a finished message.
+ * Small values are copied into a buffer that several messages can share. Byte fields of at least `MIN_ZERO_COPY_BYTES`
+ * bytes are not copied, so do not change them before they are sent. The writer never changes a finished message.
  */
 
 /** Record batches, as one buffer or as several consecutive buffers. */
 export type RecordsInput = Uint8Array | readonly Uint8Array[]
 
-/** Minimum size of byte fields that are not copied. */
-export const MIN_EXTERNAL_BYTES = 2 * KIB
+/** Byte fields of at least this size are sent as separate chunks instead of being copied. */
+export const MIN_ZERO_COPY_BYTES = 2 * KIB
 
 const DEFAULT_CHUNK_BYTES = 16 * KIB
 const TAGGED_CHUNK_BYTES = 256
@@ -27,12 +27,12 @@ const FRAME_PREFIX_BYTES = 4
 export class Writer {
   readonly #chunkBytes: number
   #finishedChunks: Uint8Array[] = []
-  #doneBytes = 0
+  #finishedBytes = 0
   #chunk: Buffer
   /** Position in the current chunk of the first byte that is not in `#finishedChunks` yet. */
   #start = 0
   #offset = 0
-  #prefix: Buffer | null = null
+  #framePrefix: Buffer | null = null
 
   constructor(chunkBytes = DEFAULT_CHUNK_BYTES) {
     assert(chunkBytes >= UUID_BYTES, 'a chunk has space for the largest fixed-size value', { chunkBytes })
@@ -40,9 +40,9 @@ export class Writer {
     this.#chunk = Buffer.allocUnsafeSlow(chunkBytes)
   }
 
-  /** Number of bytes since the last `finish`, including the frame prefix. */
+  /** Number of bytes written since the last `finish`, including the frame prefix. */
   get sizeBytes(): number {
-    return this.#doneBytes + this.#offset - this.#start
+    return this.#finishedBytes + this.#offset - this.#start
   }
 
   int8(value: number): void {
@@ -76,8 +76,8 @@ export class Writer {
   }
 
   /**
-   * Writes the nearest safe integer. `value` can be above the largest safe integer, for example after adding
-   * 1.
+   * Clamps `value` to the safe integer range and writes it as an int64. A value can leave that range, for example when
+   * 1 is added to an offset that was clamped on reading.
    */
   clampedInt64(value: number): void {
     this.int64(Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, value)))
@@ -103,12 +103,12 @@ export class Writer {
   /** Writes a uint32 as a varint. */
   unsignedVarint(value: number): void {
     let position = this.#reserve(unsignedVarintSize(value))
-    let rest = value
-    while (rest >= 0x80) {
-      this.#chunk[position++] = (rest & 0x7f) | 0x80
-      rest = rest >>> 7
+    let remainingBits = value
+    while (remainingBits >= 0x80) {
+      this.#chunk[position++] = (remainingBits & 0x7f) | 0x80
+      remainingBits = remainingBits >>> 7
     }
-    this.#chunk[position] = rest
+    this.#chunk[position] = remainingBits
   }
 
   /** Writes an int32 as a zigzag varint. */
@@ -116,12 +116,12 @@ export class Writer {
     this.unsignedVarint(zigzag(value))
   }
 
-  /** @throws KafkaError INVALID_REQUEST beyond 32,767 bytes. */
+  /** @throws KafkaError INVALID_REQUEST if the string is longer than 32,767 bytes. */
   string(value: string): void {
     const length = Buffer.byteLength(value)
     if (length > MAX_INT16) throw new KafkaError('INVALID_REQUEST', 'A string exceeds 32,767 bytes.')
     this.int16(length)
-    this.#text(value, length)
+    this.#writeText(value, length)
   }
 
   nullableString(value: string | null): void {
@@ -132,7 +132,7 @@ export class Writer {
   compactString(value: string): void {
     const length = Buffer.byteLength(value)
     this.unsignedVarint(length + 1)
-    this.#text(value, length)
+    this.#writeText(value, length)
   }
 
   compactNullableString(value: string | null): void {
@@ -162,7 +162,7 @@ export class Writer {
 
   records(value: RecordsInput): void {
     this.int32(recordsSize(value))
-    this.#pieces(value)
+    this.#writeRecordBuffers(value)
   }
 
   nullableRecords(value: RecordsInput | null): void {
@@ -172,7 +172,7 @@ export class Writer {
 
   compactRecords(value: RecordsInput): void {
     this.unsignedVarint(recordsSize(value) + 1)
-    this.#pieces(value)
+    this.#writeRecordBuffers(value)
   }
 
   compactNullableRecords(value: RecordsInput | null): void {
@@ -190,7 +190,7 @@ export class Writer {
     this.unsignedVarint(length + 1)
   }
 
-  /** Writes whether a nullable struct is present. */
+  /** Writes the marker byte of a nullable struct: 1 if the struct is present, -1 if it is null. */
   structPresent(isPresent: boolean): void {
     this.int8(isPresent ? 1 : -1)
   }
@@ -204,13 +204,13 @@ export class Writer {
     for (const chunk of content.finish()) this.raw(chunk)
   }
 
-  /** Writes bytes without a length. Does not copy fields of at least `MIN_EXTERNAL_BYTES` bytes. */
+  /** Writes bytes without a length prefix. Does not copy fields of at least `MIN_ZERO_COPY_BYTES` bytes. */
   raw(value: Uint8Array): void {
     if (value.length === 0) return
-    if (value.length >= MIN_EXTERNAL_BYTES) {
+    if (value.length >= MIN_ZERO_COPY_BYTES) {
       this.#finishChunk()
       this.#finishedChunks.push(value)
-      this.#doneBytes += value.length
+      this.#finishedBytes += value.length
       return
     }
     const position = this.#reserve(value.length)
@@ -219,9 +219,9 @@ export class Writer {
 
   /** Reserves space for the length prefix of a frame. `finish` writes the length. */
   startFrame(): void {
-    assert(this.sizeBytes === 0, 'a frame starts an empty message')
+    assert(this.sizeBytes === 0, 'nothing has been written before the frame starts')
     const position = this.#reserve(FRAME_PREFIX_BYTES)
-    this.#prefix = this.#chunk.subarray(position, position + FRAME_PREFIX_BYTES)
+    this.#framePrefix = this.#chunk.subarray(position, position + FRAME_PREFIX_BYTES)
   }
 
   /**
@@ -230,12 +230,12 @@ export class Writer {
    */
   finish(): Uint8Array[] {
     const sizeBytes = this.sizeBytes
-    this.#prefix?.writeInt32BE(sizeBytes - FRAME_PREFIX_BYTES)
+    this.#framePrefix?.writeInt32BE(sizeBytes - FRAME_PREFIX_BYTES)
     this.#finishChunk()
     const chunks = this.#finishedChunks
     this.#finishedChunks = []
-    this.#doneBytes = 0
-    this.#prefix = null
+    this.#finishedBytes = 0
+    this.#framePrefix = null
     return chunks
   }
 
@@ -249,7 +249,7 @@ export class Writer {
     return Buffer.concat(this.finish())
   }
 
-  #text(value: string, length: number): void {
+  #writeText(value: string, length: number): void {
     if (length === 0) return
     const position = this.#reserve(length)
     const writtenBytes = this.#chunk.write(value, position, length, 'utf8')
@@ -259,16 +259,16 @@ export class Writer {
     })
   }
 
-  #pieces(value: RecordsInput): void {
+  #writeRecordBuffers(value: RecordsInput): void {
     if (value instanceof Uint8Array) this.raw(value)
     else for (const chunk of value) this.raw(chunk)
   }
 
-  /** Moves the finished part of the current chunk to `#finishedChunks`. */
+  /** Adds the bytes of the current chunk from `#start` to `#offset` to `#finishedChunks`. */
   #finishChunk(): void {
     if (this.#offset === this.#start) return
     this.#finishedChunks.push(this.#chunk.subarray(this.#start, this.#offset))
-    this.#doneBytes += this.#offset - this.#start
+    this.#finishedBytes += this.#offset - this.#start
     this.#start = this.#offset
   }
 

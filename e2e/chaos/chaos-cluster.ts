@@ -8,7 +8,7 @@ import { SeededRandom } from '#broker/base/random'
 import type { Isolation } from '#broker/cluster/node-host'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 
-/** Which nodes to kill, how often, and for how long the run lasts. */
+/** The settings of a chaos run: its duration, which nodes to kill, and how often. */
 export interface ChaosPlan {
   readonly seconds: number
   readonly isolation: Isolation
@@ -16,22 +16,25 @@ export interface ChaosPlan {
   readonly victims: 'brokers' | 'all'
   /** Time between two kills. The node is restarted after half of this time. */
   readonly killEveryMs: number
-  /** The random seed. It determines which nodes are killed and, in some workloads, when a worker crashes. */
+  /**
+   * The random seed. It determines which nodes are killed and, in some workloads, when a client of the workload
+   * crashes.
+   */
   readonly seed: number
-  /** Called after each kill interval. */
+  /** Receives a progress message after each kill and restart. */
   readonly onProgress?: (line: string) => void
 }
 
-const BROKERS = 3
-const CONTROLLERS = 3
+const BROKER_COUNT = 3
+const CONTROLLER_COUNT = 3
 /** How long to wait after the last kill for all replicas to be in sync and identical. */
 const REPLICATION_TIMEOUT_MS = 60_000
 
-/** Three brokers and three controllers with the fast profile. */
+/** Starts three brokers and three controllers with the `fast` profile. */
 export function startChaosCluster(plan: ChaosPlan): Promise<RunningCluster> {
   return startCluster({
-    brokers: BROKERS,
-    controllers: CONTROLLERS,
+    brokers: BROKER_COUNT,
+    controllers: CONTROLLER_COUNT,
     profile: 'fast',
     isolation: plan.isolation,
     configs: {
@@ -44,7 +47,7 @@ export function startChaosCluster(plan: ChaosPlan): Promise<RunningCluster> {
   })
 }
 
-export function chaosClient(cluster: RunningCluster, clientId: string): KafkaClient {
+export function createChaosClient(cluster: RunningCluster, clientId: string): KafkaClient {
   return new KafkaClient({
     bootstrapServers: cluster.bootstrap.split(','),
     clientId,
@@ -64,31 +67,31 @@ export async function createReplicatedTopic(
 }
 
 /**
- * Kills a random node every `killEveryMs` for the duration of the plan. Resolves with the number of kills when
- * every node is running again.
+ * Kills a random node every `killEveryMs` for the duration of the plan. Resolves after the last killed node has
+ * restarted, and returns the number of kills.
  */
-export async function killAtRandom(
+export async function killRandomNodes(
   cluster: RunningCluster,
   plan: ChaosPlan,
-  progress: () => string,
+  describeProgress: () => string,
 ): Promise<number> {
   const { supervisor } = cluster
   const nodes = plan.victims === 'all' ? supervisor.nodes : supervisor.brokers
   const random = new SeededRandom(plan.seed)
-  const untilMs = performance.now() + plan.seconds * 1_000
-  let kills = 0
-  while (performance.now() < untilMs) {
+  const deadlineMs = performance.now() + plan.seconds * 1_000
+  let killCount = 0
+  while (performance.now() < deadlineMs) {
     await delay(plan.killEveryMs / 2)
     const node = nodes[random.below(nodes.length)]
     if (node === undefined) break
     if (plan.isolation === 'process') process.kill(node.pid, 'SIGKILL')
     else await supervisor.act(node.nodeId, 'kill')
-    kills += 1
+    killCount += 1
     await delay(plan.killEveryMs / 2)
     await supervisor.act(node.nodeId, 'start')
-    plan.onProgress?.(`kill ${kills}: node ${node.nodeId}; ${progress()}`)
+    plan.onProgress?.(`kill ${killCount}: node ${node.nodeId}; ${describeProgress()}`)
   }
-  return kills
+  return killCount
 }
 
 /** The result of comparing the log files of a topic's replicas byte by byte. */
@@ -99,25 +102,25 @@ export interface ReplicaComparison {
 }
 
 /**
- * Waits until every replica is in sync, then compares the log files. If they differ, it compares them again, because a
- * follower can be in the ISR before it has fetched the last batch.
+ * Waits until every replica is in sync, then compares the log files. If the files differ, it retries until the timeout,
+ * because a follower can be in the ISR before it has fetched the last batch.
  */
 export async function compareReplicas(
   cluster: RunningCluster,
   client: KafkaClient,
   topic: string,
 ): Promise<ReplicaComparison> {
-  const untilMs = performance.now() + REPLICATION_TIMEOUT_MS
+  const deadlineMs = performance.now() + REPLICATION_TIMEOUT_MS
   for (;;) {
     const { topics } = await client.metadata({ topics: [topic], fresh: true })
     const partitions = topics.get(topic)?.partitions ?? []
     const isInSync = partitions.every(
       ({ inSyncReplicas, replicas }) => inSyncReplicas.length === replicas.length,
     )
-    const hasTimedOut = performance.now() > untilMs
+    const hasTimedOut = performance.now() > deadlineMs
     if (isInSync || hasTimedOut) {
       const differentPartitions = partitions.flatMap(({ partition }) =>
-        differences(cluster, `${topic}-${partition}`),
+        findReplicaDifferences(cluster, `${topic}-${partition}`),
       )
       if (!isInSync) differentPartitions.push('some replicas are not in sync')
       if (hasTimedOut || differentPartitions.length === 0)
@@ -127,19 +130,19 @@ export async function compareReplicas(
   }
 }
 
-function differences(cluster: RunningCluster, folder: string): string[] {
+function findReplicaDifferences(cluster: RunningCluster, partitionDirectoryName: string): string[] {
   const digests = cluster.supervisor.brokers.map(({ nodeId }) => {
-    const directory = path.join(cluster.supervisor.directory.nodeDirectory(nodeId), folder)
+    const directory = path.join(cluster.supervisor.directory.nodeDirectory(nodeId), partitionDirectoryName)
     const hash = createHash('sha256')
-    let bytes = 0
+    let sizeBytes = 0
     for (const name of fs.readdirSync(directory).sort()) {
       if (!name.endsWith('.log')) continue
       const content = fs.readFileSync(path.join(directory, name))
-      bytes += content.length
+      sizeBytes += content.length
       hash.update(content)
     }
-    return `node ${nodeId}: ${bytes} bytes ${hash.digest('hex').slice(0, 12)}`
+    return `node ${nodeId}: ${sizeBytes} bytes ${hash.digest('hex').slice(0, 12)}`
   })
-  const isSame = new Set(digests.map((sum) => sum.slice(sum.indexOf(':')))).size === 1
-  return isSame ? [] : [`${folder}: ${digests.join(', ')}`]
+  const areReplicasIdentical = new Set(digests.map((digest) => digest.slice(digest.indexOf(':')))).size === 1
+  return areReplicasIdentical ? [] : [`${partitionDirectoryName}: ${digests.join(', ')}`]
 }

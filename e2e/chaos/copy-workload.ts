@@ -1,7 +1,7 @@
 /**
- * Copies records in transactions while nodes are killed. The workers of a group read numbers, double them, write the
- * results and commit the offsets in one transaction per batch. Some workers also crash. A `read_committed` consumer must
- * then read every result exactly once.
+ * Copies records in transactions while nodes are killed. Each worker is a member of one consumer group. It reads a
+ * batch of numbers and doubles them. It then writes the results and commits its offsets in one transaction. Some
+ * workers also crash. A `read_committed` consumer must then read every result exactly once.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Consumer, ConsumerRecord, KafkaClient, TransactionalProducer } from '#broker'
@@ -9,41 +9,46 @@ import { type Random, SeededRandom } from '#broker/base/random'
 import type { RunningCluster } from '#broker/start-cluster'
 import {
   type ChaosPlan,
-  chaosClient,
   compareReplicas,
+  createChaosClient,
   createReplicatedTopic,
-  killAtRandom,
+  killRandomNodes,
   type ReplicaComparison,
   startChaosCluster,
 } from './chaos-cluster.ts'
 
-const SOURCE = 'numbers'
-const TARGET = 'doubled'
-const GROUP = 'copy'
-const PARTITIONS = 6
-const WORKERS = 3
+const SOURCE_TOPIC = 'numbers'
+const TARGET_TOPIC = 'doubled'
+const GROUP_ID = 'copy'
+const PARTITION_COUNT = 6
+const WORKER_COUNT = 3
 const RECORDS_PER_TRANSACTION = 500
-/** The numbers are written slowly, so that the workers are busy until the last kill. */
+/**
+ * Limits the rate at which numbers are produced to the source topic, so that the workers have input until the last
+ * kill.
+ */
 const NUMBERS_PER_STEP = 300
 const STEP_MS = 20
-/** Maximum time between two crashes of workers. A crash blocks the group until the session of the member expires. */
+/**
+ * Maximum time between two simulated worker crashes. A crash blocks the group until the session of the member expires.
+ */
 const MAX_CRASH_GAP_MS = 15_000
-/** The session timeout of the workers. The cluster does not allow a shorter one. */
+/** The session timeout of the workers. It is short, so that the group soon removes a crashed worker. */
 const SESSION_TIMEOUT_MS = 2_000
 const DELIVERY_TIMEOUT_MS = 120_000
-/** ListOffsets timestamp for the log end offset. */
+/** The special ListOffsets timestamp that requests the latest offset. */
 const LATEST_TIMESTAMP = -1
-/** Maximum time for the job to catch up after the last kill. */
-const CATCH_UP_MS = 120_000
+/** Maximum time for the workers to catch up after the last kill. */
+const CATCH_UP_TIMEOUT_MS = 120_000
 const MAX_EMPTY_POLLS = 6
 
 export interface CopyOutcome {
   readonly kills: number
-  /** Workers that crashed within a transaction. */
+  /** The number of simulated worker crashes. Each crash happens during a transaction. */
   readonly crashes: number
   readonly transactions: { readonly committed: number; readonly aborted: number }
   /** How many numbers were written to the source topic. */
-  readonly numbers: number
+  readonly numberCount: number
   readonly sum: number
   /** Sum of the copied values. It must be twice `sum`. */
   readonly copiedSum: number
@@ -59,75 +64,87 @@ interface CopyJob {
   /** Time of the next worker crash. */
   nextCrashMs: number
   readonly counts: { committed: number; aborted: number; crashes: number }
-  /** Number of errors by message. */
+  /** How often each error message occurred. */
   readonly errorCounts: Map<string, number>
 }
 
 export async function runCopyWorkload(plan: ChaosPlan): Promise<CopyOutcome> {
   const cluster = await startChaosCluster(plan)
-  const stop = new AbortController()
+  const stopController = new AbortController()
   try {
-    const client = chaosClient(cluster, 'chaos-copy')
-    await createReplicatedTopic(client, SOURCE, PARTITIONS)
-    await createReplicatedTopic(client, TARGET, PARTITIONS)
+    const client = createChaosClient(cluster, 'chaos-copy')
+    await createReplicatedTopic(client, SOURCE_TOPIC, PARTITION_COUNT)
+    await createReplicatedTopic(client, TARGET_TOPIC, PARTITION_COUNT)
     const counts = { committed: 0, aborted: 0, crashes: 0 }
     const random = new SeededRandom(plan.seed + 1)
     const job: CopyJob = {
       random,
       nextCrashMs: performance.now() + random.below(MAX_CRASH_GAP_MS),
       cluster,
-      stop: stop.signal,
+      stop: stopController.signal,
       counts,
       errorCounts: new Map(),
     }
-    const workers = Promise.all(Array.from({ length: WORKERS }, (_, worker) => runWorker(job, worker)))
-    const sourceEnd = new AbortController()
-    const writing = writeNumbers(client, sourceEnd.signal)
-    const kills = await killAtRandom(cluster, plan, () => {
+    const whenWorkersStopped = Promise.all(
+      Array.from({ length: WORKER_COUNT }, (_, workerIndex) => runWorker(job, workerIndex)),
+    )
+    const sourceStopController = new AbortController()
+    const pendingNumberCount = writeNumbers(client, sourceStopController.signal)
+    const kills = await killRandomNodes(cluster, plan, () => {
       const errorCounts = [...job.errorCounts].map(([reason, count]) => `${count} × ${reason}`).join('; ')
       return `${counts.committed} committed, ${counts.aborted} aborted, ${counts.crashes} crashed; ${errorCounts}`
     })
-    sourceEnd.abort()
+    sourceStopController.abort()
     job.nextCrashMs = Number.POSITIVE_INFINITY
-    const numbers = await writing
+    const numberCount = await pendingNumberCount
     await waitUntilCaughtUp(client)
-    stop.abort()
-    await workers
-    const check = await readCopies(client, numbers)
-    const replicas = await compareReplicas(cluster, client, TARGET)
+    stopController.abort()
+    await whenWorkersStopped
+    const verification = await verifyCopies(client, numberCount)
+    const replicas = await compareReplicas(cluster, client, TARGET_TOPIC)
     await client.close()
     const { crashes, ...transactions } = counts
-    return { kills, crashes, transactions, numbers, sum: sumOfNumbersBelow(numbers), ...check, replicas }
+    return {
+      kills,
+      crashes,
+      transactions,
+      numberCount,
+      sum: sumOfNumbersBelow(numberCount),
+      ...verification,
+      replicas,
+    }
   } finally {
-    stop.abort()
+    stopController.abort()
     await cluster.stop()
   }
 }
 
-/** Writes 0, 1, 2… until `signal` aborts. Resolves with the count after all records are acknowledged. */
+/** Produces 0, 1, 2… until `signal` aborts. Resolves with the number of records after all records are acknowledged. */
 async function writeNumbers(client: KafkaClient, signal: AbortSignal): Promise<number> {
   const producer = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
-  let next = 0
+  let nextNumber = 0
   while (!signal.aborted) {
-    const end = next + NUMBERS_PER_STEP
+    const end = nextNumber + NUMBERS_PER_STEP
     const sends: Promise<unknown>[] = []
-    for (; next < end; next += 1) {
-      const value = Buffer.from(String(next))
-      sends.push(producer.send({ topic: SOURCE, partition: next % PARTITIONS, key: null, value }))
+    for (; nextNumber < end; nextNumber += 1) {
+      const value = Buffer.from(String(nextNumber))
+      sends.push(
+        producer.send({ topic: SOURCE_TOPIC, partition: nextNumber % PARTITION_COUNT, key: null, value }),
+      )
     }
     await Promise.all(sends)
     await delay(STEP_MS)
   }
   await producer.close()
-  return next
+  return nextNumber
 }
 
-/** Runs a worker. After an error or a crash, a new worker with the same transactional id continues. */
-async function runWorker(job: CopyJob, worker: number): Promise<void> {
+/** Runs a worker. After an error or a simulated crash, restarts it with new clients and the same transactional id. */
+async function runWorker(job: CopyJob, workerIndex: number): Promise<void> {
   while (!job.stop.aborted) {
-    const client = chaosClient(job.cluster, `copy-${worker}`)
+    const client = createChaosClient(job.cluster, `copy-${workerIndex}`)
     const consumer = client.consumer({
-      groupId: GROUP,
+      groupId: GROUP_ID,
       autoOffsetReset: 'earliest',
       isolation: 'readCommitted',
       sessionTimeoutMs: SESSION_TIMEOUT_MS,
@@ -135,7 +152,7 @@ async function runWorker(job: CopyJob, worker: number): Promise<void> {
       maxPollRecords: RECORDS_PER_TRANSACTION,
     })
     const producer = client.transactionalProducer({
-      transactionalId: `copy-${worker}`,
+      transactionalId: `copy-${workerIndex}`,
       transactionTimeoutMs: 30_000,
       deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
     })
@@ -143,7 +160,7 @@ async function runWorker(job: CopyJob, worker: number): Promise<void> {
       // InitProducerId aborts the previous worker's open transaction. Until then, the consumer cannot fetch the
       // committed offsets.
       await producer.init({ timeoutMs: DELIVERY_TIMEOUT_MS })
-      await consumer.subscribe([SOURCE])
+      await consumer.subscribe([SOURCE_TOPIC])
       while (!job.stop.aborted) {
         const records = await consumer.poll({ maxWaitMs: 200 })
         if (records.length > 0 && (await copyBatch(job, consumer, producer, records)) === 'crashed') break
@@ -170,28 +187,32 @@ async function copyBatch(
   records: readonly ConsumerRecord[],
 ): Promise<'done' | 'crashed'> {
   const member = consumer.member()
-  const next = new Map<number, number>()
-  const first = new Map<number, number>()
+  const nextOffsets = new Map<number, number>()
+  const firstOffsets = new Map<number, number>()
   for (const { partition, offset } of records) {
-    if (!first.has(partition)) first.set(partition, offset)
-    next.set(partition, offset + 1)
+    if (!firstOffsets.has(partition)) firstOffsets.set(partition, offset)
+    nextOffsets.set(partition, offset + 1)
   }
   await producer.begin()
   try {
     const sends = records.map(({ partition, value }) => {
       const doubledValue = Buffer.from(String(Number(String(value)) * 2))
-      return producer.send({ topic: TARGET, partition, key: null, value: doubledValue })
+      return producer.send({ topic: TARGET_TOPIC, partition, key: null, value: doubledValue })
     })
     if (performance.now() >= job.nextCrashMs) {
       job.nextCrashMs = performance.now() + job.random.below(MAX_CRASH_GAP_MS)
       sends.forEach((send) => void send.catch(() => undefined))
-      await delay(50) // the broker can write some of the records in this time
+      await delay(50) // Lets the broker write some of the records before the crash.
       job.counts.crashes += 1
       return 'crashed'
     }
     await Promise.all(sends)
-    const offsets = [...next].map(([partition, offset]) => ({ topic: SOURCE, partition, offset }))
-    await producer.sendOffsets(offsets, { groupId: GROUP, member })
+    const offsets = [...nextOffsets].map(([partition, offset]) => ({
+      topic: SOURCE_TOPIC,
+      partition,
+      offset,
+    }))
+    await producer.sendOffsets(offsets, { groupId: GROUP_ID, member })
     await producer.commit({ timeoutMs: DELIVERY_TIMEOUT_MS })
     job.counts.committed += 1
   } catch (error) {
@@ -199,36 +220,40 @@ async function copyBatch(
     const reason = error instanceof Error ? error.message : String(error)
     job.errorCounts.set(reason, (job.errorCounts.get(reason) ?? 0) + 1)
     await producer.abort({ timeoutMs: DELIVERY_TIMEOUT_MS })
-    for (const [partition, offset] of first) consumer.seek(SOURCE, partition, offset)
+    for (const [partition, offset] of firstOffsets) consumer.seek(SOURCE_TOPIC, partition, offset)
   }
   return 'done'
 }
 
 /** Waits until the committed offsets of the group are at the end of all partitions. */
 async function waitUntilCaughtUp(client: KafkaClient): Promise<void> {
-  const untilMs = performance.now() + CATCH_UP_MS
-  const partitionEnds = Array.from({ length: PARTITIONS }, (_, partition) => ({
-    topic: SOURCE,
+  const deadlineMs = performance.now() + CATCH_UP_TIMEOUT_MS
+  const endOffsetQueries = Array.from({ length: PARTITION_COUNT }, (_, partition) => ({
+    topic: SOURCE_TOPIC,
     partition,
     timestampMs: LATEST_TIMESTAMP,
   }))
   for (;;) {
-    const ends = await client.admin.listOffsets(partitionEnds)
-    const [group] = await client.admin.listGroupOffsets([GROUP])
-    const positions = new Map(group?.partitions.map(({ partition, offset }) => [partition, offset]))
-    if (ends.every(({ partition, offset }) => positions.get(partition) === offset)) return
-    if (performance.now() > untilMs) throw new TypeError('the copy job did not catch up in time')
+    const endOffsets = await client.admin.listOffsets(endOffsetQueries)
+    const [group] = await client.admin.listGroupOffsets([GROUP_ID])
+    const committedOffsets = new Map(group?.partitions.map(({ partition, offset }) => [partition, offset]))
+    if (endOffsets.every(({ partition, offset }) => committedOffsets.get(partition) === offset)) return
+    if (performance.now() > deadlineMs) throw new TypeError('the copy job did not catch up in time')
     await delay(500)
   }
 }
 
-async function readCopies(
+async function verifyCopies(
   client: KafkaClient,
-  numbers: number,
+  numberCount: number,
 ): Promise<Pick<CopyOutcome, 'copiedSum' | 'missingCount' | 'duplicateCount'>> {
   const consumer = client.consumer({ isolation: 'readCommitted', maxPollRecords: 10_000 })
   consumer.assign(
-    Array.from({ length: PARTITIONS }, (_, partition) => ({ topic: TARGET, partition, offset: 'earliest' })),
+    Array.from({ length: PARTITION_COUNT }, (_, partition) => ({
+      topic: TARGET_TOPIC,
+      partition,
+      offset: 'earliest',
+    })),
   )
   const copiedNumbers = new Set<number>()
   let copiedSum = 0
@@ -244,7 +269,7 @@ async function readCopies(
     }
   }
   await consumer.close()
-  const missingCount = Array.from({ length: numbers }, (_, number) => number).filter(
+  const missingCount = Array.from({ length: numberCount }, (_, number) => number).filter(
     (number) => !copiedNumbers.has(number * 2),
   ).length
   return { copiedSum, missingCount, duplicateCount }

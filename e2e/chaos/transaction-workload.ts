@@ -1,7 +1,8 @@
 /**
  * Runs random transactions while nodes are killed. The producers commit, abort, time out and crash. A `read_committed`
- * consumer must read only the committed records, once and in order. A second consumer must read the same records after
- * the kills. The seed determines the actions of the producers, but not the time of the kills.
+ * consumer must read only the committed records, exactly once and in order. A second consumer, which starts after the
+ * last kill, must read the same records. The seed determines the actions of the producers, but not the time of the
+ * kills.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { type KafkaClient, KafkaError, type TransactionalProducer } from '#broker'
@@ -9,27 +10,30 @@ import { type Random, SeededRandom } from '#broker/base/random'
 import type { RunningCluster } from '#broker/start-cluster'
 import {
   type ChaosPlan,
-  chaosClient,
   compareReplicas,
+  createChaosClient,
   createReplicatedTopic,
-  killAtRandom,
+  killRandomNodes,
   type ReplicaComparison,
   startChaosCluster,
 } from './chaos-cluster.ts'
 
 const TOPIC = 'ledger'
-const PARTITIONS = 6
-const PRODUCERS = 6
-const MAX_RECORDS = 40
+const PARTITION_COUNT = 6
+const PRODUCER_COUNT = 6
+const MAX_RECORDS_PER_TRANSACTION = 40
 const MAX_PAUSE_MS = 40
 /** The timeout is short, so that some transactions time out. */
 const TRANSACTION_TIMEOUT_MS = 1_500
-const END_TIMEOUT_MS = 60_000
+const TRANSACTION_API_TIMEOUT_MS = 60_000
 /** Small batches keep several requests in flight on a connection. */
 const SMALL_BATCH_BYTES = 100
 const DEFAULT_BATCH_BYTES = 16_384
-/** Written to each partition at the end, so that the consumers know when to stop. */
-const LAST_RECORD = 'end'
+/**
+ * The value of the sentinel record that is written to each partition after the workload. The consumers stop when they
+ * read it.
+ */
+const SENTINEL_VALUE = 'end'
 const READ_TIMEOUT_MS = 60_000
 const MAX_DIFFERENCES_SHOWN = 10
 
@@ -50,7 +54,7 @@ interface SentTransaction {
   readonly values: readonly string[][]
 }
 
-export interface TransactionOutcome {
+export interface TransactionWorkloadOutcome {
   readonly seed: number
   readonly kills: number
   readonly transactions: Readonly<Record<Outcome, number>>
@@ -66,29 +70,29 @@ interface WorkloadRun {
   readonly transactions: SentTransaction[]
 }
 
-export async function runTransactionWorkload(plan: ChaosPlan): Promise<TransactionOutcome> {
+export async function runTransactionWorkload(plan: ChaosPlan): Promise<TransactionWorkloadOutcome> {
   const cluster = await startChaosCluster(plan)
-  const stop = new AbortController()
-  const client = chaosClient(cluster, 'chaos-transactions')
+  const stopController = new AbortController()
+  const client = createChaosClient(cluster, 'chaos-transactions')
   try {
-    await createReplicatedTopic(client, TOPIC, PARTITIONS)
-    const run: WorkloadRun = { cluster, stop: stop.signal, transactions: [] }
-    const reading = readCommittedValues(client)
-    const production = Promise.all(
-      Array.from({ length: PRODUCERS }, (_, producer) =>
-        produce(run, producer, new SeededRandom(plan.seed * PRODUCERS + producer)),
+    await createReplicatedTopic(client, TOPIC, PARTITION_COUNT)
+    const run: WorkloadRun = { cluster, stop: stopController.signal, transactions: [] }
+    const pendingValuesDuringKills = readCommittedValues(client)
+    const whenProduced = Promise.all(
+      Array.from({ length: PRODUCER_COUNT }, (_, producer) =>
+        produce(run, producer, new SeededRandom(plan.seed * PRODUCER_COUNT + producer)),
       ),
     )
-    const kills = await killAtRandom(cluster, plan, () => JSON.stringify(countOutcomes(run.transactions)))
-    stop.abort()
-    await production
-    await writeLastRecords(client)
-    const readDuringKills = await reading
-    const readAfterKills = await readCommittedValues(client)
+    const kills = await killRandomNodes(cluster, plan, () => JSON.stringify(countOutcomes(run.transactions)))
+    stopController.abort()
+    await whenProduced
+    await writeSentinelRecords(client)
+    const valuesDuringKills = await pendingValuesDuringKills
+    const valuesAfterKills = await readCommittedValues(client)
     const differences = [
-      ...findDifferences(run.transactions, readAfterKills),
-      ...readDuringKills.flatMap((values, partition) =>
-        values.join() === readAfterKills[partition]?.join()
+      ...findDifferences(run.transactions, valuesAfterKills),
+      ...valuesDuringKills.flatMap((values, partition) =>
+        values.join() === valuesAfterKills[partition]?.join()
           ? []
           : [`partition ${partition}: the consumer has read different records during the workload`],
       ),
@@ -97,12 +101,12 @@ export async function runTransactionWorkload(plan: ChaosPlan): Promise<Transacti
       seed: plan.seed,
       kills,
       transactions: countOutcomes(run.transactions),
-      records: readAfterKills.flat().length,
+      records: valuesAfterKills.flat().length,
       differences: differences.slice(0, MAX_DIFFERENCES_SHOWN),
       replicas: await compareReplicas(cluster, client, TOPIC),
     }
   } finally {
-    stop.abort()
+    stopController.abort()
     await client.close()
     await cluster.stop()
   }
@@ -113,18 +117,19 @@ export async function runTransactionWorkload(plan: ChaosPlan): Promise<Transacti
  * continues.
  */
 async function produce(run: WorkloadRun, producer: number, random: Random): Promise<void> {
-  for (let isLast = false; !isLast; ) {
-    const client = chaosClient(run.cluster, `ledger-${producer}`)
-    const transactions = client.transactionalProducer({
+  for (let isLastProducer = false; !isLastProducer; ) {
+    const client = createChaosClient(run.cluster, `ledger-${producer}`)
+    const transactionalProducer = client.transactionalProducer({
       transactionalId: `ledger-${producer}`,
       transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
       batchBytes: producer % 2 === 0 ? SMALL_BATCH_BYTES : DEFAULT_BATCH_BYTES,
     })
     try {
-      await transactions.init({ timeoutMs: END_TIMEOUT_MS })
-      // After the stop, one last producer starts only to end the transaction that its predecessor left open.
-      isLast = run.stop.aborted
-      while (!run.stop.aborted && (await runTransaction(run, transactions, { producer, random }))) {
+      await transactionalProducer.init({ timeoutMs: TRANSACTION_API_TIMEOUT_MS })
+      // After the workload is stopped, one last producer starts only to end the transaction that its predecessor left
+      // open.
+      isLastProducer = run.stop.aborted
+      while (!run.stop.aborted && (await runTransaction(run, transactionalProducer, { producer, random }))) {
         await delay(random.below(MAX_PAUSE_MS))
       }
     } catch {
@@ -136,78 +141,86 @@ async function produce(run: WorkloadRun, producer: number, random: Random): Prom
   }
 }
 
-/** Runs one transaction. Returns false when the producer must crash. Rejects after a fatal error. */
+/**
+ * Runs one transaction. Returns false if the caller must simulate a producer crash, which leaves the transaction open.
+ * Rejects after a fatal error.
+ */
 async function runTransaction(
   run: WorkloadRun,
-  transactions: TransactionalProducer,
+  transactionalProducer: TransactionalProducer,
   { producer, random }: { readonly producer: number; readonly random: Random },
 ): Promise<boolean> {
   const transaction: SentTransaction = {
     producer,
     outcome: 'aborted',
-    values: Array.from({ length: PARTITIONS }, () => []),
+    values: Array.from({ length: PARTITION_COUNT }, () => []),
   }
   const id = run.transactions.push(transaction)
-  await transactions.begin()
-  const partitions = Array.from({ length: PARTITIONS }, (_, partition) => partition).filter(
+  await transactionalProducer.begin()
+  const partitions = Array.from({ length: PARTITION_COUNT }, (_, partition) => partition).filter(
     () => random.below(2) === 0,
   )
-  const count = 1 + random.below(MAX_RECORDS)
-  const sending: Promise<unknown>[] = []
+  const count = 1 + random.below(MAX_RECORDS_PER_TRANSACTION)
+  const pendingSends: Promise<unknown>[] = []
   for (let index = 0; index < count; index += 1) {
     const partition = partitions[random.below(partitions.length)] ?? 0
     const value = `${producer}/${id}/${index}`
     transaction.values[partition]?.push(value)
-    const result = transactions.send({ topic: TOPIC, partition, key: null, value: Buffer.from(value) })
-    result.catch(() => undefined) // the commit fails with the same error
-    sending.push(result)
-    if (random.below(8) === 0) await delay(1) // adds partitions to a transaction that already has records
+    const pendingSend = transactionalProducer.send({
+      topic: TOPIC,
+      partition,
+      key: null,
+      value: Buffer.from(value),
+    })
+    pendingSend.catch(() => undefined) // the commit fails with the same error
+    pendingSends.push(pendingSend)
+    if (random.below(8) === 0) await delay(1) // A pause makes later sends add partitions mid-transaction.
   }
   const action = random.below(20)
   if (action === 0) return false
   if (action === 1) await delay(TRANSACTION_TIMEOUT_MS * 1.5)
   if (action >= 2 && action < 6) {
-    await transactions.abort({ timeoutMs: END_TIMEOUT_MS })
+    await transactionalProducer.abort({ timeoutMs: TRANSACTION_API_TIMEOUT_MS })
     return true
   }
   try {
-    await Promise.all(sending)
+    await Promise.all(pendingSends)
     transaction.outcome = 'unknown'
-    await transactions.commit({ timeoutMs: END_TIMEOUT_MS })
+    await transactionalProducer.commit({ timeoutMs: TRANSACTION_API_TIMEOUT_MS })
     transaction.outcome = 'committed'
   } catch (error) {
     if (error instanceof KafkaError && ABORTED_COMMIT_ERRORS.has(error.errorName))
       transaction.outcome = 'aborted'
-    await transactions.abort({ timeoutMs: END_TIMEOUT_MS })
+    await transactionalProducer.abort({ timeoutMs: TRANSACTION_API_TIMEOUT_MS })
     transaction.outcome = 'aborted'
   }
   return true
 }
 
-async function writeLastRecords(client: KafkaClient): Promise<void> {
+async function writeSentinelRecords(client: KafkaClient): Promise<void> {
   const producer = client.producer()
-  const value = Buffer.from(LAST_RECORD)
+  const value = Buffer.from(SENTINEL_VALUE)
   await Promise.all(
-    Array.from({ length: PARTITIONS }, (_, partition) =>
+    Array.from({ length: PARTITION_COUNT }, (_, partition) =>
       producer.send({ topic: TOPIC, partition, key: null, value }),
     ),
   )
   await producer.close()
 }
 
-/** Reads the committed records of every partition up to `LAST_RECORD`. */
+/** Reads the committed records of every partition up to the sentinel record. */
 async function readCommittedValues(client: KafkaClient): Promise<string[][]> {
   const consumer = client.consumer({ isolation: 'readCommitted', maxPollRecords: 10_000 })
-  const valuesByPartition = Array.from({ length: PARTITIONS }, (): string[] => [])
+  const valuesByPartition = Array.from({ length: PARTITION_COUNT }, (): string[] => [])
   consumer.assign(
     valuesByPartition.map((_, partition) => ({ topic: TOPIC, partition, offset: 'earliest' as const })),
   )
-  let quietSinceMs = performance.now()
-  while (valuesByPartition.some((values) => values.at(-1) !== LAST_RECORD)) {
+  let lastRecordAtMs = performance.now()
+  while (valuesByPartition.some((values) => values.at(-1) !== SENTINEL_VALUE)) {
     const records = await consumer.poll({ maxWaitMs: 500 })
     for (const { partition, value } of records) valuesByPartition[partition]?.push(String(value))
-    if (records.length > 0) quietSinceMs = performance.now()
-    if (performance.now() - quietSinceMs > READ_TIMEOUT_MS) break // reported as a difference
+    if (records.length > 0) lastRecordAtMs = performance.now()
+    if (performance.now() - lastRecordAtMs > READ_TIMEOUT_MS) break // `findDifferences` reports the missing sentinel.
   }
   await consumer.close()
   return valuesByPartition
@@ -222,18 +235,19 @@ function findDifferences(
   const isVisible = ({ outcome, values }: SentTransaction) =>
     outcome === 'committed' || (outcome === 'unknown' && values.flat().some((value) => readValues.has(value)))
   return valuesByPartition.flatMap((values, partition) => {
-    const differences = values.at(-1) === LAST_RECORD ? [] : [`partition ${partition}: the end was not read`]
-    for (let producer = 0; producer < PRODUCERS; producer += 1) {
-      const expected = transactions
+    const differences =
+      values.at(-1) === SENTINEL_VALUE ? [] : [`partition ${partition}: the sentinel record was not read`]
+    for (let producer = 0; producer < PRODUCER_COUNT; producer += 1) {
+      const expectedValues = transactions
         .filter((transaction) => transaction.producer === producer && isVisible(transaction))
         .flatMap((transaction) => transaction.values[partition] ?? [])
       const actualValues = values.filter((value) => value.startsWith(`${producer}/`))
-      const index = Array.from({ length: Math.max(expected.length, actualValues.length) }).findIndex(
-        (_, index) => expected[index] !== actualValues[index],
+      const index = Array.from({ length: Math.max(expectedValues.length, actualValues.length) }).findIndex(
+        (_, index) => expectedValues[index] !== actualValues[index],
       )
       if (index < 0) continue
       differences.push(
-        `partition ${partition}: ${actualValues[index] ?? 'nothing'} where ${expected[index] ?? 'nothing'} was committed`,
+        `partition ${partition}: ${actualValues[index] ?? 'nothing'} where ${expectedValues[index] ?? 'nothing'} was committed`,
       )
     }
     return differences

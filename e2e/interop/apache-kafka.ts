@@ -7,7 +7,7 @@ import { findChromium } from '../../scripts/test-tools.ts'
 import { CheckFailure } from './checks.ts'
 import type { StartedCommand } from './commands.ts'
 import { withLoupeClient } from './kafka-tools/tool.ts'
-import type { Program, Run } from './program.ts'
+import type { Program, RunContext } from './program.ts'
 import { javaCommand } from './toolchains.ts'
 
 const ROOT = path.resolve(import.meta.dirname, '../..')
@@ -22,17 +22,17 @@ export const apacheKafkaProgram: Program = {
   name: 'Loupe’s UI with Apache Kafka',
   toolchain: 'java',
   package: 'kafka',
-  checks: 'the app finds, tails, produces and exports records on an Apache Kafka cluster',
-  limitMs: 420_000,
-  missingReason: () => findChromium().reason ?? null,
+  checksDescription: 'the app finds, tails, produces and exports records on an Apache Kafka cluster',
+  timeoutMs: 420_000,
+  skipReason: () => findChromium().reason ?? null,
   run: async (run) => {
-    await runPageTests(run, 'apache-kafka.spec', { LOUPE_KAFKA: await startApacheKafka(run) })
+    await runUiTests(run, 'apache-kafka.spec', { LOUPE_KAFKA: await startApacheKafka(run) })
   },
 }
 
 /** Runs one spec file in `e2e/kafka`. */
-export async function runPageTests(
-  { commands }: Run,
+export async function runUiTests(
+  { commands }: RunContext,
   spec: string,
   env: Readonly<Record<string, string>>,
 ): Promise<void> {
@@ -49,27 +49,30 @@ export async function runPageTests(
  * controller. Returns the bootstrap servers.
  */
 export async function startApacheKafka(
-  run: Run,
-  configure: (config: ServerConfig) => ServerConfig = (config) => config,
+  run: RunContext,
+  customizeConfig: (config: ServerConfig) => ServerConfig = (config) => config,
   firstNodeEnv: Readonly<Record<string, string>> = {},
 ): Promise<string> {
-  const controllerPort = await freePort()
+  const controllerPort = await findFreePort()
   const nodes = await Promise.all(
-    Array.from({ length: run.brokers }, async (_, index) => ({ id: index + 1, port: await freePort() })),
+    Array.from({ length: run.brokerCount }, async (_, index) => ({
+      id: index + 1,
+      port: await findFreePort(),
+    })),
   )
   const startedNodes: StartedCommand[] = []
   for (const node of nodes) {
     const configPath = path.join(run.folder, `server-${node.id}.properties`)
-    const config = configure(serverConfig(run, { ...node, controllerPort }))
+    const config = customizeConfig(serverConfig(run, { ...node, controllerPort }))
     fs.writeFileSync(
       configPath,
       Object.entries(config)
         .map(([name, value]) => `${name}=${value}\n`)
         .join(''),
     )
-    const format = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
-    await run.commands.run(javaCommand('kafka.tools.StorageTool', format))
-    // Java reads this file only if a listener uses Kerberos.
+    const formatArgs = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
+    await run.commands.run(javaCommand('kafka.tools.StorageTool', formatArgs))
+    // Java reads `krb5.conf` only if a listener uses Kerberos.
     const env = {
       JAVA_TOOL_OPTIONS: `-Djava.security.krb5.conf=${path.join(run.folder, 'krb5.conf')}`,
       ...(node.id === 1 ? firstNodeEnv : {}),
@@ -82,7 +85,7 @@ export async function startApacheKafka(
 }
 
 function serverConfig(
-  { brokers, folder }: Run,
+  { brokerCount, folder }: RunContext,
   node: { readonly id: number; readonly port: number; readonly controllerPort: number },
 ): ServerConfig {
   const isController = node.id === 1
@@ -96,31 +99,31 @@ function serverConfig(
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
     listeners: listeners.join(','),
     'log.dirs': path.join(folder, `data-${node.id}`),
-    'default.replication.factor': brokers,
-    'offsets.topic.replication.factor': brokers,
-    'transaction.state.log.replication.factor': brokers,
+    'default.replication.factor': brokerCount,
+    'offsets.topic.replication.factor': brokerCount,
+    'transaction.state.log.replication.factor': brokerCount,
     'transaction.state.log.min.isr': 1,
-    'share.coordinator.state.topic.replication.factor': brokers,
+    'share.coordinator.state.topic.replication.factor': brokerCount,
     'share.coordinator.state.topic.min.isr': 1,
   }
 }
 
-/** Waits until the brokers are up, or until the test program times out. */
-async function waitForBrokers(run: Run, nodes: readonly StartedCommand[]): Promise<void> {
-  let hasEnded = false
-  for (const node of nodes) void node.whenEnded.then(() => (hasEnded = true))
+/** Waits until all brokers have registered. Has no timeout of its own: the timeout of the test program applies. */
+async function waitForBrokers(run: RunContext, nodes: readonly StartedCommand[]): Promise<void> {
+  let hasBrokerExited = false
+  for (const node of nodes) void node.whenExited.then(() => (hasBrokerExited = true))
   await withLoupeClient(run, async ({ admin }) => {
     while (true) {
-      const cluster = await admin.describeCluster({ timeoutMs: 2_000 }).catch(() => null) // it may still be starting
-      if (cluster?.brokers.length === run.brokers) return
-      if (hasEnded) throw new CheckFailure('a broker of Apache Kafka ended early')
+      const cluster = await admin.describeCluster({ timeoutMs: 2_000 }).catch(() => null) // The cluster may still be starting.
+      if (cluster?.brokers.length === run.brokerCount) return
+      if (hasBrokerExited) throw new CheckFailure('an Apache Kafka broker exited during startup')
       await sleep(POLL_INTERVAL_MS)
     }
   })
 }
 
-/** A port that was free a moment ago. */
-export function freePort(): Promise<number> {
+/** Returns a free port. The port is not reserved, so another process can still take it. */
+export function findFreePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = net.createServer()
     server.once('error', reject)

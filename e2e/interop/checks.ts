@@ -1,6 +1,6 @@
-/** Checks the output of programs. A failed check fails the run. */
+/** Assertions for the output of interop test programs. A failed assertion fails the test run. */
 
-/** A failed check. The message is the reason in the result table. */
+/** A failed check. The compatibility table shows the message as the reason for the failure. */
 export class CheckFailure extends Error {
   constructor(message: string) {
     super(message)
@@ -16,8 +16,9 @@ export function expectText(text: string, expected: string | RegExp): void {
 
 /** Fails the run if the values differ. */
 export function expectEqual(description: string, actual: unknown, expected: unknown): void {
-  const [left, right] = [JSON.stringify(actual), JSON.stringify(expected)]
-  if (left !== right) throw new CheckFailure(`${description}: expected ${right}, got ${shorten(left)}`)
+  const [actualJson, expectedJson] = [JSON.stringify(actual), JSON.stringify(expected)]
+  if (actualJson !== expectedJson)
+    throw new CheckFailure(`${description}: expected ${expectedJson}, got ${shorten(actualJson)}`)
 }
 
 const MAX_SHOWN_CHARACTERS = 300

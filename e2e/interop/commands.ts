@@ -1,4 +1,6 @@
-/** Runs the commands of a test program, and writes their output to a file. Stops all commands at the end of the run. */
+/**
+ * Runs the commands of a test program, and writes their output to a log file. Stops all commands at the end of the run.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import fs from 'node:fs'
 import { CheckFailure } from './checks.ts'
@@ -17,52 +19,58 @@ export interface Command {
 export interface StartedCommand {
   readonly stdout: () => string
   readonly stderr: () => string
-  /** Resolves when `isReached` returns true for the output. Rejects if the command ends before that. */
-  readonly waitForOutput: (what: string, isReached: (stdout: string) => boolean) => Promise<void>
+  /**
+   * Resolves when `predicate` returns true for the standard output so far. Rejects if the command exits before that.
+   */
+  readonly waitForOutput: (description: string, predicate: (stdout: string) => boolean) => Promise<void>
   readonly signal: (signal: NodeJS.Signals) => void
-  /** Resolves with the exit code, or with null if a signal ended the command or the command could not start. */
-  readonly whenEnded: Promise<number | null>
+  /** Resolves with the exit code, or with null if a signal terminated the command or the command could not start. */
+  readonly whenExited: Promise<number | null>
 }
 
 /** Maximum length of the output that is kept in memory for checks, per command and stream, in characters. */
 const MAX_KEPT_CHARACTERS = 10_000_000
 
 /**
- * Maximum number of characters that are written to the log file. Of any further output, only the end is logged.
+ * Maximum number of characters that are logged per command and stream. The rest is skipped, except for the last
+ * `LOGGED_END_CHARACTERS`.
  */
 const MAX_LOGGED_CHARACTERS = 20_000_000
 const LOGGED_END_CHARACTERS = 20_000
 
-/** Windows has no process groups, so only the command itself is stopped. */
+/** Windows has no process groups, so a signal reaches only the command itself, not its child processes. */
 const HAS_PROCESS_GROUPS = process.platform !== 'win32'
 
 export class Commands {
   readonly #logFile: number
-  readonly #running = new Set<ChildProcess>()
+  readonly #runningProcesses = new Set<ChildProcess>()
   readonly #startedAt = performance.now()
-  #endReason: string | null = null
+  #stopReason: string | null = null
 
   constructor(logPath: string) {
     this.#logFile = fs.openSync(logPath, 'w')
   }
 
   /**
-   * Runs a command until it ends. @returns its standard output; after an exit code other than 0, also standard error.
+   * Runs a command and waits until it exits. Returns its standard output. If the exit code is expected but not 0,
+   * standard error is appended.
    * @throws CheckFailure for an unexpected exit code.
    */
   async run(command: Command): Promise<string> {
     const child = this.start(command)
-    const code = await child.whenEnded
-    if (this.#endReason !== null) throw new CheckFailure(this.#endReason)
+    const code = await child.whenExited
+    if (this.#stopReason !== null) throw new CheckFailure(this.#stopReason)
     if (code === null || !(command.exitCodes ?? [0]).includes(code)) {
-      throw new CheckFailure(reasonIn(`${child.stdout()}\n${child.stderr()}`) ?? `exit code ${String(code)}`)
+      throw new CheckFailure(
+        findFailureReason(`${child.stdout()}\n${child.stderr()}`) ?? `exit code ${String(code)}`,
+      )
     }
     return code === 0 ? child.stdout() : child.stdout() + child.stderr()
   }
 
   /** Starts a command in the background. */
   start(command: Command): StartedCommand {
-    if (this.#endReason !== null) throw new CheckFailure(this.#endReason)
+    if (this.#stopReason !== null) throw new CheckFailure(this.#stopReason)
     const seconds = ((performance.now() - this.#startedAt) / 1_000).toFixed(1)
     this.log(`\n[${seconds} s] ${command.file} ${command.args.join(' ')}\n`)
     const child = spawn(command.file, command.args, {
@@ -71,21 +79,22 @@ export class Commands {
       stdio: ['pipe', 'pipe', 'pipe'],
       detached: HAS_PROCESS_GROUPS,
     })
-    this.#running.add(child)
-    const stdout = this.#collect(child.stdout)
-    const stderr = this.#collect(child.stderr)
-    // If a command ends early, writing its input fails. Ignore that error: the exit code says more.
+    this.#runningProcesses.add(child)
+    const stdout = this.#collectOutput(child.stdout)
+    const stderr = this.#collectOutput(child.stderr)
+    // If a command exits early, writing to its stdin fails. Ignore that error, because the exit code is more
+    // informative.
     child.stdin.on('error', () => {})
     child.stdin.end(command.input ?? '')
-    const whenEnded = this.#endOf(child)
-    const waitForOutput = (description: string, isReached: (text: string) => boolean) =>
+    const whenExited = this.#waitForExit(child)
+    const waitForOutput = (description: string, predicate: (text: string) => boolean) =>
       new Promise<void>((resolve, reject) => {
         const check = () => {
-          if (isReached(stdout())) resolve()
+          if (predicate(stdout())) resolve()
         }
         child.stdout.on('data', check)
-        void whenEnded.then(() =>
-          reject(new CheckFailure(this.#endReason ?? `the command ended before ${description}`)),
+        void whenExited.then(() =>
+          reject(new CheckFailure(this.#stopReason ?? `the command exited before ${description}`)),
         )
         check()
       })
@@ -93,7 +102,7 @@ export class Commands {
       stdout,
       stderr,
       waitForOutput,
-      whenEnded,
+      whenExited,
       signal: (signal) => signalGroup(child, signal),
     }
   }
@@ -102,50 +111,52 @@ export class Commands {
     fs.writeSync(this.#logFile, text)
   }
 
-  /** Stops every command. Pending calls reject with `reason`. Resolves when all commands have ended. */
-  async endAll(reason: string): Promise<void> {
-    this.#endReason ??= reason
-    const ends = [...this.#running].map((child) => new Promise((resolve) => child.once('close', resolve)))
-    for (const child of this.#running) signalGroup(child, 'SIGKILL')
-    await Promise.all(ends)
+  /** Stops every command. Pending calls reject with `reason`. Resolves when all commands have exited. */
+  async killAll(reason: string): Promise<void> {
+    this.#stopReason ??= reason
+    const exits = [...this.#runningProcesses].map(
+      (child) => new Promise((resolve) => child.once('close', resolve)),
+    )
+    for (const child of this.#runningProcesses) signalGroup(child, 'SIGKILL')
+    await Promise.all(exits)
   }
 
-  /** Stops every command and closes the output file. */
+  /** Stops every command and closes the log file. */
   async close(): Promise<void> {
-    await this.endAll('the run has ended')
+    await this.killAll('the run has ended')
     fs.closeSync(this.#logFile)
   }
 
-  #endOf(child: ChildProcess): Promise<number | null> {
+  #waitForExit(child: ChildProcess): Promise<number | null> {
     // Also stop the processes that the command has started.
     child.on('exit', () => signalGroup(child, 'SIGKILL'))
     return new Promise((resolve) => {
       child.on('error', (error) => {
         this.log(`${error.message}\n`)
-        this.#running.delete(child)
+        this.#runningProcesses.delete(child)
         resolve(null)
       })
       child.on('close', (code) => {
-        this.#running.delete(child)
+        this.#runningProcesses.delete(child)
         resolve(code)
       })
     })
   }
 
-  #collect(stream: NodeJS.ReadableStream): () => string {
+  #collectOutput(stream: NodeJS.ReadableStream): () => string {
     let text = ''
-    let length = 0
+    let totalLength = 0
     stream.setEncoding('utf8')
     stream.on('data', (chunk: string) => {
       text += chunk
       if (text.length > MAX_KEPT_CHARACTERS * 2) text = text.slice(-MAX_KEPT_CHARACTERS)
-      length += chunk.length
-      if (length <= MAX_LOGGED_CHARACTERS) this.log(chunk)
+      totalLength += chunk.length
+      if (totalLength <= MAX_LOGGED_CHARACTERS) this.log(chunk)
     })
     stream.on('end', () => {
-      if (length > MAX_LOGGED_CHARACTERS)
+      if (totalLength > MAX_LOGGED_CHARACTERS)
         this.log(
-          `\n… ${length} characters in total. The last characters:\n${text.slice(-LOGGED_END_CHARACTERS)}`,
+          `\n… ${totalLength} characters in total. The last characters:\n${text.slice(-LOGGED_END_CHARACTERS)}`,
         )
     })
     return () => text
@@ -158,17 +169,18 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
     if (HAS_PROCESS_GROUPS) process.kill(-child.pid, signal)
     else child.kill(signal)
   } catch (error) {
-    // ESRCH: the process group has already ended.
+    // ESRCH: all processes of the group have already exited.
     if (!(error instanceof Error && 'code' in error && error.code === 'ESRCH')) throw error
   }
 }
 
 /** Returns the reason for a failure: `FAILED: reason` from a test program, or `--- FAIL: name` from a Go test. */
-function reasonIn(output: string): string | null {
+function findFailureReason(output: string): string | null {
   const lines = output.split('\n').filter((line) => line.trim() !== '')
   const failureLine = lines.find((line) => line.startsWith('FAILED: '))
   if (failureLine !== undefined) return failureLine.slice('FAILED: '.length)
-  const goTests = lines.filter((line) => /^\s*--- FAIL: /.test(line))
-  if (goTests.length > 0) return goTests.map((line) => line.trim().split(' ')[2]).join(', ')
+  const failedGoTestLines = lines.filter((line) => /^\s*--- FAIL: /.test(line))
+  if (failedGoTestLines.length > 0)
+    return failedGoTestLines.map((line) => line.trim().split(' ')[2]).join(', ')
   return lines.findLast((line) => /error|exception/i.test(line)) ?? lines.at(-1) ?? null
 }

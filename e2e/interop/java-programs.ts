@@ -5,25 +5,28 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { CheckFailure, expectEqual, expectText } from './checks.ts'
 import type { StartedCommand } from './commands.ts'
 import { createTopicWithValues, numbers, runTool, sendValues, toolCommand } from './kafka-tools/tool.ts'
-import type { Program, Run } from './program.ts'
+import type { Program, RunContext } from './program.ts'
 import { javaCommand } from './toolchains.ts'
 
 const POLL_INTERVAL_MS = 200
 
-/** Runs a class in `java/` with the cluster's bootstrap servers. It passes if it exits with code 0. */
+/**
+ * Returns a function that runs a class in `java/` with the bootstrap servers as its argument. The test passes if the
+ * program exits with code 0.
+ */
 function javaProgram(mainClass: string): Program['run'] {
   return async ({ bootstrap, commands }) => void (await commands.run(javaCommand(mainClass, [bootstrap])))
 }
 
 const WORDS = ['order', 'payment', 'click', 'customer', 'refund']
-const LINES = 3_000
+const LINE_COUNT = 3_000
 
 export const javaPrograms: readonly Program[] = [
   {
     name: 'Java client',
     toolchain: 'java',
     package: 'kafka',
-    checks:
+    checksDescription:
       'every codec, headers, null keys and values, both group protocols, copying records in transactions',
     run: javaProgram('JavaClient'),
   },
@@ -31,75 +34,84 @@ export const javaPrograms: readonly Program[] = [
     name: 'Java client: many transactions',
     toolchain: 'java',
     package: 'kafka',
-    checks: 'small batches, several requests in flight, transactions that grow from one partition to six',
-    limitMs: 120_000,
+    checksDescription:
+      'small batches, several requests in flight, transactions that grow from one partition to six',
+    timeoutMs: 120_000,
     run: javaProgram('ManyTransactions'),
   },
   {
     name: 'Java client: subscription by pattern',
     toolchain: 'java',
     package: 'kafka',
-    checks: 'a consumer of the KIP-848 protocol reads topics that match a regular expression',
+    checksDescription:
+      'a consumer that uses the KIP-848 protocol reads topics that match a regular expression',
     run: javaProgram('PatternSubscription'),
   },
   {
     name: 'Kafka Streams',
     toolchain: 'java',
     package: 'kafka',
-    checks: 'word count with RocksDB and exactly_once_v2: every word is counted once, even after a kill',
-    limitMs: 180_000,
+    checksDescription:
+      'word count with RocksDB and exactly_once_v2: every word is counted once, even after the application is killed',
+    timeoutMs: 180_000,
     run: countWords,
   },
   {
     name: 'Kafka Connect',
     toolchain: 'java',
     package: 'kafka',
-    checks: 'a standalone worker copies a file to a topic, and the topic to another file',
-    limitMs: 120_000,
-    run: copyFile,
+    checksDescription: 'a standalone worker copies a file to a topic, and the topic to another file',
+    timeoutMs: 120_000,
+    run: copyFileWithConnect,
   },
   {
     name: 'MirrorMaker 2',
     toolchain: 'java',
     package: 'kafka',
-    checks: 'copies records, configs and group offsets to another cluster',
-    limitMs: 180_000,
-    run: mirror,
+    checksDescription: 'copies records, configs and group offsets to another cluster',
+    timeoutMs: 180_000,
+    run: runMirrorMaker,
   },
 ]
 
-/** Counts words, and kills the application once. The counts of each word must be 1, 2, 3 and so on. */
-async function countWords(run: Run): Promise<void> {
-  const lines = numbers(LINES).map((line) => WORDS.slice(0, 1 + (Number(line) % WORDS.length)).join(' '))
-  const [firstHalf, secondHalf] = [lines.slice(0, LINES / 2), lines.slice(LINES / 2)]
+/**
+ * Runs the Kafka Streams word count application, and kills it once. The emitted counts for each word must be 1, 2, 3
+ * and so on.
+ */
+async function countWords(run: RunContext): Promise<void> {
+  const lines = numbers(LINE_COUNT).map((line) => WORDS.slice(0, 1 + (Number(line) % WORDS.length)).join(' '))
+  const [firstHalf, secondHalf] = [lines.slice(0, LINE_COUNT / 2), lines.slice(LINE_COUNT / 2)]
   const wordCount = lines.join(' ').split(' ').length
   await createTopicWithValues(run, { topic: 'counts', partitions: 2, values: [] })
   await createTopicWithValues(run, { topic: 'lines', partitions: 2, values: firstHalf })
   const application = javaCommand('WordCount', [run.bootstrap, path.join(run.folder, 'state')])
-  const first = run.commands.start(application)
+  const firstInstance = run.commands.start(application)
   const options = '--isolation-level read_committed --from-beginning --formatter-property print.key=true'
-  const reader = run.commands.start(toolCommand(run, 'kafka-console-consumer', `--topic counts ${options}`))
-  await reader.waitForOutput('some words were counted', (stdout) => linesIn(stdout).length > wordCount / 10)
-  first.signal('SIGKILL')
-  await first.whenEnded
+  const consumer = run.commands.start(toolCommand(run, 'kafka-console-consumer', `--topic counts ${options}`))
+  await consumer.waitForOutput(
+    'some words were counted',
+    (stdout) => splitLines(stdout).length > wordCount / 10,
+  )
+  firstInstance.signal('SIGKILL')
+  await firstInstance.whenExited
   run.commands.start(application)
   await sendValues(run, { topic: 'lines', partitions: 2, values: secondHalf })
-  await reader.waitForOutput('all words were counted', (stdout) => linesIn(stdout).length >= wordCount)
+  await consumer.waitForOutput('all words were counted', (stdout) => splitLines(stdout).length >= wordCount)
   for (const word of WORDS) {
-    const counts = linesIn(reader.stdout()).filter((line) => line.startsWith(`${word}\t`))
+    const counts = splitLines(consumer.stdout()).filter((line) => line.startsWith(`${word}\t`))
     const expected = lines.filter((line) => line.includes(word)).map((_, index) => `${word}\t${index + 1}`)
     expectEqual(`counts of "${word}"`, counts, expected)
   }
 }
 
-/** These configs commit offsets often, and do not search every jar for connectors. */
+/** With these configs, a Connect worker commits offsets often, and does not scan every jar for connectors. */
 const FAST_WORKER_CONFIGS = { 'offset.flush.interval.ms': '500', 'plugin.discovery': 'service_load' }
 
-async function copyFile(run: Run): Promise<void> {
+async function copyFileWithConnect(run: RunContext): Promise<void> {
   const inFolder = (name: string) => path.join(run.folder, name)
   const [source, target] = [inFolder('source.txt'), inFolder('target.txt')]
   const writeConfig = (name: string, config: Readonly<Record<string, string>>) =>
-    fs.writeFileSync(inFolder(name), propertiesOf(config))
+    fs.writeFileSync(inFolder(name), formatProperties(config))
   const converter = 'org.apache.kafka.connect.storage.StringConverter'
   writeConfig('worker.properties', {
     'bootstrap.servers': run.bootstrap,
@@ -116,19 +128,21 @@ async function copyFile(run: Run): Promise<void> {
   })
   writeConfig('source.properties', { ...connector('Source'), file: source, topic: 'lines' })
   writeConfig('sink.properties', { ...connector('Sink'), file: target, topics: 'lines' })
-  fs.writeFileSync(source, linesOf(numbers(500)))
-  const configs = ['worker.properties', 'source.properties', 'sink.properties'].map(inFolder)
-  const worker = run.commands.start(javaCommand('org.apache.kafka.connect.cli.ConnectStandalone', configs))
+  fs.writeFileSync(source, joinLines(numbers(500)))
+  const configPaths = ['worker.properties', 'source.properties', 'sink.properties'].map(inFolder)
+  const worker = run.commands.start(
+    javaCommand('org.apache.kafka.connect.cli.ConnectStandalone', configPaths),
+  )
   const copiedText = () => (fs.existsSync(target) ? fs.readFileSync(target, 'utf8') : '')
-  await waitWhileRunning(worker, () => copiedText() === linesOf(numbers(500)))
+  await waitWhileRunning(worker, () => copiedText() === joinLines(numbers(500)))
   fs.appendFileSync(source, 'appended\n')
   await waitWhileRunning(worker, () => copiedText().endsWith('appended\n'))
-  expectEqual('lines copied', linesIn(copiedText()).length, 501)
+  expectEqual('lines copied', splitLines(copiedText()).length, 501)
   worker.signal('SIGTERM')
-  await worker.whenEnded
+  await worker.whenExited
 }
 
-async function mirror(run: Run): Promise<void> {
+async function runMirrorMaker(run: RunContext): Promise<void> {
   const target = { ...run, bootstrap: (await run.startCluster()).bootstrap }
   await createTopicWithValues(run, { topic: 'orders', values: numbers(10) })
   await runTool(run, 'kafka-configs', '--alter --topic orders --add-config retention.ms=3600000')
@@ -146,13 +160,13 @@ async function mirror(run: Run): Promise<void> {
     'a->b.topics': 'orders',
     'b->a.enabled': 'false',
     'a->b.sync.group.offsets.enabled': 'true',
-    'replication.factor': String(run.brokers),
-    'offset-syncs.topic.replication.factor': String(run.brokers),
-    'checkpoints.topic.replication.factor': String(run.brokers),
-    'heartbeats.topic.replication.factor': String(run.brokers),
-    'config.storage.replication.factor': String(run.brokers),
-    'offset.storage.replication.factor': String(run.brokers),
-    'status.storage.replication.factor': String(run.brokers),
+    'replication.factor': String(run.brokerCount),
+    'offset-syncs.topic.replication.factor': String(run.brokerCount),
+    'checkpoints.topic.replication.factor': String(run.brokerCount),
+    'heartbeats.topic.replication.factor': String(run.brokerCount),
+    'config.storage.replication.factor': String(run.brokerCount),
+    'offset.storage.replication.factor': String(run.brokerCount),
+    'status.storage.replication.factor': String(run.brokerCount),
     ...FAST_WORKER_CONFIGS,
     'offset.lag.max': '0',
     'emit.checkpoints.interval.seconds': '1',
@@ -160,10 +174,14 @@ async function mirror(run: Run): Promise<void> {
     'refresh.topics.interval.seconds': '5',
     'refresh.groups.interval.seconds': '5',
   }
-  fs.writeFileSync(config, propertiesOf(mirrorConfigs))
+  fs.writeFileSync(config, formatProperties(mirrorConfigs))
   const worker = run.commands.start(javaCommand('org.apache.kafka.connect.mirror.MirrorMaker', [config]))
-  const records = `--topic a.orders --from-beginning --max-messages 10`
-  expectEqual('records', linesIn(await runTool(target, 'kafka-console-consumer', records)), numbers(10))
+  const consumerArgs = `--topic a.orders --from-beginning --max-messages 10`
+  expectEqual(
+    'records',
+    splitLines(await runTool(target, 'kafka-console-consumer', consumerArgs)),
+    numbers(10),
+  )
   expectText(await runTool(target, 'kafka-configs', '--describe --topic a.orders'), 'retention.ms=3600000')
   await waitWhileRunning(worker, async () => {
     const groups = await runTool(target, 'kafka-consumer-groups', '--describe --all-groups')
@@ -171,28 +189,29 @@ async function mirror(run: Run): Promise<void> {
   })
 }
 
-/** Waits until `isDone` returns true, or until the test program times out. */
+/** Waits until `isDone` returns true. Fails if `command` exits first. The timeout of the test program applies. */
 async function waitWhileRunning(
   command: StartedCommand,
   isDone: () => boolean | Promise<boolean>,
 ): Promise<void> {
-  let hasEnded = false
-  void command.whenEnded.then(() => (hasEnded = true))
+  let hasExited = false
+  void command.whenExited.then(() => (hasExited = true))
   while (!(await isDone())) {
-    if (hasEnded) throw new CheckFailure(linesIn(command.stderr()).at(-1) ?? 'the worker ended early')
+    if (hasExited)
+      throw new CheckFailure(splitLines(command.stderr()).at(-1) ?? 'the worker exited unexpectedly')
     await sleep(POLL_INTERVAL_MS)
   }
 }
 
-function propertiesOf(config: Readonly<Record<string, string>>): string {
-  return linesOf(Object.entries(config).map(([name, value]) => `${name}=${value}`))
+function formatProperties(config: Readonly<Record<string, string>>): string {
+  return joinLines(Object.entries(config).map(([name, value]) => `${name}=${value}`))
 }
 
-function linesOf(lines: readonly string[]): string {
+function joinLines(lines: readonly string[]): string {
   return `${lines.join('\n')}\n`
 }
 
 /** Returns the complete lines, without an incomplete last line. */
-function linesIn(text: string): readonly string[] {
+function splitLines(text: string): readonly string[] {
   return text.split('\n').slice(0, -1)
 }

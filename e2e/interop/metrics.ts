@@ -1,4 +1,4 @@
-/** Compares the MBeans with those of Apache Kafka, and lets Prometheus scrape the cluster. */
+/** Compares Loupe's MBeans with Apache Kafka's, and checks that Prometheus can scrape the built-in cluster. */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -8,20 +8,20 @@ import { formatObjectName, parseObjectName } from '#broker/metrics/object-name'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { defaultRules } from '../../electron/services/metrics/metrics-settings.ts'
 import { prometheusRules, promqlOf } from '../../electron/services/metrics/promql.ts'
-import { sourcesOf } from '../../electron/services/metrics/scrape.ts'
-import { freePort, startApacheKafka } from './apache-kafka.ts'
+import { mbeanSourcesFor } from '../../electron/services/metrics/scrape.ts'
+import { findFreePort, startApacheKafka } from './apache-kafka.ts'
 import { expectEqual } from './checks.ts'
 import { MONITORED_METRICS, REMOVED_METRICS } from './monitored-metrics.ts'
-import type { Program, Run } from './program.ts'
+import type { Program, RunContext } from './program.ts'
 import { javaCommand } from './toolchains.ts'
 
-/** The values of these properties depend on the node and on the load. */
+/** MBean name properties whose values depend on the node or the traffic. The comparison ignores their values. */
 const VARIABLE_KEYS = new Set(['id', 'topic', 'partition', 'version', 'error', 'logDirectory', 'clientId'])
 
 /** The name of an MBean, followed by its attributes. */
 type MBean = readonly string[]
 
-const MBeans = z.object({ value: z.record(z.string(), z.record(z.string(), z.unknown())) })
+const JolokiaResponse = z.object({ value: z.record(z.string(), z.record(z.string(), z.unknown())) })
 const QueryResult = z.object({ data: z.object({ result: z.array(z.unknown()) }) })
 
 export const metricsPrograms: readonly Program[] = [
@@ -29,95 +29,103 @@ export const metricsPrograms: readonly Program[] = [
     name: 'MBeans of Apache Kafka',
     toolchain: 'java',
     package: 'kafka',
-    limitMs: 420_000,
-    checks:
-      'each MBean and attribute of Loupe exists in Apache Kafka; Loupe has each monitored metric of Kafka; the telemetry of the Java producer appears',
+    timeoutMs: 420_000,
+    checksDescription:
+      'each MBean and attribute of Loupe exists in Apache Kafka; Loupe has every Kafka metric that dashboards use; the telemetry that the Java producer pushes appears in the metrics',
     run: compareMBeans,
   },
   {
     name: 'Java client with Prometheus',
     toolchain: 'java',
     package: 'kafka',
-    limitMs: 240_000,
-    checks:
+    timeoutMs: 240_000,
+    checksDescription:
       'scrapes all nodes after the Java client has sent traffic, loads the exported rules, and returns data for the exported queries',
-    missingReason: () =>
+    skipReason: () =>
       spawnSync('prometheus', ['--version']).status === 0 ? null : 'prometheus is not installed',
     run: queryPrometheus,
   },
 ]
 
 /** Sends traffic to the Loupe cluster, and returns the URLs of its metrics endpoints. */
-async function sendLoadToLoupe({ cluster, bootstrap, commands }: Run): Promise<readonly string[]> {
+async function sendLoadToLoupe({ cluster, bootstrap, commands }: RunContext): Promise<readonly string[]> {
   const urls = cluster.supervisor.nodes.map(({ metricsUrl }) => metricsUrl)
   await commands.run(javaCommand('MetricsLoad', [bootstrap, urls.join()]))
   return urls
 }
 
-async function compareMBeans(run: Run): Promise<void> {
-  const ownMBeans: MBean[] = []
+async function compareMBeans(run: RunContext): Promise<void> {
+  const loupeMBeans: MBean[] = []
   for (const url of await sendLoadToLoupe(run)) {
-    const { value } = MBeans.parse(await (await fetch(`${url}/jolokia/read/*:*`)).json())
-    for (const [name, attributes] of Object.entries(value)) ownMBeans.push([name, ...Object.keys(attributes)])
+    const { value } = JolokiaResponse.parse(await (await fetch(`${url}/jolokia/read/*:*`)).json())
+    for (const [name, attributes] of Object.entries(value))
+      loupeMBeans.push([name, ...Object.keys(attributes)])
   }
-  const loupeKeys = new Set(ownMBeans.flatMap(keysOf).filter((key) => key.startsWith('kafka.')))
-  const port = await freePort()
-  const jmx = [`port=${port}`, 'host=127.0.0.1', 'authenticate=false', 'ssl=false'].map(
+  const loupeKeys = new Set(loupeMBeans.flatMap(comparisonKeysOf).filter((key) => key.startsWith('kafka.')))
+  const jmxPort = await findFreePort()
+  const jmxOptions = [`port=${jmxPort}`, 'host=127.0.0.1', 'authenticate=false', 'ssl=false'].map(
     (option) => `-Dcom.sun.management.jmxremote.${option}`,
   )
   const bootstrap = await startApacheKafka(run, undefined, {
-    JAVA_TOOL_OPTIONS: `${jmx.join(' ')} -Djava.rmi.server.hostname=127.0.0.1`,
+    JAVA_TOOL_OPTIONS: `${jmxOptions.join(' ')} -Djava.rmi.server.hostname=127.0.0.1`,
   })
-  const output = await run.commands.run(javaCommand('MetricsLoad', [bootstrap, String(port)]))
+  const output = await run.commands.run(javaCommand('MetricsLoad', [bootstrap, String(jmxPort)]))
   const kafkaMBeans = output.split('\n').map((line) => line.split('\t'))
-  const kafka = new Set(kafkaMBeans.flatMap(keysOf))
-  const keysMissingInKafka = [...loupeKeys].filter((key) => !kafka.has(key))
+  const kafkaKeys = new Set(kafkaMBeans.flatMap(comparisonKeysOf))
+  const keysMissingInKafka = [...loupeKeys].filter((key) => !kafkaKeys.has(key))
   run.commands.log(
     `\n${loupeKeys.size} attributes compared\n${keysMissingInKafka.map((key) => `only in Loupe: ${key}\n`).join('')}`,
   )
-  checkCoverage(run, { loupeMetrics: attributesByMetric(ownMBeans), kafka: attributesByMetric(kafkaMBeans) })
+  checkMonitoredMetrics(run, {
+    loupeMetrics: attributesByMetric(loupeMBeans),
+    kafka: attributesByMetric(kafkaMBeans),
+  })
   expectEqual('attributes that Apache Kafka does not have', keysMissingInKafka, [])
 }
 
-function checkCoverage(
-  { brokers }: Run,
+function checkMonitoredMetrics(
+  { brokerCount }: RunContext,
   { loupeMetrics, kafka }: Readonly<Record<'loupeMetrics' | 'kafka', ReadonlyMap<string, readonly string[]>>>,
 ): void {
   const metricsMissingInKafka = MONITORED_METRICS.filter((metric) => !kafka.has(metric))
-  const missing = MONITORED_METRICS.filter((metric) =>
+  const metricsMissingInLoupe = MONITORED_METRICS.filter((metric) =>
     kafka.get(metric)?.some((attribute) => !loupeMetrics.get(metric)?.includes(attribute)),
   )
-  const needsFollowers = brokers === 1 ? ['FetcherLagMetrics ConsumerLag'] : []
+  const followerOnlyMetrics = brokerCount === 1 ? ['FetcherLagMetrics ConsumerLag'] : []
   expectEqual('monitored metrics that Kafka does not have', metricsMissingInKafka, [
-    ...needsFollowers,
+    ...followerOnlyMetrics,
     ...REMOVED_METRICS,
   ])
-  expectEqual('monitored metrics with an attribute that Loupe does not have', missing, [])
+  expectEqual('monitored metrics with an attribute that Loupe does not have', metricsMissingInLoupe, [])
 }
 
-/** The map's keys have the same `TYPE ENTRY` form as `MONITORED_METRICS`. */
+/**
+ * Groups the attribute names by metric. The keys have the form `<type> <name or attribute>`, as in `MONITORED_METRICS`.
+ */
 function attributesByMetric(mbeans: readonly MBean[]): ReadonlyMap<string, readonly string[]> {
   const metrics = new Map<string, readonly string[]>()
-  for (const [text = '', ...attributes] of mbeans) {
-    const { type, name, delayedOperation } = parseObjectName(text)?.properties ?? {}
+  for (const [objectName = '', ...attributes] of mbeans) {
+    const { type, name, delayedOperation } = parseObjectName(objectName)?.properties ?? {}
     metrics.set(`${type} ${delayedOperation ?? name}`, attributes)
     for (const attribute of attributes) metrics.set(`${type} ${attribute}`, [attribute])
   }
   return metrics
 }
 
-function keysOf([text = '', ...attributes]: MBean): string[] {
-  const name = parseObjectName(text)
+function comparisonKeysOf([objectName = '', ...attributes]: MBean): string[] {
+  const name = parseObjectName(objectName)
   if (name === null) return []
-  // Kafka creates the meters of an API only when it first receives such a request.
-  const isVariable = (key: string) => VARIABLE_KEYS.has(key) || (key === 'request' && text.includes('PerSec'))
+  // Ignore the API name in rate metrics: Kafka creates these meters only when it receives the first request for the
+  // API.
+  const isVariable = (key: string) =>
+    VARIABLE_KEYS.has(key) || (key === 'request' && objectName.includes('PerSec'))
   const properties = Object.fromEntries(
     Object.entries(name.properties).map(([key, value]) => [key, isVariable(key) ? '' : value]),
   )
   return attributes.map((attribute) => `${formatObjectName({ ...name, properties })} ${attribute}`)
 }
 
-async function queryPrometheus(run: Run): Promise<void> {
+async function queryPrometheus(run: RunContext): Promise<void> {
   const targets = (await sendLoadToLoupe(run)).map((url) => new URL(url).host)
   const config = {
     global: { scrape_interval: '3s' },
@@ -126,7 +134,7 @@ async function queryPrometheus(run: Run): Promise<void> {
   }
   fs.writeFileSync(path.join(run.folder, 'rules.yml'), prometheusRules(defaultRules(LOCAL_CONNECTION_ID)))
   fs.writeFileSync(path.join(run.folder, 'prometheus.yml'), JSON.stringify(config))
-  const address = `127.0.0.1:${await freePort()}`
+  const address = `127.0.0.1:${await findFreePort()}`
   run.commands.start({
     file: 'prometheus',
     folder: run.folder,
@@ -134,9 +142,9 @@ async function queryPrometheus(run: Run): Promise<void> {
   })
   const pendingQueries = new Set([
     `sum(up) == ${targets.length}`,
-    // 3,000 records, and a transaction marker in each partition.
+    // The expected count is 3,000 records plus one transaction marker per partition.
     'sum(kafka_server_brokertopicmetrics_messagesin_total{topic="load"}) == 3003',
-    ...[...sourcesOf([]).keys()].map((metric) => promqlOf({ metric, by: 'each' }) ?? metric),
+    ...[...mbeanSourcesFor([]).keys()].map((metric) => promqlOf({ metric, by: 'each' }) ?? metric),
   ])
   for (let attempt = 0; attempt < 20 && pendingQueries.size > 0; attempt += 1) {
     await pause(3_000)

@@ -1,5 +1,8 @@
-/** The metrics that Kafka dashboards use, by the `type` of their MBean. An entry is the `name` of an MBean or an attribute. */
-const BY_TYPE = {
+/**
+ * The metrics that Kafka dashboards use, grouped by MBean `type`. Each word is either an MBean `name` or an attribute
+ * name.
+ */
+const METRICS_BY_MBEAN_TYPE = {
   BrokerTopicMetrics: `MessagesInPerSec BytesInPerSec BytesOutPerSec BytesRejectedPerSec ReplicationBytesInPerSec
     ReplicationBytesOutPerSec ReassignmentBytesInPerSec ReassignmentBytesOutPerSec TotalProduceRequestsPerSec
     TotalFetchRequestsPerSec FailedProduceRequestsPerSec FailedFetchRequestsPerSec InvalidMagicNumberRecordsPerSec
@@ -9,7 +12,7 @@ const BY_TYPE = {
     PartitionsWithLateTransactionsCount`,
   ReplicaFetcherManager: 'MaxLag MinFetchRate',
   FetcherLagMetrics: 'ConsumerLag',
-  // These entries are values of `delayedOperation`.
+  // These words are values of the MBean property `delayedOperation`.
   DelayedOperationPurgatory: 'Produce Fetch Rebalance Heartbeat',
   KafkaRequestHandlerPool: 'RequestHandlerAvgIdlePercent',
   Produce: 'byte-rate throttle-time',
@@ -51,8 +54,8 @@ const BY_TYPE = {
   GarbageCollector: 'CollectionCount CollectionTime',
 }
 
-/** Each metric as `TYPE ENTRY`. */
-export const MONITORED_METRICS = Object.entries(BY_TYPE).flatMap(([type, entries]) =>
+/** The metrics that Kafka dashboards use, each in the form `<type> <name or attribute>`. */
+export const MONITORED_METRICS = Object.entries(METRICS_BY_MBEAN_TYPE).flatMap(([type, entries]) =>
   entries.split(/\s+/).map((entry) => `${type} ${entry}`),
 )
 

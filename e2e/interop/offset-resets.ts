@@ -12,31 +12,31 @@ import { createOffsetsService } from '../../electron/services/offsets/offsets-se
 import { OFFSETS_FILE } from '../../electron/services/offsets/reset-command.ts'
 import { SNAPSHOTS_SCHEMA, Snapshots } from '../../electron/services/offsets/snapshots.ts'
 import { Database } from '../../electron/store/database.ts'
-import { connectionsIn, saveConnection } from '../../electron/testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../../electron/testing/connections-fixture.ts'
 import { startApacheKafka } from './apache-kafka.ts'
 import { CheckFailure, expectEqual } from './checks.ts'
 import { runTool, type ToolName } from './kafka-tools/tool.ts'
-import type { Program, Run } from './program.ts'
+import type { Program, RunContext } from './program.ts'
 
 const TOPIC = 'orders'
 const GROUP = 'billing'
 const SHARE_GROUP = 'packers'
-const FIRST_MS = 1_700_000_000_000
-const RECORDS = 20
-const COMMITTED = 8
+const FIRST_TIMESTAMP_MS = 1_700_000_000_000
+const RECORDS_PER_PARTITION = 20
+const COMMITTED_OFFSET = 8
 
 /** Every strategy of `kafka-share-groups --reset-offsets`, including times after the last record. */
-const SHARE_STRATEGIES: readonly ResetStrategy[] = [
+const SHARE_GROUP_STRATEGIES: readonly ResetStrategy[] = [
   { type: 'earliest' },
   { type: 'latest' },
-  { type: 'time', timestampMs: FIRST_MS + 4_500 },
-  { type: 'time', timestampMs: FIRST_MS + 86_400_000 },
+  { type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 4_500 },
+  { type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 86_400_000 },
   { type: 'ago', durationMs: 60_000 },
 ]
 
-/** Every strategy of `kafka-consumer-groups --reset-offsets`, including positions outside the log. */
-const STRATEGIES: readonly ResetStrategy[] = [
-  ...SHARE_STRATEGIES,
+/** Every strategy of `kafka-consumer-groups --reset-offsets`, including out-of-range offsets. */
+const CONSUMER_GROUP_STRATEGIES: readonly ResetStrategy[] = [
+  ...SHARE_GROUP_STRATEGIES,
   { type: 'offset', offset: 12 },
   { type: 'offset', offset: 99 },
   { type: 'shift', by: 3 },
@@ -54,19 +54,19 @@ export const offsetResetProgram: Program = {
   name: 'Offset resets',
   toolchain: 'java',
   package: 'kafka',
-  checks:
+  checksDescription:
     'Loupe plans the same new offsets as kafka-consumer-groups and kafka-share-groups, on the built-in cluster and on Apache Kafka',
-  limitMs: 900_000,
+  timeoutMs: 900_000,
   run: async (run) => {
-    await compareAll(run)
-    await compareAll({ ...run, bootstrap: await startApacheKafka(run) })
+    await compareAllStrategies(run)
+    await compareAllStrategies({ ...run, bootstrap: await startApacheKafka(run) })
   },
 }
 
-async function compareAll(run: Run): Promise<void> {
+async function compareAllStrategies(run: RunContext): Promise<void> {
   const dataDirectory = fs.mkdtempSync(path.join(run.folder, 'app-'))
   const offsetsFile = path.join(dataDirectory, OFFSETS_FILE)
-  const connections = connectionsIn(dataDirectory)
+  const connections = createConnections(dataDirectory)
   const connectionId = await saveConnection(connections, run.bootstrap)
   const client = connections.client(connectionId)
   const database = new Database({ dataDirectory, logger: silentLogger, schema: SNAPSHOTS_SCHEMA })
@@ -84,39 +84,43 @@ async function compareAll(run: Run): Promise<void> {
       { signal: new AbortController().signal },
     )
     if (!command?.startsWith(`${tool}.sh `)) throw new CheckFailure(`${tool} is missing in ${command}`)
-    // Uses the command that the UI shows, as a dry run and without its bootstrap address.
-    const text = command
+    // Take the arguments from the command that the UI shows. Remove `--bootstrap-server`, and make it a dry run.
+    const toolArgs = command
       .replace(/^\S+ --bootstrap-server \S+/, '')
       .replace('--execute', '--dry-run')
       .replace(OFFSETS_FILE, offsetsFile)
-    // The tool gets the requested offsets, not the planned ones, so that its own clamping to the log range is tested.
+    // Pass the requested offsets to the tool, not Loupe's planned offsets, so that the tool itself clamps them to the
+    // log range.
     if (strategy.type === 'file')
       fs.writeFileSync(
         offsetsFile,
         strategy.offsets.map(({ topic, partition, offset }) => `${topic},${partition},${offset}\n`).join(''),
       )
-    const planned = partitions.map(({ partition, newOffset }) => `${TOPIC} ${partition} ${newOffset}`)
-    expectEqual(text, newOffsetsIn(await runTool(run, tool, text), groupId), planned)
+    const plannedOffsets = partitions.map(({ partition, newOffset }) => `${TOPIC} ${partition} ${newOffset}`)
+    expectEqual(toolArgs, parseNewOffsets(await runTool(run, tool, toolArgs), groupId), plannedOffsets)
   }
   try {
-    await prepare(client)
-    for (const strategy of STRATEGIES) await compare('kafka-consumer-groups', GROUP, strategy)
+    await createTopicAndGroup(client)
+    for (const strategy of CONSUMER_GROUP_STRATEGIES) await compare('kafka-consumer-groups', GROUP, strategy)
     await createShareGroup(run)
-    for (const strategy of SHARE_STRATEGIES) await compare('kafka-share-groups', SHARE_GROUP, strategy)
+    for (const strategy of SHARE_GROUP_STRATEGIES) await compare('kafka-share-groups', SHARE_GROUP, strategy)
   } finally {
     await database.close()
     await connections.dispose()
   }
 }
 
-/** Creates two partitions whose first records are deleted, and a group with offsets in the middle of each. */
-async function prepare(client: KafkaClient): Promise<void> {
-  const configs = new Map([['retention.ms', '-1']]) // retention would delete these old timestamps
+/**
+ * Creates a topic with two partitions, deletes the first records of partition 0, and commits a group offset in the
+ * middle of each partition.
+ */
+async function createTopicAndGroup(client: KafkaClient): Promise<void> {
+  const configs = new Map([['retention.ms', '-1']]) // the records have old timestamps, so retention would delete them
   await client.admin.createTopics([{ name: TOPIC, partitionCount: 2, replicationFactor: 1, configs }])
   const producer = client.producer()
   for (const partition of [0, 1]) {
-    for (let index = 0; index < RECORDS; index += 1) {
-      const timestampMs = FIRST_MS + index * 1_000
+    for (let index = 0; index < RECORDS_PER_PARTITION; index += 1) {
+      const timestampMs = FIRST_TIMESTAMP_MS + index * 1_000
       await producer.send({ topic: TOPIC, partition, key: null, value: Buffer.from('x'), timestampMs })
     }
   }
@@ -124,12 +128,12 @@ async function prepare(client: KafkaClient): Promise<void> {
   await client.admin.deleteRecords(TOPIC, [{ partition: 0, offset: 2 }])
   await client.admin.alterGroupOffsets(
     GROUP,
-    [0, 1].map((partition) => ({ topic: TOPIC, partition, offset: COMMITTED })),
+    [0, 1].map((partition) => ({ topic: TOPIC, partition, offset: COMMITTED_OFFSET })),
   )
 }
 
 /** Reads one record in a share group, so that the group has start offsets. */
-async function createShareGroup(run: Run): Promise<void> {
+async function createShareGroup(run: RunContext): Promise<void> {
   const config = `--alter --group ${SHARE_GROUP} --add-config share.auto.offset.reset=earliest`
   await runTool(run, 'kafka-configs', config)
   const options = `--topic ${TOPIC} --group ${SHARE_GROUP} --max-messages 1`
@@ -137,7 +141,7 @@ async function createShareGroup(run: Run): Promise<void> {
 }
 
 /** Parses the tool's output into `topic partition offset` lines, sorted by partition. */
-function newOffsetsIn(output: string, groupId: string): readonly string[] {
+function parseNewOffsets(output: string, groupId: string): readonly string[] {
   return output
     .split('\n')
     .map((line) => line.trim().split(/\s+/))

@@ -4,14 +4,14 @@ import type { Commands } from './commands.ts'
 import type { ToolchainName } from './toolchains.ts'
 
 /** The cluster and the environment of one run. */
-export interface Run {
+export interface RunContext {
   /** A new cluster that no other program uses. */
   readonly cluster: RunningCluster
   readonly bootstrap: string
-  readonly brokers: number
+  readonly brokerCount: number
   /** An empty folder for the files of this run. It is deleted at the end. */
   readonly folder: string
-  /** Starts commands. They are stopped at the end of the run. */
+  /** Starts child processes, and stops them at the end of the run. */
   readonly commands: Commands
   /** Starts another cluster with the same number of brokers. It is stopped at the end of the run. */
   readonly startCluster: () => Promise<RunningCluster>
@@ -22,15 +22,18 @@ export interface Program {
   readonly toolchain: ToolchainName
   /** The package name in the toolchain's dependency file, such as `go.mod`. The result table shows its version. */
   readonly package: string
-  readonly checks: string
+  readonly checksDescription: string
   /** Maximum time for one run. Default: 60 s. */
-  readonly limitMs?: number
-  /** True if the program starts its own one-broker cluster. It then does not run again for three brokers. */
+  readonly timeoutMs?: number
+  /**
+   * True if the program starts its own one-broker cluster. Such a program runs only once. Other programs run twice:
+   * with one broker and with three.
+   */
   readonly isSingleBroker?: boolean
   /** Broker configs that the program needs. */
   readonly configs?: Readonly<Record<string, string>>
   /** Returns the reason why the program cannot run on this machine, or null. */
-  readonly missingReason?: () => string | null
+  readonly skipReason?: () => string | null
   /** Rejects with `CheckFailure` if a check fails. */
-  readonly run: (run: Run) => Promise<void>
+  readonly run: (run: RunContext) => Promise<void>
 }

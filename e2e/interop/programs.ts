@@ -8,31 +8,34 @@ import { recordTools } from './kafka-tools/records.ts'
 import { topicTools } from './kafka-tools/topics.ts'
 import { metricsPrograms } from './metrics.ts'
 import { offsetResetProgram } from './offset-resets.ts'
-import type { Program, Run } from './program.ts'
+import type { Program, RunContext } from './program.ts'
 import { securedKafkaPrograms } from './security/secured-kafka.ts'
 import { securityToolsProgram } from './security/security-tools.ts'
 import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchains.ts'
 
-/** Runs a test program of this folder with the bootstrap servers of the cluster. It passes if it exits with code 0. */
-function ownProgram(commandFor: (args: readonly string[]) => Command): Program['run'] {
-  return async ({ bootstrap, commands }: Run) => void (await commands.run(commandFor([bootstrap])))
+/**
+ * Runs a test program from this folder, with the bootstrap servers as its argument. The test passes if the program
+ * exits with code 0.
+ */
+function runWithBootstrap(commandFor: (args: readonly string[]) => Command): Program['run'] {
+  return async ({ bootstrap, commands }: RunContext) => void (await commands.run(commandFor([bootstrap])))
 }
 
 const franzGo = 'github.com/twmb/franz-go'
 
 /** Runs tests from the franz-go package against the cluster. */
-function franzGoTests(title: string, selection: readonly string[], checks: string): Program {
+function franzGoTests(title: string, selection: readonly string[], checksDescription: string): Program {
   return {
     name: `franz-go’s own tests: ${title}`,
     toolchain: 'go',
     package: franzGo,
-    checks,
-    limitMs: 420_000,
-    run: async ({ bootstrap, brokers, commands }) => {
+    checksDescription,
+    timeoutMs: 420_000,
+    run: async ({ bootstrap, brokerCount, commands }) => {
       const command = goTestCommand(`${franzGo}/pkg/kgo`, ['-v', '-vet=off', '-timeout=400s', ...selection])
       const env = {
         KGO_SEEDS: bootstrap,
-        KGO_TEST_RF: String(brokers),
+        KGO_TEST_RF: String(brokerCount),
         KGO_TEST_RECORDS: '50000',
         // As in Apache Kafka, a transaction can start before the previous one is complete.
         KGO_TEST_UNSAFE: 'true',
@@ -47,14 +50,14 @@ const goPrograms: readonly Program[] = [
   franzGoTests(
     'transactions',
     ['-run=^TestTxnEtl$'],
-    'chains of groups that copy records in transactions while members join and leave',
+    'a pipeline of consumer groups copies records in transactions while members join and leave',
   ),
   franzGoTests(
     'groups',
     ['-run=^TestGroupETL$'],
-    'chains of groups that copy records without transactions, with every assignor and both protocols',
+    'a pipeline of consumer groups copies records without transactions, with every assignor and both protocols',
   ),
-  franzGoTests('share groups', ['-run=^TestShareGroup'], 'share groups: chains, acknowledgement, offsets'),
+  franzGoTests('share groups', ['-run=^TestShareGroup'], 'share groups: pipelines, acknowledgement, offsets'),
   franzGoTests(
     'all others',
     ['-skip=^(TestTxnEtl$|TestGroupETL$|TestShareGroup)'],
@@ -64,30 +67,32 @@ const goPrograms: readonly Program[] = [
     name: 'franz-go: transaction speed',
     toolchain: 'go',
     package: franzGo,
-    checks: 'transactions of two producers over four partitions take at most two seconds',
-    limitMs: 120_000,
-    run: ownProgram((args) => goCommand('transaction-speed', args)),
+    checksDescription: 'transactions of two producers over four partitions take at most two seconds',
+    timeoutMs: 120_000,
+    run: runWithBootstrap((args) => goCommand('transaction-speed', args)),
   },
   {
     name: 'franz-go: transaction edge cases',
     toolchain: 'go',
     package: franzGo,
-    checks: 'abort immediately after a commit, sequence numbers of an unknown producer, empty transactions',
-    run: ownProgram((args) => goCommand('transaction-edges', args)),
+    checksDescription:
+      'abort immediately after a commit, sequence numbers of an unknown producer, empty transactions',
+    run: runWithBootstrap((args) => goCommand('transaction-edges', args)),
   },
   {
     name: 'Sarama',
     toolchain: 'go',
     package: 'github.com/IBM/sarama',
-    checks: 'every codec, headers, null keys and values, a consumer group, admin calls, transactions',
-    run: ownProgram((args) => goCommand('sarama', args)),
+    checksDescription:
+      'every codec, headers, null keys and values, a consumer group, admin calls, transactions',
+    run: runWithBootstrap((args) => goCommand('sarama', args)),
   },
   {
     name: 'kafka-go',
     toolchain: 'go',
     package: 'github.com/segmentio/kafka-go',
-    checks: 'every codec, headers, null keys and values, a consumer group, admin calls',
-    run: ownProgram((args) => goCommand('kafka-go', args)),
+    checksDescription: 'every codec, headers, null keys and values, a consumer group, admin calls',
+    run: runWithBootstrap((args) => goCommand('kafka-go', args)),
   },
 ]
 
@@ -96,22 +101,24 @@ const otherPrograms: readonly Program[] = [
     name: 'aiokafka',
     toolchain: 'python',
     package: 'aiokafka',
-    checks: 'every codec, headers, null keys and values, a consumer group, admin calls, transactions',
-    run: ownProgram((args) => pythonCommand('aiokafka_client.py', args)),
+    checksDescription:
+      'every codec, headers, null keys and values, a consumer group, admin calls, transactions',
+    run: runWithBootstrap((args) => pythonCommand('aiokafka_client.py', args)),
   },
   {
     name: 'confluent-kafka',
     toolchain: 'python',
     package: 'confluent-kafka',
-    checks: 'every codec, headers, null keys and values, both group protocols, admin calls, transactions',
-    run: ownProgram((args) => pythonCommand('confluent_client.py', args)),
+    checksDescription:
+      'every codec, headers, null keys and values, both group protocols, admin calls, transactions',
+    run: runWithBootstrap((args) => pythonCommand('confluent_client.py', args)),
   },
   {
     name: 'rskafka',
     toolchain: 'rust',
     package: 'rskafka',
-    checks: 'every codec, headers, null keys and values, offsets, admin calls',
-    run: ownProgram((args) => rustCommand('rskafka-client', args)),
+    checksDescription: 'every codec, headers, null keys and values, offsets, admin calls',
+    run: runWithBootstrap((args) => rustCommand('rskafka-client', args)),
   },
 ]
 

@@ -7,40 +7,43 @@ import { type RunningCluster, startCluster } from '../../broker/start-cluster.ts
 import { CheckFailure } from './checks.ts'
 import { Commands } from './commands.ts'
 import type { Program } from './program.ts'
-import { CACHE } from './toolchains.ts'
+import { CACHE_FOLDER } from './toolchains.ts'
 
 export interface Outcome {
   /** The reason for the failure, or null if the program passed. */
   readonly failure: string | null
   readonly durationMs: number
-  /** The log file with the program's output and the brokers' warnings. Only kept after a failure. */
+  /** The log file with the program's output and the brokers' warnings. It is deleted if the program passes. */
   readonly outputPath: string
 }
 
-const DEFAULT_LIMIT_MS = 60_000
+const DEFAULT_TIMEOUT_MS = 60_000
 
 /** Maximum number of broker warnings and errors in the output of a failed program. */
-const MAX_BROKER_LINES = 200
+const MAX_BROKER_LOG_LINES = 200
 
 /** Runs one program. Aborting `interruption` stops the run, which then counts as failed. */
 export async function runProgram(
   program: Program,
-  brokers: number,
+  brokerCount: number,
   interruption: AbortSignal,
 ): Promise<Outcome> {
-  const outputFolder = path.join(CACHE, 'output')
+  const outputFolder = path.join(CACHE_FOLDER, 'output')
   fs.mkdirSync(outputFolder, { recursive: true })
-  const outputPath = path.join(outputFolder, `${program.name.replaceAll(/[^\w.-]+/g, '-')}-${brokers}.txt`)
+  const outputPath = path.join(
+    outputFolder,
+    `${program.name.replaceAll(/[^\w.-]+/g, '-')}-${brokerCount}.txt`,
+  )
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-interop-'))
   const commands = new Commands(outputPath)
   const clusters: RunningCluster[] = []
-  const crashes = new Set<string>()
+  const crashMessages = new Set<string>()
   const openCluster = async () => {
-    const cluster = await startCluster({ brokers, configs: program.configs ?? {} })
+    const cluster = await startCluster({ brokers: brokerCount, configs: program.configs ?? {} })
     clusters.push(cluster)
     cluster.supervisor.onChange(() => {
       for (const { nodeId, state, error } of cluster.supervisor.nodes) {
-        if (state === 'failed') crashes.add(`node ${nodeId} crashed: ${error ?? 'no reason given'}`)
+        if (state === 'failed') crashMessages.add(`node ${nodeId} crashed: ${error ?? 'no reason given'}`)
       }
     })
     return cluster
@@ -52,19 +55,19 @@ export async function runProgram(
     const run = {
       cluster,
       bootstrap: cluster.bootstrap,
-      brokers,
+      brokerCount,
       folder,
       commands,
       startCluster: openCluster,
     }
-    await withinLimit(program, commands, interruption, () => program.run(run))
+    await runWithTimeout(program, commands, interruption, () => program.run(run))
   } catch (error) {
     failure = error instanceof CheckFailure ? error.message : String(error)
   }
-  await commands.endAll('the run has ended')
-  failure = [...crashes][0] ?? failure
+  await commands.killAll('the run has ended')
+  failure = [...crashMessages][0] ?? failure
   const durationMs = Math.round(performance.now() - startedAt)
-  if (failure !== null) commands.log(`\nFAILED: ${failure}\n${clusters.map(warningsOf).join('\n')}\n`)
+  if (failure !== null) commands.log(`\nFAILED: ${failure}\n${clusters.map(formatBrokerLogs).join('\n')}\n`)
   await commands.close()
   for (const cluster of clusters) await cluster.stop()
   fs.rmSync(folder, { recursive: true, force: true })
@@ -72,32 +75,32 @@ export async function runProgram(
   return { failure, durationMs, outputPath }
 }
 
-/** Stops the commands after the time limit. The current command of the program then fails. */
-async function withinLimit(
-  { limitMs = DEFAULT_LIMIT_MS }: Program,
+/** Calls `run`. On a timeout or an interruption, kills the program's child processes and rejects. */
+async function runWithTimeout(
+  { timeoutMs = DEFAULT_TIMEOUT_MS }: Program,
   commands: Commands,
   interruption: AbortSignal,
   run: () => Promise<void>,
 ): Promise<void> {
-  const { promise: stopped, reject } = deferred<never>()
+  const { promise: whenStopped, reject } = deferred<never>()
   const stop = (reason: string) => {
-    void commands.endAll(reason)
+    void commands.killAll(reason)
     reject(new CheckFailure(reason))
   }
-  const timer = setTimeout(() => stop(`timed out after ${limitMs / 1_000} s`), limitMs)
+  const timer = setTimeout(() => stop(`timed out after ${timeoutMs / 1_000} s`), timeoutMs)
   const onInterrupt = () => stop('interrupted')
   interruption.addEventListener('abort', onInterrupt)
   try {
-    await Promise.race([run(), stopped])
+    await Promise.race([run(), whenStopped])
   } finally {
     clearTimeout(timer)
     interruption.removeEventListener('abort', onInterrupt)
   }
 }
 
-function warningsOf({ supervisor }: RunningCluster): string {
+function formatBrokerLogs({ supervisor }: RunningCluster): string {
   return supervisor
-    .recentLogs(MAX_BROKER_LINES)
+    .recentLogs(MAX_BROKER_LOG_LINES)
     .map(({ nodeId, record }) => {
       const time = new Date(record.timeMs).toISOString()
       return `${time} node ${nodeId} ${record.level} ${record.source}: ${record.message} ${JSON.stringify(record.fields)}`

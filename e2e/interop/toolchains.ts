@@ -1,6 +1,7 @@
 /**
  * Finds the installed toolchains (Java, Go, Python, Rust), downloads the client libraries and builds the test programs.
- * Packages have exact versions. They are downloaded by the usual package clients and stored in `.loupe/interop`.
+ * Package versions are pinned. The packages are downloaded by each language's package manager and stored in
+ * `.loupe/interop`.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
@@ -14,24 +15,24 @@ export interface Toolchain {
   readonly requiredCommands: readonly (readonly [string, string])[]
   /** The file with the names and versions of the packages. */
   readonly manifest: string
-  /** Finds the version of a package in the manifest. */
+  /** Returns a pattern whose first group captures the version of a package in the manifest. */
   readonly versionPattern: (packageName: string) => RegExp
-  /** Downloads the packages. Rejects if the registry is not available. */
+  /** Downloads the packages. Rejects if the package registry is not available. */
   readonly fetch: (commands: Commands) => Promise<void>
-  /** Compiles the test programs. Rejects if a program has an error. */
+  /** Compiles the test programs. Rejects if compilation fails. */
   readonly build: (commands: Commands) => Promise<void>
 }
 
 const SOURCES = import.meta.dirname
 const ROOT = path.resolve(SOURCES, '../..')
 
-/** Folder of the downloads, the built programs and the output of failed programs. */
-export const CACHE = path.join(ROOT, '.loupe', 'interop')
+/** The folder that holds downloaded packages, compiled programs and the logs of failed runs. */
+export const CACHE_FOLDER = path.join(ROOT, '.loupe', 'interop')
 
-const cachePath = (...parts: string[]) => path.join(CACHE, ...parts)
+const cachePath = (...parts: string[]) => path.join(CACHE_FOLDER, ...parts)
 const sourcePath = (...parts: string[]) => path.join(SOURCES, ...parts)
 
-const MAVEN_COPY = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
+const MAVEN_COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies'
 const JAVA_CLASS_PATH = [
   cachePath('java', 'classes'),
   sourcePath('java'),
@@ -56,7 +57,7 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
       ]
       await commands.run({
         file: 'mvn',
-        args: ['-q', '-B', '-f', sourcePath('java'), MAVEN_COPY, ...options],
+        args: ['-q', '-B', '-f', sourcePath('java'), MAVEN_COPY_GOAL, ...options],
       })
     },
     build: async (commands) => {
@@ -121,16 +122,20 @@ export const toolchains: Readonly<Record<ToolchainName, Toolchain>> = {
   },
 }
 
-/** Copies the sources, because Cargo writes its lock file next to the manifest. */
+/** Copies the sources to the cache folder, so that Cargo does not write its lock file into the repository. */
 function copyRustSources(): void {
   fs.cpSync(sourcePath('rust'), cachePath('rust'), { recursive: true })
 }
 
 /**
- * Downloads the packages if the manifest has changed, and compiles the programs. @param onFetched called after the
- * download. Errors after this call are not caused by the network.
+ * Downloads the packages if the manifest has changed, and compiles the programs. Calls `onFetched` between the two
+ * steps, so that the caller can distinguish download errors from build errors.
  */
-export async function prepare(name: ToolchainName, commands: Commands, onFetched: () => void): Promise<void> {
+export async function fetchAndBuild(
+  name: ToolchainName,
+  commands: Commands,
+  onFetched: () => void,
+): Promise<void> {
   const { manifest, fetch, build } = toolchains[name]
   const currentManifest = fs.readFileSync(manifest, 'utf8')
   const fetchedManifestFile = cachePath(name, 'fetched')
@@ -146,7 +151,7 @@ export async function prepare(name: ToolchainName, commands: Commands, onFetched
 }
 
 /** Returns the reason why a toolchain cannot be used on this machine, or null. */
-export function missingReason(name: ToolchainName): string | null {
+export function unavailableReason(name: ToolchainName): string | null {
   for (const [file, argument] of toolchains[name].requiredCommands) {
     if (spawnSync(file, [argument], { stdio: 'ignore' }).status !== 0) return `${file} was not found`
   }
@@ -154,7 +159,7 @@ export function missingReason(name: ToolchainName): string | null {
 }
 
 /** The exact version of a package in the manifest of the toolchain. */
-export function versionOf(name: ToolchainName, packageName: string): string {
+export function readPinnedVersion(name: ToolchainName, packageName: string): string {
   const { manifest, versionPattern } = toolchains[name]
   const version = versionPattern(packageName).exec(fs.readFileSync(manifest, 'utf8'))?.[1]
   if (version === undefined) throw new TypeError(`${manifest} does not contain ${packageName}`)
@@ -172,7 +177,7 @@ export function goCommand(program: string, args: readonly string[]): Pick<Comman
   return { file: cachePath('go', 'programs', program), args }
 }
 
-/** The command for the tests of a Go package. */
+/** Returns the command that runs the tests of a Go package. */
 export function goTestCommand(
   packageName: string,
   args: readonly string[],

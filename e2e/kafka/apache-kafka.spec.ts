@@ -1,4 +1,4 @@
-/** The main tasks on the messages page with Apache Kafka. `npm run interop` starts the cluster. */
+/** Tests the main features of the messages page against Apache Kafka. `npm run interop` starts the cluster. */
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
@@ -15,8 +15,8 @@ const RECORD_COUNT = 2_000
 /** 2^53 + 1. A double would round it to …992. */
 const LARGE_INTEGER = '9007199254740993'
 
-const gridOf = (page: Page) => page.getByRole('grid', { name: `Records of ${TOPIC}` })
-const countOf = (page: Page) => page.getByRole('region', { name: 'Progress' }).getByRole('status')
+const recordGrid = (page: Page) => page.getByRole('grid', { name: `Records of ${TOPIC}` })
+const matchCountStatus = (page: Page) => page.getByRole('region', { name: 'Progress' }).getByRole('status')
 
 test('connects to Apache Kafka and opens a topic', async ({ loupe: { page } }) => {
   await withKafkaClient(BOOTSTRAP, (client) =>
@@ -39,19 +39,19 @@ test('connects to Apache Kafka and opens a topic', async ({ loupe: { page } }) =
   await expect(page.getByText('Connected').first()).toBeVisible()
   await page.getByRole('link', { name: 'Topics', exact: true }).first().click()
   await page.getByRole('link', { name: TOPIC, exact: true }).click()
-  await expect(gridOf(page)).toContainText('Genève')
+  await expect(recordGrid(page)).toContainText('Genève')
 })
 
 test('finds one message among all records', async ({ loupe: { page } }) => {
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   await filter.fill('zürich')
   await filter.press('ControlOrMeta+Enter')
-  await expect(countOf(page)).toHaveText('1 match')
-  await expect(gridOf(page).locator('mark')).toHaveText('Zürich')
+  await expect(matchCountStatus(page)).toHaveText('1 match')
+  await expect(recordGrid(page).locator('mark')).toHaveText('Zürich')
   await filter.press('Backspace')
 })
 
-test('produces a record, which the live tail shows', async ({ loupe: { page } }) => {
+test('produces a record and shows it in the live tail', async ({ loupe: { page } }) => {
   await page.getByRole('button', { name: 'Live', exact: true }).click()
   await expect(page.getByText('up to date')).toBeVisible()
   await page.getByRole('button', { name: 'Produce', exact: true }).first().click()
@@ -61,13 +61,15 @@ test('produces a record, which the live tail shows', async ({ loupe: { page } })
   await page.keyboard.insertText(`{"id":${LARGE_INTEGER}}`)
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(panel.getByRole('status')).toContainText('Stored in')
-  await expect(gridOf(page)).toContainText(LARGE_INTEGER)
+  await expect(recordGrid(page)).toContainText(LARGE_INTEGER)
   await panel.getByRole('button', { name: 'Close' }).click()
   await page.getByRole('button', { name: 'Live', exact: true }).click()
 })
 
-test('exports all records with exact numbers', async ({ loupe: { page, dataDirectory, pageErrors } }) => {
-  await expect(gridOf(page)).toContainText('Genève')
+test('exports all records without rounding large integers', async ({
+  loupe: { page, dataDirectory, pageErrors },
+}) => {
+  await expect(recordGrid(page)).toContainText('Genève')
   await page.getByRole('button', { name: 'Export' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Folder').fill(dataDirectory)

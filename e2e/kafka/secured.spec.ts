@@ -9,11 +9,11 @@ import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
-/** The text of `client.properties` for each type of connection. */
+/** The text of `client.properties` for each authentication method. */
 const PROPERTIES: Readonly<Record<string, string>> = JSON.parse(process.env['LOUPE_KAFKA_PROPERTIES'] ?? '{}')
 
-/** Returns the result of the connection test. */
-async function paste(page: Page, properties: string) {
+/** Pastes client properties into the "Add connection" dialog, and returns the region that shows the connection test. */
+async function pasteProperties(page: Page, properties: string) {
   await page.getByRole('button', { name: /^Connection:/ }).click()
   await page.getByRole('menuitem', { name: 'Add connection' }).click()
   await page.getByLabel('Paste any client configuration').fill(properties)
@@ -23,7 +23,7 @@ async function paste(page: Page, properties: string) {
 test('reports invalid settings', async ({ loupe: { page } }) => {
   test.slow()
   await waitForLocalCluster(page)
-  for (const [type, change, advice] of [
+  for (const [authMethod, invalidProperty, expectedMessage] of [
     ['SCRAM-SHA-512', 'sasl.password=wrong', 'did not accept the credentials'],
     ['PLAIN', 'security.protocol=PLAINTEXT', 'uses TLS'],
     ['PLAIN', 'security.protocol=SSL', 'requires a login'],
@@ -31,19 +31,21 @@ test('reports invalid settings', async ({ loupe: { page } }) => {
     ['OAUTHBEARER', 'sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:1', 'Check its URL'],
     ['mutual TLS', 'ssl.keystore.location=', 'certificate'],
   ] as const) {
-    await expect(await paste(page, `${PROPERTIES[type]}\n${change}`)).toContainText(advice)
-    await saveScreenshot(page, `kafka-${advice}`)
+    await expect(await pasteProperties(page, `${PROPERTIES[authMethod]}\n${invalidProperty}`)).toContainText(
+      expectedMessage,
+    )
+    await saveScreenshot(page, `kafka-${expectedMessage}`)
     await page.keyboard.press('Escape')
   }
 })
 
-for (const [type, properties] of Object.entries(PROPERTIES)) {
-  test(`reads a record with ${type}`, async ({ loupe: { page } }) => {
-    await expect(await paste(page, properties)).toContainText('The cluster is reachable')
-    await saveScreenshot(page, `kafka-${type}`)
-    await page.getByRole('textbox', { name: 'Name', exact: true }).fill(type)
+for (const [authMethod, properties] of Object.entries(PROPERTIES)) {
+  test(`reads a record with ${authMethod}`, async ({ loupe: { page } }) => {
+    await expect(await pasteProperties(page, properties)).toContainText('The cluster is reachable')
+    await saveScreenshot(page, `kafka-${authMethod}`)
+    await page.getByRole('textbox', { name: 'Name', exact: true }).fill(authMethod)
     await page.getByRole('button', { name: 'Save and open' }).click()
-    await expect(page.getByRole('button', { name: `Connection: ${type}` })).toBeVisible()
+    await expect(page.getByRole('button', { name: `Connection: ${authMethod}` })).toBeVisible()
     await goTo(page, 'Topics')
     await page.getByRole('link', { name: 'invoices', exact: true }).click()
     await expect(page.getByRole('grid', { name: 'Records of invoices' })).toContainText('paid in full')

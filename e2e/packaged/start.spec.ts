@@ -1,4 +1,4 @@
-/** The packaged app. The broker workers are loaded from its archive. */
+/** Smoke tests of the packaged app, which must load the broker workers from its asar archive. */
 
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'

@@ -2,13 +2,15 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
 
-/** Fails if the page has serious or critical violations. The message contains the elements. */
+/** Fails if the page has serious or critical violations. The failure message lists the affected elements. */
 export async function expectAccessible(page: Page): Promise<void> {
-  // Legacy mode, because the other mode opens a new page, which Electron does not support.
+  // Use axe's legacy mode, because the default mode opens a new page, which Electron does not support.
   const { violations } = await new AxeBuilder({ page })
     .options({ resultTypes: ['violations'] })
     .setLegacyMode()
     .analyze()
-  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
-  expect(serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' | ')}`)).toEqual([])
+  const seriousViolations = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
+  expect(
+    seriousViolations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' | ')}`),
+  ).toEqual([])
 }

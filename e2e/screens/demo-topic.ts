@@ -1,4 +1,4 @@
-/** Topics of the demo data. They are created shortly after the start of the cluster. */
+/** Waits for demo topics, which are created shortly after the cluster starts. */
 import { expect } from '@playwright/test'
 import { metadata } from '#broker/wire/generated/metadata'
 import type { RawClient } from '../wire/raw-client.ts'

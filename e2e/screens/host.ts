@@ -1,4 +1,4 @@
-/** Calls the back-end services directly, bypassing the UI and its confirmation dialogs. */
+/** Calls the services of the host (the back-end process) directly, bypassing the UI and its confirmation dialogs. */
 import type { Page } from '@playwright/test'
 
 export interface HostCall {
@@ -7,20 +7,20 @@ export interface HostCall {
   readonly input: unknown
 }
 
-/** Calls a back-end method over a separate connection. Returns the error code, or null. */
+/** Calls a host method over a separate connection. Returns the error code, or null if the call succeeds. */
 export function callHost(page: Page, call: HostCall): Promise<string | null> {
   return page.evaluate(
     (message) =>
       new Promise<string | null>((resolve, reject) => {
-        const answer = (data: unknown) => {
-          const { error } = data as { readonly error?: { readonly code: string } } // a message of the contract
+        const onResponse = (data: unknown) => {
+          const { error } = data as { readonly error?: { readonly code: string } } // the host sends only RPC messages
           resolve(error?.code ?? null)
         }
         if ('loupe' in window) {
           const receivePort = ({ data, ports: [port] }: MessageEvent) => {
             if (data.type !== 'loupe-port' || port === undefined) return
             window.removeEventListener('message', receivePort)
-            port.onmessage = (event) => answer(event.data)
+            port.onmessage = (event) => onResponse(event.data)
             port.postMessage(message)
           }
           window.addEventListener('message', receivePort)
@@ -33,7 +33,7 @@ export function callHost(page: Page, call: HostCall): Promise<string | null> {
         socket.addEventListener('error', () => reject(new TypeError('The host refused the connection')))
         socket.addEventListener('message', ({ data }) => {
           socket.close()
-          answer(JSON.parse(String(data)))
+          onResponse(JSON.parse(String(data)))
         })
       }),
     { type: 'call', id: 1, ...call },

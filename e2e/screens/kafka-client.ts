@@ -1,4 +1,4 @@
-/** A Kafka client to prepare topics and records. */
+/** Helpers that create the topics and records for UI tests. */
 import { KafkaClient, systemRuntime } from '#broker'
 
 /** Runs `use` with a client, and closes the client. */
@@ -27,14 +27,16 @@ export interface NewTopic {
   readonly values: readonly Buffer[]
 }
 
-/** Enough for the largest record of the tests. */
+/** The producer's buffer size. It must be large enough for the largest record that a test sends. */
 const MAX_BUFFERED_BYTES = 128 * 1024 * 1024
 
 /** Creates a topic with records. */
 export async function createTopic(client: KafkaClient, topic: NewTopic): Promise<void> {
   const { name, partitionCount = 1, replicationFactor = 3, configs = new Map(), values } = topic
-  const [created] = await client.admin.createTopics([{ name, partitionCount, replicationFactor, configs }])
-  if (created?.error) throw created.error
+  const [createResult] = await client.admin.createTopics([
+    { name, partitionCount, replicationFactor, configs },
+  ])
+  if (createResult?.error) throw createResult.error
   const producer = client.producer({ maxBufferedBytes: MAX_BUFFERED_BYTES })
   await Promise.all(
     values.map((value, index) =>

@@ -1,4 +1,4 @@
-/** Actions on the Local cluster page. */
+/** Locators and actions for the "Local cluster" page. */
 import type { Page } from '@playwright/test'
 
 /** The row of a node, for example `Broker 2` or `Controller 101`. */
@@ -11,19 +11,19 @@ export const nodeCell = (page: Page, name: string, column: (typeof COLUMNS)[numb
   nodeRow(page, name).getByRole('cell').nth(COLUMNS.indexOf(column))
 
 /** Kills a node without a clean shutdown. */
-export async function killNode(page: Page, node: string): Promise<void> {
-  await selectAction(page, node, 'Kill (simulate a crash)…')
+export async function killNode(page: Page, nodeName: string): Promise<void> {
+  await selectAction(page, nodeName, 'Kill (simulate a crash)…')
   await page.getByRole('button', { name: 'Kill', exact: true }).click()
 }
 
 /** Selects an action in a node's menu. */
-export async function selectAction(page: Page, node: string, entry: string): Promise<void> {
-  await page.getByRole('button', { name: `${node} actions` }).click()
-  await page.getByRole('menuitem', { name: entry }).click()
+export async function selectAction(page: Page, nodeName: string, actionLabel: string): Promise<void> {
+  await page.getByRole('button', { name: `${nodeName} actions` }).click()
+  await page.getByRole('menuitem', { name: actionLabel }).click()
 }
 
-/** `host:port` of a broker, as the page shows it. */
-export async function bootstrapOf(page: Page): Promise<string> {
+/** Returns the first broker address (`host:port`) on the page. */
+export async function readBrokerAddress(page: Page): Promise<string> {
   const text = await page
     .getByText(/127\.0\.0\.1:\d+/)
     .first()

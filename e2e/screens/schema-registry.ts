@@ -4,8 +4,8 @@ import { encodeChange } from '#broker/registry/registry-record'
 import { withKafkaClient } from './kafka-client.ts'
 import { goTo } from './shell.ts'
 
-/** Reads the URL on the Local cluster page. */
-export async function registryUrlOf(page: Page): Promise<string> {
+/** Reads the schema registry's URL from the "Local cluster" page. */
+export async function readRegistryUrl(page: Page): Promise<string> {
   await goTo(page, 'Local cluster')
   await page.getByRole('button', { name: 'Connect', exact: true }).click()
   const dialog = page.getByRole('dialog')
@@ -33,14 +33,14 @@ export async function registerSchema(url: string, subject: string, schema: NewSc
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(schema),
   })
-  const reply = (await response.json()) as { readonly id: number } // the reply of a successful request
+  const reply = (await response.json()) as { readonly id: number } // the status is checked below
   expect(response.status, JSON.stringify(reply)).toBe(200)
   return reply.id
 }
 
 /**
- * Writes subjects directly to the registry's topic, which is faster than requests. The registry does not check these
- * schemas. The topic must exist.
+ * Writes subjects directly to the registry's topic, which is faster than registering them over HTTP. The registry does
+ * not check these schemas. The topic must exist.
  */
 export async function writeSubjects(
   bootstrapServers: string,

@@ -11,7 +11,7 @@ export async function saveScreenshot(page: Page, name: string): Promise<void> {
     await page.screenshot({ path: path.join(SCREENSHOT_FOLDER, `${name}.png`) })
 }
 
-/** Like `saveScreenshot`, in both themes and in a large and a small window. */
+/** Saves four screenshots: both themes, each in a large and a small window. */
 export async function saveScreenshots(page: Page, name: string): Promise<void> {
   if (SCREENSHOT_FOLDER === undefined) return
   for (const size of [
@@ -21,7 +21,7 @@ export async function saveScreenshots(page: Page, name: string): Promise<void> {
     await page.setViewportSize(size)
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-      await page.waitForTimeout(500) // charts and editors adapt to the size
+      await page.waitForTimeout(500) // wait for charts and editors to resize
       await saveScreenshot(page, `${name}-${size.width}-${colorScheme}`)
     }
   }

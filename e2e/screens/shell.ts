@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { scaledMs } from '#broker/testing/time-limits'
 
 /** The labels of the navigation links. */
-export const NAVIGATION = [
+export const NAVIGATION_LABELS = [
   'Overview',
   'Topics',
   'Consumer groups',
@@ -17,27 +17,27 @@ export const NAVIGATION = [
 /** Closes the first-run page if it is open, and waits until the local cluster and the demo are running. */
 export async function waitForLocalCluster(page: Page): Promise<void> {
   const openButton = page.getByRole('button', { name: 'Open local cluster' })
-  const nav = page.getByRole('link', { name: 'Topics', exact: true })
-  await expect(nav).toBeVisible({ timeout: scaledMs(30_000) })
+  const topicsLink = page.getByRole('link', { name: 'Topics', exact: true })
+  await expect(topicsLink).toBeVisible({ timeout: scaledMs(30_000) })
   await page.waitForTimeout(300) // the first-run page may still be opening
   if (await openButton.isVisible()) await openButton.click()
   await goTo(page, 'Local cluster')
   // Look only at broker rows: the controller shows its address earlier, but clients cannot connect to it.
-  const brokers = page.getByRole('row', { name: /^Broker \d/ })
-  await expect(brokers.getByText('127.0.0.1:').first()).toBeVisible({ timeout: scaledMs(30_000) })
+  const brokerRows = page.getByRole('row', { name: /^Broker \d/ })
+  await expect(brokerRows.getByText('127.0.0.1:').first()).toBeVisible({ timeout: scaledMs(30_000) })
   const demo = page.locator('.cluster-demo', { hasText: 'Demo data' })
   // The tooltip shows the produce rate. It is 0 until the demo has created its topics and sent records.
   if (await demo.getByRole('switch').isChecked())
     await expect(demo).toHaveAttribute('title', /^[1-9]/, { timeout: scaledMs(30_000) })
 }
 
-export async function goTo(page: Page, name: (typeof NAVIGATION)[number]): Promise<void> {
+export async function goTo(page: Page, name: (typeof NAVIGATION_LABELS)[number]): Promise<void> {
   await page.getByRole('link', { name, exact: true }).first().click()
 }
 
 /** Navigates to a route, such as `#/c/local/topics`. */
-export async function goToAddress(page: Page, address: string): Promise<void> {
+export async function goToRoute(page: Page, route: string): Promise<void> {
   await page.evaluate((hash) => {
     location.hash = hash
-  }, address)
+  }, route)
 }

@@ -1,18 +1,21 @@
-/** Tests the messages page with unusual records, conditions and ranges, a deleted topic and a failed broker. */
+/**
+ * Tests the messages page with bad input (unusual records, filters and ranges) and with failures (a deleted topic, a
+ * killed broker).
+ */
 import type { Page } from '@playwright/test'
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
-import { bootstrapOf, nodeRow, selectAction } from '../screens/local-cluster.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { nodeRow, readBrokerAddress, selectAction } from '../screens/local-cluster.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
 
 const MIB = 1024 * 1024
 
-const gridOf = (page: Page, topic: string) => page.getByRole('grid', { name: `Records of ${topic}` })
+const recordGrid = (page: Page, topic: string) => page.getByRole('grid', { name: `Records of ${topic}` })
 
-const inspectorOf = (page: Page) => page.getByRole('complementary', { name: 'Inspector' })
+const inspectorPanel = (page: Page) => page.getByRole('complementary', { name: 'Inspector' })
 
 async function enterCondition(page: Page, code: string): Promise<void> {
   const field = page.getByRole('textbox', { name: 'JavaScript condition' })
@@ -24,25 +27,25 @@ async function enterCondition(page: Page, code: string): Promise<void> {
 test('shows the bytes of a value that is not valid UTF-8', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
   await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
-  await withKafkaClient(await bootstrapOf(page), (client) =>
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, { name: 'e2e.bytes', values: [Buffer.from('ff00fe41', 'hex'), Buffer.from('text')] }),
   )
-  await goToAddress(page, '#/c/local/topics/e2e.bytes')
-  await gridOf(page, 'e2e.bytes').getByText('ff 00 fe 41').click()
-  await expect(inspectorOf(page)).toContainText('The bytes are not valid UTF-8.')
+  await goToRoute(page, '#/c/local/topics/e2e.bytes')
+  await recordGrid(page, 'e2e.bytes').getByText('ff 00 fe 41').click()
+  await expect(inspectorPanel(page)).toContainText('The bytes are not valid UTF-8.')
 })
 
 test('shows the first records that arrive in an empty topic, and a count of newer records', async ({
   loupe: { page },
 }) => {
   await goTo(page, 'Local cluster')
-  await withKafkaClient(await bootstrapOf(page), async (client) => {
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, { name: 'e2e.empty', values: [] })
-    await goToAddress(page, '#/c/local/topics/e2e.empty')
+    await goToRoute(page, '#/c/local/topics/e2e.empty')
     await expect(page.getByText('No records yet')).toBeVisible()
     const producer = client.producer()
     await producer.send({ topic: 'e2e.empty', key: null, value: Buffer.from('first record') })
-    await expect(gridOf(page, 'e2e.empty')).toContainText('first record')
+    await expect(recordGrid(page, 'e2e.empty')).toContainText('first record')
     await expect(page.getByRole('slider', { name: /^Records over time/ })).toBeVisible()
     await producer.send({ topic: 'e2e.empty', key: null, value: Buffer.from('second record') })
     await producer.close()
@@ -50,7 +53,7 @@ test('shows the first records that arrive in an empty topic, and a count of newe
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   await filter.fill('record')
   await filter.press('Enter')
-  await expect(gridOf(page, 'e2e.empty')).toContainText('second record')
+  await expect(recordGrid(page, 'e2e.empty')).toContainText('second record')
   await filter.fill('second')
   await expect(page.getByRole('option', { name: /The whole topic/ })).toContainText('2 records')
   await filter.fill('')
@@ -59,23 +62,23 @@ test('shows the first records that arrive in an empty topic, and a count of newe
 test('opens a value of 8 MiB', async ({ loupe: { page } }) => {
   const value = Buffer.from(`{"first":1,"padding":"${'x'.repeat(8 * MIB)}","last":"end of the value"}`)
   await goTo(page, 'Local cluster')
-  await withKafkaClient(await bootstrapOf(page), (client) =>
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, {
       name: 'e2e.large',
       configs: new Map([['max.message.bytes', String(16 * MIB)]]),
       values: [value],
     }),
   )
-  await goToAddress(page, '#/c/local/topics/e2e.large')
-  await gridOf(page, 'e2e.large').getByText('"first"').click()
-  await expect(inspectorOf(page).getByRole('radio', { name: 'Text' })).toBeVisible()
+  await goToRoute(page, '#/c/local/topics/e2e.large')
+  await recordGrid(page, 'e2e.large').getByText('"first"').click()
+  await expect(inspectorPanel(page).getByRole('radio', { name: 'Text' })).toBeVisible()
   await page.getByRole('combobox', { name: 'Filter records' }).fill('END OF the value')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('region', { name: 'Progress' }).getByRole('status')).toHaveText('1 match')
 })
 
-test('explains that a range is after the end of the log', async ({ loupe: { page } }) => {
-  await goToAddress(page, '#/c/local/topics/e2e.bytes')
+test('shows an explanation if the start offset is beyond the end of the log', async ({ loupe: { page } }) => {
+  await goToRoute(page, '#/c/local/topics/e2e.bytes')
   await page.getByRole('button', { name: 'All time' }).click()
   await page.getByRole('textbox', { name: 'From' }).fill('offset 900000')
   await page.keyboard.press('Enter')
@@ -83,23 +86,25 @@ test('explains that a range is after the end of the log', async ({ loupe: { page
   await expect(page.getByText(/is after the end of the log\. The highest offset is 1\./)).toBeVisible()
   await page.getByRole('button', { name: 'From offset 900000' }).click()
   await page.getByRole('button', { name: 'All time' }).click()
-  await expect(gridOf(page, 'e2e.bytes')).toContainText('text')
+  await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
 })
 
-test('stops a JavaScript condition that never ends, and keeps the records', async ({ loupe: { page } }) => {
+test('aborts a JavaScript condition with an infinite loop, and keeps the loaded records visible', async ({
+  loupe: { page },
+}) => {
   await enterCondition(page, 'for (;;) {} return true')
-  const problem = page.getByRole('alert').filter({ hasText: 'did not finish within 2 s' })
-  await expect(problem).toContainText('offset')
-  await expect(gridOf(page, 'e2e.bytes')).toContainText('text')
+  const errorAlert = page.getByRole('alert').filter({ hasText: 'did not finish within 2 s' })
+  await expect(errorAlert).toContainText('offset')
+  await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
   await page.getByRole('button', { name: 'Remove the JavaScript condition' }).click()
-  await expect(problem).toBeHidden()
+  await expect(errorAlert).toBeHidden()
 })
 
 test('the live tail reports a partition whose broker is down, and resumes when the broker is back', async ({
   loupe: { page },
 }) => {
   await goTo(page, 'Local cluster')
-  await withKafkaClient(await bootstrapOf(page), (client) =>
+  await withKafkaClient(await readBrokerAddress(page), (client) =>
     createTopic(client, {
       name: 'e2e.single',
       partitionCount: 3,
@@ -107,38 +112,38 @@ test('the live tail reports a partition whose broker is down, and resumes when t
       values: ['one', 'two', 'three'].map((text) => Buffer.from(text)),
     }),
   )
-  await goToAddress(page, '#/c/local/topics/e2e.single')
+  await goToRoute(page, '#/c/local/topics/e2e.single')
   await page.getByRole('button', { name: 'Live', exact: true }).click()
   await expect(page.getByText('up to date')).toBeVisible()
   await goTo(page, 'Local cluster')
   await selectAction(page, 'Broker 2', 'Kill (simulate a crash)…')
   await page.getByRole('button', { name: 'Kill', exact: true }).click()
   await expect(nodeRow(page, 'Broker 2').getByText('Killed')).toBeVisible()
-  await goToAddress(page, '#/c/local/topics/e2e.single')
-  const problem = page.getByRole('alert').filter({ hasText: /^Partition \d could not be read/ })
-  await expect(problem).toBeVisible({ timeout: scaledMs(30_000) })
+  await goToRoute(page, '#/c/local/topics/e2e.single')
+  const errorAlert = page.getByRole('alert').filter({ hasText: /^Partition \d could not be read/ })
+  await expect(errorAlert).toBeVisible({ timeout: scaledMs(30_000) })
   await expect(page.getByText('1 partition not readable')).toBeVisible()
-  await expect(gridOf(page, 'e2e.single')).toContainText('three')
+  await expect(recordGrid(page, 'e2e.single')).toContainText('three')
   await goTo(page, 'Local cluster')
   await page.getByRole('button', { name: 'Start broker 2' }).first().click()
   await expect(nodeRow(page, 'Broker 2').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
-  await goToAddress(page, '#/c/local/topics/e2e.single')
-  await expect(problem).toBeHidden({ timeout: scaledMs(30_000) })
+  await goToRoute(page, '#/c/local/topics/e2e.single')
+  await expect(errorAlert).toBeHidden({ timeout: scaledMs(30_000) })
 })
 
-test('keeps the loaded records of a topic that was deleted, and says so', async ({
+test('reports that the topic was deleted, and keeps the loaded records visible', async ({
   loupe: { page, pageErrors },
 }) => {
-  await goToAddress(page, '#/c/local/topics/e2e.bytes')
-  await expect(gridOf(page, 'e2e.bytes')).toContainText('text')
+  await goToRoute(page, '#/c/local/topics/e2e.bytes')
+  await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
   await goTo(page, 'Local cluster')
   await withKafkaClient(
-    await bootstrapOf(page),
+    await readBrokerAddress(page),
     async (client) => void (await client.admin.deleteTopics(['e2e.bytes'])),
   )
-  await goToAddress(page, '#/c/local/topics/e2e.bytes')
+  await goToRoute(page, '#/c/local/topics/e2e.bytes')
   await expect(page.getByRole('alert').filter({ hasText: 'Topic e2e.bytes was deleted.' })).toBeVisible()
   await expect(page.getByText(/partitions? ha(s|ve) a leader/)).toHaveCount(0)
-  await expect(gridOf(page, 'e2e.bytes')).toContainText('text')
+  await expect(recordGrid(page, 'e2e.bytes')).toContainText('text')
   expect(pageErrors).toEqual([])
 })

@@ -1,6 +1,6 @@
 /**
- * Tests the Local cluster page: adding, removing and isolating a broker, and slowing down a disk. The quorum page shows
- * the brokers as observers. Set LOUPE_SCREENSHOTS to take screenshots.
+ * Tests the Local cluster page: adding, removing and isolating a broker, and slowing down a disk. Also checks that the
+ * quorum page lists the brokers as observers. Set LOUPE_SCREENSHOTS to take screenshots.
  */
 
 import { scaledMs } from '#broker/testing/time-limits'
@@ -8,7 +8,7 @@ import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { nodeRow, selectAction } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
@@ -20,7 +20,7 @@ test('adds a broker and shows it as an observer of the quorum', async ({ loupe: 
   await saveScreenshot(page, 'add-broker')
   await page.getByRole('button', { name: 'Add broker', exact: true }).click()
   await expect(nodeRow(page, 'Broker 4').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
-  await goToAddress(page, '#/c/local/brokers?view=quorum')
+  await goToRoute(page, '#/c/local/brokers?view=quorum')
   const observers = page.getByRole('row').filter({ hasText: 'observer' })
   await expect(observers).toHaveCount(4, { timeout: scaledMs(30_000) })
   await expect(page.getByRole('row', { name: 'leader Leader' })).toContainText('101')
@@ -48,8 +48,8 @@ test('moves replicas away from a broker and removes it', async ({ loupe: { page 
   await selectAction(page, 'Broker 1', 'Move replicas and remove broker…')
   await saveScreenshot(page, 'remove')
   await page.getByRole('button', { name: 'Move and remove' }).click()
-  const line = page.getByRole('status').filter({ hasText: /Removing broker 1|Broker removed/ })
-  await expect(line).toBeVisible({ timeout: scaledMs(30_000) })
+  const removalStatus = page.getByRole('status').filter({ hasText: /Removing broker 1|Broker removed/ })
+  await expect(removalStatus).toBeVisible({ timeout: scaledMs(30_000) })
   await saveScreenshot(page, 'removing')
   await expect(page.getByRole('status').filter({ hasText: 'Broker removed' })).toBeVisible({
     timeout: scaledMs(60_000),
@@ -63,7 +63,7 @@ test('rejects the removal of a broker whose replicas cannot move, and shows the 
 }) => {
   await selectAction(page, 'Broker 2', 'Move replicas and remove broker…')
   await page.getByRole('button', { name: 'Move and remove' }).click()
-  await expect(page.getByText('has 3 replicas, and only 2 other brokers run')).toBeVisible({
+  await expect(page.getByText('has 3 replicas, and only 2 other brokers are running')).toBeVisible({
     timeout: scaledMs(30_000),
   })
   await saveScreenshot(page, 'refused')

@@ -1,4 +1,6 @@
-/** Several connections at the same time, the command palette, and the protection of a production cluster. */
+/**
+ * Tests simultaneous connections, the command palette, and the confirmation before a change to a production cluster.
+ */
 
 import fs from 'node:fs'
 import path from 'node:path'
@@ -6,14 +8,14 @@ import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { addConnection } from '../screens/connections.ts'
 import { callHost } from '../screens/host.ts'
-import { bootstrapOf, nodeRow } from '../screens/local-cluster.ts'
+import { nodeRow, readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
 test('connects to three clusters at the same time', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
-  const bootstrap = await bootstrapOf(page)
+  const bootstrap = await readBrokerAddress(page)
   await addConnection(page, { name: 'Shop staging', bootstrap, environment: 'Staging' })
   await addConnection(page, { name: 'Shop production', bootstrap, environment: 'Production' })
   await page.getByRole('button', { name: 'Connection: Shop production' }).click()
@@ -60,14 +62,14 @@ test('restarts a broker from the command palette', async ({ loupe: { page } }) =
   await expect(nodeRow(page, 'Broker 2')).toContainText('Running')
 })
 
-test('requires the typed name to delete a production topic, even in a direct service call', async ({
+test('deletes a production topic only if its name is given as confirmation, even in a direct service call', async ({
   loupe: { page },
 }) => {
   await page.getByRole('button', { name: /^Connection:/ }).click()
   await page.getByRole('menuitem', { name: 'Shop production Connected' }).click()
   await expect(page.getByText('Changes: type the name')).toBeVisible()
   const connectionId = /#\/c\/([^/]+)/.exec(page.url())?.[1] ?? ''
-  const deletion = (confirmation?: string) => ({
+  const deleteTopicCall = (confirmation?: string) => ({
     area: 'changes',
     method: 'apply',
     input: {
@@ -76,13 +78,13 @@ test('requires the typed name to delete a production topic, even in a direct ser
       confirmation,
     },
   })
-  expect(await callHost(page, deletion())).toBe('confirmation-required')
-  expect(await callHost(page, deletion('yes'))).toBe('confirmation-required')
+  expect(await callHost(page, deleteTopicCall())).toBe('confirmation-required')
+  expect(await callHost(page, deleteTopicCall('yes'))).toBe('confirmation-required')
   await goTo(page, 'Topics')
   const row = page.getByRole('row', { name: /orders.dead-letters/ })
   await expect(row).toBeVisible()
-  expect(await callHost(page, deletion('orders.dead-letters'))).toBeNull()
-  await page.reload() // in Electron, a direct call disconnects the UI
+  expect(await callHost(page, deleteTopicCall('orders.dead-letters'))).toBeNull()
+  await page.reload() // in Electron, `callHost` disconnects the UI from the back end
   await expect(page.getByRole('row', { name: /customers/ })).toBeVisible()
   await expect(row).toBeHidden()
 })
@@ -93,8 +95,8 @@ test('restores the tabs and the open page of each connection after a restart', a
   await goTo(loupe.page, 'Brokers')
   await goTo(loupe.page, 'Topics')
   await expect(loupe.page.getByRole('grid', { name: 'Topics' })).toContainText('customers')
-  // The UI saves its state a moment after a change.
-  await expect.poll(() => savedAddress(loupe.dataDirectory)).toMatch(/\/topics$/)
+  // The UI saves its state with a short delay.
+  await expect.poll(() => readSavedRoute(loupe.dataDirectory)).toMatch(/\/topics$/)
   const { page, pageErrors } = await loupe.restart()
   await expect(page.getByRole('button', { name: 'Connection: Shop staging' })).toBeVisible()
   await expect(page.getByRole('heading', { name: 'Topics' })).toBeVisible()
@@ -104,12 +106,12 @@ test('restores the tabs and the open page of each connection after a restart', a
 })
 
 /** Returns the last route that the back end has saved to disk. */
-function savedAddress(dataDirectory: string): string {
+function readSavedRoute(dataDirectory: string): string {
   const folder = path.join(dataDirectory, 'workspace')
-  const saved = fs
+  const lastRouteEntry = fs
     .readdirSync(folder)
     .filter((file) => file.endsWith('.json'))
     .map((file): unknown => JSON.parse(fs.readFileSync(path.join(folder, file), 'utf8')))
     .find((entry) => Reflect.get(Object(entry), 'name') === 'address.last')
-  return JSON.parse(String(Reflect.get(Object(saved), 'value') ?? '""'))
+  return JSON.parse(String(Reflect.get(Object(lastRouteEntry), 'value') ?? '""'))
 }

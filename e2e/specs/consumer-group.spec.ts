@@ -1,10 +1,12 @@
-/** A group using the consumer protocol during a rebalance: the current and the target assignment of its members. */
+/**
+ * Tests that the page of a KIP-848 consumer group shows each member's current and target assignment during a rebalance.
+ */
 import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
 import { expect, test } from '../fixtures.ts'
 import { waitForDemoTopic } from '../screens/demo-topic.ts'
-import { bootstrapOf } from '../screens/local-cluster.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
-import { coordinatorOf } from '../wire/raw-calls.ts'
+import { findCoordinatorAddress } from '../wire/raw-calls.ts'
 import { RawClient } from '../wire/raw-client.ts'
 
 const GROUP = 'invoice-writer'
@@ -15,11 +17,11 @@ test('shows the epochs of the members, and the partitions that they will lose or
 }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
-  const first = await RawClient.connect(await bootstrapOf(page))
-  await waitForDemoTopic(first, TOPIC)
-  const client = await RawClient.connect(await coordinatorOf(first, GROUP))
+  const bootstrapClient = await RawClient.connect(await readBrokerAddress(page))
+  await waitForDemoTopic(bootstrapClient, TOPIC)
+  const coordinatorClient = await RawClient.connect(await findCoordinatorAddress(bootstrapClient, GROUP))
   const sendHeartbeat = (memberId: string, memberEpoch: number) =>
-    client.call(
+    coordinatorClient.call(
       consumerGroupHeartbeat,
       {
         groupId: GROUP,
@@ -49,6 +51,6 @@ test('shows the epochs of the members, and the partitions that they will lose or
   await expect(page.getByText('Member epoch')).toBeVisible()
   for (const memberId of ['writer-a', 'writer-b']) await sendHeartbeat(memberId, -1)
   await expect(page.getByText('Empty').first()).toBeVisible()
-  first.close()
-  client.close()
+  bootstrapClient.close()
+  coordinatorClient.close()
 })

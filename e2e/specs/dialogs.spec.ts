@@ -1,4 +1,4 @@
-/** The results and buttons of long dialogs are visible in a window of 1280 by 800 pixels. */
+/** Checks that long dialogs show their messages and buttons without scrolling in a window of 1280 by 800 pixels. */
 
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
@@ -6,7 +6,7 @@ import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
-test('shows the result of a connection test together with the buttons of the dialog', async ({ loupe }) => {
+test('keeps the result of a connection test and the dialog buttons in the viewport', async ({ loupe }) => {
   const { page } = loupe
   await page.setViewportSize({ width: 1280, height: 800 })
   await waitForLocalCluster(page)
@@ -23,7 +23,7 @@ test('shows the result of a connection test together with the buttons of the dia
   await page.keyboard.press('Escape')
 })
 
-test('reports an existing topic name while the user types', async ({ loupe }) => {
+test('reports that a topic already exists while the user types its name', async ({ loupe }) => {
   const { page } = loupe
   await goTo(page, 'Topics')
   await expect(page.getByRole('link', { name: 'orders', exact: true })).toBeVisible()

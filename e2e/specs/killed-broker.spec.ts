@@ -1,6 +1,6 @@
 /**
- * A killed broker: the Local cluster page explains which partitions lost their leader, and for how long. Set
- * LOUPE_SCREENSHOTS to take screenshots.
+ * Kills a broker, and checks that the "Local cluster" page shows which partitions lost their leader and for how long.
+ * Set LOUPE_SCREENSHOTS to take screenshots.
  */
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
@@ -13,7 +13,7 @@ test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
 
 const FAILURE_SUMMARY = /^\d+ partitions lost their leader; the longest gap was [\d.]+ m?s$/
 
-test('shows the events after a kill, including lost leaders and the longest time without a leader', async ({
+test('shows how many partitions lost their leader after a broker is killed, and the longest time without a leader', async ({
   loupe: { page },
 }) => {
   await waitForLocalCluster(page)
@@ -44,7 +44,7 @@ test('expands an event to show the affected partitions', async ({ loupe: { page 
     .first()
     .click()
   await expect(eventList).toContainText(/orders-\d/)
-  await expect(eventList.getByRole('listitem').last()).toContainText('miss a replica')
+  await expect(eventList.getByRole('listitem').last()).toContainText('under-replicated')
 })
 
 test('keeps the events after a restart of the app', async ({ loupe }) => {
@@ -52,11 +52,11 @@ test('keeps the events after a restart of the app', async ({ loupe }) => {
   await page.getByRole('button', { name: 'Start broker 3' }).first().click()
   await expect(nodeRow(page, 'Broker 3')).toContainText('Running', { timeout: scaledMs(30_000) })
   await expect(page.getByText('Running with 3 brokers')).toBeVisible()
-  const sentence = await page.getByRole('heading', { name: FAILURE_SUMMARY }).textContent()
-  const restarted = await loupe.restart()
-  await waitForLocalCluster(restarted.page)
-  await expect(restarted.page.getByRole('heading', { name: sentence ?? '' })).toBeVisible({
+  const summaryText = await page.getByRole('heading', { name: FAILURE_SUMMARY }).textContent()
+  const restartedApp = await loupe.restart()
+  await waitForLocalCluster(restartedApp.page)
+  await expect(restartedApp.page.getByRole('heading', { name: summaryText ?? '' })).toBeVisible({
     timeout: scaledMs(30_000),
   })
-  expect(restarted.pageErrors).toEqual([])
+  expect(restartedApp.pageErrors).toEqual([])
 })

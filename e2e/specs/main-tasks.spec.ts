@@ -1,12 +1,12 @@
 /**
- * The main tasks of a user: view the demo data, create a topic, produce and find records, watch the lag, and
+ * Tests the main user workflows: view the demo data, create a topic, produce and find records, watch the lag, and
  * stop a broker.
  */
 import type { Locator, Page } from '@playwright/test'
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { nodeRow } from '../screens/local-cluster.ts'
-import { goTo, goToAddress, NAVIGATION, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, NAVIGATION_LABELS, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
@@ -18,7 +18,7 @@ test('starts the local cluster and shows all navigation links', async ({ loupe }
   const { page } = loupe
   await waitForLocalCluster(page)
   await expect(page.getByText('Running').first()).toBeVisible()
-  for (const name of NAVIGATION)
+  for (const name of NAVIGATION_LABELS)
     await expect(page.getByRole('link', { name, exact: true }).first()).toBeVisible()
 })
 
@@ -70,12 +70,14 @@ test('produces a record and shows its 64-bit integer exactly', async ({ loupe })
   await expect(grid).toContainText(LARGE_INTEGER)
 })
 
-test('changes a null value to text, and copies a record to the editor', async ({ loupe }) => {
+test('switches the value in the Produce panel from Null to Text, and copies a record to the editor', async ({
+  loupe,
+}) => {
   const { page } = loupe
   const panel = page.getByRole('region', { name: `Produce to ${TOPIC}` })
-  const values = panel.getByRole('radiogroup', { name: 'Value is' })
-  await values.getByRole('radio', { name: 'Null' }).click()
-  await values.getByRole('radio', { name: 'Text' }).click()
+  const valueTypeOptions = panel.getByRole('radiogroup', { name: 'Value is' })
+  await valueTypeOptions.getByRole('radio', { name: 'Null' }).click()
+  await valueTypeOptions.getByRole('radio', { name: 'Text' }).click()
   await expect(panel.locator('.monaco-editor').first()).toBeVisible()
   await page
     .getByRole('grid', { name: `Records of ${TOPIC}` })
@@ -108,7 +110,7 @@ test('shows new records in the live tail', async ({ loupe }) => {
   await expect(page.getByRole('grid', { name: 'Records of clicks' })).toContainText('session')
 })
 
-test('shows how the lag of the slow group changes', async ({ loupe }) => {
+test('updates the lag of a slow consumer group', async ({ loupe }) => {
   const { page } = loupe
   await goTo(page, 'Consumer groups')
   await expect(page.getByRole('link', { name: 'order-fulfilment', exact: true })).toBeVisible({
@@ -117,17 +119,19 @@ test('shows how the lag of the slow group changes', async ({ loupe }) => {
   await page.getByRole('link', { name: 'click-analytics', exact: true }).click()
   const lag = page.getByRole('region', { name: 'Lag' }).getByText(/records?$/)
   await expect(lag).toBeVisible({ timeout: scaledMs(30_000) })
-  const before = await lag.textContent()
-  await expect.poll(() => lag.textContent(), { timeout: scaledMs(30_000) }).not.toBe(before)
+  const initialLagText = await lag.textContent()
+  await expect.poll(() => lag.textContent(), { timeout: scaledMs(30_000) }).not.toBe(initialLagText)
 })
 
-test('opens the offset reset from a point in the lag history, using the keyboard', async ({ loupe }) => {
+test('opens the "Reset offsets" page from a point in the lag history, using the keyboard', async ({
+  loupe,
+}) => {
   const { page } = loupe
-  await goToAddress(page, '#/c/local/groups/click-analytics')
-  // The history appears with the first sample.
-  const time = page.getByRole('slider', { name: 'Time in the history' })
-  await expect(time).toBeVisible({ timeout: scaledMs(60_000) })
-  await time.focus()
+  await goToRoute(page, '#/c/local/groups/click-analytics')
+  // The lag history is shown only after the first sample has been taken.
+  const timeSlider = page.getByRole('slider', { name: 'Selected time in the lag history' })
+  await expect(timeSlider).toBeVisible({ timeout: scaledMs(60_000) })
+  await timeSlider.focus()
   await page.keyboard.press('End')
   await page.keyboard.press('Enter')
   await page.getByRole('menuitem', { name: 'Reset offsets to here' }).press('Enter')
@@ -151,13 +155,13 @@ test('shows under-replicated partitions while a broker is stopped', async ({ lou
   await expect(row).toContainText('Running', { timeout: scaledMs(20_000) })
 })
 
-test('has no errors on the console', async ({ loupe }) => {
+test('logs no console errors during the previous tests', async ({ loupe }) => {
   expect(loupe.pageErrors).toEqual([])
 })
 
 async function confirmIfAsked(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog')
-  await page.waitForTimeout(200) // a confirmation may still be opening
+  await page.waitForTimeout(200) // the confirmation dialog may still be opening
   if (await dialog.isVisible()) await dialog.getByRole('button', { name: /^Stop/ }).click()
 }
 

@@ -5,13 +5,13 @@ import { expect, type LoupeApp, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { nodeRow } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 const TOPIC = 'ledger'
 const PARTITIONS = [0, 1, 2]
 const RECORDS_PER_PARTITION = 20
 /** The records of a partition are one minute apart. */
-const STEP_MS = 60_000
+const RECORD_INTERVAL_MS = 60_000
 const MAX_TAB_STOPS = 80
 
 let client: KafkaClient | null = null
@@ -19,19 +19,21 @@ let client: KafkaClient | null = null
 test.afterAll(() => client?.close())
 
 /** Returns a Kafka client. The first call also creates the topic and its records. */
-async function clientOf({ page }: LoupeApp): Promise<KafkaClient> {
+async function getOrCreateClient({ page }: LoupeApp): Promise<KafkaClient> {
   if (client !== null) return client
   await waitForLocalCluster(page)
   const address = nodeRow(page, 'Broker 1').getByText(/^127\.0\.0\.1:\d+$/)
-  const created = new KafkaClient({
+  const newClient = new KafkaClient({
     bootstrapServers: [(await address.textContent()) ?? ''],
     clientId: 'offset-reset',
     runtime: systemRuntime,
   })
-  client = created
-  await created.admin.createTopics([{ name: TOPIC, partitionCount: PARTITIONS.length, replicationFactor: 1 }])
-  const producer = created.producer()
-  const firstMs = Date.now() - RECORDS_PER_PARTITION * STEP_MS
+  client = newClient
+  await newClient.admin.createTopics([
+    { name: TOPIC, partitionCount: PARTITIONS.length, replicationFactor: 1 },
+  ])
+  const producer = newClient.producer()
+  const firstTimestampMs = Date.now() - RECORDS_PER_PARTITION * RECORD_INTERVAL_MS
   for (const partition of PARTITIONS) {
     for (let index = 0; index < RECORDS_PER_PARTITION; index += 1)
       await producer.send({
@@ -39,14 +41,14 @@ async function clientOf({ page }: LoupeApp): Promise<KafkaClient> {
         partition,
         key: Buffer.from(`entry-${index}`),
         value: Buffer.from(JSON.stringify({ partition, index })),
-        timestampMs: firstMs + index * STEP_MS,
+        timestampMs: firstTimestampMs + index * RECORD_INTERVAL_MS,
       })
   }
   await producer.close()
-  return created
+  return newClient
 }
 
-/** Commits an offset with metadata in each partition. */
+/** Commits `offset` for each partition, with the metadata `checkpoint <partition>`. */
 async function commit({ admin }: KafkaClient, groupId: string, offset: number): Promise<void> {
   await admin.alterGroupOffsets(
     groupId,
@@ -54,28 +56,31 @@ async function commit({ admin }: KafkaClient, groupId: string, offset: number): 
   )
 }
 
-/** For example `['10 checkpoint 0', '10 checkpoint 1', '10 checkpoint 2']`. */
-async function committedOf({ admin }: KafkaClient, groupId: string): Promise<readonly string[]> {
+/**
+ * Returns the committed offset and metadata of each partition, for example `['10 checkpoint 0', '10 checkpoint 1', '10
+ * checkpoint 2']`.
+ */
+async function readCommittedOffsets({ admin }: KafkaClient, groupId: string): Promise<readonly string[]> {
   const [group] = await admin.listGroupOffsets([groupId])
   return (group?.partitions ?? [])
     .toSorted((a, b) => a.partition - b.partition)
     .map(({ offset, metadata }) => `${offset} ${metadata}`.trim())
 }
 
-async function openReset(page: Page, groupId: string): Promise<void> {
-  await goToAddress(page, `#/c/local/groups/${groupId}?view=reset`)
+async function openResetPage(page: Page, groupId: string): Promise<void> {
+  await goToRoute(page, `#/c/local/groups/${groupId}?view=reset`)
   await expect(page.getByRole('heading', { name: `${groupId} / Reset offsets` })).toBeVisible()
 }
 
-const effect = (page: Page) => page.getByRole('region', { name: 'Effect' })
-const newOffset = (page: Page, partition: number) =>
+const effectRegion = (page: Page) => page.getByRole('region', { name: 'Effect' })
+const newOffsetField = (page: Page, partition: number) =>
   page.getByRole('textbox', { name: `New offset of ${TOPIC}-${partition}` })
 
 async function pressTabUntil(page: Page, name: string): Promise<void> {
   for (let stop = 0; stop < MAX_TAB_STOPS; stop += 1) {
-    const isFocused = await page.evaluate((wanted) => {
+    const isFocused = await page.evaluate((expectedName) => {
       const element = document.activeElement
-      return (element?.getAttribute('aria-label') ?? element?.textContent)?.trim() === wanted
+      return (element?.getAttribute('aria-label') ?? element?.textContent)?.trim() === expectedName
     }, name)
     if (isFocused) return
     await page.keyboard.press('Tab')
@@ -83,15 +88,15 @@ async function pressTabUntil(page: Page, name: string): Promise<void> {
   throw new TypeError(`No tab stop has the name ${name}.`)
 }
 
-test('changes only the selected partitions, and undo restores offsets and metadata', async ({ loupe }) => {
+test('changes only the selected partitions, and restores offsets and metadata on Undo', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await clientOf(loupe)
+  const kafka = await getOrCreateClient(loupe)
   await commit(kafka, 'audit', 10)
-  await openReset(page, 'audit')
+  await openResetPage(page, 'audit')
   await page.getByRole('radio', { name: 'Earliest' }).click()
   await page.getByRole('checkbox', { name: `Change ${TOPIC}-2` }).click()
-  await expect(effect(page)).toContainText('20 read again')
-  await expect(effect(page)).toContainText(`${TOPIC}-2 does not change`)
+  await expect(effectRegion(page)).toContainText('20 read again')
+  await expect(effectRegion(page)).toContainText(`${TOPIC}-2 does not change`)
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     await saveScreenshot(page, `offset-reset-${colorScheme}`)
@@ -99,122 +104,135 @@ test('changes only the selected partitions, and undo restores offsets and metada
   }
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at .* and read back\.$/)).toBeVisible()
-  expect(await committedOf(kafka, 'audit')).toEqual(['0', '0', '10 checkpoint 2'])
+  expect(await readCommittedOffsets(kafka, 'audit')).toEqual(['0', '0', '10 checkpoint 2'])
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(page.getByText('The group is empty:')).toBeVisible()
-  expect(await committedOf(kafka, 'audit')).toEqual(['10 checkpoint 0', '10 checkpoint 1', '10 checkpoint 2'])
+  expect(await readCommittedOffsets(kafka, 'audit')).toEqual([
+    '10 checkpoint 0',
+    '10 checkpoint 1',
+    '10 checkpoint 2',
+  ])
 })
 
-test('reports positions outside the log, and uses the nearest offset', async ({ loupe }) => {
-  const { page } = loupe
-  await commit(await clientOf(loupe), 'limits', 10)
-  await openReset(page, 'limits')
-  const time = page.getByRole('textbox', { name: 'Date and time' })
-  await time.fill('2090-01-01 12:00')
-  await time.press('Enter')
-  await expect(effect(page)).toContainText('no record is that new, so the new offset is the latest')
-  await expect(effect(page)).toContainText('30 skipped')
-  await expect(newOffset(page, 1)).toHaveValue('20')
-  await page.getByRole('radio', { name: 'Shift' }).click()
-  const shift = page.getByRole('textbox', { name: 'Number of records' })
-  await shift.fill('-15')
-  await shift.press('Enter')
-  await expect(effect(page)).toContainText('the new offset is the log start')
-  await expect(effect(page)).toContainText('30 read again')
-  await expect(newOffset(page, 1)).toHaveValue('0')
-  await goToAddress(page, `#/c/local/groups/limits?view=reset&at=${Date.UTC(2026, 0, 2, 3, 4, 5)}`)
-  await expect(time).toHaveValue(/^2026-01-0\d \d\d:\d\d:05$/)
-})
-
-test('moves all partitions by dragging the flag, and one partition by dragging its marker', async ({
+test('reports a target time or offset that is outside the log, and uses the log start or log end offset', async ({
   loupe,
 }) => {
   const { page } = loupe
-  await commit(await clientOf(loupe), 'dragged', 10)
-  await openReset(page, 'dragged')
+  await commit(await getOrCreateClient(loupe), 'limits', 10)
+  await openResetPage(page, 'limits')
+  const timeField = page.getByRole('textbox', { name: 'Date and time' })
+  await timeField.fill('2090-01-01 12:00')
+  await timeField.press('Enter')
+  await expect(effectRegion(page)).toContainText(
+    'all records are older than this time, so the new offset is the log end',
+  )
+  await expect(effectRegion(page)).toContainText('30 skipped')
+  await expect(newOffsetField(page, 1)).toHaveValue('20')
+  await page.getByRole('radio', { name: 'Shift' }).click()
+  const shiftField = page.getByRole('textbox', { name: 'Number of records' })
+  await shiftField.fill('-15')
+  await shiftField.press('Enter')
+  await expect(effectRegion(page)).toContainText('the new offset is the log start')
+  await expect(effectRegion(page)).toContainText('30 read again')
+  await expect(newOffsetField(page, 1)).toHaveValue('0')
+  await goToRoute(page, `#/c/local/groups/limits?view=reset&at=${Date.UTC(2026, 0, 2, 3, 4, 5)}`)
+  await expect(timeField).toHaveValue(/^2026-01-0\d \d\d:\d\d:05$/)
+})
+
+test('moves the offsets of all partitions with the time slider, and the offset of one partition with its own slider', async ({
+  loupe,
+}) => {
+  const { page } = loupe
+  await commit(await getOrCreateClient(loupe), 'dragged', 10)
+  await openResetPage(page, 'dragged')
   await page.getByRole('radio', { name: 'Earliest' }).click()
-  await expect(effect(page)).toContainText('30 read again')
-  const lane = page.getByRole('slider', { name: `Offset of ${TOPIC}-1` })
-  const dragTo = async (handle: Locator, share: number) => {
-    const { x = 0, y = 0, width = 0 } = (await lane.boundingBox()) ?? {}
+  await expect(effectRegion(page)).toContainText('30 read again')
+  const partitionSlider = page.getByRole('slider', { name: `Offset of ${TOPIC}-1` })
+  const dragTo = async (handle: Locator, widthFraction: number) => {
+    const { x = 0, y = 0, width = 0 } = (await partitionSlider.boundingBox()) ?? {}
     await handle.hover()
     await page.mouse.down()
-    await page.mouse.move(x + width * share, y, { steps: 4 })
+    await page.mouse.move(x + width * widthFraction, y, { steps: 4 })
     await page.mouse.up()
   }
-  const offsets = () =>
-    Promise.all(PARTITIONS.map(async (partition) => Number(await newOffset(page, partition).inputValue())))
-  const flag = page.getByRole('slider', { name: 'Start time of all selected partitions' })
+  const readNewOffsets = () =>
+    Promise.all(
+      PARTITIONS.map(async (partition) => Number(await newOffsetField(page, partition).inputValue())),
+    )
+  const timeSlider = page.getByRole('slider', { name: 'Start time of all selected partitions' })
   // The time axis covers only the last hour until the log start timestamp has loaded.
   await expect
-    .poll(async () => Number(await flag.getAttribute('aria-valuemin')))
-    .toBeGreaterThan(Date.now() - 2 * RECORDS_PER_PARTITION * STEP_MS)
-  await dragTo(flag, 0.8)
+    .poll(async () => Number(await timeSlider.getAttribute('aria-valuemin')))
+    .toBeGreaterThan(Date.now() - 2 * RECORDS_PER_PARTITION * RECORD_INTERVAL_MS)
+  await dragTo(timeSlider, 0.8)
   await expect(page.getByRole('radio', { name: 'Date and time' })).toBeChecked()
-  await expect(effect(page)).toContainText('None read again')
-  await expect(effect(page)).toHaveAttribute('aria-busy', 'false')
-  const [atFlag = 0] = await offsets()
-  expect(atFlag).toBeGreaterThan(10)
-  expect(await offsets()).toEqual([atFlag, atFlag, atFlag])
-  await dragTo(lane.locator('.lane-grip'), 0)
-  await expect.poll(async () => (await offsets())[1]).toBeLessThan(atFlag)
-  expect(await offsets()).toMatchObject([atFlag, expect.anything(), atFlag])
+  await expect(effectRegion(page)).toContainText('None read again')
+  await expect(effectRegion(page)).toHaveAttribute('aria-busy', 'false')
+  const [offsetAtSliderTime = 0] = await readNewOffsets()
+  expect(offsetAtSliderTime).toBeGreaterThan(10)
+  expect(await readNewOffsets()).toEqual([offsetAtSliderTime, offsetAtSliderTime, offsetAtSliderTime])
+  await dragTo(partitionSlider.locator('.lane-grip'), 0)
+  await expect.poll(async () => (await readNewOffsets())[1]).toBeLessThan(offsetAtSliderTime)
+  expect(await readNewOffsets()).toMatchObject([offsetAtSliderTime, expect.anything(), offsetAtSliderTime])
   await expect(page.getByText('--from-file')).toBeVisible()
 })
 
-test('starts at the first record that matches the conditions', async ({ loupe }) => {
+test('resets each partition to the first record that matches the filter', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await clientOf(loupe)
+  const kafka = await getOrCreateClient(loupe)
   await commit(kafka, 'matching', 10)
-  await openReset(page, 'matching')
+  await openResetPage(page, 'matching')
   await page.getByRole('radio', { name: 'Filter match' }).click()
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   await filter.fill('index >= 7')
   await filter.press('Enter')
-  await expect(effect(page)).toContainText('from the first record with index ≥ 7')
-  await expect(newOffset(page, 0)).toHaveValue('7')
+  await expect(effectRegion(page)).toContainText('from the first record with index ≥ 7')
+  await expect(newOffsetField(page, 0)).toHaveValue('7')
   await filter.fill('partition = 1')
   await filter.press('Enter')
-  await expect(effect(page)).toContainText(`${TOPIC}-0 and ${TOPIC}-2: no record matches`)
-  await expect(effect(page)).toContainText('3 read again')
-  // Another client changes the group. The page does not rerun the search automatically, so it still shows the old plan.
+  await expect(effectRegion(page)).toContainText(`${TOPIC}-0 and ${TOPIC}-2: no record matches`)
+  await expect(effectRegion(page)).toContainText('3 read again')
+  // Another client commits an offset for the group. The page does not rerun the search automatically, so it still shows
+  // the old plan.
   await kafka.admin.alterGroupOffsets('matching', [{ topic: TOPIC, partition: 1, offset: 2 }])
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(`The plan for ${TOPIC}-1 was out of date.`)).toBeVisible()
-  await expect(effect(page)).toContainText('5 skipped')
-  expect(await committedOf(kafka, 'matching')).toContain('2')
+  await expect(effectRegion(page)).toContainText('5 skipped')
+  expect(await readCommittedOffsets(kafka, 'matching')).toContain('2')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await committedOf(kafka, 'matching')).toEqual(['10 checkpoint 0', '7', '10 checkpoint 2'])
+  expect(await readCommittedOffsets(kafka, 'matching')).toEqual(['10 checkpoint 0', '7', '10 checkpoint 2'])
 })
 
-test('creates a group at chosen offsets, and undo removes them', async ({ loupe }) => {
+test('commits the chosen offsets for a new group, and deletes them on Undo', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await clientOf(loupe)
-  await openReset(page, 'replica-of-audit')
+  const kafka = await getOrCreateClient(loupe)
+  await openResetPage(page, 'replica-of-audit')
   await page.getByRole('combobox', { name: 'Add topic' }).click()
   await page.getByRole('option', { name: TOPIC }).click()
   await expect(page.getByText('No commit yet').first()).toBeVisible()
   await page.getByRole('radio', { name: 'Earliest' }).click()
-  await newOffset(page, 1).fill('7')
-  await newOffset(page, 1).press('Enter')
+  await newOffsetField(page, 1).fill('7')
+  await newOffsetField(page, 1).press('Enter')
   await expect(page.getByRole('button', { name: 'Save offsets.csv' })).toBeVisible()
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await committedOf(kafka, 'replica-of-audit')).toEqual(['0', '7', '0'])
+  expect(await readCommittedOffsets(kafka, 'replica-of-audit')).toEqual(['0', '7', '0'])
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(page.getByText('The group has no offsets yet:')).toBeVisible()
-  expect(await committedOf(kafka, 'replica-of-audit')).toEqual([])
+  expect(await readCommittedOffsets(kafka, 'replica-of-audit')).toEqual([])
 })
 
-test('applies the plan after the last member has left', { tag: '@electron' }, async ({ loupe }) => {
+test('applies a pending reset after the last member has left the group', { tag: '@electron' }, async ({
+  loupe,
+}) => {
   const { page } = loupe
-  const kafka = await clientOf(loupe)
+  const kafka = await getOrCreateClient(loupe)
   const consumer = kafka.consumer({ groupId: 'live', autoOffsetReset: 'earliest' })
   await consumer.subscribe([TOPIC])
   expect(await consumer.poll({ maxWaitMs: 30_000 })).not.toEqual([])
-  await openReset(page, 'live')
+  await openResetPage(page, 'live')
   await page.getByRole('radio', { name: 'Offset', exact: true }).click()
   const offset = page.getByRole('textbox', { name: 'Offset', exact: true })
   await offset.fill('3')
@@ -227,58 +245,60 @@ test('applies the plan after the last member has left', { tag: '@electron' }, as
   await expect(offset).toHaveValue('3')
   await consumer.close()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await committedOf(kafka, 'live')).toEqual(['3', '3', '3'])
+  expect(await readCommittedOffsets(kafka, 'live')).toEqual(['3', '3', '3'])
 })
 
-test('does not apply an invalid value, and does not undo later commits', async ({ loupe }) => {
+test('disables Apply for an invalid offset, and rejects Undo if the group has committed since the reset', async ({
+  loupe,
+}) => {
   const { page } = loupe
-  const kafka = await clientOf(loupe)
+  const kafka = await getOrCreateClient(loupe)
   await commit(kafka, 'careful', 10)
-  await openReset(page, 'careful')
+  await openResetPage(page, 'careful')
   await page.getByRole('radio', { name: 'Offset', exact: true }).click()
   const offset = page.getByRole('textbox', { name: 'Offset', exact: true })
-  const apply = page.getByRole('button', { name: 'Apply', exact: true })
+  const applyButton = page.getByRole('button', { name: 'Apply', exact: true })
   await offset.fill('3')
   await offset.press('Enter')
-  await expect(apply).toBeEnabled()
+  await expect(applyButton).toBeEnabled()
   await offset.fill('1o0')
   await offset.blur()
-  await expect(apply).toBeDisabled()
+  await expect(applyButton).toBeDisabled()
   await offset.press('Escape')
-  await apply.click()
+  await applyButton.click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
   await commit(kafka, 'careful', 5)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(page.getByText(/committed offset 5 of .* after the reset/)).toBeVisible()
-  expect(await committedOf(kafka, 'careful')).toContain('5 checkpoint 0')
+  expect(await readCommittedOffsets(kafka, 'careful')).toContain('5 checkpoint 0')
 })
 
 test('resets a group with the keyboard alone', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await clientOf(loupe)
+  const kafka = await getOrCreateClient(loupe)
   await commit(kafka, 'nightly-report', 12)
-  await goToAddress(page, '#/c/local/groups/nightly-report')
+  await goToRoute(page, '#/c/local/groups/nightly-report')
   await pressTabUntil(page, 'Reset offsets')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('radio', { name: 'Date and time' })).toBeFocused()
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('ArrowLeft')
   await expect(page.getByRole('radio', { name: 'Earliest' })).toBeChecked()
-  await expect(effect(page)).toContainText('36 read again')
+  await expect(effectRegion(page)).toContainText('36 read again')
   await pressTabUntil(page, `Offset of ${TOPIC}-0`)
   await page.keyboard.press('Space')
   await page.keyboard.press('ArrowDown')
   await expect(page.getByRole('slider', { name: `Offset of ${TOPIC}-1` })).toBeFocused()
   await page.keyboard.press('Alt+ArrowRight')
-  await expect(newOffset(page, 1)).toHaveValue('1')
+  await expect(newOffsetField(page, 1)).toHaveValue('1')
   await page.keyboard.press('Enter')
   await page.keyboard.type('5')
   await page.keyboard.press('Enter')
-  await expect(effect(page)).toContainText('19 read again')
+  await expect(effectRegion(page)).toContainText('19 read again')
   await pressTabUntil(page, 'Apply')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await committedOf(kafka, 'nightly-report')).toEqual(['12 checkpoint 0', '5', '0'])
+  expect(await readCommittedOffsets(kafka, 'nightly-report')).toEqual(['12 checkpoint 0', '5', '0'])
   await pressTabUntil(page, 'Undo')
   await page.keyboard.press('Enter')
   await expect(page.getByText('The group is empty:')).toBeVisible()
@@ -288,20 +308,20 @@ test('resets a group with the keyboard alone', { tag: '@electron' }, async ({ lo
 
 test('clones a group, and deletes the offsets of a topic', async ({ loupe }) => {
   const { page } = loupe
-  const kafka = await clientOf(loupe)
+  const kafka = await getOrCreateClient(loupe)
   await commit(kafka, 'original', 8)
-  await goToAddress(page, '#/c/local/groups/original')
+  await goToRoute(page, '#/c/local/groups/original')
   await page.getByRole('button', { name: 'Group actions' }).click()
   await page.getByRole('menuitem', { name: 'Clone group…' }).click()
   await page.getByRole('textbox', { name: 'Group id' }).fill('clone')
   await page.keyboard.press('Enter')
-  await expect(newOffset(page, 2)).toHaveValue('8')
+  await expect(newOffsetField(page, 2)).toHaveValue('8')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
-  expect(await committedOf(kafka, 'clone')).toEqual(['8', '8', '8'])
-  await goToAddress(page, '#/c/local/groups/original')
+  expect(await readCommittedOffsets(kafka, 'clone')).toEqual(['8', '8', '8'])
+  await goToRoute(page, '#/c/local/groups/original')
   await page.getByRole('gridcell', { name: TOPIC }).first().click({ button: 'right' })
   await page.getByRole('menuitem', { name: 'Delete offsets of this topic…' }).click()
   await page.getByRole('button', { name: 'Delete offsets' }).click()
-  await expect.poll(() => committedOf(kafka, 'original')).toEqual([])
+  await expect.poll(() => readCommittedOffsets(kafka, 'original')).toEqual([])
 })

@@ -1,29 +1,34 @@
-/** A cluster that does not respond: the banner, the diagnosis, and the records that were loaded before. */
+/**
+ * Tests the UI while no broker responds: the outage banner, the diagnosis dialog, and filtering of already loaded
+ * records.
+ */
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { nodeRow, selectAction } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: scaledMs(90_000) })
 
-const BROKERS = [1, 2, 3]
+const BROKER_IDS = [1, 2, 3]
 
-test('explains why the brokers do not respond', async ({ loupe: { page } }) => {
+test('shows an outage banner and a diagnosis of each broker when all brokers are frozen', async ({
+  loupe: { page },
+}) => {
   await waitForLocalCluster(page)
   await goTo(page, 'Topics')
   await expect(page.getByRole('grid', { name: 'Topics' }).getByTitle('Healthy').first()).toBeVisible()
-  await goToAddress(page, '#/c/local/topics/orders')
+  await goToRoute(page, '#/c/local/topics/orders')
   await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')
   await goTo(page, 'Local cluster')
-  for (const id of BROKERS) {
+  for (const id of BROKER_IDS) {
     await selectAction(page, `Broker ${id}`, 'Freeze…')
     await page.getByRole('textbox', { name: 'Seconds' }).fill('600')
     await page.getByRole('button', { name: 'Freeze', exact: true }).click()
     await expect(nodeRow(page, `Broker ${id}`).getByText('Frozen')).toBeVisible()
   }
-  await goToAddress(page, '#/c/local/topics/orders')
+  await goToRoute(page, '#/c/local/topics/orders')
   const banner = page.getByRole('alert').filter({ hasText: 'stopped responding' })
   await expect(banner).toContainText(/Next check in \d s|Checking/, { timeout: scaledMs(30_000) })
   await saveScreenshot(page, 'outage')
@@ -36,32 +41,34 @@ test('explains why the brokers do not respond', async ({ loupe: { page } }) => {
   await dialog.getByRole('button', { name: 'Close' }).last().click()
 })
 
-test('shows nothing as healthy while the cluster is unreachable', async ({ loupe: { page } }) => {
+test('shows only the last known health of topics while the cluster is unreachable', async ({
+  loupe: { page },
+}) => {
   await goTo(page, 'Topics')
   const topics = page.getByRole('grid', { name: 'Topics' })
   await expect(topics.getByTitle('Last known: Healthy').first()).toBeVisible()
   await expect(topics.getByTitle('Healthy', { exact: true })).toHaveCount(0)
-  await goToAddress(page, '#/c/local/topics/orders')
+  await goToRoute(page, '#/c/local/topics/orders')
 })
 
 test('filters the loaded records while the cluster does not respond', async ({ loupe: { page } }) => {
   const filter = page.getByRole('combobox', { name: 'Filter records' })
   const grid = page.getByRole('grid', { name: 'Records of orders' })
   const rows = grid.getByRole('row').filter({ hasText: 'orderId' })
-  const customer = /c-\d+/.exec((await rows.first().textContent()) ?? '')?.[0] ?? ''
-  await filter.fill(customer)
+  const customerId = /c-\d+/.exec((await rows.first().textContent()) ?? '')?.[0] ?? ''
+  await filter.fill(customerId)
   await filter.press('Enter')
-  await expect(grid.locator('mark').first()).toHaveText(customer)
-  await expect(rows.filter({ hasNotText: customer })).toHaveCount(0)
+  await expect(grid.locator('mark').first()).toHaveText(customerId)
+  await expect(rows.filter({ hasNotText: customerId })).toHaveCount(0)
 })
 
 test('hides the banner when the brokers respond again', async ({ loupe: { page, pageErrors } }) => {
   await goTo(page, 'Local cluster')
-  for (const id of BROKERS)
+  for (const id of BROKER_IDS)
     await nodeRow(page, `Broker ${id}`)
       .getByRole('button', { name: `Unfreeze broker ${id}` })
       .click()
-  await goToAddress(page, '#/c/local/topics/orders')
+  await goToRoute(page, '#/c/local/topics/orders')
   await expect(page.getByRole('alert').filter({ hasText: 'stopped responding' })).toBeHidden({
     timeout: scaledMs(30_000),
   })

@@ -1,18 +1,20 @@
-/** Produces one record and many records, and compares the bytes of the stored records. */
+/** Produces single records and runs bulk produce jobs, and verifies the bytes of the stored records. */
 import type { Page } from '@playwright/test'
 import { readRecord, systemRuntime } from '#broker'
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
-import { bootstrapOf } from '../screens/local-cluster.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 const TOPIC = 'orders.dead-letters'
 
-test('continues to produce while the editor is closed, and can be stopped', async ({ loupe }) => {
+test('keeps a bulk produce job running while the panel is closed, and lets the user pause and stop the job', async ({
+  loupe,
+}) => {
   const { page } = loupe
   await waitForLocalCluster(page)
-  await goToAddress(page, `#/c/local/topics/${TOPIC}?tab=messages&produce=true`)
+  await goToRoute(page, `#/c/local/topics/${TOPIC}?tab=messages&produce=true`)
   const panel = page.getByRole('region', { name: `Produce to ${TOPIC}` })
   await panel.getByRole('radio', { name: 'Many' }).click()
   await panel.locator('.monaco-editor').first().click()
@@ -33,11 +35,11 @@ test('continues to produce while the editor is closed, and can be stopped', asyn
   await panel.getByRole('button', { name: 'Close' }).click()
   await expect(panel).toBeHidden()
   await page.getByRole('button', { name: 'Produce', exact: true }).first().click()
-  const sentCount = async () =>
+  const readSentCount = async () =>
     Number((await panel.getByRole('status').locator('b').textContent())?.replace(/\s/g, ''))
-  await expect.poll(sentCount).toBeGreaterThan(0)
-  const before = await sentCount()
-  await expect.poll(sentCount).toBeGreaterThan(before)
+  await expect.poll(readSentCount).toBeGreaterThan(0)
+  const earlierCount = await readSentCount()
+  await expect.poll(readSentCount).toBeGreaterThan(earlierCount)
   await panel.getByRole('button', { name: 'Pause' }).click()
   await expect(panel.getByRole('status')).toContainText('paused')
   await page.getByRole('button', { name: '1 job' }).click()
@@ -45,21 +47,21 @@ test('continues to produce while the editor is closed, and can be stopped', asyn
   await expect(job).toContainText('Paused')
   await job.getByRole('button', { name: 'Resume' }).click()
   await expect(job.getByRole('button', { name: 'Pause' })).toBeVisible()
-  await goToAddress(page, `#/c/local/topics/${TOPIC}?tab=messages&produce=true`)
-  const rate = panel.getByRole('textbox', { name: 'Records/s' })
-  await rate.fill('2000')
-  await rate.press('Enter')
-  const slow = await sentCount()
-  // At 50 records/s, this would take 100 s.
-  await expect.poll(sentCount, { timeout: scaledMs(30_000) }).toBeGreaterThan(slow + 5_000)
+  await goToRoute(page, `#/c/local/topics/${TOPIC}?tab=messages&produce=true`)
+  const rateField = panel.getByRole('textbox', { name: 'Records/s' })
+  await rateField.fill('2000')
+  await rateField.press('Enter')
+  const countBeforeSpeedUp = await readSentCount()
+  // At the old rate of 50 records/s, 5,000 records would take 100 s, which exceeds the timeout.
+  await expect.poll(readSentCount, { timeout: scaledMs(30_000) }).toBeGreaterThan(countBeforeSpeedUp + 5_000)
   await panel.getByRole('button', { name: /^Stop/ }).click()
   await expect(panel.getByRole('status')).toContainText('stopped')
 })
 
-test('moves the focus into Produce, and keeps the panel when the topic is opened again', async ({
+test('focuses the Produce panel when it opens, and restores the panel when the user returns to the topic', async ({
   loupe: { page },
 }) => {
-  const choose = async (text: string) => {
+  const selectInPalette = async (text: string) => {
     await page.getByRole('dialog').getByRole('combobox').fill(text)
     await expect(page.getByRole('option', { selected: true })).toContainText(text.replace('>', ''))
     await page.keyboard.press('Enter')
@@ -67,8 +69,8 @@ test('moves the focus into Produce, and keeps the panel when the topic is opened
   const panel = page.getByRole('region', { name: 'Produce to customers' })
   const key = panel.getByRole('combobox', { name: 'Key', exact: true })
   await page.keyboard.press('ControlOrMeta+k')
-  await choose('>Produce to topic')
-  await choose('customers')
+  await selectInPalette('>Produce to topic')
+  await selectInPalette('customers')
   await expect(key).toBeFocused()
   await panel.getByRole('radio', { name: 'Many' }).click()
   await panel.getByRole('button', { name: 'Close' }).click()
@@ -77,7 +79,7 @@ test('moves the focus into Produce, and keeps the panel when the topic is opened
   await panel.getByRole('radio', { name: 'One' }).click()
   await goTo(page, 'Brokers')
   await page.keyboard.press('ControlOrMeta+k')
-  await choose('customers')
+  await selectInPalette('customers')
   await expect(key).toBeVisible()
   await expect(key).not.toBeFocused()
   await goTo(page, 'Topics')
@@ -87,7 +89,7 @@ test('moves the focus into Produce, and keeps the panel when the topic is opened
 
 test('shows a produced record even if the filter excludes it', async ({ loupe }) => {
   const { page } = loupe
-  await goToAddress(page, '#/c/local/topics/payments?tab=messages&produce=true')
+  await goToRoute(page, '#/c/local/topics/payments?tab=messages&produce=true')
   await page.getByRole('combobox', { name: 'Filter records' }).fill('nowhere to be found')
   await page.keyboard.press('Enter')
   const panel = page.getByRole('region', { name: 'Produce to payments' })
@@ -101,7 +103,7 @@ test('shows a produced record even if the filter excludes it', async ({ loupe })
 
 const COPY_TOPIC = 'e2e.copy'
 
-const panelOf = (page: Page) => page.getByRole('region', { name: `Produce to ${COPY_TOPIC}` })
+const producePanel = (page: Page) => page.getByRole('region', { name: `Produce to ${COPY_TOPIC}` })
 
 interface StoredRecord {
   readonly key: Buffer | null
@@ -109,16 +111,16 @@ interface StoredRecord {
   readonly headers: readonly { readonly key: string; readonly value: Buffer | null }[]
 }
 
-/** Reads the records with these offsets from the topic with one partition. */
-async function readStored(page: Page, offsets: readonly number[]): Promise<readonly StoredRecord[]> {
+/** Reads the records at the given offsets from the only partition of `COPY_TOPIC`. */
+async function readStoredRecords(page: Page, offsets: readonly number[]): Promise<readonly StoredRecord[]> {
   const records: StoredRecord[] = []
   await goTo(page, 'Local cluster')
-  await withKafkaClient(await bootstrapOf(page), async (client) => {
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
     for (const offset of offsets) {
       const address = { topic: COPY_TOPIC, partition: 0, offset, topicId: null }
-      const found = await readRecord(client, address, { runtime: systemRuntime })
-      if (found === null) throw new RangeError(`no record at offset ${offset}`)
-      const { record } = found
+      const readResult = await readRecord(client, address, { runtime: systemRuntime })
+      if (readResult === null) throw new RangeError(`no record at offset ${offset}`)
+      const { record } = readResult
       records.push({ key: record.key(), value: record.value(), headers: record.headers() })
     }
   })
@@ -138,51 +140,53 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
     ],
   }
   await goTo(page, 'Local cluster')
-  await withKafkaClient(await bootstrapOf(page), async (client) => {
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, { name: COPY_TOPIC, values: [] })
     const producer = client.producer()
     await producer.send({ topic: COPY_TOPIC, partition: 0, ...original })
     await producer.close()
   })
-  await goToAddress(page, `#/c/local/topics/${COPY_TOPIC}`)
+  await goToRoute(page, `#/c/local/topics/${COPY_TOPIC}`)
   await page
     .getByRole('grid', { name: `Records of ${COPY_TOPIC}` })
     .getByText('second')
     .click()
   await page.getByRole('button', { name: 'Edit as new' }).click()
-  await expect(panelOf(page).locator('.monaco-editor').first()).toBeVisible()
-  await panelOf(page).getByRole('button', { name: /^Send/ }).first().click()
-  await expect(panelOf(page).getByRole('status')).toContainText('Stored in')
-  expect(await readStored(page, [0, 1])).toEqual([original, original])
+  await expect(producePanel(page).locator('.monaco-editor').first()).toBeVisible()
+  await producePanel(page).getByRole('button', { name: /^Send/ }).first().click()
+  await expect(producePanel(page).getByRole('status')).toContainText('Stored in')
+  expect(await readStoredRecords(page, [0, 1])).toEqual([original, original])
 })
 
-test('distinguishes a null key, an empty key and a text key', async ({ loupe }) => {
+test('stores a null key as null and an empty key as zero bytes', async ({ loupe }) => {
   const { page } = loupe
-  await goToAddress(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
-  const modes = panelOf(page).getByRole('radiogroup', { name: 'Key is' })
-  const sent = panelOf(page).getByRole('region', { name: 'Sent' }).getByRole('listitem')
+  await goToRoute(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
+  const keyTypeOptions = producePanel(page).getByRole('radiogroup', { name: 'Key is' })
+  const sentItems = producePanel(page).getByRole('region', { name: 'Sent' }).getByRole('listitem')
   for (const [index, mode] of ['Null', 'Empty'].entries()) {
-    await modes.getByRole('radio', { name: mode }).click()
-    await panelOf(page).getByRole('button', { name: /^Send/ }).first().click()
-    await expect(sent).toHaveCount(index + 2)
+    await keyTypeOptions.getByRole('radio', { name: mode }).click()
+    await producePanel(page).getByRole('button', { name: /^Send/ }).first().click()
+    await expect(sentItems).toHaveCount(index + 2)
   }
-  const records = await readStored(page, [2, 3])
+  const records = await readStoredRecords(page, [2, 3])
   expect(records.map(({ key }) => key)).toEqual([null, Buffer.alloc(0)])
 })
 
-test('keeps the sent messages after a reload, and sends one of them again', async ({ loupe }) => {
+test('keeps the list of sent records after a reload, and “Send again” produces an identical record', async ({
+  loupe,
+}) => {
   const { page } = loupe
-  await goToAddress(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
-  const sent = panelOf(page).getByRole('region', { name: 'Sent' }).getByRole('listitem')
-  await expect(sent).toHaveCount(3)
+  await goToRoute(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
+  const sentItems = producePanel(page).getByRole('region', { name: 'Sent' }).getByRole('listitem')
+  await expect(sentItems).toHaveCount(3)
   await page.reload()
-  await expect(sent).toHaveCount(3)
-  await sent.last().getByRole('button', { name: 'Send again' }).click()
-  await expect(sent).toHaveCount(4)
-  const [first, again] = await readStored(page, [0, 4])
-  expect(again).toEqual(first)
+  await expect(sentItems).toHaveCount(3)
+  await sentItems.last().getByRole('button', { name: 'Send again' }).click()
+  await expect(sentItems).toHaveCount(4)
+  const [firstRecord, resentRecord] = await readStoredRecords(page, [0, 4])
+  expect(resentRecord).toEqual(firstRecord)
 })
 
-test('has no errors on the console', async ({ loupe }) => {
+test('logs no console errors during the previous tests', async ({ loupe }) => {
   expect(loupe.pageErrors).toEqual([])
 })

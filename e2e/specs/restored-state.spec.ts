@@ -1,4 +1,4 @@
-/** Tests that UI state survives a tab switch, and a restart on another port. */
+/** Tests that UI state is restored after a tab switch, and after the app restarts on a different port. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, test } from '../fixtures.ts'
@@ -23,9 +23,10 @@ test('keeps the open tabs, the selected topics and the collapsed side bar after 
   loupe,
 }) => {
   await loupe.page.getByRole('button', { name: 'Collapse side bar' }).click()
-  // The browser may drop messages that are sent just before the page closes.
-  await expect.poll(() => storedText(loupe.dataDirectory)).toContain('nav.folded')
-  await expect.poll(() => storedText(loupe.dataDirectory)).toContain('customers')
+  // Wait until the state is on disk, because the browser may drop a save request that is sent just before the page
+  // closes.
+  await expect.poll(() => readStoredState(loupe.dataDirectory)).toContain('nav.folded')
+  await expect.poll(() => readStoredState(loupe.dataDirectory)).toContain('customers')
   const { page } = await loupe.restart()
   const tabs = page.getByRole('navigation', { name: 'Open pages' })
   await expect(tabs.getByRole('button', { name: 'Brokers', exact: true })).toBeVisible()
@@ -35,7 +36,7 @@ test('keeps the open tabs, the selected topics and the collapsed side bar after 
 })
 
 /** Returns the stored UI state as text. */
-function storedText(dataDirectory: string): string {
+function readStoredState(dataDirectory: string): string {
   const folder = path.join(dataDirectory, 'workspace')
   const files = fs.readdirSync(folder).filter((name) => name.endsWith('.json'))
   return files.map((name) => fs.readFileSync(path.join(folder, name), 'utf8')).join('\n')

@@ -1,27 +1,32 @@
-/** Produces with the schema-based form, and reads and writes Protobuf without a registry. */
+/**
+ * Tests two features: producing with a form that is generated from a schema, and using Protobuf records without a
+ * schema registry.
+ */
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
-import { bootstrapOf } from '../screens/local-cluster.ts'
-import { registerSchema, registryUrlOf } from '../screens/schema-registry.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshots } from '../screens/screenshot.ts'
-import { goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 let bootstrap = ''
 
 test.beforeEach(async ({ loupe: { page } }) => {
   if (bootstrap !== '') return
   await waitForLocalCluster(page)
-  bootstrap = await bootstrapOf(page)
+  bootstrap = await readBrokerAddress(page)
 })
 
-async function choose(page: Page, field: string, option: string): Promise<void> {
+async function selectOption(page: Page, field: string, option: string): Promise<void> {
   await page.getByRole('combobox', { name: field, exact: true }).click()
   await page.getByRole('option', { name: option, exact: true }).click()
 }
 
-test('produces logical types and unions with the form', async ({ loupe: { page } }) => {
+test('produces an Avro record with logical types and unions from the generated form', async ({
+  loupe: { page },
+}) => {
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'refunds', values: [] }))
   const fields = Object.entries({
     id: { type: 'string', logicalType: 'uuid' },
@@ -30,15 +35,15 @@ test('produces logical types and unions with the form', async ({ loupe: { page }
     at: { type: 'long', logicalType: 'timestamp-micros' },
     tags: { type: 'map', values: 'boolean' },
   }).map(([name, type]) => ({ name, type }))
-  await registerSchema(await registryUrlOf(page), 'refunds-value', {
+  await registerSchema(await readRegistryUrl(page), 'refunds-value', {
     schema: JSON.stringify({ type: 'record', name: 'Refund', fields }),
   })
-  await goToAddress(page, '#/c/local/topics/refunds?tab=messages&produce=true')
+  await goToRoute(page, '#/c/local/topics/refunds?tab=messages&produce=true')
   const panel = page.getByRole('region', { name: 'Produce to refunds' })
   await panel.getByRole('button', { name: 'Form' }).click()
   await panel.getByRole('button', { name: 'Random' }).click()
   await panel.getByRole('button', { name: 'Now', exact: true }).click()
-  await choose(page, 'Type of value.order', 'long')
+  await selectOption(page, 'Type of value.order', 'long')
   await panel.getByRole('textbox', { name: 'value.order.long' }).fill('9007199254740993')
   await panel.getByRole('button', { name: 'Add entry to value.tags' }).click()
   await panel.getByRole('textbox', { name: 'Key 1 of value.tags' }).pressSequentially('gift')
@@ -59,7 +64,7 @@ test('produces logical types and unions with the form', async ({ loupe: { page }
     await name.hover({ position: { x: 2, y: 2 } })
     await name.hover()
     await expect(page.locator('.monaco-hover').getByText('decimal(20, 2)')).toBeVisible({ timeout: 2_000 })
-  }).toPass() // the editor loads its JSON worker in the background
+  }).toPass() // retry until the editor has loaded its JSON worker
   await name.click()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
@@ -71,9 +76,9 @@ test('produces logical types and unions with the form', async ({ loupe: { page }
 test('decodes and produces Protobuf with user-supplied .proto files', async ({ loupe: { page } }) => {
   const values = [Buffer.from([0x0a, 6, 0x0a, 4, ...Buffer.from('Oslo')]), Buffer.from([0x0a, 0xff])]
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'trips', values }))
-  await goToAddress(page, '#/c/local/topics/trips?tab=messages')
+  await goToRoute(page, '#/c/local/topics/trips?tab=messages')
   await page.getByRole('button', { name: 'Options' }).click()
-  await choose(page, 'Decode values as', 'Protobuf (.proto)')
+  await selectOption(page, 'Decode values as', 'Protobuf (.proto)')
   const dialog = page.getByRole('dialog', { name: 'Decode values as Protobuf' })
   const addFile = (name: string, text: string) =>
     dialog

@@ -1,45 +1,50 @@
-/** The schema registry: a long list, references, drafts, deleted schemas, and a registry that does not respond. */
+/** Tests the schema pages: a long subject list, references, and editing, inferring, deleting and restoring schemas. */
 
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
-import { bootstrapOf } from '../screens/local-cluster.ts'
-import { registerSchema, registryUrlOf, writeSubjects } from '../screens/schema-registry.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
+import { readRegistryUrl, registerSchema, writeSubjects } from '../screens/schema-registry.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
 const SUBJECT_COUNT = 5_000
 
-const record = (name: string, fields: readonly object[]) => JSON.stringify({ type: 'record', name, fields })
+const avroRecord = (name: string, fields: readonly object[]) =>
+  JSON.stringify({ type: 'record', name, fields })
 
-let registry = ''
+let registryUrl = ''
 let bootstrap = ''
 
 test.beforeEach(async ({ loupe: { page } }) => {
-  if (registry !== '') return
+  if (registryUrl !== '') return
   await waitForLocalCluster(page)
-  bootstrap = await bootstrapOf(page)
-  registry = await registryUrlOf(page)
+  bootstrap = await readBrokerAddress(page)
+  registryUrl = await readRegistryUrl(page)
 })
 
 test('lists 5,000 subjects', async ({ loupe: { page } }) => {
-  await registerSchema(registry, 'shop.Money', { schema: record('Money', [{ name: 'cents', type: 'long' }]) })
+  await registerSchema(registryUrl, 'shop.Money', {
+    schema: avroRecord('Money', [{ name: 'cents', type: 'long' }]),
+  })
   const subjects = Array.from({ length: SUBJECT_COUNT - 2 }, (_, index) => {
-    const schema = record(`Event${index}`, [{ name: `field${index}`, type: 'int' }])
+    const schema = avroRecord(`Event${index}`, [{ name: `field${index}`, type: 'int' }])
     return [`events-${index}-value`, { schema }] as const
   })
-  const broken = {
-    schema: record('Broken', [{ name: 'price', type: 'Price' }]),
+  const brokenSchema = {
+    schema: avroRecord('Broken', [{ name: 'price', type: 'Price' }]),
     references: [{ name: 'Price', subject: 'missing-price', version: 1 }],
   }
-  await writeSubjects(bootstrap, new Map([...subjects, ['broken-value', broken]]))
+  await writeSubjects(bootstrap, new Map([...subjects, ['broken-value', brokenSchema]]))
   await goTo(page, 'Schemas')
   await expect(page.getByText(/^5.\d{3} subjects$/).first()).toBeVisible()
   await expect(page.getByRole('row', { name: /broken-value/ })).toBeVisible()
 })
 
-test('shows an unreadable schema in its row, and finds fields and ids', async ({ loupe: { page } }) => {
+test('shows the error of an unparsable schema in its row, and filters subjects by field name and schema id', async ({
+  loupe: { page },
+}) => {
   await expect(page.getByRole('row', { name: /broken-value .*missing-price/ })).toBeVisible()
   const filter = page.getByRole('textbox', { name: 'Filter schemas' })
   await filter.fill('cents')
@@ -51,9 +56,9 @@ test('shows an unreadable schema in its row, and finds fields and ids', async ({
   await filter.fill('')
 })
 
-test('resolves references of Avro, JSON and Protobuf', async ({ loupe: { page } }) => {
+test('resolves schema references in Avro, JSON Schema and Protobuf', async ({ loupe: { page } }) => {
   const schemas = [
-    ['avro', 'AVRO', 'Tax', record('Tax', []), record('Bill', [{ name: 'tax', type: 'Tax' }])],
+    ['avro', 'AVRO', 'Tax', avroRecord('Tax', []), avroRecord('Bill', [{ name: 'tax', type: 'Tax' }])],
     ['json', 'JSON', 'tax.json', '{"type":"object"}', '{"properties":{"tax":{"$ref":"tax.json"}}}'],
     [
       'protobuf',
@@ -63,24 +68,26 @@ test('resolves references of Avro, JSON and Protobuf', async ({ loupe: { page } 
       'syntax = "proto3"; import "tax.proto"; message Bill { Tax tax = 1; }',
     ],
   ] as const
-  for (const [format, schemaType, name, used, schema] of schemas) {
+  for (const [format, schemaType, name, referencedSchema, schema] of schemas) {
     const subject = `${format}-tax`
-    await registerSchema(registry, subject, { schemaType, schema: used })
+    await registerSchema(registryUrl, subject, { schemaType, schema: referencedSchema })
     const references = [{ name, subject, version: 1 }]
-    await registerSchema(registry, `${format}-bill`, { schemaType, schema, references })
-    await goToAddress(page, `#/c/local/schemas/${format}-bill?tab=references`)
+    await registerSchema(registryUrl, `${format}-bill`, { schemaType, schema, references })
+    await goToRoute(page, `#/c/local/schemas/${format}-bill?tab=references`)
     const link = page.getByRole('region', { name: 'Uses' }).getByRole('link', { name: subject })
     await expect(link).toBeVisible()
     await link.click()
     await page.getByRole('tab', { name: 'References' }).click()
-    const users = page.getByRole('region', { name: 'Used by schemas' })
-    await expect(users.getByRole('link', { name: `${format}-bill` })).toBeVisible()
+    const usedByRegion = page.getByRole('region', { name: 'Used by schemas' })
+    await expect(usedByRegion.getByRole('link', { name: `${format}-bill` })).toBeVisible()
   }
 })
 
-test('corrects a draft, keeps it after a reload, and registers it', async ({ loupe: { page } }) => {
-  const id = await registerSchema(registry, 'tickets-value', {
-    schema: record('Ticket', [{ name: 'seat', type: 'int' }]),
+test('fixes an incompatible schema edit with a quick fix, keeps the edit after a reload, and registers it', async ({
+  loupe: { page },
+}) => {
+  const id = await registerSchema(registryUrl, 'tickets-value', {
+    schema: avroRecord('Ticket', [{ name: 'seat', type: 'int' }]),
   })
   // Confluent's wire format: the magic byte 0, the schema id, and the Avro data (42 is the zigzag encoding of seat =
   // 21).
@@ -89,25 +96,25 @@ test('corrects a draft, keeps it after a reload, and registers it', async ({ lou
   await withKafkaClient(bootstrap, (client) =>
     createTopic(client, { name: 'tickets', values: [value, value] }),
   )
-  await goToAddress(page, '#/c/local/schemas/tickets-value?tab=evolve')
-  const draft = page.getByRole('textbox', { name: 'Draft of the schema' })
-  await draft.focus()
+  await goToRoute(page, '#/c/local/schemas/tickets-value?tab=evolve')
+  const draftEditor = page.getByRole('textbox', { name: 'Draft of the schema' })
+  await draftEditor.focus()
   await page.keyboard.press('ControlOrMeta+a')
-  await page.keyboard.press('Delete') // with selected text, the editor would add brackets around it
+  await page.keyboard.press('Delete') // delete first: typing a bracket would wrap the selected text instead of replacing it
   await page.keyboard.insertText('x')
   await expect(page.getByRole('heading', { name: 'Not a valid schema' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Register version 2' })).toBeDisabled()
   await page.keyboard.press('Backspace')
-  await page.keyboard.insertText(`${record('Ticket', [{ name: 'price', type: 'int' }])}\n`)
-  const result = page.getByRole('region', { name: 'Effect of the draft' })
-  await expect(result.getByRole('heading', { name: 'Version 2 breaks Backward' })).toBeVisible()
-  await expect(result.getByRole('row', { name: /Full transitive price has no default/ })).toBeVisible()
-  await expect(result.getByRole('row', { name: /seat Lost, as in 21 2/ })).toBeVisible()
+  await page.keyboard.insertText(`${avroRecord('Ticket', [{ name: 'price', type: 'int' }])}\n`)
+  const effectRegion = page.getByRole('region', { name: 'Effect of the draft' })
+  await expect(effectRegion.getByRole('heading', { name: 'Version 2 breaks Backward' })).toBeVisible()
+  await expect(effectRegion.getByRole('row', { name: /Full transitive price has no default/ })).toBeVisible()
+  await expect(effectRegion.getByRole('row', { name: /seat Lost, as in 21 2/ })).toBeVisible()
   await expectAccessible(page)
-  await result.getByRole('button', { name: 'Add a default to price' }).click()
-  await expect(result.getByRole('heading', { name: 'Version 2 can be registered' })).toBeVisible()
+  await effectRegion.getByRole('button', { name: 'Add a default to price' }).click()
+  await expect(effectRegion.getByRole('heading', { name: 'Version 2 can be registered' })).toBeVisible()
   await page.reload()
-  await expect(result.getByRole('heading', { name: 'Version 2 can be registered' })).toBeVisible()
+  await expect(effectRegion.getByRole('heading', { name: 'Version 2 can be registered' })).toBeVisible()
   await page.getByRole('button', { name: 'Register version 2' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Register' }).click()
   await expect(page.getByText('Version 2 is the latest')).toBeVisible()
@@ -120,7 +127,7 @@ test('corrects a draft, keeps it after a reload, and registers it', async ({ lou
 test('infers a schema from the records of a topic', async ({ loupe: { page } }) => {
   const order = Buffer.from('{"orderId":7,"city":"Oslo"}')
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'parcels', values: [order] }))
-  await goToAddress(page, '#/c/local/schemas?dialog=create')
+  await goToRoute(page, '#/c/local/schemas?dialog=create')
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('combobox', { name: 'Topic' }).fill('parcels')
   await page.getByRole('option', { name: 'parcels' }).click()
@@ -133,8 +140,10 @@ test('infers a schema from the records of a topic', async ({ loupe: { page } }) 
   await expect(page.getByText('Version 1 is the latest')).toBeVisible()
 })
 
-test('deletes a subject after showing its topic, and restores it', async ({ loupe: { page } }) => {
-  await goToAddress(page, '#/c/local/schemas/parcels-value')
+test('shows in the delete dialog which topic still uses the subject, then deletes and restores the subject', async ({
+  loupe: { page },
+}) => {
+  await goToRoute(page, '#/c/local/schemas/parcels-value')
   await page.getByRole('button', { name: 'Schema actions' }).click()
   await page.getByRole('menuitem', { name: 'Delete subject…' }).click()
   const dialog = page.getByRole('dialog')

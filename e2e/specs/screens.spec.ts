@@ -1,12 +1,12 @@
 /**
  * Checks the accessibility of every screen with live data, in the light and the dark theme. Set LOUPE_SCREENSHOTS to
- * take the screenshots of the README.
+ * take the screenshots for the README.
  */
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
-import { registerSchema, registryUrlOf } from '../screens/schema-registry.ts'
+import { readRegistryUrl, registerSchema } from '../screens/schema-registry.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 /** Columns: the screen's name, its route, and a text that appears when its data has loaded. */
 const SCREENS = [
@@ -15,7 +15,7 @@ const SCREENS = [
   ['messages', '#/c/local/topics/orders?tab=messages', 'orderId'],
   ['partitions', '#/c/local/topics/orders?tab=partitions', 'Leader'],
   ['configuration', '#/c/local/topics/orders?tab=configuration', 'retention.ms'],
-  ['produce', '#/c/local/topics/orders?tab=messages&produce=true', 'Time when sent'],
+  ['produce', '#/c/local/topics/orders?tab=messages&produce=true', 'Timestamp set on send'],
   ['groups', '#/c/local/groups', 'click-analytics'],
   ['group', '#/c/local/groups/click-analytics', 'clicks'],
   ['brokers', '#/c/local/brokers', '127.0.0.1'],
@@ -34,17 +34,17 @@ const SCREENS = [
 test('waits for demo data', async ({ loupe }) => {
   await waitForLocalCluster(loupe.page)
   const schema = '{"type":"record","name":"Money","fields":[{"name":"cents","type":"long"}]}'
-  await registerSchema(await registryUrlOf(loupe.page), 'shop.Money', { schema })
-  await loupe.page.waitForTimeout(6_000) // the page needs two samples for a rate, and committed offsets for a group
+  await registerSchema(await readRegistryUrl(loupe.page), 'shop.Money', { schema })
+  await loupe.page.waitForTimeout(6_000) // wait until rates have two samples and the demo groups have committed offsets
 })
 
-for (const [name, address, landmark] of SCREENS) {
+for (const [name, route, loadedText] of SCREENS) {
   test(`the screen ${name} has no serious accessibility violation in either theme`, async ({
     loupe: { page },
   }) => {
-    await goToAddress(page, address)
-    await expect(page.getByText(landmark).first()).toBeVisible()
-    await page.waitForTimeout(700) // the values of visible rows are loaded after the rows
+    await goToRoute(page, route)
+    await expect(page.getByText(loadedText).first()).toBeVisible()
+    await page.waitForTimeout(700) // some cell values load after their rows appear
     for (const theme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' })
       await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', theme)

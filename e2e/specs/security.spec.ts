@@ -1,4 +1,4 @@
-/** Secures the local cluster, and then manages its users, ACLs and quotas. Masks records. */
+/** Tests securing the local cluster, managing its users, ACLs and quotas, and masking sensitive data in records. */
 import { exec } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -10,9 +10,9 @@ import { createFileCipher } from '../../electron/platform/headless/file-cipher.t
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
-import { bootstrapOf } from '../screens/local-cluster.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot, saveScreenshots } from '../screens/screenshot.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
@@ -22,18 +22,18 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const field = (page: Page, name: string) =>
   page.getByRole('dialog').getByLabel(name, { exact: true }).and(page.locator('input, textarea'))
 
-async function confirm(page: Page, name: string): Promise<void> {
+async function submitDialog(page: Page, name: string): Promise<void> {
   await saveScreenshot(page, `security-${name}`)
   await page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
   await expect(page.getByRole('dialog')).toBeHidden()
 }
 
-test('secures the local cluster, keeps its records, and masks them', { tag: '@electron' }, async ({
-  loupe: { page },
-}) => {
+test('secures the local cluster without losing records, and masks sensitive values in the records', {
+  tag: '@electron',
+}, async ({ loupe: { page } }) => {
   test.slow() // the cluster starts twice
   await waitForLocalCluster(page)
-  bootstrapServers = await bootstrapOf(page)
+  bootstrapServers = await readBrokerAddress(page)
   await withKafkaClient(bootstrapServers, (client) =>
     createTopic(client, {
       name: 'accounts',
@@ -49,7 +49,7 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
   await saveScreenshots(page, 'security-client')
   await page.keyboard.press('Escape')
 
-  await goToAddress(page, '/c/local/topics/accounts')
+  await goToRoute(page, '/c/local/topics/accounts')
   const row = page.getByRole('row', { name: /gold/ })
   const inspector = page.getByRole('complementary', { name: 'Inspector' })
   await row.click()
@@ -64,7 +64,7 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
   await expect(row).toContainText('DE0212')
   await goTo(page, 'Schemas')
   await expect(page.getByRole('main')).toContainText('payments-value')
-  await goToAddress(page, '/c/local/metrics?view=mbeans') // the metrics ports require the password
+  await goToRoute(page, '/c/local/metrics?view=mbeans') // the metrics endpoints of a secured cluster need a password
   await expect(page.getByRole('treeitem', { name: 'kafka.server' })).toBeVisible()
 })
 
@@ -85,7 +85,7 @@ test('connects kcat with the copied commands', async ({ loupe: { page } }) => {
 })
 
 test('imports ACLs, and shows them in the matrix and on the page of a topic', async ({ loupe: { page } }) => {
-  await goToAddress(page, '/c/local/acls')
+  await goToRoute(page, '/c/local/acls')
   await button(page, 'Import and export').click()
   await page.getByRole('menuitem', { name: 'Import…' }).click()
   const commands = [
@@ -98,7 +98,7 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
     .getByRole('dialog')
     .getByRole('textbox')
     .fill(commands.map((options) => `kafka-acls.sh --add ${options}`).join('\n'))
-  await confirm(page, 'Add 8 ACLs')
+  await submitDialog(page, 'Add 8 ACLs')
   await button(page, 'User:billing on accounts: Read denied, Describe').click()
   await expect(page.getByText('An ACL denies Read on topic accounts')).toBeVisible()
   await page.keyboard.press('ArrowDown')
@@ -110,15 +110,15 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
   await saveScreenshot(page, 'security-matrix')
   await button(page, 'User:checkout on clicks: nothing').click()
   await expect(page.getByRole('complementary', { name: 'How it is decided' })).toContainText(
-    /No ACL allows it on any group.*--add --allow-principal User:checkout/,
+    /No ACL allows Read on any group.*--add --allow-principal User:checkout/,
   )
   await button(page, 'Allow this…').click()
-  await confirm(page, 'Add ACL')
+  await submitDialog(page, 'Add ACL')
   await expect(page.getByText('An ACL allows Read on topic clicks')).toBeVisible()
-  await goToAddress(page, '/c/local/topics/accounts?tab=access')
+  await goToRoute(page, '/c/local/topics/accounts?tab=access')
   await expect(page.getByRole('row', { name: /User:deploy/ })).toContainText('from 10.0.0.4')
   await saveScreenshot(page, 'security-access')
-  await goToAddress(page, '/c/local/groups/click-analytics?tab=access')
+  await goToRoute(page, '/c/local/groups/click-analytics?tab=access')
   await expect(page.getByRole('row', { name: /User:deploy/ })).toContainText('Delete on all groups')
   await page.getByRole('tab', { name: 'Lag' }).click()
   await expect(page.getByRole('grid')).toContainText('clicks') // the demo also runs on a secured cluster
@@ -126,7 +126,7 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
 })
 
 test('shows which quota applies to a client', async ({ loupe: { page } }) => {
-  await goToAddress(page, '/c/local/acls?view=quotas')
+  await goToRoute(page, '/c/local/acls?view=quotas')
   for (const [user, quota] of [
     ['', 'Consume'],
     ['billing', 'Produce'],
@@ -134,7 +134,7 @@ test('shows which quota applies to a client', async ({ loupe: { page } }) => {
     await button(page, 'Add quota').click()
     await field(page, 'User').fill(user)
     await field(page, quota).fill('50 MiB')
-    await confirm(page, 'Save quota')
+    await submitDialog(page, 'Save quota')
   }
   await page.getByPlaceholder('any other').first().fill('billing')
   await page.keyboard.press('Tab')
@@ -146,12 +146,12 @@ test('shows which quota applies to a client', async ({ loupe: { page } }) => {
 
 const USER_PASSWORD = 'password-of-billing'
 
-test('stages a user', async ({ loupe: { page } }) => {
-  await goToAddress(page, '/c/local/acls?view=users')
+test('adds a user as a staged change, and applies the change', async ({ loupe: { page } }) => {
+  await goToRoute(page, '/c/local/acls?view=users')
   await button(page, 'Add user').click()
   await field(page, 'Name').fill('billing')
   await field(page, 'Password').fill(USER_PASSWORD)
-  await confirm(page, 'Stage for later')
+  await submitDialog(page, 'Stage for later')
   await saveScreenshot(page, 'security-staged')
   await page.getByRole('button', { name: 'Apply 1' }).click()
   await expect(page.getByRole('grid', { name: 'Users' })).toContainText('billing')
@@ -186,12 +186,12 @@ test('imports a connection, duplicates it and exports both', async ({ loupe: { p
     buffer: Buffer.from(JSON.stringify({ loupeConnections: [connection] })),
   })
   await expect(page.getByRole('dialog')).toContainText(bootstrapServers)
-  await confirm(page, 'Add 1 connection')
+  await submitDialog(page, 'Add 1 connection')
   await button(page, 'Duplicate Shop').click()
   await expect(field(page, 'Name')).toHaveValue('Shop (2)')
   await button(page, 'Use a proxy or an SSH tunnel').click()
   await field(page, 'Proxy or SSH tunnel').fill('ssh://bastion')
-  await confirm(page, 'Save')
+  await submitDialog(page, 'Save')
   await goTo(page, 'Settings')
   await button(page, 'Export…').click()
   await field(page, 'Folder').fill(dataDirectory)
@@ -200,14 +200,14 @@ test('imports a connection, duplicates it and exports both', async ({ loupe: { p
   await page.keyboard.press('Escape')
 })
 
-test('shows what a restricted user may see, and names the missing permissions', async ({
+test('shows only the authorized resources to a restricted user, and names the missing permissions', async ({
   loupe: { page },
 }) => {
   await page.getByRole('button', { name: /^Connection:/ }).click()
   await page.getByRole('menuitem', { name: /^Shop (?!\(2)/ }).click()
   await expect(page).toHaveURL(/\/c\/[\da-f-]{36}/)
   const connection = /\/c\/[\da-f-]{36}/.exec(page.url())?.[0]
-  const pages = {
+  const expectedTextByRoute = {
     overview: 'clicks',
     topics: 'customers',
     brokers: '127.0.0.1',
@@ -218,38 +218,43 @@ test('shows what a restricted user may see, and names the missing permissions', 
     'groups/click-analytics': 'Describe on the group',
     'acls?view=quotas': 'DescribeConfigs on the cluster',
   }
-  for (const [address, text] of Object.entries(pages)) {
-    await goToAddress(page, `${connection}/${address}`)
+  for (const [route, text] of Object.entries(expectedTextByRoute)) {
+    await goToRoute(page, `${connection}/${route}`)
     await expect(page.getByRole('main')).toContainText(text)
-    await saveScreenshot(page, `security-restricted-${address.replace(/\W/g, '-')}`)
+    await saveScreenshot(page, `security-restricted-${route.replace(/\W/g, '-')}`)
   }
   await goTo(page, 'Settings')
 })
 
-test('keeps secrets out of the files and the UI', async ({ loupe: { page, dataDirectory, pageErrors } }) => {
+test('stores no plaintext secret in the data directory or in the memory of the UI', async ({
+  loupe: { page, dataDirectory, pageErrors },
+}) => {
   const files = fs
     .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name))
-  const stored = fs
+  const encryptedPasswordMatches = fs
     .readFileSync(path.join(dataDirectory, 'secrets.json'), 'utf8')
     .matchAll(/"password":\s*"([^"]+)"/g)
   const cipher = createFileCipher(dataDirectory)
-  const decrypted = await Promise.all(Array.from(stored, ([, text = '']) => cipher.decrypt(text)))
-  const secrets = [...new Set(decrypted.flatMap((text) => text.split('\n')))]
+  const decryptedTexts = await Promise.all(
+    Array.from(encryptedPasswordMatches, ([, text = '']) => cipher.decrypt(text)),
+  )
+  const secrets = [...new Set(decryptedTexts.flatMap((text) => text.split('\n')))]
   expect(secrets).toContain(USER_PASSWORD)
-  expect(secrets).toHaveLength(4) // also the passwords of admin and of the internal user, and the key of delegation tokens
+  expect(secrets).toHaveLength(4) // the other three are the admin password, the internal user's password and the delegation token key
   const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
   expect(files.filter((file) => hasSecret(readIfPresent(file)))).toEqual([])
-  // The reload removes the passwords that this test has typed or read. The services must not send them back.
+  // Reloading removes the passwords that earlier tests typed from the JavaScript heap. The back end must not send any
+  // password to the new page.
   await page.reload()
   await button(page, 'Edit Shop').click()
-  const heap = await heapOf(page)
+  const heap = await takeHeapSnapshot(page)
   expect([heap.includes('ssh://bastion'), hasSecret(heap)]).toEqual([true, false])
   expect(pageErrors).toEqual([])
 })
 
-async function heapOf(page: Page): Promise<string> {
+async function takeHeapSnapshot(page: Page): Promise<string> {
   const session = await page.context().newCDPSession(page)
   const chunks: string[] = []
   session.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk))

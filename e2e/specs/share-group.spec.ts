@@ -1,8 +1,8 @@
-/** The page of a share group with two members. */
+/** Tests the share group page with a group that has two members. */
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { waitForDemoTopic } from '../screens/demo-topic.ts'
-import { bootstrapOf } from '../screens/local-cluster.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 import { RawClient } from '../wire/raw-client.ts'
@@ -16,7 +16,7 @@ test('shows the members of a share group, and deletes the group after the member
 }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
-  const bootstrap = await bootstrapOf(page)
+  const bootstrap = await readBrokerAddress(page)
   const client = await RawClient.connect(bootstrap)
   const topicId = await waitForDemoTopic(client, TOPIC)
   client.close()
@@ -42,7 +42,7 @@ test('shows the members of a share group, and deletes the group after the member
     const members = page.getByRole('complementary', { name: 'Members' })
     await expect(members.getByRole('option')).toHaveCount(2)
     await expect(members.getByText(/No partitions/)).toHaveCount(0)
-    await expect.poll(() => results.confirmedValues.size).toBeGreaterThan(0)
+    await expect.poll(() => results.acknowledgedValues.size).toBeGreaterThan(0)
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
       await page.waitForTimeout(700) // the values are updated every second
@@ -52,9 +52,9 @@ test('shows the members of a share group, and deletes the group after the member
     const member = members.getByRole('option').first()
     await member.click()
     await expect(member).toHaveAttribute('aria-selected', 'true')
-    const epoch = page.getByText('Member epoch')
-    if (!(await epoch.isVisible())) await page.keyboard.press('Enter') // Enter opens the inspector if it is closed
-    await expect(epoch).toBeVisible()
+    const memberEpochLabel = page.getByText('Member epoch')
+    if (!(await memberEpochLabel.isVisible())) await page.keyboard.press('Enter') // pressing Enter opens the inspector
+    await expect(memberEpochLabel).toBeVisible()
     await expect(page.getByText('Lag, shared')).toBeVisible()
     await saveScreenshot(page, 'share-group-member')
   } finally {

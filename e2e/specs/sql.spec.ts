@@ -1,34 +1,34 @@
-/** SQL over the topics of the demo shop. */
+/** Tests SQL queries on the demo topics. */
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
-import { bootstrapOf } from '../screens/local-cluster.ts'
+import { readBrokerAddress } from '../screens/local-cluster.ts'
 import { saveScreenshots } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
-const JOIN = `SELECT c.city, count(*) AS orders, sum(o.totalCents) * 0.01 AS revenue
+const JOIN_QUERY = `SELECT c.city, count(*) AS orders, sum(o.totalCents) * 0.01 AS revenue
 FROM orders AS o
 JOIN customers AS c ON c._key = o.customer
 GROUP BY ALL
 ORDER BY revenue DESC;`
 
-const editorOf = (page: Page) => page.locator('.sql-page .view-lines').first()
-const gridOf = (page: Page) => page.getByRole('grid', { name: 'Result' })
-const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const queryEditor = (page: Page) => page.locator('.sql-page .view-lines').first()
+const resultGrid = (page: Page) => page.getByRole('grid', { name: 'Result' })
+const clickButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 
-async function write(page: Page, text: string): Promise<void> {
-  await editorOf(page).click()
+async function replaceQueryText(page: Page, text: string): Promise<void> {
+  await queryEditor(page).click()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.insertText(text)
 }
 
-async function run(page: Page, text: string): Promise<void> {
-  await write(page, text)
+async function runQuery(page: Page, text: string): Promise<void> {
+  await replaceQueryText(page, text)
   await page.keyboard.press('ControlOrMeta+Enter')
 }
 
@@ -39,11 +39,11 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
   await goTo(page, 'SQL')
   await expect(page.getByRole('button', { name: /^Revenue per minute/ })).toBeVisible()
 
-  // The demo may still be writing its first records.
+  // Retry, because the demo may still be writing its first records.
   await expect(async () => {
-    await run(page, JOIN)
+    await runQuery(page, JOIN_QUERY)
     await expect(page.getByRole('button', { name: 'Stop', exact: true })).toBeHidden()
-    await expect(gridOf(page)).toContainText('Lisboa', { timeout: 3_000 })
+    await expect(resultGrid(page)).toContainText('Lisboa', { timeout: 3_000 })
   }).toPass()
   await page.getByRole('treeitem', { name: /^orders \d/ }).click()
   await expect(page.getByRole('treeitem', { name: 'totalCents int64' })).toBeVisible()
@@ -51,26 +51,28 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
   await expect(
     page.getByRole('figure', { name: 'revenue by city' }).locator('.recharts-bar-rectangle').first(),
   ).toBeVisible()
-  // The chart ignores the pointer until its layout is complete.
+  // Retry, because the chart ignores mouse events until its layout is complete.
   await expect(async () => {
     await page.locator('.recharts-bar-rectangle').first().hover({ force: true })
     await expect(page.locator('.table-row--marked')).toHaveCount(1, { timeout: 1_000 })
   }).toPass()
   await saveScreenshots(page, 'sql-join')
-  const cells = await gridOf(page).getByRole('gridcell').allTextContents()
+  const cellTexts = await resultGrid(page).getByRole('gridcell').allTextContents()
 
-  await click(page, 'Export')
+  await clickButton(page, 'Export')
   await page.getByRole('menuitem', { name: 'Parquet…' }).click()
   await page.getByRole('textbox', { name: 'File' }).press('Enter')
   await expect(page.getByText(/rows written to .*result\.parquet/)).toBeVisible()
-  await run(page, "SELECT city AS town, orders, revenue FROM 'result.parquet';")
-  await expect(gridOf(page)).toContainText('town')
-  await expect(gridOf(page).getByRole('gridcell')).toHaveText(cells)
+  await runQuery(page, "SELECT city AS town, orders, revenue FROM 'result.parquet';")
+  await expect(resultGrid(page)).toContainText('town')
+  await expect(resultGrid(page).getByRole('gridcell')).toHaveText(cellTexts)
   expect(pageErrors).toEqual([])
 })
 
-test('completes columns, marks errors, and stops a query', async ({ loupe: { page } }) => {
-  await run(page, 'FROM orders o SELECT o.custmer, ')
+test('autocompletes column names, underlines errors, and stops a running query', async ({
+  loupe: { page },
+}) => {
+  await runQuery(page, 'FROM orders o SELECT o.custmer, ')
   await expect(page.getByRole('alert').filter({ hasText: 'Did you mean customer?' })).toBeVisible()
   await expect(page.locator('.squiggly-error')).toHaveCount(1)
 
@@ -78,11 +80,11 @@ test('completes columns, marks errors, and stops a query', async ({ loupe: { pag
   await page.keyboard.type('o.tot')
   await expect(page.locator('.suggest-widget .focused')).toContainText('totalCents')
   await page.keyboard.press('Enter')
-  await expect(editorOf(page)).toContainText('o.totalCents')
+  await expect(queryEditor(page)).toContainText('o.totalCents')
 
-  await run(page, 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b;')
+  await runQuery(page, 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b;')
   await expect(page.getByText('Running the query…')).toBeVisible()
-  await click(page, 'Stop')
+  await clickButton(page, 'Stop')
   await expect(page.getByText('The query was stopped')).toBeVisible()
 })
 
@@ -90,51 +92,51 @@ test('keeps a saved query, its parameter and a pinned result after a reload', as
   loupe: { page, dataDirectory },
 }) => {
   const text = 'SELECT 1;\nSELECT :id + 1 AS next;'
-  await write(page, text)
+  await replaceQueryText(page, text)
   await page.getByRole('textbox', { name: 'Value of :id' }).fill('9007199254740992')
   await page.keyboard.press('Enter')
-  await expect(gridOf(page)).toContainText('9007199254740993')
-  await click(page, 'Pin')
-  await click(page, 'Save')
+  await expect(resultGrid(page)).toContainText('9007199254740993')
+  await clickButton(page, 'Pin')
+  await clickButton(page, 'Save')
   await page.getByRole('textbox', { name: 'Name' }).fill('shop/Next id')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { name: 'Next id' })).toBeVisible()
   expect(fs.readFileSync(path.join(dataDirectory, 'sql/queries/shop/Next id.sql'), 'utf8')).toBe(text)
 
   await page.reload()
-  await expect(page.getByRole('listitem').filter({ hasText: 'Next id' })).toBeVisible() // its tab
-  await expect(gridOf(page)).toContainText('9007199254740993')
+  await expect(page.getByRole('listitem').filter({ hasText: 'Next id' })).toBeVisible() // the query's tab
+  await expect(resultGrid(page)).toContainText('9007199254740993')
   await expect(page.getByRole('textbox', { name: 'Value of :id' })).toHaveValue('9007199254740992')
-  await click(page, 'History')
+  await clickButton(page, 'History')
   await expect(page.getByRole('row', { name: /AS next.*Pinned/ })).toBeVisible()
 
   await page.getByRole('row', { name: /AS town/ }).dblclick()
-  await expect(gridOf(page)).toContainText('Lisboa')
+  await expect(resultGrid(page)).toContainText('Lisboa')
 })
 
-test('shows the records that a condition skips, and keeps the draft of a closed tab', async ({
+test('shows how many records a WHERE condition skips, and keeps the unsaved query of a closed tab', async ({
   loupe: { page },
 }) => {
-  await click(page, 'New query')
+  await clickButton(page, 'New query')
   await expect(page.getByRole('heading', { name: 'Query 2' })).toBeVisible()
-  await write(page, 'FROM orders WHERE _offset > 0;')
+  await replaceQueryText(page, 'FROM orders WHERE _offset > 0;')
   await expect(page.locator('.code-hint')).toHaveText(/skips\s\d\srecord/)
   await page.getByRole('button', { name: /^Close Query 2/ }).click()
   await expect(page.getByRole('heading', { name: 'Query 1' })).toBeVisible()
   await page.getByRole('tab', { name: /^Saved/ }).click()
   await page.getByRole('treeitem', { name: /^FROM orders/ }).click()
-  await expect(editorOf(page)).toContainText('_offset')
+  await expect(queryEditor(page)).toContainText('_offset')
 })
 
-test('runs the examples', async ({ loupe: { page, pageErrors } }) => {
+test('runs the example queries, and reruns one on a snapshot', async ({ loupe: { page, pageErrors } }) => {
   for (const [name, column] of [
     [/^Slowest/, 'group_id'],
     [/^Customers without/, 'customer'],
     [/^Revenue per/, 'minute'],
   ] as const) {
-    await click(page, 'New query')
+    await clickButton(page, 'New query')
     await page.getByRole('button', { name }).click()
-    await expect(gridOf(page)).toContainText(column)
+    await expect(resultGrid(page)).toContainText(column)
   }
   await page.getByRole('radio', { name: /^Snapshot of/ }).press('Enter')
   await expect(page.getByText(/from the snapshot of/)).toBeVisible()
@@ -143,9 +145,11 @@ test('runs the examples', async ({ loupe: { page, pageErrors } }) => {
   expect(pageErrors).toEqual([])
 })
 
-test('shows the columns of a topic after its first record', async ({ loupe: { page } }) => {
+test('shows the inferred columns of an empty topic after its first record arrives', async ({
+  loupe: { page },
+}) => {
   await waitForLocalCluster(page)
-  await withKafkaClient(await bootstrapOf(page), async (client) => {
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
     await createTopic(client, { name: 'arrivals', values: [] })
     await goTo(page, 'SQL')
     await page.getByRole('tab', { name: 'Tables' }).click()

@@ -3,14 +3,14 @@
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { saveScreenshots } from '../screens/screenshot.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
 test('corrects an invalid staged value, and keeps the staged changes after a restart', async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
-  await goToAddress(page, '/c/local/topics/payments?tab=configuration')
+  await goToRoute(page, '/c/local/topics/payments?tab=configuration')
   await page.getByRole('button', { name: /^Edit retention.ms/ }).click()
   await page.getByRole('textbox', { name: 'retention.ms' }).fill('soon')
   await page.getByRole('button', { name: 'Stage', exact: true }).click()
@@ -34,12 +34,12 @@ test('corrects an invalid staged value, and keeps the staged changes after a res
   await page.getByRole('button', { name: 'Stage for later' }).click()
   await expect(panel).toContainText('2 staged changes')
   await expectAccessible(page)
-  const { page: next } = await loupe.restart()
-  await next.getByRole('button', { name: '2 staged' }).click()
-  await expect(next.getByRole('region', { name: 'Staged changes' })).toContainText('Delete topic')
+  const { page: restartedPage } = await loupe.restart()
+  await restartedPage.getByRole('button', { name: '2 staged' }).click()
+  await expect(restartedPage.getByRole('region', { name: 'Staged changes' })).toContainText('Delete topic')
 })
 
-test('applies the staged changes after the user has typed the name of the topic', async ({
+test('applies the staged changes after the user confirms the topic deletion by typing the topic name', async ({
   loupe: { page },
 }) => {
   const panel = page.getByRole('region', { name: 'Staged changes' })
@@ -66,8 +66,8 @@ test('undoes a config change in the activity log', async ({ loupe: { page, pageE
   await inspector.getByRole('button', { name: 'Show the change that undid this change' }).click()
   await expect(inspector).toContainText('Reset config payments')
   await saveScreenshots(page, 'activity')
-  const reset = log.getByRole('row', { name: /Reset config payments/ })
-  await reset.getByRole('button', { name: 'Undo' }).click()
-  await expect(reset).toContainText('Undone at')
+  const resetRow = log.getByRole('row', { name: /Reset config payments/ })
+  await resetRow.getByRole('button', { name: 'Undo' }).click()
+  await expect(resetRow).toContainText('Undone at')
   expect(pageErrors).toEqual([])
 })

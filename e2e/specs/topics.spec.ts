@@ -1,12 +1,14 @@
-/** The list of topics: filters, changes of several topics, and scroll positions. */
+/** Tests the topic list: filters, bulk changes, and restored scroll positions. */
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { nodeRow } from '../screens/local-cluster.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
 
-test('shows the group with the highest lag, and finds topics without groups', async ({ loupe: { page } }) => {
+test('shows the consumer group with the highest lag for each topic, and filters for topics without consumer groups', async ({
+  loupe: { page },
+}) => {
   await waitForLocalCluster(page)
   await goTo(page, 'Topics')
   const topics = page.getByRole('grid', { name: 'Topics' })
@@ -31,9 +33,7 @@ test('keeps the filter while another tab is open', async ({ loupe: { page } }) =
   await page.getByRole('button', { name: 'Clear filter' }).click()
 })
 
-test('does not show the offset range of a compacted topic as its exact number of records', async ({
-  loupe: { page },
-}) => {
+test('shows the record count of a compacted topic as an estimate', async ({ loupe: { page } }) => {
   const row = page.getByRole('row', { name: /customers/ })
   await expect(row).toContainText('≈')
   await row.getByRole('link', { name: 'customers' }).click()
@@ -41,7 +41,7 @@ test('does not show the offset range of a compacted topic as its exact number of
   await goTo(page, 'Topics')
 })
 
-test('stages the same config for several topics', async ({ loupe: { page } }) => {
+test('stages the same config change for several topics', async ({ loupe: { page } }) => {
   for (const name of [/customers/, /payments/]) {
     await page.getByRole('row', { name }).getByRole('checkbox').click()
   }
@@ -61,24 +61,24 @@ test('stages the same config for several topics', async ({ loupe: { page } }) =>
 })
 
 test('keeps scroll positions after switching tabs or reloading', async ({ loupe: { page } }) => {
-  await goToAddress(page, '#/c/local/topics/orders?tab=configuration')
+  await goToRoute(page, '#/c/local/topics/orders?tab=configuration')
   const configs = page.getByRole('group', { name: 'Configs of topic orders' })
-  const scrollTop = () => configs.evaluate((element) => element.scrollTop)
+  const readScrollTop = () => configs.evaluate((element) => element.scrollTop)
   await expect(configs.getByText('retention.ms').first()).toBeVisible()
   await configs.evaluate((element) => element.scrollTo({ top: 200 }))
   await goTo(page, 'Topics')
   await page.getByRole('button', { name: 'orders', exact: true }).click()
-  await expect.poll(scrollTop).toBe(200)
+  await expect.poll(readScrollTop).toBe(200)
   await page.reload()
   await expect(configs).toBeVisible()
-  await expect.poll(scrollTop).toBe(200)
+  await expect.poll(readScrollTop).toBe(200)
 })
 
 test('marks the replicas of a stopped broker as offline', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
   await nodeRow(page, 'Broker 3').getByRole('button', { name: 'Stop broker 3' }).click()
   await expect(nodeRow(page, 'Broker 3')).toContainText('Stopped')
-  await goToAddress(page, '#/c/local/topics/orders?tab=partitions')
+  await goToRoute(page, '#/c/local/topics/orders?tab=partitions')
   const partitions = page.getByRole('grid', { name: 'Partitions' })
   await expect(partitions.getByTitle('Broker 3, offline').first()).toBeVisible()
 })

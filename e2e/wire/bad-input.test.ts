@@ -1,4 +1,4 @@
-/** Invalid requests and overload: the broker responds like Apache Kafka, and continues to respond to other clients. */
+/** Checks that the broker handles invalid requests and overload like Apache Kafka, and keeps serving other clients. */
 import zlib from 'node:zlib'
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -15,22 +15,22 @@ import { fetch } from '#broker/wire/generated/fetch'
 import { incrementalAlterConfigs } from '#broker/wire/generated/incremental-alter-configs'
 import { metadata } from '#broker/wire/generated/metadata'
 import { produce } from '#broker/wire/generated/produce'
-import { BATCH_HEADER_BYTES, BATCH_OFFSETS, writeCrc } from '#broker/wire/record-batch'
+import { BATCH_FIELD_POSITIONS, BATCH_HEADER_BYTES, writeCrc } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import { loadApis } from '#broker/wire/testing/load-schemas'
 import { invalidRequests } from './invalid-requests.ts'
 import {
-  coordinatorOf,
   createTopic,
-  errorOf,
   eventually,
   fetchFrom,
+  findCoordinatorAddress,
   produceRequest,
   produceTo,
   recordOf,
+  responseErrorName,
   type Topic,
 } from './raw-calls.ts'
-import { ConnectionClosed, int32, RawClient, requestBytes } from './raw-client.ts'
+import { ConnectionClosed, encodeRequest, int32, RawClient } from './raw-client.ts'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
 const MAX_REQUEST_BYTES = 4_000_000
@@ -64,7 +64,7 @@ async function expectResponsiveBrokers(): Promise<void> {
   )
   for (const address of bootstrap().split(',')) {
     const probe = await RawClient.connect(address)
-    // A broker that was unregistered by a request registers again with its next heartbeat.
+    // Poll, because a test may have sent UnregisterBroker. The broker then registers again after its next heartbeat.
     await expect
       .poll(async () => (await probe.call(metadata, { topics: null }, 9)).brokers.length, {
         timeout: scaledMs(15_000),
@@ -74,8 +74,8 @@ async function expectResponsiveBrokers(): Promise<void> {
   }
 }
 
-/** Encodes a request header. */
-function headerOf(apiKey: number, apiVersion: number, correlationId = 1): Buffer {
+/** Encodes a request header with a null client id. */
+function encodeRequestHeader(apiKey: number, apiVersion: number, correlationId = 1): Buffer {
   const header = Buffer.alloc(10)
   header.writeInt16BE(apiKey, 0)
   header.writeInt16BE(apiVersion, 2)
@@ -99,8 +99,8 @@ describe('invalid frames', () => {
     await client.waitForClose()
   })
 
-  it('responds to other clients after a client has disconnected within a frame', async () => {
-    client.write(Buffer.concat([int32(1_000), headerOf(3, 1)]))
+  it('responds to other clients after a client has disconnected in the middle of a frame', async () => {
+    client.write(Buffer.concat([int32(1_000), encodeRequestHeader(3, 1)]))
     client.close()
   })
 
@@ -109,8 +109,9 @@ describe('invalid frames', () => {
     for (let round = 0; round < 150; round += 1) {
       const connection = await RawClient.connect(bootstrap())
       const body = Buffer.from(random.bytes(1 + random.below(300)))
-      // Half of the frames begin like a valid request, so that the decoders are tested too.
-      if (round % 2 === 0 && body.length >= 10) headerOf(random.below(70), random.below(14)).copy(body)
+      // Half of the frames start with a well-formed request header, so that the random bytes reach the body decoders.
+      if (round % 2 === 0 && body.length >= 10)
+        encodeRequestHeader(random.below(70), random.below(14)).copy(body)
       connection.writeFrame(body)
       connection.write(int32(-1))
       await connection.waitForClose()
@@ -126,7 +127,7 @@ describe('invalid frames', () => {
         numRuns: 1,
         seed: 9,
       })
-      const completeRequest = requestBytes(codec, request, { version, correlationId: 1 })
+      const completeRequest = encodeRequest(codec, request, { version, correlationId: 1 })
       const connection = await RawClient.connect(bootstrap())
       connection.writeFrame(completeRequest.subarray(0, completeRequest.length - 1))
       connection.write(int32(-1))
@@ -137,12 +138,12 @@ describe('invalid frames', () => {
 
 describe('invalid request headers', () => {
   it.each([
-    ['an unknown API', headerOf(999, 0)],
-    ['a negative API key', headerOf(-1, 0)],
-    ['an API that Kafka has removed', headerOf(4, 0)],
-    ['a version that is too new', headerOf(3, 99)],
-    ['a version that is too old', headerOf(1, 3)],
-    ['a negative version', headerOf(3, -5)],
+    ['an unknown API', encodeRequestHeader(999, 0)],
+    ['a negative API key', encodeRequestHeader(-1, 0)],
+    ['an API that Kafka has removed', encodeRequestHeader(4, 0)],
+    ['a version that is too new', encodeRequestHeader(3, 99)],
+    ['a version that is too old', encodeRequestHeader(1, 3)],
+    ['a negative version', encodeRequestHeader(3, -5)],
   ])('closes the connection after %s', async (_what, header) => {
     client.writeFrame(Buffer.concat([header, Buffer.alloc(20)]))
     await client.waitForClose()
@@ -152,17 +153,23 @@ describe('invalid request headers', () => {
 describe('invalid lengths in a request', () => {
   const ONE_MILLION = 1_000_000
   it.each([
-    ['a million topics without data', Buffer.concat([headerOf(3, 1), int32(ONE_MILLION)])],
-    ['2^31-1 topics', Buffer.concat([headerOf(3, 1), int32(2_147_483_647)])],
-    ['a negative number of topics', Buffer.concat([headerOf(3, 1), int32(-7)])],
-    ['a name longer than the request', Buffer.concat([headerOf(3, 1), int32(1), Buffer.from([0x7f, 0xff])])],
-    ['a million tagged fields', Buffer.concat([headerOf(3, 12), Buffer.from([0xc0, 0x84, 0x3d])])],
-    ['an unterminated varint', Buffer.concat([headerOf(3, 12), Buffer.alloc(20, 0xff)])],
-  ])('closes the connection after %s, without allocating memory', async (_what, body) => {
-    const initialValue = process.memoryUsage().rss
+    [
+      'a topic count of one million with no topics after it',
+      Buffer.concat([encodeRequestHeader(3, 1), int32(ONE_MILLION)]),
+    ],
+    ['2^31-1 topics', Buffer.concat([encodeRequestHeader(3, 1), int32(2_147_483_647)])],
+    ['a negative number of topics', Buffer.concat([encodeRequestHeader(3, 1), int32(-7)])],
+    [
+      'a name longer than the request',
+      Buffer.concat([encodeRequestHeader(3, 1), int32(1), Buffer.from([0x7f, 0xff])]),
+    ],
+    ['a million tagged fields', Buffer.concat([encodeRequestHeader(3, 12), Buffer.from([0xc0, 0x84, 0x3d])])],
+    ['an unterminated varint', Buffer.concat([encodeRequestHeader(3, 12), Buffer.alloc(20, 0xff)])],
+  ])('closes the connection after %s, without a large allocation', async (_what, body) => {
+    const baseline = process.memoryUsage().rss
     client.writeFrame(body)
     await client.waitForClose()
-    expect(process.memoryUsage().rss - initialValue).toBeLessThan(100 * 1024 * 1024)
+    expect(process.memoryUsage().rss - baseline).toBeLessThan(100 * 1024 * 1024)
   })
 })
 
@@ -174,13 +181,13 @@ describe('invalid record batches', () => {
   afterEach(async () => {
     const reader = await RawClient.connect(bootstrap())
     expect((await fetchFrom(reader, topic, 0)).highWatermark).toBe(0)
-    expect(errorOf(await produceTo(reader, topic, { records: [recordOf('v', 'k')] }))).toBe('NONE')
+    expect(responseErrorName(await produceTo(reader, topic, { records: [recordOf('v', 'k')] }))).toBe('NONE')
     reader.close()
   })
 
-  const batchWith = (change: (batch: Buffer) => void): Buffer => {
+  const modifiedBatch = (modify: (batch: Buffer) => void): Buffer => {
     const batch = encodeBatch({ records: [recordOf('v', 'k')] })
-    change(batch)
+    modify(batch)
     writeCrc(batch, 0, batch.length)
     return batch
   }
@@ -188,10 +195,10 @@ describe('invalid record batches', () => {
   const compressedBatch = (codec: number, payload: Buffer, recordCount = 1): Buffer => {
     const header = encodeBatch({ records: [recordOf('v', 'k')] }).subarray(0, BATCH_HEADER_BYTES)
     const batch = Buffer.concat([header, payload])
-    batch.writeInt32BE(batch.length - 12, BATCH_OFFSETS.batchLength)
-    batch.writeInt16BE(codec, BATCH_OFFSETS.attributes)
-    batch.writeInt32BE(recordCount, BATCH_OFFSETS.recordCount)
-    batch.writeInt32BE(recordCount - 1, BATCH_OFFSETS.lastOffsetDelta)
+    batch.writeInt32BE(batch.length - 12, BATCH_FIELD_POSITIONS.batchLength)
+    batch.writeInt16BE(codec, BATCH_FIELD_POSITIONS.attributes)
+    batch.writeInt32BE(recordCount, BATCH_FIELD_POSITIONS.recordCount)
+    batch.writeInt32BE(recordCount - 1, BATCH_FIELD_POSITIONS.lastOffsetDelta)
     writeCrc(batch, 0, batch.length)
     return batch
   }
@@ -199,37 +206,37 @@ describe('invalid record batches', () => {
   it.each([
     [
       'a length that exceeds the available bytes',
-      (b: Buffer) => b.writeInt32BE(1_000, BATCH_OFFSETS.batchLength),
+      (b: Buffer) => b.writeInt32BE(1_000, BATCH_FIELD_POSITIONS.batchLength),
     ],
     [
       'a length that is smaller than the header',
-      (b: Buffer) => b.writeInt32BE(10, BATCH_OFFSETS.batchLength),
+      (b: Buffer) => b.writeInt32BE(10, BATCH_FIELD_POSITIONS.batchLength),
     ],
-    ['a negative length', (b: Buffer) => b.writeInt32BE(-2_147_483_648, BATCH_OFFSETS.batchLength)],
+    ['a negative length', (b: Buffer) => b.writeInt32BE(-2_147_483_648, BATCH_FIELD_POSITIONS.batchLength)],
     [
       'more records than bytes',
       (b: Buffer) => {
-        b.writeInt32BE(1_000_000, BATCH_OFFSETS.recordCount)
-        b.writeInt32BE(999_999, BATCH_OFFSETS.lastOffsetDelta)
+        b.writeInt32BE(1_000_000, BATCH_FIELD_POSITIONS.recordCount)
+        b.writeInt32BE(999_999, BATCH_FIELD_POSITIONS.lastOffsetDelta)
       },
     ],
-    ['a negative number of records', (b: Buffer) => b.writeInt32BE(-1, BATCH_OFFSETS.recordCount)],
+    ['a negative number of records', (b: Buffer) => b.writeInt32BE(-1, BATCH_FIELD_POSITIONS.recordCount)],
     ['a record length of 2 GiB', (b: Buffer) => b.fill(0xff, BATCH_HEADER_BYTES, BATCH_HEADER_BYTES + 4)],
-    ['an unknown compression type', (b: Buffer) => b.writeInt16BE(6, BATCH_OFFSETS.attributes)],
-  ])('rejects a batch with %s', async (_what, change) => {
-    const outcome = errorOf(await produceTo(client, topic, batchWith(change)))
-    expect(['CORRUPT_MESSAGE', 'INVALID_RECORD']).toContain(outcome)
+    ['an unknown compression type', (b: Buffer) => b.writeInt16BE(6, BATCH_FIELD_POSITIONS.attributes)],
+  ])('rejects a batch with %s', async (_what, modify) => {
+    const errorName = responseErrorName(await produceTo(client, topic, modifiedBatch(modify)))
+    expect(['CORRUPT_MESSAGE', 'INVALID_RECORD']).toContain(errorName)
   })
 
   it.each([
     ['gzip', 1, () => zlib.gzipSync(Buffer.alloc(OVERSIZED_BYTES), { level: 1 })],
     ['zstd', 4, () => zlib.zstdCompressSync(Buffer.alloc(OVERSIZED_BYTES))],
   ])(
-    'rejects %s data that is too large, before all data is decompressed',
+    'rejects a %s batch whose decompressed size is too large, without decompressing all of it',
     async (_name, codec, compressData) => {
       const oversizedBatch = compressedBatch(codec, compressData())
-      const outcome = errorOf(await produceTo(client, topic, oversizedBatch))
-      expect(['CORRUPT_MESSAGE', 'MESSAGE_TOO_LARGE', 'INVALID_RECORD']).toContain(outcome)
+      const errorName = responseErrorName(await produceTo(client, topic, oversizedBatch))
+      expect(['CORRUPT_MESSAGE', 'MESSAGE_TOO_LARGE', 'INVALID_RECORD']).toContain(errorName)
     },
   )
 
@@ -246,8 +253,8 @@ describe('invalid record batches', () => {
         Buffer.from(random.bytes(1 + random.below(200))),
         1 + random.below(1_000),
       )
-      const outcome = errorOf(await produceTo(client, topic, randomBatch))
-      expect(['CORRUPT_MESSAGE', 'INVALID_RECORD']).toContain(outcome)
+      const errorName = responseErrorName(await produceTo(client, topic, randomBatch))
+      expect(['CORRUPT_MESSAGE', 'INVALID_RECORD']).toContain(errorName)
     }
   })
 })
@@ -255,13 +262,13 @@ describe('invalid record batches', () => {
 describe('unknown and invalid resources', () => {
   it('returns the error codes of Apache Kafka for unknown topics, partitions and groups', async () => {
     const deletion = await client.call(deleteTopics, { topics: [{ name: 'nowhere' }], timeoutMs: 500 }, 6)
-    expect(deletion.responses.map(errorOf)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
+    expect(deletion.responses.map(responseErrorName)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
     const partitionsResponse = await client.call(
       createPartitions,
       { topics: [{ name: 'nowhere', count: 3, assignments: null }], timeoutMs: 500, validateOnly: false },
       3,
     )
-    expect(partitionsResponse.results.map(errorOf)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
+    expect(partitionsResponse.results.map(responseErrorName)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
     const alteredConfigs = await client.call(
       incrementalAlterConfigs,
       {
@@ -276,26 +283,26 @@ describe('unknown and invalid resources', () => {
       },
       1,
     )
-    expect(alteredConfigs.responses.map(errorOf)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
-    const coordinator = await RawClient.connect(await coordinatorOf(client, 'unknown'))
+    expect(alteredConfigs.responses.map(responseErrorName)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
+    const coordinator = await RawClient.connect(await findCoordinatorAddress(client, 'unknown'))
     extraClients.push(coordinator)
-    const groups = await eventually('the coordinator', async () => {
+    const deleteGroupErrors = await eventually('the coordinator', async () => {
       const { results } = await coordinator.call(deleteGroups, { groupsNames: ['unknown'] }, 2)
-      const outcomes = results.map(errorOf)
-      return outcomes.some((outcome) => outcome.includes('COORDINATOR')) ? null : outcomes
+      const errorNames = results.map(responseErrorName)
+      return errorNames.some((errorName) => errorName.includes('COORDINATOR')) ? null : errorNames
     })
-    expect(groups).toEqual(['GROUP_ID_NOT_FOUND'])
+    expect(deleteGroupErrors).toEqual(['GROUP_ID_NOT_FOUND'])
     const unknownTopic = { name: 'nowhere', topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' }
-    expect(errorOf(await produceTo(client, unknownTopic, { records: [recordOf('v')] }))).toBe(
+    expect(responseErrorName(await produceTo(client, unknownTopic, { records: [recordOf('v')] }))).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     )
     expect(
-      errorOf(await produceTo(client, unknownTopic, { records: [recordOf('v')] }, { version: 13 })),
+      responseErrorName(await produceTo(client, unknownTopic, { records: [recordOf('v')] }, { version: 13 })),
     ).toBe('UNKNOWN_TOPIC_ID')
     const topic = await createTopic(client, uniqueName('few'))
-    expect(errorOf(await produceTo(client, topic, { records: [recordOf('v')] }, { partition: 4 }))).toBe(
-      'UNKNOWN_TOPIC_OR_PARTITION',
-    )
+    expect(
+      responseErrorName(await produceTo(client, topic, { records: [recordOf('v')] }, { partition: 4 })),
+    ).toBe('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
   it.each([
@@ -309,27 +316,27 @@ describe('unknown and invalid resources', () => {
     for (const version of [2, 4, 5, 7]) {
       const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [], ...spec }
       const { topics } = await client.call(createTopics, { topics: [topic], timeoutMs: 500 }, version)
-      expect(topics.map(errorOf)).toEqual([error])
+      expect(topics.map(responseErrorName)).toEqual([error])
     }
   })
 
   it('accepts the longest allowed topic name', async () => {
     const topic = await createTopic(client, `${uniqueName('long')}-`.padEnd(249, 'x'))
-    expect(errorOf(await produceTo(client, topic, { records: [recordOf('v')] }))).toBe('NONE')
+    expect(responseErrorName(await produceTo(client, topic, { records: [recordOf('v')] }))).toBe('NONE')
     const deletion = await client.call(deleteTopics, { topics: [{ name: topic.name }], timeoutMs: 500 }, 6)
-    expect(deletion.responses.map(errorOf)).toEqual(['NONE'])
+    expect(deletion.responses.map(responseErrorName)).toEqual(['NONE'])
   })
 
-  it('rejects records for internal topics', async () => {
-    const internal = { name: '__consumer_offsets', topicId: '' }
-    expect(errorOf(await produceTo(client, internal, { records: [recordOf('v', 'k')] }))).toBe(
+  it('rejects a Produce request for an internal topic', async () => {
+    const internalTopic = { name: '__consumer_offsets', topicId: '' }
+    expect(responseErrorName(await produceTo(client, internalTopic, { records: [recordOf('v', 'k')] }))).toBe(
       'INVALID_TOPIC_EXCEPTION',
     )
   })
 })
 
 describe('a broker that receives invalid values', () => {
-  it('responds in every version of every API', async () => {
+  it('does not crash for any version of any API', async () => {
     const topics = [
       await createTopic(client, 'fuzz', { partitions: 3 }),
       await createTopic(client, 'fuzz-compacted', { configs: { 'cleanup.policy': 'compact' } }),
@@ -349,12 +356,16 @@ describe('a broker that receives invalid values', () => {
   })
 })
 
-/** Sends the requests one after another. Reconnects if a request gets no response. */
+/**
+ * Sends the requests one after another. Reconnects if a request times out, or if the broker closes the connection after
+ * a Produce request.
+ */
 async function sendAll(codec: AnyApiCodec, version: number, requests: readonly unknown[]): Promise<void> {
   let connection = await RawClient.connect(bootstrap())
   for (const request of requests) {
     try {
-      // Long polls, waiting joins and requests with acks=0 may have no response in time.
+      // A timeout is allowed: long-polling fetches and JoinGroup requests wait, and a produce with acks=0 gets no
+      // response.
       await connection.call(codec, request, version, 60)
     } catch (error) {
       const isAllowed =
@@ -371,26 +382,28 @@ async function sendAll(codec: AnyApiCodec, version: number, requests: readonly u
 
 describe('an overloaded broker', () => {
   it('releases the resources of 500 closed connections', async () => {
-    const initialValue = openConnectionCount()
+    const baseline = openConnectionCount()
     for (let round = 0; round < 5; round += 1) {
       const connections = await Promise.all(Array.from({ length: 100 }, () => RawClient.connect(bootstrap())))
       await Promise.all(connections.map((connection) => connection.call(apiVersions, {}, 0)))
       for (const connection of connections) connection.close()
     }
     await eventually('the connections to be closed', async () =>
-      openConnectionCount() <= initialValue + 2 ? true : null,
+      openConnectionCount() <= baseline + 2 ? true : null,
     )
   })
 
   it('responds quickly, and allocates little memory, while 300 frames are incomplete', async () => {
-    const initialValue = process.memoryUsage().rss
+    const baseline = process.memoryUsage().rss
     const slowClients = await Promise.all(Array.from({ length: 300 }, () => connectAnother()))
     for (const connection of slowClients)
-      connection.write(Buffer.concat([int32(MAX_REQUEST_BYTES), headerOf(0, 9), Buffer.alloc(100)]))
+      connection.write(
+        Buffer.concat([int32(MAX_REQUEST_BYTES), encodeRequestHeader(0, 9), Buffer.alloc(100)]),
+      )
     const startedAt = performance.now()
     for (let call = 0; call < 50; call += 1) await client.call(metadata, { topics: null }, 9)
     expect(performance.now() - startedAt).toBeLessThan(scaledMs(3_000))
-    expect(process.memoryUsage().rss - initialValue).toBeLessThan(150 * 1024 * 1024)
+    expect(process.memoryUsage().rss - baseline).toBeLessThan(150 * 1024 * 1024)
   })
 
   it('closes the connection after many empty frames', async () => {
@@ -398,16 +411,16 @@ describe('an overloaded broker', () => {
     await client.waitForClose()
   })
 
-  it('limits the memory of responses to a client that does not read', async () => {
+  it('limits the memory for pending responses if a client stops reading', async () => {
     const topic = await createTopic(client, uniqueName('unread'))
     const value = 'x'.repeat(900_000)
     for (let count = 0; count < 8; count += 1) await produceTo(client, topic, { records: [recordOf(value)] })
-    const initialValue = process.memoryUsage().rss
-    const idleReader = await connectAnother()
-    idleReader.pause()
+    const baseline = process.memoryUsage().rss
+    const pausedClient = await connectAnother()
+    pausedClient.pause()
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 50_000_000 }]
     for (let count = 0; count < 100; count += 1) {
-      idleReader.sendRequest(
+      pausedClient.sendRequest(
         fetch,
         { maxWaitMs: 0, minBytes: 1, topics: [{ topic: topic.name, partitions }] },
         11,
@@ -415,7 +428,7 @@ describe('an overloaded broker', () => {
     }
     for (let call = 0; call < 30; call += 1) await produceTo(client, topic, { records: [recordOf('v')] })
     // Without a limit, 100 responses of 7.2 MB would use 720 MB.
-    expect(process.memoryUsage().rss - initialValue).toBeLessThan(250 * 1024 * 1024)
+    expect(process.memoryUsage().rss - baseline).toBeLessThan(250 * 1024 * 1024)
   })
 
   it('responds to 2,000 pipelined produce requests', async () => {

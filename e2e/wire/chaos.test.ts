@@ -1,6 +1,6 @@
 /**
- * Short versions of the workloads of `npm run chaos`: nodes are killed during idempotent producing, a copy job
- * and random transactions.
+ * Runs short versions of the `npm run chaos` workloads. Random nodes are killed during each workload: an idempotent
+ * producer, a transactional copy job, and random transactions.
  */
 import { describe, expect, it } from 'vitest'
 import { scaledMs } from '#broker/testing/time-limits'
@@ -16,7 +16,7 @@ describe('a cluster whose nodes are killed at random', () => {
   }, async () => {
     const outcome = await runProduceWorkload(plan)
     expect(outcome.acknowledgedCount).toBeGreaterThan(1_000)
-    expect(outcome).toMatchObject({ lostCount: 0, duplicateCount: 0, outOfOrder: 0 })
+    expect(outcome).toMatchObject({ lostCount: 0, duplicateCount: 0, outOfOrderCount: 0 })
     expect(outcome.replicas.differentPartitions).toEqual([])
   })
 
@@ -24,7 +24,7 @@ describe('a cluster whose nodes are killed at random', () => {
     timeout: scaledMs(300_000),
   }, async () => {
     const outcome = await runCopyWorkload(plan)
-    expect(outcome.numbers).toBeGreaterThan(100)
+    expect(outcome.numberCount).toBeGreaterThan(100)
     expect(outcome).toMatchObject({ missingCount: 0, duplicateCount: 0, copiedSum: 2 * outcome.sum })
     expect(outcome.replicas.differentPartitions).toEqual([])
   })

@@ -1,6 +1,5 @@
 /**
- * Changes of a running cluster: brokers are added and removed, nodes are cut off from each other, and disks are
- * slow.
+ * Tests changes to a running cluster: adding and removing brokers, network partitions, and slow disks.
  */
 import fs from 'node:fs'
 import http from 'node:http'
@@ -14,9 +13,9 @@ import { scaledMs } from '#broker/testing/time-limits'
 import { openControlPort } from '../../electron/control-port.ts'
 
 const POLL_OPTIONS = { timeout: scaledMs(30_000), interval: 50 }
-const TEST_MS = scaledMs(90_000)
+const TEST_TIMEOUT_MS = scaledMs(90_000)
 
-interface Status {
+interface ControlPortResponse {
   readonly error?: string
   readonly id?: number
   readonly state?: string
@@ -38,7 +37,7 @@ interface TestCluster {
   readonly dataDir: string
 }
 
-let current: TestCluster | null = null
+let currentCluster: TestCluster | null = null
 
 async function startTestCluster(
   options: Partial<Parameters<typeof openLocalCluster>[0]> = {},
@@ -57,8 +56,8 @@ async function startTestCluster(
   await cluster.start()
   const control = await openControlPort(cluster, 0)
   const client = createClient(cluster.bootstrapServers.split(','))
-  current = { cluster, control, client, dataDir }
-  return current
+  currentCluster = { cluster, control, client, dataDir }
+  return currentCluster
 }
 
 function createClient(bootstrapServers: readonly string[]): KafkaClient {
@@ -66,33 +65,33 @@ function createClient(bootstrapServers: readonly string[]): KafkaClient {
 }
 
 async function stopTestCluster({ cluster, control, client }: TestCluster): Promise<void> {
-  current = null
+  currentCluster = null
   await client.close()
   await control.close()
   await cluster.dispose()
 }
 
 afterEach(async () => {
-  const last = current
-  if (last === null) return
-  await stopTestCluster(last)
-  fs.rmSync(last.dataDir, { recursive: true, force: true })
+  const runningCluster = currentCluster
+  if (runningCluster === null) return
+  await stopTestCluster(runningCluster)
+  fs.rmSync(runningCluster.dataDir, { recursive: true, force: true })
 })
 
 function callControlPort(
   { control }: TestCluster,
   method: string,
-  target: string,
-): Promise<{ code: number; body: Status }> {
+  requestPath: string,
+): Promise<{ code: number; body: ControlPortResponse }> {
   return new Promise((resolve, reject) => {
     const request = http.request(
-      { host: '127.0.0.1', port: control.port, method, path: target },
+      { host: '127.0.0.1', port: control.port, method, path: requestPath },
       (response) => {
         let text = ''
         response.on('data', (chunk) => (text += String(chunk)))
         response.on('end', () =>
-          resolve({ code: response.statusCode ?? 0, body: JSON.parse(text) as Status }),
-        ) // each test checks the values
+          resolve({ code: response.statusCode ?? 0, body: JSON.parse(text) as ControlPortResponse }),
+        ) // the cast is unchecked; the tests assert the fields
       },
     )
     request.on('error', reject)
@@ -100,7 +99,7 @@ function callControlPort(
   })
 }
 
-const replicasOf = async ({ client }: TestCluster) => {
+const readReplicaLists = async ({ client }: TestCluster) => {
   const { topics } = await client.admin.describePlacement({ broker: 'any' })
   return [...topics.values()].flatMap(({ partitions }) => partitions.map(({ replicas }) => replicas))
 }
@@ -120,38 +119,38 @@ describe('a running cluster', () => {
   it(
     'adds a broker, removes another broker after moving its replicas, and keeps both changes after a restart',
     async () => {
-      const first = await startTestCluster()
-      await createTopic(first, 'orders', 3)
-      await produceRecords(first, 'orders', 200)
-      const addResponse = await callControlPort(first, 'POST', '/brokers')
+      const initialCluster = await startTestCluster()
+      await createTopic(initialCluster, 'orders', 3)
+      await produceRecords(initialCluster, 'orders', 200)
+      const addResponse = await callControlPort(initialCluster, 'POST', '/brokers')
       expect(addResponse).toMatchObject({ code: 200, body: { id: 4, state: 'running', removal: null } })
-      const removeResponse = await callControlPort(first, 'DELETE', '/brokers/2')
-      expect(removeResponse.code, removeResponse.body.error).toBe(200)
-      expect(removeResponse.body.removal).toMatchObject({ nodeId: 2, state: 'done' })
-      expect(removeResponse.body.removal?.replicaCount).toBeGreaterThanOrEqual(6)
-      expect(removeResponse.body.nodes?.map(({ id }) => id)).toEqual([101, 1, 3, 4])
-      for (const replicas of await replicasOf(first))
+      const deleteResponse = await callControlPort(initialCluster, 'DELETE', '/brokers/2')
+      expect(deleteResponse.code, deleteResponse.body.error).toBe(200)
+      expect(deleteResponse.body.removal).toMatchObject({ nodeId: 2, state: 'done' })
+      expect(deleteResponse.body.removal?.replicaCount).toBeGreaterThanOrEqual(6)
+      expect(deleteResponse.body.nodes?.map(({ id }) => id)).toEqual([101, 1, 3, 4])
+      for (const replicas of await readReplicaLists(initialCluster))
         expect([...replicas].sort((a, b) => a - b)).toEqual([1, 3, 4])
-      const { brokers } = await first.client.admin.describeCluster()
+      const { brokers } = await initialCluster.client.admin.describeCluster()
       expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1, 3, 4])
-      expect(fs.existsSync(path.join(first.dataDir, 'node-2'))).toBe(false)
-      // The new broker reuses the id of the removed broker, but must not inherit its state.
-      const addedAgain = await callControlPort(first, 'POST', '/brokers')
-      expect(addedAgain).toMatchObject({ code: 200, body: { id: 2, removal: null } })
-      expect((await callControlPort(first, 'DELETE', '/brokers/2')).body.removal).toMatchObject({
+      expect(fs.existsSync(path.join(initialCluster.dataDir, 'node-2'))).toBe(false)
+      // The new broker reuses the id of the removed broker, but must not inherit its removal status.
+      const secondAddResponse = await callControlPort(initialCluster, 'POST', '/brokers')
+      expect(secondAddResponse).toMatchObject({ code: 200, body: { id: 2, removal: null } })
+      expect((await callControlPort(initialCluster, 'DELETE', '/brokers/2')).body.removal).toMatchObject({
         nodeId: 2,
         state: 'done',
       })
-      await stopTestCluster(first)
+      await stopTestCluster(initialCluster)
 
-      const second = await startTestCluster({ dataDir: first.dataDir })
-      expect(second.cluster.brokers.map(({ nodeId }) => nodeId)).toEqual([1, 3, 4])
-      const offsets = await second.client.admin.listOffsets(
+      const restartedCluster = await startTestCluster({ dataDir: initialCluster.dataDir })
+      expect(restartedCluster.cluster.brokers.map(({ nodeId }) => nodeId)).toEqual([1, 3, 4])
+      const offsets = await restartedCluster.client.admin.listOffsets(
         Array.from({ length: 6 }, (_, partition) => ({ topic: 'orders', partition, timestampMs: -1 })),
       )
       expect(offsets.reduce((sum, { offset }) => sum + offset, 0)).toBe(200)
     },
-    TEST_MS,
+    TEST_TIMEOUT_MS,
   )
 
   it(
@@ -161,13 +160,15 @@ describe('a running cluster', () => {
       await createTopic(threeBrokers, 'orders', 3)
       const rejection = await callControlPort(threeBrokers, 'DELETE', '/brokers/2')
       expect(rejection.code).toBe(409)
-      expect(rejection.body.error).toContain('topic orders has 3 replicas, and only 2 other brokers run')
+      expect(rejection.body.error).toContain(
+        'topic orders has 3 replicas, and only 2 other brokers are running',
+      )
       expect((await callControlPort(threeBrokers, 'DELETE', '/brokers/101')).body.error).toContain('voter')
       expect((await callControlPort(threeBrokers, 'DELETE', '/brokers/8')).code).toBe(404)
       expect((await callControlPort(threeBrokers, 'GET', '/brokers/2')).code).toBe(405)
-      expect((await replicasOf(threeBrokers)).every(({ length }) => length === 3)).toBe(true)
+      expect((await readReplicaLists(threeBrokers)).every(({ length }) => length === 3)).toBe(true)
     },
-    TEST_MS,
+    TEST_TIMEOUT_MS,
   )
 
   it(
@@ -176,9 +177,9 @@ describe('a running cluster', () => {
       const threeBrokers = await startTestCluster()
       await createTopic(threeBrokers, 'orders', 2, 12)
       await produceRecords(threeBrokers, 'orders', 100)
-      // Slow disks delay the copying of records, so that the removal can be cancelled.
+      // Slow disks delay the reassignment, so that the test has time to cancel the removal.
       for (const id of [1, 3]) await callControlPort(threeBrokers, 'POST', `/brokers/${id}/slow-disk?ms=400`)
-      const removeResponse = callControlPort(threeBrokers, 'DELETE', '/brokers/2')
+      const deleteResponse = callControlPort(threeBrokers, 'DELETE', '/brokers/2')
       await expect
         .poll(
           async () => (await callControlPort(threeBrokers, 'GET', '/status')).body.removal?.replicaCount,
@@ -187,7 +188,7 @@ describe('a running cluster', () => {
         .toBeGreaterThan(0)
       expect((await callControlPort(threeBrokers, 'POST', '/brokers/3/keep')).code).toBe(409)
       expect((await callControlPort(threeBrokers, 'POST', '/brokers/2/keep')).code).toBe(200)
-      const removalResponse = await removeResponse
+      const removalResponse = await deleteResponse
       expect(removalResponse.body.error).toContain('was cancelled')
       for (const id of [1, 3]) await callControlPort(threeBrokers, 'POST', `/brokers/${id}/slow-disk?ms=0`)
       expect(
@@ -198,17 +199,17 @@ describe('a running cluster', () => {
         .toBe(0)
       await createTopic(threeBrokers, 'later', 3)
     },
-    TEST_MS,
+    TEST_TIMEOUT_MS,
   )
 
   it(
-    'elects another leader when a broker is cut off, and accepts the broker again after the network is restored',
+    'elects new leaders when a broker is isolated, and adds the broker to the ISR again after the network is restored',
     async () => {
       const threeBrokers = await startTestCluster()
       await createTopic(threeBrokers, 'orders', 3, 3)
       await produceRecords(threeBrokers, 'orders', 10)
-      const partitioned = await callControlPort(threeBrokers, 'POST', '/partitions?nodes=2')
-      expect(partitioned.body.nodes?.find(({ id }) => id === 2)?.cutFrom).toEqual([101, 1, 3])
+      const networkPartitionResponse = await callControlPort(threeBrokers, 'POST', '/partitions?nodes=2')
+      expect(networkPartitionResponse.body.nodes?.find(({ id }) => id === 2)?.cutFrom).toEqual([101, 1, 3])
       const readLeadersAndIsr = async () => {
         const { topics } = await threeBrokers.client.admin.describePlacement({ broker: 1 })
         return (topics.get('orders')?.partitions ?? []).map(({ leaderId, inSyncReplicas }) => ({
@@ -220,12 +221,12 @@ describe('a running cluster', () => {
         .poll(
           async () =>
             (await readLeadersAndIsr()).every(
-              ({ leaderId, inSync: ids }) => leaderId !== 2 && !ids.includes(2),
+              ({ leaderId, inSync: isrIds }) => leaderId !== 2 && !isrIds.includes(2),
             ),
           POLL_OPTIONS,
         )
         .toBe(true)
-      // Do not connect to the broker that is cut off: it would not acknowledge the records.
+      // Use a client that does not bootstrap from the isolated broker, because that broker cannot acknowledge records.
       const otherBrokers = threeBrokers.cluster.brokers.filter(({ nodeId }) => nodeId !== 2)
       const client = createClient(otherBrokers.map(({ port }) => `127.0.0.1:${port}`))
       await produceRecords({ ...threeBrokers, client }, 'orders', 50)
@@ -234,7 +235,7 @@ describe('a running cluster', () => {
       expect(healResponse.body.nodes?.every(({ cutFrom }) => cutFrom.length === 0)).toBe(true)
       await expect
         .poll(
-          async () => (await readLeadersAndIsr()).every(({ inSync: ids }) => ids.length === 3),
+          async () => (await readLeadersAndIsr()).every(({ inSync: isrIds }) => isrIds.length === 3),
           POLL_OPTIONS,
         )
         .toBe(true)
@@ -243,11 +244,11 @@ describe('a running cluster', () => {
       expect((await callControlPort(threeBrokers, 'POST', '/partitions?nodes=1&nodes=1,2')).code).toBe(409)
       expect((await callControlPort(threeBrokers, 'POST', '/partitions?nodes=7')).code).toBe(409)
     },
-    TEST_MS,
+    TEST_TIMEOUT_MS,
   )
 
   it(
-    'acknowledges records slowly only while the disk has additional latency',
+    'delays acknowledgements while the disk has additional latency, and recovers when the latency is removed',
     async () => {
       const oneBroker = await startTestCluster({ brokers: 1 })
       await createTopic(oneBroker, 'orders', 1, 1)
@@ -269,13 +270,13 @@ describe('a running cluster', () => {
       expect((await callControlPort(oneBroker, 'POST', '/brokers/1/slow-disk')).code).toBe(400)
       await producer.close()
     },
-    TEST_MS,
+    TEST_TIMEOUT_MS,
   )
 })
 
 describe('a cluster with combined nodes', () => {
   it(
-    'elects a new controller after a kill, keeps all records after a restart, and rejects a start with separate controllers',
+    'elects a new controller after the active controller is killed, keeps all records after a restart, and rejects a start with separate controllers',
     async () => {
       const combinedCluster = await startTestCluster({ controllers: 3, combined: true, isolation: 'process' })
       expect(combinedCluster.cluster.nodes.map(({ nodeId, role }) => `${nodeId} ${role}`)).toEqual([
@@ -287,8 +288,8 @@ describe('a cluster with combined nodes', () => {
       await produceRecords(combinedCluster, 'orders', 20)
       const { leaderId, voters, observers } = await combinedCluster.client.admin.describeQuorum()
       expect(voters.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3])
-      // A combined node must not also fetch as an observer: with its voter id, it would receive uncommitted metadata
-      // records.
+      // The broker of a combined node must not fetch metadata as an observer. If it did, the quorum leader would treat
+      // it as the voter with the same node id, and would send it uncommitted records.
       expect(observers).toEqual([])
       await callControlPort(combinedCluster, 'POST', `/brokers/${leaderId}/kill`)
       await expect
@@ -332,6 +333,6 @@ describe('a cluster with combined nodes', () => {
       )
       expect(offsets.reduce((sum, { offset }) => sum + offset, 0)).toBe(40)
     },
-    TEST_MS,
+    TEST_TIMEOUT_MS,
   )
 })

@@ -1,4 +1,7 @@
-/** Starts the commands as processes. Checks their exit codes after signals, and their messages when they cannot start. */
+/**
+ * Runs the cluster CLI and the headless app as child processes. Checks their exit codes after signals, and their error
+ * messages when they cannot start.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import net from 'node:net'
@@ -8,11 +11,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { scaledMs } from '#broker/testing/time-limits'
 
 const root = path.resolve(import.meta.dirname, '../..')
-const CLUSTER = path.join(root, 'electron/cluster.ts')
-const HEADLESS = path.join(root, 'electron/headless.ts')
+const CLUSTER_SCRIPT = path.join(root, 'electron/cluster.ts')
+const HEADLESS_SCRIPT = path.join(root, 'electron/headless.ts')
 const RESPONSE_TIMEOUT_MS = scaledMs(15_000)
 
-/** Starts a command in the same way as `scripts/bootstrap.mjs` after the installation and the build. */
+/** A script that starts a command like `scripts/bootstrap.mjs` does, but skips the install and build steps. */
 const BOOTSTRAP_SCRIPT = `
   import { runProgram } from ${JSON.stringify(path.join(root, 'scripts/run-program.mjs'))}
   runProgram(process.execPath, process.argv.slice(1), { cwd: process.cwd(), onError: (error) => { throw error } })
@@ -30,7 +33,7 @@ describe('a command', () => {
   })
 
   const dataDirectory = () => path.join(folder, 'data')
-  const clusterArgs = () => [CLUSTER, '--brokers', '1', '--port', '0', '--data-dir', dataDirectory()]
+  const clusterArgs = () => [CLUSTER_SCRIPT, '--brokers', '1', '--port', '0', '--data-dir', dataDirectory()]
 
   const launch = (args: readonly string[], env: Record<string, string> = {}) => {
     const [program = '', ...rest] = args
@@ -43,12 +46,12 @@ describe('a command', () => {
     let stderr = ''
     child.stdout.on('data', (chunk) => (stdout += String(chunk)))
     child.stderr.on('data', (chunk) => (stderr += String(chunk)))
-    const whenEnded = new Promise<number | NodeJS.Signals | null>((resolve) =>
+    const whenExited = new Promise<number | NodeJS.Signals | null>((resolve) =>
       child.once('exit', (code, signal) => resolve(code ?? signal)),
     )
     const whenReady = () =>
       expect.poll(() => stdout, { timeout: RESPONSE_TIMEOUT_MS }).toMatch(/"readyMs"|ready at/)
-    return { child, whenEnded, whenReady, stdout: () => stdout, stderr: () => stderr }
+    return { child, whenExited, whenReady, stdout: () => stdout, stderr: () => stderr }
   }
   const launchViaBootstrap = (env: Record<string, string> = {}) =>
     launch([process.execPath, '--input-type=module', '-e', BOOTSTRAP_SCRIPT, '--', ...clusterArgs()], env)
@@ -62,31 +65,31 @@ describe('a command', () => {
   }
 
   it.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
-    'forwards %s to the child process, and returns the exit code of this process',
+    'forwards %s to the child process, and exits with the exit code of the child',
     async (signal) => {
       const command = launchViaBootstrap()
       await command.whenReady()
       command.child.kill(signal)
       command.child.kill(signal)
-      expect(await command.whenEnded).toBe(0)
+      expect(await command.whenExited).toBe(0)
       await expectCleanStop()
     },
   )
 
-  it('opens the control port, and reports a control port that is already in use', async () => {
+  it('opens the control port, and exits with code 1 if that port is already in use', async () => {
     const command = launch([process.execPath, ...clusterArgs(), '--control-port', '0'])
     await command.whenReady()
     const [, port] = /"controlPort":(\d+)/.exec(command.stdout()) ?? []
     const status = await fetch(`http://127.0.0.1:${port}/status`)
     expect(await status.json()).toMatchObject({ state: 'running', nodes: [{ id: 101 }, { id: 1 }] })
     command.child.kill('SIGTERM')
-    expect(await command.whenEnded).toBe(0)
+    expect(await command.whenExited).toBe(0)
     const portBlocker = net.createServer().listen(0, '127.0.0.1')
     await new Promise((resolve) => portBlocker.once('listening', resolve))
     const address = portBlocker.address()
     const usedPort = typeof address === 'object' ? String(address?.port) : ''
     const secondCommand = launch([process.execPath, ...clusterArgs(), '--control-port', usedPort])
-    expect(await secondCommand.whenEnded).toBe(1)
+    expect(await secondCommand.whenExited).toBe(1)
     expect(secondCommand.stderr()).toContain(`control port ${usedPort}`)
     portBlocker.close()
   })
@@ -95,7 +98,7 @@ describe('a command', () => {
     const command = launchViaBootstrap()
     await command.whenReady()
     command.child.kill('SIGKILL')
-    expect(await command.whenEnded).toBe('SIGKILL')
+    expect(await command.whenExited).toBe('SIGKILL')
     await expectCleanStop()
   })
 
@@ -113,14 +116,16 @@ describe('a command', () => {
       ]
         .map((word) => `'${word}'`)
         .join(' ')
-      const npm = `
+      const fakeNpmScript = `
         const { spawn } = require('node:child_process')
         const shell = spawn('sh', ['-c', process.argv[1] + '; exit $?'], { stdio: 'inherit' })
         shell.on('exit', (code) => process.exit(code))`
-      const command = launch([process.execPath, '-e', npm, shellCommand], { npm_lifecycle_event: 'cluster' })
+      const command = launch([process.execPath, '-e', fakeNpmScript, shellCommand], {
+        npm_lifecycle_event: 'cluster',
+      })
       await command.whenReady()
       command.child.kill(signal)
-      await command.whenEnded
+      await command.whenExited
       await expectCleanStop()
     },
   )
@@ -132,25 +137,25 @@ describe('a command', () => {
       pid: number
     }
     process.kill(pid, 'SIGKILL')
-    expect(await command.whenEnded).toBe(137)
+    expect(await command.whenExited).toBe(137)
   })
 
   it.each([
-    ['the cluster', [CLUSTER], '--brokers N'],
-    ['the app', [HEADLESS], '--headless'],
+    ['the cluster', [CLUSTER_SCRIPT], '--brokers N'],
+    ['the app', [HEADLESS_SCRIPT], '--headless'],
   ])(
     '%s supports --version and --help, and exits with code 2 for an invalid flag',
     (_what, command, flag) => {
-      const run = (...args: string[]) =>
+      const runCommand = (...args: string[]) =>
         spawnSync(process.execPath, [...command, ...args], { encoding: 'utf8', timeout: RESPONSE_TIMEOUT_MS })
-      expect(run('--version')).toMatchObject({ status: 0, stdout: '0.1.0\n', stderr: '' })
-      const help = run('--help')
+      expect(runCommand('--version')).toMatchObject({ status: 0, stdout: '0.1.0\n', stderr: '' })
+      const help = runCommand('--help')
       expect(help).toMatchObject({ status: 0, stderr: '' })
       expect(help.stdout).toContain(flag)
-      const invalidRun = run('--brokers', 'many')
+      const invalidRun = runCommand('--brokers', 'many')
       expect(invalidRun).toMatchObject({ status: 2, stdout: '' })
       expect(invalidRun.stderr).toBe(
-        'loupe: --brokers takes a whole number from 1 to 9, not "many". --help shows the flags.\n',
+        'loupe: --brokers expects a whole number from 1 to 9, not "many". --help shows the flags.\n',
       )
     },
   )
@@ -163,23 +168,23 @@ describe('a command', () => {
   ])('%s locks the data directory; with the same directory, %s exits with code 1', async (first, second) => {
     const args = (name: string) =>
       name === 'the app'
-        ? [HEADLESS, '--headless', '--no-demo', '--data-dir', dataDirectory()]
+        ? [HEADLESS_SCRIPT, '--headless', '--no-demo', '--data-dir', dataDirectory()]
         : clusterArgs()
     const lockHolder = launch([process.execPath, ...args(first)])
     await lockHolder.whenReady()
     const secondCommand = launch([process.execPath, ...args(second)])
-    expect(await secondCommand.whenEnded).toBe(1)
+    expect(await secondCommand.whenExited).toBe(1)
     expect(secondCommand.stdout()).toBe('')
     expect(secondCommand.stderr()).toBe(
       `loupe: The data directory ${dataDirectory()} is in use by process ${lockHolder.child.pid}. Stop it, or choose another with --data-dir.\n`,
     )
     lockHolder.child.kill('SIGTERM')
-    expect(await lockHolder.whenEnded).toBe(0)
+    expect(await lockHolder.whenExited).toBe(0)
   })
 
-  it('reports the data directory that cannot be written, and the reason', () => {
+  it('reports the path and the reason if the data directory is not writable', () => {
     fs.writeFileSync(path.join(folder, 'data'), '')
-    for (const args of [clusterArgs(), [HEADLESS, '--headless', '--data-dir', dataDirectory()]]) {
+    for (const args of [clusterArgs(), [HEADLESS_SCRIPT, '--headless', '--data-dir', dataDirectory()]]) {
       const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
       expect([status, stdout]).toEqual([1, ''])
       expect(stderr).toContain(
@@ -188,32 +193,40 @@ describe('a command', () => {
     }
   })
 
-  it('reports and stores the new port of the app when port 9092 is in use', async () => {
+  it('selects another port for the app’s local cluster if 9092 is in use, and prints and stores that port', async () => {
     const server = net.createServer()
-    // Occupies the port. If another program already has it, that works too.
+    // Occupy the port. A listen error is fine, because it means that another program already uses the port.
     await new Promise<void>((resolve) =>
       server.once('error', () => resolve()).listen(9_092, '127.0.0.1', resolve),
     )
-    const args = [HEADLESS, '--headless', '--no-demo', '--brokers', '1', '--data-dir', dataDirectory()]
-    const line = /^loupe: The port 9092 is in use[.] The local cluster listens on (\d+)[.]$/m
+    const args = [HEADLESS_SCRIPT, '--headless', '--no-demo', '--brokers', '1', '--data-dir', dataDirectory()]
+    const portMessagePattern = /^loupe: The port 9092 is in use[.] The local cluster listens on (\d+)[.]$/m
     const first = launch([process.execPath, ...args])
-    await expect.poll(first.stderr, { timeout: RESPONSE_TIMEOUT_MS }).toMatch(line)
+    await expect.poll(first.stderr, { timeout: RESPONSE_TIMEOUT_MS }).toMatch(portMessagePattern)
     first.child.kill('SIGTERM')
-    expect(await first.whenEnded).toBe(0)
+    expect(await first.whenExited).toBe(0)
     server.close()
     const storedPorts = JSON.parse(
       fs.readFileSync(path.join(dataDirectory(), 'cluster/ports.json'), 'utf8'),
     ) as unknown
-    expect(storedPorts).toEqual({ firstPort: Number(line.exec(first.stderr())?.[1]) })
+    expect(storedPorts).toEqual({ firstPort: Number(portMessagePattern.exec(first.stderr())?.[1]) })
   })
 
-  it('reports a port that is in use', async () => {
+  it('exits with code 1 if the port given with `--port` is in use', async () => {
     const server = net.createServer()
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     const address = server.address()
     const port = typeof address === 'object' && address !== null ? address.port : 0
-    const cluster = launch([process.execPath, CLUSTER, '--ephemeral', '--brokers', '1', '--port', `${port}`])
-    expect(await cluster.whenEnded).toBe(1)
+    const cluster = launch([
+      process.execPath,
+      CLUSTER_SCRIPT,
+      '--ephemeral',
+      '--brokers',
+      '1',
+      '--port',
+      `${port}`,
+    ])
+    expect(await cluster.whenExited).toBe(1)
     expect(cluster.stdout()).toBe('')
     expect(cluster.stderr()).toContain(`127.0.0.1:${port}`)
     expect(cluster.stderr()).toContain('--port')

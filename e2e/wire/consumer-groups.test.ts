@@ -1,21 +1,21 @@
 /**
- * Groups of the consumer protocol (KIP-848) over real sockets: members that send raw requests, other client
- * libraries, classic members in the same group, and a killed coordinator. The other libraries are tested if
- * `external-clients.ts` finds them.
+ * Tests KIP-848 consumer groups over real sockets. Covers members that send raw requests, third-party client libraries,
+ * classic members in the same group, and coordinator failover. A test that needs a client library is skipped if
+ * `external-clients.ts` does not find that library.
  */
 import { Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { consumerGroupDescribe } from '#broker/wire/generated/consumer-group-describe'
 import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
 import { listGroups } from '#broker/wire/generated/list-groups'
-import { java, python, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
+import { runJava, runPython, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
 import {
-  coordinatorOf,
   createTopic,
-  errorOf,
   eventually,
+  findCoordinatorAddress,
   produceTo,
   recordOf,
+  responseErrorName,
   type Topic,
 } from './raw-calls.ts'
 import { ConnectionClosed, RawClient } from './raw-client.ts'
@@ -36,27 +36,27 @@ const PARTITION_COUNT = 4
 /** A group member that sends heartbeats to the current coordinator. */
 class RawMember {
   readonly memberId: string
-  readonly #group: string
+  readonly #groupId: string
   readonly #topic: Topic
   #client: RawClient | null = null
   #epoch = 0
   partitions: readonly number[] = []
   isRunning = true
-  readonly #whenDone: Promise<void>
+  readonly #whenStopped: Promise<void>
 
   constructor(group: string, topic: Topic, memberId: string) {
-    this.#group = group
+    this.#groupId = group
     this.#topic = topic
     this.memberId = memberId
-    this.#whenDone = this.#run()
+    this.#whenStopped = this.#runHeartbeatLoop()
   }
 
   async stop(): Promise<void> {
     this.isRunning = false
-    await this.#whenDone
+    await this.#whenStopped
   }
 
-  async #run(): Promise<void> {
+  async #runHeartbeatLoop(): Promise<void> {
     while (this.isRunning) {
       await this.#sendHeartbeat()
       await new Promise((resolve) => setTimeout(resolve, 100))
@@ -68,12 +68,12 @@ class RawMember {
 
   async #sendHeartbeat(): Promise<void> {
     try {
-      this.#client ??= await connectToCoordinator(this.#group)
+      this.#client ??= await connectToCoordinator(this.#groupId)
       const { topicId } = this.#topic
       const response = await this.#client.call(
         consumerGroupHeartbeat,
         {
-          groupId: this.#group,
+          groupId: this.#groupId,
           memberId: this.memberId,
           memberEpoch: this.#epoch,
           ...(this.#epoch === 0
@@ -83,16 +83,16 @@ class RawMember {
         1,
         3_000,
       )
-      this.#applyResponse(errorOf(response), response)
+      this.#applyResponse(responseErrorName(response), response)
     } catch (error) {
       if (!(error instanceof ConnectionClosed) && !(error instanceof TypeError) && !isNetworkError(error))
         throw error
-      this.#reconnect()
+      this.#disconnect()
     }
   }
 
   #applyResponse(
-    error: string,
+    errorName: string,
     response: {
       readonly memberEpoch: number
       readonly assignment: {
@@ -100,17 +100,17 @@ class RawMember {
       } | null
     },
   ): void {
-    if (error === 'NONE') {
+    if (errorName === 'NONE') {
       this.#epoch = response.memberEpoch
       if (response.assignment !== null)
         this.partitions = response.assignment.topicPartitions[0]?.partitions ?? []
-    } else if (error === 'FENCED_MEMBER_EPOCH' || error === 'UNKNOWN_MEMBER_ID') {
+    } else if (errorName === 'FENCED_MEMBER_EPOCH' || errorName === 'UNKNOWN_MEMBER_ID') {
       this.#epoch = 0
       this.partitions = []
-    } else this.#reconnect()
+    } else this.#disconnect()
   }
 
-  #reconnect(): void {
+  #disconnect(): void {
     this.#client?.close()
     this.#client = null
   }
@@ -138,7 +138,7 @@ function runningBrokerAddress(): string {
 let killedBrokerIndex = -1
 
 function connectToCoordinator(group: string): Promise<RawClient> {
-  return withClient(async (client) => RawClient.connect(await coordinatorOf(client, group)))
+  return withClient(async (client) => RawClient.connect(await findCoordinatorAddress(client, group)))
 }
 
 async function describeGroup(group: string) {
@@ -159,11 +159,13 @@ function createTestTopic(name: string): Promise<Topic> {
   return withClient((client) => createTopic(client, name, { partitions: PARTITION_COUNT }))
 }
 
-async function produceRecords(topic: Topic, perPartition: number): Promise<void> {
+async function produceRecords(topic: Topic, recordsPerPartition: number): Promise<void> {
   await withClient(async (client) => {
     for (let partition = 0; partition < PARTITION_COUNT; partition += 1) {
-      const records = Array.from({ length: perPartition }, (_, index) => recordOf(`${partition}-${index}`))
-      expect(errorOf(await produceTo(client, topic, { records }, { partition }))).toBe('NONE')
+      const records = Array.from({ length: recordsPerPartition }, (_, index) =>
+        recordOf(`${partition}-${index}`),
+      )
+      expect(responseErrorName(await produceTo(client, topic, { records }, { partition }))).toBe('NONE')
     }
   })
 }
@@ -178,8 +180,8 @@ function assignedPartitions(members: readonly RawMember[]): number[] {
 
 const ALL_PARTITIONS = Array.from({ length: PARTITION_COUNT }, (_, partition) => partition)
 
-describe('a group of the consumer protocol', () => {
-  it('assigns the partitions again when a member joins or leaves', async () => {
+describe('a group that uses the KIP-848 consumer protocol', () => {
+  it('rebalances when a member joins or leaves', async () => {
     const topic = await createTestTopic(uniqueName('shared'))
     const group = uniqueName('raw-group')
     const first = new RawMember(group, topic, 'first')
@@ -199,7 +201,7 @@ describe('a group of the consumer protocol', () => {
     expect((await describeGroup(group))?.groupState).toBe('Empty')
   })
 
-  it('accepts kafkajs as a member with the classic protocol', async () => {
+  it('shares partitions between a classic-protocol member (kafkajs) and a KIP-848 member', async () => {
     const topic = await createTestTopic(uniqueName('mixed'))
     await produceRecords(topic, 50)
     const group = uniqueName('mixed-group')
@@ -245,14 +247,14 @@ describe('a group of the consumer protocol', () => {
       'all partitions for the classic consumer',
       () => assignedPartitions.length === PARTITION_COUNT,
     )
-    const { groups } = await withCoordinator(group, (client) =>
+    const { groups } = await withCoordinatorClient(group, (client) =>
       client.call(listGroups, { statesFilter: [], typesFilter: ['classic'] }, 5),
     )
     expect(groups.map(({ groupId }) => groupId)).toContain(group)
     await consumer.disconnect()
   })
 
-  it('continues with a new coordinator after the coordinator was killed', async () => {
+  it('keeps its members and its epoch after the coordinator is killed, and rebalances on the new coordinator', async () => {
     const topic = await createTestTopic(uniqueName('killed'))
     const group = uniqueName('killed-group')
     const members = ['a', 'b'].map((memberId) => new RawMember(group, topic, memberId))
@@ -260,7 +262,7 @@ describe('a group of the consumer protocol', () => {
       members.every(({ partitions }) => partitions.length === 2),
     )
     const epochBefore = (await describeGroup(group))?.groupEpoch
-    const address = await withClient((client) => coordinatorOf(client, group))
+    const address = await withClient((client) => findCoordinatorAddress(client, group))
     killedBrokerIndex = bootstrap().split(',').indexOf(address)
     await cluster().supervisor.act(killedBrokerIndex + 1, 'kill')
     const newDescription = await eventually('another coordinator for the group', async () => {
@@ -279,7 +281,7 @@ describe('a group of the consumer protocol', () => {
   })
 })
 
-async function withCoordinator<Value>(
+async function withCoordinatorClient<Value>(
   group: string,
   use: (client: RawClient) => Promise<Value>,
 ): Promise<Value> {
@@ -317,8 +319,8 @@ describe('client libraries with the consumer protocol', () => {
     ['by topic name', (name: string) => name],
     ['by regular expression', (name: string) => `^c.*${name.slice('confluent'.length)}$`],
   ] as const)(
-    'two members with confluent-kafka, subscribed %s, read all records',
-    async ([, subscribe], context) => {
+    'two confluent-kafka consumers that subscribe %s read all records',
+    async ([, toSubscription], context) => {
       skipWithoutPython(context)
       const topic = await createTestTopic(uniqueName('confluent'))
       await produceRecords(topic, 25)
@@ -327,11 +329,11 @@ describe('client libraries with the consumer protocol', () => {
         '-c',
         CONFLUENT_SCRIPT,
         bootstrap(),
-        subscribe(topic.name),
+        toSubscription(topic.name),
         group,
         String(25 * PARTITION_COUNT),
       ]
-      expect(await python(args)).toContain('seen 100 shares [2, 2]')
+      expect(await runPython(args)).toContain('seen 100 shares [2, 2]')
       expect((await describeGroup(group))?.groupState).toBe('Empty')
     },
   )
@@ -341,7 +343,7 @@ describe('client libraries with the consumer protocol', () => {
     const topic = await createTestTopic(uniqueName('java'))
     await produceRecords(topic, 25)
     const group = uniqueName('java-group')
-    const text = await java([
+    const text = await runJava([
       'org.apache.kafka.tools.consumer.ConsoleConsumer',
       '--bootstrap-server',
       bootstrap(),

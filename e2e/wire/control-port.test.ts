@@ -1,4 +1,4 @@
-/** The control port of a running cluster. */
+/** Tests the control port, an HTTP API that reports the cluster's status and injects faults. */
 import fs from 'node:fs'
 import http from 'node:http'
 import net from 'node:net'
@@ -60,27 +60,27 @@ describe('the control port', () => {
 
   const sendRequest = (
     method: string,
-    target: string,
+    requestPath: string,
     headers: Record<string, string> = {},
   ): Promise<Reply> =>
     new Promise((resolve, reject) => {
       const request = http.request(
-        { host: '127.0.0.1', port: control.port, method, path: target, headers },
+        { host: '127.0.0.1', port: control.port, method, path: requestPath, headers },
         (response) => {
           let text = ''
           response.on('data', (chunk) => (text += String(chunk)))
           response.on(
             'end',
-            () => resolve({ status: response.statusCode ?? 0, body: JSON.parse(text) as Reply['body'] }), // each test checks the values
+            () => resolve({ status: response.statusCode ?? 0, body: JSON.parse(text) as Reply['body'] }), // the cast is unchecked; the tests assert the fields
           )
         },
       )
       request.on('error', reject)
       request.end()
     })
-  const post = (target: string) => sendRequest('POST', target)
+  const post = (requestPath: string) => sendRequest('POST', requestPath)
   const node = (reply: Reply, id: number) => reply.body.nodes?.find((node) => node.id === id)
-  const portOf = async (id: number) => node(await sendRequest('GET', '/status'), id)?.port ?? 0
+  const readNodePort = async (id: number) => node(await sendRequest('GET', '/status'), id)?.port ?? 0
   const isListening = (port: number) =>
     new Promise<boolean>((resolve) => {
       const socket = net.connect(port, '127.0.0.1', () => {
@@ -104,9 +104,9 @@ describe('the control port', () => {
   })
 
   it.each(['stop', 'kill'])(
-    '%ss a broker, and opens the same port after the broker is started again',
+    'closes the port of a broker on `%s`, and reopens the same port on `start`',
     async (action) => {
-      const port = await portOf(2)
+      const port = await readNodePort(2)
       const reply = await post(`/brokers/2/${action}`)
       expect(reply.status).toBe(200)
       expect(node(reply, 2)).toMatchObject({ state: action === 'kill' ? 'killed' : 'stopped' })
@@ -117,10 +117,10 @@ describe('the control port', () => {
     },
   )
 
-  it('freezes a broker, which responds again after it is resumed', async () => {
+  it('freezes a broker, which responds only after a `thaw` request', async () => {
     const client = await ClientConnection.open(systemRuntime, {
       host: '127.0.0.1',
-      port: await portOf(1),
+      port: await readNodePort(1),
       clientId: 'test',
       connectTimeoutMs: RESPONSE_TIMEOUT_MS,
     })
@@ -131,7 +131,7 @@ describe('the control port', () => {
       .then(() => {
         hasResponse = true
       })
-    await post('/brokers/2/restart') // the restart takes longer than a response normally takes
+    await post('/brokers/2/restart') // used as a delay: broker 1 would respond in this time if it were not frozen
     expect(hasResponse).toBe(false)
     expect((await post('/brokers/1/freeze')).status).toBe(409)
     expect(node(await post('/brokers/1/thaw'), 1)).toMatchObject({ state: 'running' })
@@ -143,14 +143,14 @@ describe('the control port', () => {
     ['/brokers/1/thaw', 'Node 1 is running. Only a frozen node can be unfrozen.'],
     ['/brokers/1/keep', 'Broker 1 is not being removed'],
     ['/partitions?nodes=1,2,101', 'at least two groups'],
-  ])('rejects POST %s, because the request would have no effect', async (target, message) => {
-    const reply = await post(target)
+  ])('rejects POST %s, because the request would have no effect', async (requestPath, message) => {
+    const reply = await post(requestPath)
     expect(reply.status).toBe(409)
     expect(reply.body.error).toContain(message)
     expect(reply.body.error).toMatch(/\.$/)
   })
 
-  it('rejects thaw requests for killed and stopped brokers, and changes the state of a killed broker to stopped', async () => {
+  it('rejects `thaw` for killed and stopped brokers; `stop` changes the state of a killed broker to `stopped`', async () => {
     await post('/brokers/2/kill')
     expect((await post('/brokers/2/thaw')).body.error).toBe(
       'Node 2 is killed. Only a frozen node can be unfrozen.',
@@ -178,24 +178,24 @@ describe('the control port', () => {
     )
   })
 
-  it('rejects the start of a broker while the controller is killed or frozen', async () => {
+  it('refuses to start a broker while the controller is killed or frozen', async () => {
     await sendRequest('POST', '/brokers/2/stop')
     await sendRequest('POST', '/brokers/101/kill')
-    for (const target of ['/brokers/2/start', '/brokers/1/restart']) {
-      const rejection = await sendRequest('POST', target)
+    for (const requestPath of ['/brokers/2/start', '/brokers/1/restart']) {
+      const rejection = await sendRequest('POST', requestPath)
       expect([rejection.status, rejection.body.error]).toEqual([
         409,
         'Controller 101 is down. A broker can start only while this controller is running. Start it first.',
       ])
     }
-    const states = async () =>
+    const readNodeStates = async () =>
       (await sendRequest('GET', '/status')).body.nodes?.map(({ id, state }) => `${id} ${state}`).toSorted()
-    expect(await states()).toEqual(['1 running', '101 killed', '2 stopped'])
+    expect(await readNodeStates()).toEqual(['1 running', '101 killed', '2 stopped'])
     await sendRequest('POST', '/brokers/101/start')
     await sendRequest('POST', '/brokers/101/freeze')
     const startRejection = await sendRequest('POST', '/brokers/2/start')
     expect(startRejection.body.error).toContain('Controller 101 is frozen')
-    expect(await states()).toEqual(['1 running', '101 frozen', '2 stopped'])
+    expect(await readNodeStates()).toEqual(['1 running', '101 frozen', '2 stopped'])
     await sendRequest('POST', '/brokers/101/thaw')
     expect((await sendRequest('POST', '/brokers/2/start')).status).toBe(200)
   })
@@ -235,8 +235,8 @@ describe('the control port', () => {
     ['POST', '/brokers/1/kill/now', 404],
     ['GET', '/brokers/1/kill', 405],
     ['POST', '/status', 405],
-  ])('responds to %s %s with status %i and a message', async (method, target, status) => {
-    const reply = await sendRequest(method, target)
+  ])('responds to %s %s with status %i and a message', async (method, requestPath, status) => {
+    const reply = await sendRequest(method, requestPath)
     expect(reply.status).toBe(status)
     expect(reply.body.error).toMatch(/\.$/)
   })

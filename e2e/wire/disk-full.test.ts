@@ -1,4 +1,4 @@
-/** A cluster with a full disk. The disk is a small file system in memory, which only root can mount. */
+/** Tests a broker with a full disk. The disk is a small tmpfs, so the tests run only as root. */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
@@ -6,14 +6,14 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import { splitBatches } from '#broker/wire/record-batch'
-import { createTopic, errorOf, fetchFrom, produceTo, recordOf } from './raw-calls.ts'
+import { createTopic, fetchFrom, produceTo, recordOf, responseErrorName } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 
 const DISK_SIZE = '24m'
 const VALUE_BYTES = 500_000
 const MAX_BATCHES = 100
 
-/** Returns the folder of the file system, or null if it cannot be mounted. */
+/** Mounts a tmpfs and returns its mount point, or null if mounting fails. */
 function mountSmallDisk(): string | null {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-full-'))
   try {
@@ -25,10 +25,10 @@ function mountSmallDisk(): string | null {
   }
 }
 
-const disk = mountSmallDisk()
+const mountPoint = mountSmallDisk()
 
-describe.runIf(disk !== null)('a broker with a full disk', () => {
-  const folder = disk ?? ''
+describe.runIf(mountPoint !== null)('a broker with a full disk', () => {
+  const folder = mountPoint ?? ''
   let cluster: RunningCluster
   let client: RawClient
   beforeAll(async () => {
@@ -45,28 +45,28 @@ describe.runIf(disk !== null)('a broker with a full disk', () => {
   it('returns KAFKA_STORAGE_ERROR, keeps acknowledged records, and accepts records when there is space again', async () => {
     const topic = await createTopic(client, 'filling')
     const otherTopic = await createTopic(client, 'other')
-    const filler = path.join(folder, 'filler')
-    fs.writeFileSync(filler, Buffer.alloc(8_000_000))
+    const fillerFile = path.join(folder, 'filler')
+    fs.writeFileSync(fillerFile, Buffer.alloc(8_000_000))
     let acknowledgedCount = 0
-    let outcome = 'NONE'
-    for (let count = 0; count < MAX_BATCHES && outcome === 'NONE'; count += 1) {
+    let errorName = 'NONE'
+    for (let count = 0; count < MAX_BATCHES && errorName === 'NONE'; count += 1) {
       const value = String(count).padEnd(VALUE_BYTES, '.')
-      outcome = errorOf(await produceTo(client, topic, { records: [recordOf(value)] }))
-      if (outcome === 'NONE') acknowledgedCount += 1
+      errorName = responseErrorName(await produceTo(client, topic, { records: [recordOf(value)] }))
+      if (errorName === 'NONE') acknowledgedCount += 1
     }
-    expect(outcome).toBe('KAFKA_STORAGE_ERROR')
+    expect(errorName).toBe('KAFKA_STORAGE_ERROR')
     expect(acknowledgedCount).toBeGreaterThan(5)
-    expect(errorOf(await produceTo(client, topic, { records: [recordOf('x'.repeat(VALUE_BYTES))] }))).toBe(
-      'KAFKA_STORAGE_ERROR',
-    )
+    expect(
+      responseErrorName(await produceTo(client, topic, { records: [recordOf('x'.repeat(VALUE_BYTES))] })),
+    ).toBe('KAFKA_STORAGE_ERROR')
     expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(acknowledgedCount)
 
-    fs.rmSync(filler)
+    fs.rmSync(fillerFile)
     expect(await produceTo(client, topic, { records: [recordOf('after')] })).toMatchObject({
       errorCode: 0,
       baseOffset: acknowledgedCount,
     })
-    expect(errorOf(await produceTo(client, otherTopic, { records: [recordOf('v')] }))).toBe('NONE')
+    expect(responseErrorName(await produceTo(client, otherTopic, { records: [recordOf('v')] }))).toBe('NONE')
     for (let offset = 0; offset < acknowledgedCount; offset += 1) {
       const { records } = await fetchFrom(client, topic, offset, { maxBytes: 1 })
       const batch = splitBatches(records ?? Buffer.alloc(0), 'tolerant')[0]

@@ -1,4 +1,6 @@
-/** Stores a million records with librdkafka, and kills the cluster while records are produced. */
+/**
+ * Tests durability: a million records from librdkafka survive a restart, and acknowledged records survive a SIGKILL.
+ */
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
@@ -23,7 +25,7 @@ afterAll(() => {
   fs.rmSync(temporaryFolder, { recursive: true, force: true })
 })
 
-/** Starts the bundle that `npm run cluster` starts. Returns the bootstrap servers. */
+/** Starts the built cluster script in a child process, like `npm run cluster`. Returns the bootstrap servers. */
 function startProcess(): Promise<string> {
   const child = spawn(
     process.execPath,
@@ -79,15 +81,18 @@ function digestOfConsumedRecords(args: readonly string[]): Promise<string> {
   return new Promise((resolve) => child.on('close', () => resolve(hash.digest('hex'))))
 }
 
-/** Writes a file of numbered lines with `lineBytes` bytes each, including the newline. Returns its digest. */
+/**
+ * Writes a file of numbered lines, each with `lineBytes` bytes before the newline. Returns the SHA-256 digest of the
+ * file.
+ */
 function writeLines(file: string, count: number, lineBytes: number): string {
   const hash = createHash('sha256')
   const fileDescriptor = fs.openSync(file, 'w')
   const filler = 'abcdefghijklmnopqrstuvwxyz0123456789'.repeat(Math.ceil(lineBytes / 36))
   let chunk = ''
   for (let index = 0; index < count; index += 1) {
-    const start = `${index} `
-    chunk += `${start}${filler.slice(0, lineBytes - start.length)}\n`
+    const prefix = `${index} `
+    chunk += `${prefix}${filler.slice(0, lineBytes - prefix.length)}\n`
     if (chunk.length > 4_000_000 || index === count - 1) {
       hash.update(chunk)
       fs.writeSync(fileDescriptor, chunk)
@@ -102,47 +107,50 @@ describe('a cluster in a separate process', () => {
   it.skipIf(KCAT === '').each([
     [1_000_000, 100],
     [100_000, 1_024],
-  ])('stores %i records of %i bytes from librdkafka and returns them in order', async (count, bytes) => {
-    const bootstrap = await startProcess()
-    const topic = `volume-${bytes}`
-    await createTopic(bootstrap, topic, 1)
-    const file = path.join(temporaryFolder, `${topic}.txt`)
-    const digest = writeLines(file, count, bytes)
-    const exitCode = await runKcatWithInput(
-      [
-        '-b',
-        bootstrap,
-        '-P',
-        '-t',
-        topic,
-        '-p',
-        '0',
-        '-X',
-        'acks=all',
-        '-X',
-        'enable.idempotence=true',
-        '-X',
-        'queue.buffering.max.messages=1000000',
-      ],
-      file,
-    )
-    expect(exitCode).toBe(0)
-    await expect(
-      digestOfConsumedRecords(['-b', bootstrap, '-C', '-t', topic, '-p', '0', '-e', '-q']),
-    ).resolves.toBe(digest)
-    await stopProcess('SIGTERM')
-    const newBootstrap = await startProcess()
-    await expect(
-      digestOfConsumedRecords(['-b', newBootstrap, '-C', '-t', topic, '-p', '0', '-e', '-q']),
-    ).resolves.toBe(digest)
-    await stopProcess('SIGTERM')
-  })
+  ])(
+    'stores %i records of %i bytes from librdkafka and returns them in order',
+    async (count, recordBytes) => {
+      const bootstrap = await startProcess()
+      const topic = `volume-${recordBytes}`
+      await createTopic(bootstrap, topic, 1)
+      const file = path.join(temporaryFolder, `${topic}.txt`)
+      const digest = writeLines(file, count, recordBytes)
+      const exitCode = await runKcatWithInput(
+        [
+          '-b',
+          bootstrap,
+          '-P',
+          '-t',
+          topic,
+          '-p',
+          '0',
+          '-X',
+          'acks=all',
+          '-X',
+          'enable.idempotence=true',
+          '-X',
+          'queue.buffering.max.messages=1000000',
+        ],
+        file,
+      )
+      expect(exitCode).toBe(0)
+      await expect(
+        digestOfConsumedRecords(['-b', bootstrap, '-C', '-t', topic, '-p', '0', '-e', '-q']),
+      ).resolves.toBe(digest)
+      await stopProcess('SIGTERM')
+      const newBootstrap = await startProcess()
+      await expect(
+        digestOfConsumedRecords(['-b', newBootstrap, '-C', '-t', topic, '-p', '0', '-e', '-q']),
+      ).resolves.toBe(digest)
+      await stopProcess('SIGTERM')
+    },
+  )
 
-  it('keeps every acknowledged record when it is killed while records are produced', async () => {
+  it('keeps every acknowledged record if the process is killed while a producer is sending', async () => {
     const bootstrap = await startProcess()
     const topic = 'killed'
-    const partitions = 6
-    await createTopic(bootstrap, topic, partitions)
+    const partitionCount = 6
+    await createTopic(bootstrap, topic, partitionCount)
     const acknowledgedRecords: { partition: number; offset: number; value: string }[] = []
     const producer = new Kafka({
       clientId: 'durability',
@@ -159,28 +167,30 @@ describe('a cluster in a separate process', () => {
           (_, index) => `${partition}/${round}/${index}/${'x'.repeat(200)}`,
         )
         try {
-          const [sentRecord] = await producer.send({
+          const [recordMetadata] = await producer.send({
             topic,
             acks: -1,
             messages: values.map((value) => ({ partition, value })),
           })
-          const base = Number(sentRecord?.baseOffset ?? -1)
+          const baseOffset = Number(recordMetadata?.baseOffset ?? -1)
           values.forEach((value, index) =>
-            acknowledgedRecords.push({ partition, offset: base + index, value }),
+            acknowledgedRecords.push({ partition, offset: baseOffset + index, value }),
           )
         } catch {
-          return // the cluster was killed: the record is not acknowledged
+          return // the cluster was killed, so this batch was not acknowledged
         }
       }
     }
-    const production = Promise.all(Array.from({ length: partitions }, (_, partition) => produce(partition)))
+    const whenProducersStopped = Promise.all(
+      Array.from({ length: partitionCount }, (_, partition) => produce(partition)),
+    )
     while (acknowledgedRecords.length < 20_000) await new Promise((resolve) => setTimeout(resolve, 10))
     await stopProcess('SIGKILL')
     isKilled = true
-    await production
+    await whenProducersStopped
     await producer.disconnect().catch(() => {})
     const newBootstrap = await startProcess()
-    const storedValues = await readAll(newBootstrap, topic, partitions)
+    const storedValues = await readValuesByOffset(newBootstrap, topic, partitionCount)
     const lostRecords = acknowledgedRecords.filter(
       ({ partition, offset, value }) => storedValues.get(`${partition}@${offset}`) !== value,
     )
@@ -190,21 +200,27 @@ describe('a cluster in a separate process', () => {
   })
 })
 
-async function readAll(bootstrap: string, topic: string, partitions: number): Promise<Map<string, string>> {
+async function readValuesByOffset(
+  bootstrap: string,
+  topic: string,
+  partitionCount: number,
+): Promise<Map<string, string>> {
   const client = new KafkaClient({
     bootstrapServers: bootstrap.split(','),
     clientId: 'durability',
     runtime: systemRuntime,
   })
-  const partitionEnds = Array.from({ length: partitions }, (_, partition) => ({
+  const endOffsetQueries = Array.from({ length: partitionCount }, (_, partition) => ({
     topic,
     partition,
     timestampMs: -1,
   }))
-  const ends = await client.admin.listOffsets(partitionEnds)
-  const totalCount = ends.reduce((sum, { offset }) => sum + offset, 0)
+  const endOffsets = await client.admin.listOffsets(endOffsetQueries)
+  const totalCount = endOffsets.reduce((sum, { offset }) => sum + offset, 0)
   const consumer = client.consumer({ maxPollRecords: 10_000 })
-  consumer.assign(partitionEnds.map(({ partition }) => ({ topic, partition, offset: 'earliest' as const })))
+  consumer.assign(
+    endOffsetQueries.map(({ partition }) => ({ topic, partition, offset: 'earliest' as const })),
+  )
   const valueByPosition = new Map<string, string>()
   while (valueByPosition.size < totalCount) {
     for (const record of await consumer.poll({ maxWaitMs: 200 })) {

@@ -1,7 +1,7 @@
 /**
- * Clients that are not npm packages. They are tested if these environment variables are set:
- * LOUPE_KAFKA_CLASSPATH, the jars of Apache Kafka (requires java), and LOUPE_CONFLUENT_PYTHON, a python with
- * confluent-kafka 2.6 or later. Otherwise their tests are skipped.
+ * Runs Kafka clients that are not npm packages. The Java tests need the `java` command, and the Apache Kafka jars in
+ * LOUPE_KAFKA_CLASSPATH. The Python tests need LOUPE_CONFLUENT_PYTHON to point to a Python interpreter with
+ * confluent-kafka 2.6 or later. If a variable is not set, its tests are skipped.
  */
 import { spawn } from 'node:child_process'
 import type { TestContext } from 'vitest'
@@ -20,16 +20,16 @@ export function skipWithoutPython(context: TestContext): void {
 }
 
 /** Runs a Java class or a Java source file with the jars in the class path. Returns the output. */
-export function java(args: readonly string[]): Promise<string> {
-  return output('java', ['-cp', CLASSPATH, ...args])
+export function runJava(args: readonly string[]): Promise<string> {
+  return runAndCollectOutput('java', ['-cp', CLASSPATH, ...args])
 }
 
-/** Runs a python program and returns its output. */
-export function python(args: readonly string[]): Promise<string> {
-  return output(PYTHON, args)
+/** Runs a Python program and returns its output. */
+export function runPython(args: readonly string[]): Promise<string> {
+  return runAndCollectOutput(PYTHON, args)
 }
 
-function output(program: string, args: readonly string[]): Promise<string> {
+function runAndCollectOutput(program: string, args: readonly string[]): Promise<string> {
   const child = spawn(program, [...args], { stdio: ['ignore', 'pipe', 'pipe'] })
   let text = ''
   child.stdout.on('data', (chunk) => (text += String(chunk)))

@@ -7,7 +7,14 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { scaledMs } from '#broker/testing/time-limits'
 import type { KafkajsReaderInput } from './kafkajs-reader.ts'
-import { hasKcat, kcat, kcatSettings, killKcatProcesses, startKcatMember, startKcatProducer } from './kcat.ts'
+import {
+  hasKcat,
+  kcatSettings,
+  killKcatProcesses,
+  runKcat,
+  startKcatConsumer,
+  startKcatProducer,
+} from './kcat.ts'
 import { uniqueName, until, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, profile: 'fast' })
@@ -25,8 +32,8 @@ afterEach(async () => {
 })
 
 /**
- * Omits broker 1, which the tests kill. If the first bootstrap server refuses the connection before librdkafka has added
- * the others, kcat exits with "1/1 brokers are down".
+ * Returns the bootstrap servers without broker 1, which the tests kill. If the first bootstrap server refuses the
+ * connection before librdkafka has added the others, kcat exits with "1/1 brokers are down".
  */
 function kcatBootstrap(): string {
   return bootstrap().split(',').slice(1).join()
@@ -71,24 +78,24 @@ async function killBroker1(): Promise<void> {
 }
 
 /** Waits until broker 1 has restarted, and elects the preferred leaders. */
-async function electBroker1(): Promise<void> {
+async function restorePreferredLeaders(): Promise<void> {
   await broker1Restart
   await withClient(async (client) => {
     for (;;) {
       const { topics } = await client.metadata({ fresh: true })
-      const otherLeaders = [...topics.values()].flatMap(({ name, partitions }) =>
+      const partitionsWithoutPreferredLeader = [...topics.values()].flatMap(({ name, partitions }) =>
         partitions
           .filter(({ replicas, leaderId }) => leaderId !== replicas[0])
           .map(({ partition }) => ({ topic: name, partition })),
       )
-      if (otherLeaders.length === 0) return
-      await client.admin.electPreferredLeaders(otherLeaders)
+      if (partitionsWithoutPreferredLeader.length === 0) return
+      await client.admin.electPreferredLeaders(partitionsWithoutPreferredLeader)
       await new Promise((resolve) => setTimeout(resolve, 100))
     }
   })
 }
 
-/** Waits until partition 0 contains at least this number of records, committed or not. */
+/** Waits until partition 0 contains at least `count` records, including records of open transactions. */
 async function waitForRecordCount(topic: string, count: number): Promise<void> {
   await withClient(async ({ admin }) => {
     for (;;) {
@@ -100,9 +107,9 @@ async function waitForRecordCount(topic: string, count: number): Promise<void> {
 }
 
 /** Returns the values that a `read_committed` consumer reads from the topic. */
-async function committedValues(topic: string): Promise<string[]> {
+async function readCommittedValues(topic: string): Promise<string[]> {
   const settings = kcatSettings('isolation.level=read_committed')
-  const { stdout } = await kcat([
+  const { stdout } = await runKcat([
     '-C',
     '-q',
     '-e',
@@ -117,12 +124,12 @@ async function committedValues(topic: string): Promise<string[]> {
   return stdout.split('\n').filter((line) => line !== '')
 }
 
-const numbers = (start: number, end: number) =>
+const numberStrings = (start: number, end: number) =>
   Array.from({ length: end - start }, (_, index) => String(start + index))
 
 describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
   it('stores every record once and in order, with every compression type', TIMEOUT, async () => {
-    await electBroker1()
+    await restorePreferredLeaders()
     const runs = await Promise.all(
       CODECS.map(async (codec) => {
         const topic = uniqueName(`codec-${codec}`)
@@ -134,67 +141,82 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
           `compression.codec=${codec}`,
         )
         const producer = startKcatProducer(['-P', '-b', kcatBootstrap(), '-t', topic, ...settings])
-        await producer.write(numbers(0, 10_000))
+        await producer.write(numberStrings(0, 10_000))
         return { codec, topic, producer }
       }),
     )
     await killBroker1()
     for (const { codec, topic, producer } of runs) {
-      await producer.write(numbers(10_000, 20_000))
+      await producer.write(numberStrings(10_000, 20_000))
       expect(await producer.end(), producer.log()).toBe(0)
-      expect(await committedValues(topic), codec).toEqual(numbers(0, 20_000))
+      expect(await readCommittedValues(topic), codec).toEqual(numberStrings(0, 20_000))
     }
   })
 
-  it('commits an open transaction, and aborts the transaction of a killed producer', TIMEOUT, async () => {
-    await electBroker1()
-    const topic = uniqueName('tx')
-    await createTopicLedByBroker1(topic, 1)
-    const args = (id: string) => [
-      '-P',
-      '-b',
-      kcatBootstrap(),
-      '-t',
-      topic,
-      ...kcatSettings(`transactional.id=${id}`, 'linger.ms=5'),
-    ]
-    const [committedId, abandonedId] = [uniqueName('kept'), uniqueName('left')]
-    const producer = startKcatProducer(args(committedId))
-    const abandonedProducer = startKcatProducer(args(abandonedId))
-    // kcat reads its input in blocks. It has sent most of the 2,000 lines and waits for more.
-    await producer.write(numbers(0, 2_000))
-    await waitForRecordCount(topic, 1_000)
-    await abandonedProducer.write(numbers(0, 2_000).map(() => 'never'))
-    await waitForRecordCount(topic, 3_000)
-    await abandonedProducer.kill()
-    await killBroker1()
-    await producer.write(numbers(2_000, 4_000))
-    expect(await producer.end(), producer.log()).toBe(0)
-    // The next producer with the same transactional id aborts the open transaction.
-    expect((await kcat(args(abandonedId), 'after\n')).code).toBe(0)
-    expect(await committedValues(topic)).toEqual([...numbers(0, 4_000), 'after'])
-  })
+  it(
+    'commits a transaction that was open during the failover, and aborts the transaction of a killed producer',
+    TIMEOUT,
+    async () => {
+      await restorePreferredLeaders()
+      const topic = uniqueName('tx')
+      await createTopicLedByBroker1(topic, 1)
+      const args = (id: string) => [
+        '-P',
+        '-b',
+        kcatBootstrap(),
+        '-t',
+        topic,
+        ...kcatSettings(`transactional.id=${id}`, 'linger.ms=5'),
+      ]
+      const [committedId, abandonedId] = [uniqueName('kept'), uniqueName('left')]
+      const producer = startKcatProducer(args(committedId))
+      const abandonedProducer = startKcatProducer(args(abandonedId))
+      // Wait for only some of the records: kcat reads its input in blocks, so it holds back the last lines until more
+      // input arrives.
+      await producer.write(numberStrings(0, 2_000))
+      await waitForRecordCount(topic, 1_000)
+      await abandonedProducer.write(numberStrings(0, 2_000).map(() => 'never'))
+      await waitForRecordCount(topic, 3_000)
+      await abandonedProducer.kill()
+      await killBroker1()
+      await producer.write(numberStrings(2_000, 4_000))
+      expect(await producer.end(), producer.log()).toBe(0)
+      // The next producer with the same transactional id aborts the open transaction.
+      expect((await runKcat(args(abandonedId), 'after\n')).code).toBe(0)
+      expect(await readCommittedValues(topic)).toEqual([...numberStrings(0, 4_000), 'after'])
+    },
+  )
 
   it('delivers all records to static members with cooperative rebalances', TIMEOUT, async () => {
-    await electBroker1()
+    await restorePreferredLeaders()
     const topic = uniqueName('cooperative')
     const group = uniqueName('cooperative-group')
     await createTopicLedByBroker1(topic, 4)
-    const startMember = (instance: string) => {
+    const startMember = (groupInstanceId: string) => {
       const settings = kcatSettings(
         'auto.offset.reset=earliest',
         'partition.assignment.strategy=cooperative-sticky',
-        `group.instance.id=${instance}`,
+        `group.instance.id=${groupInstanceId}`,
         'session.timeout.ms=10000',
         'heartbeat.interval.ms=500',
         'auto.commit.interval.ms=200',
       )
-      return startKcatMember(['-b', kcatBootstrap(), '-u', '-f', '%p:%s\n', '-G', group, ...settings, topic])
+      return startKcatConsumer([
+        '-b',
+        kcatBootstrap(),
+        '-u',
+        '-f',
+        '%p:%s\n',
+        '-G',
+        group,
+        ...settings,
+        topic,
+      ])
     }
     const produce = async (start: number, end: number) => {
       for (const partition of [0, 1, 2, 3]) {
         const args = ['-P', '-b', kcatBootstrap(), '-t', topic, '-p', String(partition), '-X', 'acks=all']
-        expect((await kcat(args, `${numbers(start, end).join('\n')}\n`)).code).toBe(0)
+        expect((await runKcat(args, `${numberStrings(start, end).join('\n')}\n`)).code).toBe(0)
       }
     }
     const [firstMember, secondMember] = [startMember('one'), startMember('two')]
@@ -222,16 +244,16 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
 
 describe('kafkajs, when the leader is killed', () => {
   it('delivers all committed records and no aborted records to a group', TIMEOUT, async () => {
-    await electBroker1()
+    await restorePreferredLeaders()
     const topic = uniqueName('kafkajs-group')
     await createTopicLedByBroker1(topic, 3)
     const brokers = bootstrap().split(',')
     const workerData: KafkajsReaderInput = { brokers, topic, groupId: `${topic}-readers` }
     const reader = new Worker(new URL('./kafkajs-reader.ts', import.meta.url), { workerData })
     const receivedValues = new Set<string>()
-    const errorCounts: unknown[] = []
+    const readerErrors: unknown[] = []
     reader.on('message', (values: readonly string[]) => values.forEach((value) => receivedValues.add(value)))
-    reader.on('error', (error) => errorCounts.push(error))
+    reader.on('error', (error) => readerErrors.push(error))
     const producer = new Kafka({
       clientId: 'failover-kafkajs-transactions',
       brokers,
@@ -248,13 +270,13 @@ describe('kafkajs, when the leader is killed', () => {
     try {
       for (let round = 0; round < 20; round += 1) {
         if (round === 8) await killBroker1()
-        await runTransaction(numbers(round * 30, (round + 1) * 30), true)
+        await runTransaction(numberStrings(round * 30, (round + 1) * 30), true)
         await runTransaction([`aborted-${round}`], false)
       }
-      const isDone = () => receivedValues.size >= 600 || errorCounts.length > 0
+      const isDone = () => receivedValues.size >= 600 || readerErrors.length > 0
       await until('all records are read', isDone, 60_000)
-      expect(errorCounts).toEqual([])
-      expect([...receivedValues].toSorted((a, b) => Number(a) - Number(b))).toEqual(numbers(0, 600))
+      expect(readerErrors).toEqual([])
+      expect([...receivedValues].toSorted((a, b) => Number(a) - Number(b))).toEqual(numberStrings(0, 600))
     } finally {
       await producer.disconnect()
       await reader.terminate()
@@ -262,7 +284,7 @@ describe('kafkajs, when the leader is killed', () => {
   })
 
   it('stores every record once and in order', TIMEOUT, async () => {
-    await electBroker1()
+    await restorePreferredLeaders()
     const topic = uniqueName('kafkajs')
     await createTopicLedByBroker1(topic, 1)
     const kafka = new Kafka({
@@ -275,11 +297,11 @@ describe('kafkajs, when the leader is killed', () => {
     await producer.connect()
     for (let round = 0; round < 20; round += 1) {
       if (round === 8) await killBroker1()
-      const values = numbers(round * 50, (round + 1) * 50)
+      const values = numberStrings(round * 50, (round + 1) * 50)
       await producer.send({ topic, acks: -1, messages: values.map((value) => ({ partition: 0, value })) })
     }
     await producer.disconnect()
-    expect(await readAll(topic)).toEqual(numbers(0, 1_000))
+    expect(await readAll(topic)).toEqual(numberStrings(0, 1_000))
   })
 })
 
@@ -292,7 +314,7 @@ describe('@platformatic/kafka, when the leader is killed', () => {
   })
 
   it('stores every record once and in order, with every compression type', TIMEOUT, async () => {
-    await electBroker1()
+    await restorePreferredLeaders()
     const runs = await Promise.all(
       CODECS.map(async (codec) => {
         const topic = uniqueName(`platformatic-${codec}`)
@@ -304,15 +326,15 @@ describe('@platformatic/kafka, when the leader is killed', () => {
           idempotent: true,
           acks: ProduceAcks.ALL,
         })
-        await producer.send({ messages: numbers(0, 500).map((value) => ({ topic, value })) })
+        await producer.send({ messages: numberStrings(0, 500).map((value) => ({ topic, value })) })
         return { codec, topic, producer }
       }),
     )
     await killBroker1()
     for (const { codec, topic, producer } of runs) {
-      await producer.send({ messages: numbers(500, 1_000).map((value) => ({ topic, value })) })
+      await producer.send({ messages: numberStrings(500, 1_000).map((value) => ({ topic, value })) })
       await producer.close()
-      expect(await readAll(topic), codec).toEqual(numbers(0, 1_000))
+      expect(await readAll(topic), codec).toEqual(numberStrings(0, 1_000))
     }
   })
 
@@ -320,7 +342,7 @@ describe('@platformatic/kafka, when the leader is killed', () => {
     'delivers all records to a group with the %s protocol',
     TIMEOUT,
     async (groupProtocol) => {
-      await electBroker1()
+      await restorePreferredLeaders()
       const topic = uniqueName('platformatic-group')
       await createTopicLedByBroker1(topic, 1)
       const consumer = new Consumer({
@@ -340,14 +362,14 @@ describe('@platformatic/kafka, when the leader is killed', () => {
       })
       const receivedValues = new Set<string>()
       stream.on('data', ({ value }) => receivedValues.add(value))
-      await produce(topic, numbers(0, 100))
+      await produce(topic, numberStrings(0, 100))
       await until('the first records are read', () => receivedValues.size === 100)
       await killBroker1()
-      await produce(topic, numbers(100, 200))
+      await produce(topic, numberStrings(100, 200))
       await until('the remaining records are read', () => receivedValues.size === 200, 60_000)
       await stream.close()
       await consumer.close()
-      expect([...receivedValues]).toEqual(numbers(0, 200))
+      expect([...receivedValues]).toEqual(numberStrings(0, 200))
     },
   )
 })

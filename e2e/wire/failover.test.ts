@@ -13,7 +13,7 @@ import { uniqueName, until, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, controllers: 3, profile: 'fast' })
 const hasKcat = spawnSync('kcat', ['-V']).status === 0
-const RECORDS = 60_000
+const RECORD_COUNT = 60_000
 
 const createKafkaJs = () =>
   new Kafka({
@@ -45,13 +45,13 @@ async function createTopic(name: string, partitionCount: number): Promise<void> 
   expect(result?.error).toBe(null)
 }
 
-const leaderOf = (topic: string, partition = 0) =>
+const readLeaderId = (topic: string, partition = 0) =>
   withClient(async (client) => {
     const { topics } = await client.metadata({ topics: [topic], fresh: true })
     return topics.get(topic)?.partitions[partition]?.leaderId ?? -1
   })
 
-/** The values of a partition in offset order, read with kcat. */
+/** Reads all values of a single-partition topic with kcat, in offset order. */
 function readAll(topic: string): string[] {
   const { stdout } = spawnSync(
     'kcat',
@@ -66,7 +66,7 @@ function readAll(topic: string): string[] {
 
 describe('a cluster of three brokers and three controllers', () => {
   it.skipIf(!hasKcat)(
-    'stores every record of librdkafka once and in order when the leader is killed',
+    'stores every record from librdkafka once and in order when the leader is killed',
     { timeout: scaledMs(90_000) },
     async () => {
       const topic = uniqueName('failover')
@@ -88,31 +88,31 @@ describe('a cluster of three brokers and three controllers', () => {
         ],
         { stdio: ['pipe', 'ignore', 'inherit'] },
       )
-      const whenEnded = new Promise<number | null>((resolve) => producer.once('close', resolve))
+      const whenExited = new Promise<number | null>((resolve) => producer.once('close', resolve))
       const write = async (start: number, end: number) => {
         for (let value = start; value < end; value += 1) {
           if (!producer.stdin.write(`${value}\n`))
             await new Promise((resolve) => producer.stdin.once('drain', resolve))
         }
       }
-      await write(0, RECORDS / 3)
-      const first = await leaderOf(topic)
-      await cluster().supervisor.act(first, 'kill')
-      await write(RECORDS / 3, (RECORDS * 2) / 3)
-      await cluster().supervisor.act(first, 'start')
-      const second = await leaderOf(topic)
-      await cluster().supervisor.act(second, 'kill')
-      await write((RECORDS * 2) / 3, RECORDS)
+      await write(0, RECORD_COUNT / 3)
+      const firstLeader = await readLeaderId(topic)
+      await cluster().supervisor.act(firstLeader, 'kill')
+      await write(RECORD_COUNT / 3, (RECORD_COUNT * 2) / 3)
+      await cluster().supervisor.act(firstLeader, 'start')
+      const secondLeader = await readLeaderId(topic)
+      await cluster().supervisor.act(secondLeader, 'kill')
+      await write((RECORD_COUNT * 2) / 3, RECORD_COUNT)
       producer.stdin.end()
-      expect(await whenEnded).toBe(0)
-      await cluster().supervisor.act(second, 'start')
+      expect(await whenExited).toBe(0)
+      await cluster().supervisor.act(secondLeader, 'start')
       const values = readAll(topic)
-      expect(values).toHaveLength(RECORDS)
+      expect(values).toHaveLength(RECORD_COUNT)
       expect(values.every((value, index) => value === String(index))).toBe(true)
     },
   )
 
-  it('returns only the committed records of kafkajs when a leader is killed and the controller restarts', {
+  it('delivers only committed records to kafkajs when a leader is killed and the controller restarts', {
     timeout: scaledMs(60_000),
   }, async () => {
     const topic = uniqueName('transactions')
@@ -124,17 +124,18 @@ describe('a cluster of three brokers and three controllers', () => {
     })
     await producer.connect()
     const committedValues: string[] = []
-    let restarting: Promise<void> = Promise.resolve()
+    let whenLeaderRestarted: Promise<void> = Promise.resolve()
     for (let round = 0; round < 8; round += 1) {
       const transaction = await producer.transaction()
       const values = [`${round}-a`, `${round}-b`]
-      // If one broker fails, kafkajs also resends its pending requests to the other brokers, with new sequence numbers.
+      // Send to one partition at a time. If a send to several brokers partly fails, kafkajs also resends the successful
+      // batches with new sequence numbers, which creates duplicates.
       for (const [partition, value] of values.entries())
         await transaction.send({ topic, messages: [{ value, partition }] })
       if (round === 2) {
-        const leader = await leaderOf(topic)
+        const leader = await readLeaderId(topic)
         await cluster().supervisor.act(leader, 'kill')
-        restarting = delay(1_000).then(() => cluster().supervisor.act(leader, 'start'))
+        whenLeaderRestarted = delay(1_000).then(() => cluster().supervisor.act(leader, 'start'))
       }
       if (round === 5) await cluster().supervisor.act(101, 'restart')
       const isCommit = round % 2 === 0
@@ -142,9 +143,9 @@ describe('a cluster of three brokers and three controllers', () => {
       else await transaction.abort()
       if (isCommit) committedValues.push(...values)
     }
-    await restarting
+    await whenLeaderRestarted
     await producer.disconnect()
-    const consumer = createKafkaJs().consumer({ groupId: uniqueName('tx-readers') }) // kafkajs reads only committed records
+    const consumer = createKafkaJs().consumer({ groupId: uniqueName('tx-readers') }) // kafkajs uses `read_committed` by default
     await consumer.connect()
     await consumer.subscribe({ topic, fromBeginning: true })
     const receivedValues: string[] = []

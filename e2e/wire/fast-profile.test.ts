@@ -1,11 +1,13 @@
-/** Elections with the fast profile. `bench/failover` measures their duration. */
+/**
+ * Tests controller and leader elections with the `fast` timing profile. `bench/failover` measures how long they take.
+ */
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { scaledMs } from '#broker/testing/time-limits'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, controllers: 3, profile: 'fast' })
-const TEST_MS = scaledMs(60_000)
+const TEST_TIMEOUT_MS = scaledMs(60_000)
 /** The timeout is long, because the machine can be busy. */
 const POLL_OPTIONS = { timeout: scaledMs(30_000), interval: 20 }
 
@@ -19,13 +21,17 @@ const createClient = (bootstrapServers: string) =>
   })
 
 describe('a cluster with the fast profile', () => {
-  it('elects a new controller after the active controller was killed', { timeout: TEST_MS }, async () => {
+  it('elects a new controller after the active controller was killed', {
+    timeout: TEST_TIMEOUT_MS,
+  }, async () => {
     const client = createClient(bootstrap())
     const { leaderId, leaderEpoch } = await client.admin.describeQuorum()
     await cluster().supervisor.act(leaderId, 'kill')
     await waitUntil(async () => {
-      const current = await client.admin.describeQuorum().catch(() => null)
-      return current !== null && current.leaderId !== leaderId && current.leaderEpoch > leaderEpoch
+      const latestState = await client.admin.describeQuorum().catch(() => null)
+      return (
+        latestState !== null && latestState.leaderId !== leaderId && latestState.leaderEpoch > leaderEpoch
+      )
     })
     const name = uniqueName('after')
     const [result] = await client.admin.createTopics([{ name, partitionCount: 1, replicationFactor: 3 }])
@@ -39,23 +45,23 @@ describe('a cluster with the fast profile', () => {
   })
 
   it('elects a new leader after the leader of a partition was killed, and adds the restarted broker to the ISR', {
-    timeout: TEST_MS,
+    timeout: TEST_TIMEOUT_MS,
   }, async () => {
     const name = uniqueName('led')
-    const clientOfAllBrokers = createClient(bootstrap())
-    await clientOfAllBrokers.admin.createTopics([{ name, partitionCount: 1, replicationFactor: 3 }])
+    const allBrokersClient = createClient(bootstrap())
+    await allBrokersClient.admin.createTopics([{ name, partitionCount: 1, replicationFactor: 3 }])
     const readPartition = async (client: KafkaClient) => {
       const placement = await client.admin.describePlacement({ broker: 'any' }).catch(() => null)
       return placement?.topics.get(name)?.partitions[0] ?? null
     }
-    await waitUntil(async () => ((await readPartition(clientOfAllBrokers))?.leaderId ?? -1) >= 0)
-    const leader = (await readPartition(clientOfAllBrokers))?.leaderId ?? -1
+    await waitUntil(async () => ((await readPartition(allBrokersClient))?.leaderId ?? -1) >= 0)
+    const leader = (await readPartition(allBrokersClient))?.leaderId ?? -1
     const followers = cluster().supervisor.brokers.filter(({ nodeId }) => nodeId !== leader)
     const client = createClient(followers.map(({ port }) => `127.0.0.1:${port}`).join(','))
     await cluster().supervisor.act(leader, 'kill')
     await waitUntil(async () => {
-      const current = await readPartition(client)
-      return current !== null && current.leaderId >= 0 && current.leaderId !== leader
+      const latestState = await readPartition(client)
+      return latestState !== null && latestState.leaderId >= 0 && latestState.leaderId !== leader
     })
     const producer = client.producer()
     await expect(producer.send({ topic: name, key: null, value: Buffer.from('x') })).resolves.toMatchObject({
@@ -65,6 +71,6 @@ describe('a cluster with the fast profile', () => {
     await cluster().supervisor.act(leader, 'start')
     await waitUntil(async () => (await readPartition(client))?.inSyncReplicas.length === 3)
     await client.close()
-    await clientOfAllBrokers.close()
+    await allBrokersClient.close()
   })
 })

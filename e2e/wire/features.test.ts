@@ -1,6 +1,7 @@
 /**
- * Feature levels of a real cluster: a client changes them, every broker reports them, and transactional
- * producers use them. If LOUPE_KAFKA_TOOLS names a program that runs Kafka's tools, the tools are tested too.
+ * Tests feature levels on a running cluster: a client updates them, brokers report them, and transactional producers
+ * use the protocol that `transaction.version` selects. If LOUPE_KAFKA_TOOLS is the path of a launcher for Kafka's
+ * tools, `kafka-features` is tested too.
  */
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
@@ -33,7 +34,7 @@ async function withClient<Result>(use: (client: KafkaClient) => Promise<Result>)
   }
 }
 
-const levelOf = (name: string) =>
+const readFeatureLevel = (name: string) =>
   withClient(async ({ admin }) => {
     const { features } = await admin.describeQuorum()
     return features.find((feature) => feature.name === name)?.level
@@ -51,22 +52,22 @@ async function setLevel(name: string, level: number, upgradeType: number): Promi
 }
 
 /**
- * Commits one transaction and aborts another. Returns the values that a `read_committed` consumer reads, and
- * the producer epochs.
+ * Runs three transactions (commit, abort, commit). Returns the values that a `read_committed` consumer reads, and the
+ * producer epoch after each transaction.
  */
 async function runTransactions(topic: string): Promise<{ values: string[]; epochs: number[] }> {
   return withClient(async (client) => {
     const id = uniqueName('tx')
     const producer = client.transactionalProducer({ transactionalId: id })
     const epochs: number[] = []
-    for (const [value, end] of [
+    for (const [value, outcome] of [
       ['kept', 'commit'],
       ['dropped', 'abort'],
       ['last', 'commit'],
     ] as const) {
       await producer.begin()
       await producer.send({ topic, partition: 0, key: null, value: Buffer.from(value) })
-      if (end === 'commit') await producer.commit()
+      if (outcome === 'commit') await producer.commit()
       else await producer.abort()
       const { transactions } = await client.admin.listTransactions()
       epochs.push(transactions.find(({ transactionalId }) => transactionalId === id)?.producerEpoch ?? -1)
@@ -84,9 +85,9 @@ async function runTransactions(topic: string): Promise<{ values: string[]; epoch
 }
 
 describe('a cluster with feature levels', () => {
-  it('has the levels of the newest Kafka release after its creation', async () => {
-    expect(await levelOf('metadata.version')).toBe(29)
-    expect(await levelOf('transaction.version')).toBe(2)
+  it('starts with the latest supported feature levels', async () => {
+    expect(await readFeatureLevel('metadata.version')).toBe(29)
+    expect(await readFeatureLevel('transaction.version')).toBe(2)
   })
 
   it.each([
@@ -96,7 +97,7 @@ describe('a cluster with feature levels', () => {
     [2, UPGRADE, [1, 2, 3]],
   ])('supports transactions with transaction.version %i', async (level, upgradeType, epochs) => {
     expect(await setLevel('transaction.version', level, upgradeType)).toBe('NONE')
-    await expect.poll(() => levelOf('transaction.version'), POLL_OPTIONS).toBe(level)
+    await expect.poll(() => readFeatureLevel('transaction.version'), POLL_OPTIONS).toBe(level)
     const topic = uniqueName('levels')
     await withClient(({ admin }) =>
       admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 2 }]),
@@ -104,19 +105,19 @@ describe('a cluster with feature levels', () => {
     expect(await runTransactions(topic)).toEqual({ values: ['kept', 'last'], epochs })
   })
 
-  it('keeps the levels after a restart of the controller, including disabled features', async () => {
+  it('keeps the feature levels, including level 0 (disabled), after the controller restarts', async () => {
     expect(await setLevel('share.version', 0, SAFE_DOWNGRADE)).toBe('NONE')
     await cluster().supervisor.act(101, 'restart')
-    await expect.poll(() => levelOf('share.version').catch(() => null), POLL_OPTIONS).toBe(0)
-    expect(await levelOf('group.version')).toBe(1)
+    await expect.poll(() => readFeatureLevel('share.version').catch(() => null), POLL_OPTIONS).toBe(0)
+    expect(await readFeatureLevel('group.version')).toBe(1)
     expect(await setLevel('share.version', 1, UPGRADE)).toBe('NONE')
   })
 
   it.skipIf(toolsPath === undefined)(
-    'returns and changes the levels with the command of Apache Kafka',
+    'lets the kafka-features tool describe and update the levels',
     { timeout: scaledMs(60_000) },
     () => {
-      const run = (...args: string[]) => {
+      const runFeaturesTool = (...args: string[]) => {
         const { stdout, status } = spawnSync(
           toolsPath ?? '',
           ['org.apache.kafka.tools.FeatureCommand', '--bootstrap-server', bootstrap(), ...args],
@@ -124,11 +125,11 @@ describe('a cluster with feature levels', () => {
         )
         return { text: stdout, status }
       }
-      expect(run('describe').text).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.2/)
-      expect(run('downgrade', '--feature', 'transaction.version=1').status).toBe(0)
-      expect(run('describe').text).toMatch(/transaction\.version.*FinalizedVersionLevel: 1/)
-      expect(run('upgrade', '--feature', 'transaction.version=2').status).toBe(0)
-      const rejection = run('upgrade', '--feature', 'transaction.version=9')
+      expect(runFeaturesTool('describe').text).toMatch(/metadata\.version.*FinalizedVersionLevel: 4\.2/)
+      expect(runFeaturesTool('downgrade', '--feature', 'transaction.version=1').status).toBe(0)
+      expect(runFeaturesTool('describe').text).toMatch(/transaction\.version.*FinalizedVersionLevel: 1/)
+      expect(runFeaturesTool('upgrade', '--feature', 'transaction.version=2').status).toBe(0)
+      const rejection = runFeaturesTool('upgrade', '--feature', 'transaction.version=9')
       expect(rejection.status).toBe(1)
       expect(rejection.text).toContain('only supports versions 0-2')
     },

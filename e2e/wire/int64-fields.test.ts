@@ -11,28 +11,28 @@ import { metadata } from '#broker/wire/generated/metadata'
 import { offsetCommit } from '#broker/wire/generated/offset-commit'
 import { offsetFetch } from '#broker/wire/generated/offset-fetch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
-import type { ApiSchema, Field, Fields } from '#broker/wire/schema/vocabulary'
+import type { ApiSchema, Field, Fields } from '#broker/wire/schema/schema-dsl'
 import { loadApis } from '#broker/wire/testing/load-schemas'
-import { defaultOf, includes } from '#broker/wire/testing/schema-arbitrary'
+import { defaultOf, includesVersion } from '#broker/wire/testing/schema-arbitrary'
 import { LARGE_INTEGERS } from './invalid-requests.ts'
-import { createTopic, errorOf, eventually, produceTo, recordOf, type Topic } from './raw-calls.ts'
-import { RawClient, requestBytes } from './raw-client.ts'
+import { createTopic, eventually, produceTo, recordOf, responseErrorName, type Topic } from './raw-calls.ts'
+import { encodeRequest, RawClient } from './raw-client.ts'
 import { useCluster } from './wire-cluster.ts'
 
 const GROUP = 'int64-group'
-const TRANSACTION = 'int64-transaction'
+const TRANSACTIONAL_ID = 'int64-transaction'
 
-const VALUES = [-1, 0, ...LARGE_INTEGERS]
+const EXTREME_VALUES = [-1, 0, ...LARGE_INTEGERS]
 
 /** Guards against an empty test: the request schemas must yield at least this many int64 fields. */
 const MIN_FIELD_COUNT = 25
 
-/** Above the correlation ids that `RawClient.call` uses. */
+/** High enough not to collide with the correlation ids that `RawClient.call` uses. */
 const CORRELATION_ID = 1_000_000_000
 
 /**
- * The request is encoded with this value, and its bytes are then overwritten, because the codecs cannot write offsets
- * above 2^53.
+ * The codecs cannot write offsets above 2^53. So the test encodes the request with this placeholder, and then
+ * overwrites the placeholder's bytes with the real value.
  */
 const PLACEHOLDER = 0x1b_adca_fe15_600d
 const PLACEHOLDER_BYTES = Buffer.from('001badcafe15600d', 'hex')
@@ -45,14 +45,14 @@ beforeAll(async () => {
   client = await RawClient.connect(bootstrap())
   topic = await createTopic(client, 'int64')
   await produceTo(client, topic, { records: [recordOf('v')] })
-  for (const [keyType, key] of [GROUP, TRANSACTION, `${GROUP}:${topic.topicId}:0`].entries()) {
+  for (const [keyType, key] of [GROUP, TRANSACTIONAL_ID, `${GROUP}:${topic.topicId}:0`].entries()) {
     await eventually(`a coordinator for ${key}`, async () => {
       const { coordinators } = await client.call(findCoordinator, { keyType, coordinatorKeys: [key] }, 6)
       return coordinators[0]?.errorCode === 0 ? key : null
     })
   }
   await eventually('a producer id', async () => {
-    const request = { transactionalId: TRANSACTION, transactionTimeoutMs: 60_000 }
+    const request = { transactionalId: TRANSACTIONAL_ID, transactionTimeoutMs: 60_000 }
     const { errorCode } = await client.call(initProducerId, request, 5)
     return errorCode === 0 ? errorCode : null
   })
@@ -60,7 +60,7 @@ beforeAll(async () => {
 afterAll(() => client.close())
 
 describe('a broker that receives 64-bit integers', () => {
-  it('responds to every value in every API', async () => {
+  it('responds to extreme values in every int64 field of every API', async () => {
     const testedFields = new Set<string>()
     for (const { schema, codec } of await loadApis()) {
       const handler = brokerTable.get(codec.key)
@@ -68,7 +68,7 @@ describe('a broker that receives 64-bit integers', () => {
       for (const version of new Set([handler.versions.min, handler.versions.max])) {
         for (const path of int64Paths(schema.request, version)) {
           testedFields.add(`${codec.name}.${path}`)
-          for (const value of VALUES) await sendValue({ schema, codec, version, path, value })
+          for (const value of EXTREME_VALUES) await sendValue({ schema, codec, version, path, value })
         }
       }
     }
@@ -77,7 +77,7 @@ describe('a broker that receives 64-bit integers', () => {
     expect(nodes.map(({ state, error }) => [state, error])).toEqual(nodes.map(() => ['running', null]))
   })
 
-  it('returns the exact committed offsets, even after a restart', async () => {
+  it('returns very large committed offsets without loss of precision after a restart', async () => {
     const { name } = await createTopic(client, 'int64-committed', { partitions: LARGE_INTEGERS.length })
     const partitions = LARGE_INTEGERS.map((committedOffset, partitionIndex) => ({
       partitionIndex,
@@ -91,15 +91,15 @@ describe('a broker that receives 64-bit integers', () => {
       topics: [{ name, partitions }],
     }
     const { topics } = await client.call(offsetCommit, request, 8)
-    expect(topics[0]?.partitions.map(errorOf)).toEqual(partitions.map(() => 'NONE'))
+    expect(topics[0]?.partitions.map(responseErrorName)).toEqual(partitions.map(() => 'NONE'))
     await cluster().supervisor.act(1, 'restart')
     client.close()
     client = await RawClient.connect(bootstrap())
-    const committedTopic = await eventually('the offsets', async () => {
+    const topicOffsets = await eventually('the offsets', async () => {
       const { groups } = await client.call(offsetFetch, { groups: [{ groupId: GROUP, topics: null }] }, 8)
       return groups[0]?.errorCode === 0 ? groups[0].topics.find((topic) => topic.name === name) : null
     })
-    const offsets = committedTopic?.partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex)
+    const offsets = topicOffsets?.partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex)
     expect(offsets?.map(({ committedOffset }) => committedOffset)).toEqual(LARGE_INTEGERS)
   })
 })
@@ -114,7 +114,7 @@ interface Int64FieldTest {
 
 async function sendValue({ schema, codec, version, path, value }: Int64FieldTest): Promise<void> {
   const request = validRequest(schema.request, version, path)
-  const bytes = requestBytes(codec, request, { version, correlationId: CORRELATION_ID })
+  const bytes = encodeRequest(codec, request, { version, correlationId: CORRELATION_ID })
   bytes.writeBigInt64BE(BigInt(value), bytes.indexOf(PLACEHOLDER_BYTES))
   client.writeFrame(bytes)
   try {
@@ -125,21 +125,24 @@ async function sendValue({ schema, codec, version, path, value }: Int64FieldTest
   }
 }
 
-/** Paths of the 64-bit integers in `fields`, separated by dots. */
+/** Returns the dotted path of each int64 field in `fields`. */
 function int64Paths(fields: Fields, version: number): string[] {
   return Object.entries(fields).flatMap(([name, field]) => {
-    if (!includes(field.versions, version)) return []
-    const element = field.kind === 'array' ? field.of : field
+    if (!includesVersion(field.versions, version)) return []
+    const element = field.kind === 'array' ? field.elementType : field
     if (element.kind === 'struct') return int64Paths(element.fields, version).map((path) => `${name}.${path}`)
     return element.kind === 'int64' || element.kind === 'clampedInt64' ? [name] : []
   })
 }
 
-/** A request for the topic of the test, with one element in each array, and the placeholder at `path`. */
+/**
+ * Builds a valid request for the test topic. Each array has one element, and the field at `path` is set to
+ * `PLACEHOLDER`.
+ */
 function validRequest(fields: Fields, version: number, path: string): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(fields).map(([name, field]) => {
-      if (!includes(field.versions, version)) return [name, defaultOf(field)]
+      if (!includesVersion(field.versions, version)) return [name, defaultOf(field)]
       if (path === name) return [name, field.kind === 'array' ? [PLACEHOLDER] : PLACEHOLDER]
       const nestedPath = path.startsWith(`${name}.`) ? path.slice(name.length + 1) : ''
       return [name, validValue(name, field, version, nestedPath)]
@@ -148,13 +151,13 @@ function validRequest(fields: Fields, version: number, path: string): Record<str
 }
 
 function validValue(name: string, field: Field, version: number, path: string): unknown {
-  if (field.kind === 'array') return [validValue(name, field.of, version, path)]
+  if (field.kind === 'array') return [validValue(name, field.elementType, version, path)]
   if (field.kind === 'struct') return validRequest(field.fields, version, path)
   if (name in VALID_VALUES) return VALID_VALUES[name]
   switch (field.kind) {
     case 'string':
       if (/group/i.test(name)) return GROUP
-      return /transactionalId/i.test(name) ? TRANSACTION : topic.name
+      return /transactionalId/i.test(name) ? TRANSACTIONAL_ID : topic.name
     case 'uuid':
       return topic.topicId
     case 'records':
@@ -164,7 +167,7 @@ function validValue(name: string, field: Field, version: number, path: string): 
   }
 }
 
-/** Valid values for the other fields, chosen so that the broker responds immediately. */
+/** Valid values for the fields that are not under test, chosen so that the broker responds immediately. */
 const VALID_VALUES: Readonly<Record<string, unknown>> = {
   replicaId: -1,
   memberId: '',

@@ -1,13 +1,13 @@
 /**
- * Creates random requests with a valid format and invalid values. The requests are created from the schemas, so new
- * APIs are included automatically.
+ * Creates random requests that are well-formed but contain invalid values. The requests are generated from the protocol
+ * schemas, so new APIs are included automatically.
  */
 import fc from 'fast-check'
 import { type Int64, toInt64 } from '#broker/base/int64'
 import { ZERO_UUID } from '#broker/wire/reader'
 import { encodeBatch } from '#broker/wire/record-batch-records'
-import type { Field, Fields } from '#broker/wire/schema/vocabulary'
-import { defaultOf, includes } from '#broker/wire/testing/schema-arbitrary'
+import type { Field, Fields } from '#broker/wire/schema/schema-dsl'
+import { defaultOf, includesVersion } from '#broker/wire/testing/schema-arbitrary'
 
 const INTEGERS = [-2, -1, 0, 1, 2, 3, 5, 100]
 
@@ -22,7 +22,10 @@ export const LARGE_INTEGERS: readonly Int64[] = [
 
 const LONG_STRING = 'x'.repeat(30_000)
 
-/** Existing names, invalid names, configs, and strings that can cause errors in parsers. */
+/**
+ * Values for string fields: names of existing resources, invalid names, config names and values, and strings that can
+ * cause errors in parsers.
+ */
 const STRINGS = [
   'fuzz',
   'fuzz',
@@ -52,36 +55,38 @@ const STRINGS = [
   'NaN',
 ]
 
-/** Ids of existing topics, which some requests contain. */
+/** Ids of existing topics, so that some of the random requests refer to real topics. */
 export interface ExistingTopics {
   readonly topicIds: readonly string[]
 }
 
-/** Creates random requests with the fields of one version. */
+/** Returns an arbitrary that generates random requests for one API version. */
 export function invalidRequests(
   fields: Fields,
   version: number,
   topics: ExistingTopics,
 ): fc.Arbitrary<Record<string, unknown>> {
-  const parts: Record<string, fc.Arbitrary<unknown>> = {}
+  const fieldArbitraries: Record<string, fc.Arbitrary<unknown>> = {}
   for (const [name, field] of Object.entries(fields)) {
-    parts[name] = includes(field.versions, version)
+    fieldArbitraries[name] = includesVersion(field.versions, version)
       ? fieldArbitrary(field, version, topics)
       : fc.constant(defaultOf(field))
   }
-  return fc.record(parts, { noNullPrototype: true })
+  return fc.record(fieldArbitraries, { noNullPrototype: true })
 }
 
 function fieldArbitrary(field: Field, version: number, topics: ExistingTopics): fc.Arbitrary<unknown> {
   const nonNull = nonNullArbitrary(field, version, topics)
-  const nullable = field.options.nullable
-  return nullable !== undefined && includes(nullable, version) ? fc.option(nonNull, { freq: 3 }) : nonNull
+  const nullableVersions = field.options.nullable
+  return nullableVersions !== undefined && includesVersion(nullableVersions, version)
+    ? fc.option(nonNull, { freq: 3 })
+    : nonNull
 }
 
 function nonNullArbitrary(field: Field, version: number, topics: ExistingTopics): fc.Arbitrary<unknown> {
   switch (field.kind) {
     case 'array':
-      return fc.array(nonNullArbitrary(field.of, version, topics), { maxLength: 3 })
+      return fc.array(nonNullArbitrary(field.elementType, version, topics), { maxLength: 3 })
     case 'struct':
       return invalidRequests(field.fields, version, topics)
     case 'int8':
@@ -128,7 +133,7 @@ function recordsArbitrary(): fc.Arbitrary<Buffer> {
         records: [{ timestampMs: 1_700_000_000_000, key, value: null }],
       }),
     )
-  const changedBatch = fc.tuple(batch, fc.nat(), fc.nat(255)).map(([bytes, position, value]) => {
+  const corruptedBatch = fc.tuple(batch, fc.nat(), fc.nat(255)).map(([bytes, position, value]) => {
     const copy = Buffer.from(bytes)
     copy[position % copy.length] = value
     return copy
@@ -137,7 +142,7 @@ function recordsArbitrary(): fc.Arbitrary<Buffer> {
     .tuple(batch, fc.nat())
     .map(([bytes, length]) => bytes.subarray(0, length % bytes.length))
   const randomBytes = fc.uint8Array({ maxLength: 80 }).map((bytes) => Buffer.from(bytes))
-  return fc.oneof(batch, changedBatch, incompleteBatch, randomBytes)
+  return fc.oneof(batch, corruptedBatch, incompleteBatch, randomBytes)
 }
 
 function oneOfValues<Value>(values: readonly Value[]): fc.Arbitrary<Value> {

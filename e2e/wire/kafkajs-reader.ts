@@ -1,6 +1,6 @@
 /**
- * A kafkajs consumer in a separate thread, which can be terminated even if the fetch loop of kafkajs never
- * yields. The thread sends the values of each batch to the test.
+ * Runs a kafkajs consumer in a worker thread, so that the test can terminate the consumer even if the fetch loop of
+ * kafkajs never yields. The thread sends the values of each batch to the test.
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import { Kafka, logLevel } from 'kafkajs'

@@ -1,4 +1,4 @@
-/** kafkajs 2, a client from 2023 that uses older protocol versions. */
+/** Tests the cluster with kafkajs 2, a client from 2023 that uses older API versions. */
 import { CompressionCodecs, CompressionTypes, Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { type CompressionName, compress, decompress } from '#broker/wire/compression/codec'
@@ -51,43 +51,46 @@ describe('kafkajs', () => {
     ['snappy', CompressionTypes.Snappy],
     ['lz4', CompressionTypes.LZ4],
     ['zstd', CompressionTypes.ZSTD],
-  ])('produces records with %s and reads the same records', async (_name, compression) => {
-    const kafka = createKafkaJs()
-    const topic = uniqueName('kafkajs-codec')
-    const admin = kafka.admin()
-    await admin.connect()
-    await admin.createTopics({ topics: [{ topic, numPartitions: 1 }], waitForLeaders: true })
-    await admin.disconnect()
-    const producer = kafka.producer({ idempotent: true, maxInFlightRequests: 1 })
-    await producer.connect()
-    const messages = Array.from({ length: 200 }, (_, index) => ({
-      key: `k${index % 7}`,
-      value: JSON.stringify({ index, text: 'Zürich '.repeat(20) }),
-      headers: { trace: `t${index}` },
-    }))
-    await producer.send({ topic, compression, messages, acks: -1 })
-    await producer.disconnect()
-    const consumer = kafka.consumer({ groupId: uniqueName('kafkajs-codec-group'), maxWaitTimeInMs: 200 })
-    await consumer.connect()
-    await consumer.subscribe({ topic, fromBeginning: true })
-    const receivedRecords: { key: string; value: string; trace: string }[] = []
-    await consumer.run({
-      eachMessage: async ({ message }) => {
-        receivedRecords.push({
-          key: String(message.key),
-          value: String(message.value),
-          trace: String(message.headers?.['trace']),
-        })
-      },
-    })
-    await until('200 messages', () => receivedRecords.length >= 200)
-    await consumer.disconnect()
-    expect(receivedRecords).toEqual(
-      messages.map(({ key, value, headers }) => ({ key, value, trace: headers.trace })),
-    )
-  })
+  ])(
+    'produces records with compression type `%s`, and consumes the same records',
+    async (_name, compression) => {
+      const kafka = createKafkaJs()
+      const topic = uniqueName('kafkajs-codec')
+      const admin = kafka.admin()
+      await admin.connect()
+      await admin.createTopics({ topics: [{ topic, numPartitions: 1 }], waitForLeaders: true })
+      await admin.disconnect()
+      const producer = kafka.producer({ idempotent: true, maxInFlightRequests: 1 })
+      await producer.connect()
+      const messages = Array.from({ length: 200 }, (_, index) => ({
+        key: `k${index % 7}`,
+        value: JSON.stringify({ index, text: 'Zürich '.repeat(20) }),
+        headers: { trace: `t${index}` },
+      }))
+      await producer.send({ topic, compression, messages, acks: -1 })
+      await producer.disconnect()
+      const consumer = kafka.consumer({ groupId: uniqueName('kafkajs-codec-group'), maxWaitTimeInMs: 200 })
+      await consumer.connect()
+      await consumer.subscribe({ topic, fromBeginning: true })
+      const receivedRecords: { key: string; value: string; trace: string }[] = []
+      await consumer.run({
+        eachMessage: async ({ message }) => {
+          receivedRecords.push({
+            key: String(message.key),
+            value: String(message.value),
+            trace: String(message.headers?.['trace']),
+          })
+        },
+      })
+      await until('200 messages', () => receivedRecords.length >= 200)
+      await consumer.disconnect()
+      expect(receivedRecords).toEqual(
+        messages.map(({ key, value, headers }) => ({ key, value, trace: headers.trace })),
+      )
+    },
+  )
 
-  it('assigns partitions to two members, and continues at the committed offsets', async () => {
+  it('assigns partitions to two members, and resumes from the committed offsets', async () => {
     const kafka = createKafkaJs()
     const topic = uniqueName('kafkajs-group')
     const groupId = uniqueName('kafkajs-group-id')

@@ -1,6 +1,6 @@
-/** kcat, which uses librdkafka 2. Many client libraries are based on librdkafka. */
+/** Tests the cluster with kcat, which uses librdkafka 2. Many client libraries are based on librdkafka. */
 import { afterEach, describe, expect, it } from 'vitest'
-import { hasKcat, kcat, killKcatProcesses, startKcatMember } from './kcat.ts'
+import { hasKcat, killKcatProcesses, runKcat, startKcatConsumer } from './kcat.ts'
 import { uniqueName, until, useCluster } from './wire-cluster.ts'
 
 afterEach(killKcatProcesses)
@@ -9,25 +9,25 @@ describe.skipIf(!hasKcat)('kcat (librdkafka)', () => {
   const { bootstrap } = useCluster()
 
   it('lists the brokers', async () => {
-    const { code, stdout } = await kcat(['-b', bootstrap(), '-L'])
+    const { code, stdout } = await runKcat(['-b', bootstrap(), '-L'])
     expect(code).toBe(0)
     expect(stdout).toContain('3 brokers:')
   })
 
   it('creates a topic by producing to it', async () => {
     const topic = uniqueName('kcat-auto')
-    const { code, stderr } = await kcat(['-b', bootstrap(), '-P', '-t', topic], 'one\ntwo\n')
+    const { code, stderr } = await runKcat(['-b', bootstrap(), '-P', '-t', topic], 'one\ntwo\n')
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-    const { stdout } = await kcat(['-b', bootstrap(), '-C', '-t', topic, '-e', '-q'])
+    const { stdout } = await runKcat(['-b', bootstrap(), '-C', '-t', topic, '-e', '-q'])
     expect(stdout).toBe('one\ntwo\n')
   })
 
   it.each(['none', 'gzip', 'snappy', 'lz4', 'zstd'])(
-    'produces records with %s and reads the same records',
+    'produces records with compression type `%s`, and consumes the same records',
     async (codec) => {
       const topic = uniqueName('kcat-codec')
       const lines = Array.from({ length: 5_000 }, (_, index) => `k${index}:${'Lisboa '.repeat(10)}${index}`)
-      const production = await kcat(
+      const produceResult = await runKcat(
         [
           '-b',
           bootstrap(),
@@ -46,33 +46,43 @@ describe.skipIf(!hasKcat)('kcat (librdkafka)', () => {
         ],
         `${lines.join('\n')}\n`,
       )
-      expect(production.code, production.stderr).toBe(0)
-      const { stdout } = await kcat(['-b', bootstrap(), '-C', '-t', topic, '-K:', '-e', '-q'])
+      expect(produceResult.code, produceResult.stderr).toBe(0)
+      const { stdout } = await runKcat(['-b', bootstrap(), '-C', '-t', topic, '-K:', '-e', '-q'])
       expect(stdout.trimEnd().split('\n')).toEqual(lines)
     },
   )
 
   it('returns headers and tombstones unchanged', async () => {
     const topic = uniqueName('kcat-record')
-    await kcat(['-b', bootstrap(), '-P', '-t', topic, '-K:', '-Z', '-H', 'trace=abc'], 'key:\n')
-    const { stdout } = await kcat(['-b', bootstrap(), '-C', '-t', topic, '-e', '-q', '-f', '%k|%S|%h|%o\n'])
+    await runKcat(['-b', bootstrap(), '-P', '-t', topic, '-K:', '-Z', '-H', 'trace=abc'], 'key:\n')
+    const { stdout } = await runKcat([
+      '-b',
+      bootstrap(),
+      '-C',
+      '-t',
+      topic,
+      '-e',
+      '-q',
+      '-f',
+      '%k|%S|%h|%o\n',
+    ])
     expect(stdout).toBe('key|-1|trace=abc|0\n')
   })
 
   it('returns the end offset of a partition', async () => {
     const topic = uniqueName('kcat-time')
-    await kcat(['-b', bootstrap(), '-P', '-t', topic, '-p', '0'], 'one\n')
-    const { stdout } = await kcat(['-b', bootstrap(), '-Q', '-t', `${topic}:0:-1`])
+    await runKcat(['-b', bootstrap(), '-P', '-t', topic, '-p', '0'], 'one\n')
+    const { stdout } = await runKcat(['-b', bootstrap(), '-Q', '-t', `${topic}:0:-1`])
     expect(stdout).toContain('offset 1')
   })
 
-  it('assigns partitions to two members, and continues at the committed offsets', async () => {
+  it('assigns partitions to two members, and resumes from the committed offsets', async () => {
     const topic = uniqueName('kcat-group')
     const group = uniqueName('kcat-group-id')
     for (const partition of [0, 1, 2, 3]) {
       // kcat can create only topics with the default number of partitions, so an admin client creates this topic.
       if (partition === 0) await createTopic(topic, 4)
-      await kcat(['-b', bootstrap(), '-P', '-t', topic, '-p', String(partition)], 'a\nb\nc\nd\ne\n')
+      await runKcat(['-b', bootstrap(), '-P', '-t', topic, '-p', String(partition)], 'a\nb\nc\nd\ne\n')
     }
     const args = [
       '-b',
@@ -92,20 +102,20 @@ describe.skipIf(!hasKcat)('kcat (librdkafka)', () => {
       group,
       topic,
     ]
-    const first = startKcatMember(args)
+    const first = startKcatConsumer(args)
     await until('all records for the first member', () => first.lines.length === 20)
-    const second = startKcatMember(args)
+    const second = startKcatConsumer(args)
     await until('partitions for the second member', () => /assigned: .*\[\d\]/.test(second.log()))
     for (const partition of [0, 1, 2, 3])
-      await kcat(['-b', bootstrap(), '-P', '-t', topic, '-p', String(partition)], 'f\n')
+      await runKcat(['-b', bootstrap(), '-P', '-t', topic, '-p', String(partition)], 'f\n')
     await until(
       'the next records are distributed over both members',
       () => first.lines.length + second.lines.length >= 24 && second.lines.length === 2,
     )
     await first.stop()
     await second.stop()
-    await kcat(['-b', bootstrap(), '-P', '-t', topic, '-p', '2'], 'g\n')
-    const third = startKcatMember(args)
+    await runKcat(['-b', bootstrap(), '-P', '-t', topic, '-p', '2'], 'g\n')
+    const third = startKcatConsumer(args)
     await until('records after the committed offsets', () => third.lines.length > 0)
     await third.stop()
     expect(third.lines).toEqual(['2:6'])

@@ -13,8 +13,8 @@ export interface KcatOutput {
   readonly stderr: string
 }
 
-/** Runs kcat with `input` until it ends. */
-export function kcat(args: readonly string[], input = ''): Promise<KcatOutput> {
+/** Runs kcat with `input` on stdin, and waits for it to exit. */
+export function runKcat(args: readonly string[], input = ''): Promise<KcatOutput> {
   const child = spawn(KCAT, [...args])
   let stdout = ''
   let stderr = ''
@@ -24,7 +24,7 @@ export function kcat(args: readonly string[], input = ''): Promise<KcatOutput> {
   return new Promise((resolve) => child.on('close', (code) => resolve({ code, stdout, stderr })))
 }
 
-/** librdkafka settings as command-line arguments. */
+/** Converts librdkafka settings to `-X` arguments. */
 export function kcatSettings(...settings: readonly string[]): string[] {
   return settings.flatMap((setting) => ['-X', setting])
 }
@@ -34,9 +34,9 @@ export function startKcatProducer(args: readonly string[]) {
   const child = spawn(KCAT, [...args], { stdio: ['pipe', 'ignore', 'pipe'] })
   runningProcesses.add(child)
   let log = ''
-  child.stdin.on('error', () => {}) // the process has ended; its exit code and log show the reason
+  child.stdin.on('error', () => {}) // a write fails if kcat has exited; its exit code and log show why
   child.stderr.on('data', (chunk) => (log += String(chunk)))
-  const whenEnded = new Promise<number | null>((resolve) => child.once('close', resolve))
+  const whenExited = new Promise<number | null>((resolve) => child.once('close', resolve))
   return {
     log: () => log,
     write: async (lines: Iterable<string | number>) => {
@@ -48,26 +48,26 @@ export function startKcatProducer(args: readonly string[]) {
     /** Closes the input and resolves with the exit code. */
     end: () => {
       child.stdin.end()
-      return whenEnded
+      return whenExited
     },
     kill: () => {
       child.kill('SIGKILL')
-      return whenEnded
+      return whenExited
     },
   }
 }
 
-/** Starts a group member that prints one line for each record. It runs until `stop()`. */
-export function startKcatMember(args: readonly string[]) {
+/** Starts a consumer that joins a group and prints one line for each record. It runs until `stop()`. */
+export function startKcatConsumer(args: readonly string[]) {
   const child = spawn(KCAT, [...args])
   runningProcesses.add(child)
   const lines: string[] = []
   let log = ''
   let incompleteLine = ''
   child.stdout.on('data', (chunk) => {
-    const parts = (incompleteLine + String(chunk)).split('\n')
-    incompleteLine = parts.pop() ?? ''
-    lines.push(...parts)
+    const newLines = (incompleteLine + String(chunk)).split('\n')
+    incompleteLine = newLines.pop() ?? ''
+    lines.push(...newLines)
   })
   child.stderr.on('data', (chunk) => (log += String(chunk)))
   return {
@@ -81,7 +81,7 @@ export function startKcatMember(args: readonly string[]) {
   }
 }
 
-/** Stops the remaining processes of a test. */
+/** Kills all kcat producers and consumers that a test has started. */
 export function killKcatProcesses(): void {
   for (const child of runningProcesses) child.kill('SIGKILL')
   runningProcesses.clear()

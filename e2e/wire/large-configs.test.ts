@@ -4,30 +4,30 @@ import { brokerConfigs } from '#broker/config/broker-configs'
 import { type ConfigCatalogue, MAX_LONG } from '#broker/config/definition'
 import { topicConfigs } from '#broker/config/topic-configs'
 import { describeConfigs } from '#broker/wire/generated/describe-configs'
-import { createTopic, errorOf, fetchFrom, produceTo, recordOf } from './raw-calls.ts'
+import { createTopic, fetchFrom, produceTo, recordOf, responseErrorName } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 import { useCluster } from './wire-cluster.ts'
 
-const brokerValues = longConfigsAtMaximum(brokerConfigs)
-const topicValues = longConfigsAtMaximum(topicConfigs)
+const maxBrokerConfigs = longConfigsAtMaximum(brokerConfigs)
+const maxTopicConfigs = longConfigsAtMaximum(topicConfigs)
 
-const { bootstrap, cluster } = useCluster({ brokers: 1, configs: brokerValues })
+const { bootstrap, cluster } = useCluster({ brokers: 1, configs: maxBrokerConfigs })
 
 describe('a cluster with the maximum value for every LONG config', () => {
   it('accepts records, and returns the exact config values', async () => {
-    expect(Object.keys(brokerValues).length).toBeGreaterThan(10)
-    expect(Object.keys(topicValues).length).toBeGreaterThan(8)
+    expect(Object.keys(maxBrokerConfigs).length).toBeGreaterThan(10)
+    expect(Object.keys(maxTopicConfigs).length).toBeGreaterThan(8)
     const client = await RawClient.connect(bootstrap())
-    const configs = { ...topicValues, 'cleanup.policy': 'compact,delete' }
+    const configs = { ...maxTopicConfigs, 'cleanup.policy': 'compact,delete' }
     const topic = await createTopic(client, 'no-limits', { configs })
     for (const timestampMs of [0, Date.now(), 1_700_000_000_000_000_000n]) {
       const records = [{ ...recordOf('v', 'k'), timestampMs }]
-      expect(errorOf(await produceTo(client, topic, { records }))).toBe('NONE')
+      expect(responseErrorName(await produceTo(client, topic, { records }))).toBe('NONE')
     }
     expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(3)
     const resources = [
-      { resourceType: 2, resourceName: topic.name, configurationKeys: Object.keys(topicValues) },
-      { resourceType: 4, resourceName: '1', configurationKeys: Object.keys(brokerValues) },
+      { resourceType: 2, resourceName: topic.name, configurationKeys: Object.keys(maxTopicConfigs) },
+      { resourceType: 4, resourceName: '1', configurationKeys: Object.keys(maxBrokerConfigs) },
     ]
     const { results } = await client.call(describeConfigs, { resources }, 4)
     for (const { configs: descriptions } of results) {
@@ -42,7 +42,7 @@ describe('a cluster with the maximum value for every LONG config', () => {
   })
 })
 
-/** Returns the maximum value for every config of type LONG that allows this value. */
+/** Maps the name of every LONG config that accepts 2^63-1 to that value. */
 function longConfigsAtMaximum(catalogue: ConfigCatalogue): Record<string, string> {
   const longConfigs = [...catalogue.values()].filter(
     ({ type, findProblem }) => type === 'LONG' && findProblem(MAX_LONG) === null,

@@ -9,7 +9,7 @@ import { startCluster } from '#broker/start-cluster'
 
 describe('startCluster', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-library-'))
-  const temporaryFolders = () => fs.readdirSync(folder)
+  const listTemporaryFolder = () => fs.readdirSync(folder)
   beforeAll(() => void vi.stubEnv('TMPDIR', folder))
   afterAll(() => {
     vi.unstubAllEnvs()
@@ -18,20 +18,20 @@ describe('startCluster', () => {
 
   it('starts a cluster, and deletes its files when the cluster stops', async () => {
     const cluster = await startCluster({ brokers: 1, configs: { 'num.partitions': '2' } })
-    expect(temporaryFolders()).toHaveLength(1)
+    expect(listTemporaryFolder()).toHaveLength(1)
     expect(cluster.bootstrap).toMatch(/^127\.0\.0\.1:\d+$/)
     await cluster.stop()
-    expect(temporaryFolders()).toEqual([])
+    expect(listTemporaryFolder()).toEqual([])
   })
 
-  it('accepts a missing or empty folder for an ephemeral cluster, and rejects the folder of an existing cluster', async () => {
+  it('starts an ephemeral cluster in a missing or empty folder, but not in the folder of an existing cluster', async () => {
     const dataDir = path.join(folder, 'kept')
     await (await startCluster({ brokers: 1, dataDir, ephemeral: true })).stop()
-    expect(temporaryFolders()).toEqual([])
+    expect(listTemporaryFolder()).toEqual([])
     fs.mkdirSync(dataDir)
     await (await startCluster({ brokers: 1, dataDir, ephemeral: true })).stop()
-    const first = await startCluster({ brokers: 1, dataDir })
-    await first.stop()
+    const initialCluster = await startCluster({ brokers: 1, dataDir })
+    await initialCluster.stop()
     const previousFiles = fs.readdirSync(dataDir, { recursive: true })
     await expect(startCluster({ brokers: 1, dataDir, ephemeral: true })).rejects.toMatchObject({
       name: 'KafkaError',
@@ -40,7 +40,7 @@ describe('startCluster', () => {
     })
     expect(fs.readdirSync(dataDir, { recursive: true })).toEqual(previousFiles)
     const restartedCluster = await startCluster({ brokers: 1, dataDir })
-    expect(restartedCluster.clusterId).toBe(first.clusterId)
+    expect(restartedCluster.clusterId).toBe(initialCluster.clusterId)
     await restartedCluster.stop()
     fs.rmSync(dataDir, { recursive: true })
   })
@@ -79,11 +79,11 @@ describe('startCluster', () => {
 
   const root = path.resolve(import.meta.dirname, '../..')
   const isBuilt = fs.existsSync(path.join(root, 'dist/main/library.js'))
-  it.runIf(isBuilt)('compiles and runs in a TypeScript project that depends on this folder', () => {
+  it.runIf(isBuilt)('compiles and runs in a TypeScript project that has Loupe as a local dependency', () => {
     const project = path.join(folder, 'project')
     const modules = path.join(project, 'node_modules')
     fs.mkdirSync(modules, { recursive: true })
-    fs.symlinkSync(root, path.join(modules, 'loupe'), 'junction') // npm also creates a link for a local path
+    fs.symlinkSync(root, path.join(modules, 'loupe'), 'junction') // like `npm install <folder>`, which creates a symlink
     fs.symlinkSync(path.join(root, 'node_modules/@types'), path.join(modules, '@types'), 'junction')
     const program = `
       import { startCluster, type StartClusterOptions } from 'loupe'
@@ -107,19 +107,19 @@ describe('startCluster', () => {
       'program.ts': program,
     }
     for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(project, name), text)
-    const run = (...args: string[]) => {
+    const runNode = (...args: string[]) => {
       const { status, stdout, stderr } = spawnSync(process.execPath, args, {
         cwd: project,
         encoding: 'utf8',
       })
       return { status, stdout, stderr }
     }
-    expect(run(path.join(root, 'node_modules/typescript/bin/tsc'))).toEqual({
+    expect(runNode(path.join(root, 'node_modules/typescript/bin/tsc'))).toEqual({
       status: 0,
       stdout: '',
       stderr: '',
     })
-    const programResult = run('program.js')
+    const programResult = runNode('program.js')
     expect(programResult).toMatchObject({ status: 0, stderr: '' })
     expect(programResult.stdout).toMatch(/^127\.0\.0\.1:\d+$/)
     fs.rmSync(project, { recursive: true })
@@ -140,6 +140,6 @@ describe('startCluster', () => {
       name: 'KafkaError',
       message: expect.stringContaining(name),
     })
-    expect(temporaryFolders()).toEqual([])
+    expect(listTemporaryFolder()).toEqual([])
   })
 })

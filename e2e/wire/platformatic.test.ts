@@ -1,4 +1,4 @@
-/** @platformatic/kafka 2, a client that uses only recent protocol versions. */
+/** Tests the cluster with @platformatic/kafka 2, a client that uses only recent API versions. */
 import {
   Admin,
   Consumer,
@@ -67,8 +67,8 @@ describe('@platformatic/kafka', () => {
   it('creates, describes and deletes topics', async () => {
     const admin = new Admin(clientOptions())
     const topic = uniqueName('platformatic-admin')
-    const result = await admin.createTopics({ topics: [topic], partitions: 3, replicas: 1 })
-    expect(result[0]).toMatchObject({ name: topic, partitions: 3 })
+    const createdTopics = await admin.createTopics({ topics: [topic], partitions: 3, replicas: 1 })
+    expect(createdTopics[0]).toMatchObject({ name: topic, partitions: 3 })
     expect(await admin.listTopics()).toContain(topic)
     await admin.deleteTopics({ topics: [topic] })
     await expect.poll(() => admin.listTopics()).not.toContain(topic)
@@ -76,7 +76,7 @@ describe('@platformatic/kafka', () => {
   })
 
   it.each(['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const)(
-    'produces records with %s and reads the same records',
+    'produces records with compression type `%s`, and consumes the same records',
     async (codec) => {
       const topic = uniqueName('platformatic-codec')
       await createTopic(topic, 1)
@@ -94,12 +94,12 @@ describe('@platformatic/kafka', () => {
     },
   )
 
-  it('assigns partitions to two members, and continues at the committed offsets', async () => {
+  it('assigns partitions to two members, and resumes from the committed offsets', async () => {
     const topic = uniqueName('platformatic-group')
     const groupId = uniqueName('platformatic-group-id')
     await createTopic(topic, 4)
     const producer = openProducer()
-    const send = (start: number, count: number) =>
+    const sendRecords = (start: number, count: number) =>
       producer.send({
         messages: Array.from({ length: count }, (_, index) => ({
           topic,
@@ -107,33 +107,38 @@ describe('@platformatic/kafka', () => {
           value: String(start + index),
         })),
       })
-    await send(0, 40)
-    const first: { partition: number; value: string }[] = []
-    const second: { partition: number; value: string }[] = []
-    const firstConsumer = await openConsumer(groupId, topic, first)
-    await until('all records for the first member', () => first.length === 40)
-    const secondConsumer = await openConsumer(groupId, topic, second)
+    await sendRecords(0, 40)
+    const firstMemberRecords: { partition: number; value: string }[] = []
+    const secondMemberRecords: { partition: number; value: string }[] = []
+    const firstConsumer = await openConsumer(groupId, topic, firstMemberRecords)
+    await until('all records for the first member', () => firstMemberRecords.length === 40)
+    const secondConsumer = await openConsumer(groupId, topic, secondMemberRecords)
     await until('two partitions for each member', () => {
       const partitionCounts = [firstConsumer, secondConsumer].map(
         ({ consumer }) => consumer.assignments?.find((a) => a.topic === topic)?.partitions.length ?? 0,
       )
       return partitionCounts[0] === 2 && partitionCounts[1] === 2
     })
-    await send(40, 40)
-    await until('records for both members', () => first.length + second.length >= 80 && second.length >= 20)
+    await sendRecords(40, 40)
+    await until(
+      'records for both members',
+      () => firstMemberRecords.length + secondMemberRecords.length >= 80 && secondMemberRecords.length >= 20,
+    )
     await firstConsumer.close()
-    await send(80, 40)
+    await sendRecords(80, 40)
     await until(
       'the second member reads all records',
-      () => new Set(second.filter(({ value }) => Number(value) >= 80).map(({ value }) => value)).size === 40,
+      () =>
+        new Set(secondMemberRecords.filter(({ value }) => Number(value) >= 80).map(({ value }) => value))
+          .size === 40,
     )
     await secondConsumer.close()
-    await send(120, 8)
-    const third: { partition: number; value: string }[] = []
-    const thirdConsumer = await openConsumer(groupId, topic, third)
-    await until('records after the committed offsets', () => third.length >= 8)
+    await sendRecords(120, 8)
+    const thirdMemberRecords: { partition: number; value: string }[] = []
+    const thirdConsumer = await openConsumer(groupId, topic, thirdMemberRecords)
+    await until('records after the committed offsets', () => thirdMemberRecords.length >= 8)
     await thirdConsumer.close()
-    expect(third.map(({ value }) => Number(value)).sort((a, b) => a - b)).toEqual([
+    expect(thirdMemberRecords.map(({ value }) => Number(value)).sort((a, b) => a - b)).toEqual([
       120, 121, 122, 123, 124, 125, 126, 127,
     ])
     await producer.close()

@@ -1,13 +1,13 @@
-/** Runs each node in a separate process. The test kills and suspends the processes, as on separate hosts. */
+/** Tests a cluster with one process per node. The tests kill and suspend the processes to simulate host failures. */
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { scaledMs } from '#broker/testing/time-limits'
 import { uniqueName, until, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 3, isolation: 'process', profile: 'fast' })
-const RECORDS = 20_000
+const RECORD_COUNT = 20_000
 
-const stateOf = (nodeId: number) => cluster().supervisor.nodes.find((node) => node.nodeId === nodeId)
+const findNode = (nodeId: number) => cluster().supervisor.nodes.find((node) => node.nodeId === nodeId)
 
 describe('a cluster with one process per node', () => {
   it('runs every node in a separate process', () => {
@@ -36,39 +36,39 @@ describe('a cluster with one process per node', () => {
     const producer = client.producer({ deliveryTimeoutMs: 60_000 })
     const { topics } = await client.metadata({ topics: [topic], fresh: true })
     const leaderId = topics.get(topic)?.partitions[0]?.leaderId ?? 1
-    const sends: Promise<unknown>[] = []
-    for (let value = 0; value < RECORDS; value += 1) {
-      sends.push(producer.send({ topic, partition: 0, key: null, value: Buffer.from(String(value)) }))
-      if (value === RECORDS / 2) {
-        await Promise.all(sends.slice(0, 100))
-        process.kill(stateOf(leaderId)?.pid ?? -1, 'SIGKILL')
+    const sendPromises: Promise<unknown>[] = []
+    for (let value = 0; value < RECORD_COUNT; value += 1) {
+      sendPromises.push(producer.send({ topic, partition: 0, key: null, value: Buffer.from(String(value)) }))
+      if (value === RECORD_COUNT / 2) {
+        await Promise.all(sendPromises.slice(0, 100))
+        process.kill(findNode(leaderId)?.pid ?? -1, 'SIGKILL')
       }
     }
-    await Promise.all(sends)
+    await Promise.all(sendPromises)
     await producer.close()
-    await until('the killed broker to be reported as failed', () => stateOf(leaderId)?.state === 'failed')
+    await until('the killed broker to be reported as failed', () => findNode(leaderId)?.state === 'failed')
     await cluster().supervisor.act(leaderId, 'start')
     const consumer = client.consumer({})
     consumer.assign([{ topic, partition: 0, offset: 'earliest' }])
     const values: string[] = []
-    while (values.length < RECORDS) {
+    while (values.length < RECORD_COUNT) {
       values.push(...(await consumer.poll({ maxWaitMs: 500 })).map(({ value }) => String(value)))
     }
     await consumer.close()
     await client.close()
-    expect(values).toEqual(Array.from({ length: RECORDS }, (_, value) => String(value)))
+    expect(values).toEqual(Array.from({ length: RECORD_COUNT }, (_, value) => String(value)))
   })
 
   it('does not restart a killed process automatically, and resumes a frozen process', async () => {
     const { supervisor } = cluster()
-    process.kill(stateOf(3)?.pid ?? -1, 'SIGKILL')
-    await until('the killed process to be reported', () => stateOf(3)?.state === 'failed')
-    await new Promise((resolve) => setTimeout(resolve, 1_500)) // longer than the delay before a crashed thread is restarted
-    expect(stateOf(3)?.state).toBe('failed')
+    process.kill(findNode(3)?.pid ?? -1, 'SIGKILL')
+    await until('the killed process to be reported', () => findNode(3)?.state === 'failed')
+    await new Promise((resolve) => setTimeout(resolve, 1_500)) // wait longer than the restart delay that applies to a crashed worker thread
+    expect(findNode(3)?.state).toBe('failed')
     await supervisor.act(3, 'start')
     supervisor.freeze(2, null)
-    expect(stateOf(2)?.state).toBe('frozen')
+    expect(findNode(2)?.state).toBe('frozen')
     await supervisor.act(2, 'unfreeze')
-    expect(stateOf(2)?.state).toBe('running')
+    expect(findNode(2)?.state).toBe('running')
   })
 })

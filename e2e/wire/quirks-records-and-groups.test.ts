@@ -1,4 +1,7 @@
-/** Protocol details that clients depend on (quirks), numbers 11 to 21; `quirks.test.ts` contains quirks 1 to 10. */
+/**
+ * Tests protocol details that clients depend on ("quirks"). This file covers quirks 11 to 21, and `quirks.test.ts`
+ * covers quirks 1 to 10.
+ */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { apiVersions } from '#broker/wire/generated/api-versions'
@@ -11,18 +14,18 @@ import { metadata } from '#broker/wire/generated/metadata'
 import { produce } from '#broker/wire/generated/produce'
 import { syncGroup } from '#broker/wire/generated/sync-group'
 import { errorCode, errorNameOf } from '#broker/wire/kafka-error'
-import { BATCH_OFFSETS, writeCrc } from '#broker/wire/record-batch'
+import { BATCH_FIELD_POSITIONS, writeCrc } from '#broker/wire/record-batch'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import { errors } from '#broker/wire/schema/errors'
 import {
-  coordinatorOf,
   createTopic,
-  errorOf,
   eventually,
   fetchFrom,
+  findCoordinatorAddress,
   produceRequest,
   produceTo,
   recordOf,
+  responseErrorName,
 } from './raw-calls.ts'
 import { RawClient } from './raw-client.ts'
 import { uniqueName, useCluster } from './wire-cluster.ts'
@@ -46,14 +49,14 @@ afterEach(() => {
   )
 })
 
-async function connectAnother(target = bootstrap()): Promise<RawClient> {
-  const newClient = await RawClient.connect(target)
+async function connectAnother(address = bootstrap()): Promise<RawClient> {
+  const newClient = await RawClient.connect(address)
   extraClients.push(newClient)
   return newClient
 }
 
 describe('quirk 11: producer epochs and sequence numbers', () => {
-  const batchOf = (
+  const idempotentBatch = (
     producerId: number,
     baseSequence: number,
     options: { epoch?: number; count?: number } = {},
@@ -66,41 +69,47 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
 
   it('accepts any first sequence number from an unknown producer', async () => {
     const topic = await createTopic(client, uniqueName('unknown'))
-    expect(await produceTo(client, topic, batchOf(900, 41))).toMatchObject({ errorCode: 0, baseOffset: 0 })
+    expect(await produceTo(client, topic, idempotentBatch(900, 41))).toMatchObject({
+      errorCode: 0,
+      baseOffset: 0,
+    })
   })
 
   it.each([3, 9, 13])(
     'returns the original offset for a retry of any of the last five batches, in v%i',
     async (version) => {
       const topic = await createTopic(client, uniqueName('again'))
-      const produceBatch = (sequence: number) => produceTo(client, topic, batchOf(901, sequence), { version })
+      const produceBatch = (sequence: number) =>
+        produceTo(client, topic, idempotentBatch(901, sequence), { version })
       for (let sequence = 0; sequence < 7; sequence += 1) await produceBatch(sequence)
       for (let sequence = 2; sequence < 7; sequence += 1) {
         expect(await produceBatch(sequence)).toMatchObject({ errorCode: 0, baseOffset: sequence })
       }
       expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(7)
-      expect(errorOf(await produceBatch(9))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
-      expect(errorOf(await produceBatch(1))).not.toBe('NONE')
+      expect(responseErrorName(await produceBatch(9))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
+      expect(responseErrorName(await produceBatch(1))).not.toBe('NONE')
     },
   )
 
   it('rejects a lower epoch, and accepts a higher epoch only with sequence number 0', async () => {
     const topic = await createTopic(client, uniqueName('epochs'))
     const produceBatch = async (epoch: number, sequence: number) =>
-      errorOf(await produceTo(client, topic, batchOf(902, sequence, { epoch })))
+      responseErrorName(await produceTo(client, topic, idempotentBatch(902, sequence, { epoch })))
     expect(await produceBatch(5, 0)).toBe('NONE')
     expect(await produceBatch(4, 1)).toBe('INVALID_PRODUCER_EPOCH')
     expect(await produceBatch(6, 1)).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
     expect(await produceBatch(6, 0)).toBe('NONE')
   })
 
-  it('accepts sequence number 0 after 2^31-1', async () => {
+  it('wraps sequence numbers around to 0 after 2^31-1', async () => {
     const topic = await createTopic(client, uniqueName('wrap'))
-    expect(errorOf(await produceTo(client, topic, batchOf(903, MAX_INT32 - 1, { count: 4 })))).toBe('NONE')
-    expect(await produceTo(client, topic, batchOf(903, MAX_INT32 - 1, { count: 4 }))).toMatchObject({
+    expect(
+      responseErrorName(await produceTo(client, topic, idempotentBatch(903, MAX_INT32 - 1, { count: 4 }))),
+    ).toBe('NONE')
+    expect(await produceTo(client, topic, idempotentBatch(903, MAX_INT32 - 1, { count: 4 }))).toMatchObject({
       baseOffset: 0,
     })
-    expect(errorOf(await produceTo(client, topic, batchOf(903, 2)))).toBe('NONE')
+    expect(responseErrorName(await produceTo(client, topic, idempotentBatch(903, 2)))).toBe('NONE')
   })
 })
 
@@ -109,7 +118,7 @@ describe('quirks 12 and 13: fields of record batches', () => {
     const topic = await createTopic(client, uniqueName('epoch'))
     for (const partitionLeaderEpoch of [-1, 0, 4_711]) {
       expect(
-        errorOf(await produceTo(client, topic, { records: [recordOf('v')], partitionLeaderEpoch })),
+        responseErrorName(await produceTo(client, topic, { records: [recordOf('v')], partitionLeaderEpoch })),
       ).toBe('NONE')
     }
     const { batches } = await fetchFrom(client, topic, 0)
@@ -118,13 +127,14 @@ describe('quirks 12 and 13: fields of record batches', () => {
 
   it.each([3, 9, 13])('13: rejects control batches and corrupt batches in v%i', async (version) => {
     const topic = await createTopic(client, uniqueName('forged'))
-    const changedBatch = (change: (batch: Buffer) => void, hasValidCrc = true) => {
+    const modifiedBatch = (modify: (batch: Buffer) => void, hasValidCrc = true) => {
       const batch = encodeBatch({ records: [recordOf('a'), recordOf('b')] })
-      change(batch)
+      modify(batch)
       if (hasValidCrc) writeCrc(batch, 0, batch.length)
       return batch
     }
-    const outcome = async (batch: Buffer) => errorOf(await produceTo(client, topic, batch, { version }))
+    const outcome = async (batch: Buffer) =>
+      responseErrorName(await produceTo(client, topic, batch, { version }))
     expect(
       await outcome(
         encodeBatch({
@@ -136,21 +146,23 @@ describe('quirks 12 and 13: fields of record batches', () => {
         }),
       ),
     ).toBe('INVALID_RECORD')
-    expect(await outcome(changedBatch((b) => b.writeInt32BE(5, BATCH_OFFSETS.lastOffsetDelta)))).toBe(
-      'CORRUPT_MESSAGE',
-    )
-    expect(await outcome(changedBatch((b) => b.writeUInt8(1, b.length - 1), false))).toBe('CORRUPT_MESSAGE')
-    expect(await outcome(changedBatch((b) => b.writeInt8(0, BATCH_OFFSETS.magic)))).toBe(
+    expect(
+      await outcome(modifiedBatch((b) => b.writeInt32BE(5, BATCH_FIELD_POSITIONS.lastOffsetDelta))),
+    ).toBe('CORRUPT_MESSAGE')
+    expect(await outcome(modifiedBatch((b) => b.writeUInt8(1, b.length - 1), false))).toBe('CORRUPT_MESSAGE')
+    expect(await outcome(modifiedBatch((b) => b.writeInt8(0, BATCH_FIELD_POSITIONS.magic)))).toBe(
       'UNSUPPORTED_FOR_MESSAGE_FORMAT',
     )
-    expect(await outcome(changedBatch((b) => b.writeInt8(3, BATCH_OFFSETS.magic)))).toBe('CORRUPT_MESSAGE')
+    expect(await outcome(modifiedBatch((b) => b.writeInt8(3, BATCH_FIELD_POSITIONS.magic)))).toBe(
+      'CORRUPT_MESSAGE',
+    )
     expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(0)
   })
 })
 
 describe('quirk 14: acks', () => {
   it.each([3, 9, 13])(
-    'sends no response for acks=0, and closes the connection after an error, in v%i',
+    'sends no response for acks=0, and closes the connection if such a request fails, in v%i',
     async (version) => {
       const topic = await createTopic(client, uniqueName('silent'))
       const batch = { records: [recordOf('v')] }
@@ -197,22 +209,22 @@ describe('quirk 17: read_committed', () => {
     const topic = await createTopic(client, uniqueName('committed'))
     await produceTo(client, topic, { records: [recordOf('a'), recordOf('b')] })
     for (const version of [4, 11, 13]) {
-      const fetched = await fetchFrom(client, topic, 0, { version, isolationLevel: 1 })
-      expect(fetched).toMatchObject({ lastStableOffset: 2, highWatermark: 2 })
-      expect(fetched.abortedTransactions ?? []).toEqual([])
-      expect(fetched.batches).toHaveLength(1)
+      const fetchedPartition = await fetchFrom(client, topic, 0, { version, isolationLevel: 1 })
+      expect(fetchedPartition).toMatchObject({ lastStableOffset: 2, highWatermark: 2 })
+      expect(fetchedPartition.abortedTransactions ?? []).toEqual([])
+      expect(fetchedPartition.batches).toHaveLength(1)
     }
   })
 
-  it('returns the aborted transactions among the fetched records, and no records beyond the last stable offset', async () => {
+  it('lists the aborted transactions that overlap the fetched records, and returns no records beyond the last stable offset', async () => {
     const topic = await createTopic(client, uniqueName('aborted'))
-    const library = new KafkaClient({
+    const kafkaClient = new KafkaClient({
       bootstrapServers: bootstrap().split(','),
       clientId: 'quirk-17',
       runtime: systemRuntime,
     })
-    const write = async (id: string, count: number, end: 'commit' | 'abort' | 'leave') => {
-      const producer = library.transactionalProducer({ transactionalId: uniqueName(id) })
+    const writeTransaction = async (id: string, count: number, end: 'commit' | 'abort' | 'leave') => {
+      const producer = kafkaClient.transactionalProducer({ transactionalId: uniqueName(id) })
       await producer.begin()
       for (let index = 0; index < count; index += 1)
         await producer.send({
@@ -224,31 +236,35 @@ describe('quirk 17: read_committed', () => {
       if (end === 'commit') await producer.commit()
       if (end === 'abort') await producer.abort()
     }
-    await write('first', 2, 'abort') // 0, 1 and the marker 2
-    await write('second', 2, 'commit') // 3, 4 and the marker 5
-    await write('third', 1, 'abort') // 6 and the marker 7
-    await write('fourth', 1, 'leave') // 8
-    await produceTo(client, topic, { records: [recordOf('plain')] }) // 9, after the open transaction
-    const firstOffsets = ({ abortedTransactions }: Awaited<ReturnType<typeof fetchFrom>>) =>
+    await writeTransaction('first', 2, 'abort') // offsets 0 and 1, marker at 2
+    await writeTransaction('second', 2, 'commit') // offsets 3 and 4, marker at 5
+    await writeTransaction('third', 1, 'abort') // offset 6, marker at 7
+    await writeTransaction('fourth', 1, 'leave') // 8
+    await produceTo(client, topic, { records: [recordOf('plain')] }) // offset 9, after the open transaction
+    const abortedFirstOffsets = ({ abortedTransactions }: Awaited<ReturnType<typeof fetchFrom>>) =>
       abortedTransactions?.map(({ firstOffset }) => firstOffset) ?? null
     for (const version of [4, 11, 12, 13]) {
-      const all = await fetchFrom(client, topic, 0, { version, isolationLevel: 1 })
-      expect(all).toMatchObject({ lastStableOffset: 8, highWatermark: 10 })
-      expect(all.batches.at(-1)?.lastOffset).toBe(7)
-      expect(firstOffsets(all)).toEqual([0, 6])
+      const committedFetch = await fetchFrom(client, topic, 0, { version, isolationLevel: 1 })
+      expect(committedFetch).toMatchObject({ lastStableOffset: 8, highWatermark: 10 })
+      expect(committedFetch.batches.at(-1)?.lastOffset).toBe(7)
+      expect(abortedFirstOffsets(committedFetch)).toEqual([0, 6])
       // An aborted transaction that ends before the fetch offset is not in the response.
-      expect(firstOffsets(await fetchFrom(client, topic, 1, { version, isolationLevel: 1 }))).toEqual([0, 6])
-      expect(firstOffsets(await fetchFrom(client, topic, 3, { version, isolationLevel: 1 }))).toEqual([6])
+      expect(abortedFirstOffsets(await fetchFrom(client, topic, 1, { version, isolationLevel: 1 }))).toEqual([
+        0, 6,
+      ])
+      expect(abortedFirstOffsets(await fetchFrom(client, topic, 3, { version, isolationLevel: 1 }))).toEqual([
+        6,
+      ])
       const uncommittedFetch = await fetchFrom(client, topic, 0, { version })
-      expect(firstOffsets(uncommittedFetch)).toBe(null)
+      expect(abortedFirstOffsets(uncommittedFetch)).toBe(null)
       expect(uncommittedFetch.batches.at(-1)?.lastOffset).toBe(9)
     }
-    await library.close()
+    await kafkaClient.close()
   })
 })
 
 describe('quirk 18: classic groups', () => {
-  const join = (groupId: string, memberId = '', groupInstanceId: string | null = null) => ({
+  const joinRequest = (groupId: string, memberId = '', groupInstanceId: string | null = null) => ({
     groupId,
     sessionTimeoutMs: 10_000,
     rebalanceTimeoutMs: 10_000,
@@ -260,24 +276,26 @@ describe('quirk 18: classic groups', () => {
 
   it('responds to the first JoinGroup with MEMBER_ID_REQUIRED and a member id, in v4 and later', async () => {
     const group = uniqueName('join')
-    const coordinator = await connectAnother(await coordinatorOf(client, group))
-    const first = await coordinator.call(joinGroup, join(group), 4)
-    expect(errorOf(first)).toBe('MEMBER_ID_REQUIRED')
+    const coordinator = await connectAnother(await findCoordinatorAddress(client, group))
+    const first = await coordinator.call(joinGroup, joinRequest(group), 4)
+    expect(responseErrorName(first)).toBe('MEMBER_ID_REQUIRED')
     expect(first.memberId).not.toBe('')
-    const second = await coordinator.call(joinGroup, join(group, first.memberId), 4)
+    const second = await coordinator.call(joinGroup, joinRequest(group, first.memberId), 4)
     expect(second).toMatchObject({ errorCode: 0, memberId: first.memberId, leader: first.memberId })
-    const oldGroup = uniqueName('join')
-    const otherCoordinator = await connectAnother(await coordinatorOf(client, oldGroup))
-    expect(errorOf(await otherCoordinator.call(joinGroup, join(oldGroup), 2))).toBe('NONE')
+    const oldVersionGroup = uniqueName('join')
+    const otherCoordinator = await connectAnother(await findCoordinatorAddress(client, oldVersionGroup))
+    expect(responseErrorName(await otherCoordinator.call(joinGroup, joinRequest(oldVersionGroup), 2))).toBe(
+      'NONE',
+    )
   })
 
-  it('fences a static member after another member has replaced it', async () => {
+  it('fences a static member after another member joins with the same instance id', async () => {
     const group = uniqueName('static')
-    const target = await coordinatorOf(client, group)
-    const [first, second] = [await connectAnother(target), await connectAnother(target)]
-    const firstJoin = await first.call(joinGroup, join(group, '', 'instance'), 5)
-    expect(errorOf(firstJoin)).toBe('NONE')
-    const sync = {
+    const address = await findCoordinatorAddress(client, group)
+    const [first, second] = [await connectAnother(address), await connectAnother(address)]
+    const firstJoin = await first.call(joinGroup, joinRequest(group, '', 'instance'), 5)
+    expect(responseErrorName(firstJoin)).toBe('NONE')
+    const syncRequest = {
       groupId: group,
       generationId: firstJoin.generationId,
       memberId: firstJoin.memberId,
@@ -285,47 +303,47 @@ describe('quirk 18: classic groups', () => {
     }
     await first.call(
       syncGroup,
-      { ...sync, assignments: [{ memberId: firstJoin.memberId, assignment: Buffer.alloc(2) }] },
+      { ...syncRequest, assignments: [{ memberId: firstJoin.memberId, assignment: Buffer.alloc(2) }] },
       3,
     )
-    const secondJoin = await second.call(joinGroup, join(group, '', 'instance'), 5)
-    expect(errorOf(secondJoin)).toBe('NONE')
+    const secondJoin = await second.call(joinGroup, joinRequest(group, '', 'instance'), 5)
+    expect(responseErrorName(secondJoin)).toBe('NONE')
     const heartbeatRequest = {
       groupId: group,
       generationId: firstJoin.generationId,
       memberId: firstJoin.memberId,
       groupInstanceId: 'instance',
     }
-    expect(errorOf(await first.call(heartbeat, heartbeatRequest, 3))).toBe('FENCED_INSTANCE_ID')
+    expect(responseErrorName(await first.call(heartbeat, heartbeatRequest, 3))).toBe('FENCED_INSTANCE_ID')
   })
 
   it('responds to known members with REBALANCE_IN_PROGRESS during a rebalance', async () => {
     const group = uniqueName('rebalance')
-    const target = await coordinatorOf(client, group)
-    const [first, second] = [await connectAnother(target), await connectAnother(target)]
-    const member = await first.call(joinGroup, join(group), 2)
-    const call = { groupId: group, generationId: member.generationId, memberId: member.memberId }
+    const address = await findCoordinatorAddress(client, group)
+    const [first, second] = [await connectAnother(address), await connectAnother(address)]
+    const member = await first.call(joinGroup, joinRequest(group), 2)
+    const memberFields = { groupId: group, generationId: member.generationId, memberId: member.memberId }
     const assignments = [{ memberId: member.memberId, assignment: Buffer.alloc(2) }]
-    expect(errorOf(await first.call(syncGroup, { ...call, assignments }, 1))).toBe('NONE')
-    second.sendRequest(joinGroup, join(group), 2) // starts a rebalance and waits for the first member
+    expect(responseErrorName(await first.call(syncGroup, { ...memberFields, assignments }, 1))).toBe('NONE')
+    second.sendRequest(joinGroup, joinRequest(group), 2) // starts a rebalance and waits for the first member
     await eventually('a rebalance', async () => {
-      const outcome = errorOf(await first.call(heartbeat, call, 1))
+      const outcome = responseErrorName(await first.call(heartbeat, memberFields, 1))
       expect(['NONE', 'REBALANCE_IN_PROGRESS']).toContain(outcome)
       return outcome === 'REBALANCE_IN_PROGRESS' ? true : null
     })
-    expect(errorOf(await first.call(syncGroup, { ...call, assignments: [] }, 1))).toBe(
+    expect(responseErrorName(await first.call(syncGroup, { ...memberFields, assignments: [] }, 1))).toBe(
       'REBALANCE_IN_PROGRESS',
     )
-    expect(errorOf(await first.call(heartbeat, { ...call, memberId: 'unknown' }, 1))).toBe(
+    expect(responseErrorName(await first.call(heartbeat, { ...memberFields, memberId: 'unknown' }, 1))).toBe(
       'UNKNOWN_MEMBER_ID',
     )
   })
 })
 
 describe('quirk 19: fetch sessions', () => {
-  const sendRequest = (request: Partial<FetchRequestInput>, version = 12) =>
+  const sendFetch = (request: Partial<FetchRequestInput>, version = 12) =>
     client.call(fetch, { maxWaitMs: 0, minBytes: 1, topics: [], ...request }, version)
-  const targets = (topic: string, fetchOffset: number) => [
+  const topicsToFetch = (topic: string, fetchOffset: number) => [
     { topic, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 10_000 }] },
   ]
 
@@ -333,33 +351,36 @@ describe('quirk 19: fetch sessions', () => {
     'opens a session with epoch 0, closes it with epoch -1, and rejects unexpected epochs, in v%i',
     async (version) => {
       const topic = await createTopic(client, uniqueName('session'))
-      const { sessionId } = await sendRequest({ sessionEpoch: 0, topics: targets(topic.name, 0) }, version)
+      const { sessionId } = await sendFetch(
+        { sessionEpoch: 0, topics: topicsToFetch(topic.name, 0) },
+        version,
+      )
       expect(sessionId).toBeGreaterThan(0)
-      expect((await sendRequest({ sessionId, sessionEpoch: 1 }, version)).responses).toEqual([])
+      expect((await sendFetch({ sessionId, sessionEpoch: 1 }, version)).responses).toEqual([])
       await produceTo(client, topic, { records: [recordOf('v')] })
-      expect((await sendRequest({ sessionId, sessionEpoch: 2 }, version)).responses).toHaveLength(1)
-      expect(errorOf(await sendRequest({ sessionId, sessionEpoch: 2 }, version))).toBe(
+      expect((await sendFetch({ sessionId, sessionEpoch: 2 }, version)).responses).toHaveLength(1)
+      expect(responseErrorName(await sendFetch({ sessionId, sessionEpoch: 2 }, version))).toBe(
         'INVALID_FETCH_SESSION_EPOCH',
       )
-      expect((await sendRequest({ sessionId, sessionEpoch: -1 }, version)).sessionId).toBe(0)
-      expect(errorOf(await sendRequest({ sessionId, sessionEpoch: 3 }, version))).toBe(
+      expect((await sendFetch({ sessionId, sessionEpoch: -1 }, version)).sessionId).toBe(0)
+      expect(responseErrorName(await sendFetch({ sessionId, sessionEpoch: 3 }, version))).toBe(
         'FETCH_SESSION_ID_NOT_FOUND',
       )
     },
   )
 
-  it('keeps at most 1,000 sessions, and also responds to clients without a session', async () => {
+  it('caches at most 1,000 sessions, and serves further clients without a session', async () => {
     const topic = await createTopic(client, uniqueName('slots'))
     await produceTo(client, topic, { records: [recordOf('v')] })
     const sessionIds: number[] = []
     for (let count = 0; count < 1_005; count += 1) {
-      const response = await sendRequest({ sessionEpoch: 0, topics: targets(topic.name, 0) })
+      const response = await sendFetch({ sessionEpoch: 0, topics: topicsToFetch(topic.name, 0) })
       expect(response.responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(0)
       sessionIds.push(response.sessionId)
     }
     expect(sessionIds.at(-1)).toBe(0)
     expect(new Set(sessionIds.filter((id) => id > 0)).size).toBeLessThanOrEqual(1_000)
-    for (const sessionId of sessionIds) if (sessionId > 0) await sendRequest({ sessionId, sessionEpoch: -1 })
+    for (const sessionId of sessionIds) if (sessionId > 0) await sendFetch({ sessionId, sessionEpoch: -1 })
   })
 })
 
@@ -369,46 +390,52 @@ describe('quirk 20: topic ids', () => {
     const deletedTopic = await createTopic(client, name)
     await produceTo(client, deletedTopic, { records: [recordOf('old')] }, { version: 13 })
     const deletion = await client.call(deleteTopics, { topics: [], topicNames: [name], timeoutMs: 1_000 }, 3)
-    expect(deletion.responses.map(errorOf)).toEqual(['NONE'])
+    expect(deletion.responses.map(responseErrorName)).toEqual(['NONE'])
     await eventually('the topic to be deleted', async () => {
       const { topics } = await client.call(metadata, { topics: null }, 9)
       return topics.some((topic) => topic.name === name) ? null : true
     })
     const newTopic = await createTopic(client, name)
     expect(newTopic.topicId).not.toBe(deletedTopic.topicId)
-    expect(errorOf(await fetchFrom(client, deletedTopic, 0, { version: 13 }))).toBe('UNKNOWN_TOPIC_ID')
+    expect(responseErrorName(await fetchFrom(client, deletedTopic, 0, { version: 13 }))).toBe(
+      'UNKNOWN_TOPIC_ID',
+    )
     expect(
-      errorOf(await produceTo(client, deletedTopic, { records: [recordOf('v')] }, { version: 13 })),
+      responseErrorName(await produceTo(client, deletedTopic, { records: [recordOf('v')] }, { version: 13 })),
     ).toBe('UNKNOWN_TOPIC_ID')
-    const byId = await client.call(metadata, { topics: [{ name: null, topicId: deletedTopic.topicId }] }, 12)
-    expect(byId.topics.map(errorOf)).toEqual(['UNKNOWN_TOPIC_ID'])
+    const metadataById = await client.call(
+      metadata,
+      { topics: [{ name: null, topicId: deletedTopic.topicId }] },
+      12,
+    )
+    expect(metadataById.topics.map(responseErrorName)).toEqual(['UNKNOWN_TOPIC_ID'])
     expect(await fetchFrom(client, newTopic, 0)).toMatchObject({ errorCode: 0, highWatermark: 0 })
   })
 
-  it('returns an error to a fetch session with the id of a deleted topic', async () => {
+  it('returns UNKNOWN_TOPIC_ID or INCONSISTENT_TOPIC_ID in a fetch session after the topic is deleted', async () => {
     const name = uniqueName('session-phoenix')
     const deletedTopic = await createTopic(client, name)
-    const sendRequest = (request: Partial<FetchRequestInput>) =>
+    const sendFetch = (request: Partial<FetchRequestInput>) =>
       client.call(fetch, { maxWaitMs: 0, minBytes: 1, topics: [], ...request }, 13)
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 10_000 }]
-    const { sessionId } = await sendRequest({
+    const { sessionId } = await sendFetch({
       sessionEpoch: 0,
       topics: [{ topicId: deletedTopic.topicId, partitions }],
     })
     await client.call(deleteTopics, { topics: [{ name }], timeoutMs: 1_000 }, 6)
     let sessionEpoch = 1
-    const partitionError = await eventually('an error of the session', async () => {
-      const response = await sendRequest({ sessionId, sessionEpoch: sessionEpoch++ })
+    const partitionError = await eventually('a partition error in the fetch session', async () => {
+      const response = await sendFetch({ sessionId, sessionEpoch: sessionEpoch++ })
       return response.responses[0]?.partitions[0] ?? null
     })
-    expect(['UNKNOWN_TOPIC_ID', 'INCONSISTENT_TOPIC_ID']).toContain(errorOf(partitionError))
+    expect(['UNKNOWN_TOPIC_ID', 'INCONSISTENT_TOPIC_ID']).toContain(responseErrorName(partitionError))
   })
 })
 
 describe('quirk 21: error codes', () => {
   it('defines only error codes that clients know', () => {
     for (const name of Object.keys(errors)) {
-      // The keys of the table are the error names.
+      // The cast is safe, because `name` is a key of `errors`.
       const code = errorCode(name as keyof typeof errors)
       expect(code).toBeLessThanOrEqual(133)
       expect(errorNameOf(code)).toBe(name)
@@ -418,12 +445,12 @@ describe('quirk 21: error codes', () => {
   it('returns UNKNOWN_TOPIC_OR_PARTITION for an unknown partition in Fetch v4', async () => {
     const { name } = await createTopic(client, uniqueName('era'))
     const partitions = [{ partition: 9, fetchOffset: 0, partitionMaxBytes: 1 }]
-    const oldResponse = await client.call(
+    const v4Response = await client.call(
       fetch,
       { maxWaitMs: 0, minBytes: 0, topics: [{ topic: name, partitions }] },
       4,
     )
-    expect(oldResponse.responses[0]?.partitions.map(({ errorCode: code }) => errorNameOf(code))).toEqual([
+    expect(v4Response.responses[0]?.partitions.map(({ errorCode: code }) => errorNameOf(code))).toEqual([
       'UNKNOWN_TOPIC_OR_PARTITION',
     ])
   })

@@ -1,6 +1,6 @@
 /**
- * Details of the Kafka protocol on which client libraries depend. Each quirk has a number. Quirks 11 to 21 are in
- * `quirks-records-and-groups.test.ts`.
+ * Tests protocol details that clients depend on ("quirks"). This file covers ApiVersions and quirks 1 to 10. Quirks 11
+ * to 21 are in `quirks-records-and-groups.test.ts`.
  */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { alterConfigs } from '#broker/wire/generated/alter-configs'
@@ -20,21 +20,21 @@ import { Reader } from '#broker/wire/reader'
 import { loadApis } from '#broker/wire/testing/load-schemas'
 import { defaultOf } from '#broker/wire/testing/schema-arbitrary'
 import {
-  coordinatorOf,
   createTopic,
-  errorOf,
   eventually,
   fetchFrom,
+  findCoordinatorAddress,
   produceTo,
   recordOf,
+  responseErrorName,
 } from './raw-calls.ts'
 import { int32, RawClient } from './raw-client.ts'
 import { uniqueName, useCluster } from './wire-cluster.ts'
 
-const TOPIC = 2
-/** Key type in FindCoordinator. */
-const TRANSACTIONAL_ID = 1
-const NOT_REQUESTED = -2_147_483_648
+const TOPIC_RESOURCE_TYPE = 2
+/** The FindCoordinator key type for a transaction coordinator. */
+const TRANSACTION_KEY_TYPE = 1
+const AUTHORIZED_OPERATIONS_OMITTED = -2_147_483_648
 
 const { bootstrap, cluster } = useCluster({
   brokers: 2,
@@ -53,8 +53,8 @@ afterEach(() => {
   )
 })
 
-async function connectAnother(target = bootstrap()): Promise<RawClient> {
-  const newClient = await RawClient.connect(target)
+async function connectAnother(address = bootstrap()): Promise<RawClient> {
+  const newClient = await RawClient.connect(address)
   extraClients.push(newClient)
   return newClient
 }
@@ -70,7 +70,7 @@ describe('ApiVersions', () => {
   })
 
   it.each([5, 99, 32_767])(
-    'responds to the unknown version %i in v0, with UNSUPPORTED_VERSION and the supported versions',
+    'responds to the unknown version %i with a v0 response that contains UNSUPPORTED_VERSION and the supported versions',
     async (version) => {
       const header = Buffer.alloc(10)
       header.writeInt16BE(18, 0)
@@ -79,7 +79,7 @@ describe('ApiVersions', () => {
       header.writeInt16BE(-1, 8)
       client.writeFrame(Buffer.concat([header, Buffer.from([0, 0, 0, 0])]))
       const response = apiVersions.response.decode(new Reader(await client.waitForFrame(77), 4), 0)
-      expect(errorOf(response)).toBe('UNSUPPORTED_VERSION')
+      expect(responseErrorName(response)).toBe('UNSUPPORTED_VERSION')
       expect(response.apiKeys.length).toBeGreaterThan(20)
       expect(response.apiKeys.find(({ apiKey }) => apiKey === 18)).toMatchObject({ maxVersion: 4 })
       expect((await client.call(apiVersions, {}, 0)).errorCode).toBe(0)
@@ -98,22 +98,22 @@ describe('ApiVersions', () => {
   it('advertises only versions that the broker can handle', async () => {
     const { apiKeys } = await client.call(apiVersions, {}, 0)
     const schemas = new Map((await loadApis()).map(({ schema }) => [schema.key, schema]))
-    let calls = 0
+    let callCount = 0
     for (const { apiKey, minVersion, maxVersion } of apiKeys) {
       const api = apiByKey.get(apiKey)
       const schema = schemas.get(apiKey)
       if (api === undefined || schema === undefined) throw new TypeError(`key ${apiKey} has no schema`)
       for (let version = minVersion; version <= maxVersion; version += 1) {
-        const minimal = Object.fromEntries(
+        const defaultRequest = Object.fromEntries(
           Object.entries(schema.request).map(([name, field]) => [name, defaultOf(field)]),
         )
-        const request = api.key === produce.key ? { ...minimal, acks: 1 } : minimal
+        const request = api.key === produce.key ? { ...defaultRequest, acks: 1 } : defaultRequest
         await client.call(api, request, version)
-        calls += 1
+        callCount += 1
       }
     }
     expect(client.isClosed).toBe(false)
-    expect(calls).toBeGreaterThan(100)
+    expect(callCount).toBeGreaterThan(100)
   })
 
   it('advertises Produce v0 to v2, and responds to these versions with UNSUPPORTED_VERSION', async () => {
@@ -122,7 +122,7 @@ describe('ApiVersions', () => {
     expect(apiKeys.find(({ apiKey }) => apiKey === 0)).toMatchObject({ minVersion: 0 })
     for (const version of [0, 1, 2]) {
       const response = await produceTo(client, topic, { records: [recordOf('v')] }, { version })
-      expect(errorOf(response)).toBe('UNSUPPORTED_VERSION')
+      expect(responseErrorName(response)).toBe('UNSUPPORTED_VERSION')
     }
   })
 })
@@ -134,21 +134,21 @@ describe('quirk 1: Fetch with an offset within a batch', () => {
       const topic = await createTopic(client, uniqueName('inside'))
       await produceTo(client, topic, { records: [recordOf('0'), recordOf('1')] })
       await produceTo(client, topic, { records: [recordOf('2'), recordOf('3'), recordOf('4')] })
-      const offsets = async (fetchOffset: number) =>
+      const fetchBaseOffsets = async (fetchOffset: number) =>
         (await fetchFrom(client, topic, fetchOffset, { version })).batches.map(({ baseOffset }) => baseOffset)
-      expect(await offsets(1)).toEqual([0, 2])
-      expect(await offsets(3)).toEqual([2])
-      expect(await offsets(4)).toEqual([2])
+      expect(await fetchBaseOffsets(1)).toEqual([0, 2])
+      expect(await fetchBaseOffsets(3)).toEqual([2])
+      expect(await fetchBaseOffsets(4)).toEqual([2])
     },
   )
 })
 
 describe('quirk 2: Fetch with a small size limit', () => {
   it.each([4, 12, 17])(
-    'returns the first batch completely, even if it exceeds the size limit, in v%i',
+    'returns the whole first batch, even if it exceeds the size limit, in v%i',
     async (version) => {
       const topic = await createTopic(client, uniqueName('large'))
-      for (let time = 0; time < 3; time += 1)
+      for (let batchIndex = 0; batchIndex < 3; batchIndex += 1)
         await produceTo(client, topic, { records: [recordOf('x'.repeat(5_000))] })
       const smallFetch = await fetchFrom(client, topic, 0, { version, maxBytes: 1 })
       expect(smallFetch.batches.map(({ baseOffset }) => baseOffset)).toEqual([0])
@@ -171,35 +171,35 @@ describe('quirk 3: Metadata', () => {
   })
 
   it('creates a missing topic with num.partitions only if allow_auto_topic_creation is true', async () => {
-    const [expected, missingTopic] = [uniqueName('wanted'), uniqueName('unwanted')]
+    const [expected, neverCreatedTopic] = [uniqueName('wanted'), uniqueName('unwanted')]
     const sendRequest = async (name: string, allowAutoTopicCreation: boolean) =>
       (await client.call(metadata, { topics: [{ name }], allowAutoTopicCreation }, 4)).topics[0]
-    expect(errorOf(await sendRequest(missingTopic, false))).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    const newTopic = await eventually('an automatic topic', async () => {
+    expect(responseErrorName(await sendRequest(neverCreatedTopic, false))).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    const newTopic = await eventually('the topic to be auto-created', async () => {
       const topic = await sendRequest(expected, true)
       return topic?.errorCode === 0 ? topic : null
     })
     expect(newTopic.partitions).toHaveLength(4)
-    expect(errorOf(await sendRequest(missingTopic, false))).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(responseErrorName(await sendRequest(neverCreatedTopic, false))).toBe('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
-  it('returns INT32_MIN if the client has not requested authorized operations', async () => {
+  it('returns INT32_MIN as the authorized operations if the client has not requested them', async () => {
     const { name } = await createTopic(client, uniqueName('ops'))
     for (const version of [8, 10]) {
       const response = await client.call(metadata, { topics: [{ name }] }, version)
-      expect(response.clusterAuthorizedOperations).toBe(NOT_REQUESTED)
-      expect(response.topics[0]?.topicAuthorizedOperations).toBe(NOT_REQUESTED)
+      expect(response.clusterAuthorizedOperations).toBe(AUTHORIZED_OPERATIONS_OMITTED)
+      expect(response.topics[0]?.topicAuthorizedOperations).toBe(AUTHORIZED_OPERATIONS_OMITTED)
     }
   })
 
-  it('rejects invalid topic names, and a name that differs only in . and _ from an existing name', async () => {
+  it('rejects invalid topic names, and a name that collides with an existing name because "." and "_" are equivalent', async () => {
     for (const version of [0, 4, 12]) {
       const { topics } = await client.call(metadata, { topics: [{ name: 'a b' }, { name: '..' }] }, version)
-      expect(topics.map(errorOf)).toEqual(['INVALID_TOPIC_EXCEPTION', 'INVALID_TOPIC_EXCEPTION'])
+      expect(topics.map(responseErrorName)).toEqual(['INVALID_TOPIC_EXCEPTION', 'INVALID_TOPIC_EXCEPTION'])
     }
-    const stem = uniqueName('dot')
-    await createTopic(client, `${stem}.x`)
-    await expect(createTopic(client, `${stem}_x`)).rejects.toThrow('INVALID_TOPIC_EXCEPTION')
+    const namePrefix = uniqueName('dot')
+    await createTopic(client, `${namePrefix}.x`)
+    await expect(createTopic(client, `${namePrefix}_x`)).rejects.toThrow('INVALID_TOPIC_EXCEPTION')
   })
 })
 
@@ -217,7 +217,7 @@ describe('quirk 4: CreateTopics and CreatePartitions', () => {
       }))
       const response = await client.call(createTopics, { topics, timeoutMs: 1_000 }, version)
       expect(response.topics.map(({ name }) => name)).toEqual(names)
-      expect(response.topics.map(errorOf)).toEqual(['NONE', 'INVALID_TOPIC_EXCEPTION', 'NONE'])
+      expect(response.topics.map(responseErrorName)).toEqual(['NONE', 'INVALID_TOPIC_EXCEPTION', 'NONE'])
       const configCount = response.topics[0]?.configs?.length ?? 0
       if (version >= 5) expect(configCount).toBeGreaterThan(25)
       else expect(configCount).toBe(0)
@@ -226,25 +226,25 @@ describe('quirk 4: CreateTopics and CreatePartitions', () => {
 
   it.each([0, 1, 2, 3])('CreatePartitions v%i returns a result for each topic', async (version) => {
     const { name } = await createTopic(client, uniqueName('grow'))
-    const topics = [name, 'nowhere'].map((connection) => ({ name: connection, count: 2, assignments: null }))
+    const topics = [name, 'nowhere'].map((topicName) => ({ name: topicName, count: 2, assignments: null }))
     const { results } = await client.call(
       createPartitions,
       { topics, timeoutMs: 1_000, validateOnly: false },
       version,
     )
-    expect(results.map((result) => [result.name, errorOf(result)])).toEqual([
+    expect(results.map((result) => [result.name, responseErrorName(result)])).toEqual([
       [name, 'NONE'],
       ['nowhere', 'UNKNOWN_TOPIC_OR_PARTITION'],
     ])
   })
 })
 
-describe('quirk 5: changes of configs', () => {
+describe('quirk 5: config changes', () => {
   const describeTopic = async (name: string, version: number) => {
     const { results } = await client.call(
       describeConfigs,
       {
-        resources: [{ resourceType: TOPIC, resourceName: name, configurationKeys: null }],
+        resources: [{ resourceType: TOPIC_RESOURCE_TYPE, resourceName: name, configurationKeys: null }],
         includeSynonyms: true,
       },
       version,
@@ -252,44 +252,50 @@ describe('quirk 5: changes of configs', () => {
     return results[0]?.configs ?? []
   }
 
-  it.each([1, 4])('AlterConfigs accepts the unchanged values of DescribeConfigs v%i', async (version) => {
-    const { name } = await createTopic(client, uniqueName('rmw'), { configs: { 'retention.ms': '5000' } })
-    const previousConfigs = await describeTopic(name, version)
-    expect(previousConfigs.length).toBeGreaterThan(25)
-    expect(previousConfigs.every(({ value }) => value !== null)).toBe(true)
-    expect(previousConfigs.find((config) => config.name === 'retention.ms')?.synonyms.length).toBeGreaterThan(
-      1,
-    )
-    const configs = previousConfigs.map((config) => ({ name: config.name, value: config.value }))
-    const { responses } = await client.call(
-      alterConfigs,
-      { resources: [{ resourceType: TOPIC, resourceName: name, configs }], validateOnly: false },
-      1,
-    )
-    expect(responses.map(errorOf)).toEqual(['NONE'])
-    const newConfigs = await describeTopic(name, version)
-    expect(newConfigs.map((config) => [config.name, config.value])).toEqual(
-      configs.map((config) => [config.name, config.value]),
-    )
-  })
+  it.each([1, 4])(
+    'AlterConfigs accepts all config values exactly as DescribeConfigs v%i returned them',
+    async (version) => {
+      const { name } = await createTopic(client, uniqueName('rmw'), { configs: { 'retention.ms': '5000' } })
+      const previousConfigs = await describeTopic(name, version)
+      expect(previousConfigs.length).toBeGreaterThan(25)
+      expect(previousConfigs.every(({ value }) => value !== null)).toBe(true)
+      expect(
+        previousConfigs.find((config) => config.name === 'retention.ms')?.synonyms.length,
+      ).toBeGreaterThan(1)
+      const configs = previousConfigs.map((config) => ({ name: config.name, value: config.value }))
+      const { responses } = await client.call(
+        alterConfigs,
+        {
+          resources: [{ resourceType: TOPIC_RESOURCE_TYPE, resourceName: name, configs }],
+          validateOnly: false,
+        },
+        1,
+      )
+      expect(responses.map(responseErrorName)).toEqual(['NONE'])
+      const newConfigs = await describeTopic(name, version)
+      expect(newConfigs.map((config) => [config.name, config.value])).toEqual(
+        configs.map((config) => [config.name, config.value]),
+      )
+    },
+  )
 
   it('IncrementalAlterConfigs appends and subtracts values of list configs', async () => {
     const { name } = await createTopic(client, uniqueName('list'))
-    const change = async (configOperation: number, value: string) => {
+    const alterCleanupPolicy = async (configOperation: number, value: string) => {
       const configs = [{ name: 'cleanup.policy', configOperation, value }]
-      const resources = [{ resourceType: TOPIC, resourceName: name, configs }]
+      const resources = [{ resourceType: TOPIC_RESOURCE_TYPE, resourceName: name, configs }]
       const { responses } = await client.call(incrementalAlterConfigs, { resources, validateOnly: false }, 1)
-      expect(responses.map(errorOf)).toEqual(['NONE'])
+      expect(responses.map(responseErrorName)).toEqual(['NONE'])
     }
-    const untilPolicyIs = (expected: string) =>
-      eventually(`cleanup.policy ${expected}`, async () => {
+    const waitForPolicy = (expectedPolicy: string) =>
+      eventually(`cleanup.policy ${expectedPolicy}`, async () => {
         const policy = (await describeTopic(name, 2)).find((config) => config.name === 'cleanup.policy')
-        return policy?.value === expected ? true : null
+        return policy?.value === expectedPolicy ? true : null
       })
-    await change(2, 'compact')
-    await untilPolicyIs('delete,compact')
-    await change(3, 'delete')
-    await untilPolicyIs('compact')
+    await alterCleanupPolicy(2, 'compact')
+    await waitForPolicy('delete,compact')
+    await alterCleanupPolicy(3, 'delete')
+    await waitForPolicy('compact')
   })
 })
 
@@ -297,7 +303,7 @@ describe('quirk 6: metadata of committed offsets', () => {
   it.each([2, 8])('returns metadata of up to 4,096 bytes unchanged, in v%i', async (version) => {
     const group = uniqueName('committer')
     const { name } = await createTopic(client, uniqueName('committed'))
-    const coordinator = await connectAnother(await coordinatorOf(client, group))
+    const coordinator = await connectAnother(await findCoordinatorAddress(client, group))
     const commit = async (committedMetadata: string) => {
       const partitions = [{ partitionIndex: 0, committedOffset: 7, committedMetadata }]
       const request = {
@@ -306,12 +312,14 @@ describe('quirk 6: metadata of committed offsets', () => {
         memberId: '',
         topics: [{ name, partitions }],
       }
-      const response = await eventually('the coordinator', async () => {
+      const errorCodeName = await eventually('the coordinator', async () => {
         const { topics } = await coordinator.call(offsetCommit, request, version)
-        const outcome = errorOf(topics[0]?.partitions[0])
-        return outcome === 'COORDINATOR_LOAD_IN_PROGRESS' || outcome === 'NOT_COORDINATOR' ? null : outcome
+        const errorName = responseErrorName(topics[0]?.partitions[0])
+        return errorName === 'COORDINATOR_LOAD_IN_PROGRESS' || errorName === 'NOT_COORDINATOR'
+          ? null
+          : errorName
       })
-      return response
+      return errorCodeName
     }
     const longMetadata = `{"tab":"\t","e":"${'x'.repeat(4_096 - 18)}"}`
     expect(longMetadata).toHaveLength(4_096)
@@ -334,20 +342,22 @@ describe('quirk 7: transaction timeouts', () => {
   it('ignores the timeout if the request has no transactional id', async () => {
     for (const version of [0, 4]) {
       const request = { transactionalId: null, transactionTimeoutMs: 16 * 60_000 }
-      expect(errorOf(await client.call(initProducerId, request, version))).toBe('NONE')
+      expect(responseErrorName(await client.call(initProducerId, request, version))).toBe('NONE')
     }
   })
 
   it('rejects timeouts of 0 and above transaction.max.timeout.ms with INVALID_TRANSACTION_TIMEOUT', async () => {
     const transactionalId = uniqueName('timeout')
-    const target = await coordinatorOf(client, transactionalId, TRANSACTIONAL_ID)
-    const coordinator = await connectAnother(target)
+    const address = await findCoordinatorAddress(client, transactionalId, TRANSACTION_KEY_TYPE)
+    const coordinator = await connectAnother(address)
     for (const version of [0, 4, 5]) {
       const sendRequest = async (transactionTimeoutMs: number) =>
-        errorOf(await coordinator.call(initProducerId, { transactionalId, transactionTimeoutMs }, version))
+        responseErrorName(
+          await coordinator.call(initProducerId, { transactionalId, transactionTimeoutMs }, version),
+        )
       expect(await sendRequest(15 * 60_000 + 1)).toBe('INVALID_TRANSACTION_TIMEOUT')
       expect(await sendRequest(0)).toBe('INVALID_TRANSACTION_TIMEOUT')
-      await eventually('the transactional id', async () =>
+      await eventually('InitProducerId to succeed', async () =>
         (await sendRequest(15 * 60_000)) === 'NONE' ? true : null,
       )
     }
@@ -364,7 +374,7 @@ describe('quirk 8: null keys in compacted topics', () => {
       const records = [recordOf('a', 'k'), recordOf('b'), recordOf('c', 'k'), recordOf('d')]
       for (const compression of ['none', 'gzip', 'lz4'] as const) {
         const rejection = await produceTo(client, topic, { records, compression }, { version })
-        expect(errorOf(rejection)).toBe('INVALID_RECORD')
+        expect(responseErrorName(rejection)).toBe('INVALID_RECORD')
         expect(rejection.recordErrors.map(({ batchIndex }) => batchIndex)).toEqual(version >= 8 ? [1, 3] : [])
       }
       expect((await fetchFrom(client, topic, 0)).highWatermark).toBe(0)
@@ -379,9 +389,11 @@ describe('quirk 9: size limits', () => {
     })
     const records = Array.from({ length: 10 }, () => recordOf('x'.repeat(150)))
     for (const version of [3, 9, 13]) {
-      expect(errorOf(await produceTo(client, topic, { records }, { version }))).toBe('MESSAGE_TOO_LARGE')
+      expect(responseErrorName(await produceTo(client, topic, { records }, { version }))).toBe(
+        'MESSAGE_TOO_LARGE',
+      )
     }
-    expect(errorOf(await produceTo(client, topic, { records: records.slice(0, 5) }))).toBe('NONE')
+    expect(responseErrorName(await produceTo(client, topic, { records: records.slice(0, 5) }))).toBe('NONE')
   })
 
   it('closes the connection after a request above socket.request.max.bytes', async () => {
@@ -396,12 +408,12 @@ describe('quirk 10: ListOffsets', () => {
     async (version) => {
       const topic = await createTopic(client, uniqueName('timed'))
       const baseMs = Date.now() - 10_000
-      for (const times of [
+      for (const timestampDeltasMs of [
         [0, 10],
         [30, 20],
       ]) {
         await produceTo(client, topic, {
-          records: times.map((ms) => ({ ...recordOf('v'), timestampMs: baseMs + ms })),
+          records: timestampDeltasMs.map((ms) => ({ ...recordOf('v'), timestampMs: baseMs + ms })),
         })
       }
       const listOffset = async (timestamp: number) => {
@@ -419,7 +431,7 @@ describe('quirk 10: ListOffsets', () => {
       expect(await listOffset(baseMs + 11)).toMatchObject({ offset: 2, timestamp: baseMs + 30 })
       expect(await listOffset(baseMs + 31)).toMatchObject({ offset: -1, timestamp: -1 })
       if (version >= 7) expect(await listOffset(-3)).toMatchObject({ offset: 2, timestamp: baseMs + 30 })
-      else expect(errorOf(await listOffset(-3))).toBe('UNSUPPORTED_VERSION')
+      else expect(responseErrorName(await listOffset(-3))).toBe('UNSUPPORTED_VERSION')
     },
   )
 })

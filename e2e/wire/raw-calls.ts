@@ -24,7 +24,7 @@ export interface Topic {
   readonly topicId: string
 }
 
-/** Creates a record with the current time, a value and no key. */
+/** Creates a record with the current time as its timestamp. The key is null by default. */
 export function recordOf(value: string, key: string | null = null) {
   return {
     timestampMs: Date.now(),
@@ -33,12 +33,12 @@ export function recordOf(value: string, key: string | null = null) {
   }
 }
 
-/** The name of the error in a response. */
-export function errorOf(response: { readonly errorCode: number } | null | undefined): string {
+/** Returns the name of the response’s error code. */
+export function responseErrorName(response: { readonly errorCode: number } | null | undefined): string {
   return response === null || response === undefined ? 'no response' : errorNameOf(response.errorCode)
 }
 
-/** Calls `ask` repeatedly until it returns a value. */
+/** Calls `readValue` repeatedly until it returns a non-null value. Rejects after a timeout. */
 export async function eventually<Value>(
   description: string,
   readValue: () => Promise<Value | null>,
@@ -52,7 +52,10 @@ export async function eventually<Value>(
   }
 }
 
-/** Creates a topic with all partitions on broker 1, and waits until this broker is their leader. */
+/**
+ * Creates a topic with all partitions on one broker (by default broker 1), and waits until the topic appears in the
+ * metadata.
+ */
 export async function createTopic(
   client: RawClient,
   name: string,
@@ -83,7 +86,7 @@ export async function createTopic(
   )
   const createdTopic = topics[0]
   if (createdTopic === undefined || createdTopic.errorCode !== 0)
-    throw new TypeError(`${name}: ${errorOf(createdTopic)}`)
+    throw new TypeError(`${name}: ${responseErrorName(createdTopic)}`)
   await eventually(`a leader for ${name}`, async () => {
     const response = await client.call(metadata, { topics: [{ name }], allowAutoTopicCreation: false }, 9)
     return response.topics[0]?.errorCode === 0 ? response : null
@@ -131,7 +134,7 @@ export function produceRequest(
   }
 }
 
-/** Fetches one partition without a session. */
+/** Fetches from partition 0 without a fetch session. */
 export async function fetchFrom(
   client: RawClient,
   topic: Topic,
@@ -162,7 +165,7 @@ export async function fetchFrom(
 }
 
 /** Returns `host:port` of the coordinator of a group (key type 0) or a transactional id (key type 1). */
-export async function coordinatorOf(client: RawClient, key: string, keyType = 0): Promise<string> {
+export async function findCoordinatorAddress(client: RawClient, key: string, keyType = 0): Promise<string> {
   return eventually(`a coordinator for ${key}`, async () => {
     const result = await client.call(findCoordinator, { key, keyType }, 2)
     return result.errorCode === 0 ? `${result.host}:${result.port}` : null

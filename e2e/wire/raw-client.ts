@@ -1,8 +1,8 @@
-/** A client without validation. It can send any bytes, and any request in any version. */
+/** A Kafka test client that does not validate what it sends. It can send any bytes, and any request in any version. */
 import net from 'node:net'
 import { scaledMs } from '#broker/testing/time-limits'
 import type { ApiCodec } from '#broker/wire/codec'
-import { FrameAssembler, frameOf } from '#broker/wire/frame'
+import { FrameAssembler, withLengthPrefix } from '#broker/wire/frame'
 import { decodeResponseHeader, encodeRequestHeader } from '#broker/wire/header'
 import { Reader } from '#broker/wire/reader'
 import { Writer } from '#broker/wire/writer'
@@ -21,7 +21,7 @@ export class ConnectionClosed extends Error {
 }
 
 export class RawClient {
-  /** Correlation ids in the order of the responses. */
+  /** The correlation ids of the responses, in order of arrival. */
   readonly respondedIds: number[] = []
   readonly #socket: net.Socket
   readonly #assembler = new FrameAssembler({ maxFrameBytes: MAX_RESPONSE_BYTES })
@@ -49,12 +49,12 @@ export class RawClient {
         this.respondedIds.push(correlationId)
         this.#frames.set(correlationId, Buffer.from(frame))
       })
-      this.#notifyWaiting()
+      this.#notifyListeners()
     })
     socket.on('error', () => {}) // the 'close' event follows
     socket.on('close', () => {
       this.#isClosed = true
-      this.#notifyWaiting()
+      this.#notifyListeners()
     })
   }
 
@@ -69,7 +69,7 @@ export class RawClient {
 
   /** Sends `body` with a length prefix. */
   writeFrame(body: Uint8Array): void {
-    this.#socket.write(Buffer.concat(frameOf([body])))
+    this.#socket.write(Buffer.concat(withLengthPrefix([body])))
   }
 
   /** Sends a request without waiting. Returns the correlation id. */
@@ -79,13 +79,13 @@ export class RawClient {
     version: number,
   ): number {
     const correlationId = this.#nextCorrelationId++
-    this.writeFrame(requestBytes(api, request, { version, correlationId }))
+    this.writeFrame(encodeRequest(api, request, { version, correlationId }))
     return correlationId
   }
 
   /** Waits for the response with `correlationId`. Rejects with `ConnectionClosed`, or after a timeout. */
   async waitForFrame(correlationId: number, timeoutMs = RESPONSE_TIMEOUT_MS): Promise<Buffer> {
-    await this.#until(`response ${correlationId}`, () => this.#frames.has(correlationId), timeoutMs)
+    await this.#waitUntil(`response ${correlationId}`, () => this.#frames.has(correlationId), timeoutMs)
     const frame = this.#frames.get(correlationId)
     if (frame === undefined) throw new ConnectionClosed()
     this.#frames.delete(correlationId)
@@ -110,10 +110,10 @@ export class RawClient {
 
   /** Resolves when the broker has closed the connection. */
   async waitForClose(timeoutMs = RESPONSE_TIMEOUT_MS): Promise<void> {
-    await this.#until('the broker to close the connection', () => this.#isClosed, timeoutMs)
+    await this.#waitUntil('the broker to close the connection', () => this.#isClosed, timeoutMs)
   }
 
-  /** Stops reading, so that responses accumulate in the broker. */
+  /** Stops reading from the socket, so that responses accumulate in the broker. */
   pause(): void {
     this.#socket.pause()
   }
@@ -122,11 +122,11 @@ export class RawClient {
     this.#socket.destroy()
   }
 
-  #notifyWaiting(): void {
+  #notifyListeners(): void {
     for (const listener of Array.from(this.#listeners)) listener()
   }
 
-  #until(description: string, condition: () => boolean, timeoutMs: number): Promise<void> {
+  #waitUntil(description: string, condition: () => boolean, timeoutMs: number): Promise<void> {
     return new Promise((resolve, reject) => {
       const finish = (callback: () => void) => {
         clearTimeout(timer)
@@ -146,8 +146,8 @@ export class RawClient {
   }
 }
 
-/** Header and body of a request, without the length prefix. */
-export function requestBytes<Req, ReqInput, Res, ResInput>(
+/** Encodes the header and body of a request, without the length prefix. */
+export function encodeRequest<Req, ReqInput, Res, ResInput>(
   api: ApiCodec<Req, ReqInput, Res, ResInput>,
   request: ReqInput,
   call: { readonly version: number; readonly correlationId: number },
@@ -162,7 +162,7 @@ export function requestBytes<Req, ReqInput, Res, ResInput>(
   return writer.toBuffer()
 }
 
-/** A length prefix of four bytes. */
+/** Encodes a big-endian int32, for example a length prefix. */
 export function int32(value: number): Buffer {
   const bytes = Buffer.alloc(4)
   bytes.writeInt32BE(value)

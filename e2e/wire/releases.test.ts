@@ -1,19 +1,19 @@
-/** Clients of a cluster that behaves like an older Kafka release, including the older transaction protocol. */
+/** Tests clients against a cluster that emulates an older Kafka release, including its transaction protocol. */
 import { Kafka, logLevel } from 'kafkajs'
 import { describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
-import { hasKcat, kcat, kcatSettings } from './kcat.ts'
+import { hasKcat, kcatSettings, runKcat } from './kcat.ts'
 import { uniqueName, until, useCluster } from './wire-cluster.ts'
 
 describe.each(['2.8', '3.9'])('a cluster that behaves like Kafka %s', (kafkaVersion) => {
   const { bootstrap } = useCluster({ brokers: 2, kafkaVersion })
 
-  it.skipIf(!hasKcat)('stores compressed transactions of librdkafka', async () => {
+  it.skipIf(!hasKcat)('stores compressed transactional records from librdkafka', async () => {
     const topic = uniqueName('old-kcat')
     const settings = kcatSettings(`transactional.id=${uniqueName('old-tx')}`, 'compression.codec=zstd')
-    const { code, stderr } = await kcat(['-P', '-b', bootstrap(), '-t', topic, ...settings], 'one\ntwo\n')
+    const { code, stderr } = await runKcat(['-P', '-b', bootstrap(), '-t', topic, ...settings], 'one\ntwo\n')
     expect(code, stderr).toBe(0)
-    const { stdout } = await kcat(['-C', '-q', '-e', '-b', bootstrap(), '-t', topic])
+    const { stdout } = await runKcat(['-C', '-q', '-e', '-b', bootstrap(), '-t', topic])
     expect(stdout).toBe('one\ntwo\n')
   })
 
@@ -70,8 +70,8 @@ describe.each(['2.8', '3.9'])('a cluster that behaves like Kafka %s', (kafkaVers
     const consumer = client.consumer({ isolation: 'readCommitted' })
     consumer.assign([0, 1].map((partition) => ({ topic, partition, offset: 'earliest' as const })))
     const receivedValues: string[] = []
-    const untilMs = performance.now() + 20_000
-    while (receivedValues.length < 4 && performance.now() < untilMs)
+    const deadlineMs = performance.now() + 20_000
+    while (receivedValues.length < 4 && performance.now() < deadlineMs)
       receivedValues.push(...(await consumer.poll({ maxWaitMs: 500 })).map(({ value }) => String(value)))
     receivedValues.push(...(await consumer.poll({ maxWaitMs: 500 })).map(({ value }) => String(value)))
     await consumer.close()

@@ -1,6 +1,6 @@
 /**
- * Serializers of other clients register schemas in the built-in registry and produce records. The message browser must show
- * the decoded records, and the clients must read records that Loupe has encoded.
+ * Tests interoperability with third-party serializers, which register schemas in the built-in registry and produce
+ * records. The message browser must show the decoded records, and the clients must read records that Loupe has encoded.
  */
 import { createRequire } from 'node:module'
 import { ConfluentSchemaRegistry, Consumer, ProduceAcks, Producer } from '@platformatic/kafka'
@@ -12,14 +12,14 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { openPayloadEncoder } from '../../electron/services/producing/payload-encoder.ts'
 import { createSchemaCache } from '../../electron/services/schema-decoders.ts'
-import { python, skipWithoutPython } from './external-clients.ts'
+import { runPython, skipWithoutPython } from './external-clients.ts'
 import { uniqueName, until, useCluster } from './wire-cluster.ts'
 
 const { bootstrap, cluster } = useCluster({ brokers: 1, schemaRegistry: true })
 const registryUrl = () => cluster().schemaRegistry ?? ''
 const schemasFor = createSchemaCache(systemRuntime.clock)
 
-const AVRO = JSON.stringify({
+const AVRO_SCHEMA = JSON.stringify({
   type: 'record',
   name: 'Payment',
   namespace: 'shop',
@@ -33,23 +33,23 @@ const JSON_SCHEMA = JSON.stringify({
   properties: { id: { type: 'integer' }, note: { type: 'string' } },
   required: ['id'],
 })
-const PROTO =
+const PROTOBUF_SCHEMA =
   'syntax = "proto3"; package shop; message Other { int32 n = 1; } message Payment { int64 id = 1; string note = 2; }'
-const SINGLE_PROTO = PROTO.replace('message Other { int32 n = 1; } ', '')
+const SINGLE_MESSAGE_PROTO = PROTOBUF_SCHEMA.replace('message Other { int32 n = 1; } ', '')
 
-let shared: KafkaClient | null = null
+let sharedClient: KafkaClient | null = null
 function client(): KafkaClient {
-  shared ??= new KafkaClient({
+  sharedClient ??= new KafkaClient({
     bootstrapServers: bootstrap().split(','),
     clientId: 'wire-test',
     runtime: systemRuntime,
   })
-  return shared
+  return sharedClient
 }
-afterAll(() => shared?.close())
+afterAll(() => sharedClient?.close())
 
-async function createTopic(stem: string): Promise<string> {
-  const name = uniqueName(stem)
+async function createTopic(namePrefix: string): Promise<string> {
+  const name = uniqueName(namePrefix)
   await client().admin.createTopics([{ name, partitionCount: 1, replicationFactor: 1 }])
   return name
 }
@@ -63,14 +63,14 @@ async function register(subject: string, schemaType: SchemaType, schema: string)
   return id
 }
 
-/** The values of a topic as the message browser shows them. */
-async function shownValues(topic: string): Promise<readonly RecordPreview['value'][]> {
+/** Reads the record values of a topic and decodes them in the same way as the message browser. */
+async function readDecodedValues(topic: string): Promise<readonly RecordPreview['value'][]> {
   const address = {
     access: null,
     bootstrapServers: bootstrap().split(','),
     schemaRegistry: { url: registryUrl(), authorization: null },
   }
-  const records = createRecordsService({ ...systemRuntime, clientFor: client, schemasFor })
+  const recordsService = createRecordsService({ ...systemRuntime, clientFor: client, schemasFor })
   const input: ScanInput = {
     connectionId: LOCAL_CONNECTION_ID,
     topic,
@@ -86,7 +86,7 @@ async function shownValues(topic: string): Promise<readonly RecordPreview['value
   }
   const values: RecordPreview['value'][] = []
   const { signal } = new AbortController()
-  for await (const event of records.scan({ ...address, input }, { signal }))
+  for await (const event of recordsService.scan({ ...address, input }, { signal }))
     if (event.type === 'records') values.push(...event.records.map(({ value }) => value))
   return values
 }
@@ -103,7 +103,7 @@ async function encode(id: number, message: string | null, text: string): Promise
 
 describe('@platformatic/kafka', () => {
   it.each<readonly [SchemaType, string]>([
-    ['AVRO', AVRO],
+    ['AVRO', AVRO_SCHEMA],
     ['JSON', JSON_SCHEMA],
   ])('%s: writes and reads the same records as Loupe', async (type, schema) => {
     const topic = await createTopic('platformatic-schema')
@@ -115,7 +115,7 @@ describe('@platformatic/kafka', () => {
       messages: [{ topic, value: { id: 5, note: 'ü' }, metadata: { schemas: { value: id } } }],
     })
     await producer.close()
-    expect(await shownValues(topic)).toMatchObject([
+    expect(await readDecodedValues(topic)).toMatchObject([
       { kind: 'json', text: '{"id":5,"note":"ü"}', schemaKey: id },
     ])
 
@@ -129,10 +129,10 @@ describe('@platformatic/kafka', () => {
     await loupeProducer.close()
     const consumer = new Consumer({ ...options, registry, groupId: uniqueName('group') })
     const stream = await consumer.consume({ topics: [topic], mode: 'earliest' })
-    const received: unknown[] = []
-    stream.on('data', ({ value }) => received.push(value))
-    await until('both records', () => received.length === 2)
-    expect(received).toMatchObject([{ id: 5 }, { id: 6, note: 'b' }])
+    const receivedValues: unknown[] = []
+    stream.on('data', ({ value }) => receivedValues.push(value))
+    await until('both records', () => receivedValues.length === 2)
+    expect(receivedValues).toMatchObject([{ id: 5 }, { id: 6, note: 'b' }])
     await stream.close()
     await consumer.close()
   })
@@ -140,7 +140,7 @@ describe('@platformatic/kafka', () => {
   // This library omits the Protobuf message indexes, so it cannot read the payloads of other clients.
   it('PROTOBUF: writes records that Loupe decodes', async () => {
     const topic = await createTopic('platformatic-protobuf')
-    const id = await register(`${topic}-value`, 'PROTOBUF', SINGLE_PROTO)
+    const id = await register(`${topic}-value`, 'PROTOBUF', SINGLE_MESSAGE_PROTO)
     const registry = new ConfluentSchemaRegistry<Buffer, unknown, Buffer, Buffer>({
       url: registryUrl(),
       protobufTypeMapper: () => 'shop.Payment',
@@ -154,7 +154,7 @@ describe('@platformatic/kafka', () => {
       messages: [{ topic, value: { id: 5, note: 'ü' }, metadata: { schemas: { value: id } } }],
     })
     await producer.close()
-    expect(await shownValues(topic)).toMatchObject([{ text: '{"id":"5","note":"ü"}', schemaKey: id }])
+    expect(await readDecodedValues(topic)).toMatchObject([{ text: '{"id":"5","note":"ü"}', schemaKey: id }])
   })
 })
 
@@ -171,15 +171,15 @@ interface KafkaJsRegistry {
 function openKafkaJsRegistry(): KafkaJsRegistry {
   const { SchemaRegistry } = createRequire(import.meta.url)('@kafkajs/confluent-schema-registry') as {
     readonly SchemaRegistry: new (options: { readonly host: string }) => KafkaJsRegistry
-  } // the documented API of the package
+  } // the cast follows the package's documented API
   return new SchemaRegistry({ host: registryUrl() })
 }
 
 describe('@kafkajs/confluent-schema-registry', () => {
   it.each<readonly [SchemaType, string, string]>([
-    ['AVRO', AVRO, '{"id":5,"note":"ü"}'],
+    ['AVRO', AVRO_SCHEMA, '{"id":5,"note":"ü"}'],
     ['JSON', JSON_SCHEMA, '{"id":5,"note":"ü"}'],
-    ['PROTOBUF', SINGLE_PROTO, '{"id":"5","note":"ü"}'],
+    ['PROTOBUF', SINGLE_MESSAGE_PROTO, '{"id":"5","note":"ü"}'],
   ])('%s: registers a schema, and encodes and decodes like Loupe', async (type, schema, text) => {
     const registry = openKafkaJsRegistry()
     const topic = await createTopic('kafkajs-schema')
@@ -188,7 +188,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
     const value = await registry.encode(id, { id: 5, note: 'ü' })
     await producer.send({ topic, partition: 0, key: null, value })
     await producer.close()
-    expect(await shownValues(topic)).toMatchObject([{ kind: 'json', text, schemaKey: id }])
+    expect(await readDecodedValues(topic)).toMatchObject([{ kind: 'json', text, schemaKey: id }])
     // This library omits the Protobuf message indexes, so it cannot read the payloads of other clients.
     if (type === 'PROTOBUF') return
     expect(await encode(id, null, text)).toEqual(value)
@@ -197,13 +197,13 @@ describe('@kafkajs/confluent-schema-registry', () => {
 })
 
 describe('confluent-kafka for Python', () => {
-  it('registers schemas, and its serializers encode and decode like Loupe', async (context) => {
+  it('registers schemas, and encodes and decodes like Loupe', async (context) => {
     skipWithoutPython(context)
     const topic = await createTopic('confluent-schema')
     const script = new URL('./python/schema_client.py', import.meta.url).pathname
-    const output = await python([script, bootstrap(), registryUrl(), topic])
+    const output = await runPython([script, bootstrap(), registryUrl(), topic])
     expect(output).toContain('produced')
-    const values = await shownValues(topic)
+    const values = await readDecodedValues(topic)
     expect(values.map(({ text }) => text)).toEqual([
       '{"id":5,"note":"ü"}',
       '{"id":5,"note":"ü"}',
@@ -212,14 +212,14 @@ describe('confluent-kafka for Python', () => {
       '{"id":"5","note":"ü"}',
     ])
     expect(values.slice(3).map(({ schemaKey }) => typeof schemaKey)).toEqual(['string', 'string'])
-    const ids = values.map(({ schemaKey }) => Number(schemaKey))
+    const schemaIds = values.map(({ schemaKey }) => Number(schemaKey))
     const payloads = await Promise.all([
-      encode(ids[0] ?? 0, null, '{"id":9007199254740993,"note":null}'),
-      encode(ids[1] ?? 0, null, '{"id":9007199254740993}'),
-      encode(ids[2] ?? 0, 'shop.Payment', '{"id":9007199254740993}'),
+      encode(schemaIds[0] ?? 0, null, '{"id":9007199254740993,"note":null}'),
+      encode(schemaIds[1] ?? 0, null, '{"id":9007199254740993}'),
+      encode(schemaIds[2] ?? 0, 'shop.Payment', '{"id":9007199254740993}'),
     ])
     const hex = payloads.map((payload) => payload.toString('hex'))
-    expect(await python([script, bootstrap(), registryUrl(), topic, ...hex])).toContain(
+    expect(await runPython([script, bootstrap(), registryUrl(), topic, ...hex])).toContain(
       'decoded 9007199254740993 9007199254740993 9007199254740993',
     )
   })

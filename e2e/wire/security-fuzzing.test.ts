@@ -1,6 +1,6 @@
 /**
- * Sends malformed requests to a secured broker: before, during and after the authentication of a user without
- * permissions. LOUPE_FUZZ_SECONDS sets a longer duration.
+ * Sends malformed requests to a secured broker before, during and after SASL authentication. The authenticated user has
+ * no permissions. LOUPE_FUZZ_SECONDS sets a longer duration.
  */
 
 import { createHash } from 'node:crypto'
@@ -10,17 +10,17 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { UnsecuredJWT } from 'jose'
 import { expect, it, onTestFinished } from 'vitest'
-import { internalAccessTo, KafkaClient, openLocalCluster, runtimeWith } from '#broker'
+import { createClientRuntime, internalAccessTo, KafkaClient, openLocalCluster } from '#broker'
 import { brokerTable } from '#broker/handlers/table'
-import { ROWS, TOPIC } from '#broker/testing/access-table'
+import { ACCESS_CASES, TOPIC } from '#broker/testing/access-table'
 import { TEST_LIMIT_MS } from '#broker/testing/time-limits'
 import { apiVersions } from '#broker/wire/generated/api-versions'
 import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
 import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
-import { ConnectionClosed, RawClient, requestBytes } from './raw-client.ts'
+import { ConnectionClosed, encodeRequest, RawClient } from './raw-client.ts'
 
 const DURATION_MS = Number(process.env['LOUPE_FUZZ_SECONDS'] ?? 2) * 1_000
-const CLIENTS = 4
+const CLIENT_COUNT = 4
 const PAUSE_MS = 5
 const SECRET = 'confidential'
 const CORRELATION_ID = 77
@@ -51,31 +51,35 @@ it('survives malformed requests without leaking or changing data', {
   onTestFinished(() => cluster.dispose())
   await cluster.start()
   const { bootstrapServers, credentials } = internalAccessTo(cluster)
-  const client = new KafkaClient({ bootstrapServers, clientId: 'owner', runtime: runtimeWith(credentials) })
+  const client = new KafkaClient({
+    bootstrapServers,
+    clientId: 'owner',
+    runtime: createClientRuntime(credentials),
+  })
   onTestFinished(() => client.close())
   await client.admin.createTopics(
     [SECRET, TOPIC].map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })),
   )
   const produce = () => client.producer().send({ topic: TOPIC, key: null, value: Buffer.from(SECRET) })
   await produce()
-  const topics = async () => (await client.metadata({ fresh: true })).topics
-  const topicId = (await topics()).get(TOPIC)?.topicId ?? ''
-  const requests = ROWS.map(({ key, request, version }) => {
+  const fetchTopics = async () => (await client.metadata({ fresh: true })).topics
+  const topicId = (await fetchTopics()).get(TOPIC)?.topicId ?? ''
+  const requests = ACCESS_CASES.map(({ key, request, version }) => {
     const handler = brokerTable.get(key)
     // The casts are safe, because each row pairs an API with a request of that API.
-    return requestBytes(handler?.api as never, request(topicId) as never, {
+    return encodeRequest(handler?.api as never, request(topicId) as never, {
       version: version ?? handler?.versions.max ?? -1,
       correlationId: CORRELATION_ID,
     })
   })
 
   const endMs = performance.now() + DURATION_MS
-  let count = 0
+  let requestCount = 0
   await Promise.all(
-    Array.from({ length: CLIENTS }, async () => {
-      while (performance.now() < endMs || count < requests.length) {
-        count += 1
-        await attack(cluster.bootstrapServers, requests, count)
+    Array.from({ length: CLIENT_COUNT }, async () => {
+      while (performance.now() < endMs || requestCount < requests.length) {
+        requestCount += 1
+        await sendCorruptedRequest(cluster.bootstrapServers, requests, requestCount)
         await sleep(PAUSE_MS)
       }
     }),
@@ -84,21 +88,28 @@ it('survives malformed requests without leaking or changing data', {
   expect(cluster.recentLogs(10).map(({ record }) => record)).toEqual([])
   expect(cluster.state).toBe('running')
   expect((await produce()).offset).toBe(1)
-  expect([...(await topics()).keys()].filter((name) => !name.startsWith('__')).sort()).toEqual([
+  expect([...(await fetchTopics()).keys()].filter((name) => !name.startsWith('__')).sort()).toEqual([
     SECRET,
     TOPIC,
   ])
   expect(await client.admin.describeAcls()).toEqual([])
   const metrics = () => cluster.brokers[0]?.metrics
   await expect.poll(() => metrics()?.connectionCount).toBeLessThan(10)
-  process.stdout.write(`${count} damaged requests; heap of the broker: ${metrics()?.heapBytes} bytes\n`)
+  process.stdout.write(`${requestCount} corrupted requests; broker heap: ${metrics()?.heapBytes} bytes\n`)
 })
 
-const LOGINS = { PLAIN: '\0admin\0guess', 'SCRAM-SHA-512': 'n,,n=admin,r=nonce' } as const
+const FIRST_SASL_MESSAGES = { PLAIN: '\0admin\0guess', 'SCRAM-SHA-512': 'n,,n=admin,r=nonce' } as const
 
-/** The same seed sends the same bytes. */
-async function attack(bootstrap: string, requests: readonly Buffer[], seed: number): Promise<void> {
-  const random = createHash('sha256').update(String(seed)).digest()
+/**
+ * Opens a connection, performs some or all of the SASL login, and sends one corrupted request. The seed determines the
+ * login stage and the corruption.
+ */
+async function sendCorruptedRequest(
+  bootstrap: string,
+  requests: readonly Buffer[],
+  seed: number,
+): Promise<void> {
+  const randomBytes = createHash('sha256').update(String(seed)).digest()
   const stage = (['none', 'PLAIN', 'SCRAM-SHA-512'] as const)[seed % 8] ?? 'OAUTHBEARER'
   const client = await RawClient.connect(bootstrap)
   try {
@@ -113,11 +124,19 @@ async function attack(bootstrap: string, requests: readonly Buffer[], seed: numb
       )
       expect(response).toMatchObject({ errorCode: 0, authBytes: Buffer.alloc(0) })
     } else if (stage !== 'none')
-      await client.call(saslAuthenticate, { authBytes: damage(Buffer.from(LOGINS[stage]), random, 0) }, 1)
+      await client.call(
+        saslAuthenticate,
+        { authBytes: corruptBytes(Buffer.from(FIRST_SASL_MESSAGES[stage]), randomBytes, 0) },
+        1,
+      )
     client.writeFrame(
-      damage(requests[random.readUInt16BE(30) % requests.length] ?? random, random, INTACT_HEADER_BYTES),
+      corruptBytes(
+        requests[randomBytes.readUInt16BE(30) % requests.length] ?? randomBytes,
+        randomBytes,
+        INTACT_HEADER_BYTES,
+      ),
     )
-    const response = await client.waitForFrame(CORRELATION_ID, RESPONSE_WAIT_MS).catch(() => null) // closed, or no response
+    const response = await client.waitForFrame(CORRELATION_ID, RESPONSE_WAIT_MS).catch(() => null) // null if the broker disconnects or does not respond
     if (stage === 'OAUTHBEARER') expect(String(response), `seed ${seed}`).not.toContain(SECRET)
     else expect(response, `seed ${seed}`).toBeNull()
   } catch (error) {
@@ -127,13 +146,17 @@ async function attack(bootstrap: string, requests: readonly Buffer[], seed: numb
   }
 }
 
-/** Replaces up to three bytes, often with a boundary value. */
-function damage(original: Buffer, random: Buffer, keptBytes: number): Buffer {
+/**
+ * Returns a copy with up to three bytes replaced, often by a boundary value. The first `intactPrefixBytes` bytes stay
+ * unchanged.
+ */
+function corruptBytes(original: Buffer, randomBytes: Buffer, intactPrefixBytes: number): Buffer {
   const bytes = Buffer.from(original)
-  for (let index = 0; index <= random.readUInt8(29) % 3; index += 1) {
-    const position = keptBytes + (random.readUInt16BE(index * 4) % (bytes.length - keptBytes))
+  for (let index = 0; index <= randomBytes.readUInt8(29) % 3; index += 1) {
+    const position =
+      intactPrefixBytes + (randomBytes.readUInt16BE(index * 4) % (bytes.length - intactPrefixBytes))
     bytes[position] =
-      [0, 1, 0x7f, 0xff][random.readUInt8(index * 4 + 2) % 8] ?? random.readUInt8(index * 4 + 3)
+      [0, 1, 0x7f, 0xff][randomBytes.readUInt8(index * 4 + 2) % 8] ?? randomBytes.readUInt8(index * 4 + 3)
   }
   return bytes
 }

@@ -1,6 +1,6 @@
 /**
- * Tests standard clients against every listener and SASL mechanism of a secured cluster, and clients with wrong
- * settings.
+ * Tests standard clients against every listener and SASL mechanism of a secured cluster. Also tests misconfigured
+ * clients.
  */
 import fs from 'node:fs'
 import net from 'node:net'
@@ -14,8 +14,8 @@ import { basicAuthorization } from '#broker/http/http-client'
 import { createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import { scaledMs } from '#broker/testing/time-limits'
-import { java, python, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
-import { hasKcat, kcat, kcatSettings } from './kcat.ts'
+import { runJava, runPython, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
+import { hasKcat, kcatSettings, runKcat } from './kcat.ts'
 import { uniqueName, until } from './wire-cluster.ts'
 
 let cluster: RunningCluster
@@ -42,26 +42,26 @@ afterAll(async () => {
 })
 
 function clientSettings() {
-  if (cluster.client === undefined) throw new TypeError('the cluster is secured')
+  if (cluster.client === undefined) throw new TypeError('expected a secured cluster')
   return cluster.client
 }
 
-function servers(protocol: string): string {
+function bootstrapServersFor(protocol: string): string {
   if (protocol === 'SASL_SSL') return cluster.bootstrap
   return cluster.listeners[protocol === 'SSL' ? 'CERTIFICATE' : 'PASSWORD'] ?? ''
 }
 
 const MECHANISMS = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'] as const
 
-const ACCESS = [
+const PROTOCOL_MECHANISM_PAIRS = [
   ['SSL', null] as const,
   ...(['SASL_SSL', 'SASL_PLAINTEXT'] as const).flatMap((protocol) =>
     MECHANISMS.map((mechanism) => [protocol, mechanism] as const),
   ),
 ]
 
-/** An unsecured token, as clients create it for development. */
-function tokenFor(username: string): string {
+/** Creates an unsigned JWT, like the tokens that clients use for OAUTHBEARER in development. */
+function createUnsignedToken(username: string): string {
   const encode = (value: object) => Buffer.from(JSON.stringify(value)).toString('base64url')
   const nowSeconds = Math.floor(Date.now() / 1_000)
   return `${encode({ alg: 'none' })}.${encode({ sub: username, iat: nowSeconds, exp: nowSeconds + 600 })}.`
@@ -76,7 +76,7 @@ function librdkafkaSettings(protocol: string, mechanism: string | null): string[
       ? ['enable.sasl.oauthbearer.unsecure.jwt=true', `sasl.oauthbearer.config=principal=${username}`]
       : [`sasl.username=${username}`, `sasl.password=${password}`]
   return [
-    `bootstrap.servers=${servers(protocol)}`,
+    `bootstrap.servers=${bootstrapServersFor(protocol)}`,
     `security.protocol=${protocol}`,
     `ssl.ca.location=${securityFile('ca.pem')}`,
     ...(mechanism === null
@@ -91,7 +91,10 @@ function librdkafkaSettings(protocol: string, mechanism: string | null): string[
 const kcatArguments = (protocol: string, mechanism: string | null) =>
   kcatSettings(...librdkafkaSettings(protocol, mechanism))
 
-/** Loads the PKCS #12 files with the Java client's default store type, JKS, which can also read them. */
+/**
+ * Returns the properties for the Java client. The store type is not set, because the default type, JKS, can also read
+ * PKCS #12 files.
+ */
 function javaProperties(protocol: string, mechanism: (typeof MECHANISMS)[number] | null): string {
   const { username, password } = clientSettings()
   const login =
@@ -99,7 +102,7 @@ function javaProperties(protocol: string, mechanism: (typeof MECHANISMS)[number]
       ? `oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="${username}"`
       : `${mechanism === 'PLAIN' ? 'plain.Plain' : 'scram.Scram'}LoginModule required username="${username}" password="${password}"`
   return [
-    `bootstrap.servers=${servers(protocol)}`,
+    `bootstrap.servers=${bootstrapServersFor(protocol)}`,
     `security.protocol=${protocol}`,
     `ssl.truststore.location=${securityFile('truststore.p12')}`,
     `ssl.truststore.password=${password}`,
@@ -113,11 +116,11 @@ it('the Java client writes and reads with every listener and mechanism', {
   timeout: scaledMs(180_000),
 }, async (context) => {
   skipWithoutJava(context)
-  const output = await java([
+  const output = await runJava([
     path.join(import.meta.dirname, 'java/SecuredClient.java'),
-    ...ACCESS.map(([protocol, mechanism]) => javaProperties(protocol, mechanism)),
+    ...PROTOCOL_MECHANISM_PAIRS.map(([protocol, mechanism]) => javaProperties(protocol, mechanism)),
   ])
-  expect(output.match(/a secret message/g)?.length, output).toBe(ACCESS.length)
+  expect(output.match(/a secret message/g)?.length, output).toBe(PROTOCOL_MECHANISM_PAIRS.length)
 })
 
 it('confluent-kafka writes and reads with every listener and mechanism', {
@@ -125,40 +128,44 @@ it('confluent-kafka writes and reads with every listener and mechanism', {
 }, async (context) => {
   skipWithoutPython(context)
   const program = path.join(import.meta.dirname, 'python/secured_client.py')
-  for (const [protocol, mechanism] of ACCESS) {
-    const output = await python([program, uniqueName('python'), ...librdkafkaSettings(protocol, mechanism)])
+  for (const [protocol, mechanism] of PROTOCOL_MECHANISM_PAIRS) {
+    const output = await runPython([
+      program,
+      uniqueName('python'),
+      ...librdkafkaSettings(protocol, mechanism),
+    ])
     expect(output, `${protocol} ${mechanism}`).toMatch(/^a secret message$/m)
   }
 })
 
 describe.skipIf(!hasKcat)('kcat', () => {
   it('connects with the file kcat.conf', async () => {
-    expect((await kcat(['-b', cluster.bootstrap, '-F', securityFile('kcat.conf'), '-L'])).stdout).toContain(
-      '2 brokers',
-    )
+    expect(
+      (await runKcat(['-b', cluster.bootstrap, '-F', securityFile('kcat.conf'), '-L'])).stdout,
+    ).toContain('2 brokers')
   })
 
-  it.each(ACCESS)('writes and reads with %s %s', async (protocol, mechanism) => {
+  it.each(PROTOCOL_MECHANISM_PAIRS)('writes and reads with %s %s', async (protocol, mechanism) => {
     const topic = uniqueName('kcat')
     const settings = kcatArguments(protocol, mechanism)
-    const written = await kcat([...settings, '-P', '-t', topic], 'a secret message\n')
-    expect(written).toMatchObject({ code: 0 })
-    const read = await kcat([...settings, '-C', '-e', '-q', '-o', 'beginning', '-t', topic])
-    expect(read.stdout).toBe('a secret message\n')
+    const produceResult = await runKcat([...settings, '-P', '-t', topic], 'a secret message\n')
+    expect(produceResult).toMatchObject({ code: 0 })
+    const consumeResult = await runKcat([...settings, '-C', '-e', '-q', '-o', 'beginning', '-t', topic])
+    expect(consumeResult.stdout).toBe('a secret message\n')
   })
 })
 
 describe('kafkajs', () => {
-  it.each(ACCESS)('writes and reads with %s %s', async (protocol, mechanism) => {
+  it.each(PROTOCOL_MECHANISM_PAIRS)('writes and reads with %s %s', async (protocol, mechanism) => {
     const { username, password, authority, certificate, key } = clientSettings()
     const sasl = {
       mechanism: mechanism?.toLowerCase(),
       username,
       password,
-      oauthBearerProvider: async () => ({ value: tokenFor(username) }),
+      oauthBearerProvider: async () => ({ value: createUnsignedToken(username) }),
     } as unknown as SASLOptions // each mechanism uses some of these fields
     const kafka = new Kafka({
-      brokers: servers(protocol).split(','),
+      brokers: bootstrapServersFor(protocol).split(','),
       logLevel: logLevel.NOTHING,
       ...(protocol === 'SASL_PLAINTEXT' ? {} : { ssl: { ca: authority, cert: certificate, key } }),
       ...(mechanism === null ? {} : { sasl }),
@@ -182,13 +189,15 @@ describe('kafkajs', () => {
 })
 
 describe('@platformatic/kafka', () => {
-  it.each(ACCESS)('writes and reads with %s %s', async (protocol, mechanism) => {
+  it.each(PROTOCOL_MECHANISM_PAIRS)('writes and reads with %s %s', async (protocol, mechanism) => {
     const { username, password, authority, certificate, key } = clientSettings()
     const options = {
       clientId: 'security-test',
-      bootstrapBrokers: servers(protocol).split(','),
+      bootstrapBrokers: bootstrapServersFor(protocol).split(','),
       ...(protocol === 'SASL_PLAINTEXT' ? {} : { tls: { ca: authority, cert: certificate, key } }),
-      ...(mechanism === null ? {} : { sasl: { mechanism, username, password, token: tokenFor(username) } }),
+      ...(mechanism === null
+        ? {}
+        : { sasl: { mechanism, username, password, token: createUnsignedToken(username) } }),
     }
     const topic = uniqueName('platformatic')
     const admin = new Admin(options)
@@ -207,46 +216,46 @@ describe('@platformatic/kafka', () => {
 })
 
 describe('clients with wrong settings', () => {
-  const logs = () =>
+  const readLogLines = () =>
     cluster.supervisor
       .recentLogs(2_000)
       .map(({ record }) => `${record.message} ${JSON.stringify(record.fields)}`)
-  const untilLogged = (text: string) =>
-    until(`the log contains "${text}"`, () => logs().some((line) => line.includes(text)))
+  const waitForLogLine = (text: string) =>
+    until(`the log contains "${text}"`, () => readLogLines().some((line) => line.includes(text)))
 
   /** Sends bytes to the first broker and resolves when the broker closes the connection. */
-  function sendBytes(listener: string, bytes: Buffer): Promise<void> {
-    const [host, port] = (servers(listener).split(',')[0] ?? '').split(':')
+  function sendBytes(protocol: string, bytes: Buffer): Promise<void> {
+    const [host, port] = (bootstrapServersFor(protocol).split(',')[0] ?? '').split(':')
     const socket = net.connect(Number(port), host)
     socket.on('error', () => {}) // the broker may reset the connection
     socket.write(bytes)
     return new Promise((resolve) => socket.once('close', () => resolve()))
   }
 
-  it('logs the reason for a client without TLS on a TLS port', async () => {
+  it('logs the cause when a plaintext client connects to a TLS port', async () => {
     await sendBytes('SSL', Buffer.from('0000001400120003000000010004746573740001610131', 'hex'))
-    await untilLogged('does not use TLS on a TLS port')
+    await waitForLogLine('does not use TLS on a TLS port')
   })
 
-  it('logs the reason for a TLS client on a port without TLS', async () => {
-    const [host, port] = (servers('SASL_PLAINTEXT').split(',')[0] ?? '').split(':')
+  it('logs the cause when a TLS client connects to a plaintext port', async () => {
+    const [host, port] = (bootstrapServersFor('SASL_PLAINTEXT').split(',')[0] ?? '').split(':')
     const socket = tls.connect({ host: host ?? '', port: Number(port) })
     await new Promise((resolve) => socket.once('error', resolve))
-    await untilLogged('The client uses TLS')
+    await waitForLogLine('The client uses TLS')
   })
 
-  it('logs the reason for a client that does not trust the certificate', async () => {
-    const [host, port] = (servers('SSL').split(',')[0] ?? '').split(':')
+  it('logs the cause when a client does not trust the certificate', async () => {
+    const [host, port] = (bootstrapServersFor('SSL').split(',')[0] ?? '').split(':')
     const socket = tls.connect({ host: host ?? '', port: Number(port) })
     await new Promise((resolve) => socket.once('error', resolve))
-    await untilLogged('it may not trust the certificate')
+    await waitForLogLine('it might not trust the certificate')
   })
 
   it('returns an error for a wrong password, a missing mechanism and a request without authentication', async () => {
     const { username } = clientSettings()
     const connect = (sasl: SASLOptions) =>
       new Kafka({
-        brokers: servers('SASL_PLAINTEXT').split(','),
+        brokers: bootstrapServersFor('SASL_PLAINTEXT').split(','),
         logLevel: logLevel.NOTHING,
         retry: { retries: 0 },
         sasl,
@@ -259,60 +268,60 @@ describe('clients with wrong settings', () => {
     await expect(connect({ mechanism: 'scram-sha-256', username, password: 'wrong' })).rejects.toThrow(
       'invalid credentials',
     )
-    await untilLogged('authentication failed')
+    await waitForLogLine('authentication failed')
     const listOffsets = Buffer.from('000000110002000100000001000174ffffffff00000000', 'hex')
     await sendBytes('SASL_PLAINTEXT', listOffsets)
-    await untilLogged('before it was authenticated')
+    await waitForLogLine('before it was authenticated')
   })
 
   it('serves the metrics of brokers and controllers only with the password', async () => {
     const { username, password } = clientSettings()
     for (const { metricsUrl } of cluster.supervisor.nodes) {
-      const statusOf = async (page: string, secret: string | null) => {
+      const fetchHttpStatus = async (page: string, secret: string | null) => {
         const headers = secret === null ? {} : { authorization: basicAuthorization(username, secret) }
         const response = await fetch(`${metricsUrl}/${page}`, { headers })
         await response.body?.cancel()
         return response.status
       }
-      expect(await statusOf('metrics', null)).toBe(401)
-      expect(await statusOf('jolokia/list', 'wrong')).toBe(401)
-      expect(await statusOf('metrics', password)).toBe(200)
+      expect(await fetchHttpStatus('metrics', null)).toBe(401)
+      expect(await fetchHttpStatus('jolokia/list', 'wrong')).toBe(401)
+      expect(await fetchHttpStatus('metrics', password)).toBe(200)
     }
   })
 
   it('logs no secret', () => {
     const secrets = [...fs.readFileSync(securityFile('passwords'), 'utf8').split('\n'), 'PRIVATE KEY']
-    expect(logs()).not.toEqual([])
-    expect(logs().filter((line) => secrets.some((secret) => line.includes(secret)))).toEqual([])
+    expect(readLogLines()).not.toEqual([])
+    expect(readLogLines().filter((line) => secrets.some((secret) => line.includes(secret)))).toEqual([])
   })
 
-  it('serves other clients while many connections are idle or unfinished', async () => {
-    const [host, port] = (servers('SSL').split(',')[0] ?? '').split(':')
-    const idle = Array.from({ length: 2_000 }, () => net.connect(Number(port), host))
-    for (const socket of idle) {
+  it('serves other clients while many connections stall in the TLS handshake', async () => {
+    const [host, port] = (bootstrapServersFor('SSL').split(',')[0] ?? '').split(':')
+    const stalledSockets = Array.from({ length: 2_000 }, () => net.connect(Number(port), host))
+    for (const socket of stalledSockets) {
       socket.on('error', () => {})
       socket.write(Buffer.from('1603010200', 'hex'))
     }
     const topic = uniqueName('busy')
-    const written = await kcat([...kcatArguments('SSL', null), '-P', '-t', topic], 'x\n')
-    expect(written).toMatchObject({ code: 0 })
-    for (const socket of idle) socket.destroy()
+    const produceResult = await runKcat([...kcatArguments('SSL', null), '-P', '-t', topic], 'x\n')
+    expect(produceResult).toMatchObject({ code: 0 })
+    for (const socket of stalledSockets) socket.destroy()
   })
 })
 
 describe('TLS between brokers', () => {
-  it('replicates records, and uses a changed certificate without a restart', async () => {
-    const secured = await startCluster({
+  it('replicates records, and reloads a replaced certificate without a restart', async () => {
+    const securedCluster = await startCluster({
       brokers: 2,
       combined: true,
       security: 'ssl',
       configs: { 'security.inter.broker.protocol': 'SASL_SSL', 'ssl.client.auth': 'required' },
     })
     try {
-      const { client } = secured
-      if (client === undefined) throw new TypeError('the cluster is secured')
+      const { client } = securedCluster
+      if (client === undefined) throw new TypeError('expected a secured cluster')
       const kafka = new Kafka({
-        brokers: secured.bootstrap.split(','),
+        brokers: securedCluster.bootstrap.split(','),
         logLevel: logLevel.NOTHING,
         ssl: { ca: client.authority, cert: client.certificate, key: client.key },
       })
@@ -326,13 +335,16 @@ describe('TLS between brokers', () => {
       await producer.send({ topic: 'replicated', acks: -1, messages: [{ value: 'one' }] })
 
       const securityFolder = path.dirname(client.propertiesFile)
-      const read = (name: string) => fs.readFileSync(path.join(securityFolder, name), 'utf8')
-      const issuer = { certificate: read('ca.pem'), key: read('ca.key') }
+      const readSecurityFile = (name: string) => fs.readFileSync(path.join(securityFolder, name), 'utf8')
+      const issuer = { certificate: readSecurityFile('ca.pem'), key: readSecurityFile('ca.key') }
       const hosts = ['127.0.0.1']
-      const next = createCertificate(issuer, { commonName: 'next', hosts, nowMs: Date.now() })
-      fs.writeFileSync(path.join(securityFolder, 'broker.pem'), `${next.key}${next.certificate}`)
-      const [node] = secured.supervisor.brokers
-      const nameAt = (port = 0) =>
+      const newCertificate = createCertificate(issuer, { commonName: 'next', hosts, nowMs: Date.now() })
+      fs.writeFileSync(
+        path.join(securityFolder, 'broker.pem'),
+        `${newCertificate.key}${newCertificate.certificate}`,
+      )
+      const [node] = securedCluster.supervisor.brokers
+      const fetchCertificateCommonName = (port = 0) =>
         new Promise<unknown>((resolve, reject) => {
           const socket = tls.connect(
             {
@@ -350,7 +362,10 @@ describe('TLS between brokers', () => {
           socket.on('error', reject)
         })
       const endMs = Date.now() + scaledMs(30_000)
-      while ((await nameAt(node?.port)) !== 'next' || (await nameAt(node?.quorumPort)) !== 'next') {
+      while (
+        (await fetchCertificateCommonName(node?.port)) !== 'next' ||
+        (await fetchCertificateCommonName(node?.quorumPort)) !== 'next'
+      ) {
         expect(Date.now()).toBeLessThan(endMs)
         await producer.send({ topic: 'replicated', acks: -1, messages: [{ value: 'x'.repeat(10_000) }] })
       }
@@ -358,7 +373,7 @@ describe('TLS between brokers', () => {
       await producer.disconnect()
       await admin.disconnect()
     } finally {
-      await secured.stop()
+      await securedCluster.stop()
     }
   })
 })

@@ -1,6 +1,6 @@
 /**
- * A member of a share group. It sends heartbeats to the coordinator, has one session with each leader, and acknowledges
- * every record. It also records errors, for example when an acknowledged record is delivered again.
+ * A share group member for tests. It sends heartbeats to the coordinator, opens one share session with each partition
+ * leader, and acknowledges every record. It also collects error codes, and detects redelivery of acknowledged records.
  */
 import { metadata } from '#broker/wire/generated/metadata'
 import { shareAcknowledge } from '#broker/wire/generated/share-acknowledge'
@@ -8,27 +8,27 @@ import { shareFetch } from '#broker/wire/generated/share-fetch'
 import { shareGroupHeartbeat } from '#broker/wire/generated/share-group-heartbeat'
 import { splitBatches } from '#broker/wire/record-batch'
 import { decodeRecords } from '#broker/wire/record-batch-records'
-import { coordinatorOf, errorOf, type Topic } from './raw-calls.ts'
+import { findCoordinatorAddress, responseErrorName, type Topic } from './raw-calls.ts'
 import { ConnectionClosed, RawClient } from './raw-client.ts'
 
-const HEARTBEAT_MS = 100
+const HEARTBEAT_INTERVAL_MS = 100
 const ACCEPT = 1
 const GAP = 0
 
 /** The combined results of all members of a group. */
 export class ShareGroupResults {
   /** Values that were acknowledged successfully. */
-  readonly confirmedValues = new Set<string>()
+  readonly acknowledgedValues = new Set<string>()
   /** Number of deliveries per value. */
   readonly deliveryCounts = new Map<string, number>()
   /** Values that were delivered again after a successful acknowledgement. */
   readonly violations: string[] = []
-  /** Errors of heartbeats, requests and single partitions. */
+  /** The names of all top-level and partition-level errors in the responses. */
   readonly errors = new Set<string>()
 
-  deliver(value: string): void {
+  countDelivery(value: string): void {
     this.deliveryCounts.set(value, (this.deliveryCounts.get(value) ?? 0) + 1)
-    if (this.confirmedValues.has(value)) this.violations.push(value)
+    if (this.acknowledgedValues.has(value)) this.violations.push(value)
   }
 }
 
@@ -40,8 +40,8 @@ interface Session {
 
 interface AcquiredRange {
   readonly partition: number
-  readonly first: number
-  readonly last: number
+  readonly firstOffset: number
+  readonly lastOffset: number
   /** Values by offset. Control records have no entry. */
   readonly values: ReadonlyMap<number, string>
 }
@@ -52,13 +52,13 @@ export class ShareReader {
   readonly #bootstrap: () => readonly string[]
   readonly #sessions = new Map<string, Session>()
   #coordinator: RawClient | null = null
-  #epoch = 0
+  #memberEpoch = 0
   #lastHeartbeatMs = 0
   #isRunning = true
   partitions: readonly number[] = []
-  readonly #whenDone: Promise<void>
+  readonly #whenStopped: Promise<void>
 
-  /** @param bootstrap addresses of brokers; at least one of them must respond. */
+  /** @param bootstrap returns the broker addresses. The first address must be reachable. */
   constructor(
     options: { readonly group: string; readonly topic: Topic; readonly memberId: string },
     results: ShareGroupResults,
@@ -67,33 +67,37 @@ export class ShareReader {
     this.#options = options
     this.results = results
     this.#bootstrap = bootstrap
-    this.#whenDone = this.#run()
+    this.#whenStopped = this.#run()
   }
 
   async stop(): Promise<void> {
     this.#isRunning = false
-    await this.#whenDone
+    await this.#whenStopped
   }
 
   async #run(): Promise<void> {
     while (this.#isRunning) {
-      await this.#retryConnection(() => this.#heartbeat())
-      await this.#retryConnection(() => this.#readAll())
+      await this.#resetConnectionsOnError(() => this.#heartbeat())
+      await this.#resetConnectionsOnError(() => this.#fetchAndAcknowledge())
       await new Promise((resolve) => setTimeout(resolve, 10))
     }
-    this.#epoch = -1
+    this.#memberEpoch = -1
     this.#lastHeartbeatMs = 0
-    await this.#retryConnection(() => this.#heartbeat())
+    await this.#resetConnectionsOnError(() => this.#heartbeat())
     this.#closeConnections()
   }
 
-  /** After a connection error, the member finds the coordinator and the leaders again. */
-  async #retryConnection(task: () => Promise<void>): Promise<void> {
+  /**
+   * Runs `task`. After a connection error or an error response, closes all connections, so that the next attempt looks
+   * up the coordinator and the leaders again.
+   */
+  async #resetConnectionsOnError(task: () => Promise<void>): Promise<void> {
     try {
       await task()
     } catch (error) {
-      const isNetwork = error instanceof Error && 'code' in error
-      if (!(error instanceof ConnectionClosed) && !(error instanceof TypeError) && !isNetwork) throw error
+      const isNetworkError = error instanceof Error && 'code' in error
+      if (!(error instanceof ConnectionClosed) && !(error instanceof TypeError) && !isNetworkError)
+        throw error
       this.#closeConnections()
     }
   }
@@ -106,37 +110,37 @@ export class ShareReader {
   }
 
   async #heartbeat(): Promise<void> {
-    if (performance.now() - this.#lastHeartbeatMs < HEARTBEAT_MS) return
+    if (performance.now() - this.#lastHeartbeatMs < HEARTBEAT_INTERVAL_MS) return
     const { group, topic, memberId } = this.#options
     this.#coordinator ??= await this.#withAnyBroker(async (client) =>
-      RawClient.connect(await coordinatorOf(client, group)),
+      RawClient.connect(await findCoordinatorAddress(client, group)),
     )
     const response = await this.#coordinator.call(
       shareGroupHeartbeat,
       {
         groupId: group,
         memberId,
-        memberEpoch: this.#epoch,
-        subscribedTopicNames: this.#epoch === 0 ? [topic.name] : null,
+        memberEpoch: this.#memberEpoch,
+        subscribedTopicNames: this.#memberEpoch === 0 ? [topic.name] : null,
       },
       1,
     )
     this.#lastHeartbeatMs = performance.now()
-    const error = errorOf(response)
-    this.#recordError(response)
+    const error = responseErrorName(response)
+    this.#collectError(response)
     if (error === 'NONE') {
-      this.#epoch = response.memberEpoch
+      this.#memberEpoch = response.memberEpoch
       if (response.assignment !== null)
         this.partitions = response.assignment.topicPartitions[0]?.partitions ?? []
     } else if (error === 'FENCED_MEMBER_EPOCH' || error === 'UNKNOWN_MEMBER_ID') {
-      this.#epoch = 0
+      this.#memberEpoch = 0
       this.partitions = []
     } else throw new TypeError(`heartbeat: ${error}`)
   }
 
-  async #readAll(): Promise<void> {
+  async #fetchAndAcknowledge(): Promise<void> {
     if (this.partitions.length === 0) return
-    for (const [address, partitions] of await this.#leaders()) {
+    for (const [address, partitions] of await this.#partitionsByLeader()) {
       const session = this.#sessions.get(address) ?? {
         client: await RawClient.connect(address),
         epoch: 0,
@@ -146,19 +150,19 @@ export class ShareReader {
     }
   }
 
-  async #leaders(): Promise<Map<string, number[]>> {
+  async #partitionsByLeader(): Promise<Map<string, number[]>> {
     const { topic } = this.#options
     const { brokers, topics } = await this.#withAnyBroker((client) =>
       client.call(metadata, { topics: [{ name: topic.name }], allowAutoTopicCreation: false }, 12),
     )
-    const leaders = new Map<string, number[]>()
+    const partitionsByAddress = new Map<string, number[]>()
     for (const { partitionIndex, leaderId } of topics[0]?.partitions ?? []) {
       const broker = brokers.find(({ nodeId }) => nodeId === leaderId)
       if (broker === undefined || !this.partitions.includes(partitionIndex)) continue
       const address = `${broker.host}:${broker.port}`
-      leaders.set(address, [...(leaders.get(address) ?? []), partitionIndex])
+      partitionsByAddress.set(address, [...(partitionsByAddress.get(address) ?? []), partitionIndex])
     }
-    return leaders
+    return partitionsByAddress
   }
 
   async #fetch(session: Session, partitions: readonly number[]): Promise<AcquiredRange[]> {
@@ -184,30 +188,33 @@ export class ShareReader {
       },
       2,
     )
-    this.#recordError(response)
-    if (response.errorCode !== 0) throw new TypeError(`fetch: ${errorOf(response)}`)
+    this.#collectError(response)
+    if (response.errorCode !== 0) throw new TypeError(`fetch: ${responseErrorName(response)}`)
     session.epoch += 1
     return response.responses.flatMap((response) =>
-      response.partitions.flatMap((part) => {
-        this.#recordError(part)
-        const values = valuesIn(part.records ?? Buffer.alloc(0))
-        return part.acquiredRecords.map(({ firstOffset, lastOffset }) => ({
-          partition: part.partitionIndex,
-          first: firstOffset,
-          last: lastOffset,
+      response.partitions.flatMap((partitionResponse) => {
+        this.#collectError(partitionResponse)
+        const values = decodeValuesByOffset(partitionResponse.records ?? Buffer.alloc(0))
+        return partitionResponse.acquiredRecords.map(({ firstOffset, lastOffset }) => ({
+          partition: partitionResponse.partitionIndex,
+          firstOffset,
+          lastOffset,
           values,
         }))
       }),
     )
   }
 
-  async #acknowledge(session: Session, { partition, first, last, values }: AcquiredRange): Promise<void> {
+  async #acknowledge(
+    session: Session,
+    { partition, firstOffset, lastOffset, values }: AcquiredRange,
+  ): Promise<void> {
     const { group, topic, memberId } = this.#options
-    const types: number[] = []
-    for (let offset = first; offset <= last; offset += 1) {
+    const acknowledgeTypes: number[] = []
+    for (let offset = firstOffset; offset <= lastOffset; offset += 1) {
       const value = values.get(offset)
-      if (value !== undefined) this.results.deliver(value)
-      types.push(value === undefined ? GAP : ACCEPT)
+      if (value !== undefined) this.results.countDelivery(value)
+      acknowledgeTypes.push(value === undefined ? GAP : ACCEPT)
     }
     const response = await session.client.call(
       shareAcknowledge,
@@ -221,7 +228,7 @@ export class ShareReader {
             partitions: [
               {
                 partitionIndex: partition,
-                acknowledgementBatches: [{ firstOffset: first, lastOffset: last, acknowledgeTypes: types }],
+                acknowledgementBatches: [{ firstOffset, lastOffset, acknowledgeTypes }],
               },
             ],
           },
@@ -229,20 +236,20 @@ export class ShareReader {
       },
       2,
     )
-    this.#recordError(response)
-    if (response.errorCode !== 0) throw new TypeError(`acknowledge: ${errorOf(response)}`)
+    this.#collectError(response)
+    if (response.errorCode !== 0) throw new TypeError(`acknowledge: ${responseErrorName(response)}`)
     session.epoch += 1
     const partitionResult = response.responses[0]?.partitions[0]
-    if (partitionResult !== undefined) this.#recordError(partitionResult)
+    if (partitionResult !== undefined) this.#collectError(partitionResult)
     if (partitionResult?.errorCode !== 0) return
-    for (let offset = first; offset <= last; offset += 1) {
+    for (let offset = firstOffset; offset <= lastOffset; offset += 1) {
       const value = values.get(offset)
-      if (value !== undefined) this.results.confirmedValues.add(value)
+      if (value !== undefined) this.results.acknowledgedValues.add(value)
     }
   }
 
-  #recordError(response: { readonly errorCode: number }): void {
-    if (response.errorCode !== 0) this.results.errors.add(errorOf(response))
+  #collectError(response: { readonly errorCode: number }): void {
+    if (response.errorCode !== 0) this.results.errors.add(responseErrorName(response))
   }
 
   async #withAnyBroker<Value>(use: (client: RawClient) => Promise<Value>): Promise<Value> {
@@ -255,7 +262,7 @@ export class ShareReader {
   }
 }
 
-function valuesIn(records: Buffer): ReadonlyMap<number, string> {
+function decodeValuesByOffset(records: Buffer): ReadonlyMap<number, string> {
   const values = new Map<number, string>()
   for (const header of splitBatches(records, 'tolerant')) {
     if (header.isControl) continue

@@ -7,7 +7,7 @@ import type { Worker } from 'node:worker_threads'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { NEWEST_RELEASE, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
-import { CONTROLLER_ID } from '#broker/cluster/controller-layout'
+import { FIRST_CONTROLLER_ID } from '#broker/cluster/controller-layout'
 import type * as launching from '#broker/cluster/launch'
 import { LocalCluster } from '#broker/cluster/local-cluster'
 import { ClientConnection } from '#broker/net/client-connection'
@@ -16,7 +16,7 @@ import { scaledMs } from '#broker/testing/time-limits'
 import { createTopics } from '#broker/wire/generated/create-topics'
 import { metadata } from '#broker/wire/generated/metadata'
 
-const READY_MS = scaledMs(10_000)
+const READY_TIMEOUT_MS = scaledMs(10_000)
 
 /** All started threads. A test can terminate one directly to simulate a crash. */
 const threads = vi.hoisted((): Worker[] => [])
@@ -59,14 +59,14 @@ describe('the supervisor', () => {
     openClusters.push(cluster)
     return cluster
   }
-  const statesOf = (cluster: LocalCluster) => cluster.nodes.map(({ state }) => state)
+  const nodeStates = (cluster: LocalCluster) => cluster.nodes.map(({ state }) => state)
   const expectRunning = (cluster: LocalCluster) =>
-    expect(statesOf(cluster)).toEqual(cluster.nodes.map(() => 'running'))
+    expect(nodeStates(cluster)).toEqual(cluster.nodes.map(() => 'running'))
   const waitUntilRunning = (cluster: LocalCluster) =>
-    expect.poll(() => cluster.state, { timeout: READY_MS, interval: 5 }).toBe('running')
+    expect.poll(() => cluster.state, { timeout: READY_TIMEOUT_MS, interval: 5 }).toBe('running')
 
   /** Returns the ids of the brokers in the Metadata response of `nodeId`. */
-  const brokersKnownTo = async (cluster: LocalCluster, nodeId: number) => {
+  const brokerIdsInMetadata = async (cluster: LocalCluster, nodeId: number) => {
     const client = await connect(cluster, nodeId)
     try {
       const { brokers } = await client.send(metadata, { topics: [] }, { version: 9, timeoutMs: 3_000 })
@@ -93,7 +93,7 @@ describe('the supervisor', () => {
     client.close()
     return topics[0]?.errorCode
   }
-  const listenOn = (port: number) =>
+  const occupyPort = (port: number) =>
     new Promise<number>((resolve) => {
       const server = net.createServer()
       servers.push(server)
@@ -103,7 +103,7 @@ describe('the supervisor', () => {
       })
     })
 
-  it('reports the state of the cluster during the start, and keeps the ports and the cluster id after a restart', async () => {
+  it('reports state changes while the cluster starts, and keeps the ports and the cluster id after a restart', async () => {
     const cluster = openCluster()
     const states: string[] = []
     cluster.onChange(() => states.push(cluster.state))
@@ -115,38 +115,38 @@ describe('the supervisor', () => {
     expect(states).not.toContain('failed')
     expect(states.at(-1)).toBe('running')
     await cluster.stop()
-    expect(statesOf(cluster)).toEqual(['stopped', 'stopped', 'stopped'])
+    expect(nodeStates(cluster)).toEqual(['stopped', 'stopped', 'stopped'])
     await cluster.start()
     expect([cluster.bootstrapServers, cluster.clusterId]).toEqual([bootstrapServers, clusterId])
-    expect(await brokersKnownTo(cluster, 2)).toEqual([1, 2])
+    expect(await brokerIdsInMetadata(cluster, 2)).toEqual([1, 2])
   })
 
-  it('stops, kills and restarts a broker while the other broker responds', async () => {
+  it('stops, kills and restarts a broker while the other broker continues to serve requests', async () => {
     const cluster = openCluster()
     await cluster.start()
     await cluster.act(2, 'stop')
     expect(cluster.state).toBe('degraded')
-    await expect.poll(() => brokersKnownTo(cluster, 1)).toEqual([1])
+    await expect.poll(() => brokerIdsInMetadata(cluster, 1)).toEqual([1])
     await cluster.act(2, 'start')
-    await expect.poll(() => brokersKnownTo(cluster, 1)).toEqual([1, 2])
+    await expect.poll(() => brokerIdsInMetadata(cluster, 1)).toEqual([1, 2])
     await cluster.act(1, 'kill')
     expect(cluster.nodes.find(({ nodeId }) => nodeId === 1)?.state).toBe('stopped')
-    expect(await brokersKnownTo(cluster, 2)).toContain(2)
+    expect(await brokerIdsInMetadata(cluster, 2)).toContain(2)
     await cluster.act(1, 'start')
     await cluster.act(1, 'restart')
     expectRunning(cluster)
-    expect(await brokersKnownTo(cluster, 1)).toEqual([1, 2])
+    expect(await brokerIdsInMetadata(cluster, 1)).toEqual([1, 2])
   })
 
   it('kills and restarts the controller while the brokers run', async () => {
     const cluster = openCluster({ brokers: 1 })
     await cluster.start()
-    await cluster.act(CONTROLLER_ID, 'kill')
-    expect(await brokersKnownTo(cluster, 1)).toEqual([1])
-    await cluster.act(CONTROLLER_ID, 'start')
-    await expect.poll(() => createTopic(cluster, 'after-the-kill'), { timeout: READY_MS }).toBe(0)
-    await cluster.act(CONTROLLER_ID, 'restart')
-    await expect.poll(() => createTopic(cluster, 'after-the-restart'), { timeout: READY_MS }).toBe(0)
+    await cluster.act(FIRST_CONTROLLER_ID, 'kill')
+    expect(await brokerIdsInMetadata(cluster, 1)).toEqual([1])
+    await cluster.act(FIRST_CONTROLLER_ID, 'start')
+    await expect.poll(() => createTopic(cluster, 'after-the-kill'), { timeout: READY_TIMEOUT_MS }).toBe(0)
+    await cluster.act(FIRST_CONTROLLER_ID, 'restart')
+    await expect.poll(() => createTopic(cluster, 'after-the-restart'), { timeout: READY_TIMEOUT_MS }).toBe(0)
     expectRunning(cluster)
   })
 
@@ -171,7 +171,7 @@ describe('the supervisor', () => {
     expectRunning(cluster)
   })
 
-  it('deletes the files of an ephemeral cluster, even if dispose is called several times', async () => {
+  it('deletes the files of an ephemeral cluster, even if `dispose` is called several times', async () => {
     const cluster = openCluster({ brokers: 1, ephemeral: true })
     await cluster.start()
     await Promise.all([cluster.dispose(), cluster.dispose()])
@@ -179,29 +179,29 @@ describe('the supervisor', () => {
     expect(fs.existsSync(cluster.directory.path)).toBe(false)
   })
 
-  it('stops cleanly when stop is called twice', async () => {
+  it('stops cleanly when `stop` is called twice', async () => {
     const cluster = openCluster({ brokers: 1 })
     await cluster.start()
     await Promise.all([cluster.act(1, 'stop'), cluster.stop(), cluster.stop()])
-    expect(statesOf(cluster)).toEqual(['stopped', 'stopped'])
-    // A terminated thread would leave no clean shutdown file.
+    expect(nodeStates(cluster)).toEqual(['stopped', 'stopped'])
+    // The clean shutdown file proves that the second stop did not terminate the thread.
     expect(fs.existsSync(path.join(cluster.directory.nodeDirectory(1), '.kafka_cleanshutdown'))).toBe(true)
   })
 
-  it('starts a node again if start is called while the node stops', async () => {
+  it('restarts a node if `start` is called while the node is stopping', async () => {
     const cluster = openCluster({ brokers: 1 })
     await cluster.start()
-    const stopping = cluster.act(1, 'stop')
+    const whenNodeStopped = cluster.act(1, 'stop')
     await cluster.act(1, 'start')
-    await stopping
+    await whenNodeStopped
     expectRunning(cluster)
-    const stoppingAll = cluster.stop()
+    const whenClusterStopped = cluster.stop()
     await cluster.start()
-    await stoppingAll
+    await whenClusterStopped
     expectRunning(cluster)
   })
 
-  it.each([0, 1, 20, 60, 120])('stops when stop is called %i ms after start', async (delayMs) => {
+  it.each([0, 1, 20, 60, 120])('stops all nodes if `stop` is called %i ms after `start`', async (delayMs) => {
     const cluster = openCluster()
     const startResult = cluster.start().then(
       () => 'started',
@@ -210,13 +210,13 @@ describe('the supervisor', () => {
     if (delayMs > 0) await new Promise<void>((resolve) => systemRuntime.clock.after(delayMs, resolve))
     await cluster.stop()
     expect(['STOPPED', 'started']).toContain(await startResult)
-    expect(statesOf(cluster)).toEqual(['stopped', 'stopped', 'stopped'])
+    expect(nodeStates(cluster)).toEqual(['stopped', 'stopped', 'stopped'])
     await cluster.start()
     expectRunning(cluster)
   })
 
   it('reports a port that is in use, and leaves no node running', async () => {
-    const port = await listenOn(0)
+    const port = await occupyPort(0)
     await expect(startCluster({ brokers: 1, port, logLevel: 'error' })).rejects.toMatchObject({
       code: 'ADDRESS_IN_USE',
       message: expect.stringContaining(`127.0.0.1:${port}`),
@@ -228,19 +228,19 @@ describe('the supervisor', () => {
     expect(cluster.bootstrapServers).toBe(`127.0.0.1:${port}`)
   })
 
-  it('uses the next free ports if isPortStrict is false', async () => {
-    const port = await listenOn(0)
+  it('uses the next free ports if `isPortStrict` is false', async () => {
+    const port = await occupyPort(0)
     const cluster = openCluster({ brokers: 2, port, isPortStrict: false })
     await cluster.start()
     expectRunning(cluster)
     const ports = cluster.brokers.map((node) => node.port)
     expect(ports).not.toContain(port)
     expect(ports[1]).toBe((ports[0] ?? 0) + 1)
-    expect(await brokersKnownTo(cluster, 1)).toEqual([1, 2])
+    expect(await brokerIdsInMetadata(cluster, 1)).toEqual([1, 2])
   })
 
-  it('uses the new ports again after a restart, and reports the change once', async () => {
-    const port = await listenOn(0)
+  it('reuses the fallback ports after a restart, and reports the port change only once', async () => {
+    const port = await occupyPort(0)
     const portChanges: unknown[] = []
     const options = {
       brokers: 2,
@@ -248,24 +248,24 @@ describe('the supervisor', () => {
       isPortStrict: false,
       onPortsMoved: (move: unknown) => void portChanges.push(move),
     }
-    const first = openCluster(options)
-    await first.start()
-    const ports = first.brokers.map((node) => node.port)
+    const firstCluster = openCluster(options)
+    await firstCluster.start()
+    const ports = firstCluster.brokers.map((node) => node.port)
     expect(portChanges).toEqual([{ from: `${port}-${port + 1}`, to: `${ports[0]}-${ports[1]}` }])
-    const supervisorLines = first.recentLogs(100).filter(({ record }) => record.source === 'supervisor')
-    expect(supervisorLines.map(({ record }) => [record.message, record.fields])).toEqual([
+    const supervisorLogs = firstCluster.recentLogs(100).filter(({ record }) => record.source === 'supervisor')
+    expect(supervisorLogs.map(({ record }) => [record.message, record.fields])).toEqual([
       ['the configured ports are in use; the brokers use other ports', portChanges[0]],
     ])
-    await first.dispose()
+    await firstCluster.dispose()
     for (const server of servers.splice(0)) await new Promise((resolve) => server.close(resolve))
-    const second = openCluster(options)
-    await second.start()
-    expect(second.brokers.map((node) => node.port)).toEqual(ports)
+    const secondCluster = openCluster(options)
+    await secondCluster.start()
+    expect(secondCluster.brokers.map((node) => node.port)).toEqual(ports)
     expect(portChanges).toHaveLength(1)
   })
 
   it('ignores stored ports that are not valid', async () => {
-    const port = await listenOn(0)
+    const port = await occupyPort(0)
     for (const server of servers.splice(0)) await new Promise((resolve) => server.close(resolve))
     const cluster = openCluster({ brokers: 1, port, isPortStrict: false })
     fs.writeFileSync(path.join(cluster.directory.path, 'ports.json'), '{"firstPort":"many"}')
@@ -276,10 +276,10 @@ describe('the supervisor', () => {
   it.each([
     ['killed', 'kill'],
     ['stopped', 'stop'],
-  ] as const)('stops quickly and cleanly after the controller was %s', async (_how, action) => {
+  ] as const)('stops the brokers quickly and cleanly after the controller was %s', async (_how, action) => {
     const cluster = openCluster()
     await cluster.start()
-    await cluster.act(CONTROLLER_ID, action)
+    await cluster.act(FIRST_CONTROLLER_ID, action)
     const startedAt = performance.now()
     await cluster.stop()
     expect(performance.now() - startedAt).toBeLessThan(scaledMs(2_000))
@@ -306,7 +306,7 @@ describe('the supervisor', () => {
 
   describe('after a crash', () => {
     /** Starts a cluster with a clock that the test controls. */
-    const withClock = async () => {
+    const startWithManualClock = async () => {
       const clock = new ManualClock()
       const cluster = LocalCluster.open({
         brokerCount: 1,
@@ -340,31 +340,31 @@ describe('the supervisor', () => {
     const terminateNewestThread = () => void threads.at(-1)?.terminate()
 
     it('restarts the node after an increasing delay', async () => {
-      const { cluster, broker, clock } = await withClock()
-      for (const waitMs of [500, 2_000, 5_000]) {
+      const { cluster, broker, clock } = await startWithManualClock()
+      for (const backoffMs of [500, 2_000, 5_000]) {
         terminateNewestThread()
-        await expect.poll(() => broker.state, { timeout: READY_MS, interval: 2 }).toBe('failed')
+        await expect.poll(() => broker.state, { timeout: READY_TIMEOUT_MS, interval: 2 }).toBe('failed')
         expect(broker.error).toContain('ended unexpectedly')
-        clock.advance(waitMs - 1)
+        clock.advance(backoffMs - 1)
         expect(broker.state).toBe('failed')
         clock.advance(1)
         await waitUntilRunning(cluster)
       }
-      expect(await brokersKnownTo(cluster, 1)).toEqual([1])
+      expect(await brokerIdsInMetadata(cluster, 1)).toEqual([1])
     })
 
-    it('does not restart a node that was stopped during the delay or the start', async () => {
-      const { broker, clock } = await withClock()
+    it('does not restart a node that was stopped during the restart backoff or while it was starting', async () => {
+      const { broker, clock } = await startWithManualClock()
       terminateNewestThread()
-      await expect.poll(() => broker.state, { timeout: READY_MS, interval: 2 }).toBe('failed')
+      await expect.poll(() => broker.state, { timeout: READY_TIMEOUT_MS, interval: 2 }).toBe('failed')
       await broker.stop()
       clock.advance(60_000)
       expect(broker.state).toBe('stopped')
       await broker.start()
       terminateNewestThread()
-      await expect.poll(() => broker.state, { timeout: READY_MS, interval: 2 }).toBe('failed')
+      await expect.poll(() => broker.state, { timeout: READY_TIMEOUT_MS, interval: 2 }).toBe('failed')
       clock.advance(5_000)
-      await expect.poll(() => broker.state, { timeout: READY_MS, interval: 1 }).toBe('starting')
+      await expect.poll(() => broker.state, { timeout: READY_TIMEOUT_MS, interval: 1 }).toBe('starting')
       await broker.stop()
       clock.advance(600_000)
       expect(broker.state).toBe('stopped')
@@ -378,27 +378,27 @@ describe('the supervisor', () => {
     const sendRequest = () => client.send(metadata, { topics: [] }, { version: 9, timeoutMs: 10_000 })
     await sendRequest()
     cluster.freeze(1, null)
-    await new Promise((resolve) => setTimeout(resolve, 100)) // the message must reach the thread
+    await new Promise((resolve) => setTimeout(resolve, 100)) // wait until the freeze message has reached the broker's thread
     let hasResponse = false
     const response = sendRequest().then(() => {
       hasResponse = true
     })
-    await expect.poll(() => brokersKnownTo(cluster, 2), { timeout: READY_MS }).toEqual([2])
+    await expect.poll(() => brokerIdsInMetadata(cluster, 2), { timeout: READY_TIMEOUT_MS }).toEqual([2])
     expect(hasResponse).toBe(false)
     expect(cluster.state).toBe('degraded')
     await cluster.act(1, 'unfreeze')
     await response
-    await expect.poll(() => brokersKnownTo(cluster, 2), { timeout: READY_MS }).toEqual([1, 2])
+    await expect.poll(() => brokerIdsInMetadata(cluster, 2), { timeout: READY_TIMEOUT_MS }).toEqual([1, 2])
     client.close()
   })
 
-  it('reports a combined node as fenced after it was cut off', async () => {
+  it('reports a combined node as fenced after a network partition isolates it', async () => {
     const cluster = openCluster({ brokers: 3, controllers: 3, combined: true, profile: 'fast' })
     await cluster.start()
-    await expect.poll(() => cluster.quorumLeader, { timeout: READY_MS }).not.toBeNull()
+    await expect.poll(() => cluster.quorumLeader, { timeout: READY_TIMEOUT_MS }).not.toBeNull()
     const { nodeId: leaderId = 0 } = cluster.quorumLeader ?? {}
     cluster.cutOff([[leaderId], [1, 2, 3].filter((id) => id !== leaderId)])
-    await expect.poll(() => cluster.isFenced(leaderId), { timeout: READY_MS }).toBe(true)
+    await expect.poll(() => cluster.isFenced(leaderId), { timeout: READY_TIMEOUT_MS }).toBe(true)
     expect(cluster.quorumLeader?.nodeId).not.toBe(leaderId)
     expect(cluster.state).toBe('degraded')
     expectRunning(cluster)
@@ -410,14 +410,14 @@ describe('the supervisor', () => {
     const cluster = openCluster()
     await cluster.start()
     cluster.freeze(1, 50)
-    expect(statesOf(cluster)).toContain('frozen')
+    expect(nodeStates(cluster)).toContain('frozen')
     await waitUntilRunning(cluster)
     cluster.freeze(1, null)
     await cluster.act(1, 'kill')
     cluster.freeze(2, null)
     await cluster.act(2, 'stop')
-    expect(statesOf(cluster)).toEqual(['running', 'stopped', 'stopped'])
+    expect(nodeStates(cluster)).toEqual(['running', 'stopped', 'stopped'])
     cluster.freeze(2, null)
-    expect(statesOf(cluster)).toEqual(['running', 'stopped', 'stopped'])
+    expect(nodeStates(cluster)).toEqual(['running', 'stopped', 'stopped'])
   })
 })

@@ -32,12 +32,12 @@ export function useCluster(
 }
 
 /** Returns a name for a topic or group that no other test uses. */
-export function uniqueName(stem: string): string {
+export function uniqueName(prefix: string): string {
   nameCount += 1
-  return `${stem}-${process.pid}-${nameCount}`
+  return `${prefix}-${process.pid}-${nameCount}`
 }
 
-/** Resolves when `condition` is true. Rejects after `timeoutMs` with a description of the condition. */
+/** Resolves when `condition` returns true. After `timeoutMs`, rejects with an error that contains `description`. */
 export async function until(
   description: string,
   condition: () => boolean,

@@ -1,4 +1,4 @@
-/** The behaviour of the contract, tested over three transports. */
+/** Tests that RPC calls and streams behave the same over the in-memory, MessagePort and WebSocket transports. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -26,11 +26,16 @@ const contract = {
     }),
     fail: mutation({ doc: 'Fails.', input: z.object({}), output: z.object({}), errors: ['not-found'] }),
     crash: query({ doc: 'Crashes.', input: z.object({}), output: z.object({}), errors: [] }),
-    wrongShape: query({ doc: 'Lies.', input: z.object({}), output: z.number(), errors: [] }),
+    wrongShape: query({
+      doc: 'Returns a result of the wrong type.',
+      input: z.object({}),
+      output: z.number(),
+      errors: [],
+    }),
     wait: query({ doc: 'Waits until cancelled.', input: z.object({}), output: z.object({}), errors: [] }),
     count: stream({ doc: 'Counts.', input: z.object({ to: z.number() }), item: z.number(), errors: [] }),
     countThenFail: stream({
-      doc: 'Counts, fails.',
+      doc: 'Sends one item and then fails.',
       input: z.object({}),
       item: z.number(),
       errors: ['timeout'],
@@ -38,13 +43,13 @@ const contract = {
   },
 } as const
 
-class Probe {
+class ServiceCounters {
   producedCount = 0
   cancelledCount = 0
   finishedCount = 0
 }
 
-function servicesWith(probe: Probe): Implements<typeof contract> {
+function createServices(counters: ServiceCounters): Implements<typeof contract> {
   return {
     numbers: {
       double: async ({ value }) => value * 2,
@@ -59,18 +64,18 @@ function servicesWith(probe: Probe): Implements<typeof contract> {
       wait: (_input, { signal }) =>
         new Promise((_resolve, reject) => {
           signal.addEventListener('abort', () => {
-            probe.cancelledCount += 1
+            counters.cancelledCount += 1
             reject(signal.reason)
           })
         }),
       async *count({ to }, { signal }) {
         try {
           for (let value = 1; value <= to && !signal.aborted; value += 1) {
-            probe.producedCount += 1
+            counters.producedCount += 1
             yield value
           }
         } finally {
-          probe.finishedCount += 1
+          counters.finishedCount += 1
         }
       },
       async *countThenFail() {
@@ -83,36 +88,46 @@ function servicesWith(probe: Probe): Implements<typeof contract> {
 
 interface TestHost {
   readonly handle: ClientHandle<typeof contract>
-  readonly probe: Probe
+  readonly counters: ServiceCounters
   readonly close: () => Promise<void>
 }
 
 const logger = silentLogger
 
-async function overMemory(): Promise<TestHost> {
-  const probe = new Probe()
-  const [page, host] = memoryTransportPair()
-  serveTransport(host, { contract, services: servicesWith(probe), logger })
-  return { handle: createClient(contract, page), probe, close: async () => page.close() }
+async function connectInMemory(): Promise<TestHost> {
+  const counters = new ServiceCounters()
+  const [clientTransport, hostTransport] = memoryTransportPair()
+  serveTransport(hostTransport, { contract, services: createServices(counters), logger })
+  return {
+    handle: createClient(contract, clientTransport),
+    counters,
+    close: async () => clientTransport.close(),
+  }
 }
 
-async function overMessagePort(): Promise<TestHost> {
-  const probe = new Probe()
+async function connectOverMessagePort(): Promise<TestHost> {
+  const counters = new ServiceCounters()
   const { port1, port2 } = new MessageChannel()
-  const asIs = (value: unknown) => value
-  serveTransport(messagePortTransport(port1 satisfies PortLike, asIs), {
+  const identity = (value: unknown) => value
+  serveTransport(messagePortTransport(port1 satisfies PortLike, identity), {
     contract,
-    services: servicesWith(probe),
+    services: createServices(counters),
     logger,
   })
-  const handle = createClient(contract, messagePortTransport(port2 satisfies PortLike, asIs))
-  return { handle, probe, close: async () => port2.close() }
+  const handle = createClient(contract, messagePortTransport(port2 satisfies PortLike, identity))
+  return { handle, counters, close: async () => port2.close() }
 }
 
-async function overWebSocket(): Promise<TestHost> {
-  const probe = new Probe()
-  const pageDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-page-'))
-  const host = await openHttpHost({ port: 0, pageDirectory, contract, services: servicesWith(probe), logger })
+async function connectOverWebSocket(): Promise<TestHost> {
+  const counters = new ServiceCounters()
+  const staticDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-page-'))
+  const host = await openHttpHost({
+    port: 0,
+    staticDirectory,
+    contract,
+    services: createServices(counters),
+    logger,
+  })
   const socket = new WebSocket(`ws://127.0.0.1:${host.port}/rpc`, [`loupe.${host.token}`], {
     origin: `http://127.0.0.1:${host.port}`,
   })
@@ -128,13 +143,13 @@ async function overWebSocket(): Promise<TestHost> {
     onClose: (listener) => socket.on('close', listener),
     close: () => socket.close(),
   }
-  return { handle: createClient(contract, transport), probe, close: () => host.close() }
+  return { handle: createClient(contract, transport), counters, close: () => host.close() }
 }
 
 describe.each([
-  ['memory', overMemory],
-  ['MessagePort', overMessagePort],
-  ['WebSocket', overWebSocket],
+  ['memory', connectInMemory],
+  ['MessagePort', connectOverMessagePort],
+  ['WebSocket', connectOverWebSocket],
 ])('the contract over %s', (_name, openTransport) => {
   let testHost: TestHost | null = null
   const start = async () => {
@@ -154,8 +169,8 @@ describe.each([
   it('returns the correct result for each of many parallel calls', async () => {
     const { handle } = await start()
     const values = Array.from({ length: 50 }, (_, index) => index)
-    const answers = await Promise.all(values.map((value) => handle.client.numbers.double({ value })))
-    expect(answers).toEqual(values.map((value) => value * 2))
+    const results = await Promise.all(values.map((value) => handle.client.numbers.double({ value })))
+    expect(results).toEqual(values.map((value) => value * 2))
   })
 
   it('sends an error with the code, the message and the detail', async () => {
@@ -166,7 +181,7 @@ describe.each([
     expect(error).toMatchObject({ detail: { name: 'x' } })
   })
 
-  it('returns only a correlation id for an unexpected error', async () => {
+  it('reports an unexpected error as `internal`, without its message', async () => {
     const { handle } = await start()
     const error = await handle.client.numbers.crash({}).catch((reason: unknown) => reason)
     expect(error).toMatchObject({ code: 'internal' })
@@ -180,22 +195,22 @@ describe.each([
     await expect(call).rejects.toMatchObject({ code: 'invalid-input', detail: { path: 'value' } })
   })
 
-  it('reports a result that does not match the schema', async () => {
+  it('fails with `internal` if a result does not match the schema', async () => {
     const { handle } = await start()
     await expect(handle.client.numbers.wrongShape({})).rejects.toMatchObject({ code: 'internal' })
   })
 
-  it('cancels a call in the service', async () => {
-    const { handle, probe } = await start()
-    const abort = new AbortController()
-    const call = handle.client.numbers.wait({}, { signal: abort.signal })
-    await handle.client.numbers.double({ value: 1 }) // the earlier call has reached the host
-    abort.abort()
+  it('aborts the signal of the service method when the client cancels a call', async () => {
+    const { handle, counters } = await start()
+    const abortController = new AbortController()
+    const call = handle.client.numbers.wait({}, { signal: abortController.signal })
+    await handle.client.numbers.double({ value: 1 }) // ensures that the `wait` call has reached the host
+    abortController.abort()
     await expect(call).rejects.toMatchObject({ code: 'cancelled' })
-    await expect.poll(() => probe.cancelledCount).toBe(1)
+    await expect.poll(() => counters.cancelledCount).toBe(1)
   })
 
-  it('streams all items in order, including items after the initial credit', async () => {
+  it('streams all items in order, even if there are more items than the initial credit allows', async () => {
     const { handle } = await start()
     const items: number[] = []
     for await (const item of handle.client.numbers.count({ to: STREAM_CREDIT * 5 })) items.push(item)
@@ -203,16 +218,16 @@ describe.each([
   })
 
   it('stops producing items when the client does not read', async () => {
-    const { handle, probe } = await start()
+    const { handle, counters } = await start()
     const stream = handle.client.numbers.count({ to: 1_000_000 })[Symbol.asyncIterator]()
     await stream.next()
     await handle.client.numbers.double({ value: 1 })
-    expect(probe.producedCount).toBeLessThanOrEqual(STREAM_CREDIT + 2)
+    expect(counters.producedCount).toBeLessThanOrEqual(STREAM_CREDIT + 2)
     await stream.return?.(undefined)
-    await expect.poll(() => probe.finishedCount).toBe(1)
+    await expect.poll(() => counters.finishedCount).toBe(1)
   })
 
-  it('returns all items before the error of a failed stream', async () => {
+  it('delivers the items that a stream produced before it failed, and then throws the error', async () => {
     const { handle } = await start()
     const items: number[] = []
     const consume = async () => {
@@ -222,14 +237,14 @@ describe.each([
     expect(items).toEqual([1])
   })
 
-  it('rejects open calls when the transport closes', async () => {
-    const { handle, probe } = await start()
+  it('rejects pending calls when the transport closes', async () => {
+    const { handle, counters } = await start()
     const call = handle.client.numbers.wait({})
-    const outcome = expect(call).rejects.toMatchObject({ code: 'disconnected' })
+    const expectedRejection = expect(call).rejects.toMatchObject({ code: 'disconnected' })
     await handle.client.numbers.double({ value: 1 })
     handle.close()
-    await outcome
-    await expect.poll(() => probe.cancelledCount).toBe(1)
+    await expectedRejection
+    await expect.poll(() => counters.cancelledCount).toBe(1)
     await expect(handle.client.numbers.double({ value: 1 })).rejects.toMatchObject({ code: 'disconnected' })
   })
 })

@@ -1,4 +1,7 @@
-/** Allows scripts and workers of this host only. Monaco and Mantine set inline styles at run time. */
+/**
+ * Allows scripts and workers only from the page's own origin. Inline styles are allowed because Monaco and Mantine set
+ * them at run time.
+ */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",

@@ -8,22 +8,22 @@ import WebSocket from 'ws'
 import { silentLogger } from '#broker/base/logger'
 import { type HttpHost, openHttpHost } from './http-host.ts'
 
-const pageDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-page-'))
-fs.writeFileSync(path.join(pageDirectory, 'index.html'), '<p>page</p>')
+const staticDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-page-'))
+fs.writeFileSync(path.join(staticDirectory, 'index.html'), '<p>page</p>')
 fs.writeFileSync(path.join(os.tmpdir(), 'loupe-outside.txt'), 'outside')
 
 let host: HttpHost
 beforeEach(async () => {
-  host = await openHttpHost({ port: 0, pageDirectory, contract: {}, services: {}, logger: silentLogger })
+  host = await openHttpHost({ port: 0, staticDirectory, contract: {}, services: {}, logger: silentLogger })
 })
 afterEach(() => host.close())
 
 function get(
-  target: string,
+  urlPath: string,
   headers: Record<string, string> = {},
 ): Promise<{ status: number; body: string }> {
   return new Promise((resolve, reject) => {
-    const request = http.get({ host: '127.0.0.1', port: host.port, path: target, headers }, (response) => {
+    const request = http.get({ host: '127.0.0.1', port: host.port, path: urlPath, headers }, (response) => {
       let body = ''
       response.on('data', (chunk) => (body += String(chunk)))
       response.on('end', () => resolve({ status: response.statusCode ?? 0, body }))
@@ -52,11 +52,11 @@ function connect(options: {
 }
 
 /** Sends `text` and resets the connection: immediately, or when data arrives. */
-function sendAndReset(text: string, resetTime: 'immediately' | 'when data arrives'): Promise<void> {
+function sendAndReset(text: string, resetTiming: 'immediately' | 'when data arrives'): Promise<void> {
   return new Promise((resolve) => {
     const socket = net.connect(host.port, '127.0.0.1', () => {
       socket.write(text, () => {
-        if (resetTime === 'immediately') socket.resetAndDestroy()
+        if (resetTiming === 'immediately') socket.resetAndDestroy()
       })
     })
     socket.on('data', () => socket.resetAndDestroy())
@@ -82,23 +82,25 @@ function upgradeRequest(token: string): string {
 }
 
 describe('the local HTTP host', () => {
-  it('serves the UI with a strict content security policy', async () => {
+  it('serves `index.html` at the root path with a strict content security policy', async () => {
+    const { headers } = await fetch(`http://127.0.0.1:${host.port}/`)
+    expect(headers.get('content-security-policy')).toContain("default-src 'none'")
     await expect(get('/')).resolves.toEqual({ status: 200, body: '<p>page</p>' })
   })
 
-  it('opens a socket for the right token, origin and host', async () => {
+  it('accepts a WebSocket that has the right token, origin and host', async () => {
     await expect(connect({})).resolves.toBe('open')
   })
 
-  it('rejects a wrong token', async () => {
+  it('rejects a WebSocket with a wrong token', async () => {
     await expect(connect({ token: 'guess' })).resolves.toBe('401')
   })
 
-  it('rejects another origin', async () => {
+  it('rejects a WebSocket from another origin', async () => {
     await expect(connect({ origin: 'https://example.org' })).resolves.toBe('403')
   })
 
-  it('rejects a Host header that is not a loopback address, for sockets and pages', async () => {
+  it('rejects a Host header that is not a loopback address, for WebSockets and for static files', async () => {
     await expect(
       connect({ host: 'rebound.example.org', origin: 'http://rebound.example.org' }),
     ).resolves.toBe('403')
@@ -106,37 +108,37 @@ describe('the local HTTP host', () => {
   })
 
   it.each(['immediately', 'when data arrives'] as const)(
-    'continues after a client resets the connection %s',
-    async (resetTime) => {
-      const page = `GET / HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\n\r\n`
-      const stages = [
-        page,
+    'keeps serving after a client resets the connection %s',
+    async (resetTiming) => {
+      const pageRequest = `GET / HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\n\r\n`
+      const requestTexts = [
+        pageRequest,
         upgradeRequest('guess'),
         upgradeRequest(host.token),
         `${upgradeRequest(host.token)}\u0081`,
       ]
-      if (resetTime === 'immediately') stages.push('', 'GET /', upgradeRequest('guess').slice(0, 60))
-      for (const text of stages) {
-        for (let attempt = 0; attempt < 10; attempt += 1) await sendAndReset(text, resetTime)
+      if (resetTiming === 'immediately') requestTexts.push('', 'GET /', upgradeRequest('guess').slice(0, 60))
+      for (const text of requestTexts) {
+        for (let attempt = 0; attempt < 10; attempt += 1) await sendAndReset(text, resetTiming)
       }
       await expect(get('/health')).resolves.toEqual({ status: 200, body: 'ok' })
     },
   )
 
-  it('serves no file outside the page folder', async () => {
+  it('does not serve files outside the page directory', async () => {
     await expect(get('/../loupe-outside.txt')).resolves.toMatchObject({ status: 404 })
     await expect(get('/%2e%2e/loupe-outside.txt')).resolves.toMatchObject({ status: 404 })
     await expect(get('/%zz')).resolves.toMatchObject({ status: 404 })
   })
 
-  it('rejects with the port number if the port is in use', async () => {
-    const second = openHttpHost({
+  it('fails with an error that contains the port number if the port is in use', async () => {
+    const secondHost = openHttpHost({
       port: host.port,
-      pageDirectory,
+      staticDirectory,
       contract: {},
       services: {},
       logger: silentLogger,
     })
-    await expect(second).rejects.toThrow(String(host.port))
+    await expect(secondHost).rejects.toThrow(String(host.port))
   })
 })

@@ -1,7 +1,7 @@
 /**
- * Serves the UI and the services on 127.0.0.1, without Electron. A WebSocket must have this server as its origin and
- * send the token generated at startup. All programs on this machine can read the static files, because the files
- * contain no data.
+ * Serves the UI and the services on 127.0.0.1, without Electron. A WebSocket request must have this server as its
+ * `Origin` and must include the token that is generated at startup. The static files need no token, because they
+ * contain no user data.
  */
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
@@ -11,7 +11,7 @@ import { type RawData, type WebSocket, WebSocketServer } from 'ws'
 import { MIB } from '#broker/base/units'
 import { HttpError } from '#broker/http/http-error'
 import type { HttpReply } from '#broker/http/http-reply'
-import { isSameSecret, openHttpServer, targetOf } from '#broker/http/http-server'
+import { isSameSecret, openHttpServer, parsePathAndQuery } from '#broker/http/http-server'
 import type { Contract } from '#contract/define'
 import type { Transport } from '#contract/envelope'
 import { CONTENT_SECURITY_POLICY } from './content-security-policy.ts'
@@ -20,16 +20,22 @@ import { type ServeOptions, serveTransport } from './rpc-server.ts'
 /** Path of the WebSocket. */
 const RPC_PATH = '/rpc'
 
-/** Largest message from the UI: a produced value as base64 and its envelope. */
+/**
+ * Maximum size of a message from the UI. It is large enough for a request that produces the largest allowed record
+ * value, encoded as base64.
+ */
 const MAX_MESSAGE_BYTES = 96 * MIB
 
 /** Maximum number of connected browser tabs. */
 const MAX_TABS = 32
 
-/** Maximum number of connections. A browser opens six connections for files, and one for the WebSocket. */
+/** Maximum number of connections. Each tab can open six connections for static files, and one for the WebSocket. */
 const MAX_CONNECTIONS = MAX_TABS * 7
 
-/** Prefix of the subprotocol that contains the token. Browsers cannot set other headers of a WebSocket. */
+/**
+ * The token is sent as a WebSocket subprotocol with this prefix, because browsers cannot set other headers on a
+ * WebSocket request.
+ */
 const TOKEN_PROTOCOL_PREFIX = 'loupe.'
 
 const SECURITY_HEADERS = {
@@ -62,13 +68,16 @@ export interface HttpHostOptions<C extends Contract> extends ServeOptions<C> {
   /** 0 selects a free port. */
   readonly port: number
   /** Folder of the built UI. */
-  readonly pageDirectory: string
+  readonly staticDirectory: string
 }
 
-/** Rejects with the error of the system if the port cannot be opened. The error contains the port. */
+/**
+ * Starts the HTTP host. If the port cannot be opened, rejects with the operating system's error, which contains the
+ * port number.
+ */
 export async function openHttpHost<C extends Contract>(options: HttpHostOptions<C>): Promise<HttpHost> {
   const token = randomBytes(24).toString('base64url')
-  const sockets = new WebSocketServer({
+  const webSocketServer = new WebSocketServer({
     noServer: true,
     maxPayload: MAX_MESSAGE_BYTES,
     handleProtocols: (protocols) => [...protocols][0] ?? false,
@@ -81,15 +90,19 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
         path: '/health',
         handle: () => ({ headers: { 'content-type': 'text/plain' }, body: 'ok' }),
       },
-      { method: 'GET', path: '/*', handle: (request) => pageFile(options.pageDirectory, request.param('*')) },
+      {
+        method: 'GET',
+        path: '/*',
+        handle: (request) => serveStaticFile(options.staticDirectory, request.param('*')),
+      },
     ],
     origins: 'own',
     logger: options.logger,
     headers: SECURITY_HEADERS,
     maxConnections: MAX_CONNECTIONS,
     upgrade: (message, socket, head) => {
-      checkUpgradeRequest(message, { token, openPages: sockets.clients.size })
-      sockets.handleUpgrade(message, socket, head, (webSocket) =>
+      checkUpgradeRequest(message, { token, openTabCount: webSocketServer.clients.size })
+      webSocketServer.handleUpgrade(message, socket, head, (webSocket) =>
         serveTransport(webSocketTransport(webSocket), options),
       )
     },
@@ -99,7 +112,7 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
     token,
     url: `http://127.0.0.1:${server.port}/#token=${token}`,
     close: async () => {
-      sockets.close()
+      webSocketServer.close()
       await server.close()
     },
   }
@@ -108,22 +121,23 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
 /** @throws HttpError for a wrong path or token, or if too many tabs are connected. */
 function checkUpgradeRequest(
   message: http.IncomingMessage,
-  { token, openPages }: { readonly token: string; readonly openPages: number },
+  { token, openTabCount }: { readonly token: string; readonly openTabCount: number },
 ): void {
-  if (targetOf(message).path !== RPC_PATH) throw new HttpError(404, `WebSockets are served at ${RPC_PATH}.`)
+  if (parsePathAndQuery(message).path !== RPC_PATH)
+    throw new HttpError(404, `WebSockets are served at ${RPC_PATH}.`)
   const offeredProtocols = (message.headers['sec-websocket-protocol'] ?? '')
     .split(',')
     .map((text) => text.trim())
   if (!offeredProtocols.some((protocol) => isSameSecret(protocol, TOKEN_PROTOCOL_PREFIX + token))) {
     throw new HttpError(401, 'The token is wrong.')
   }
-  if (openPages >= MAX_TABS) throw new HttpError(503, `At most ${MAX_TABS} pages can be open.`)
+  if (openTabCount >= MAX_TABS) throw new HttpError(503, `At most ${MAX_TABS} pages can be open.`)
 }
 
-async function pageFile(pageDirectory: string, name: string): Promise<HttpReply> {
-  const file = path.join(pageDirectory, name === '' ? 'index.html' : name)
-  const isInside = file.startsWith(pageDirectory + path.sep)
-  const content = isInside ? await readFile(file) : null
+async function serveStaticFile(staticDirectory: string, name: string): Promise<HttpReply> {
+  const file = path.join(staticDirectory, name === '' ? 'index.html' : name)
+  const isInPageDirectory = file.startsWith(staticDirectory + path.sep)
+  const content = isInPageDirectory ? await readFileOrNull(file) : null
   if (content === null) throw new HttpError(404, 'This page does not exist.')
   const hasHashInName = name.startsWith('assets/')
   return {
@@ -135,7 +149,7 @@ async function pageFile(pageDirectory: string, name: string): Promise<HttpReply>
   }
 }
 
-async function readFile(file: string): Promise<Buffer | null> {
+async function readFileOrNull(file: string): Promise<Buffer | null> {
   try {
     return await fs.promises.readFile(file)
   } catch {
@@ -144,8 +158,8 @@ async function readFile(file: string): Promise<Buffer | null> {
 }
 
 /**
- * Maximum number of queued bytes for a client that does not read. Above this limit, the connection is closed. The
- * client can then reconnect.
+ * Maximum number of bytes that are buffered for a client that has stopped reading from its socket. Above this limit,
+ * the connection is closed. The client can then reconnect.
  */
 const MAX_BUFFERED_BYTES = 256 * MIB
 
@@ -157,7 +171,7 @@ function webSocketTransport(socket: WebSocket): Transport {
       else socket.send(JSON.stringify(message))
     },
     onMessage: (listener) =>
-      socket.on('message', (data, isBinary) => listener(isBinary ? null : parse(data))),
+      socket.on('message', (data, isBinary) => listener(isBinary ? null : parseFrame(data))),
     onClose: (listener) => {
       socket.on('close', listener)
       socket.on('error', () => socket.terminate())
@@ -166,12 +180,12 @@ function webSocketTransport(socket: WebSocket): Transport {
   }
 }
 
-function parse(data: RawData): unknown {
+function parseFrame(data: RawData): unknown {
   try {
-    // The cast is safe, because a text frame is one buffer.
+    // The cast is safe, because `ws` delivers a text frame as one buffer.
     const bytes = Array.isArray(data) ? Buffer.concat(data) : Buffer.from(data as ArrayBuffer)
     return JSON.parse(bytes.toString('utf8'))
   } catch {
-    return null // the text is not an envelope, so the server rejects it
+    return null // invalid JSON; the RPC server rejects null as an invalid message
   }
 }

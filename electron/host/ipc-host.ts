@@ -1,13 +1,13 @@
 /**
- * The Electron host: one MessageChannel per window. The preload script of a trusted window requests a port; all
- * messages use that port.
+ * Serves the services to Electron windows, with one `MessageChannel` per window. The preload script of a trusted window
+ * requests a `MessagePort`, and all RPC messages are then sent through that port.
  */
 import { type IpcMainEvent, ipcMain, MessageChannelMain } from 'electron'
 import type { Contract } from '#contract/define'
 import { messagePortTransport, type PortLike } from './message-port-transport.ts'
 import { type ServeOptions, serveTransport } from './rpc-server.ts'
 
-/** The only channel between the preload script and the main process. */
+/** The name of the only IPC channel between the preload script and the main process. */
 export const CONNECT_CHANNEL = 'loupe:connect'
 
 /** Serves every window whose main frame shows a trusted URL. Other requests are rejected and logged. */
@@ -17,7 +17,9 @@ export function serveWindows<C extends Contract>(
   ipcMain.on(CONNECT_CHANNEL, (event: IpcMainEvent) => {
     const frame = event.senderFrame
     if (frame === null || frame !== event.sender.mainFrame || !options.isTrustedUrl(frame.url)) {
-      options.logger.warn('rejected the port request of an unknown frame', { url: frame?.url ?? 'none' })
+      options.logger.warn('rejected a MessagePort request from an untrusted frame', {
+        url: frame?.url ?? 'none',
+      })
       return
     }
     const { port1, port2 } = new MessageChannelMain()
@@ -28,11 +30,11 @@ export function serveWindows<C extends Contract>(
       start: () => port1.start(),
       close: () => port1.close(),
     }
-    serveTransport(messagePortTransport(port, dataOf), options)
+    serveTransport(messagePortTransport(port, unwrapEventData), options)
     event.sender.postMessage(CONNECT_CHANNEL, null, [port2])
   })
 }
 
-function dataOf(event: unknown): unknown {
+function unwrapEventData(event: unknown): unknown {
   return typeof event === 'object' && event !== null && 'data' in event ? event.data : undefined
 }

@@ -1,7 +1,10 @@
 /** Two connected transports in memory, for tests. */
 import type { Transport } from '#contract/envelope'
 
-/** Messages are copied as JSON. They arrive in order and asynchronously. */
+/**
+ * Returns two transports that are connected to each other. Messages are copied through JSON, and are delivered
+ * asynchronously and in order.
+ */
 export function memoryTransportPair(): readonly [Transport, Transport] {
   const left = new MemoryTransport()
   const right = new MemoryTransport()

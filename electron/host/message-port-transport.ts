@@ -2,8 +2,8 @@
 import type { Transport } from '#contract/envelope'
 
 /**
- * The common members of the ports of Electron and Node. Electron's `MessagePortMain` wraps messages in an event.
- * Node's port does not.
+ * The methods that Electron's and Node's message ports have in common. Electron's `MessagePortMain` wraps messages in
+ * an event. Node's port does not.
  */
 export interface PortLike {
   postMessage(message: unknown): void
@@ -16,12 +16,12 @@ export interface PortLike {
 export function messagePortTransport(port: PortLike, unwrap: (event: unknown) => unknown): Transport {
   const closeListeners: (() => void)[] = []
   let isClosed = false
-  const end = () => {
+  const handleClose = () => {
     if (isClosed) return
     isClosed = true
     for (const listener of closeListeners) listener()
   }
-  port.on('close', end)
+  port.on('close', handleClose)
   return {
     send: (message) => {
       if (!isClosed) port.postMessage(message)
@@ -33,7 +33,7 @@ export function messagePortTransport(port: PortLike, unwrap: (event: unknown) =>
     onClose: (listener) => void closeListeners.push(listener),
     close: () => {
       port.close()
-      end()
+      handleClose()
     },
   }
 }

@@ -1,10 +1,10 @@
 /**
- * The server side of the contract, over any transport. It checks the input, calls the service and sends the result.
- * Streams send at most as many items as the client has granted. Every error becomes an `AppError`.
+ * The RPC server, which works over any transport. It validates the input of a call, calls the service and sends the
+ * result. A stream sends an item only if the client has granted credit for it. Every error becomes an `AppError`.
  */
 import { randomUUID } from 'node:crypto'
 import { describeError, type Logger } from '#broker/base/logger'
-import type { Contract, Entry, Implements } from '#contract/define'
+import type { Contract, Implements, MethodDefinition } from '#contract/define'
 import { ClientMessage, type HostMessage, MAX_CALLS_IN_FLIGHT, type Transport } from '#contract/envelope'
 import { AppError, type WireError } from '#contract/errors'
 
@@ -12,11 +12,11 @@ type AnyMethod = (input: unknown, context: { readonly signal: AbortSignal }) => 
 
 /** An open call or stream. */
 class Call {
-  readonly abort = new AbortController()
+  readonly abortController = new AbortController()
   #credit = 0
   #wake: () => void = () => {}
 
-  grant(credit: number): void {
+  grantCredit(credit: number): void {
     this.#credit += credit
     this.#wake()
   }
@@ -24,18 +24,18 @@ class Call {
   /** Resolves with true when an item may be sent, or with false when the call is cancelled. */
   async takeCredit(): Promise<boolean> {
     while (this.#credit === 0) {
-      if (this.abort.signal.aborted) return false
+      if (this.abortController.signal.aborted) return false
       await new Promise<void>((resolve) => {
         this.#wake = resolve
       })
     }
-    if (this.abort.signal.aborted) return false
+    if (this.abortController.signal.aborted) return false
     this.#credit -= 1
     return true
   }
 
   cancel(): void {
-    this.abort.abort(new AppError('cancelled', 'The call was cancelled.'))
+    this.abortController.abort(new AppError('cancelled', 'The call was cancelled.'))
     this.#wake()
   }
 }
@@ -66,7 +66,7 @@ export function serveTransport<C extends Contract>(transport: Transport, options
       return
     }
     if (message.type === 'credit') {
-      calls.get(message.id)?.grant(message.credit)
+      calls.get(message.id)?.grantCredit(message.credit)
       return
     }
     if (calls.has(message.id) || calls.size >= MAX_CALLS_IN_FLIGHT) {
@@ -76,13 +76,13 @@ export function serveTransport<C extends Contract>(transport: Transport, options
     }
     const call = new Call()
     calls.set(message.id, call)
-    const run = message.type === 'call' ? handleCall : handleStream
-    if (message.type === 'open') call.grant(message.credit)
-    void run(message, { ...options, call, send }).finally(() => calls.delete(message.id))
+    const handleMessage = message.type === 'call' ? handleCall : handleStream
+    if (message.type === 'open') call.grantCredit(message.credit)
+    void handleMessage(message, { ...options, call, send }).finally(() => calls.delete(message.id))
   })
 }
 
-interface CallInfo {
+interface CallContext {
   readonly contract: Contract
   readonly services: unknown
   readonly logger: Logger
@@ -97,67 +97,82 @@ interface CallMessage {
   readonly input: unknown
 }
 
-async function handleCall(message: CallMessage, callInfo: CallInfo): Promise<void> {
+async function handleCall(message: CallMessage, callContext: CallContext): Promise<void> {
   try {
-    const { entry, method } = findMethod(message, callInfo, ['query', 'mutation'])
-    const input = parseInput(entry, message.input)
-    const output = await method(input, { signal: callInfo.call.abort.signal })
-    if (entry.kind === 'stream') return
-    callInfo.send({ type: 'result', id: message.id, output: parseOutput(entry.output, output, message) })
+    const { definition, method } = findMethod(message, callContext, ['query', 'mutation'])
+    const input = parseInput(definition, message.input)
+    const output = await method(input, { signal: callContext.call.abortController.signal })
+    if (definition.kind === 'stream') return
+    callContext.send({
+      type: 'result',
+      id: message.id,
+      output: parseOutput(definition.output, output, message),
+    })
   } catch (error) {
-    callInfo.send({ type: 'error', id: message.id, error: toWireError(error, message, callInfo.logger) })
+    callContext.send({
+      type: 'error',
+      id: message.id,
+      error: toWireError(error, message, callContext.logger),
+    })
   }
 }
 
-async function handleStream(message: CallMessage, callInfo: CallInfo): Promise<void> {
+async function handleStream(message: CallMessage, callContext: CallContext): Promise<void> {
   try {
-    const { entry, method } = findMethod(message, callInfo, ['stream'])
-    const input = parseInput(entry, message.input)
-    if (entry.kind !== 'stream') return
+    const { definition, method } = findMethod(message, callContext, ['stream'])
+    const input = parseInput(definition, message.input)
+    if (definition.kind !== 'stream') return
     // The cast is safe, because `Implements` requires an async generator for a stream method.
-    const items = method(input, { signal: callInfo.call.abort.signal }) as AsyncIterable<unknown>
+    const items = method(input, { signal: callContext.call.abortController.signal }) as AsyncIterable<unknown>
     for await (const item of items) {
-      if (!(await callInfo.call.takeCredit())) break
-      callInfo.send({ type: 'item', id: message.id, item: parseOutput(entry.item, item, message) })
+      if (!(await callContext.call.takeCredit())) break
+      callContext.send({ type: 'item', id: message.id, item: parseOutput(definition.item, item, message) })
     }
-    if (!callInfo.call.abort.signal.aborted) callInfo.send({ type: 'end', id: message.id })
+    if (!callContext.call.abortController.signal.aborted) callContext.send({ type: 'end', id: message.id })
   } catch (error) {
-    if (callInfo.call.abort.signal.aborted) return
-    callInfo.send({ type: 'error', id: message.id, error: toWireError(error, message, callInfo.logger) })
+    if (callContext.call.abortController.signal.aborted) return
+    callContext.send({
+      type: 'error',
+      id: message.id,
+      error: toWireError(error, message, callContext.logger),
+    })
   }
 }
 
 function findMethod(
   { area, method: name }: CallMessage,
-  { contract, services }: CallInfo,
-  kinds: readonly Entry['kind'][],
-): { readonly entry: Entry; readonly method: AnyMethod } {
-  const entry = Object.hasOwn(contract, area) ? ownEntry(contract[area], name) : undefined
-  if (entry === undefined || !kinds.includes(entry.kind)) {
+  { contract, services }: CallContext,
+  kinds: readonly MethodDefinition['kind'][],
+): { readonly definition: MethodDefinition; readonly method: AnyMethod } {
+  const definition = Object.hasOwn(contract, area) ? findOwnDefinition(contract[area], name) : undefined
+  if (definition === undefined || !kinds.includes(definition.kind)) {
     throw new AppError('invalid-input', `The ${kinds.join(' or ')} ${area}.${name} does not exist.`)
   }
   // The cast is safe, because `Implements<C>` requires a method for every entry of the contract.
   const service = (services as Record<string, Record<string, AnyMethod>>)[area]
   const method = service?.[name]
   if (method === undefined) throw new AppError('internal', `${area}.${name} is not implemented.`)
-  return { entry, method: method.bind(service) }
+  return { definition, method: method.bind(service) }
 }
 
-function ownEntry(area: Contract[string] | undefined, name: string): Entry | undefined {
+function findOwnDefinition(area: Contract[string] | undefined, name: string): MethodDefinition | undefined {
   return area !== undefined && Object.hasOwn(area, name) ? area[name] : undefined
 }
 
-function parseInput(entry: Entry, input: unknown): unknown {
-  const result = entry.input.safeParse(input)
+function parseInput(definition: MethodDefinition, input: unknown): unknown {
+  const result = definition.input.safeParse(input)
   if (result.success) return result.data
   const issue = result.error.issues[0]
   const path = issue?.path.join('.') ?? ''
   throw new AppError('invalid-input', issue?.message ?? 'The input is invalid.', { detail: { path } })
 }
 
-/** A result that does not match the schema is a bug. Report it here instead of breaking the UI. */
+/**
+ * Validates the result of a service method. A result that does not match its schema is a bug, so the call fails here
+ * before the result can break the UI.
+ */
 function parseOutput(
-  schema: { safeParse: Entry['input']['safeParse'] },
+  schema: { safeParse: MethodDefinition['input']['safeParse'] },
   output: unknown,
   message: CallMessage,
 ): unknown {

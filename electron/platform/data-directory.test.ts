@@ -12,9 +12,9 @@ describe('the data directory of a command', () => {
   })
   afterEach(() => fs.rmSync(directory, { recursive: true, force: true }))
 
-  const errorOf = (act: () => unknown) => {
+  const errorCodeAndMessage = (action: () => unknown) => {
     try {
-      act()
+      action()
       return ['none', '']
     } catch (error) {
       if (!(error instanceof DataDirectoryError)) throw error
@@ -24,31 +24,31 @@ describe('the data directory of a command', () => {
 
   it('can be locked by one process at a time', () => {
     const release = claimDataDirectory(directory)
-    const [code, message] = errorOf(() => claimDataDirectory(directory))
+    const [code, message] = errorCodeAndMessage(() => claimDataDirectory(directory))
     expect(code).toBe('LOCKED')
     expect(message).toContain(directory)
     release()
-    expect(errorOf(() => claimDataDirectory(directory)())).toEqual(['none', ''])
+    expect(errorCodeAndMessage(() => claimDataDirectory(directory)())).toEqual(['none', ''])
   })
 
-  it('is rejected while another cluster uses it, and is unlocked after the error', () => {
-    const stopCluster = lockDirectory(path.join(directory, 'cluster'), 'cluster.lock')
-    expect(errorOf(() => claimDataDirectory(directory))[0]).toBe('LOCKED')
+  it('is rejected while another cluster uses it, and the failed attempt leaves no lock file', () => {
+    const unlockCluster = lockDirectory(path.join(directory, 'cluster'), 'cluster.lock')
+    expect(errorCodeAndMessage(() => claimDataDirectory(directory))[0]).toBe('LOCKED')
     expect(fs.readdirSync(directory)).toEqual(['cluster'])
-    stopCluster()
-    expect(errorOf(() => claimDataDirectory(directory)())).toEqual(['none', ''])
+    unlockCluster()
+    expect(errorCodeAndMessage(() => claimDataDirectory(directory)())).toEqual(['none', ''])
   })
 
   it('is rejected if it is not writable, and the error names the path and the reason', () => {
     fs.writeFileSync(path.join(directory, 'file'), '')
-    const target = path.join(directory, 'file', 'below', 'deep')
-    const [code, message] = errorOf(() => claimDataDirectory(target))
+    const unwritablePath = path.join(directory, 'file', 'below', 'deep')
+    const [code, message] = errorCodeAndMessage(() => claimDataDirectory(unwritablePath))
     expect(code).toBe('NOT_WRITABLE')
-    expect(message).toContain(`The data directory ${target} cannot be written`)
-    expect(message).toContain(`part of the path is a file (ENOTDIR at ${path.dirname(target)})`)
+    expect(message).toContain(`The data directory ${unwritablePath} cannot be written`)
+    expect(message).toContain(`part of the path is a file (ENOTDIR at ${path.dirname(unwritablePath)})`)
   })
 
-  it('contains the cluster in a subfolder, or is the folder of a cluster', () => {
+  it('stores the cluster in a subfolder, unless the directory itself already contains a cluster', () => {
     expect(clusterDirectoryIn(directory)).toBe(path.join(directory, 'cluster'))
     fs.writeFileSync(path.join(directory, 'cluster.json'), '{}')
     expect(clusterDirectoryIn(directory)).toBe(directory)

@@ -1,6 +1,6 @@
 /**
  * The data directory of the app and of `npm run cluster`. A lock ensures that only one process uses it at a time. The
- * cluster is in the subfolder `cluster`.
+ * local cluster stores its data in the subfolder `cluster`.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -25,15 +25,16 @@ export function defaultDataDirectory(
 /**
  * Creates the directory if it is missing and locks it for this process.
  * @returns a function that releases the lock.
- * @throws DataDirectoryError LOCKED, NOT_WRITABLE; the message is one line for the user.
+ * @throws DataDirectoryError with the code `LOCKED` or `NOT_WRITABLE`. Its message is a single line that can be shown
+ * to the user.
  */
 export function claimDataDirectory(directory: string): () => void {
   const release = lockDirectory(directory, LOCK_FILE)
-  const cluster = clusterDirectoryIn(directory)
+  const clusterDirectory = clusterDirectoryIn(directory)
   try {
-    // Another cluster might already be using this directory. Check its lock here, so that the error appears before the
-    // local cluster starts.
-    if (fs.existsSync(cluster)) lockDirectory(cluster, 'cluster.lock')()
+    // Another process might already run a cluster in this directory. Acquire and release the cluster lock here, so that
+    // the error appears before the local cluster starts.
+    if (fs.existsSync(clusterDirectory)) lockDirectory(clusterDirectory, 'cluster.lock')()
   } catch (error) {
     release()
     throw error
@@ -42,8 +43,8 @@ export function claimDataDirectory(directory: string): () => void {
 }
 
 /**
- * Returns the folder of the local cluster: a subfolder of the data directory, or the data directory if it already is
- * the folder of a cluster.
+ * Returns the folder in which the local cluster stores its data. This is normally the subfolder `cluster`. If the data
+ * directory has a `cluster.json` and the subfolder has none, it is the data directory itself.
  */
 export function clusterDirectoryIn(directory: string): string {
   const subfolder = path.join(directory, 'cluster')

@@ -3,21 +3,24 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 
-const FILE = 'local-address.json'
+const ADDRESS_FILE_NAME = 'local-address.json'
 const LocalAddress = z.object({
-  /** Empty while the cluster of the app is stopped. */
+  /** Empty while the app's local cluster is stopped. */
   bootstrapServers: z.string(),
   schemaRegistry: z.string().nullable(),
-  /** The `client.properties` of `npm run cluster -- --security`. */
+  /** The path of `client.properties`. Set only if the cluster was started with `npm run cluster -- --security`. */
   propertiesFile: z.string().optional(),
-  /** The port on which the app runs queries. */
+  /** The port and token of the endpoint at which the running app accepts SQL queries. */
   sqlPort: z.object({ port: z.number(), token: z.string() }).optional(),
 })
 export type LocalAddress = z.infer<typeof LocalAddress>
 
-/** Returns a function that writes the address if it has changed. Null deletes it. Only the owner can read the file. */
+/**
+ * Returns a function that writes the address file if the address has changed. Passing null deletes the file. Only the
+ * owner of the file can read it.
+ */
 export function localAddressWriter(dataDirectory: string): (address: LocalAddress | null) => void {
-  const file = path.join(dataDirectory, FILE)
+  const file = path.join(dataDirectory, ADDRESS_FILE_NAME)
   let lastWrittenText = ''
   return (address) => {
     const text = JSON.stringify({ ...address, pid: process.pid })
@@ -30,20 +33,20 @@ export function localAddressWriter(dataDirectory: string): (address: LocalAddres
       }
       lastWrittenText = text
     } catch {
-      // The app works without the file. The command then needs --bootstrap.
+      // Ignore the error. The app works without the file, but `npm run sql` then needs `--bootstrap`.
     }
   }
 }
 
-/** Returns null if no process uses the data directory. */
+/** Reads the address file. Returns null if the file is missing, or if the process that wrote it has exited. */
 export function readLocalAddress(dataDirectory: string): LocalAddress | null {
   try {
     const { pid, ...address } = LocalAddress.extend({ pid: z.int().positive() }).parse(
-      JSON.parse(fs.readFileSync(path.join(dataDirectory, FILE), 'utf8')),
+      JSON.parse(fs.readFileSync(path.join(dataDirectory, ADDRESS_FILE_NAME), 'utf8')),
     )
     process.kill(pid, 0) // sends no signal, and throws if the process has ended
     return address
   } catch {
-    return null // the file is missing, or remains from a crash
+    return null // the file is missing, or the process that wrote it has crashed
   }
 }

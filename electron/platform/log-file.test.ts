@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { openAppLogger } from './log-file.ts'
 
-it('drops lines while the file cannot be written, and continues afterwards', () => {
+it('drops lines while the file cannot be written, and resumes logging when it is writable again', () => {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-log-'))
   onTestFinished(() => fs.rmSync(dataDirectory, { recursive: true }))
   const file = path.join(dataDirectory, 'logs', 'loupe.log')

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { createLogger, type Logger, type LogRecord } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 
-/** At this size, the file is renamed to `loupe.log.1` and replaces the previous file with this name. */
+/** When the log file reaches this size, it is renamed to `loupe.log.1`. This overwrites the previous `loupe.log.1`. */
 const MAX_LOG_BYTES = 5 * MIB
 
 /** Opens `<dataDirectory>/logs/loupe.log`. */
@@ -30,7 +30,7 @@ export function openAppLogger(dataDirectory: string, nowMs: () => number): Logge
       try {
         write(record)
       } catch {
-        // Drop the line. Logging a warning about a full disk must not crash the app.
+        // Drop the line. A failed log write, for example on a full disk, must not crash the app.
       }
       if (record.level === 'error')
         process.stderr.write(`loupe: ${record.message} ${JSON.stringify(record.fields)}\n`)

@@ -1,4 +1,7 @@
-/** Lists, creates and deletes ACLs of a secured cluster, and compares decisions with those of its broker. */
+/**
+ * Lists, creates and deletes ACLs of a secured cluster, and checks that Loupe's authorization decisions match the
+ * broker's.
+ */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -10,7 +13,7 @@ import type { ClusterChange } from '#contract/changes'
 import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../store/staged-changes-store.ts'
-import { connectionsIn, PLAINTEXT } from '../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT } from '../testing/connections-fixture.ts'
 import { createAclsService } from './acls/acls-service.ts'
 import { createChangesService } from './changes/changes-service.ts'
 import type { ActivityRecord } from './cluster-access.ts'
@@ -19,7 +22,7 @@ import { createUsersService } from './users/users-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-acls-'))
 const activity: ActivityRecord[] = []
-const connections = connectionsIn(dataDirectory, (entry) => activity.push(entry))
+const connections = createConnections(dataDirectory, (entry) => activity.push(entry))
 const context = () => ({ signal: new AbortController().signal })
 const acls = createAclsService(connections)
 const changes = createChangesService(connections, {
@@ -29,16 +32,16 @@ const changes = createChangesService(connections, {
 })
 
 let cluster: RunningCluster
-let admin: ConnectionId
-/** A client without a certificate is User:ANONYMOUS. */
-let anonymous: ConnectionId
+let adminConnectionId: ConnectionId
+/** A connection without a client certificate. Its principal is `User:ANONYMOUS`. */
+let anonymousConnectionId: ConnectionId
 
-async function save(
+async function saveConnection(
   name: string,
   settings: Partial<Parameters<typeof connections.service.save>[0]>,
   guard: GuardMode = 'open',
 ): Promise<ConnectionId> {
-  const saved = await connections.service.save(
+  const savedProfile = await connections.service.save(
     {
       name,
       bootstrapServers: cluster.bootstrap,
@@ -50,7 +53,7 @@ async function save(
     },
     context(),
   )
-  return ConnectionId.parse(saved.id)
+  return ConnectionId.parse(savedProfile.id)
 }
 
 beforeAll(async () => {
@@ -63,11 +66,11 @@ beforeAll(async () => {
   if (cluster.client === undefined) throw new TypeError('the cluster is secured')
   const { authority, username, password } = cluster.client
   const security = { ...NO_CONNECTION_SECURITY, trustStore: authority }
-  admin = await save('admin', {
+  adminConnectionId = await saveConnection('admin', {
     security: { ...security, protocol: 'SASL_SSL', mechanism: 'SCRAM-SHA-512', username },
     secrets: { password },
   })
-  anonymous = await save('anonymous', {
+  anonymousConnectionId = await saveConnection('anonymous', {
     bootstrapServers: cluster.listeners['CERTIFICATE'] ?? '',
     security: { ...security, protocol: 'SSL' },
   })
@@ -78,7 +81,7 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-const acl = (change: Partial<Acl>): Acl => ({
+const acl = (overrides: Partial<Acl>): Acl => ({
   principal: 'User:ANONYMOUS',
   host: '*',
   permission: 'ALLOW',
@@ -86,18 +89,21 @@ const acl = (change: Partial<Acl>): Acl => ({
   resourceType: 'TOPIC',
   pattern: 'PREFIXED',
   resourceName: 'orders',
-  ...change,
+  ...overrides,
 })
-const onCluster = acl({ resourceType: 'CLUSTER', pattern: 'LITERAL', resourceName: 'kafka-cluster' })
+const clusterAcl = acl({ resourceType: 'CLUSTER', pattern: 'LITERAL', resourceName: 'kafka-cluster' })
 
-const list = (connectionId: ConnectionId) => acls.list({ connectionId }, context())
-const apply = (...applied: readonly ClusterChange[]) =>
-  changes.apply({ connectionId: admin, changes: applied.map((change) => ({ change })) }, context())
+const listAcls = (connectionId: ConnectionId) => acls.list({ connectionId }, context())
+const apply = (...changesToApply: readonly ClusterChange[]) =>
+  changes.apply(
+    { connectionId: adminConnectionId, changes: changesToApply.map((change) => ({ change })) },
+    context(),
+  )
 
 describe('the list of ACLs', () => {
-  it('contains the ACLs, the super users and the default', async () => {
+  it('contains the ACLs, the super users and the value of `allow.everyone.if.no.acl.found`', async () => {
     await apply({ type: 'createAcl', acl: acl({ permission: 'DENY' }) })
-    expect(await list(admin)).toEqual({
+    expect(await listAcls(adminConnectionId)).toEqual({
       state: 'listed',
       acls: [acl({ permission: 'DENY' })],
       unknownCount: 0,
@@ -108,51 +114,58 @@ describe('the list of ACLs', () => {
   })
 
   it('requires the Describe permission on the cluster', async () => {
-    expect(await list(anonymous)).toEqual({ state: 'denied' })
-    await apply({ type: 'createAcl', acl: onCluster })
-    // The broker applies the new ACL when it has fetched it from the controller.
-    await expect.poll(() => list(anonymous)).toMatchObject({ acls: [onCluster], superUsers: null })
-    await apply({ type: 'deleteAcl', acl: onCluster })
+    expect(await listAcls(anonymousConnectionId)).toEqual({ state: 'denied' })
+    await apply({ type: 'createAcl', acl: clusterAcl })
+    // Poll, because the new ACL takes effect only after the broker has fetched it from the controller.
+    await expect
+      .poll(() => listAcls(anonymousConnectionId))
+      .toMatchObject({ acls: [clusterAcl], superUsers: null })
+    await apply({ type: 'deleteAcl', acl: clusterAcl })
   })
 
-  it('does not exist in a cluster without authorizer', async () => {
-    const open = await startCluster({ brokers: 1 })
+  it('has the state `no-authorizer` if the cluster has no authorizer', async () => {
+    const unsecuredCluster = await startCluster({ brokers: 1 })
     try {
-      const id = await save('open', { bootstrapServers: open.bootstrap })
-      expect(await list(id)).toEqual({ state: 'no-authorizer' })
+      const id = await saveConnection('open', { bootstrapServers: unsecuredCluster.bootstrap })
+      expect(await listAcls(id)).toEqual({ state: 'no-authorizer' })
       const [preview] = await changes.preview(
-        { connectionId: id, changes: [{ type: 'createAcl', acl: onCluster }] },
+        { connectionId: id, changes: [{ type: 'createAcl', acl: clusterAcl }] },
         context(),
       )
       expect(preview?.problem).toMatch(/No authorizer is configured/)
     } finally {
-      await open.stop()
+      await unsecuredCluster.stop()
     }
   })
 })
 
-describe('changes of ACLs', () => {
+describe('ACL changes', () => {
   it('show the equivalent kafka-acls command, and can be undone', async () => {
     const creation = {
       type: 'createAcl',
       acl: acl({ operation: 'DESCRIBE_CONFIGS', host: '10.0.0.4' }),
     } as const
-    const [preview] = await changes.preview({ connectionId: admin, changes: [creation] }, context())
+    const [preview] = await changes.preview(
+      { connectionId: adminConnectionId, changes: [creation] },
+      context(),
+    )
     expect(preview).toMatchObject({ before: null, after: 'Allow', problem: null })
     expect(preview?.command.replace(cluster.bootstrap, 'HOST')).toBe(
       'kafka-acls.sh --bootstrap-server HOST --command-config ./client.properties --add --allow-principal User:ANONYMOUS --allow-host 10.0.0.4 ' +
         '--operation DescribeConfigs --topic orders --resource-pattern-type prefixed',
     )
-    const [created] = await apply(creation)
-    expect(created).toMatchObject({ state: 'done', undo: { type: 'deleteAcl' } })
-    await expect.poll(async () => (await apply(creation))[0]?.error).toBe('This ACL exists already.')
+    const [creationResult] = await apply(creation)
+    expect(creationResult).toMatchObject({ state: 'done', undo: { type: 'deleteAcl' } })
+    await expect.poll(async () => (await apply(creation))[0]?.error).toBe('This ACL already exists.')
     const deletion = { type: 'deleteAcl', acl: creation.acl } as const
-    expect(await changes.preview({ connectionId: admin, changes: [deletion] }, context())).toMatchObject([
+    expect(
+      await changes.preview({ connectionId: adminConnectionId, changes: [deletion] }, context()),
+    ).toMatchObject([
       { property: 'DescribeConfigs on topics orders* from 10.0.0.4', before: 'Allow', after: 'none' },
     ])
-    const [undone] = created?.undo ? await apply(created.undo) : []
-    expect(undone).toMatchObject({ state: 'done', undo: creation })
-    await expect.poll(() => list(admin)).toMatchObject({ acls: [] })
+    const [undoResult] = creationResult?.undo ? await apply(creationResult.undo) : []
+    expect(undoResult).toMatchObject({ state: 'done', undo: creation })
+    await expect.poll(() => listAcls(adminConnectionId)).toMatchObject({ acls: [] })
   })
 
   it('require a confirmation on a protected connection', async () => {
@@ -164,21 +177,21 @@ describe('changes of ACLs', () => {
       username,
       trustStore: authority,
     } as const
-    const id = await save('typed', { security, secrets: { password } }, 'typed')
-    const applied = (confirmation: string) =>
+    const id = await saveConnection('typed', { security, secrets: { password } }, 'typed')
+    const applyWithConfirmation = (confirmation: string) =>
       changes.apply(
-        { connectionId: id, changes: [{ change: { type: 'createAcl', acl: onCluster } }], confirmation },
+        { connectionId: id, changes: [{ change: { type: 'createAcl', acl: clusterAcl } }], confirmation },
         context(),
       )
-    await expect((async () => applied('User:other'))()).rejects.toMatchObject({
+    await expect((async () => applyWithConfirmation('User:other'))()).rejects.toMatchObject({
       code: 'confirmation-required',
     })
-    expect(await list(admin)).toMatchObject({ acls: [] })
+    expect(await listAcls(adminConnectionId)).toMatchObject({ acls: [] })
   })
 })
 
-it('gives the same result as the broker', async () => {
-  const { admin: kafka } = connections.client(admin)
+it('makes the same authorization decisions as the broker', async () => {
+  const { admin: kafka } = connections.client(adminConnectionId)
   await kafka.createTopics(
     ['orders.eu', 'orders.us'].map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })),
   )
@@ -186,10 +199,10 @@ it('gives the same result as the broker', async () => {
     { type: 'createAcl', acl: acl({ operation: 'READ' }) },
     { type: 'createAcl', acl: acl({ permission: 'DENY', pattern: 'LITERAL', resourceName: 'orders.us' }) },
   )
-  const decide = async (resourceName: string) =>
-    acls.ask(
+  const checkDescribeAccess = async (resourceName: string) =>
+    acls.checkAccess(
       {
-        connectionId: admin,
+        connectionId: adminConnectionId,
         question: {
           principal: 'User:ANONYMOUS',
           host: '127.0.0.1',
@@ -200,14 +213,14 @@ it('gives the same result as the broker', async () => {
       },
       context(),
     )
-  const visible = async () => [
+  const listVisibleTopics = async () => [
     ...(
-      await connections.client(anonymous).metadata({ fresh: true, signal: context().signal })
+      await connections.client(anonymousConnectionId).metadata({ fresh: true, signal: context().signal })
     ).topics.keys(),
   ]
-  await expect.poll(visible).toEqual(['orders.eu'])
-  expect(await decide('orders.eu')).toMatchObject({ isAllowed: true, decidedBy: 'allow' })
-  expect(await decide('orders.us')).toMatchObject({ isAllowed: false, decidedBy: 'deny' })
+  await expect.poll(listVisibleTopics).toEqual(['orders.eu'])
+  expect(await checkDescribeAccess('orders.eu')).toMatchObject({ isAllowed: true, decidedBy: 'allow' })
+  expect(await checkDescribeAccess('orders.us')).toMatchObject({ isAllowed: false, decidedBy: 'deny' })
 })
 
 it('sets the password of a user, replaces it and deletes the user', async () => {
@@ -224,7 +237,7 @@ it('sets the password of a user, replaces it and deletes the user', async () => 
       username: 'alice',
       trustStore: cluster.client?.authority ?? '',
     } as const
-    const id = await save(`login ${loginCount}`, { security, secrets: { password } })
+    const id = await saveConnection(`login ${loginCount}`, { security, secrets: { password } })
     return connections
       .client(id)
       .metadata({ signal: context().signal })
@@ -233,32 +246,37 @@ it('sets the password of a user, replaces it and deletes the user', async () => 
         () => 'rejected',
       )
   }
-  const namesOf = async () => (await users.list({ connectionId: admin }, context()))?.map(({ name }) => name)
+  const listUserNames = async () =>
+    (await users.list({ connectionId: adminConnectionId }, context()))?.map(({ name }) => name)
 
   const change = { type: 'setPassword', user, mechanism } as const
-  await changes.stage({ connectionId: admin, changes: [{ ...change, password: 'first-secret' }] }, context())
-  expect(new StagedChangesStore(dataDirectory, silentLogger).get(admin)).toEqual([change])
+  await changes.stage(
+    { connectionId: adminConnectionId, changes: [{ ...change, password: 'first-secret' }] },
+    context(),
+  )
+  expect(new StagedChangesStore(dataDirectory, silentLogger).get(adminConnectionId)).toEqual([change])
   expect(await apply(change)).toMatchObject([{ state: 'done', undo: { type: 'deleteUser', user } }])
   await expect.poll(() => logIn('first-secret')).toBe('accepted')
-  expect(await users.list({ connectionId: admin }, context())).toContainEqual({
+  expect(await users.list({ connectionId: adminConnectionId }, context())).toContainEqual({
     name: 'alice',
     mechanisms: [mechanism],
   })
-  expect(await apply(change)).toMatchObject([{ error: expect.stringContaining('enter the password again') }])
+  expect(await apply(change)).toMatchObject([{ error: expect.stringContaining('Enter the password again') }])
   await apply({ ...change, password: 'second-secret' })
   await expect.poll(() => logIn('first-secret')).toBe('rejected')
   expect(await logIn('second-secret')).toBe('accepted')
 
   await apply({ type: 'deleteUser', user })
-  await expect.poll(namesOf).not.toContain('alice')
+  await expect.poll(listUserNames).not.toContain('alice')
   expect(await logIn('second-secret')).toBe('rejected')
   expect(activity.filter(({ objectName }) => objectName === 'alice')).toHaveLength(4)
   expect(JSON.stringify(activity)).not.toContain('-secret')
-  expect(await users.list({ connectionId: anonymous }, context())).toBeNull()
+  expect(await users.list({ connectionId: anonymousConnectionId }, context())).toBeNull()
 })
 
 it('sets a quota and undoes the change', async () => {
-  const listQuotas = () => createQuotasService(connections).list({ connectionId: admin }, context())
+  const listQuotas = () =>
+    createQuotasService(connections).list({ connectionId: adminConnectionId }, context())
   const entity = { user: 'billing', 'client-id': null }
   const change = { type: 'quota', entity, quota: 'producer_byte_rate', value: 1_024 } as const
   const undo = { ...change, value: null }
@@ -275,10 +293,10 @@ it('sets a quota and undoes the change', async () => {
 it('names the missing permission when a call is denied', async () => {
   const name = 'guarded'
   await connections
-    .client(admin)
+    .client(adminConnectionId)
     .admin.createTopics([{ name, partitionCount: 1, replicationFactor: 1, configs: new Map() }])
   await apply({ type: 'createAcl', acl: acl({ resourceName: name }) })
-  const client = connections.client(anonymous)
+  const client = connections.client(anonymousConnectionId)
   await expect.poll(async () => (await client.metadata({ fresh: true })).topics.has(name)).toBe(true)
   const [configs] = await client.admin.describeConfigs([{ type: 'topic', name }])
   expect(configs?.error?.message).toContain('DescribeConfigs on the topic')

@@ -4,9 +4,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { type RunningCluster, startCluster, systemRuntime } from '#broker'
-import { PATIENCE_MS } from '#broker/testing/time-limits'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import type { ConnectionId } from '#contract/values'
-import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import { createBrokersService } from './brokers/brokers-service.ts'
 import { ClusterWatches } from './brokers/cluster-watches.ts'
 import type { Connections } from './connections/connections-service.ts'
@@ -16,9 +16,9 @@ import { createTopicsService } from './topics/topics-service.ts'
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-down-'))
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
-const KILLED_ID = 2
+const KILLED_BROKER_ID = 2
 
-const watchesOf = (access: Connections) => new ClusterWatches({ access, clock, localNodes: null })
+const createClusterWatches = (access: Connections) => new ClusterWatches({ access, clock, localNodes: null })
 
 let cluster: RunningCluster
 let connections: Connections
@@ -33,24 +33,24 @@ beforeAll(async () => {
       'offsets.topic.replication.factor': '1',
     },
   })
-  connections = connectionsIn(dataDirectory)
+  connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap)
   const topics = createTopicsService(connections, clock)
   await topics.create(
     { connectionId, name: 'orders', partitionCount: 4, replicationFactor: 1, configs: {} },
     context(),
   )
-  // The first commit creates the offsets topic, whose partitions have leaders on both brokers.
+  // The first offset commit creates the offsets topic, whose partitions have leaders on both brokers.
   await connections
     .client(connectionId)
     .admin.alterGroupOffsets('readers', [{ topic: 'orders', partition: 0, offset: 0 }])
-  await cluster.supervisor.act(KILLED_ID, 'kill')
-  const brokers = createBrokersService(connections, watchesOf(connections))
+  await cluster.supervisor.act(KILLED_BROKER_ID, 'kill')
+  const brokers = createBrokersService(connections, createClusterWatches(connections))
   await vi.waitFor(async () => {
     const summary = await brokers.summary({ connectionId }, context())
     expect(summary.brokers.some(({ isFenced }) => isFenced)).toBe(true)
     expect(summary.leaderlessCount).toBeGreaterThan(0)
-  }, PATIENCE_MS)
+  }, WAIT_TIMEOUT_MS)
 })
 
 afterAll(async () => {
@@ -63,7 +63,7 @@ describe('a cluster with a broker that is down', () => {
   it('reports the broker as unreachable in the group list, because its groups might be missing', async () => {
     const groups = createGroupsService(connections, clock)
     await expect(groups.list({ connectionId }, context())).resolves.toMatchObject({
-      unreachable: [KILLED_ID],
+      unreachable: [KILLED_BROKER_ID],
     })
   })
 
@@ -73,13 +73,13 @@ describe('a cluster with a broker that is down', () => {
     expect(stats).toMatchObject({ recordCount: 0, isPartial: true, error: null })
   })
 
-  it('counts no replica of the broker as in sync', async () => {
-    const { brokers } = await createBrokersService(connections, watchesOf(connections)).summary(
+  it('counts all replicas on the killed broker as out of sync', async () => {
+    const { brokers } = await createBrokersService(connections, createClusterWatches(connections)).summary(
       { connectionId },
       context(),
     )
-    const killed = brokers.find(({ id }) => id === KILLED_ID)
-    expect(killed?.partitionCount).toBeGreaterThan(0)
-    expect(killed?.outOfSyncCount).toBe(killed?.partitionCount)
+    const killedBroker = brokers.find(({ id }) => id === KILLED_BROKER_ID)
+    expect(killedBroker?.partitionCount).toBeGreaterThan(0)
+    expect(killedBroker?.outOfSyncCount).toBe(killedBroker?.partitionCount)
   })
 })

@@ -1,5 +1,5 @@
 /** The Kafka clients of a worker thread, one for each cluster. */
-import { KafkaClient, runtimeWith } from '#broker'
+import { createClientRuntime, KafkaClient } from '#broker'
 import type { ClusterAddress } from './cluster-access.ts'
 
 /** Maximum number of open clients. The least recently used client is closed first. */
@@ -13,18 +13,18 @@ export class ClientCache {
     this.#clientId = clientId
   }
 
-  /** Returns the same client for the same address. */
+  /** Returns the cached client for these bootstrap servers and access settings, or creates a new client. */
   clientFor({ bootstrapServers, access }: Omit<ClusterAddress, 'schemaRegistry'>): KafkaClient {
     const key = JSON.stringify([bootstrapServers, access])
     const client =
       this.#clients.get(key) ??
-      new KafkaClient({ bootstrapServers, clientId: this.#clientId, runtime: runtimeWith(access) })
+      new KafkaClient({ bootstrapServers, clientId: this.#clientId, runtime: createClientRuntime(access) })
     this.#clients.delete(key)
     this.#clients.set(key, client)
-    const [oldest] = this.#clients
-    if (this.#clients.size > MAX_CLIENTS && oldest !== undefined) {
-      this.#clients.delete(oldest[0])
-      void oldest[1].close()
+    const [leastRecentlyUsedEntry] = this.#clients
+    if (this.#clients.size > MAX_CLIENTS && leastRecentlyUsedEntry !== undefined) {
+      this.#clients.delete(leastRecentlyUsedEntry[0])
+      void leastRecentlyUsedEntry[1].close()
     }
     return client
   }

@@ -1,6 +1,7 @@
 /**
- * Gives services access to clusters: a client for each connection, read-only and confirmation checks for every change,
- * and messages for Kafka errors. The connections service implements it.
+ * Defines `ClusterAccess`, through which services get the Kafka client of a connection and run the read-only and
+ * confirmation checks. The connections service implements this interface. This file also converts Kafka errors to
+ * messages for the user.
  */
 
 import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
@@ -10,7 +11,7 @@ import type { HttpEndpoint } from '#broker/http/http-client'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { type MaskingRules } from '#contract/settings'
-import { commandConfigOf, shellCommand } from '#contract/shell-command'
+import { commandConfigArgs, shellCommand } from '#contract/shell-command'
 import type { ConnectionId } from '#contract/values'
 import { asSentence } from './sentence.ts'
 
@@ -19,7 +20,7 @@ export interface GuardedChange {
   readonly connectionId: ConnectionId
   /** The change as text, for example `delete topic`. */
   readonly action: string
-  /** The name that the user must type in `typed` mode. */
+  /** The name that the user must type if the connection requires typed confirmation. */
   readonly objectName: string
   readonly confirmation?: string | undefined
 }
@@ -29,11 +30,14 @@ export interface ClusterAddress {
   readonly bootstrapServers: readonly string[]
   /** The TLS, SASL and proxy settings; null if the connection uses none. */
   readonly access: ClientAccess | null
-  /** Null without a registry. */
+  /** Null if the connection has no schema registry. */
   readonly schemaRegistry: HttpEndpoint | null
   /** The folder in which displayed CLI commands expect certificates and client properties (see `securityFolderOf`). */
   readonly securityFolder?: string | undefined
-  /** Present while masking is on. Apply it with `Masker` to every record that is shown or exported. */
+  /**
+   * The masking rules, or undefined if masking is off. Use `Masker` to apply the rules to every record that is shown or
+   * exported.
+   */
   readonly masking?: MaskingRules | undefined
 }
 
@@ -53,7 +57,7 @@ export interface ActivityRecord {
   readonly command: string | null
   /** The change that restores the previous value. */
   readonly undo?: ClusterChange | null
-  /** The applied change. An earlier entry whose `undo` equals it is marked as undone. */
+  /** The applied change. If it equals the `undo` of an earlier entry, that entry is marked as undone. */
   readonly change?: ClusterChange
 }
 
@@ -61,14 +65,16 @@ export interface ActivityRecord {
 export type RecordActivity = (entry: ActivityRecord) => void
 
 export interface ClusterAccess {
-  /** @throws AppError not-found, not-connected. */
+  /** @throws AppError with code `not-found` or `not-connected`. */
   client(connectionId: ConnectionId): KafkaClient
-  /** The address with which another thread connects to the cluster. @throws AppError not-found, not-connected. */
+  /** Returns the settings that a worker thread needs to connect to the cluster. Throws the same errors as `client`. */
   address(connectionId: ConnectionId): ClusterAddress
-  /** @throws AppError read-only, confirmation-required, not-found. */
+  /**
+   * Checks that the change is allowed. @throws AppError with code `read-only`, `confirmation-required` or `not-found`.
+   */
   guard(change: GuardedChange): void
   /** Writes a successful or failed change to the activity log. */
-  readonly record: RecordActivity
+  readonly recordActivity: RecordActivity
 }
 
 /**
@@ -79,7 +85,7 @@ export interface LoggedChange<T> extends GuardedChange {
   readonly log: {
     readonly action: string
     readonly command: readonly string[] | null
-    /** Describes the result for the log. Sets `error` if part of the change failed. */
+    /** Describes the result for the log. It must set `error` if part of the change failed. */
     readonly outcome: (result: T) => { readonly after: string | null; readonly error?: string | null }
   }
 }
@@ -92,8 +98,8 @@ export async function makeChange<T>(
 ): Promise<T> {
   access.guard(change)
   const { connectionId, objectName, log } = change
-  const record = ({ after, error = null }: ReturnType<typeof log.outcome>) =>
-    access.record({
+  const logOutcome = ({ after, error = null }: ReturnType<typeof log.outcome>) =>
+    access.recordActivity({
       connectionId,
       action: log.action,
       objectName,
@@ -104,10 +110,10 @@ export async function makeChange<T>(
     })
   try {
     const result = await run()
-    record(log.outcome(result))
+    logOutcome(log.outcome(result))
     return result
   } catch (error) {
-    record({ after: null, error: describeError(toAppError(error, log.action)) })
+    logOutcome({ after: null, error: describeError(toAppError(error, log.action)) })
     throw error
   }
 }
@@ -121,12 +127,12 @@ export function kafkaCommand(
     tool,
     '--bootstrap-server',
     bootstrapServers.join(','),
-    ...commandConfigOf(securityFolder),
+    ...commandConfigArgs(securityFolder),
     ...args,
   ])
 }
 
-const CODES: Readonly<Record<string, AppErrorCode>> = {
+const APP_ERROR_CODES: Readonly<Record<string, AppErrorCode>> = {
   UNKNOWN_TOPIC_OR_PARTITION: 'not-found',
   UNKNOWN_TOPIC_ID: 'not-found',
   GROUP_ID_NOT_FOUND: 'not-found',
@@ -150,33 +156,36 @@ const CODES: Readonly<Record<string, AppErrorCode>> = {
 }
 
 /** Converts a Kafka error to an `AppError`. Other errors are returned unchanged. */
-export function toAppError(error: unknown, activity: string): unknown {
+export function toAppError(error: unknown, operationName: string): unknown {
   if (error instanceof AppError) return error
   if (error instanceof NetworkError) {
-    return new AppError('not-connected', `${activity} failed: ${asSentence(error.message)}`, {
+    return new AppError('not-connected', `${operationName} failed: ${asSentence(error.message)}`, {
       isRetriable: true,
       cause: error,
     })
   }
   if (!(error instanceof KafkaError)) return error
-  const message = `${activity} failed: ${asSentence(error.message)} (${error.errorName})`
-  return new AppError(CODES[error.errorName] ?? 'broker-error', message, {
+  const message = `${operationName} failed: ${asSentence(error.message)} (${error.errorName})`
+  return new AppError(APP_ERROR_CODES[error.errorName] ?? 'broker-error', message, {
     isRetriable: error.isRetriable,
     detail: { kafkaError: error.errorName },
     cause: error,
   })
 }
 
-/** Runs `task` and converts its Kafka errors. The message starts with `activity`, for example `Listing topics`. */
-export async function asAppErrors<T>(activity: string, task: () => Promise<T>): Promise<T> {
+/**
+ * Runs `task` and converts its Kafka errors. The error message starts with `operationName`, for example `Listing
+ * topics`.
+ */
+export async function asAppErrors<T>(operationName: string, task: () => Promise<T>): Promise<T> {
   try {
     return await task()
   } catch (error) {
-    throw toAppError(error, activity)
+    throw toAppError(error, operationName)
   }
 }
 
 /** Formats an error that affects only one item of a result, such as one partition. */
-export function rowError(error: KafkaError | null): string | null {
+export function formatItemError(error: KafkaError | null): string | null {
   return error === null ? null : `${asSentence(describeError(error))} (${error.errorName})`
 }

@@ -2,8 +2,8 @@
 import type { ConfigDescription } from '#broker'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
 
-/** Kafka's config source ids. */
-const SOURCES: Readonly<Record<number, ConfigSource>> = {
+/** Maps Kafka's `ConfigSource` ids to names. */
+const SOURCES_BY_ID: Readonly<Record<number, ConfigSource>> = {
   1: 'topic',
   2: 'broker',
   3: 'brokerDefault',
@@ -12,8 +12,8 @@ const SOURCES: Readonly<Record<number, ConfigSource>> = {
   8: 'group',
 }
 
-/** Kafka's config type ids. */
-const TYPES = [
+/** The names of Kafka's config types. The index is the type id. */
+const TYPES_BY_ID = [
   '',
   'BOOLEAN',
   'STRING',
@@ -26,7 +26,7 @@ const TYPES = [
   'PASSWORD',
 ] as const
 
-/** Sorted by name. */
+/** Returns the entries sorted by name. */
 export function toConfigEntries(configs: readonly ConfigDescription[]): ConfigEntry[] {
   return [...configs].sort((a, b) => a.name.localeCompare(b.name)).map(toConfigEntry)
 }
@@ -38,17 +38,18 @@ function toConfigEntry(config: ConfigDescription): ConfigEntry {
     value,
     source: sourceOf(sourceId),
   }))
-  const inherited = synonyms.find((synonym) => synonym.source !== source)
+  const inheritedSynonym = synonyms.find((synonym) => synonym.source !== source)
   return {
     name: config.name,
     value: config.value,
     source,
     isReadOnly: config.isReadOnly,
     isSensitive: config.isSensitive,
-    type: TYPES[config.typeId] ?? '',
+    type: TYPES_BY_ID[config.typeId] ?? '',
     documentation: config.documentation ?? '',
     synonyms,
-    defaultValue: source === 'default' ? config.value : inMilliseconds(config.name, inherited ?? null),
+    defaultValue:
+      source === 'default' ? config.value : convertSynonymValue(config.name, inheritedSynonym ?? null),
   }
 }
 
@@ -56,21 +57,21 @@ function toConfigEntry(config: ConfigDescription): ConfigEntry {
  * Factors that convert broker configs in hours or minutes to milliseconds. For example, `log.retention.hours` is a
  * synonym of `retention.ms`.
  */
-const UNITS_MS: readonly (readonly [string, number])[] = [
+const MS_PER_UNIT_SUFFIX: readonly (readonly [string, number])[] = [
   ['.hours', 3_600_000],
   ['.minutes', 60_000],
 ]
 
-/** Converts the value of a synonym to the unit of the config. */
-function inMilliseconds(
+/** Returns the value of a synonym. If the config `name` ends in `.ms`, converts the value to milliseconds. */
+function convertSynonymValue(
   name: string,
   synonym: { readonly name: string; readonly value: string | null } | null,
 ): string | null {
   if (synonym === null || synonym.value === null || !name.endsWith('.ms')) return synonym?.value ?? null
-  const factor = UNITS_MS.find(([suffix]) => synonym.name.endsWith(suffix))?.[1] ?? 1
+  const factor = MS_PER_UNIT_SUFFIX.find(([suffix]) => synonym.name.endsWith(suffix))?.[1] ?? 1
   return factor === 1 ? synonym.value : String(Number(synonym.value) * factor)
 }
 
 function sourceOf(id: number): ConfigSource {
-  return SOURCES[id] ?? 'unknown'
+  return SOURCES_BY_ID[id] ?? 'unknown'
 }

@@ -6,12 +6,15 @@ import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { ProtoSchema } from '#contract/proto-schema'
 
 /**
- * Caches codecs by `ProtoSchema` instance, so that a scan parses its `.proto` files once. A string is a cached parse
- * error.
+ * Caches codecs by `ProtoSchema` instance, so that a scan parses its `.proto` files once. If parsing fails, the error
+ * message is cached instead of a codec.
  */
 const codecs = new WeakMap<ProtoSchema, SchemaCodec | string>()
 
-/** Decodes a payload with the `.proto` files of the user. Returns the reason if the files or the bytes are invalid. */
+/**
+ * Decodes a payload with `.proto` files that the user has provided. If the files or the bytes are invalid, the result
+ * contains the reason.
+ */
 export function decodeProtobuf(bytes: Buffer, schema: ProtoSchema): DecodeResult {
   const codec =
     codecs.get(schema) ?? resultOrReason(() => openPlainProtobufCodec(schema.files, schema.message))

@@ -5,7 +5,7 @@ import { AppError } from '#contract/errors'
 
 /**
  * Returns the path of an export file, with a timestamp in its name. If `folder` is blank, the Downloads folder is used.
- * @throws AppError invalid-input for a folder that is not absolute.
+ * @throws AppError with code `invalid-input` if `folder` is not an absolute path.
  */
 export function exportFilePath({
   folder,
@@ -18,15 +18,15 @@ export function exportFilePath({
   readonly format: string
   readonly nowMs: number
 }): string {
-  const target = folder.trim() === '' ? downloadsFolder() : folder.trim()
-  if (!path.isAbsolute(target)) {
+  const targetFolder = folder.trim() === '' ? downloadsFolder() : folder.trim()
+  if (!path.isAbsolute(targetFolder)) {
     throw new AppError(
       'invalid-input',
-      `“${target}” is not an absolute path. Enter a path such as ${downloadsFolder()}.`,
+      `“${targetFolder}” is not an absolute path. Enter a path such as ${downloadsFolder()}.`,
     )
   }
   const time = new Date(nowMs).toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15)
-  return path.join(target, `${name}-${time}.${format}`)
+  return path.join(targetFolder, `${name}-${time}.${format}`)
 }
 
 function downloadsFolder(): string {

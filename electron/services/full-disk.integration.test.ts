@@ -12,7 +12,7 @@ import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
 import type { Sample } from './history/snapshot-samples.ts'
 import { SNAPSHOTS_SCHEMA, Snapshots } from './offsets/snapshots.ts'
 
-const CONNECTION = ConnectionId.parse('disk')
+const CONNECTION_ID = ConnectionId.parse('disk')
 const PARTITION_COUNT = 20_000
 const MAX_SAMPLES = 200
 
@@ -27,10 +27,10 @@ function mountSmallDisk(): string | null {
   }
 }
 
-const disk = mountSmallDisk()
+const mountPoint = mountSmallDisk()
 
-describe.runIf(disk !== null)('a full disk', () => {
-  const dataDirectory = disk ?? ''
+describe.runIf(mountPoint !== null)('a full disk', () => {
+  const dataDirectory = mountPoint ?? ''
   const schema = HISTORY_SCHEMA + SNAPSHOTS_SCHEMA
   const database = new Database({ dataDirectory, logger: silentLogger, schema })
   afterAll(async () => {
@@ -39,50 +39,54 @@ describe.runIf(disk !== null)('a full disk', () => {
     fs.rmdirSync(dataDirectory)
   })
 
-  it('loses samples but keeps offset snapshots, and resumes when space is free', async () => {
-    const filler = path.join(dataDirectory, 'filler')
-    fs.writeFileSync(filler, Buffer.alloc(8_000_000))
+  it('rejects new samples but still saves offset snapshots, and stores samples again after space is freed', async () => {
+    const fillerFile = path.join(dataDirectory, 'filler')
+    fs.writeFileSync(fillerFile, Buffer.alloc(8_000_000))
     const store = new HistoryStore(database)
     const samples = Array.from({ length: PARTITION_COUNT }, (_, partition): Sample => {
       const counts = { lagRecords: partition * 7919, consumedCount: partition * 31, producedCount: partition }
       return { groupId: 'billing', topic: 'orders', partition, ...counts }
     })
-    const add = (index: number) => store.add(CONNECTION, { timeMs: index * 10_000, seconds: 10, samples })
+    const addSample = (index: number) =>
+      store.add(CONNECTION_ID, { timeMs: index * 10_000, seconds: 10, samples })
     let failure: unknown = null
     for (let index = 1; index <= MAX_SAMPLES && failure === null; index += 1)
-      await add(index).catch((error: unknown) => (failure = error))
+      await addSample(index).catch((error: unknown) => (failure = error))
     expect(String(failure)).toMatch(/space|full|disk|write/i)
     expect(store.storageProblem).toBe('The disk that holds the data directory is full.')
     const snapshots = new Snapshots({ database, clock: systemRuntime.clock, logger: silentLogger })
-    const group = { connectionId: CONNECTION, groupId: 'billing' }
+    const group = { connectionId: CONNECTION_ID, groupId: 'billing' }
     const offsets = [{ topic: 'orders', partition: 0, offset: 4, metadata: 'm' }]
     const { id } = await snapshots.save(group, { reason: 'Before: Earliest', offsets })
     expect(await snapshots.offsetsOf(group, id)).toEqual(offsets)
-    fs.rmSync(filler)
-    await expect.poll(() => add(MAX_SAMPLES + 1).then(() => 'stored', String)).toBe('stored')
+    fs.rmSync(fillerFile)
+    await expect.poll(() => addSample(MAX_SAMPLES + 1).then(() => 'stored', String)).toBe('stored')
     expect(store.storageProblem).toBeNull()
   })
 
-  it('keeps the samples if the hourly cleanup or the start of the app fails', async () => {
+  it('keeps the stored samples if the retention cleanup or a schema upgrade fails', async () => {
     const countSamples = async () =>
       (await database.run('SELECT count(*) AS count FROM history_partitions'))[0]
-    const before = await countSamples()
-    const filler = path.join(dataDirectory, 'filler')
-    const fill = () => expect(() => fs.writeFileSync(filler, Buffer.alloc(20_000_000))).toThrow('ENOSPC')
-    fill()
-    await expect(new HistoryStore(database).tidy(0)).rejects.toThrow(/space/)
-    fs.rmSync(filler)
-    expect(await countSamples()).toEqual(before)
+    const countBefore = await countSamples()
+    const fillerFile = path.join(dataDirectory, 'filler')
+    const fillDisk = () =>
+      expect(() => fs.writeFileSync(fillerFile, Buffer.alloc(20_000_000))).toThrow('ENOSPC')
+    fillDisk()
+    await expect(new HistoryStore(database).applyRetention(0)).rejects.toThrow(/space/)
+    fs.rmSync(fillerFile)
+    expect(await countSamples()).toEqual(countBefore)
     await database.close()
-    fill()
-    const updated = new Database({
+    fillDisk()
+    const upgradedDatabase = new Database({
       dataDirectory,
       logger: silentLogger,
       schema: 'CREATE TABLE added (a INTEGER)',
     })
-    await expect(updated.run('SELECT 1')).rejects.toThrow(/space/)
-    fs.rmSync(filler)
-    expect(await updated.run('SELECT count(*) AS count FROM history_partitions')).toEqual([before])
-    await updated.close()
+    await expect(upgradedDatabase.run('SELECT 1')).rejects.toThrow(/space/)
+    fs.rmSync(fillerFile)
+    expect(await upgradedDatabase.run('SELECT count(*) AS count FROM history_partitions')).toEqual([
+      countBefore,
+    ])
+    await upgradedDatabase.close()
   })
 })

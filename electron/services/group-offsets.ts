@@ -1,9 +1,11 @@
-/** Reads groups with their committed offsets, or with the start offsets of share groups. */
+/**
+ * Reads groups and their offsets. These are start offsets for share groups, and committed offsets for all other groups.
+ */
 
 import type { CommittedOffset, GroupDescription, KafkaClient, KafkaError, ShareOffset } from '#broker'
 import { clampInt64, type Int64 } from '#broker/base/int64'
 
-/** Timeout of requests to a group coordinator. It is long, because no other broker can answer. */
+/** Timeout of requests to a group coordinator. It is long, because the request cannot be retried on another broker. */
 export const COORDINATOR_TIMEOUT_MS = 10_000
 
 export interface GroupOffset {
@@ -24,55 +26,63 @@ export interface GroupWithOffsets {
   readonly offsets: readonly GroupOffset[]
 }
 
-type ReadLimits = { readonly signal: AbortSignal; readonly timeoutMs?: number }
+type RequestOptions = { readonly signal: AbortSignal; readonly timeoutMs?: number }
 
 /** Returns one entry per group, in the requested order. Offsets are read only for groups that can be described. */
 export async function readGroupsWithOffsets(
   client: KafkaClient,
   groupIds: readonly string[],
-  limits: ReadLimits,
+  requestOptions: RequestOptions,
 ): Promise<GroupWithOffsets[]> {
-  const groups = await client.admin.describeGroups(groupIds, limits)
-  const readable = groups.filter(({ error }) => error === null)
-  const idsOf = (isShare: boolean) =>
-    readable.filter(({ kind }) => (kind === 'share') === isShare).map(({ groupId }) => groupId)
-  const groupsWithOffsets = await readOffsetsOfGroups(
+  const groups = await client.admin.describeGroups(groupIds, requestOptions)
+  const describedGroups = groups.filter(({ error }) => error === null)
+  const selectGroupIds = (isShare: boolean) =>
+    describedGroups.filter(({ kind }) => (kind === 'share') === isShare).map(({ groupId }) => groupId)
+  const offsetsByGroupId = await readOffsetsOfGroups(
     client,
-    { committed: idsOf(false), shared: idsOf(true) },
-    limits,
+    { consumerGroups: selectGroupIds(false), shareGroups: selectGroupIds(true) },
+    requestOptions,
   )
   return groups.map((group) => {
-    const { error = null, offsets = [] } = groupsWithOffsets.get(group.groupId) ?? {}
+    const { error = null, offsets = [] } = offsetsByGroupId.get(group.groupId) ?? {}
     return { group, error: group.error ?? error, offsets }
   })
 }
 
-/** Returns the offsets by group id. Share groups use a different API from groups with committed offsets. */
+/**
+ * Returns the offsets by group id. Share groups need the DescribeShareGroupOffsets API. All other groups use
+ * OffsetFetch.
+ */
 export async function readOffsetsOfGroups(
   client: KafkaClient,
-  groupIds: { readonly committed: readonly string[]; readonly shared: readonly string[] },
-  limits: ReadLimits,
+  groupIds: { readonly consumerGroups: readonly string[]; readonly shareGroups: readonly string[] },
+  requestOptions: RequestOptions,
 ): Promise<ReadonlyMap<string, Pick<GroupWithOffsets, 'error' | 'offsets'>>> {
-  const [committed, shared] = await Promise.all([
-    client.admin.listGroupOffsets(groupIds.committed, limits),
-    client.admin.listShareGroupOffsets(groupIds.shared, limits),
+  const [consumerGroups, shareGroups] = await Promise.all([
+    client.admin.listGroupOffsets(groupIds.consumerGroups, requestOptions),
+    client.admin.listShareGroupOffsets(groupIds.shareGroups, requestOptions),
   ])
   return new Map<string, Pick<GroupWithOffsets, 'error' | 'offsets'>>([
-    ...committed.map((one) => [one.groupId, { ...one, offsets: one.partitions.map(fromCommitted) }] as const),
-    ...shared.map((one) => [one.groupId, { ...one, offsets: one.partitions.map(fromShare) }] as const),
+    ...consumerGroups.map(
+      (result) =>
+        [result.groupId, { ...result, offsets: result.partitions.map(fromCommittedOffset) }] as const,
+    ),
+    ...shareGroups.map(
+      (result) => [result.groupId, { ...result, offsets: result.partitions.map(fromShareOffset) }] as const,
+    ),
   ])
 }
 
-function fromCommitted({ topic, partition, offset, metadata, error }: CommittedOffset): GroupOffset {
+function fromCommittedOffset({ topic, partition, offset, metadata, error }: CommittedOffset): GroupOffset {
   return { topic, partition, offset: offset < 0 ? null : offset, reportedLag: null, metadata, error }
 }
 
-function fromShare({ topic, partition, startOffset, lagRecords, error }: ShareOffset): GroupOffset {
+function fromShareOffset({ topic, partition, startOffset, lagRecords, error }: ShareOffset): GroupOffset {
   return { topic, partition, offset: startOffset, reportedLag: lagRecords, metadata: '', error }
 }
 
 /** Returns the number of records that the group has not read or acknowledged, or null if it is unknown. */
-export function lagAt(
+export function computeLag(
   group: Pick<GroupDescription, 'kind'>,
   { offset, reportedLag }: Pick<GroupOffset, 'offset' | 'reportedLag'>,
   endOffset: number | null,

@@ -8,7 +8,7 @@ import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
 import type { ConnectionId } from '#contract/values'
 import { Database } from '../store/database.ts'
-import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import { createHistoryService } from './history/history-service.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
 import { SAMPLE_INTERVAL_MS, Sampler } from './history/sampler.ts'
@@ -17,13 +17,13 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sampler-'))
 const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
-let connections: ReturnType<typeof connectionsIn>
+let connections: ReturnType<typeof createConnections>
 let connectionId: ConnectionId
 let database: Database
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
-  connections = connectionsIn(dataDirectory)
+  connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap)
   database = new Database({ dataDirectory, logger: silentLogger, schema: HISTORY_SCHEMA })
 })
@@ -49,29 +49,35 @@ describe('the sampler', () => {
       client: () => client,
     })
     const service = createHistoryService({ store, clock, latestSnapshot: (id) => sampler.latestSnapshot(id) })
-    const sampleCount = async () =>
+    const countSamples = async () =>
       (await database.run('SELECT * FROM history_partitions WHERE lag IS NOT NULL')).length
     clock.advance(SAMPLE_INTERVAL_MS)
-    await expect.poll(sampleCount).toBe(1)
+    await expect.poll(countSamples).toBe(1)
     const producer = client.producer()
     for (let index = 0; index < 30; index += 1)
       await producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.from('x') })
     clock.advance(SAMPLE_INTERVAL_MS)
-    await expect.poll(sampleCount).toBe(2)
-    const [billing] = await service.groups({ connectionId }, context())
-    expect(billing).toMatchObject({ groupId: 'billing', lagRecords: 30, memberCount: 0, writtenPerSecond: 3 })
+    await expect.poll(countSamples).toBe(2)
+    const [billingStats] = await service.groups({ connectionId }, context())
+    expect(billingStats).toMatchObject({
+      groupId: 'billing',
+      lagRecords: 30,
+      memberCount: 0,
+      writtenPerSecond: 3,
+    })
     const range = { fromMs: clock.nowMs() - 60_000, toMs: clock.nowMs() + 1_000, pointCount: 2 }
-    const [orders] = await service.topics({ connectionId, topics: ['orders'], ...range }, context())
-    expect(Math.max(...(orders ?? []).map(Number))).toBeGreaterThan(0)
-    // One slow sample (5 s) must not trigger the back-off (100 s).
+    const [ordersRates] = await service.topics({ connectionId, topics: ['orders'], ...range }, context())
+    expect(Math.max(...(ordersRates ?? []).map(Number))).toBeGreaterThan(0)
+    // Simulate one sample that takes 5 s. The sampler must not back off after a single slow sample: a backoff would
+    // delay the next sample by 100 s.
     clock.advance(1.5 * SAMPLE_INTERVAL_MS)
-    await expect.poll(sampleCount).toBe(3)
+    await expect.poll(countSamples).toBe(3)
     const slowSampleAtMs = clock.nowMs()
-    const countAfterInterval = () => {
+    const advanceAndCountSamples = () => {
       clock.advance(SAMPLE_INTERVAL_MS)
-      return sampleCount()
+      return countSamples()
     }
-    await expect.poll(countAfterInterval, { interval: 1_000 }).toBeGreaterThan(3)
+    await expect.poll(advanceAndCountSamples, { interval: 1_000 }).toBeGreaterThan(3)
     expect(clock.nowMs() - slowSampleAtMs).toBeLessThan(95_000)
     sampler.dispose()
   })

@@ -1,14 +1,17 @@
-/** Runs `task` for each item, at most `limit` at the same time. Returns the results in the order of the items. */
+/**
+ * Runs `task` for each item, with at most `maxConcurrency` tasks running at the same time. Returns the results in the
+ * order of the items.
+ */
 export async function inParallel<Item, Result>(
   items: readonly Item[],
-  limit: number,
+  maxConcurrency: number,
   task: (item: Item) => Promise<Result>,
 ): Promise<Result[]> {
   const results: Result[] = []
-  const pending = items.entries()
-  const work = async () => {
-    for (const [index, item] of pending) results[index] = await task(item)
+  const remainingEntries = items.entries()
+  const runWorker = async () => {
+    for (const [index, item] of remainingEntries) results[index] = await task(item)
   }
-  await Promise.all(Array.from({ length: Math.min(limit, items.length) }, work))
+  await Promise.all(Array.from({ length: Math.min(maxConcurrency, items.length) }, runWorker))
   return results
 }

@@ -1,10 +1,13 @@
-/** Starts jobs: long tasks that run in the back end, with progress. The jobs service implements it. */
+/**
+ * Defines `JobRunner`, which starts jobs. A job is a long-running task in the back end that reports its progress. The
+ * jobs service implements this interface.
+ */
 import type { ConnectionId } from '#contract/values'
 
 export interface JobContext {
   /** Aborted when the user stops the job or the app closes. */
   readonly signal: AbortSignal
-  /** Reports the progress. It is fast enough to be called for every record. */
+  /** Reports the progress. This function is cheap enough to call for every record. */
   readonly report: (progress: {
     readonly done: number
     readonly total?: number | null
@@ -16,16 +19,25 @@ export interface JobContext {
 
 export interface JobSpec {
   readonly connectionId: ConnectionId
-  /** Must start with a verb, which the activity log shows as the action: `Export orders to orders.csv`. */
+  /**
+   * The title of the job, for example `Export orders to orders.csv`. It must start with a verb, because the activity
+   * log shows the first word as the action.
+   */
   readonly title: string
-  /** Returns the result as a sentence. After `signal` aborts, it may return a partial result. */
+  /**
+   * Runs the job and returns a sentence that describes the result. After `signal` aborts, it may return a partial
+   * result.
+   */
   readonly run: (context: JobContext) => Promise<string>
-  /** Pauses or resumes the job, which then reports `isPaused`. Omit it if the job cannot be paused. */
+  /**
+   * Pauses or resumes the job. The job then includes `isPaused` in its progress reports. Omit this function if the job
+   * cannot be paused.
+   */
   readonly setPaused?: (isPaused: boolean) => void
 }
 
 export interface JobRunner {
-  /** Starts a job. @throws AppError invalid-input when too many jobs run. */
+  /** Starts a job. @throws AppError with code `invalid-input` if too many jobs are running. */
   start(spec: JobSpec): { readonly id: string }
   /** Stops a job. Does nothing if the job has finished. */
   cancel(id: string): void

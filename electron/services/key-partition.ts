@@ -1,10 +1,11 @@
-/** Finds the partition of a key. A search for the key then reads only this partition. */
+/** Finds the partition of a key, so that a search for the key has to read only that partition. */
 import { crc32 } from 'node:zlib'
 import { partitionOfKey } from '#broker'
 import type { KeyPartitioner } from '#contract/messages'
 
 /**
- * Minimum number of distinct keys. A partitioner is detected only if it returns the right partition for all of them.
+ * Minimum number of distinct sample keys that are needed to detect the partitioner. With fewer keys, a partitioner
+ * could match by chance.
  */
 const MIN_SAMPLES = 8
 
@@ -18,7 +19,7 @@ export interface KeyLocation {
   readonly partitioner: KeyPartitioner | null
 }
 
-/** Uses the given partitioner, or detects it from the samples. */
+/** Returns the partition of a key. If no partitioner is given, the partitioner is detected from the samples. */
 export function locateKey(
   query: {
     readonly key: string
@@ -32,7 +33,10 @@ export function locateKey(
   return { partition: partitionFor(query.key, partitionCount, partitioner), partitioner }
 }
 
-/** Returns null if no partitioner returns the right partition for all samples, or if there are too few samples. */
+/**
+ * Returns the partitioner that maps every sample key to the partition in which the key was found. Returns null if there
+ * is none, or if there are too few samples.
+ */
 function detectPartitioner(samples: readonly KeySample[], partitionCount: number): KeyPartitioner | null {
   const partitionByKey = new Map(samples.map(({ key, partition }) => [key, partition]))
   if (partitionByKey.size < MIN_SAMPLES) return null

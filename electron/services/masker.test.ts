@@ -9,7 +9,7 @@ const masker = new Masker({
 it.each([
   ['a field at any depth', '{"a":[{"dbPassword" : "x\\",y"}]}', '{"a":[{"dbPassword" :"••••"}]}'],
   [
-    'an object, and keeps large numbers',
+    'an object, without changing large numbers in other fields',
     '{"address":{"a":["}"]},"id":9007199254740993}',
     '{"address":"••••","id":9007199254740993}',
   ],
@@ -23,9 +23,13 @@ it.each([
   ['JSON in a string', '{"after":"{\\"password\\":1}"}', '{"after":"{\\"password\\":\\"••••\\"}"}'],
   ['JSON in a log line', '[INFO] a@b.org {"password":1}', '[INFO] •••• {"password":"••••"}'],
   ['plain text', 'card 4111 1111 1111 1111.', 'card ••••.'],
-  ['nothing else', '{ "note": "password", "n": 1.0 }', '{ "note": "password", "n": 1.0 }'],
-])('masks %s', (_, text, masked) => {
-  expect(masker.mask(text)).toBe(masked)
+  [
+    'nothing if no field name or pattern matches',
+    '{ "note": "password", "n": 1.0 }',
+    '{ "note": "password", "n": 1.0 }',
+  ],
+])('masks %s', (_, text, expectedText) => {
+  expect(masker.mask(text)).toBe(expectedText)
 })
 
 it('reports which pattern is invalid', () => {

@@ -1,5 +1,5 @@
 /**
- * Masks sensitive parts of a text. Valid JSON stays valid, and its other values do not change. The JSON can be
+ * Masks sensitive parts of a text. Valid JSON stays valid. Values that match no rule do not change. The JSON can be
  * incomplete, as in a preview. Patterns use RE2, so every rule runs in linear time.
  */
 import { RE2JS } from 're2js'
@@ -7,20 +7,20 @@ import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { MaskingRules } from '#contract/settings'
 
-/** Replaces a hidden value. It does not reveal the length of the value. */
+/** The text that replaces a masked value. Its length is fixed, so it does not reveal the length of the value. */
 export const MASK = '••••'
 
-/** Maximum number of field names whose result is cached. */
+/** Maximum number of field names for which the result of `hidesField` is cached. */
 const MAX_CACHED_NAMES = 10_000
 
 export class Masker {
-  readonly #fields: readonly RE2JS[]
-  readonly #patterns: readonly RE2JS[]
+  readonly #fieldNamePatterns: readonly RE2JS[]
+  readonly #valuePatterns: readonly RE2JS[]
   readonly #isHiddenByName = new Map<string, boolean>()
 
-  /** @throws AppError invalid-input for an invalid pattern. */
+  /** @throws AppError with code `invalid-input` for an invalid pattern. */
   constructor({ fields, patterns }: MaskingRules) {
-    this.#fields = fields.map((field) =>
+    this.#fieldNamePatterns = fields.map((field) =>
       compile(
         `(?is)${field
           .split('*')
@@ -28,17 +28,18 @@ export class Masker {
           .join('.*')}`,
       ),
     )
-    this.#patterns = patterns.map(compile)
+    this.#valuePatterns = patterns.map(compile)
   }
 
   /** Returns true if the whole value of a field or header with this name is hidden. */
   hidesField(name: string): boolean {
-    const isHidden = this.#isHiddenByName.get(name) ?? this.#fields.some((field) => field.matches(name))
+    const isHidden =
+      this.#isHiddenByName.get(name) ?? this.#fieldNamePatterns.some((field) => field.matches(name))
     if (this.#isHiddenByName.size < MAX_CACHED_NAMES) this.#isHiddenByName.set(name, isHidden)
     return isHidden
   }
 
-  /** Masks JSON or other text. Fields are also found in JSON inside of a string or a log line. */
+  /** Masks JSON or other text. Field rules also apply to JSON that is embedded in a string or in a log line. */
   mask(text: string): string {
     const jsonStart = text.search(/^\s*(\[\s*[-\d"[{]|")|\{\s*"/)
     if (jsonStart < 0) return this.#maskMatches(text)
@@ -46,37 +47,41 @@ export class Masker {
   }
 
   #maskMatches(text: string): string {
-    return this.#patterns.reduce(
-      (masked, pattern) => (pattern.test(masked) ? pattern.matcher(masked).replaceAll(MASK) : masked),
+    return this.#valuePatterns.reduce(
+      (maskedText, pattern) =>
+        pattern.test(maskedText) ? pattern.matcher(maskedText).replaceAll(MASK) : maskedText,
       text,
     )
   }
 
   #maskJson(text: string): string {
-    let masked = ''
-    let name = ''
+    let maskedText = ''
+    let lastString = ''
     for (let start = 0, end = 0; start < text.length; start = end) {
       end = endOfToken(text, start)
       const token = text.slice(start, end)
-      if (token === ':' && this.hidesField(name)) {
+      if (token === ':' && this.hidesField(lastString)) {
         end = endOfValue(text, end)
-        masked += `:"${MASK}"`
+        maskedText += `:"${MASK}"`
       } else if (token.startsWith('"')) {
-        name = contentOf(token)
-        const content = this.mask(name)
-        masked += content === name ? token : JSON.stringify(content)
+        lastString = decodeJsonString(token)
+        const maskedContent = this.mask(lastString)
+        maskedText += maskedContent === lastString ? token : JSON.stringify(maskedContent)
       } else {
-        const content = PUNCTUATION.includes(token) ? token : this.#maskMatches(token)
-        masked += content === token ? token : JSON.stringify(content.trim())
+        const maskedContent = PUNCTUATION.includes(token) ? token : this.#maskMatches(token)
+        maskedText += maskedContent === token ? token : JSON.stringify(maskedContent.trim())
       }
     }
-    return masked
+    return maskedText
   }
 }
 
 const PUNCTUATION = '{}[]:,'
 
-/** A token is a punctuation mark, a string, or the text between them. */
+/**
+ * Returns the end position of the token at `start`. A token is a punctuation character, a quoted string, or a run of
+ * any other characters.
+ */
 function endOfToken(text: string, start: number): number {
   let end = start + 1
   if (PUNCTUATION.includes(text.charAt(start))) return end
@@ -102,7 +107,7 @@ function endOfValue(text: string, start: number): number {
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
 
 /** Decodes a JSON string. Unlike `JSON.parse`, accepts an unterminated string. */
-function contentOf(token: string): string {
+function decodeJsonString(token: string): string {
   return token
     .slice(1, token.endsWith('"') ? -1 : undefined)
     .replace(/\\(u[\da-fA-F]{4}|.)/g, (_, code: string) =>

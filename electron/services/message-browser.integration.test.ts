@@ -11,10 +11,10 @@ import {
   type ScanEvent,
   type ScanInput,
   searchFilter,
-  VALUE_PART_BYTES,
+  VALUE_CHUNK_BYTES,
 } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
-import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import type { Connections } from './connections/connections-service.ts'
 import { Jobs } from './jobs/jobs.ts'
 import { createMessagesService } from './messages/messages-service.ts'
@@ -33,7 +33,7 @@ let client: KafkaClient
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 3, profile: 'fast' })
-  connections = connectionsIn(dataDirectory)
+  connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   messages = createMessagesService(connections, {
     records: reader.records,
@@ -52,10 +52,10 @@ afterAll(async () => {
 
 async function makeTopic(name: string, partitionCount = 1): Promise<void> {
   const replicationFactor = 3
-  const [created] = await client.admin.createTopics([
+  const [creationResult] = await client.admin.createTopics([
     { name, partitionCount, replicationFactor, configs: new Map() },
   ])
-  expect(created?.error).toBeNull()
+  expect(creationResult?.error).toBeNull()
 }
 
 /** Produces each value in a separate batch. */
@@ -65,7 +65,7 @@ async function produce(topic: string, values: readonly string[], partition = 0):
   await producer.close()
 }
 
-const inputFor = (topic: string, change: Partial<ScanInput> = {}): ScanInput => ({
+const scanInput = (topic: string, overrides: Partial<ScanInput> = {}): ScanInput => ({
   connectionId,
   topic,
   from: { type: 'earliest' },
@@ -77,45 +77,47 @@ const inputFor = (topic: string, change: Partial<ScanInput> = {}): ScanInput => 
   filters: [],
   predicate: '',
   isolation: 'readCommitted',
-  ...change,
+  ...overrides,
 })
 
-const valuesOf = (events: readonly ScanEvent[]) =>
+const recordValues = (events: readonly ScanEvent[]) =>
   events.flatMap((event) => (event.type === 'records' ? event.records.map(({ value }) => value.text) : []))
 
-async function scanValues(topic: string, change: Partial<ScanInput> = {}): Promise<string[]> {
+async function scanValues(topic: string, overrides: Partial<ScanInput> = {}): Promise<string[]> {
   const events: ScanEvent[] = []
-  for await (const event of messages.scan(inputFor(topic, change), context())) events.push(event)
-  return valuesOf(events)
+  for await (const event of messages.scan(scanInput(topic, overrides), context())) events.push(event)
+  return recordValues(events)
 }
 
 /** Starts a live tail and collects its rows until it is stopped. */
-function tail(topic: string, change: Partial<ScanInput> = {}) {
-  const abort = new AbortController()
+function startLiveTail(topic: string, overrides: Partial<ScanInput> = {}) {
+  const abortController = new AbortController()
   const events: ScanEvent[] = []
-  const ended = (async () => {
-    const input = inputFor(topic, { from: { type: 'live' }, ...change })
-    for await (const event of messages.scan(input, { signal: abort.signal })) events.push(event)
+  const whenEnded = (async () => {
+    const input = scanInput(topic, { from: { type: 'live' }, ...overrides })
+    for await (const event of messages.scan(input, { signal: abortController.signal })) events.push(event)
   })()
   return {
     rows: (): RecordPreview[] => events.flatMap((event) => (event.type === 'records' ? event.records : [])),
     /** Resolves when the live tail has started and is waiting for records. */
-    started: () => expect.poll(() => events.some((event) => event.type === 'progress'), WAIT).toBe(true),
+    waitUntilStarted: () =>
+      expect.poll(() => events.some((event) => event.type === 'progress'), POLL_OPTIONS).toBe(true),
     errors: () =>
       events.flatMap((event) =>
         event.type === 'progress' ? event.partitions.flatMap(({ error }) => error ?? []) : [],
       ),
-    shows: (values: readonly string[]) => expect.poll(() => valuesOf(events), WAIT).toEqual(values),
+    expectValues: (values: readonly string[]) =>
+      expect.poll(() => recordValues(events), POLL_OPTIONS).toEqual(values),
     stop: async () => {
-      abort.abort()
-      await ended
+      abortController.abort()
+      await whenEnded
     },
   }
 }
 
-const WAIT = { timeout: 15_000 }
+const POLL_OPTIONS = { timeout: 15_000 }
 
-describe('records of transactions', () => {
+describe('transactional records', () => {
   beforeAll(async () => {
     await makeTopic('payments')
     await produce('payments', ['plain'])
@@ -135,10 +137,10 @@ describe('records of transactions', () => {
     ['an offset', { from: { type: 'offset', offset: 1 } }],
     ['a time', { from: { type: 'timestamp', timestampMs: 1 } }],
     ['a search', { filters: [searchFilter('ted')] }],
-  ])('are hidden if aborted, unless the scan reads uncommitted records (%s)', async (_name, change) => {
-    expect(await scanValues('payments', change)).not.toContain('aborted')
-    expect(await scanValues('payments', change)).toContain('committed')
-    expect(await scanValues('payments', { ...change, isolation: 'readUncommitted' })).toContain('aborted')
+  ])('are hidden if aborted, unless the scan reads uncommitted records (%s)', async (_name, overrides) => {
+    expect(await scanValues('payments', overrides)).not.toContain('aborted')
+    expect(await scanValues('payments', overrides)).toContain('committed')
+    expect(await scanValues('payments', { ...overrides, isolation: 'readUncommitted' })).toContain('aborted')
   })
 
   it('make the record count of the topic approximate', async () => {
@@ -150,8 +152,8 @@ describe('records of transactions', () => {
   })
 
   it('are shown in a live tail only after the commit', async () => {
-    const live = tail('payments')
-    await live.started()
+    const liveTail = startLiveTail('payments')
+    await liveTail.waitUntilStarted()
     const producer = client.transactionalProducer({ transactionalId: 'payments-2', lingerMs: 0 })
     for (const value of ['taken back', 'kept']) {
       await producer.begin()
@@ -159,25 +161,33 @@ describe('records of transactions', () => {
       if (value === 'kept') await producer.commit()
       else await producer.abort()
     }
-    await live.shows(['plain', 'committed', 'kept'])
-    expect(live.errors()).toEqual([])
-    await live.stop()
+    await liveTail.expectValues(['plain', 'committed', 'kept'])
+    expect(liveTail.errors()).toEqual([])
+    await liveTail.stop()
     await producer.close()
   })
 
   it.each(['oldest', 'newest'] as const)(
-    'are marked as aborted in a scan of all records, %s first',
+    'are marked as aborted in a `readUncommitted` scan, %s first',
     async (order) => {
-      const open = client.transactionalProducer({ transactionalId: `open-${order}`, lingerMs: 0 })
-      await open.begin()
-      await open.send({ topic: 'payments', partition: 0, key: null, value: Buffer.from(`open ${order}`) })
+      const producerWithOpenTransaction = client.transactionalProducer({
+        transactionalId: `open-${order}`,
+        lingerMs: 0,
+      })
+      await producerWithOpenTransaction.begin()
+      await producerWithOpenTransaction.send({
+        topic: 'payments',
+        partition: 0,
+        key: null,
+        value: Buffer.from(`open ${order}`),
+      })
       const rows: RecordPreview[] = []
-      const input = inputFor('payments', { order, isolation: 'readUncommitted' })
+      const input = scanInput('payments', { order, isolation: 'readUncommitted' })
       for await (const event of messages.scan(input, context())) {
         if (event.type === 'records') rows.push(...event.records)
       }
-      await open.commit()
-      await open.close()
+      await producerWithOpenTransaction.commit()
+      await producerWithOpenTransaction.close()
       const abortedValues = rows.filter(({ isAborted }) => isAborted === true).map(({ value }) => value.text)
       expect(abortedValues.toSorted()).toEqual(['aborted', 'taken back'])
       expect(rows.map(({ value }) => value.text)).toContain(`open ${order}`)
@@ -185,33 +195,33 @@ describe('records of transactions', () => {
   )
 })
 
-describe('a topic that changes while it is open', () => {
-  it('includes new partitions in the live tail', async () => {
+describe('a topic that changes while the message browser shows it', () => {
+  it('has its new partitions added to the live tail', async () => {
     await makeTopic('growing')
-    const live = tail('growing')
-    await live.started()
+    const liveTail = startLiveTail('growing')
+    await liveTail.waitUntilStarted()
     await client.admin.createPartitions('growing', 2)
     await produce('growing', ['in the new partition'], 1)
-    await live.shows(['in the new partition'])
-    expect(live.errors()).toEqual([]) // partitions without new records are not errors
-    await live.stop()
+    await liveTail.expectValues(['in the new partition'])
+    expect(liveTail.errors()).toEqual([]) // a partition without new records must not report an error
+    await liveTail.stop()
   })
 
-  it('shows only new records in the live tail after it was deleted and created again', async () => {
+  it('continues the live tail with the records of the new topic after it was deleted and created again', async () => {
     await makeTopic('replaced')
     await produce('replaced', ['old 0', 'old 1'])
-    const live = tail('replaced')
-    await live.started()
+    const liveTail = startLiveTail('replaced')
+    await liveTail.waitUntilStarted()
     await produce('replaced', ['old 2'])
-    await live.shows(['old 0', 'old 1', 'old 2'])
-    const oldRow = live.rows().at(-1)
+    await liveTail.expectValues(['old 0', 'old 1', 'old 2'])
+    const oldRow = liveTail.rows().at(-1)
     await client.admin.deleteTopics(['replaced'])
     await makeTopic('replaced')
     await produce('replaced', ['new 0', 'new 1', 'new 2'])
-    await live.shows(['old 0', 'old 1', 'old 2', 'new 0', 'new 1', 'new 2'])
-    await live.stop()
+    await liveTail.expectValues(['old 0', 'old 1', 'old 2', 'new 0', 'new 1', 'new 2'])
+    await liveTail.stop()
     const address = { connectionId, topic: 'replaced', partition: 0, offset: 2 }
-    const newRow = live.rows().at(-1)
+    const newRow = liveTail.rows().at(-1)
     expect(newRow?.topicId).not.toBe(oldRow?.topicId)
     await expect(
       messages.get({ ...address, topicId: newRow?.topicId ?? null }, context()),
@@ -221,10 +231,13 @@ describe('a topic that changes while it is open', () => {
     })
     await expect(
       messages.get({ ...address, topicId: oldRow?.topicId ?? null }, context()),
-    ).rejects.toMatchObject({ code: 'not-found', message: /deleted and created again/ })
+    ).rejects.toMatchObject({
+      code: 'not-found',
+      message: expect.stringMatching(/deleted and created again/),
+    })
   })
 
-  it('shows a record within a few seconds after the leader of its partition has stopped', async () => {
+  it('can still be read after the partition leader is killed', async () => {
     await makeTopic('led')
     await produce('led', ['here'])
     const address = { connectionId, topic: 'led', topicId: null, partition: 0, offset: 0 }
@@ -239,22 +252,28 @@ describe('a topic that changes while it is open', () => {
 })
 
 describe('a scan of a topic that cannot be read completely', () => {
-  /** Produces more than the reader buffers, so that the scan still has to fetch records after its first rows. */
+  /**
+   * Creates a topic with more data than the reader can buffer, so that the scan still has to fetch records after its
+   * first rows.
+   */
   async function makeLargeTopic(name: string, partitionCount: number): Promise<void> {
     await client.admin.createTopics([{ name, partitionCount, replicationFactor: 1 }])
     const values = Array.from({ length: 12 }, (_, index) => `${index} ${'x'.repeat(900_000)}`)
     for (let partition = 0; partition < partitionCount; partition += 1) await produce(name, values, partition)
   }
 
-  /** Runs `change` after the first rows, and returns the row count, the last `progress` event and the `done` event. */
-  async function scanDuring(topic: string, change: () => Promise<unknown>) {
+  /**
+   * Scans the topic, and calls `disrupt` when the first rows arrive. Returns the row count, the last `progress` event
+   * and the `done` event.
+   */
+  async function scanWithDisruption(topic: string, disrupt: () => Promise<unknown>) {
     const events: ScanEvent[] = []
-    for await (const event of messages.scan(inputFor(topic, { order: 'oldest' }), context())) {
-      if (event.type === 'records' && valuesOf(events).length === 0) await change()
+    for await (const event of messages.scan(scanInput(topic, { order: 'oldest' }), context())) {
+      if (event.type === 'records' && recordValues(events).length === 0) await disrupt()
       events.push(event)
     }
     return {
-      rowCount: valuesOf(events).length,
+      rowCount: recordValues(events).length,
       progress: events.findLast((event) => event.type === 'progress'),
       done: events.findLast((event) => event.type === 'done'),
     }
@@ -262,7 +281,7 @@ describe('a scan of a topic that cannot be read completely', () => {
 
   it('ends with the error and the unread range when the topic is deleted', async () => {
     await makeLargeTopic('deleted', 1)
-    const { rowCount, progress, done } = await scanDuring('deleted', () =>
+    const { rowCount, progress, done } = await scanWithDisruption('deleted', () =>
       client.admin.deleteTopics(['deleted']),
     )
     expect(rowCount).toBeLessThan(12)
@@ -270,11 +289,13 @@ describe('a scan of a topic that cannot be read completely', () => {
     expect(done?.rest).toEqual([{ partition: 0, from: rowCount, to: 12 }])
   })
 
-  it('returns the records of the other brokers when a broker is lost', async () => {
+  it('returns the records of the other brokers when a broker is killed', async () => {
     await makeLargeTopic('spread', 3)
     const { topics } = await client.metadata({ topics: ['spread'], fresh: true })
     const leaderId = topics.get('spread')?.partitions[0]?.leaderId ?? -1
-    const { progress, done } = await scanDuring('spread', () => cluster.supervisor.act(leaderId, 'kill'))
+    const { progress, done } = await scanWithDisruption('spread', () =>
+      cluster.supervisor.act(leaderId, 'kill'),
+    )
     await cluster.supervisor.act(leaderId, 'start')
     const errors = new Map(progress?.partitions.map(({ partition, error }) => [partition, error]))
     expect(errors.get(0)).not.toBeNull()
@@ -294,12 +315,12 @@ describe('a value of 100 MB', () => {
     const [preview = ''] = await scanValues('huge')
     expect(preview).toBe(value.slice(0, PREVIEW_CHARACTERS))
     const address = { connectionId, topic: 'huge', topicId: null, partition: 0, offset: 0 }
-    const { value: start } = await messages.get(address, context())
-    expect(start).toMatchObject({ kind: 'text', isPartial: true, sizeBytes: value.length })
-    expect(value.startsWith(start.text ?? 'no text')).toBe(true)
+    const { value: valuePrefix } = await messages.get(address, context())
+    expect(valuePrefix).toMatchObject({ kind: 'text', isPartial: true, sizeBytes: value.length })
+    expect(value.startsWith(valuePrefix.text ?? 'no text')).toBe(true)
     const texts: string[] = []
     for await (const part of messages.readValue(address, context())) texts.push(part.text ?? '')
-    expect(Math.max(...texts.map(({ length }) => length))).toBeLessThanOrEqual(VALUE_PART_BYTES)
+    expect(Math.max(...texts.map(({ length }) => length))).toBeLessThanOrEqual(VALUE_CHUNK_BYTES)
     expect(texts.join('') === value).toBe(true)
   })
 })
@@ -309,7 +330,7 @@ describe('a search', () => {
     await makeTopic('long')
     await produce('long', [`{"text":"${'ä'.repeat(3_000)}","note":"Needle ${'b'.repeat(3_000)}"}`])
     const rows: RecordPreview[] = []
-    const input = inputFor('long', { filters: [searchFilter('needle')] })
+    const input = scanInput('long', { filters: [searchFilter('needle')] })
     for await (const event of messages.scan(input, context())) {
       if (event.type === 'records') rows.push(...event.records)
     }
@@ -324,7 +345,7 @@ describe('a search', () => {
     await producer.send({ topic: 'sized', partition: 0, key: null, value: Buffer.from('order'), headers })
     await producer.close()
     const rowSizes: number[] = []
-    for await (const event of messages.scan(inputFor('sized', {}), context())) {
+    for await (const event of messages.scan(scanInput('sized', {}), context())) {
       if (event.type === 'records') rowSizes.push(...event.records.map(({ sizeBytes }) => sizeBytes))
     }
     const address = { connectionId, topic: 'sized', topicId: null, partition: 0, offset: 0 }
@@ -343,14 +364,14 @@ describe('a search', () => {
       headers,
     })
     await producer.close()
-    const finds = async (contains: string) =>
-      (await scanValues('searched', { filters: [searchFilter(contains, true)] })).length === 1
-    expect(await finds('omer')).toBe(true)
-    expect(await finds('order')).toBe(true)
-    expect(await finds('trace')).toBe(true)
-    expect(await finds('t1')).toBe(true)
+    const isFound = async (searchText: string) =>
+      (await scanValues('searched', { filters: [searchFilter(searchText, true)] })).length === 1
+    expect(await isFound('omer')).toBe(true)
+    expect(await isFound('order')).toBe(true)
+    expect(await isFound('trace')).toBe(true)
+    expect(await isFound('t1')).toBe(true)
     // In the raw batch, the value's length (a varint) lies between the key and the value. The search must not match
     // across it.
-    expect(await finds('customer\u000e\u0006order')).toBe(false)
+    expect(await isFound('customer\u000e\u0006order')).toBe(false)
   })
 })

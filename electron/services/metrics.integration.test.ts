@@ -12,16 +12,16 @@ import type { MetricQuery } from '#contract/metrics'
 import { ConnectionId } from '#contract/values'
 import { createFileCipher } from '../platform/headless/file-cipher.ts'
 import { Database } from '../store/database.ts'
-import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import { Collector } from './metrics/collector.ts'
-import { gridOf, METRICS_SCHEMA, MetricStore } from './metrics/metric-store.ts'
+import { METRICS_SCHEMA, MetricStore, timeGridOf } from './metrics/metric-store.ts'
 import { createMetricsService } from './metrics/metrics-service.ts'
-import { readerOf, sourcesOf } from './metrics/scrape.ts'
+import { createEndpointReader, mbeanSourcesFor } from './metrics/scrape.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-metrics-'))
 const context = { signal: new AbortController().signal }
 const clock = new ManualClock()
-const connections = connectionsIn(dataDirectory)
+const connections = createConnections(dataDirectory)
 const database = new Database({ dataDirectory, logger, schema: METRICS_SCHEMA })
 const store = new MetricStore(database, { details: 1_000, summaries: 1_000, series: 1_000 })
 const notifications: string[] = []
@@ -32,7 +32,7 @@ const platform = {
 }
 const collector = new Collector({ store, platform, clock, logger, connections, localNodes: () => [] })
 const service = createMetricsService(collector, { watch: async function* () {} })
-const posted: unknown[] = []
+const webhookBodies: unknown[] = []
 let reply: HttpReply | Promise<HttpReply> = { body: '' }
 let cluster: RunningCluster
 let server: HttpServer
@@ -51,7 +51,7 @@ beforeAll(async () => {
         method: 'POST',
         path: '/*',
         handle: async (request) => {
-          posted.push(await request.json())
+          webhookBodies.push(await request.json())
           return reply
         },
       },
@@ -67,13 +67,13 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-const fakeUrl = () => `http://127.0.0.1:${server.port}/secret-path`
-const add = (node: string, kind: 'jolokia' | 'prometheus', url: string) =>
+const fakeEndpointUrl = () => `http://127.0.0.1:${server.port}/secret-path`
+const addEndpoint = (node: string, kind: 'jolokia' | 'prometheus', url: string) =>
   service.addEndpoint(
     { connectionId, endpoint: { node, kind, url }, login: { user: 'u', password: 'hunter2' } },
     context,
   )
-async function nextSample() {
+async function takeNextSample() {
   clock.advance(10_000)
   await collector.sample(connectionId)
 }
@@ -86,17 +86,17 @@ async function lastValues(query: MetricQuery, count: number) {
 describe('the collector', () => {
   it('gets the same metrics and rates from Jolokia and Prometheus', async () => {
     const url = cluster.supervisor.brokers[0]?.metricsUrl
-    await add('j', 'jolokia', `${url}/jolokia`)
-    await add('p', 'prometheus', `${url}/metrics`)
+    await addEndpoint('j', 'jolokia', `${url}/jolokia`)
+    await addEndpoint('p', 'prometheus', `${url}/metrics`)
     const client = connections.client(connectionId)
     await client.admin.createTopics([{ name: 'orders', partitionCount: 1, replicationFactor: 1 }])
     const producer = client.producer()
     for (const count of [1, 20]) {
       for (let index = 0; index < count; index += 1)
         await producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.alloc(32) })
-      await nextSample()
+      await takeNextSample()
     }
-    // A batch with this record is 100 bytes long.
+    // Each record is sent in its own 100-byte batch, so 20 records in 10 s are 200 bytes/s.
     expect(await lastValues({ metric: 'bytes_in', by: 'node' }, 2)).toEqual([
       [null, 200],
       [null, 200],
@@ -108,12 +108,12 @@ describe('the collector', () => {
     const { rows } = await service.samples({ connectionId, fromMs: 0, toMs: clock.nowMs() }, context)
     expect(rows).toContainEqual([clock.nowMs(), 'topic_bytes_in', 'j', 'orders', 200])
     for (const node of ['j', 'p']) {
-      const found = collector
-        .samplerOf(connectionId)
-        .current.filter((sample) => sample.node === node)
+      const metricIds = collector
+        .getOrCreateSampler(connectionId)
+        .currentSamples.filter((sample) => sample.node === node)
         .map(({ metric }) => metric)
       expect(
-        [...sourcesOf([]).keys()].filter((id) => !found.includes(id) && id !== 'request_errors'),
+        [...mbeanSourcesFor([]).keys()].filter((id) => !metricIds.includes(id) && id !== 'request_errors'),
       ).toEqual(['topic_bytes_out'])
       const {
         names: [mbean = ''],
@@ -130,55 +130,59 @@ describe('the collector', () => {
     await admin.alterConfigs({ type: 'topic', name: 'orders' }, [
       { name: 'retention.ms', operation: 'set', value: '777000' },
     ])
-    const nextEvents = async () => {
-      await nextSample()
+    const sampleAndReadEvents = async () => {
+      await takeNextSample()
       const events = await service.events({ connectionId, fromMs: 0, toMs: clock.nowMs() }, context)
       return events.map(({ text }) => text)
     }
-    await expect.poll(nextEvents, { timeout: 20_000 }).toEqual(['retention.ms changed for topic orders'])
+    await expect
+      .poll(sampleAndReadEvents, { timeout: 20_000 })
+      .toEqual(['retention.ms changed for topic orders'])
     expect(await lastValues({ metric: 'broker_size', by: 'none' }, 1)).toEqual([[expect.any(Number)]])
   })
 
   it('reports an invalid, unreachable or slow endpoint', async () => {
     reply = { body: '<html>' }
-    await expect(add('x', 'jolokia', fakeUrl())).rejects.toThrow('did not respond like Jolokia')
-    await expect(add('x', 'prometheus', fakeUrl())).rejects.toThrow('no Prometheus metrics')
-    await expect(add('x', 'prometheus', 'http://127.0.0.1:2')).rejects.toThrow('cannot be reached')
+    await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow(
+      'did not respond like Jolokia',
+    )
+    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('no Prometheus metrics')
+    await expect(addEndpoint('x', 'prometheus', 'http://127.0.0.1:2')).rejects.toThrow('cannot be reached')
     reply = { body: 'up 1' }
-    await expect(add('x', 'prometheus', fakeUrl())).rejects.toThrow('no Kafka metrics')
+    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('no Kafka metrics')
     reply = { body: Buffer.alloc(17 << 20) }
-    await expect(add('x', 'jolokia', fakeUrl())).rejects.toThrow('more than 16 MiB')
+    await expect(addEndpoint('x', 'jolokia', fakeEndpointUrl())).rejects.toThrow('more than 16 MiB')
     reply = new Promise(() => {})
-    await expect(add('x', 'prometheus', fakeUrl())).rejects.toThrow('did not respond in time')
+    await expect(addEndpoint('x', 'prometheus', fakeEndpointUrl())).rejects.toThrow('did not respond in time')
   })
 
-  it('shows a 64-bit attribute exactly', async () => {
+  it('reads a 64-bit attribute without losing precision', async () => {
     reply = { body: '[{"status":200,"value":{"Max":9223372036854775807,"Mean":0.1234567890123456}}]' }
-    const reader = readerOf(
-      { node: 'x', kind: 'jolokia', url: fakeUrl(), authorization: null },
+    const reader = createEndpointReader(
+      { node: 'x', kind: 'jolokia', url: fakeEndpointUrl(), authorization: null },
       context.signal,
     )
-    expect(await reader.attributes('a:b=c')).toEqual([
+    expect(await reader.readAttributes('a:b=c')).toEqual([
       ['Max', '9223372036854775807'],
       ['Mean', 0.1234567890123456],
     ])
   })
 
-  it('leaves a gap only in the series of a failed endpoint', async () => {
+  it('leaves a gap in the series of a failed endpoint, but not in other series', async () => {
     const body = 'jvm_memory_used_bytes{area="heap",} 5.0E1\n'
     reply = { body }
-    await add('x', 'prometheus', fakeUrl())
+    await addEndpoint('x', 'prometheus', fakeEndpointUrl())
     for (const status of [200, 500, 200]) {
       reply = { status, body }
-      await nextSample()
+      await takeNextSample()
     }
     expect(await lastValues({ metric: 'heap_used', by: 'node', nodes: ['x'] }, 3)).toEqual([[50, null, 50]])
     expect(await lastValues({ metric: 'brokers', by: 'none' }, 3)).toEqual([[1, 1, 1]])
   })
 
-  it('sends an alert while samples cannot be stored, and stores no secret in plain text', async () => {
+  it('sends an alert even if samples cannot be stored, and stores no secret in plain text', async () => {
     const alerts = collector.alerts.service
-    await alerts.setWebhook({ connectionId, url: fakeUrl() }, context)
+    await alerts.setWebhook({ connectionId, url: fakeEndpointUrl() }, context)
     await alerts.saveRule(
       {
         connectionId,
@@ -198,11 +202,11 @@ describe('the collector', () => {
       context,
     )
     vi.spyOn(database, 'append').mockRejectedValueOnce(new Error('No space left on device'))
-    await nextSample()
+    await takeNextSample()
     expect((await service.status({ connectionId }, context)).storageProblem).toContain('No space')
     expect(notifications).toEqual(['Critical: Few brokers'])
-    await expect.poll(() => posted.at(-1)).toMatchObject({ status: 'firing', value: 1 })
-    await nextSample()
+    await expect.poll(() => webhookBodies.at(-1)).toMatchObject({ status: 'firing', value: 1 })
+    await takeNextSample()
     expect(await lastValues({ metric: 'brokers', by: 'none' }, 3)).toEqual([[1, null, 1]])
     expect(JSON.stringify(collector.settings.of(connectionId).webhook)).not.toContain('secret-path')
     expect(fs.readFileSync(path.join(dataDirectory, 'metrics.json'), 'utf8')).not.toMatch(/hunter2|Basic /)
@@ -211,22 +215,22 @@ describe('the collector', () => {
 
 describe('the store', () => {
   it('runs other statements during a long query, and cancels the query', async () => {
-    const abort = new AbortController()
-    const scan = database.scan('SELECT sum(hash(range)) FROM range(1e13::BIGINT)', [], abort.signal)
+    const abortController = new AbortController()
+    const scan = database.scan('SELECT sum(hash(range)) FROM range(1e13::BIGINT)', [], abortController.signal)
     for (const value of [1, 2, 3]) expect(await database.run(`SELECT ${value} AS value`)).toEqual([{ value }])
-    abort.abort(new RangeError('cancelled'))
+    abortController.abort(new RangeError('cancelled'))
     await expect(scan).rejects.toThrow('cancelled')
   })
 
-  it('reads again after a failed query', async () => {
+  it('can be queried again after a query has failed', async () => {
     const newStore = new MetricStore(database)
-    for (const read of [
+    for (const runQuery of [
       () => newStore.samples(connectionId, { fromMs: 0, toMs: 1 }),
       () => newStore.series(connectionId, { metric: 'group_lag' }),
     ]) {
       vi.spyOn(database, 'run').mockRejectedValueOnce(new TypeError('injected'))
-      await expect(read()).rejects.toThrow('injected')
-      await expect(read()).resolves.toBeDefined()
+      await expect(runQuery()).rejects.toThrow('injected')
+      await expect(runQuery()).resolves.toBeDefined()
     }
   })
 
@@ -243,22 +247,22 @@ describe('the store', () => {
       }))
       await store.add(id, { timeMs: fromMs + index * 120_000, samples, events: [] })
     }
-    await store.tidy(fromMs + 3_600_000)
+    await store.cleanUp(fromMs + 3_600_000)
     expect((await database.run('FROM metric_details')).length).toBeLessThanOrEqual(1_000)
-    const { lines, lineCount } = await store.lines(
+    const { lines, lineCount } = await store.querySeries(
       id,
       { metric: 'group_lag', by: 'item' },
-      gridOf({ fromMs, toMs: fromMs + 19 * 120_000 }),
+      timeGridOf({ fromMs, toMs: fromMs + 19 * 120_000 }),
     )
     expect(lineCount).toBe(100)
     expect(lines.map(({ values }) => Math.max(...values.map(Number)))).toEqual(
       [...Array(100).keys()].reverse(),
     )
     expect(lines[0]?.values).not.toContain(null)
-    const day = gridOf({ fromMs, toMs: fromMs + 86_400_000 })
-    const summarized = await store.lines(id, { metric: 'group_lag', by: 'none' }, day)
-    expect(summarized.lines[0]?.values.filter(Boolean)).toEqual([4_950])
-    await store.tidy(fromMs + 91 * 86_400_000)
+    const oneDayGrid = timeGridOf({ fromMs, toMs: fromMs + 86_400_000 })
+    const summarizedResult = await store.querySeries(id, { metric: 'group_lag', by: 'none' }, oneDayGrid)
+    expect(summarizedResult.lines[0]?.values.filter(Boolean)).toEqual([4_950])
+    await store.cleanUp(fromMs + 91 * 86_400_000)
     expect(await database.run('FROM metric_series')).toEqual([])
   })
 })

@@ -1,19 +1,19 @@
 /**
- * Tests offset resets that race with other changes in the cluster. Each result must say what was changed, and undo must
- * work.
+ * Tests offset resets that race with other changes in the cluster. The result of each reset must report what was
+ * changed, and undo must work.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { AppServices } from '#contract'
 import type { OffsetsResult, PlannedOffset, ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import {
+  callContext,
   committedOffsets,
-  context,
   type OffsetsFixture,
   startOffsetsFixture,
 } from '../testing/offsets-fixture.ts'
 
-const FIRST_MS = 1_700_000_000_000
+const FIRST_TIMESTAMP_MS = 1_700_000_000_000
 const RECORD_COUNT = 10
 const NO_TIMESTAMP = -1
 
@@ -29,7 +29,7 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.stop())
 
-/** Each test has its own topic, and a group that has read half of both partitions. */
+/** Each test has its own topic, and a group that has committed offset 4 in both partitions. */
 beforeEach(async () => {
   testCount += 1
   topic = `orders${testCount}`
@@ -38,9 +38,12 @@ beforeEach(async () => {
   await commit(topic, 4)
 })
 
-async function createTopic(name: string, timestampOf = (index: number) => FIRST_MS + index * 1_000) {
+async function createTopic(
+  name: string,
+  timestampOf = (index: number) => FIRST_TIMESTAMP_MS + index * 1_000,
+) {
   const { admin } = fixture.client
-  const configs = new Map([['retention.ms', '-1']]) // retention would delete these old timestamps
+  const configs = new Map([['retention.ms', '-1']]) // the test records have old timestamps, so retention would delete them
   await admin.createTopics([{ name, partitionCount: 2, replicationFactor: 1, configs }])
   const producer = fixture.client.producer()
   await Promise.all(
@@ -60,20 +63,20 @@ async function createTopic(name: string, timestampOf = (index: number) => FIRST_
 }
 
 async function commit(name: string, offset: number): Promise<void> {
-  const rows = [0, 1].map((partition) => ({ topic: name, partition, offset, metadata: `m${partition}` }))
-  await fixture.client.admin.alterGroupOffsets(groupId, rows)
+  const offsets = [0, 1].map((partition) => ({ topic: name, partition, offset, metadata: `m${partition}` }))
+  await fixture.client.admin.alterGroupOffsets(groupId, offsets)
 }
 
-const committed = () => committedOffsets(fixture.client, groupId)
+const readCommittedOffsets = () => committedOffsets(fixture.client, groupId)
 
 async function plan(strategy: ResetStrategy): Promise<readonly PlannedOffset[]> {
   const input = { connectionId, groupId, strategy, topics: [], selected: null, moved: [] }
-  return (await fixture.service.plan(input, context())).partitions
+  return (await fixture.service.plan(input, callContext())).partitions
 }
 
 type ApplyInput = Parameters<AppServices['offsets']['apply']>[0]
 
-function changeOf(partitions: readonly PlannedOffset[], change: Partial<ApplyInput> = {}): ApplyInput {
+function toApplyInput(partitions: readonly PlannedOffset[], overrides: Partial<ApplyInput> = {}): ApplyInput {
   const offsets = partitions.flatMap((row) =>
     row.newOffset === null
       ? []
@@ -86,75 +89,79 @@ function changeOf(partitions: readonly PlannedOffset[], change: Partial<ApplyInp
           },
         ],
   )
-  return { connectionId, groupId, offsets, reason: 'Earliest', ...change }
+  return { connectionId, groupId, offsets, reason: 'Earliest', ...overrides }
 }
 
-const apply = (partitions: readonly PlannedOffset[]) => fixture.service.apply(changeOf(partitions), context())
+const apply = (partitions: readonly PlannedOffset[]) =>
+  fixture.service.apply(toApplyInput(partitions), callContext())
 
 const undo = ({ snapshotId }: OffsetsResult) =>
-  fixture.service.restore({ connectionId, groupId, snapshotId }, context())
+  fixture.service.restore({ connectionId, groupId, snapshotId }, callContext())
 
 describe('write protection', () => {
-  it('refuses each change of a read-only connection', async () => {
+  it('refuses all offset changes on a read-only connection', async () => {
     const group = { connectionId: await fixture.connect('readOnly'), groupId }
     const { service } = fixture
-    const input = changeOf(await plan({ type: 'earliest' }), group)
+    const input = toApplyInput(await plan({ type: 'earliest' }), group)
     const strategy = { type: 'earliest' } as const
-    const snapshot = await service.saveSnapshot({ ...group, reason: 'allowed' }, context())
+    const snapshot = await service.saveSnapshot({ ...group, reason: 'allowed' }, callContext())
     const changes = [
-      service.apply(input, context()),
+      service.apply(input, callContext()),
       service.applyWhenEmpty(
         { ...group, strategy, topics: [], selected: null, moved: [], reason: 'Earliest' },
-        context(),
+        callContext(),
       ),
-      service.restore({ ...group, snapshotId: snapshot.id }, context()),
-      service.deleteTopicOffsets({ ...group, topic }, context()),
-      service.removeMember({ ...group, memberId: 'm', instanceId: null }, context()),
+      service.restore({ ...group, snapshotId: snapshot.id }, callContext()),
+      service.deleteTopicOffsets({ ...group, topic }, callContext()),
+      service.removeMember({ ...group, memberId: 'm', instanceId: null }, callContext()),
     ]
     for (const result of await Promise.allSettled(changes))
       expect(result).toMatchObject({ status: 'rejected', reason: { code: 'read-only' } })
-    expect(await committed()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: '4 m1' })
+    expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: '4 m1' })
   })
 
   it('accepts a change only after the user has typed the group id', async () => {
-    const typed = { connectionId: await fixture.connect('typed') }
+    const typedGuardConnection = { connectionId: await fixture.connect('typed') }
     const partitions = await plan({ type: 'earliest' })
-    const applyTyped = (confirmation?: string) =>
+    const applyWithConfirmation = (confirmation?: string) =>
       fixture.service.apply(
-        changeOf(partitions, { ...typed, ...(confirmation === undefined ? {} : { confirmation }) }),
-        context(),
+        toApplyInput(partitions, {
+          ...typedGuardConnection,
+          ...(confirmation === undefined ? {} : { confirmation }),
+        }),
+        callContext(),
       )
-    await expect(applyTyped()).rejects.toMatchObject({ code: 'confirmation-required' })
-    await expect(applyTyped('billing')).rejects.toMatchObject({ code: 'confirmation-required' })
-    expect((await applyTyped(groupId)).partitions.map(({ error }) => error)).toEqual([null, null])
+    await expect(applyWithConfirmation()).rejects.toMatchObject({ code: 'confirmation-required' })
+    await expect(applyWithConfirmation('billing')).rejects.toMatchObject({ code: 'confirmation-required' })
+    expect((await applyWithConfirmation(groupId)).partitions.map(({ error }) => error)).toEqual([null, null])
   })
 })
 
 describe('a change that is only partly applied', () => {
-  it('names the deleted partitions, and undo restores the others', async () => {
-    const deleted = `${topic}-deleted`
-    await createTopic(deleted)
-    await commit(deleted, 6)
+  it('reports an error for deleted partitions, and undo restores the other partitions', async () => {
+    const deletedTopic = `${topic}-deleted`
+    await createTopic(deletedTopic)
+    await commit(deletedTopic, 6)
     const partitions = await plan({ type: 'earliest' })
-    await fixture.client.admin.deleteTopics([deleted])
+    await fixture.client.admin.deleteTopics([deletedTopic])
     const result = await apply(partitions)
     expect(result.partitions.map((row) => [row.topic, row.error])).toEqual([
       [topic, null],
       [topic, null],
-      [deleted, 'Not changed: the partition was deleted after the plan was made.'],
-      [deleted, 'Not changed: the partition was deleted after the plan was made.'],
+      [deletedTopic, 'Not changed: the partition was deleted after the plan was made.'],
+      [deletedTopic, 'Not changed: the partition was deleted after the plan was made.'],
     ])
     expect(fixture.activity.at(-1)?.error).toContain('2 of 4 partitions failed')
-    expect(await committed()).toMatchObject({ [`${topic}-0`]: 0, [`${topic}-1`]: 0 })
-    const undone = await undo(result)
-    expect(undone.partitions.map(({ committedOffset, error }) => [committedOffset, error])).toEqual([
+    expect(await readCommittedOffsets()).toMatchObject({ [`${topic}-0`]: 0, [`${topic}-1`]: 0 })
+    const undoResult = await undo(result)
+    expect(undoResult.partitions.map(({ committedOffset, error }) => [committedOffset, error])).toEqual([
       [4, null],
       [4, null],
     ])
-    expect(await committed()).toMatchObject({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: '4 m1' })
+    expect(await readCommittedOffsets()).toMatchObject({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: '4 m1' })
   })
 
-  it('does not change offsets that another client has committed', async () => {
+  it('does not change an offset that another client committed after the plan was made', async () => {
     const partitions = await plan({ type: 'earliest' })
     await fixture.client.admin.alterGroupOffsets(groupId, [{ topic, partition: 1, offset: 9 }])
     const result = await apply(partitions)
@@ -168,19 +175,19 @@ describe('a change that is only partly applied', () => {
       },
     ])
     await undo(result)
-    expect(await committed()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: 9 })
+    expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: 9 })
   })
 })
 
-describe('two windows that reset the same group', () => {
+describe('two app windows that reset the same group', () => {
   it('do not overwrite each other', async () => {
-    const first = await plan({ type: 'earliest' })
-    const second = await plan({ type: 'latest' })
-    await apply(first)
-    await expect(apply(second)).rejects.toMatchObject({
+    const firstPlan = await plan({ type: 'earliest' })
+    const secondPlan = await plan({ type: 'latest' })
+    await apply(firstPlan)
+    await expect(apply(secondPlan)).rejects.toMatchObject({
       message: expect.stringContaining('Nothing was changed.'),
     })
-    expect(await committed()).toEqual({ [`${topic}-0`]: 0, [`${topic}-1`]: 0 })
+    expect(await readCommittedOffsets()).toEqual({ [`${topic}-0`]: 0, [`${topic}-1`]: 0 })
   })
 
   it('cannot apply their plans at the same time', async () => {
@@ -191,7 +198,7 @@ describe('two windows that reset the same group', () => {
   })
 })
 
-describe('a plan that is no longer current', () => {
+describe('an outdated reset plan', () => {
   it('is refused if a consumer has joined', async () => {
     const partitions = await plan({ type: 'earliest' })
     const consumer = fixture.client.consumer({ groupId, autoOffsetReset: 'earliest' })
@@ -204,20 +211,25 @@ describe('a plan that is no longer current', () => {
     await consumer.close()
   })
 
-  it('ignores partitions that were added later, unlike "apply when empty", which plans again', async () => {
+  it('ignores partitions that were added later, unlike `applyWhenEmpty`, which computes a new plan', async () => {
     const partitions = await plan({ type: 'earliest' })
     await fixture.client.admin.createPartitions(topic, 3)
     await apply(partitions)
-    expect(Object.keys(await committed())).toEqual([`${topic}-0`, `${topic}-1`])
+    expect(Object.keys(await readCommittedOffsets())).toEqual([`${topic}-0`, `${topic}-1`])
     const group = { connectionId, groupId }
     const strategy = { type: 'latest' } as const
     const options = { topics: [], selected: null, moved: [], reason: 'Latest' }
-    await fixture.service.applyWhenEmpty({ ...group, strategy, ...options }, context())
-    for await (const { state } of fixture.service.waiting(group, context())) if (state === 'applied') break
-    expect(await committed()).toEqual({ [`${topic}-0`]: 10, [`${topic}-1`]: 10, [`${topic}-2`]: 0 })
+    await fixture.service.applyWhenEmpty({ ...group, strategy, ...options }, callContext())
+    for await (const { state } of fixture.service.waiting(group, callContext()))
+      if (state === 'applied') break
+    expect(await readCommittedOffsets()).toEqual({
+      [`${topic}-0`]: 10,
+      [`${topic}-1`]: 10,
+      [`${topic}-2`]: 0,
+    })
   })
 
-  it('uses the log start if older records were deleted', async () => {
+  it('uses the new log start offset if records were deleted after planning', async () => {
     const partitions = await plan({ type: 'earliest' })
     await fixture.client.admin.deleteRecords(topic, [{ partition: 0, offset: 3 }])
     expect((await apply(partitions)).partitions.map(({ committedOffset }) => committedOffset)).toEqual([3, 0])
@@ -227,21 +239,26 @@ describe('a plan that is no longer current', () => {
 describe('resets on unusual logs', () => {
   it('count only existing records if the committed offset is below the log start', async () => {
     await fixture.client.admin.deleteRecords(topic, [{ partition: 0, offset: 7 }])
-    const [earliest] = await plan({ type: 'earliest' })
-    expect(earliest).toMatchObject({ committedOffset: 4, newOffset: 7, readAgainCount: 0, skippedCount: 0 })
-    const [shifted] = await plan({ type: 'shift', by: -1 })
-    expect(shifted).toMatchObject({ newOffset: 7, note: 'log-start', deletedCount: 4 })
-    const [latest] = await plan({ type: 'latest' })
-    expect(latest).toMatchObject({ newOffset: 10, skippedCount: 3 })
+    const [earliestRow] = await plan({ type: 'earliest' })
+    expect(earliestRow).toMatchObject({
+      committedOffset: 4,
+      newOffset: 7,
+      readAgainCount: 0,
+      skippedCount: 0,
+    })
+    const [shiftedRow] = await plan({ type: 'shift', by: -1 })
+    expect(shiftedRow).toMatchObject({ newOffset: 7, note: 'log-start', deletedCount: 4 })
+    const [latestRow] = await plan({ type: 'latest' })
+    expect(latestRow).toMatchObject({ newOffset: 10, skippedCount: 3 })
   })
 
-  it('to a time skip partitions whose records have no timestamps', async () => {
+  it('skip partitions without record timestamps if the target is a time', async () => {
     const topicWithoutTimestamps = `${topic}-timeless`
     await createTopic(topicWithoutTimestamps, () => NO_TIMESTAMP)
     await commit(topicWithoutTimestamps, 4)
     const input = { connectionId, groupId, topics: [], selected: null, moved: [] }
-    const strategy = { type: 'time', timestampMs: FIRST_MS + 2_000 } as const
-    const { partitions, command, file } = await fixture.service.plan({ ...input, strategy }, context())
+    const strategy = { type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 2_000 } as const
+    const { partitions, command, file } = await fixture.service.plan({ ...input, strategy }, callContext())
     expect(partitions.map((row) => [row.topic, row.newOffset, row.note])).toEqual([
       [topic, 2, null],
       [topic, 2, null],
@@ -269,17 +286,19 @@ describe('a share group', () => {
       .toBe(true)
     const offsets = async () =>
       (await client.admin.listShareGroupOffsets([group.groupId]))[0]?.partitions.map((row) => row.startOffset)
-    const { snapshotId, partitions } = await service.deleteTopicOffsets({ ...group, topic }, context())
+    const { snapshotId, partitions } = await service.deleteTopicOffsets({ ...group, topic }, callContext())
     expect(partitions.map(({ error }) => error)).toEqual([null, null])
     expect(await offsets()).toEqual([])
     expect(activity.at(-1)?.command).toMatch(/^kafka-share-groups\.sh .* --delete-offsets --topic /)
-    await service.restore({ ...group, snapshotId }, context())
+    await service.restore({ ...group, snapshotId }, callContext())
     expect(await offsets()).toEqual([3, 3])
     expect(activity.slice(-2).map(({ action }) => action)).toEqual(['Delete offsets', 'Restore offsets'])
     const input = { ...group, topics: [], selected: null, moved: [] }
-    const commandOf = async (strategy: ResetStrategy) =>
-      (await service.plan({ ...input, strategy }, context())).command
-    expect(await commandOf({ type: 'ago', durationMs: 1_000 })).toMatch(/--to-datetime [\dT:.-]+Z --execute$/)
-    expect(await commandOf({ type: 'shift', by: 1 })).toBeNull()
+    const plannedCommand = async (strategy: ResetStrategy) =>
+      (await service.plan({ ...input, strategy }, callContext())).command
+    expect(await plannedCommand({ type: 'ago', durationMs: 1_000 })).toMatch(
+      /--to-datetime [\dT:.-]+Z --execute$/,
+    )
+    expect(await plannedCommand({ type: 'shift', by: 1 })).toBeNull()
   })
 })

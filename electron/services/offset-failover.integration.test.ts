@@ -1,8 +1,8 @@
 /** Tests an offset reset during which the group coordinator is killed. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import {
+  callContext,
   committedOffsets,
-  context,
   type OffsetsFixture,
   startOffsetsFixture,
 } from '../testing/offsets-fixture.ts'
@@ -18,42 +18,58 @@ beforeAll(async () => {
 afterAll(() => fixture.stop())
 
 /** Waits until the group has a coordinator again, and returns its committed offsets. */
-async function committedOnceReadable(): Promise<Readonly<Record<string, unknown>>> {
+async function waitForCommittedOffsets(): Promise<Readonly<Record<string, unknown>>> {
   let offsets: Readonly<Record<string, unknown>> = {}
-  const read = async () => (offsets = await committedOffsets(fixture.client, GROUP))
-  await expect.poll(() => read().then(Object.keys, () => [])).toHaveLength(PARTITION_COUNT)
+  const readOffsets = async () => (offsets = await committedOffsets(fixture.client, GROUP))
+  await expect.poll(() => readOffsets().then(Object.keys, () => [])).toHaveLength(PARTITION_COUNT)
   return offsets
 }
 
-it('reports what was changed when the coordinator is killed, and undo restores it', async () => {
+it('reports what was changed when the coordinator is killed, and undo restores the original offsets', async () => {
   const { client, connectionId, service, cluster } = fixture
   const group = { connectionId, groupId: GROUP }
   await client.admin.createTopics([{ name: TOPIC, partitionCount: PARTITION_COUNT, replicationFactor: 3 }])
-  const rows = Array.from({ length: PARTITION_COUNT }, (_, partition) => ({ topic: TOPIC, partition }))
+  const topicPartitions = Array.from({ length: PARTITION_COUNT }, (_, partition) => ({
+    topic: TOPIC,
+    partition,
+  }))
   const producer = client.producer()
-  await Promise.all(rows.map((row) => producer.send({ ...row, key: null, value: Buffer.from('x') })))
+  await Promise.all(
+    topicPartitions.map((topicPartition) =>
+      producer.send({ ...topicPartition, key: null, value: Buffer.from('x') }),
+    ),
+  )
   await producer.close()
   await client.admin.alterGroupOffsets(
     GROUP,
-    rows.map((row) => ({ ...row, offset: 1, metadata: `m${row.partition}` })),
+    topicPartitions.map((topicPartition) => ({
+      ...topicPartition,
+      offset: 1,
+      metadata: `m${topicPartition.partition}`,
+    })),
   )
-  const before = await committedOffsets(client, GROUP)
-  const [described] = await client.admin.describeGroups([GROUP])
-  const offsets = rows.map((row) => ({ ...row, expectedOffset: 1, offset: 0 }))
-  const applying = service.apply({ ...group, offsets, reason: 'Earliest' }, context()).catch(String)
-  // The snapshot is saved immediately before the offsets are written.
-  await expect.poll(() => service.snapshots(group, context()), { interval: 1 }).toHaveLength(1)
-  await cluster.supervisor.act(described?.coordinatorId ?? 0, 'kill')
-  const result = await applying
-  const after = await committedOnceReadable()
+  const offsetsBefore = await committedOffsets(client, GROUP)
+  const [groupDescription] = await client.admin.describeGroups([GROUP])
+  const offsets = topicPartitions.map((topicPartition) => ({
+    ...topicPartition,
+    expectedOffset: 1,
+    offset: 0,
+  }))
+  const applyPromise = service.apply({ ...group, offsets, reason: 'Earliest' }, callContext()).catch(String)
+  // The snapshot is saved immediately before the offsets are written, so kill the coordinator as soon as the snapshot
+  // exists.
+  await expect.poll(() => service.snapshots(group, callContext()), { interval: 1 }).toHaveLength(1)
+  await cluster.supervisor.act(groupDescription?.coordinatorId ?? 0, 'kill')
+  const result = await applyPromise
+  const offsetsAfter = await waitForCommittedOffsets()
   if (typeof result === 'string') {
     expect(result).toContain('Nothing was changed.')
-    expect(after).toEqual(before)
+    expect(offsetsAfter).toEqual(offsetsBefore)
   } else {
-    expect(result.partitions.map(({ error }) => error)).toEqual(rows.map(() => null))
-    expect(Object.values(after)).toEqual(rows.map(() => 0))
+    expect(result.partitions.map(({ error }) => error)).toEqual(topicPartitions.map(() => null))
+    expect(Object.values(offsetsAfter)).toEqual(topicPartitions.map(() => 0))
   }
-  const [snapshot] = await service.snapshots(group, context())
-  await service.restore({ ...group, snapshotId: snapshot?.id ?? '' }, context())
-  expect(await committedOnceReadable()).toEqual(before)
+  const [snapshot] = await service.snapshots(group, callContext())
+  await service.restore({ ...group, snapshotId: snapshot?.id ?? '' }, callContext())
+  expect(await waitForCommittedOffsets()).toEqual(offsetsBefore)
 })

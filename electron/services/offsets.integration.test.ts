@@ -7,15 +7,15 @@ import { searchFilter } from '#contract/messages'
 import type { OffsetsResult, ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import {
+  callContext,
   committedOffsets,
-  context,
   type OffsetsFixture,
   startOffsetsFixture,
 } from '../testing/offsets-fixture.ts'
 import { Snapshots } from './offsets/snapshots.ts'
 
-/** Timestamp of the first record; the others follow one second apart. */
-const FIRST_MS = 1_700_000_000_000
+/** Timestamp of the first record; each later record is one second newer. */
+const FIRST_TIMESTAMP_MS = 1_700_000_000_000
 const RECORDS_PER_PARTITION = 10
 
 let fixture: OffsetsFixture
@@ -31,7 +31,7 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.stop())
 
-/** A topic with two partitions of ten records. */
+/** Creates a topic with two partitions that contain ten records each. */
 async function createTopic(topic: string): Promise<void> {
   await client.admin.createTopics([{ name: topic, partitionCount: 2, replicationFactor: 1 }])
   const producer = client.producer()
@@ -42,7 +42,7 @@ async function createTopic(topic: string): Promise<void> {
         partition,
         key: Buffer.from(`k${index}`),
         value: Buffer.from(`value ${index}`),
-        timestampMs: FIRST_MS + index * 1_000,
+        timestampMs: FIRST_TIMESTAMP_MS + index * 1_000,
       })
     }
   }
@@ -50,16 +50,16 @@ async function createTopic(topic: string): Promise<void> {
 }
 
 async function commit(groupId: string, offset: number, topic = 'orders'): Promise<void> {
-  const rows = [0, 1].map((partition) => ({ topic, partition, offset, metadata: `m${partition}` }))
-  await client.admin.alterGroupOffsets(groupId, rows)
+  const offsets = [0, 1].map((partition) => ({ topic, partition, offset, metadata: `m${partition}` }))
+  await client.admin.alterGroupOffsets(groupId, offsets)
 }
 
-const committed = (groupId: string) => committedOffsets(client, groupId)
+const readCommittedOffsets = (groupId: string) => committedOffsets(client, groupId)
 
 const plan = (groupId: string, strategy: ResetStrategy, options = {}) =>
   service.plan(
     { connectionId, groupId, strategy, topics: [], selected: null, moved: [], ...options },
-    context(),
+    callContext(),
   )
 
 async function applyPlan(groupId: string, strategy: ResetStrategy, options = {}): Promise<OffsetsResult> {
@@ -67,11 +67,11 @@ async function applyPlan(groupId: string, strategy: ResetStrategy, options = {})
   const offsets = partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
     newOffset === null ? [] : [{ topic, partition, expectedOffset: committedOffset, offset: newOffset }],
   )
-  return service.apply({ connectionId, groupId, offsets, reason: strategy.type }, context())
+  return service.apply({ connectionId, groupId, offsets, reason: strategy.type }, callContext())
 }
 
-describe('a plan', () => {
-  const newOffsets = async (strategy: ResetStrategy) =>
+describe('an offset reset plan', () => {
+  const planNewOffsets = async (strategy: ResetStrategy) =>
     (await plan('planned', strategy)).partitions.map(({ newOffset, note }) =>
       note === null ? newOffset : `${newOffset} ${note}`,
     )
@@ -84,8 +84,8 @@ describe('a plan', () => {
     [{ type: 'offset', offset: 99 }, ['10 log-end', '10 log-end']],
     [{ type: 'shift', by: 3 }, [7, 7]],
     [{ type: 'shift', by: -9 }, ['0 log-start', '0 log-start']],
-    [{ type: 'time', timestampMs: FIRST_MS + 2_500 }, [3, 3]],
-    [{ type: 'time', timestampMs: FIRST_MS + 3_600_000 }, ['10 log-end', '10 log-end']],
+    [{ type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 2_500 }, [3, 3]],
+    [{ type: 'time', timestampMs: FIRST_TIMESTAMP_MS + 3_600_000 }, ['10 log-end', '10 log-end']],
     [{ type: 'ago', durationMs: 1_000 }, ['10 log-end', '10 log-end']],
     [{ type: 'file', offsets: [{ topic: 'orders', partition: 1, offset: 2 }] }, ['null no-commit', 2]],
     [{ type: 'match', filters: [searchFilter('VALUE 6')], predicate: '', fromMs: null }, [6, 6]],
@@ -94,13 +94,13 @@ describe('a plan', () => {
       { type: 'match', filters: [searchFilter('missing')], predicate: '', fromMs: null },
       ['null no-match', 'null no-match'],
     ],
-  ])('finds the offsets of %j', async (strategy, expected) => {
-    expect(await newOffsets(strategy)).toEqual(expected)
+  ])('computes the new offsets for the strategy %j', async (strategy, expected) => {
+    expect(await planNewOffsets(strategy)).toEqual(expected)
   })
 
   it('copies the offsets of another group', async () => {
     await commit('other', 8)
-    expect(await newOffsets({ type: 'group', groupId: 'other' })).toEqual([8, 8])
+    expect(await planNewOffsets({ type: 'group', groupId: 'other' })).toEqual([8, 8])
   })
 
   it('counts the records that would be reprocessed or skipped', async () => {
@@ -133,31 +133,31 @@ describe('a plan', () => {
 })
 
 describe('applying a plan', () => {
-  it('changes only the selected partitions, and restores offsets and metadata', async () => {
+  it('changes only the selected partitions, and `restore` brings back the offsets and their metadata', async () => {
     await commit('restored', 4)
     await commit('restored', 5, 'payments')
-    const before = await committed('restored')
+    const offsetsBefore = await readCommittedOffsets('restored')
     const selected = [{ topic: 'orders', partition: 0 }]
     const result = await applyPlan('restored', { type: 'latest' }, { selected })
     expect(result.partitions).toEqual([
       { topic: 'orders', partition: 0, previousOffset: 4, committedOffset: 10, error: null },
     ])
-    expect(await committed('restored')).toEqual({ ...before, 'orders-0': 10 })
+    expect(await readCommittedOffsets('restored')).toEqual({ ...offsetsBefore, 'orders-0': 10 })
     const { snapshotId } = result
-    await service.restore({ connectionId, groupId: 'restored', snapshotId }, context())
-    expect(await committed('restored')).toEqual(before)
+    await service.restore({ connectionId, groupId: 'restored', snapshotId }, callContext())
+    expect(await readCommittedOffsets('restored')).toEqual(offsetsBefore)
   })
 
   it('creates a new group, and undo removes its offsets', async () => {
     const topics = ['orders']
     const { snapshotId } = await applyPlan('created', { type: 'offset', offset: 3 }, { topics })
-    expect(await committed('created')).toEqual({ 'orders-0': 3, 'orders-1': 3 })
-    const undone = await service.restore({ connectionId, groupId: 'created', snapshotId }, context())
-    expect(undone.partitions.map(({ error }) => error)).toEqual([null, null])
-    expect(await committed('created')).toEqual({})
+    expect(await readCommittedOffsets('created')).toEqual({ 'orders-0': 3, 'orders-1': 3 })
+    const undoResult = await service.restore({ connectionId, groupId: 'created', snapshotId }, callContext())
+    expect(undoResult.partitions.map(({ error }) => error)).toEqual([null, null])
+    expect(await readCommittedOffsets('created')).toEqual({})
   })
 
-  it('is refused while the group has members, or waits until they have left', async () => {
+  it('is refused while the group has members, but `applyWhenEmpty` waits until they have left', async () => {
     const consumer = client.consumer({ groupId: 'active', autoOffsetReset: 'earliest' })
     await consumer.subscribe(['orders'])
     expect(await consumer.poll({ maxWaitMs: 30_000 })).not.toEqual([])
@@ -172,21 +172,21 @@ describe('applying a plan', () => {
       moved: [],
       reason: 'Offset 6',
     }
-    await service.applyWhenEmpty({ ...input, strategy: { type: 'offset', offset: 6 } }, context())
+    await service.applyWhenEmpty({ ...input, strategy: { type: 'offset', offset: 6 } }, callContext())
     const states: string[] = []
-    const applied = (async () => {
+    const whenApplied = (async () => {
       for await (const { state, memberCount } of service.waiting(
         { connectionId, groupId: 'active' },
-        context(),
+        callContext(),
       )) {
         states.push(state)
         if (state === 'waiting' && memberCount === 1) await consumer.close()
         if (state === 'applied') return
       }
     })()
-    await applied
+    await whenApplied
     expect(states).toContain('waiting')
-    expect(await committed('active')).toEqual({ 'orders-0': 6, 'orders-1': 6 })
+    expect(await readCommittedOffsets('active')).toEqual({ 'orders-0': 6, 'orders-1': 6 })
   })
 })
 
@@ -196,28 +196,31 @@ describe('a member', () => {
     const consumer = client.consumer({ groupId, autoOffsetReset: 'earliest' })
     await consumer.subscribe(['orders'])
     expect(await consumer.poll({ maxWaitMs: 30_000 })).not.toEqual([])
-    const memberIds = async () =>
+    const readMemberIds = async () =>
       (await client.admin.describeGroups([groupId]))[0]?.members.map(({ memberId }) => memberId) ?? []
-    const [memberId = ''] = await memberIds()
-    await service.removeMember({ connectionId, groupId, memberId, instanceId: null }, context())
-    expect(await memberIds()).not.toContain(memberId)
+    const [memberId = ''] = await readMemberIds()
+    await service.removeMember({ connectionId, groupId, memberId, instanceId: null }, callContext())
+    expect(await readMemberIds()).not.toContain(memberId)
     expect(fixture.activity.at(-1)).toMatchObject({ action: 'Remove member', before: memberId })
     await consumer.close()
   })
 })
 
 describe('snapshots', () => {
-  it('are stored, and can be used as a strategy after a restart', async () => {
+  it('are stored in the database, and can be the target of a reset', async () => {
     await commit('kept', 4)
-    const saved = await service.saveSnapshot({ connectionId, groupId: 'kept', reason: 'nightly' }, context())
+    const savedSnapshot = await service.saveSnapshot(
+      { connectionId, groupId: 'kept', reason: 'nightly' },
+      callContext(),
+    )
     await commit('kept', 9)
     const snapshots = new Snapshots({
       database: fixture.database,
       clock: systemRuntime.clock,
       logger: silentLogger,
     })
-    expect(await snapshots.list({ connectionId, groupId: 'kept' })).toEqual([saved])
-    const { partitions } = await plan('kept', { type: 'snapshot', snapshotId: saved.id })
+    expect(await snapshots.list({ connectionId, groupId: 'kept' })).toEqual([savedSnapshot])
+    const { partitions } = await plan('kept', { type: 'snapshot', snapshotId: savedSnapshot.id })
     expect(partitions.map(({ newOffset }) => newOffset)).toEqual([4, 4])
   })
 })
@@ -227,15 +230,21 @@ describe('offsets over time', () => {
     const input = {
       connectionId,
       partitions: [{ topic: 'orders', partition: 0 }],
-      fromMs: FIRST_MS,
-      toMs: FIRST_MS + 10_000,
+      fromMs: FIRST_TIMESTAMP_MS,
+      toMs: FIRST_TIMESTAMP_MS + 10_000,
       bucketCount: 5,
     }
-    const { lanes } = await service.lanes(input, context())
+    const { lanes } = await service.lanes(input, callContext())
     expect(lanes).toMatchObject([
-      { startOffset: 0, endOffset: 10, startMs: FIRST_MS, offsets: [0, 2, 4, 6, 8, 10], error: null },
+      {
+        startOffset: 0,
+        endOffset: 10,
+        startMs: FIRST_TIMESTAMP_MS,
+        offsets: [0, 2, 4, 6, 8, 10],
+        error: null,
+      },
     ])
-    const whole = await service.lanes({ ...input, fromMs: null, toMs: null }, context())
-    expect(whole.fromMs).toBe(FIRST_MS)
+    const fullRangeResult = await service.lanes({ ...input, fromMs: null, toMs: null }, callContext())
+    expect(fullRangeResult.fromMs).toBe(FIRST_TIMESTAMP_MS)
   })
 })

@@ -9,24 +9,25 @@ import { textDecoder } from '#broker/serde/text-decoder'
 import type { PayloadFormat } from '#contract/messages'
 import { decodeProtobuf } from './decode-protobuf.ts'
 
-interface FixedFormat {
+interface FixedSizeFormat {
   readonly sizeBytes: number
   readonly read: (bytes: Buffer) => string
 }
 
 /** The Java client writes numbers in big-endian order. */
-const FIXED_FORMATS: Readonly<Record<Exclude<PayloadFormat, 'auto' | 'text' | 'hex' | object>, FixedFormat>> =
-  {
-    int16: { sizeBytes: 2, read: (bytes) => String(bytes.readInt16BE()) },
-    int32: { sizeBytes: 4, read: (bytes) => String(bytes.readInt32BE()) },
-    int64: { sizeBytes: 8, read: (bytes) => String(bytes.readBigInt64BE()) },
-    float32: { sizeBytes: 4, read: (bytes) => shortestFloat(bytes.readFloatBE()) },
-    float64: { sizeBytes: 8, read: (bytes) => String(bytes.readDoubleBE()) },
-    uuid: {
-      sizeBytes: 16,
-      read: (bytes) => bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
-    },
-  }
+const FIXED_SIZE_FORMATS: Readonly<
+  Record<Exclude<PayloadFormat, 'auto' | 'text' | 'hex' | object>, FixedSizeFormat>
+> = {
+  int16: { sizeBytes: 2, read: (bytes) => String(bytes.readInt16BE()) },
+  int32: { sizeBytes: 4, read: (bytes) => String(bytes.readInt32BE()) },
+  int64: { sizeBytes: 8, read: (bytes) => String(bytes.readBigInt64BE()) },
+  float32: { sizeBytes: 4, read: (bytes) => shortestFloat(bytes.readFloatBE()) },
+  float64: { sizeBytes: 8, read: (bytes) => String(bytes.readDoubleBE()) },
+  uuid: {
+    sizeBytes: 16,
+    read: (bytes) => bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
+  },
+}
 
 /** Returns the payload as text, or null if it is binary or does not have this format. */
 export function decodeAs(bytes: Buffer, format: Exclude<PayloadFormat, 'auto'>): string | null {
@@ -36,16 +37,16 @@ export function decodeAs(bytes: Buffer, format: Exclude<PayloadFormat, 'auto'>):
   }
   if (format === 'hex') return null
   if (format === 'text') return bytes.toString('utf8')
-  const { sizeBytes, read } = FIXED_FORMATS[format]
+  const { sizeBytes, read } = FIXED_SIZE_FORMATS[format]
   return bytes.length === sizeBytes ? read(bytes) : null
 }
 
-/** Lower-case hex pairs, separated by spaces. */
+/** Formats bytes as lower-case hex pairs, separated by spaces. */
 export function hexText(bytes: Buffer): string {
   return bytes.toString('hex').replace(/(..)(?=.)/g, '$1 ')
 }
 
-/** Returns the decoder for complete payloads. */
+/** Returns the decoder for a format. The decoder expects a complete payload, not a truncated preview. */
 export function decoderFor(format: PayloadFormat): Decoder {
   if (format === 'auto') return textDecoder
   if (typeof format === 'object')
@@ -56,8 +57,8 @@ export function decoderFor(format: PayloadFormat): Decoder {
       const text = decodeAs(bytes, format)
       if (text !== null) return { isDecoded: true, kind: 'text', text }
       if (format === 'hex' || format === 'text')
-        return { isDecoded: false, reason: 'The selected format shows the bytes.' }
-      const { sizeBytes } = FIXED_FORMATS[format]
+        return { isDecoded: false, reason: 'The selected format shows the raw bytes.' }
+      const { sizeBytes } = FIXED_SIZE_FORMATS[format]
       return {
         isDecoded: false,
         reason: `The selected format needs ${sizeBytes} bytes, but the payload has ${bytes.length}.`,
@@ -71,7 +72,7 @@ export function isUtf8(format: PayloadFormat): boolean {
   return format === 'auto' || format === 'text'
 }
 
-/** Returns the decoded text, as the UI shows it, in UTF-8. */
+/** Returns the UTF-8 bytes of the text that the UI shows for a payload. */
 export function decodedBytes(bytes: Buffer | null, format: PayloadFormat): Buffer | null {
   if (bytes === null || format === 'auto' || format === 'text') return bytes
   return Buffer.from(decodeAs(bytes, format) ?? hexText(bytes))

@@ -8,7 +8,7 @@ import { type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import type { RunInput, RunStatus } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
-import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import type { Connections } from './connections/connections-service.ts'
 import { Jobs } from './jobs/jobs.ts'
 import { createMessagesService } from './messages/messages-service.ts'
@@ -25,13 +25,13 @@ const reader = new ReaderThread(silentLogger)
 let cluster: RunningCluster
 let connections: Connections
 let connectionId: ConnectionId
-let producing: ProducingService
+let producingService: ProducingService
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
-  connections = connectionsIn(dataDirectory)
+  connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
-  producing = new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) })
+  producingService = new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) })
 })
 
 afterAll(async () => {
@@ -42,7 +42,7 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-async function runInput(topic: string, change: Partial<RunInput> = {}): Promise<RunInput> {
+async function createTopicAndRunInput(topic: string, overrides: Partial<RunInput> = {}): Promise<RunInput> {
   const topics = createTopicsService(connections, clock)
   await topics.create(
     { connectionId, name: topic, partitionCount: 3, replicationFactor: 1, configs: {} },
@@ -60,27 +60,30 @@ async function runInput(topic: string, change: Partial<RunInput> = {}): Promise<
     headers: [{ key: 'none', value: { type: 'null' } }],
     fillsTemplates: true,
     compression: 'lz4',
-    ...change,
+    ...overrides,
   }
 }
 
 type Status = z.input<typeof RunStatus>
 
-/** Waits until the run of a topic satisfies the condition. Returns its state. */
+/** Waits until the status of the topic's produce run satisfies `isExpected`, and returns that status. */
 async function waitForStatus(topic: string, isExpected: (status: Status) => boolean): Promise<Status> {
-  const stop = new AbortController()
-  for await (const status of producing.watchRun({ connectionId, topic }, { signal: stop.signal })) {
+  const abortController = new AbortController()
+  for await (const status of producingService.watchRun(
+    { connectionId, topic },
+    { signal: abortController.signal },
+  )) {
     if (status === null || !isExpected(status)) continue
-    stop.abort()
+    abortController.abort()
     return status
   }
   return expect.fail('the stream ended')
 }
 
-describe('a run', () => {
-  it('stores every record once, with filled-in template values and the run id header', async () => {
+describe('a produce run', () => {
+  it('produces every record once, with filled-in template values and the run id header', async () => {
     const topic = 'run.complete'
-    const { id } = await producing.startRun(await runInput(topic), context())
+    const { id } = await producingService.startRun(await createTopicAndRunInput(topic), context())
     const status = await waitForStatus(topic, ({ state }) => state === 'done')
     expect(status).toMatchObject({ id, sentCount: 600, storedCount: 600, failedCount: 0, error: null })
     expect(status.partitionCounts.reduce((sum, count) => sum + count, 0)).toBe(600)
@@ -88,8 +91,8 @@ describe('a run', () => {
     const partition = status.partitionCounts.findIndex((count) => count > 0)
     const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
     const record = await messages.get({ connectionId, topic, topicId: null, partition, offset: 0 }, context())
-    const number = Number(record.key.text?.slice(2)) - 1
-    expect(record.value.text).toBe(`{"n":${9007199254740993n + BigInt(number)},"key":"${record.key.text}"}`)
+    const keyIndex = Number(record.key.text?.slice(2)) - 1
+    expect(record.value.text).toBe(`{"n":${9007199254740993n + BigInt(keyIndex)},"key":"${record.key.text}"}`)
     expect(record.headers.map(({ key, value }) => [key, value.text])).toEqual([
       ['none', null],
       ['run', id],
@@ -98,39 +101,41 @@ describe('a run', () => {
 
   it('can be paused, resumed, changed and cancelled, and blocks other runs of its topic', async () => {
     const topic = 'run.changes'
-    const input = await runInput(topic, { ratePerSecond: 50, total: 1_000 })
-    const { id, jobId } = await producing.startRun(input, context())
-    await expect(producing.startRun(input, context())).rejects.toMatchObject({ code: 'already-exists' })
+    const input = await createTopicAndRunInput(topic, { ratePerSecond: 50, total: 1_000 })
+    const { id, jobId } = await producingService.startRun(input, context())
+    await expect(producingService.startRun(input, context())).rejects.toMatchObject({
+      code: 'already-exists',
+    })
     await waitForStatus(topic, ({ storedCount }) => storedCount > 0)
-    await producing.changeRun({ id, isPaused: true }, context())
-    const paused = await waitForStatus(topic, ({ sentCount, storedCount }) => sentCount === storedCount)
-    expect(paused.state).toBe('paused')
-    await producing.changeRun({ id, isPaused: false, ratePerSecond: 60 }, context())
-    const resumed = await waitForStatus(topic, ({ sentCount }) => sentCount > paused.sentCount)
-    expect(resumed).toMatchObject({ state: 'running', input: { ratePerSecond: 60 } })
+    await producingService.changeRun({ id, isPaused: true }, context())
+    const pausedStatus = await waitForStatus(topic, ({ sentCount, storedCount }) => sentCount === storedCount)
+    expect(pausedStatus.state).toBe('paused')
+    await producingService.changeRun({ id, isPaused: false, ratePerSecond: 60 }, context())
+    const resumedStatus = await waitForStatus(topic, ({ sentCount }) => sentCount > pausedStatus.sentCount)
+    expect(resumedStatus).toMatchObject({ state: 'running', input: { ratePerSecond: 60 } })
     await jobs.service.cancel({ id: jobId }, context())
-    const stopped = await waitForStatus(topic, ({ state }) => state === 'stopped')
-    expect(stopped.storedCount).toBe(stopped.sentCount)
-    expect(stopped.storedCount).toBeLessThan(1_000)
+    const stoppedStatus = await waitForStatus(topic, ({ state }) => state === 'stopped')
+    expect(stoppedStatus.storedCount).toBe(stoppedStatus.sentCount)
+    expect(stoppedStatus.storedCount).toBeLessThan(1_000)
   })
 })
 
-describe('the service', () => {
+describe('ProducingService', () => {
   it('rejects a run if the connection is read-only or the run is not confirmed', async () => {
-    const input = await runInput('run.guarded')
-    const attempt = async (guard: 'readOnly' | 'ask' | 'typed', change: Partial<RunInput>) =>
-      producing.startRun(
-        { ...input, connectionId: await saveConnection(connections, cluster.bootstrap, guard), ...change },
+    const input = await createTopicAndRunInput('run.guarded')
+    const startGuardedRun = async (guard: 'readOnly' | 'ask' | 'typed', overrides: Partial<RunInput>) =>
+      producingService.startRun(
+        { ...input, connectionId: await saveConnection(connections, cluster.bootstrap, guard), ...overrides },
         context(),
       )
-    await expect(attempt('readOnly', { confirmation: input.topic })).rejects.toMatchObject({
+    await expect(startGuardedRun('readOnly', { confirmation: input.topic })).rejects.toMatchObject({
       code: 'read-only',
     })
-    await expect(attempt('ask', {})).rejects.toMatchObject({ code: 'confirmation-required' })
-    await expect(attempt('typed', { confirmation: 'yes' })).rejects.toMatchObject({
+    await expect(startGuardedRun('ask', {})).rejects.toMatchObject({ code: 'confirmation-required' })
+    await expect(startGuardedRun('typed', { confirmation: 'yes' })).rejects.toMatchObject({
       code: 'confirmation-required',
     })
-    await expect(producing.startRun({ ...input, total: 1_001 }, context())).rejects.toMatchObject({
+    await expect(producingService.startRun({ ...input, total: 1_001 }, context())).rejects.toMatchObject({
       code: 'confirmation-required',
     })
   })

@@ -2,8 +2,11 @@ import { expect, it } from 'vitest'
 import type { KafkaClient } from '#broker'
 import { readBounds, readEndOffsets, readOffsets } from './read-offsets.ts'
 
-/** Topic `t`: partition 0 has leader 1, partition 1 has no leader. Every offset is 42. */
-function recordingClient(requested: string[], metadataRequests: string[] = []): KafkaClient {
+/**
+ * Returns a fake client that records its requests. In topic `t`, partition 0 has leader 1, and partition 1 has no
+ * leader. ListOffsets always returns 42.
+ */
+function createFakeClient(requestedPartitions: string[], metadataRequests: string[] = []): KafkaClient {
   const partition = (index: number, leaderId: number) => ({ partition: index, leaderId })
   const topics = new Map([['t', { name: 't', error: null, partitions: [partition(0, 1), partition(1, -1)] }]])
   const client = {
@@ -13,28 +16,40 @@ function recordingClient(requested: string[], metadataRequests: string[] = []): 
     },
     admin: {
       listOffsets: (requests: readonly { topic: string; partition: number }[]) => {
-        requested.push(...requests.map((one) => `${one.topic}-${one.partition}`))
+        requestedPartitions.push(...requests.map((request) => `${request.topic}-${request.partition}`))
         return Promise.resolve(
-          requests.map((one) => ({ ...one, offset: 42, timestampMs: -1, leaderEpoch: 0, error: null })),
+          requests.map((request) => ({
+            ...request,
+            offset: 42,
+            timestampMs: -1,
+            leaderEpoch: 0,
+            error: null,
+          })),
         )
       },
     },
   }
-  // safe, because the code uses only these two methods of the client
+  // The cast is safe, because the tested code uses only these two methods of the client.
   return client as unknown as KafkaClient
 }
 
-it('sends requests to leaders only, and returns results in the requested order', async () => {
-  const requested: string[] = []
+it('requests offsets only for partitions that have a leader, and returns results in the requested order', async () => {
+  const requestedPartitions: string[] = []
   const requests = [
     { topic: 't', partition: 1, timestampMs: -1 },
     { topic: 't', partition: 0, timestampMs: -1 },
     { topic: 't', partition: 9, timestampMs: -1 },
     { topic: 'gone', partition: 0, timestampMs: -1 },
   ]
-  const rows = await readOffsets(recordingClient(requested), requests, new AbortController().signal)
-  expect(requested).toEqual(['t-0'])
-  expect(rows.map(({ partition, offset, error }) => [partition, error?.errorName ?? offset])).toEqual([
+  const offsetResults = await readOffsets(
+    createFakeClient(requestedPartitions),
+    requests,
+    new AbortController().signal,
+  )
+  expect(requestedPartitions).toEqual(['t-0'])
+  expect(
+    offsetResults.map(({ partition, offset, error }) => [partition, error?.errorName ?? offset]),
+  ).toEqual([
     [1, 'LEADER_NOT_AVAILABLE'],
     [0, 42],
     [9, 'UNKNOWN_TOPIC_OR_PARTITION'],
@@ -46,7 +61,7 @@ it('reads start and end offsets with one metadata request', async () => {
   const metadataRequests: string[] = []
   const partitions = [0, 1].map((partition) => ({ topic: 't', partition }))
   const bounds = await readBounds(
-    recordingClient([], metadataRequests),
+    createFakeClient([], metadataRequests),
     partitions,
     new AbortController().signal,
   )
@@ -59,16 +74,20 @@ it('reads start and end offsets with one metadata request', async () => {
 })
 
 it('requests the end offset only once for a partition that is listed twice, and omits failed partitions', async () => {
-  const requested: string[] = []
+  const requestedPartitions: string[] = []
   const partitions = [0, 0, 1].map((partition) => ({ topic: 't', partition }))
-  const ends = await readEndOffsets(recordingClient(requested), partitions, new AbortController().signal)
-  expect(requested).toEqual(['t-0'])
-  expect([...ends]).toEqual([['t/0', 42]])
+  const endOffsets = await readEndOffsets(
+    createFakeClient(requestedPartitions),
+    partitions,
+    new AbortController().signal,
+  )
+  expect(requestedPartitions).toEqual(['t-0'])
+  expect([...endOffsets]).toEqual([['t/0', 42]])
 })
 
 it('sends no request for an empty list', async () => {
   const metadataRequests: string[] = []
-  const client = recordingClient([], metadataRequests)
+  const client = createFakeClient([], metadataRequests)
   const { signal } = new AbortController()
   expect(await readOffsets(client, [], signal)).toEqual([])
   expect(await readBounds(client, [], signal)).toEqual([])

@@ -1,7 +1,7 @@
 /** Reads offsets for the UI. A partition without a leader must not delay the others. */
 import { type KafkaClient, KafkaError } from '#broker'
 
-/** How long to wait for a leader. After that, its partitions are returned with an error. */
+/** How long to wait for the response of a partition leader. After that, its partitions are returned with an error. */
 export const STATS_TIMEOUT_MS = 3_000
 
 /** Special timestamps of ListOffsets: the log start offset, and the log end offset. */
@@ -20,7 +20,7 @@ interface OffsetRequest extends TopicPartition {
 
 type OffsetResult = Awaited<ReturnType<KafkaClient['admin']['listOffsets']>>[number]
 
-/** Returns offsets in the requested order. Partitions without a leader fail with LEADER_NOT_AVAILABLE immediately. */
+/** Returns the offsets in request order. Partitions without a leader fail with LEADER_NOT_AVAILABLE immediately. */
 export async function readOffsets(
   client: KafkaClient,
   requests: readonly OffsetRequest[],
@@ -28,7 +28,7 @@ export async function readOffsets(
 ): Promise<OffsetResult[]> {
   if (requests.length === 0) return []
   return requestOffsets(client, requests, {
-    failures: await findLeaderErrors(client, requests, signal),
+    leaderErrors: await findLeaderErrors(client, requests, signal),
     signal,
   })
 }
@@ -40,41 +40,44 @@ export async function createTimeLookup(
   signal: AbortSignal,
 ): Promise<(timestampMs: number) => Promise<OffsetResult[]>> {
   if (partitions.length === 0) return () => Promise.resolve([])
-  const failures = await findLeaderErrors(client, partitions, signal)
+  const leaderErrors = await findLeaderErrors(client, partitions, signal)
   return (timestampMs) =>
     requestOffsets(
       client,
-      partitions.map((one) => ({ ...one, timestampMs })),
-      { failures, signal },
+      partitions.map((topicPartition) => ({ ...topicPartition, timestampMs })),
+      { leaderErrors, signal },
     )
 }
 
-/** Returns start and end offset of each partition, in the requested order. */
+/** Returns the log start offset and the log end offset of each partition, in the requested order. */
 export async function readBounds(
   client: KafkaClient,
   partitions: readonly TopicPartition[],
   signal: AbortSignal,
 ): Promise<{ readonly start: OffsetResult | undefined; readonly end: OffsetResult | undefined }[]> {
   if (partitions.length === 0) return []
-  const failures = await findLeaderErrors(client, partitions, signal)
-  const at = (timestampMs: number) => partitions.map((one) => ({ ...one, timestampMs }))
+  const leaderErrors = await findLeaderErrors(client, partitions, signal)
+  const requestsAt = (timestampMs: number) =>
+    partitions.map((topicPartition) => ({ ...topicPartition, timestampMs }))
   const [starts, ends] = await Promise.all([
-    requestOffsets(client, at(EARLIEST), { failures, signal }),
-    requestOffsets(client, at(LATEST), { failures, signal }),
+    requestOffsets(client, requestsAt(EARLIEST), { leaderErrors, signal }),
+    requestOffsets(client, requestsAt(LATEST), { leaderErrors, signal }),
   ])
   return partitions.map((_, index) => ({ start: starts[index], end: ends[index] }))
 }
 
-/** Returns end offsets by `partitionKey`, without partitions that failed. */
+/** Returns the end offsets, keyed by `partitionKey`. Partitions whose lookup failed are omitted. */
 export async function readEndOffsets(
   client: KafkaClient,
   partitions: readonly TopicPartition[],
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, number>> {
-  const unique = new Map(partitions.map((one) => [partitionKey(one), one]))
+  const uniquePartitions = new Map(
+    partitions.map((topicPartition) => [partitionKey(topicPartition), topicPartition]),
+  )
   const ends = await readOffsets(
     client,
-    [...unique.values()].map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST })),
+    [...uniquePartitions.values()].map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST })),
     signal,
   )
   return new Map(ends.flatMap((end) => (end.error === null ? [[partitionKey(end), end.offset]] : [])))
@@ -93,17 +96,17 @@ async function findLeaderErrors(
 ): Promise<readonly (KafkaError | null)[]> {
   const topics = [...new Set(partitions.map(({ topic }) => topic))]
   const metadata = await client.metadata({ topics, fresh: true, signal })
-  const leaders = new Map(
+  const leaderIdByPartition = new Map(
     [...metadata.topics.values()].flatMap(({ name, partitions }) =>
       partitions.map(
         ({ partition, leaderId }) => [partitionKey({ topic: name, partition }), leaderId] as const,
       ),
     ),
   )
-  return partitions.map((one) => {
-    const topic = metadata.topics.get(one.topic)
+  return partitions.map((topicPartition) => {
+    const topic = metadata.topics.get(topicPartition.topic)
     if (topic !== undefined && topic.error !== null) return topic.error
-    const leaderId = leaders.get(partitionKey(one))
+    const leaderId = leaderIdByPartition.get(partitionKey(topicPartition))
     if (leaderId === undefined) return new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
     return leaderId < 0 ? new KafkaError('LEADER_NOT_AVAILABLE') : null
   })
@@ -112,19 +115,19 @@ async function findLeaderErrors(
 async function requestOffsets(
   client: KafkaClient,
   requests: readonly OffsetRequest[],
-  options: { readonly failures: readonly (KafkaError | null)[]; readonly signal: AbortSignal },
+  options: { readonly leaderErrors: readonly (KafkaError | null)[]; readonly signal: AbortSignal },
 ): Promise<OffsetResult[]> {
-  const { failures, signal } = options
-  const found = await client.admin.listOffsets(
-    requests.filter((_, index) => failures[index] === null),
+  const { leaderErrors, signal } = options
+  const leaderResults = await client.admin.listOffsets(
+    requests.filter((_, index) => leaderErrors[index] === null),
     { signal, timeoutMs: STATS_TIMEOUT_MS },
   )
-  let next = 0
+  let nextResultIndex = 0
   return requests.map(({ topic, partition }, index): OffsetResult => {
-    const error = failures[index] ?? null
-    const row = error === null ? found[next++] : undefined
+    const error = leaderErrors[index] ?? null
+    const leaderResult = error === null ? leaderResults[nextResultIndex++] : undefined
     return (
-      row ?? {
+      leaderResult ?? {
         topic,
         partition,
         offset: -1,

@@ -12,20 +12,20 @@ import { silentLogger } from '#broker/base/logger'
 import type { RecordPreview, ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { Int64 as Int64Value } from '#contract/values'
-import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import type { Connections } from './connections/connections-service.ts'
 import { Jobs } from './jobs/jobs.ts'
 import { createMessagesService } from './messages/messages-service.ts'
 import { ReaderThread } from './messages/reader-thread.ts'
 
 const TOPIC = 'clocks'
-const MAX = 2n ** 63n - 1n
+const MAX_INT64 = 2n ** 63n - 1n
 
 /**
- * The timestamps of the records: 1970, milliseconds, microseconds, the largest exact integer of a double,
- * nanoseconds, and the maximum.
+ * The timestamps of the records: 1970, milliseconds, microseconds, values around `Number.MAX_SAFE_INTEGER`,
+ * nanoseconds, and the largest 64-bit integers.
  */
-const TIMES: readonly Int64[] = [
+const TIMESTAMPS: readonly Int64[] = [
   0,
   1_700_000_000_000,
   1_700_000_000_000_123,
@@ -33,26 +33,29 @@ const TIMES: readonly Int64[] = [
   2n ** 53n,
   2n ** 53n + 1n,
   1_700_000_000_000_123_456n,
-  MAX - 1n,
-  MAX,
+  MAX_INT64 - 1n,
+  MAX_INT64,
 ]
 
-/** The index in `TIMES` of the tombstone. Later records roll the segment, so the cleaner can process it. */
+/**
+ * The index in `TIMESTAMPS` of the tombstone. Later records roll the segment, so that the log cleaner can process the
+ * tombstone.
+ */
 const TOMBSTONE_INDEX = 5
 
 const CONFIGS = new Map([
   ['cleanup.policy', 'compact'],
   ['min.cleanable.dirty.ratio', '0'],
   ['segment.ms', '1000'],
-  ['max.compaction.lag.ms', String(MAX)],
-  ['delete.retention.ms', String(MAX)],
-  ['message.timestamp.before.max.ms', String(MAX)],
-  ['message.timestamp.after.max.ms', String(MAX)],
-  ['retention.ms', String(MAX)],
-  ['retention.bytes', String(MAX)],
-  ['flush.messages', String(MAX)],
-  ['flush.ms', String(MAX)],
-  ['file.delete.delay.ms', String(MAX)],
+  ['max.compaction.lag.ms', String(MAX_INT64)],
+  ['delete.retention.ms', String(MAX_INT64)],
+  ['message.timestamp.before.max.ms', String(MAX_INT64)],
+  ['message.timestamp.after.max.ms', String(MAX_INT64)],
+  ['retention.ms', String(MAX_INT64)],
+  ['retention.bytes', String(MAX_INT64)],
+  ['flush.messages', String(MAX_INT64)],
+  ['flush.ms', String(MAX_INT64)],
+  ['file.delete.delay.ms', String(MAX_INT64)],
 ])
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-clocks-'))
@@ -69,7 +72,7 @@ beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, configs: { 'log.cleaner.backoff.ms': '50' } })
   const bootstrapServers = cluster.bootstrap.split(',')
   client = new KafkaClient({ bootstrapServers, clientId: 'clocks', runtime: systemRuntime })
-  connections = connectionsIn(dataDirectory)
+  connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   messages = createMessagesService(connections, {
     records: reader.records,
@@ -80,8 +83,9 @@ beforeAll(async () => {
     { name: TOPIC, partitionCount: 1, replicationFactor: 1, configs: CONFIGS },
   ])
   const producer = client.producer({ lingerMs: 0 })
-  for (const [index, timestampMs] of TIMES.entries()) {
-    // Compaction removes the first record. It also rewrites the batch of the tombstone and adds a delete horizon.
+  for (const [index, timestampMs] of TIMESTAMPS.entries()) {
+    // The tombstone has the same key as the first record, so compaction removes that record. Compaction also rewrites
+    // the batch of the tombstone and adds a delete horizon.
     const key = Buffer.from(index === 0 || index === TOMBSTONE_INDEX ? 'replaced' : `key-${index}`)
     const value = index === TOMBSTONE_INDEX ? null : Buffer.from('v')
     await producer.send({ topic: TOPIC, partition: 0, key, value, timestampMs })
@@ -121,55 +125,59 @@ async function scan(
 }
 
 async function expectOffsetsForTimestamps(): Promise<void> {
-  const wanted = TIMES.slice(1)
-  const found = await client.admin.listOffsets(
-    wanted.map((timestampMs) => ({ topic: TOPIC, partition: 0, timestampMs })),
+  const timestamps = TIMESTAMPS.slice(1)
+  const offsetResults = await client.admin.listOffsets(
+    timestamps.map((timestampMs) => ({ topic: TOPIC, partition: 0, timestampMs })),
   )
-  expect(found.map(({ error, offset, timestampMs }) => [error, offset, timestampMs])).toEqual(
-    wanted.map((timestampMs, index) => [null, index + 1, timestampMs]),
+  expect(offsetResults.map(({ error, offset, timestampMs }) => [error, offset, timestampMs])).toEqual(
+    timestamps.map((timestampMs, index) => [null, index + 1, timestampMs]),
   )
 }
 
 async function expectExactTimestamps(): Promise<void> {
   const consumer = client.consumer()
   consumer.assign([{ topic: TOPIC, partition: 0, offset: 1 }])
-  const read: Int64[] = []
-  while (read.length < TIMES.length)
-    read.push(...(await consumer.poll()).map(({ timestampMs }) => timestampMs))
+  const consumedTimestamps: Int64[] = []
+  while (consumedTimestamps.length < TIMESTAMPS.length)
+    consumedTimestamps.push(...(await consumer.poll()).map(({ timestampMs }) => timestampMs))
   await consumer.close()
-  expect(read).toEqual([...TIMES.slice(1), 1])
+  expect(consumedTimestamps).toEqual([...TIMESTAMPS.slice(1), 1])
   const rows = await scan({ type: 'offset', offset: 1 })
-  expect(rows.map(({ timestampMs }) => timestampMs)).toEqual([...TIMES.slice(1), 1].map(int64ToJson))
+  expect(rows.map(({ timestampMs }) => timestampMs)).toEqual([...TIMESTAMPS.slice(1), 1].map(int64ToJson))
   for (const { timestampMs } of rows) expect(Int64Value.parse(timestampMs)).toBe(timestampMs)
 }
 
-describe('record timestamps in other units than milliseconds', () => {
+describe('record timestamps that are not in milliseconds', () => {
   it('are allowed by 64-bit config values, which DescribeConfigs returns without rounding', async () => {
-    const [described] = await client.admin.describeConfigs([{ type: 'topic', name: TOPIC }])
-    const values = new Map(described?.configs.map(({ name, value }) => [name, value]))
+    const [configResult] = await client.admin.describeConfigs([{ type: 'topic', name: TOPIC }])
+    const values = new Map(configResult?.configs.map(({ name, value }) => [name, value]))
     expect([...CONFIGS.keys()].map((name) => [name, values.get(name)])).toEqual([...CONFIGS])
   })
 
-  it('are found by time and read exactly', async () => {
+  it('are found by ListOffsets and are read without losing precision', async () => {
     await expectOffsetsForTimestamps()
     await expectExactTimestamps()
-    const newest = await client.admin.listOffsets([{ topic: TOPIC, partition: 0, timestampMs: -3 }])
-    expect(newest.map(({ offset, timestampMs }) => [offset, timestampMs])).toEqual([[TIMES.length - 1, MAX]])
+    const maxTimestampResults = await client.admin.listOffsets([
+      { topic: TOPIC, partition: 0, timestampMs: -3 },
+    ])
+    expect(maxTimestampResults.map(({ offset, timestampMs }) => [offset, timestampMs])).toEqual([
+      [TIMESTAMPS.length - 1, MAX_INT64],
+    ])
   })
 
-  it('do not change in compaction or after a restart', async () => {
+  it('are preserved by compaction and by a restart', async () => {
     await expect.poll(async () => (await scan({ type: 'earliest' }))[0]?.offset, { timeout: 20_000 }).toBe(1)
     await cluster.supervisor.act(1, 'restart')
     await expectOffsetsForTimestamps()
     await expectExactTimestamps()
   })
 
-  it('keep full precision in a scan by timestamp and in messages.get', async () => {
+  it('keep full precision in a scan by timestamp and in `messages.get`', async () => {
     const nanoseconds = '1700000000000123456'
-    const [first] = await scan({ type: 'timestamp', timestampMs: nanoseconds })
-    expect(first?.timestampMs).toBe(nanoseconds)
+    const [firstRow] = await scan({ type: 'timestamp', timestampMs: nanoseconds })
+    expect(firstRow?.timestampMs).toBe(nanoseconds)
     const record = await messages.get(
-      { connectionId, topic: TOPIC, topicId: null, partition: 0, offset: first?.offset ?? -1 },
+      { connectionId, topic: TOPIC, topicId: null, partition: 0, offset: firstRow?.offset ?? -1 },
       context(),
     )
     expect(record.timestampMs).toBe(nanoseconds)
@@ -184,13 +192,17 @@ describe('record timestamps in other units than milliseconds', () => {
       ])
       const producer = client.producer({ lingerMs: 0 })
       // Consecutive integers that are equal when they are rounded to a double.
-      const times = Array.from({ length: 8 }, (_, index) => 1_700_000_000_000_000_001n + BigInt(index))
-      for (const [index, timestampMs] of times.entries()) {
+      const timestamps = Array.from({ length: 8 }, (_, index) => 1_700_000_000_000_000_001n + BigInt(index))
+      for (const [index, timestampMs] of timestamps.entries()) {
         const partition = [0, 1, 1, 0][index % 4] ?? 0
         await producer.send({ topic, partition, key: Buffer.from('k'), value: Buffer.from('v'), timestampMs })
       }
-      const shown = (await scan({ type: 'earliest' }, { topic, order })).map(({ timestampMs }) => timestampMs)
-      expect(shown).toEqual((order === 'oldest' ? times : times.toReversed()).map(String))
+      const scannedTimestamps = (await scan({ type: 'earliest' }, { topic, order })).map(
+        ({ timestampMs }) => timestampMs,
+      )
+      expect(scannedTimestamps).toEqual(
+        (order === 'oldest' ? timestamps : timestamps.toReversed()).map(String),
+      )
     },
   )
 })

@@ -13,7 +13,7 @@ import { asSentence } from './sentence.ts'
 /** Default timeout of one request. */
 const REQUEST_TIMEOUT_MS = 10_000
 
-/** Maximum number of schemas in the cache. The schema of an id never changes. */
+/** Maximum number of schemas in the cache. Entries do not expire, because the schema of an id never changes. */
 const MAX_CACHED_SCHEMAS = 5_000
 
 /** Maximum number of direct and transitive references of one schema. */
@@ -61,10 +61,13 @@ export class RegistryClient {
 
   /**
    * Sends a request and validates the response. Never retries.
-   * @throws AppError with the `registryError` of the response in its detail; not-connected when the registry does not
-   * respond.
+   * @throws AppError. For an error response, `detail.registryError` holds the error code of the registry. If the
+   * registry does not respond, the code is `not-connected` or `timeout`.
    */
-  async request<Reply extends z.ZodType>(reply: Reply, request: RegistryRequest): Promise<z.output<Reply>> {
+  async request<Reply extends z.ZodType>(
+    responseSchema: Reply,
+    request: RegistryRequest,
+  ): Promise<z.output<Reply>> {
     const { method = 'GET', path, body, signal } = request
     const timeoutSignal = AbortSignal.timeout(this.#timeoutMs)
     let response: HttpResponse
@@ -84,8 +87,8 @@ export class RegistryClient {
     }
     const value = parseJson(response.text)
     if (!response.isOk) throw responseError(response.status, value)
-    const checked = reply.safeParse(value)
-    if (checked.success) return checked.data
+    const parseResult = responseSchema.safeParse(value)
+    if (parseResult.success) return parseResult.data
     throw new AppError(
       'broker-error',
       `${this.#url} does not respond like a schema registry. Check the URL of the registry in the connection.`,
@@ -93,21 +96,21 @@ export class RegistryClient {
   }
 
   /**
-   * Returns a schema with its references. The result is cached. @throws AppError not-found, not-connected,
-   * broker-error.
+   * Returns a schema with its references. The result is cached. @throws AppError with code `not-found`, `not-connected`
+   * or `broker-error`.
    */
   schema(key: SchemaKey): Promise<SchemaText> {
-    const cached = this.#schemas.get(key)
-    if (cached !== undefined) return cached
+    const cachedSchema = this.#schemas.get(key)
+    if (cachedSchema !== undefined) return cachedSchema
     const schema = this.#load(key)
     this.#schemas.set(key, schema)
-    const [oldest] = this.#schemas.keys()
-    if (this.#schemas.size > MAX_CACHED_SCHEMAS && oldest !== undefined) this.#schemas.delete(oldest)
-    schema.catch(() => this.#schemas.delete(key)) // the next request tries again
+    const [oldestKey] = this.#schemas.keys()
+    if (this.#schemas.size > MAX_CACHED_SCHEMAS && oldestKey !== undefined) this.#schemas.delete(oldestKey)
+    schema.catch(() => this.#schemas.delete(key)) // failures are not cached, so that the next call retries
     return schema
   }
 
-  /** Returns the versions that have the schema with this id or GUID. @throws the same errors as `schema`. */
+  /** Returns the subject versions that use the schema with this id or GUID. @throws the same errors as `schema`. */
   async versionsOf(key: SchemaKey): Promise<readonly SubjectVersion[]> {
     if (typeof key === 'number') return this.request(SubjectVersions, { path: `schemas/ids/${key}/versions` })
     const [first] = await this.request(ContextIds, { path: `schemas/guids/${key}/ids` })
@@ -124,21 +127,22 @@ export class RegistryClient {
 
   /** Resolves references transitively. Each schema comes after the schemas that it references. */
   async references(references: readonly z.infer<typeof Reference>[]): Promise<SchemaText['references']> {
-    const found = new Map<string, { readonly name: string; readonly text: string }>()
+    const resolvedByName = new Map<string, { readonly name: string; readonly text: string }>()
     const ancestors = new Set<string>()
-    const add = async ({ name, subject, version }: z.infer<typeof Reference>): Promise<void> => {
-      if (found.has(name) || ancestors.has(name)) return
-      if (ancestors.size + found.size >= MAX_REFERENCES)
+    const resolveReference = async ({ name, subject, version }: z.infer<typeof Reference>): Promise<void> => {
+      if (resolvedByName.has(name) || ancestors.has(name)) return
+      if (ancestors.size + resolvedByName.size >= MAX_REFERENCES)
         throw new AppError('broker-error', `The schema uses more than ${MAX_REFERENCES} other schemas.`)
       ancestors.add(name)
       const path = `subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`
       const referencedSchema = await this.request(SchemaReply, { path })
-      for (const next of qualifyReferences(referencedSchema.references ?? [], subject)) await add(next)
-      found.set(name, { name, text: referencedSchema.schema })
+      for (const nestedReference of qualifyReferences(referencedSchema.references ?? [], subject))
+        await resolveReference(nestedReference)
+      resolvedByName.set(name, { name, text: referencedSchema.schema })
       ancestors.delete(name)
     }
-    for (const reference of references) await add(reference)
-    return [...found.values()]
+    for (const reference of references) await resolveReference(reference)
+    return [...resolvedByName.values()]
   }
 }
 
@@ -163,8 +167,8 @@ function unreachableError(url: string, error: unknown, timeoutMs: number | null)
   )
 }
 
-/** The `AppError` for each HTTP status of the registry. */
-const CODES: Readonly<Record<number, AppErrorCode>> = {
+/** Maps HTTP status codes of the registry to `AppError` codes. */
+const ERROR_CODE_BY_STATUS: Readonly<Record<number, AppErrorCode>> = {
   401: 'not-connected',
   404: 'not-found',
   409: 'invalid-input',
@@ -179,7 +183,7 @@ function responseError(status: number, value: unknown): AppError {
   const detail = { registryError: reply.data?.error_code ?? status }
   const advice =
     status === 401 ? ' Check “Registry user name” and “Registry password or token” of the connection.' : ''
-  return new AppError(CODES[status] ?? 'broker-error', message + advice, {
+  return new AppError(ERROR_CODE_BY_STATUS[status] ?? 'broker-error', message + advice, {
     detail,
     isRetriable: status >= 500,
   })

@@ -10,11 +10,11 @@ import type { RegistryClient } from './registry-client.ts'
 /** Maximum number of parallel requests for the versions of a subject. */
 const MAX_PARALLEL_REQUESTS = 8
 
-/** How long a version is cached. It must expire, because a subject can be deleted and re-created. */
-const VERSION_LIFETIME_MS = 60_000
+/** How long a version is cached. Cache entries must expire, because a subject can be deleted and re-created. */
+const VERSION_CACHE_TTL_MS = 60_000
 
 /** How long the list of latest versions is cached. */
-const LATEST_LIFETIME_MS = 30_000
+const LATEST_VERSIONS_CACHE_TTL_MS = 30_000
 
 /** Maximum number of schemas in one response of Confluent's registry. */
 const PAGE_SIZE = 1_000
@@ -64,7 +64,7 @@ const LatestReply = z.array(VersionReply.extend({ subject: z.string() }))
 interface CachedVersion {
   readonly value: Promise<RegisteredVersion>
   readonly atMs: number
-  characters: number
+  characterCount: number
 }
 
 /** The path of a subject in the REST API. */
@@ -77,7 +77,8 @@ export class RegistryReader {
   readonly #nowMs: () => number
   readonly #versions = new Map<string, CachedVersion>()
   #cachedCharacters = 0
-  #latest: { readonly value: Promise<readonly LatestVersion[]>; readonly atMs: number } | null = null
+  #latestVersionsCache: { readonly value: Promise<readonly LatestVersion[]>; readonly atMs: number } | null =
+    null
 
   constructor(client: RegistryClient, nowMs: () => number) {
     this.client = client
@@ -97,13 +98,16 @@ export class RegistryReader {
     return names.filter((name) => name !== '').sort()
   }
 
-  /** The level set directly on a subject, a context or the registry (pass null). Returns null if none is set. */
+  /**
+   * Returns the compatibility level that is set directly on a subject or context, or null if none is set. Pass null as
+   * `subject` for the global level.
+   */
   async ownLevel(subject: string | null, signal: AbortSignal): Promise<CompatibilityLevel | null> {
     const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
-    return orNull(this.client.request(ConfigReply, { path, signal }))
+    return nullIfNotFound(this.client.request(ConfigReply, { path, signal }))
   }
 
-  /** The level for subjects without a level of their own. */
+  /** Returns the global compatibility level of the registry. */
   async defaultLevel(signal: AbortSignal): Promise<CompatibilityLevel> {
     return (await this.ownLevel(null, signal)) ?? 'BACKWARD'
   }
@@ -118,17 +122,19 @@ export class RegistryReader {
     return { level: await this.inheritedLevel(subject, signal), isInherited: true }
   }
 
-  /** The level for a subject without a level of its own: the level of its context, or of the registry. */
+  /** Returns the compatibility level that a subject inherits: the level of its context, or else the global level. */
   async inheritedLevel(subject: string, signal: AbortSignal): Promise<CompatibilityLevel> {
     const context = /^:\.[^:]*:/.exec(subject)?.[0]
     const contextLevel = context === undefined ? null : await this.ownLevel(context, signal)
     return contextLevel ?? this.defaultLevel(signal)
   }
 
-  /** The ids of the schemas that refer to a version. Empty if the registry does not support this request. */
+  /**
+   * The ids of the schemas that refer to a version. Empty if the registry does not support the `referencedby` endpoint.
+   */
   async referencingIds(subject: string, version: number, signal: AbortSignal): Promise<readonly number[]> {
     const path = `${subjectPath(subject)}/versions/${version}/referencedby`
-    return (await orNull(this.client.request(z.array(z.number().int()), { path, signal }))) ?? []
+    return (await nullIfNotFound(this.client.request(z.array(z.number().int()), { path, signal }))) ?? []
   }
 
   /** The version numbers of a subject, ascending. Empty if the subject does not exist. */
@@ -137,20 +143,21 @@ export class RegistryReader {
     { withDeleted, signal }: { readonly withDeleted: boolean; readonly signal: AbortSignal },
   ): Promise<readonly number[]> {
     const path = `${subjectPath(subject)}/versions${withDeleted ? '?deleted=true' : ''}`
-    const numbers = (await orNull(this.client.request(VersionNumbers, { path, signal }))) ?? []
+    const numbers = (await nullIfNotFound(this.client.request(VersionNumbers, { path, signal }))) ?? []
     return numbers.toSorted((a, b) => a - b)
   }
 
-  /** Reads a version, even after a soft delete.  @throws AppError not-found. */
+  /** Reads a version of a subject, even if it is soft-deleted.  @throws AppError with code `not-found`. */
   version(subject: string, version: number): Promise<RegisteredVersion> {
     const key = `${version} ${subject}`
-    const cached = this.#versions.get(key)
-    if (cached !== undefined && this.#nowMs() - cached.atMs < VERSION_LIFETIME_MS) return cached.value
+    const cacheEntry = this.#versions.get(key)
+    if (cacheEntry !== undefined && this.#nowMs() - cacheEntry.atMs < VERSION_CACHE_TTL_MS)
+      return cacheEntry.value
     this.#evict(key)
     const entry: CachedVersion = {
       value: this.#load(subject, version),
       atMs: this.#nowMs(),
-      characters: 0,
+      characterCount: 0,
     }
     this.#versions.set(key, entry)
     entry.value.then(
@@ -170,12 +177,13 @@ export class RegistryReader {
    * endpoint.
    */
   latestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
-    const cached = this.#latest
-    if (cached !== null && this.#nowMs() - cached.atMs < LATEST_LIFETIME_MS) return cached.value
+    const cacheEntry = this.#latestVersionsCache
+    if (cacheEntry !== null && this.#nowMs() - cacheEntry.atMs < LATEST_VERSIONS_CACHE_TTL_MS)
+      return cacheEntry.value
     const value = this.#loadLatest(signal)
-    this.#latest = { value, atMs: this.#nowMs() }
+    this.#latestVersionsCache = { value, atMs: this.#nowMs() }
     value.catch(() => {
-      this.#latest = null // the next request tries again
+      this.#latestVersionsCache = null // the next request tries again
     })
     return value
   }
@@ -184,38 +192,41 @@ export class RegistryReader {
     const latestBySubject = new Map<string, LatestVersion>()
     while (latestBySubject.size < MAX_SEARCHED_SUBJECTS) {
       const path = `schemas?latestOnly=true&offset=${latestBySubject.size}&limit=${PAGE_SIZE}`
-      const page = (await orNull(this.client.request(LatestReply, { path, signal }))) ?? []
-      const before = latestBySubject.size
+      const page = (await nullIfNotFound(this.client.request(LatestReply, { path, signal }))) ?? []
+      const previousSize = latestBySubject.size
       for (const reply of page)
-        latestBySubject.set(reply.subject, { subject: reply.subject, ...versionOf(reply.subject, reply) })
-      // Some registries ignore the offset and always return all schemas.
-      if (page.length < PAGE_SIZE || latestBySubject.size === before) break
+        latestBySubject.set(reply.subject, {
+          subject: reply.subject,
+          ...toRegisteredVersion(reply.subject, reply),
+        })
+      // Some registries ignore the `offset` parameter and always return all schemas.
+      if (page.length < PAGE_SIZE || latestBySubject.size === previousSize) break
     }
     return [...latestBySubject.values()]
   }
 
   async #load(subject: string, version: number): Promise<RegisteredVersion> {
     const path = `${subjectPath(subject)}/versions/${version}?deleted=true`
-    return versionOf(subject, await this.client.request(VersionReply, { path }))
+    return toRegisteredVersion(subject, await this.client.request(VersionReply, { path }))
   }
 
-  #addToCacheSize(key: string, entry: CachedVersion, characters: number): void {
+  #addToCacheSize(key: string, entry: CachedVersion, characterCount: number): void {
     if (this.#versions.get(key) !== entry) return
-    entry.characters = characters
-    this.#cachedCharacters += characters
-    for (const oldest of this.#versions.keys()) {
+    entry.characterCount = characterCount
+    this.#cachedCharacters += characterCount
+    for (const oldestKey of this.#versions.keys()) {
       if (this.#cachedCharacters <= MAX_CACHED_CHARACTERS) break
-      this.#evict(oldest)
+      this.#evict(oldestKey)
     }
   }
 
   #evict(key: string): void {
-    this.#cachedCharacters -= this.#versions.get(key)?.characters ?? 0
+    this.#cachedCharacters -= this.#versions.get(key)?.characterCount ?? 0
     this.#versions.delete(key)
   }
 }
 
-function versionOf(
+function toRegisteredVersion(
   subject: string,
   { version, id, guid, schema, schemaType, references }: z.output<typeof VersionReply>,
 ): RegisteredVersion {
@@ -229,8 +240,8 @@ function versionOf(
   }
 }
 
-/** Returns null if the registry responds with 404. */
-export async function orNull<Value>(request: Promise<Value>): Promise<Value | null> {
+/** Returns the result of `request`, or null if the registry responds with 404. */
+export async function nullIfNotFound<Value>(request: Promise<Value>): Promise<Value | null> {
   try {
     return await request
   } catch (error) {

@@ -1,7 +1,7 @@
 /**
- * The decoders for the schemas of one registry. Decoding is synchronous, so each schema must be loaded first. Failures
- * are cached briefly. Thousands of records with the same unknown id therefore cause one request, and an unreachable
- * registry causes one timeout.
+ * Loads and caches the decoders for the schemas of one registry. Decoding is synchronous, so each schema must be loaded
+ * first. Failures are cached briefly. Thousands of records with the same unknown schema id therefore cause only one
+ * request, and an unreachable registry causes only one timeout.
  */
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -22,23 +22,23 @@ const MAX_REGISTRIES = 16
 const MAX_DECODERS = 2_000
 
 /** After this time, a schema that could not be loaded is requested again. */
-const FAILURE_LIFETIME_MS = 30_000
+const FAILURE_CACHE_TTL_MS = 30_000
 
-/** After this time, a registry that did not respond is asked again. */
-const OUTAGE_LIFETIME_MS = 10_000
+/** After this time, requests to an unreachable registry are retried. */
+const OUTAGE_BACKOFF_MS = 10_000
 
 /**
- * Maximum number of cached failures. At this limit, no new ids are requested: the payloads are probably other binary
- * data that happens to start with the magic byte.
+ * Maximum number of cached failures. At this limit, no new schema ids are requested, because the payloads are probably
+ * binary data without a schema that happens to start with the magic byte.
  */
 const MAX_FAILURES = 50
 
-type Timer = Pick<Clock, 'monotonicMs'>
+type MonotonicClock = Pick<Clock, 'monotonicMs'>
 
-/** Returns the same decoders for the same registry, and null without a registry. */
+/** Returns the cached decoders for the registry of a cluster, or null if the cluster has no registry. */
 export type SchemaCache = (address: Pick<ClusterAddress, 'schemaRegistry'>) => SchemaDecoders | null
 
-export function createSchemaCache(clock: Timer): SchemaCache {
+export function createSchemaCache(clock: MonotonicClock): SchemaCache {
   const cache = new Map<string, SchemaDecoders>()
   return ({ schemaRegistry }) => {
     if (schemaRegistry === null) return null
@@ -47,8 +47,8 @@ export function createSchemaCache(clock: Timer): SchemaCache {
       cache.get(key) ??
       new SchemaDecoders(new RegistryClient(schemaRegistry, { timeoutMs: SCHEMA_TIMEOUT_MS }), clock)
     cache.set(key, schemas)
-    const [oldest] = cache.keys()
-    if (cache.size > MAX_REGISTRIES && oldest !== undefined) cache.delete(oldest)
+    const [oldestKey] = cache.keys()
+    if (cache.size > MAX_REGISTRIES && oldestKey !== undefined) cache.delete(oldestKey)
     return schemas
   }
 }
@@ -60,30 +60,31 @@ export type SchemaDecoder =
 
 interface Failure {
   readonly reason: string
-  readonly untilMs: number
+  readonly expiresAtMs: number
 }
 
 export class SchemaDecoders {
   readonly registry: RegistryClient
-  readonly #clock: Timer
+  readonly #clock: MonotonicClock
   readonly #decoders = new Map<SchemaKey, SchemaDecoder>()
   readonly #failures = new Map<SchemaKey, Failure>()
   #outage: Failure | null = null
 
-  constructor(registry: RegistryClient, clock: Timer) {
+  constructor(registry: RegistryClient, clock: MonotonicClock) {
     this.registry = registry
     this.#clock = clock
   }
 
-  /** Returns undefined if the schema must be loaded first. */
+  /** Returns the cached decoder or failure for a schema, or undefined if the schema must be loaded first. */
   find(key: SchemaKey): SchemaDecoder | undefined {
     const decoder = this.#decoders.get(key)
     if (decoder !== undefined) return decoder
     const nowMs = this.#clock.monotonicMs()
-    for (const [failed, { untilMs }] of this.#failures) if (untilMs <= nowMs) this.#failures.delete(failed)
+    for (const [failedKey, { expiresAtMs }] of this.#failures)
+      if (expiresAtMs <= nowMs) this.#failures.delete(failedKey)
     const failure = this.#failures.get(key)
     if (failure !== undefined) return failure
-    if (this.#outage !== null && this.#outage.untilMs > nowMs) return this.#outage
+    if (this.#outage !== null && this.#outage.expiresAtMs > nowMs) return this.#outage
     if (this.#failures.size < MAX_FAILURES) return undefined
     return {
       reason: `Schema ${key} was not requested, because ${MAX_FAILURES} other schema lookups have just failed.`,
@@ -92,14 +93,14 @@ export class SchemaDecoders {
 
   /** Loads a schema. Never rejects: after a failure, `find` returns the reason. */
   async load(key: SchemaKey): Promise<SchemaDecoder> {
-    const found = this.find(key)
-    if (found !== undefined) return found
+    const cachedDecoder = this.find(key)
+    if (cachedDecoder !== undefined) return cachedDecoder
     try {
       const schema = await this.registry.schema(key)
       const decoder = { schema, codec: openSchemaCodec(schema) }
       this.#decoders.set(key, decoder)
-      const [oldest] = this.#decoders.keys()
-      if (this.#decoders.size > MAX_DECODERS && oldest !== undefined) this.#decoders.delete(oldest)
+      const [oldestKey] = this.#decoders.keys()
+      if (this.#decoders.size > MAX_DECODERS && oldestKey !== undefined) this.#decoders.delete(oldestKey)
       return decoder
     } catch (error) {
       return this.#cacheFailure(key, error)
@@ -110,14 +111,14 @@ export class SchemaDecoders {
     const nowMs = this.#clock.monotonicMs()
     const code = error instanceof AppError ? error.code : null
     if (code === 'not-connected' || code === 'timeout') {
-      this.#outage = { reason: describeError(error), untilMs: nowMs + OUTAGE_LIFETIME_MS }
+      this.#outage = { reason: describeError(error), expiresAtMs: nowMs + OUTAGE_BACKOFF_MS }
       return this.#outage
     }
     const reason =
       code === 'not-found'
         ? `The schema registry has no schema with the id ${key}.`
         : `Schema ${key} cannot be used: ${describeError(error)}`
-    const failure = { reason, untilMs: nowMs + FAILURE_LIFETIME_MS }
+    const failure = { reason, expiresAtMs: nowMs + FAILURE_CACHE_TTL_MS }
     this.#failures.set(key, failure)
     return failure
   }

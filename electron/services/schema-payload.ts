@@ -6,12 +6,15 @@ import type { SchemaDecoder } from './schema-decoders.ts'
 
 export type PayloadPart = 'key' | 'value'
 
-/** The id of the schema, and the bytes that this schema describes. */
+/**
+ * A key or value that uses a registered schema: the schema id or GUID, and the encoded bytes without the schema id
+ * prefix.
+ */
 export interface SchemaPayload {
   readonly key: SchemaKey
   readonly bytes: Buffer
   /** The whole key or value. The UI shows these bytes if they cannot be decoded. */
-  readonly shownBytes: Buffer
+  readonly rawBytes: Buffer
   /** True if the id is in a header and not in the payload. */
   readonly isInHeader: boolean
 }
@@ -26,17 +29,18 @@ export type SchemaText = { readonly key: SchemaKey } & (
 const SCHEMA_HEADER_SUFFIX = Buffer.from('_schema_id')
 
 /**
- * Returns null if the payload has no schema id. An id in a header takes precedence, as in Confluent's deserializers,
- * because plain Avro data often starts with 0 or 1, which looks like a magic byte.
+ * Splits a key or value into its schema id and its encoded bytes. Returns null if the payload has no schema id. An id
+ * in a header takes precedence, as in Confluent's deserializers, because plain Avro data often starts with 0 or 1,
+ * which looks like a magic byte.
  */
 export function findSchemaPayload(record: RecordView, part: PayloadPart): SchemaPayload | null {
   const bytes = part === 'key' ? record.key() : record.value()
   if (bytes === null) return null
-  const inHeader = hasSchemaHeader(record) ? findByHeader(record, part, bytes) : null
-  if (inHeader !== null) return inHeader
+  const payloadFromHeader = hasSchemaHeader(record) ? findByHeader(record, part, bytes) : null
+  if (payloadFromHeader !== null) return payloadFromHeader
   const frame = (bytes[0] ?? 0) > 1 ? null : readSchemaFrame(bytes)
   if (frame === null) return null
-  return { key: frame.key, bytes: bytes.subarray(frame.sizeBytes), shownBytes: bytes, isInHeader: false }
+  return { key: frame.key, bytes: bytes.subarray(frame.sizeBytes), rawBytes: bytes, isInHeader: false }
 }
 
 function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): SchemaPayload | null {
@@ -44,11 +48,11 @@ function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): Sch
   const headerFrame = header === null ? null : readSchemaFrame(header)
   if (header === null || headerFrame === null) return null
   // For Protobuf, the message indexes are in the header too.
-  const rest = header.subarray(headerFrame.sizeBytes)
+  const messageIndexBytes = header.subarray(headerFrame.sizeBytes)
   return {
     key: headerFrame.key,
-    bytes: rest.length === 0 ? bytes : Buffer.concat([rest, bytes]),
-    shownBytes: bytes,
+    bytes: messageIndexBytes.length === 0 ? bytes : Buffer.concat([messageIndexBytes, bytes]),
+    rawBytes: bytes,
     isInHeader: true,
   }
 }
@@ -57,28 +61,35 @@ function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView):
   return headerCount > 0 && bytes.subarray(headersStart, end).includes(SCHEMA_HEADER_SUFFIX)
 }
 
-/** Dummy batch values for `readRecord`: this check does not use offsets or timestamps. */
-const NO_CONTEXT = { baseOffset: 0, baseTimestampMs: 0, logAppendTimeMs: 0 }
+/** Placeholder batch values for `readRecord`. `mayContainSchemaPayloads` does not use offsets or timestamps. */
+const PLACEHOLDER_BATCH = { baseOffset: 0, baseTimestampMs: 0, logAppendTimeMs: 0 }
 
 /**
  * Returns true if a decompressed batch may contain a record with a schema id. This is much faster than decoding the
  * records.
- * @throws KafkaError CORRUPT_MESSAGE.
+ * @throws KafkaError with `CORRUPT_MESSAGE`.
  */
-export function hasSchemaPayloads(bytes: Buffer): boolean {
+export function mayContainSchemaPayloads(bytes: Buffer): boolean {
   const cursor = new RecordCursor(bytes, 0, bytes.length)
   const view = new RecordView()
   view.bytes = bytes
   while (cursor.position < cursor.limit) {
-    readRecord(cursor, NO_CONTEXT, view)
-    const hasFrame = (start: number, end: number) => start >= 0 && start < end && (bytes[start] ?? 0) <= 1
-    if (hasFrame(view.keyStart, view.keyEnd) || hasFrame(view.valueStart, view.valueEnd)) return true
+    readRecord(cursor, PLACEHOLDER_BATCH, view)
+    const startsWithMagicByte = (start: number, end: number) =>
+      start >= 0 && start < end && (bytes[start] ?? 0) <= 1
+    if (
+      startsWithMagicByte(view.keyStart, view.keyEnd) ||
+      startsWithMagicByte(view.valueStart, view.valueEnd)
+    )
+      return true
     if (hasSchemaHeader(view)) return true
   }
   return false
 }
 
-/** Never fails, so that one invalid record does not stop a scan. */
+/**
+ * Decodes a payload to text. Returns errors instead of throwing them, so that one invalid record does not stop a scan.
+ */
 export function decodeWithSchema({ key, bytes }: SchemaPayload, decoder: SchemaDecoder): SchemaText {
   if ('reason' in decoder) return { key, reason: decoder.reason }
   try {

@@ -10,7 +10,7 @@ import { createRecordsService } from './messages/records-service.ts'
 import { openPayloadEncoder } from './producing/payload-encoder.ts'
 import { createSchemaCache } from './schema-decoders.ts'
 
-const FIRST = {
+const PAYMENT_V1 = {
   type: 'record',
   name: 'Payment',
   fields: [
@@ -18,11 +18,11 @@ const FIRST = {
     { name: 'amount', type: { type: 'bytes', logicalType: 'decimal', precision: 10, scale: 2 } },
   ],
 }
-const SECOND = {
-  ...FIRST,
-  fields: [...FIRST.fields, { name: 'note', type: ['null', 'string'], default: null }],
+const PAYMENT_V2 = {
+  ...PAYMENT_V1,
+  fields: [...PAYMENT_V1.fields, { name: 'note', type: ['null', 'string'], default: null }],
 }
-const ZERO_TEXT = '{"id":0,"amount":1234.56}'
+const ZERO_ID_PAYMENT_JSON = '{"id":0,"amount":1234.56}'
 const PROTO = 'syntax = "proto3"; package shop; message Parcel { int64 id = 1; string city = 2; }'
 
 let cluster: RunningCluster
@@ -40,7 +40,7 @@ async function register(subject: string, { type, text }: Pick<SchemaText, 'type'
   return id
 }
 
-async function payloadFor(
+async function registerAndEncode(
   subject: string,
   schema: Pick<SchemaText, 'type' | 'text'>,
   text: string,
@@ -64,30 +64,40 @@ beforeAll(async () => {
     schemasFor: createSchemaCache(systemRuntime.clock),
   })
   await client.admin.createTopics([{ name: 'payments', partitionCount: 1, replicationFactor: 1 }])
-  const valid = await payloadFor('payments-value', avro(FIRST), '{"id":9007199254740993,"amount":12.30}')
+  const validPayload = await registerAndEncode(
+    'payments-value',
+    avro(PAYMENT_V1),
+    '{"id":9007199254740993,"amount":12.30}',
+  )
   const payloads = [
-    valid,
-    await payloadFor('payments-value', avro(SECOND), '{"id":2,"amount":-5,"note":"late"}'),
-    await payloadFor('parcels-value', { type: 'PROTOBUF', text: PROTO }, '{"id":"3","city":"Bern"}'),
+    validPayload,
+    await registerAndEncode('payments-value', avro(PAYMENT_V2), '{"id":2,"amount":-5,"note":"late"}'),
+    await registerAndEncode('parcels-value', { type: 'PROTOBUF', text: PROTO }, '{"id":"3","city":"Bern"}'),
     Buffer.from('{"id":4}'),
     withSchemaFrame(4_711, Buffer.from('x')),
-    valid.subarray(0, 6),
+    validPayload.subarray(0, 6),
   ]
   const producer = client.producer({ lingerMs: 0 })
   for (const value of payloads)
     await producer.send({ topic: 'payments', partition: 0, key: Buffer.from('k'), value })
-  // The schema can be in a header.
-  const headers = [{ key: '__value_schema_id', value: valid.subarray(0, 5) }]
-  await producer.send({ topic: 'payments', partition: 0, key: null, value: valid.subarray(5), headers })
-  const registered = await fetch(`${cluster.schemaRegistry}/schemas/ids/1`)
-  guid = ((await registered.json()) as { guid: string }).guid
+  // The schema id can also be in a header.
+  const headers = [{ key: '__value_schema_id', value: validPayload.subarray(0, 5) }]
+  await producer.send({
+    topic: 'payments',
+    partition: 0,
+    key: null,
+    value: validPayload.subarray(5),
+    headers,
+  })
+  const schemaResponse = await fetch(`${cluster.schemaRegistry}/schemas/ids/1`)
+  guid = ((await schemaResponse.json()) as { guid: string }).guid
   const guidFrame = Buffer.from(`01${guid.replaceAll('-', '')}`, 'hex')
   await producer.send({
     topic: 'payments',
     partition: 0,
     key: null,
     // The field `id` is 0, which Avro encodes as a zero byte, so the payload seems to start with the magic byte.
-    value: openSchemaCodec({ ...avro(FIRST), references: [] }).encode(ZERO_TEXT),
+    value: openSchemaCodec({ ...avro(PAYMENT_V1), references: [] }).encode(ZERO_ID_PAYMENT_JSON),
     headers: [{ key: '__value_schema_id', value: guidFrame }],
   })
   await producer.close()
@@ -98,15 +108,15 @@ afterAll(async () => {
   await cluster.stop()
 })
 
-const addressOf = (url = cluster.schemaRegistry) => ({
+const clusterAddress = (registryUrl = cluster.schemaRegistry) => ({
   bootstrapServers: cluster.bootstrap.split(','),
   access: null,
-  schemaRegistry: url === undefined ? null : { url, authorization: null },
+  schemaRegistry: registryUrl === undefined ? null : { url: registryUrl, authorization: null },
 })
 
 async function scan(
-  change: Partial<ScanInput> = {},
-  address = addressOf(),
+  overrides: Partial<ScanInput> = {},
+  address = clusterAddress(),
 ): Promise<readonly RecordPreview[]> {
   const input: ScanInput = {
     connectionId: LOCAL_CONNECTION_ID,
@@ -120,7 +130,7 @@ async function scan(
     filters: [],
     predicate: '',
     isolation: 'readCommitted',
-    ...change,
+    ...overrides,
   }
   const rows: RecordPreview[] = []
   for await (const event of records.scan({ ...address, input }, context))
@@ -128,7 +138,7 @@ async function scan(
   return rows
 }
 
-const field = (name: string, value: string): RecordFilter => ({
+const fieldEquals = (name: string, value: string): RecordFilter => ({
   target: { type: 'field', path: [name] },
   operator: 'equals',
   value,
@@ -136,42 +146,41 @@ const field = (name: string, value: string): RecordFilter => ({
   isCaseSensitive: false,
 })
 
-const FIRST_TEXT = '{"id":9007199254740993,"amount":12.30}'
+const FIRST_PAYMENT_JSON = '{"id":9007199254740993,"amount":12.30}'
 
 describe('payloads with a schema', () => {
   it.each(['oldest', 'newest'] as const)('are decoded when the %s record is read first', async (order) => {
     const rows = await scan({ order })
-    const shown = rows.toSorted((one, other) => one.offset - other.offset).map(({ value }) => value)
-    expect(shown).toMatchObject(
-      [
-        { kind: 'json', text: FIRST_TEXT, schemaKey: 1 },
-        { kind: 'json', text: '{"id":2,"amount":-5.00,"note":"late"}', schemaKey: 2 },
-        { kind: 'json', text: '{"id":"3","city":"Bern"}', schemaKey: 3 },
-        { kind: 'json', text: '{"id":4}' },
-        { kind: 'binary', text: '00 00 00 12 67 78', undecodedReason: /no schema with the id 4711/ },
-        { kind: 'binary', undecodedReason: /ends before all fields/ },
-        { kind: 'json', text: FIRST_TEXT, schemaKey: 1 },
-        { kind: 'json', text: ZERO_TEXT, schemaKey: guid },
-      ].map((row) =>
-        row.undecodedReason === undefined
-          ? row
-          : { ...row, undecodedReason: expect.stringMatching(row.undecodedReason) },
-      ),
-    )
+    const valuePreviews = rows.toSorted((left, right) => left.offset - right.offset).map(({ value }) => value)
+    expect(valuePreviews).toMatchObject([
+      { kind: 'json', text: FIRST_PAYMENT_JSON, schemaKey: 1 },
+      { kind: 'json', text: '{"id":2,"amount":-5.00,"note":"late"}', schemaKey: 2 },
+      { kind: 'json', text: '{"id":"3","city":"Bern"}', schemaKey: 3 },
+      { kind: 'json', text: '{"id":4}' },
+      {
+        kind: 'binary',
+        text: '00 00 00 12 67 78',
+        undecodedReason: expect.stringMatching(/no schema with the id 4711/),
+      },
+      { kind: 'binary', undecodedReason: expect.stringMatching(/does not contain all fields/) },
+      { kind: 'json', text: FIRST_PAYMENT_JSON, schemaKey: 1 },
+      { kind: 'json', text: ZERO_ID_PAYMENT_JSON, schemaKey: guid },
+    ])
   })
 
-  it('match conditions on their fields and their text', async () => {
-    const offsets = async (change: Partial<ScanInput>) => (await scan(change)).map(({ offset }) => offset)
-    expect(await offsets({ filters: [field('id', '9007199254740993')] })).toEqual([0, 6])
-    expect(await offsets({ filters: [field('amount', '-5')] })).toEqual([1])
-    expect(await offsets({ predicate: 'value.city === "Bern"' })).toEqual([2])
+  it('can be filtered by field filters and JavaScript conditions', async () => {
+    const scanOffsets = async (overrides: Partial<ScanInput>) =>
+      (await scan(overrides)).map(({ offset }) => offset)
+    expect(await scanOffsets({ filters: [fieldEquals('id', '9007199254740993')] })).toEqual([0, 6])
+    expect(await scanOffsets({ filters: [fieldEquals('amount', '-5')] })).toEqual([1])
+    expect(await scanOffsets({ predicate: 'value.city === "Bern"' })).toEqual([2])
   })
 
   it('show their subject and version', async () => {
-    const get = (offset: number) =>
+    const getRecord = (offset: number) =>
       records.get(
         {
-          ...addressOf(),
+          ...clusterAddress(),
           address: { topic: 'payments', topicId: null, partition: 0, offset },
           formats: AUTOMATIC_FORMATS,
         },
@@ -185,26 +194,33 @@ describe('payloads with a schema', () => {
       version: 2,
       message: null,
     }
-    expect((await get(1)).value).toMatchObject({ kind: 'json', schema })
-    expect((await get(2)).value.schema).toMatchObject({ subject: 'parcels-value', message: 'shop.Parcel' })
-    expect((await get(3)).value.schema).toBeUndefined()
-    expect((await get(4)).value).toMatchObject({
+    expect((await getRecord(1)).value).toMatchObject({ kind: 'json', schema })
+    expect((await getRecord(2)).value.schema).toMatchObject({
+      subject: 'parcels-value',
+      message: 'shop.Parcel',
+    })
+    expect((await getRecord(3)).value.schema).toBeUndefined()
+    expect((await getRecord(4)).value).toMatchObject({
       kind: 'binary',
       undecodedReason: 'The schema registry has no schema with the id 4711.',
       schema: { key: 4_711, type: null },
     })
-    expect((await get(6)).value.schema).toMatchObject({ key: 1, isInHeader: true })
-    expect((await get(7)).value.schema).toMatchObject({ key: guid, subject: 'payments-value', version: 1 })
+    expect((await getRecord(6)).value.schema).toMatchObject({ key: 1, isInHeader: true })
+    expect((await getRecord(7)).value.schema).toMatchObject({
+      key: guid,
+      subject: 'payments-value',
+      version: 1,
+    })
   })
 
   it('are encoded back to the same bytes, and encoding errors include a position', async () => {
-    const schemas = createSchemaCache(systemRuntime.clock)(addressOf())
+    const schemas = createSchemaCache(systemRuntime.clock)(clusterAddress())
     const input = (text: string, id = 1) => ({ type: 'text', text, schema: { id, message: null } }) as const
     const encode = await openPayloadEncoder([input('')], schemas)
-    const [first] = await scan({ filters: [field('id', '9007199254740993')] })
-    const produced = encode(input(first?.value.text ?? ''))
-    expect(produced).toHaveLength(first?.value.sizeBytes ?? -1)
-    expect(produced?.subarray(0, 5).toString('hex')).toBe('0000000001')
+    const [firstRow] = await scan({ filters: [fieldEquals('id', '9007199254740993')] })
+    const encodedBytes = encode(input(firstRow?.value.text ?? ''))
+    expect(encodedBytes).toHaveLength(firstRow?.value.sizeBytes ?? -1)
+    expect(encodedBytes?.subarray(0, 5).toString('hex')).toBe('0000000001')
     expect(() => encode(input('{"id":1,"amount":1.234}'))).toThrow(
       expect.objectContaining({
         code: 'invalid-input',
@@ -217,8 +233,8 @@ describe('payloads with a schema', () => {
     await expect(openPayloadEncoder([input('')], null)).rejects.toMatchObject({ code: 'unsupported' })
   })
 
-  it('are shown as bytes with the reason while the registry is down', async () => {
-    const rows = await scan({}, addressOf('http://127.0.0.1:1'))
+  it('are shown as bytes while the registry is down, with a message that explains why', async () => {
+    const rows = await scan({}, clusterAddress('http://127.0.0.1:1'))
     expect(rows.map(({ value }) => value.kind)).toEqual([
       'binary',
       'binary',

@@ -10,13 +10,13 @@ import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import type { DraftImpact, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
-import { connectionsIn, PLAINTEXT } from '../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT } from '../testing/connections-fixture.ts'
 import { schemasContract } from './schemas/schemas-contract.ts'
 import { createSchemasService } from './schemas/schemas-service.ts'
 import { ServiceThread } from './service-thread.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schemas-'))
-const connections = connectionsIn(dataDirectory)
+const connections = createConnections(dataDirectory)
 const thread = new ServiceThread({
   entry: 'schema-reader',
   contract: schemasContract,
@@ -43,7 +43,7 @@ async function connect(
   schemaRegistry: string | null,
   bootstrapServers = cluster.bootstrap,
 ): Promise<ConnectionId> {
-  const saved = await connections.service.save(
+  const savedConnection = await connections.service.save(
     {
       name: `registry ${schemaRegistry}`,
       bootstrapServers,
@@ -55,10 +55,10 @@ async function connect(
     },
     context(),
   )
-  return saved.id as ConnectionId // safe, because the service returns an id
+  return savedConnection.id as ConnectionId // the cast is safe, because the service returns a valid connection id
 }
 
-const record = (name: string, ...fields: readonly object[]): SchemaText => ({
+const avroRecordSchema = (name: string, ...fields: readonly object[]): SchemaText => ({
   type: 'AVRO',
   text: JSON.stringify({ type: 'record', name, fields }, null, 2),
   references: [],
@@ -67,7 +67,7 @@ const id = { name: 'id', type: 'long' }
 const zip = { name: 'zip', type: 'string' }
 const note = { name: 'note', type: 'string' }
 
-const client = () => connections.client(connectionId).admin
+const adminClient = () => connections.client(connectionId).admin
 
 async function request(method: string, pathname: string, body?: object): Promise<void> {
   const response = await fetch(`${cluster.schemaRegistry}/${pathname}`, {
@@ -83,11 +83,11 @@ function register(subject: string, { text, references }: SchemaText): Promise<vo
 
 describe('the schemas service', () => {
   it('lists subjects with their details, and a subject with an error does not affect the others', async () => {
-    await register('address', record('Address', zip))
+    await register('address', avroRecordSchema('Address', zip))
     const home = { name: 'home', type: 'Address' }
     const references = [{ name: 'Address', subject: 'address', version: 1 }]
-    await register('customers-value', { ...record('Customer', id, home), references })
-    await client().createTopics([{ name: 'customers', partitionCount: 1, replicationFactor: 1 }])
+    await register('customers-value', { ...avroRecordSchema('Customer', id, home), references })
+    await adminClient().createTopics([{ name: 'customers', partitionCount: 1, replicationFactor: 1 }])
     await request('PUT', 'config/customers-value', { compatibility: 'FULL' })
     const { subjects, compatibility } = await schemas.list({ connectionId, withDeleted: false }, context())
     expect({ subjects, compatibility }).toEqual({
@@ -111,8 +111,8 @@ describe('the schemas service', () => {
     await expect(search('nothing')).resolves.toEqual([])
   })
 
-  it('checks a draft against all levels, and reports the position, the reason and a fix', async () => {
-    const draft = record('Address', zip, { name: 'city', type: 'string' })
+  it('checks an edited schema against all compatibility levels, and reports the position of each problem and a fix', async () => {
+    const draft = avroRecordSchema('Address', zip, { name: 'city', type: 'string' })
     const check = await schemas.check({ connectionId, subject: 'address', draft }, context())
     if (check.type !== 'valid') throw new AppError('internal', check.message)
     expect(check.changes).toEqual([{ path: 'city', change: 'added', before: null, after: 'string' }])
@@ -130,9 +130,9 @@ describe('the schemas service', () => {
       position: { line: 10, column: 15 },
       fix: { label: 'Add a default to city', edit: { text: ', "default": ""' } },
     })
-    const invalid = { ...draft, text: '{"type": "record",\n  "name" "Address"}' }
+    const invalidDraft = { ...draft, text: '{"type": "record",\n  "name" "Address"}' }
     await expect(
-      schemas.check({ connectionId, subject: 'address', draft: invalid }, context()),
+      schemas.check({ connectionId, subject: 'address', draft: invalidDraft }, context()),
     ).resolves.toEqual({
       type: 'invalid',
       message: 'A colon is expected here.',
@@ -142,13 +142,13 @@ describe('the schemas service', () => {
 
   it('compares versions, and shows deleted versions', async () => {
     const subject = 'compared'
-    await register(subject, record('Order', id, { name: 'note', type: 'string', default: '' }))
+    await register(subject, avroRecordSchema('Order', id, { name: 'note', type: 'string', default: '' }))
     await register(
       subject,
-      record('Order', id, { name: 'text', aliases: ['note'], type: 'string', default: 'x' }),
+      avroRecordSchema('Order', id, { name: 'text', aliases: ['note'], type: 'string', default: 'x' }),
     )
-    const compared = await schemas.compare({ connectionId, subject, from: 1, to: 2 }, context())
-    expect(compared.changes).toEqual([
+    const comparison = await schemas.compare({ connectionId, subject, from: 1, to: 2 }, context())
+    expect(comparison.changes).toEqual([
       { path: 'text', change: 'renamed', before: 'note', after: 'text' },
       { path: 'text', change: 'default', before: '""', after: '"x"' },
     ])
@@ -159,15 +159,20 @@ describe('the schemas service', () => {
     ])
   })
 
-  it('reads existing records with a draft, and estimates what groups still have to read', async () => {
+  it('decodes existing records with an edited schema, and estimates the group lag for each schema version', async () => {
     const subject = 'payments-value'
-    const first = record('Payment', id, { name: 'card', type: ['null', 'string'], default: null })
-    const second = record('Payment', id)
-    await register(subject, first)
-    await register(subject, second)
-    await client().createTopics([{ name: 'payments', partitionCount: 2, replicationFactor: 1 }])
+    const schemaV1 = avroRecordSchema('Payment', id, {
+      name: 'card',
+      type: ['null', 'string'],
+      default: null,
+    })
+    const schemaV2 = avroRecordSchema('Payment', id)
+    await register(subject, schemaV1)
+    await register(subject, schemaV2)
+    await adminClient().createTopics([{ name: 'payments', partitionCount: 2, replicationFactor: 1 }])
     const versions = await schemas.versions({ connectionId, subject }, context())
-    const idOf = (version: number) => versions.find((one) => one.version === version)?.id ?? 0
+    const schemaIdOfVersion = (version: number) =>
+      versions.find((candidate) => candidate.version === version)?.id ?? 0
     const producer = connections.client(connectionId).producer()
     const send = (schema: SchemaText, schemaId: number, payment: object) => {
       const value = withSchemaFrame(
@@ -176,12 +181,12 @@ describe('the schemas service', () => {
       )
       return producer.send({ topic: 'payments', partition: 0, key: null, value })
     }
-    for (let number = 0; number < 30; number += 1)
-      await send(first, idOf(1), { id: number, card: number < 10 ? null : '4242' })
-    for (let number = 0; number < 10; number += 1) await send(second, idOf(2), { id: number })
+    for (let index = 0; index < 30; index += 1)
+      await send(schemaV1, schemaIdOfVersion(1), { id: index, card: index < 10 ? null : '4242' })
+    for (let index = 0; index < 10; index += 1) await send(schemaV2, schemaIdOfVersion(2), { id: index })
     await producer.close()
 
-    const draft = record('Payment', id, note, { name: 'country', type: 'string', default: 'DE' })
+    const draft = avroRecordSchema('Payment', id, note, { name: 'country', type: 'string', default: 'DE' })
     const results: DraftImpact[] = []
     const input = { connectionId, subject, draft, recordCount: 1_000 }
     for await (const result of schemas.impact(input, context())) results.push(result)
@@ -197,7 +202,7 @@ describe('the schemas service', () => {
       ],
     })
 
-    await client().alterGroupOffsets('billing', [
+    await adminClient().alterGroupOffsets('billing', [
       { topic: 'payments', partition: 0, offset: 5 },
       { topic: 'payments', partition: 1, offset: 0 },
     ])
@@ -221,8 +226,11 @@ describe('the schemas service', () => {
       referencedBy: [{ subject: 'customers-value', version: 1 }],
       groups: [],
     })
-    const sample = await schemas.inferSchema({ connectionId, topic: 'payments', type: 'JSON' }, context())
-    expect(JSON.parse(sample.text)).toMatchObject({
+    const inferredSchema = await schemas.inferSchema(
+      { connectionId, topic: 'payments', type: 'JSON' },
+      context(),
+    )
+    expect(JSON.parse(inferredSchema.text)).toMatchObject({
       properties: { id: { type: 'integer' } },
       required: ['id'],
     })
@@ -231,33 +239,40 @@ describe('the schemas service', () => {
     ).rejects.toMatchObject({ code: 'not-found' })
   })
 
-  it('finds the topics and records of subjects that use a record name strategy, even if the records have a schema GUID', async () => {
-    await client().createTopics([{ name: 'events', partitionCount: 1, replicationFactor: 1 }])
+  it('finds the topics and records of subjects that use a record name strategy, even if the records identify their schema by GUID', async () => {
+    await adminClient().createTopics([{ name: 'events', partitionCount: 1, replicationFactor: 1 }])
     const producer = connections.client(connectionId).producer()
     const sendWithGuid = async (subject: string, schema: SchemaText, text: string) => {
       await register(subject, schema)
       const response = await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions/1`)
-      const { guid } = (await response.json()) as { guid: string } // the documented response
+      const { guid } = (await response.json()) as { guid: string } // the registry API documents this response shape
       const frame = Buffer.from(`01${guid.replaceAll('-', '')}`, 'hex')
       const value = openSchemaCodec({ ...schema, references: [] }).encode(text)
       const headers = [{ key: '__value_schema_id', value: frame }]
       await producer.send({ topic: 'events', partition: 0, key: Buffer.from('k'), value, headers })
     }
-    await sendWithGuid('Opened', record('Opened', id, note), '{"id":1,"note":"a"}')
-    await sendWithGuid('events-Closed', record('Closed', zip), '{"zip":"8001"}')
+    await sendWithGuid('Opened', avroRecordSchema('Opened', id, note), '{"id":1,"note":"a"}')
+    await sendWithGuid('events-Closed', avroRecordSchema('Closed', zip), '{"zip":"8001"}')
     await producer.close()
-    await client().alterGroupOffsets('audit', [{ topic: 'events', partition: 0, offset: 0 }])
+    await adminClient().alterGroupOffsets('audit', [{ topic: 'events', partition: 0, offset: 0 }])
     // A different address gets a new client, so that the records sampled in earlier tests are not reused.
-    const fresh = await connect(
+    const newConnectionId = await connect(
       `${cluster.schemaRegistry}/`,
       cluster.bootstrap.replace('127.0.0.1', 'localhost'),
     )
     for (const subject of ['Opened', 'events-Closed'])
-      await expect(schemas.usage({ connectionId: fresh, subject }, context())).resolves.toMatchObject({
+      await expect(
+        schemas.usage({ connectionId: newConnectionId, subject }, context()),
+      ).resolves.toMatchObject({
         topics: ['events'],
         groups: [{ groupId: 'audit', lagRecords: 2, versions: [{ version: 1, records: 1 }] }],
       })
-    const input = { connectionId: fresh, subject: 'Opened', draft: record('Opened', id), recordCount: 10 }
+    const input = {
+      connectionId: newConnectionId,
+      subject: 'Opened',
+      draft: avroRecordSchema('Opened', id),
+      recordCount: 10,
+    }
     const results: DraftImpact[] = []
     for await (const result of schemas.impact(input, context())) results.push(result)
     expect(results.at(-1)).toMatchObject({

@@ -16,8 +16,8 @@ import { describeError } from '#broker/base/logger'
 import { parseAddress } from '#broker/net/parse-address'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
-import { aclOf } from '#broker/testing/access-table'
-import { PATIENCE_MS } from '#broker/testing/time-limits'
+import { toAllowAcl } from '#broker/testing/access-table'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
@@ -26,7 +26,7 @@ import {
 } from '#contract/connections'
 import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
-import { connectionsIn } from '../testing/connections-fixture.ts'
+import { createConnections } from '../testing/connections-fixture.ts'
 import { NO_SSH_SERVER, useSshServer } from '../testing/ssh-server.ts'
 import { kafkaCommand } from './cluster-access.ts'
 import { registryAddressOf } from './connections/client-access.ts'
@@ -35,12 +35,12 @@ import { createRecordsService } from './messages/records-service.ts'
 import { RegistryClient, type RegistryRequest } from './registry-client.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-secured-'))
-const connections = connectionsIn(dataDirectory)
+const connections = createConnections(dataDirectory)
 const context = () => ({ signal: new AbortController().signal })
-const file = (name: string) => path.join(dataDirectory, name)
+const dataFile = (name: string) => path.join(dataDirectory, name)
 
 let cluster: RunningCluster
-let client: NonNullable<RunningCluster['client']>
+let clientCredentials: NonNullable<RunningCluster['client']>
 
 beforeAll(async () => {
   cluster = await startCluster({
@@ -58,8 +58,8 @@ beforeAll(async () => {
     schemaRegistry: true,
   })
   if (cluster.client === undefined) throw new TypeError('the cluster is secured')
-  client = cluster.client
-  fs.writeFileSync(file('ca.pem'), client.authority)
+  clientCredentials = cluster.client
+  fs.writeFileSync(dataFile('ca.pem'), clientCredentials.authority)
 })
 afterAll(async () => {
   await connections.dispose()
@@ -67,24 +67,24 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-const scram = (): ConnectionSecurity => ({
+const scramSecurity = (): ConnectionSecurity => ({
   ...NO_CONNECTION_SECURITY,
   protocol: 'SASL_SSL',
   mechanism: 'SCRAM-SHA-512',
-  username: client.username,
-  trustStore: file('ca.pem'),
+  username: clientCredentials.username,
+  trustStore: dataFile('ca.pem'),
 })
 
-async function save(
+async function saveConnection(
   name: string,
-  change: {
+  overrides: {
     security: ConnectionSecurity
     secrets: ConnectionSecrets
     bootstrapServers?: string
     schemaRegistry?: string
   },
 ): Promise<ConnectionId> {
-  const saved = await connections.service.save(
+  const savedConnection = await connections.service.save(
     {
       name,
       bootstrapServers: cluster.bootstrap,
@@ -92,11 +92,11 @@ async function save(
       environment: 'production',
       guard: 'readOnly',
       schemaRegistry: null,
-      ...change,
+      ...overrides,
     },
     context(),
   )
-  return ConnectionId.parse(saved.id)
+  return ConnectionId.parse(savedConnection.id)
 }
 
 const describeClusterVia = (id: ConnectionId) =>
@@ -104,25 +104,28 @@ const describeClusterVia = (id: ConnectionId) =>
 
 describe('a connection to a secured cluster', () => {
   it.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('works with %s', async (mechanism) => {
-    const security = { ...scram(), mechanism }
-    const id = await save(mechanism, { security, secrets: { password: client.password } })
+    const security = { ...scramSecurity(), mechanism }
+    const id = await saveConnection(mechanism, {
+      security,
+      secrets: { password: clientCredentials.password },
+    })
     await expect(describeClusterVia(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
   })
 
-  it('works with a certificate, which is stored as a secret', async () => {
-    const id = await save('certificate', {
+  it('works with a client certificate, which is stored as a secret', async () => {
+    const id = await saveConnection('certificate', {
       bootstrapServers: cluster.listeners['CERTIFICATE'] ?? '',
-      security: { ...NO_CONNECTION_SECURITY, protocol: 'SSL', trustStore: client.authority },
-      secrets: { clientKey: client.key + client.certificate },
+      security: { ...NO_CONNECTION_SECURITY, protocol: 'SSL', trustStore: clientCredentials.authority },
+      secrets: { clientKey: clientCredentials.key + clientCredentials.certificate },
     })
     await expect(describeClusterVia(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
   })
 
   it('keeps its password on disk only in encrypted form, and never returns it', async () => {
-    const id = await save('secret', {
-      security: { ...scram(), proxy: `http://me:${client.password}@proxy:1` },
-      schemaRegistry: `https://me:${client.password}@registry`,
-      secrets: { password: client.password },
+    const id = await saveConnection('secret', {
+      security: { ...scramSecurity(), proxy: `http://me:${clientCredentials.password}@proxy:1` },
+      schemaRegistry: `https://me:${clientCredentials.password}@registry`,
+      secrets: { password: clientCredentials.password },
     })
     const profiles = await connections.service.list({}, context())
     expect(profiles.find((profile) => profile.id === id)?.savedSecrets?.toSorted()).toEqual([
@@ -130,15 +133,20 @@ describe('a connection to a secured cluster', () => {
       'proxyPassword',
       'registryPassword',
     ])
-    expect(JSON.stringify(profiles)).not.toContain(client.password)
+    expect(JSON.stringify(profiles)).not.toContain(clientCredentials.password)
     for (const name of fs.readdirSync(dataDirectory)) {
-      expect(fs.readFileSync(file(name), 'utf8'), name).not.toContain(client.password)
+      expect(fs.readFileSync(dataFile(name), 'utf8'), name).not.toContain(clientCredentials.password)
     }
   })
 
   it.each([
     ['a wrong password', {}, 'wrong', /did not accept the credentials/],
-    ['an unknown authority', { trustStore: '' }, null, /does not trust.*ssl\.truststore\.location/],
+    [
+      'an unknown certificate authority',
+      { trustStore: '' },
+      null,
+      /does not trust.*ssl\.truststore\.location/,
+    ],
     ['a missing trust store', { trustStore: '/no/ca.pem' }, null, /\/no\/ca\.pem does not exist/],
     [
       'a protocol without TLS',
@@ -148,31 +156,31 @@ describe('a connection to a secured cluster', () => {
     ],
     ['a missing user name', { username: '' }, null, /Fill in “User name”/],
     ['a device as the trust store', { trustStore: os.devNull }, null, /is not a PEM/],
-  ] as const)('reports %s', async (name, change, password, expected) => {
-    const security = { ...scram(), ...change }
-    const secrets = { password: password ?? client.password }
-    const id = await save(name, { security, secrets })
+  ] as const)('reports %s', async (name, overrides, password, expected) => {
+    const security = { ...scramSecurity(), ...overrides }
+    const secrets = { password: password ?? clientCredentials.password }
+    const id = await saveConnection(name, { security, secrets })
     await expect((async () => describeClusterVia(id))()).rejects.toThrow(expected)
   })
 
   it('does not retry a wrong password, because retries could lock the account', async () => {
-    const id = await save('rejected', { security: scram(), secrets: { password: 'wrong' } })
+    const id = await saveConnection('rejected', { security: scramSecurity(), secrets: { password: 'wrong' } })
     const state = await connections.service.retry({ connectionId: id }, context())
     expect(state).toMatchObject({ state: 'failed', nextCheckMs: null })
     expect(() => connections.client(id)).toThrow(/did not accept the credentials/)
   })
 
   it('overrides an advertised address', async () => {
-    const advertised = 'broker.internal.example:9093'
-    const security = { ...scram(), addresses: { [advertised]: cluster.bootstrap } }
-    const secrets = { password: client.password }
-    const id = await save('tunnel', { security, secrets, bootstrapServers: advertised })
+    const advertisedAddress = 'broker.internal.example:9093'
+    const security = { ...scramSecurity(), addresses: { [advertisedAddress]: cluster.bootstrap } }
+    const secrets = { password: clientCredentials.password }
+    const id = await saveConnection('tunnel', { security, secrets, bootstrapServers: advertisedAddress })
     await expect(describeClusterVia(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
   })
 })
 
 describe('the connection test', () => {
-  const stepsOf = async (
+  const runConnectionTest = async (
     security: ConnectionSecurity,
     password: string,
     bootstrapServers = cluster.bootstrap,
@@ -182,8 +190,8 @@ describe('the connection test', () => {
     const test = connections.service.test(
       {
         ...settings,
-        security: { ...security, registryUsername: client.username },
-        secrets: { password, registryPassword: client.password },
+        security: { ...security, registryUsername: clientCredentials.username },
+        secrets: { password, registryPassword: clientCredentials.password },
       },
       context(),
     )
@@ -191,9 +199,9 @@ describe('the connection test', () => {
     return steps
   }
 
-  it('has a result for each step', async () => {
-    await produce(await saveAdmin('tested'), 'tested', 'x')
-    const steps = await stepsOf(scram(), client.password)
+  it('reports a result for each step', async () => {
+    await produce(await saveAdminConnection('tested'), 'tested', 'x')
+    const steps = await runConnectionTest(scramSecurity(), clientCredentials.password)
     expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
       'resolve ok',
       'connect ok',
@@ -214,38 +222,42 @@ describe('the connection test', () => {
     expect(steps[8]?.detail).toMatch(/^At most \d+ ms apart$/)
   })
 
-  it('resolves the address that replaces a bootstrap server', async () => {
+  it('resolves the override address if a bootstrap server has an address override', async () => {
     const server = 'broker.invalid:9093'
-    expect((await stepsOf(scram(), client.password, server))[0]?.detail).toContain(
-      'broker.invalid cannot be resolved',
-    )
-    const security = { ...scram(), addresses: { [server]: cluster.bootstrap } }
-    const [first] = await stepsOf(security, client.password, server)
+    expect(
+      (await runConnectionTest(scramSecurity(), clientCredentials.password, server))[0]?.detail,
+    ).toContain('broker.invalid cannot be resolved')
+    const security = { ...scramSecurity(), addresses: { [server]: cluster.bootstrap } }
+    const [first] = await runConnectionTest(security, clientCredentials.password, server)
     expect(first).toMatchObject({ step: 'resolve', outcome: 'ok' })
   })
 
   it('detects which security protocol the port expects', async () => {
-    const failureOf = async (server?: string) =>
-      (await stepsOf({ ...scram(), protocol: 'SASL_PLAINTEXT' }, 'unused', server)).find(
+    const failedStepDetail = async (server?: string) =>
+      (await runConnectionTest({ ...scramSecurity(), protocol: 'SASL_PLAINTEXT' }, 'unused', server)).find(
         ({ outcome }) => outcome === 'failed',
       )?.detail
-    expect(await failureOf()).toContain('uses TLS. Set “Security” to SASL_SSL')
-    expect(await failureOf(cluster.listeners['OPEN'])).toContain('Set “Security” to PLAINTEXT')
-    const onlyTls = { sasl: null, tls: { trusted: client.authority } }
+    expect(await failedStepDetail()).toContain('uses TLS. Set “Security” to SASL_SSL')
+    expect(await failedStepDetail(cluster.listeners['OPEN'])).toContain('Set “Security” to PLAINTEXT')
+    const tlsWithoutSasl = { sasl: null, tls: { trustedCertificates: clientCredentials.authority } }
     expect(
-      await detectProtocol({ ...context(), runtime: systemRuntime }, cluster.bootstrap, onlyTls),
+      await detectProtocol({ ...context(), runtime: systemRuntime }, cluster.bootstrap, tlsWithoutSasl),
     ).toContain('requires a login (PLAIN, ')
   })
 
-  it('names the mechanisms of the broker if it does not offer the selected one', async () => {
-    const steps = await stepsOf({ ...scram(), mechanism: 'GSSAPI' }, '')
+  it('lists the SASL mechanisms of the broker if the selected mechanism is not supported', async () => {
+    const steps = await runConnectionTest({ ...scramSecurity(), mechanism: 'GSSAPI' }, '')
     expect(steps[3]?.detail).toMatch(
       /does not support the SASL mechanism GSSAPI.*supports PLAIN, SCRAM-SHA-256.*Change “SASL mechanism”/,
     )
   })
 
   it('skips the broker steps after a failed authentication, but still tests the registry', async () => {
-    const steps = await stepsOf(scram(), 'wrong', `${cluster.bootstrap},${cluster.bootstrap}`)
+    const steps = await runConnectionTest(
+      scramSecurity(),
+      'wrong',
+      `${cluster.bootstrap},${cluster.bootstrap}`,
+    )
     expect(steps[3]?.detail).toMatch(/Check “User name” and “Password”\.$/)
     expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
       'resolve ok',
@@ -257,11 +269,14 @@ describe('the connection test', () => {
   })
 })
 
-const saveAdmin = (name: string, change: Partial<ConnectionSecurity> = {}) =>
-  save(name, { security: { ...scram(), ...change }, secrets: { password: client.password } })
+const saveAdminConnection = (name: string, overrides: Partial<ConnectionSecurity> = {}) =>
+  saveConnection(name, {
+    security: { ...scramSecurity(), ...overrides },
+    secrets: { password: clientCredentials.password },
+  })
 
 it('exports connections, and requires the passphrase to import their passwords', async () => {
-  await connections.service.duplicate({ connectionId: await saveAdmin('moved') }, context())
+  await connections.service.duplicate({ connectionId: await saveAdminConnection('moved') }, context())
   const exportWith = async (passphrase: string) =>
     fs.readFileSync(
       (await connections.service.export({ folder: dataDirectory, passphrase }, context())).filePath,
@@ -269,20 +284,24 @@ it('exports connections, and requires the passphrase to import their passwords',
     )
   const plain = await exportWith('')
   const text = await exportWith('open')
-  expect(plain + text).not.toContain(client.password)
-  const other = connectionsIn(fs.mkdtempSync(file('other-')))
-  onTestFinished(() => other.dispose())
-  const read = (content: string, passphrase = '') =>
-    other.service.import({ text: content, passphrase, isPreview: false }, context())
-  await expect(read(text, 'wrong')).rejects.toThrow('passphrase is wrong')
-  await expect(read('{}')).rejects.toThrow('not an export of Loupe')
-  await read(text, 'open')
-  const connectionId = ConnectionId.parse(other.profiles().find(({ name }) => name === 'moved (2)')?.id)
-  expect((await other.client(connectionId).admin.describeCluster()).brokers).toHaveLength(1)
-  expect(new Set((await read(plain)).map(({ outcome }) => outcome))).toEqual(new Set(['skipped']))
-  await read(plain.replaceAll(cluster.bootstrap, 'other.example:9092'))
+  expect(plain + text).not.toContain(clientCredentials.password)
+  const otherConnections = createConnections(fs.mkdtempSync(dataFile('other-')))
+  onTestFinished(() => otherConnections.dispose())
+  const importConnections = (content: string, passphrase = '') =>
+    otherConnections.service.import({ text: content, passphrase, isPreview: false }, context())
+  await expect(importConnections(text, 'wrong')).rejects.toThrow('passphrase is wrong')
+  await expect(importConnections('{}')).rejects.toThrow('not exported from Loupe')
+  await importConnections(text, 'open')
+  const connectionId = ConnectionId.parse(
+    otherConnections.profiles().find(({ name }) => name === 'moved (2)')?.id,
+  )
+  expect((await otherConnections.client(connectionId).admin.describeCluster()).brokers).toHaveLength(1)
+  expect(new Set((await importConnections(plain)).map(({ outcome }) => outcome))).toEqual(
+    new Set(['skipped']),
+  )
+  await importConnections(plain.replaceAll(cluster.bootstrap, 'other.example:9092'))
   expect(
-    other
+    otherConnections
       .profiles()
       .filter(({ bootstrapServers }) => bootstrapServers === 'other.example:9092')
       .flatMap(({ savedSecrets }) => savedSecrets),
@@ -290,36 +309,39 @@ it('exports connections, and requires the passphrase to import their passwords',
 })
 
 it('adds the client settings to the displayed CLI commands', async () => {
-  const address = connections.address(await saveAdmin('commands'))
+  const address = connections.address(await saveAdminConnection('commands'))
   expect(kafkaCommand(address, ['kafka-acls.sh', '--list'])).toContain(
     '--command-config ./client.properties --list',
   )
 })
 
-const tokenOf = (user: string, expiry = '1h') =>
+const createToken = (user: string, expiry = '1h') =>
   new UnsecuredJWT().setSubject(user).setExpirationTime(expiry).encode()
 
-const registryWith = (security: Partial<ConnectionSecurity>, secrets: ConnectionSecrets) =>
-  new RegistryClient(registryAddressOf(cluster.schemaRegistry ?? '', { ...scram(), ...security }, secrets), {
-    timeoutMs: PATIENCE_MS,
-  })
+const createRegistryClient = (security: Partial<ConnectionSecurity>, secrets: ConnectionSecrets) =>
+  new RegistryClient(
+    registryAddressOf(cluster.schemaRegistry ?? '', { ...scramSecurity(), ...security }, secrets),
+    {
+      timeoutMs: WAIT_TIMEOUT_MS,
+    },
+  )
 
-/** Returns `ok`, or the message of the error. */
-const outcomeOf = (registry: RegistryClient, request: RegistryRequest = { path: 'subjects' }) =>
+/** Sends a request to the registry. Returns `ok` on success, or the error message. */
+const tryRegistryRequest = (registry: RegistryClient, request: RegistryRequest = { path: 'subjects' }) =>
   registry.request(z.unknown(), request).then(() => 'ok', describeError)
 
 describe('the schema registry of a secured cluster', () => {
   it('accepts only the passwords, tokens and certificates of the cluster', async () => {
-    fs.writeFileSync(file('service.cert'), client.certificate)
-    fs.writeFileSync(file('service.key'), client.key)
+    fs.writeFileSync(dataFile('service.cert'), clientCredentials.certificate)
+    fs.writeFileSync(dataFile('service.key'), clientCredentials.key)
     const untrustedAuthority = createAuthority('admin', Date.now())
     for (const [security, secrets, outcome] of [
-      [{ registryUsername: 'admin' }, { registryPassword: client.password }, /^ok$/],
-      [{}, { registryPassword: tokenOf('admin') }, /^ok$/],
-      [{ keyStore: file('service.cert'), keyFile: file('service.key') }, {}, /^ok$/],
+      [{ registryUsername: 'admin' }, { registryPassword: clientCredentials.password }, /^ok$/],
+      [{}, { registryPassword: createToken('admin') }, /^ok$/],
+      [{ keyStore: dataFile('service.cert'), keyFile: dataFile('service.key') }, {}, /^ok$/],
       [{}, {}, /requires a password.*Registry user name/],
       [{ registryUsername: 'admin' }, { registryPassword: 'wrong' }, /does not accept/],
-      [{}, { registryPassword: tokenOf('admin', '-1h') }, /does not accept/],
+      [{}, { registryPassword: createToken('admin', '-1h') }, /does not accept/],
       [
         {},
         { clientKey: untrustedAuthority.key + untrustedAuthority.certificate },
@@ -327,45 +349,51 @@ describe('the schema registry of a secured cluster', () => {
       ],
       [{ trustStore: '' }, {}, /Trusted certificates/],
     ] as const)
-      expect(await outcomeOf(registryWith(security, secrets))).toMatch(outcome)
+      expect(await tryRegistryRequest(createRegistryClient(security, secrets))).toMatch(outcome)
   })
 
-  it('authorizes requests with the ACLs of the _schemas topic', async () => {
-    const { admin } = connections.client(await saveAdmin('registry'))
+  it('authorizes requests with the ACLs of the `_schemas` topic', async () => {
+    const { admin } = connections.client(await saveAdminConnection('registry'))
     await admin.setScramPassword({ user: 'reader', password: 'a:b', mechanism: 'SCRAM-SHA-256' })
-    const registry = registryWith({ registryUsername: 'reader' }, { registryPassword: 'a:b' })
+    const registry = createRegistryClient({ registryUsername: 'reader' }, { registryPassword: 'a:b' })
     const post = (target: string) =>
-      outcomeOf(registry, { method: 'POST', path: target, body: { schema: '"int"' } })
-    await expect.poll(() => outcomeOf(registry)).toContain('User:reader needs the permission Read')
-    await admin.createAcls([aclOf('User:reader', ['READ', 'TOPIC', '_schemas'])])
+      tryRegistryRequest(registry, { method: 'POST', path: target, body: { schema: '"int"' } })
+    await expect.poll(() => tryRegistryRequest(registry)).toContain('User:reader needs the permission Read')
+    await admin.createAcls([toAllowAcl('User:reader', ['READ', 'TOPIC', '_schemas'])])
     await expect.poll(() => post('subjects/a')).toContain('not found')
     expect(await post('contexts/.x/subjects/compatibility/versions')).toContain('permission Write')
-    expect(await outcomeOf(registry, { method: 'DELETE', path: 'subjects/a' })).toContain('permission Write')
-    await admin.createAcls([aclOf('User:reader', ['WRITE', 'TOPIC', '_schemas'])])
+    expect(await tryRegistryRequest(registry, { method: 'DELETE', path: 'subjects/a' })).toContain(
+      'permission Write',
+    )
+    await admin.createAcls([toAllowAcl('User:reader', ['WRITE', 'TOPIC', '_schemas'])])
     await expect.poll(() => post('subjects/a/versions')).toBe('ok')
   })
 })
 
 it('reaches the token endpoint and the registry through the proxy', async () => {
-  const targets: string[] = []
+  const proxiedAddresses: string[] = []
   const server = http.createServer((_, response) =>
-    response.end(JSON.stringify({ access_token: tokenOf('admin') })),
+    response.end(JSON.stringify({ access_token: createToken('admin') })),
   )
   server.on('connect', ({ url = '' }, socket) => {
-    targets.push(url)
+    proxiedAddresses.push(url)
     socket.write('HTTP/1.1 200 OK\r\n\r\n')
     pipeline(socket, net.connect(parseAddress(url === 'login.invalid:80' ? address : url)), socket, () => {})
   })
   const address = await listen(server)
   const proxy = `http://${address}`
-  const registry = registryWith({ proxy }, { registryPassword: tokenOf('admin') })
-  expect(await outcomeOf(registry)).toBe('ok')
-  expect(targets.map((target) => `https://${target}`)).toEqual([cluster.schemaRegistry])
-  const id = await saveAdmin('proxy', { proxy, mechanism: 'OAUTHBEARER', tokenUrl: 'http://login.invalid' })
+  const registry = createRegistryClient({ proxy }, { registryPassword: createToken('admin') })
+  expect(await tryRegistryRequest(registry)).toBe('ok')
+  expect(proxiedAddresses.map((target) => `https://${target}`)).toEqual([cluster.schemaRegistry])
+  const id = await saveAdminConnection('proxy', {
+    proxy,
+    mechanism: 'OAUTHBEARER',
+    tokenUrl: 'http://login.invalid',
+  })
   expect((await describeClusterVia(id)).brokers).toHaveLength(1)
 })
 
-function recordsOf(connectionId: ConnectionId, topic: string) {
+function createRecordReader(connectionId: ConnectionId, topic: string) {
   const records = createRecordsService({
     ...systemRuntime,
     clientFor: () => connections.client(connectionId),
@@ -392,7 +420,7 @@ function recordsOf(connectionId: ConnectionId, topic: string) {
         context(),
       ),
     exported: async () => {
-      const filePath = path.join(fs.mkdtempSync(file('export-')), 'records')
+      const filePath = path.join(fs.mkdtempSync(dataFile('export-')), 'records')
       for await (const progress of records.export({ ...call, input, format: 'ndjson', filePath }, context()))
         expect(progress.failedPartitions).toEqual([])
       return fs.readFileSync(filePath, 'utf8')
@@ -411,40 +439,40 @@ async function produce(id: ConnectionId, topic: string, value: string): Promise<
   })
 }
 
-it('masks keys, values, headers and bytes of records and exports', async () => {
-  const id = await saveAdmin('masked')
+it('masks keys, values, headers and raw bytes, both in record details and in exports', async () => {
+  const id = await saveAdminConnection('masked')
   await produce(id, 'cards', '{"pin":"hidden","kind":"debit"}')
-  const record = await recordsOf(id, 'cards').first()
+  const record = await createRecordReader(id, 'cards').first()
   const payloads = [record.key, record.value, ...record.headers.map(({ value }) => value)]
   const bytes = payloads.map(({ base64 }) => Buffer.from(base64 ?? '', 'base64').toString()).join()
-  for (const text of [JSON.stringify(record), bytes, await recordsOf(id, 'cards').exported()]) {
+  for (const text of [JSON.stringify(record), bytes, await createRecordReader(id, 'cards').exported()]) {
     expect(text).toContain('debit')
     expect(text).not.toContain('hidden')
   }
 })
 
 it('writes allowed and denied requests to the audit log', async () => {
-  const id = await saveAdmin('auditor')
+  const id = await saveAdminConnection('auditor')
   await produce(id, 'audited', 'x')
-  const anonymous = await save('anonymous', {
+  const anonymousConnectionId = await saveConnection('anonymous', {
     bootstrapServers: cluster.listeners['CERTIFICATE'] ?? '',
-    security: { ...scram(), protocol: 'SSL' },
+    security: { ...scramSecurity(), protocol: 'SSL' },
     secrets: {},
   })
-  await connections.client(anonymous).admin.deleteTopics(['audited'])
-  const { exported } = recordsOf(id, '_audit_log')
+  await connections.client(anonymousConnectionId).admin.deleteTopics(['audited'])
+  const { exported } = createRecordReader(id, '_audit_log')
   await expect.poll(exported).toMatch(/User:ANONYMOUS.*DELETE.*audited.*false/)
   expect(await exported()).toMatch(/User:admin.*WRITE.*audited.*super-user/)
   expect(await exported()).not.toContain('loupe-internal')
 })
 
 it('reaches the brokers through an SSH server, and explains SSH failures', async ({ skip }) => {
-  const restore = useSshServer(fs.mkdtempSync(file('ssh-'))) ?? skip(NO_SSH_SERVER)
-  onTestFinished(restore)
-  const id = await saveAdmin('ssh', { proxy: 'ssh://bastion' })
+  const restoreEnvironment = useSshServer(fs.mkdtempSync(dataFile('ssh-'))) ?? skip(NO_SSH_SERVER)
+  onTestFinished(restoreEnvironment)
+  const id = await saveAdminConnection('ssh', { proxy: 'ssh://bastion' })
   await produce(id, 'tunnelled', 'x'.repeat(400_000))
-  expect((await recordsOf(id, 'tunnelled').first()).value.sizeBytes).toBe(400_000)
-  const plain = await save('ssh without TLS', {
+  expect((await createRecordReader(id, 'tunnelled').first()).value.sizeBytes).toBe(400_000)
+  const plain = await saveConnection('ssh without TLS', {
     bootstrapServers: cluster.listeners['OPEN'] ?? '',
     security: { ...NO_CONNECTION_SECURITY, proxy: 'ssh://bastion' },
     secrets: {},
@@ -468,29 +496,32 @@ it('reaches the brokers through an SSH server, and explains SSH failures', async
     for await (const { detail } of steps) details.push(detail)
     expect(details).toEqual(['The SSH server resolves 127.0.0.1', expect.stringContaining(reason)])
   }
-  const registry = registryWith({ proxy: 'ssh://bastion' }, { registryPassword: tokenOf('admin') })
-  restore() // ssh must get its environment from the settings, as in a worker thread
-  expect(await outcomeOf(registry)).toBe('ok')
+  const registry = createRegistryClient(
+    { proxy: 'ssh://bastion' },
+    { registryPassword: createToken('admin') },
+  )
+  restoreEnvironment() // from here on, `ssh` must take its environment from the connection settings, as it does in a worker thread
+  expect(await tryRegistryRequest(registry)).toBe('ok')
 })
 
 it.each([
   ['an expired certificate', { nowMs: Date.UTC(2000, 0) }, /expired/],
   ['a certificate for another host', { hosts: ['other.example'] }, /another host name.*other\.example/],
   ['a CA certificate that is used as a server certificate', null, /not for servers/],
-])('explains %s in the connection test', async (_, change, reason) => {
+])('explains %s in the connection test', async (_, overrides, reason) => {
   const issuer = {
-    certificate: client.authority,
-    key: fs.readFileSync(path.join(path.dirname(client.propertiesFile), 'ca.key'), 'utf8'),
+    certificate: clientCredentials.authority,
+    key: fs.readFileSync(path.join(path.dirname(clientCredentials.propertiesFile), 'ca.key'), 'utf8'),
   }
-  const valid = { commonName: 'broker', hosts: ['127.0.0.1'], nowMs: Date.now() }
+  const validCertificateOptions = { commonName: 'broker', hosts: ['127.0.0.1'], nowMs: Date.now() }
   const { key, certificate } =
-    change === null
-      ? createAuthority('broker', valid.nowMs)
-      : createCertificate(issuer, { ...valid, ...change })
+    overrides === null
+      ? createAuthority('broker', validCertificateOptions.nowMs)
+      : createCertificate(issuer, { ...validCertificateOptions, ...overrides })
   const input = {
     bootstrapServers: await listen(https.createServer({ key, cert: certificate })),
     schemaRegistry: null,
-    security: scram(),
+    security: scramSecurity(),
     secrets: { password: 'unused' },
   }
   const steps: unknown[] = []
@@ -502,7 +533,7 @@ it.each([
   })
 })
 
-/** Returns the address. The server stops at the end of the test. */
+/** Starts the server on a free port and returns its address. The server stops at the end of the test. */
 async function listen(server: net.Server): Promise<string> {
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close())

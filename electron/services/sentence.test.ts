@@ -8,7 +8,7 @@ describe('asSentence', () => {
     ['It failed. ', 'It failed.'],
     ['Did it?', 'Did it?'],
     ['still waiting…', 'still waiting…'],
-  ])('ends %j with exactly one full stop', (text, sentence) => {
+  ])('adds a full stop to %j unless it already ends a sentence', (text, sentence) => {
     expect(asSentence(text)).toBe(sentence)
   })
 })

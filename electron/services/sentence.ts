@@ -1,5 +1,5 @@
-/** Returns `text` with exactly one full stop at the end, so that another sentence can follow. */
+/** Adds a full stop to `text` unless it already ends with sentence punctuation, so that another sentence can follow. */
 export function asSentence(text: string): string {
-  const trimmed = text.trimEnd()
-  return /[.!?…]$/.test(trimmed) ? trimmed : `${trimmed}.`
+  const trimmedText = text.trimEnd()
+  return /[.!?…]$/.test(trimmedText) ? trimmedText : `${trimmedText}.`
 }

@@ -13,7 +13,9 @@ interface Thread<C extends Contract> {
 
 export interface ServiceThreadOptions<C extends Contract> {
   readonly entry: WorkerEntry
-  /** The methods that the thread serves. Pending calls fail with `disconnected` when the thread ends. */
+  /**
+   * The methods that the thread serves. Pending calls fail with the error code `disconnected` when the thread exits.
+   */
   readonly contract: C
   readonly logger: Logger
 }
@@ -29,7 +31,7 @@ export class ServiceThread<C extends Contract> {
   /** Starts the thread in advance, so that the first call does not wait several hundred milliseconds for it. */
   prepare(): void {
     this.#start().catch((error: unknown) =>
-      this.#options.logger.warn('a thread did not start', { error: describeError(error) }),
+      this.#options.logger.warn('failed to start a worker thread', { error: describeError(error) }),
     )
   }
 
@@ -37,7 +39,7 @@ export class ServiceThread<C extends Contract> {
     return (await this.#start()).handle.client
   }
 
-  /** Returns the items of a stream. A cancelled stream ends without an error. */
+  /** Calls a streaming method of the thread and yields its items. A cancelled stream ends without an error. */
   async *stream<Item>(
     { signal }: { readonly signal: AbortSignal },
     open: (client: Client<C>) => AsyncIterable<Item>,
@@ -71,7 +73,8 @@ export class ServiceThread<C extends Contract> {
       void worker.whenEnded.then((error) => {
         this.#thread = null
         handle.close()
-        if (error !== null) logger.error('a thread ended', { thread: entry, error: describeError(error) })
+        if (error !== null)
+          logger.error('a worker thread exited with an error', { thread: entry, error: describeError(error) })
       })
       return { worker, handle }
     } catch (error) {

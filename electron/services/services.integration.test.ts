@@ -7,7 +7,7 @@ import { type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { type ScanEvent, type ScanInput, searchFilter } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
-import { connectionsIn, PLAINTEXT, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT, saveConnection } from '../testing/connections-fixture.ts'
 import { createBrokersService } from './brokers/brokers-service.ts'
 import { ClusterWatches } from './brokers/cluster-watches.ts'
 import type { Connections } from './connections/connections-service.ts'
@@ -22,19 +22,19 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-services-'))
 const { clock } = systemRuntime
 const context = () => ({ signal: new AbortController().signal })
 
-const watchesOf = (access: Connections) => new ClusterWatches({ access, clock, localNodes: null })
+const createClusterWatches = (access: Connections) => new ClusterWatches({ access, clock, localNodes: null })
 
 let cluster: RunningCluster
 let connections: Connections
 let connectionId: ConnectionId
 let topics: ReturnType<typeof createTopicsService>
 let messages: ReturnType<typeof createMessagesService>
-let producing: ProducingService
+let producingService: ProducingService
 const reader = new ReaderThread(silentLogger)
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 2 })
-  connections = connectionsIn(dataDirectory)
+  connections = createConnections(dataDirectory)
   connectionId = await saveConnection(connections, cluster.bootstrap, 'open')
   topics = createTopicsService(connections, clock)
   messages = createMessagesService(connections, {
@@ -42,7 +42,7 @@ beforeAll(async () => {
     clock: systemRuntime.clock,
     jobs: new Jobs({ clock: systemRuntime.clock, recordActivity: () => {} }),
   })
-  producing = new ProducingService(connections, { clock, startJob: () => expect.fail('no run') })
+  producingService = new ProducingService(connections, { clock, startJob: () => expect.fail('no run') })
 })
 
 afterAll(async () => {
@@ -57,13 +57,13 @@ async function makeTopic(name: string, partitionCount = 2): Promise<string> {
   return name
 }
 
-async function fill(
+async function produceValues(
   topic: string,
   values: readonly string[],
   partition: number | null = null,
 ): Promise<void> {
   for (const [index, value] of values.entries()) {
-    await producing.send(
+    await producingService.send(
       {
         connectionId,
         topic,
@@ -79,7 +79,7 @@ async function fill(
   }
 }
 
-async function scan(topic: string, change: Partial<ScanInput>, signal = context().signal) {
+async function scan(topic: string, overrides: Partial<ScanInput>, signal = context().signal) {
   const input: ScanInput = {
     connectionId,
     topic,
@@ -92,17 +92,17 @@ async function scan(topic: string, change: Partial<ScanInput>, signal = context(
     filters: [],
     predicate: '',
     isolation: 'readCommitted',
-    ...change,
+    ...overrides,
   }
   const events: ScanEvent[] = []
   for await (const event of messages.scan(input, { signal })) events.push(event)
   const rows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
-  const done = events.find((event) => event.type === 'done')
+  const doneEvent = events.find((event) => event.type === 'done')
   const progress = events.findLast((event) => event.type === 'progress')
-  return { rows, reason: done?.reason, progress }
+  return { rows, reason: doneEvent?.reason, progress }
 }
 
-const codeOf = (promise: Promise<unknown>) =>
+const errorCodeOf = (promise: Promise<unknown>) =>
   promise.then(
     () => 'done',
     (error: { code?: string }) => error.code,
@@ -111,7 +111,7 @@ const codeOf = (promise: Promise<unknown>) =>
 describe('topics', () => {
   it('are listed with their statistics', async () => {
     const name = await makeTopic('listed')
-    await fill(name, ['a', 'b', 'c'])
+    await produceValues(name, ['a', 'b', 'c'])
     const list = await topics.list({ connectionId }, context())
     expect(list.find((topic) => topic.name === name)).toMatchObject({ partitionCount: 2, leaderlessCount: 0 })
     const [stats] = await topics.stats({ connectionId, names: [name] }, context())
@@ -124,26 +124,26 @@ describe('topics', () => {
     expect(stats?.sizeBytes).toBeGreaterThan(0)
   })
 
-  it('have an error in their row when they do not exist', async () => {
+  it('have an error in their statistics if they do not exist', async () => {
     const [stats] = await topics.stats({ connectionId, names: ['gone'] }, context())
     expect(stats).toMatchObject({ name: 'gone', recordCount: null })
     expect(stats?.error).toContain('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
-  it('return a readable error when they cannot be created', async () => {
+  it('cannot be created with a duplicate name or with more replicas than brokers', async () => {
     const create = (name: string, replicationFactor: number) =>
       topics.create({ connectionId, name, partitionCount: 1, replicationFactor, configs: {} }, context())
     await makeTopic('taken')
     await expect(create('taken', 1)).rejects.toMatchObject({ code: 'already-exists' })
     await expect(create('wide', 9)).rejects.toMatchObject({
       code: 'invalid-input',
-      message: /available brokers/,
+      message: expect.stringMatching(/available brokers/),
     })
   })
 
-  it('can delete their records up to an offset', async () => {
+  it('support deleting records before an offset', async () => {
     const name = await makeTopic('emptied', 1)
-    await fill(name, ['a', 'b', 'c'], 0)
+    await produceValues(name, ['a', 'b', 'c'], 0)
     const [result] = await topics.deleteRecords(
       { connectionId, name, partitions: [{ partition: 0, beforeOffset: 2 }] },
       context(),
@@ -156,7 +156,7 @@ describe('topics', () => {
 describe('scans', () => {
   it('read a topic to its end and report that they are complete', async () => {
     const name = await makeTopic('scanned')
-    await fill(name, ['one', 'two', 'three', 'four'])
+    await produceValues(name, ['one', 'two', 'three', 'four'])
     const { rows, reason, progress } = await scan(name, {})
     expect(rows).toHaveLength(4)
     expect(reason).toBe('end')
@@ -171,39 +171,39 @@ describe('scans', () => {
     expect(rows.every(({ headerCount, key }) => headerCount === 1 && key.kind === 'text')).toBe(true)
   })
 
-  it('find text in keys, values and headers, byte by byte', async () => {
+  it('find case-sensitive text in keys, values and headers', async () => {
     const name = await makeTopic('searched')
-    await fill(name, ['Zürich', 'Wien', 'Kraków'])
-    const found = async (contains: string) =>
-      (await scan(name, { filters: [searchFilter(contains, true)] })).rows.map(({ value }) => value.text)
-    await expect(found('Zürich')).resolves.toEqual(['Zürich'])
-    await expect(found('k2')).resolves.toEqual(['Kraków'])
-    await expect(found('t1')).resolves.toEqual(['Wien'])
-    await expect(found('Praha')).resolves.toEqual([])
+    await produceValues(name, ['Zürich', 'Wien', 'Kraków'])
+    const searchValues = async (searchText: string) =>
+      (await scan(name, { filters: [searchFilter(searchText, true)] })).rows.map(({ value }) => value.text)
+    await expect(searchValues('Zürich')).resolves.toEqual(['Zürich'])
+    await expect(searchValues('k2')).resolves.toEqual(['Kraków'])
+    await expect(searchValues('t1')).resolves.toEqual(['Wien'])
+    await expect(searchValues('Praha')).resolves.toEqual([])
   })
 
   it('return the newest records first, and read older records until they find enough matches', async () => {
     const name = await makeTopic('newest', 1)
-    await fill(
+    await produceValues(
       name,
       [...Array.from({ length: 60 }, () => 'noise'), 'needle', ...Array.from({ length: 60 }, () => 'noise')],
       0,
     )
-    const newest = await scan(name, { order: 'newest', limit: 5 })
-    expect(newest.rows.map(({ offset }) => offset)).toContain(120)
-    expect(newest.reason).toBe('limit')
-    expect(newest.progress?.elapsedMs).toBeGreaterThan(0)
-    const all = await scan(name, { order: 'newest', limit: 500 })
-    expect(all.reason).toBe('end')
-    expect(all.progress?.elapsedMs).toBeGreaterThan(0)
-    expect(all.progress?.partitions).toMatchObject([{ partition: 0, fromOffset: 0, position: 121 }])
-    const needle = await scan(name, { order: 'newest', limit: 1, filters: [searchFilter('needle')] })
-    expect(needle.rows.map(({ offset }) => offset)).toEqual([60])
+    const limitedScan = await scan(name, { order: 'newest', limit: 5 })
+    expect(limitedScan.rows.map(({ offset }) => offset)).toContain(120)
+    expect(limitedScan.reason).toBe('limit')
+    expect(limitedScan.progress?.elapsedMs).toBeGreaterThan(0)
+    const fullScan = await scan(name, { order: 'newest', limit: 500 })
+    expect(fullScan.reason).toBe('end')
+    expect(fullScan.progress?.elapsedMs).toBeGreaterThan(0)
+    expect(fullScan.progress?.partitions).toMatchObject([{ partition: 0, fromOffset: 0, position: 121 }])
+    const needleScan = await scan(name, { order: 'newest', limit: 1, filters: [searchFilter('needle')] })
+    expect(needleScan.rows.map(({ offset }) => offset)).toEqual([60])
   })
 
   it('start at an offset, in one partition, and stop at the limit', async () => {
     const name = await makeTopic('ranged', 2)
-    await fill(name, ['a', 'b', 'c', 'd', 'e'], 1)
+    await produceValues(name, ['a', 'b', 'c', 'd', 'e'], 1)
     const { rows, reason } = await scan(name, {
       from: { type: 'offset', offset: 1 },
       partitions: [1],
@@ -218,19 +218,19 @@ describe('scans', () => {
 
   it('start at a time', async () => {
     const name = await makeTopic('timed', 1)
-    await fill(name, ['before'], 0)
+    await produceValues(name, ['before'], 0)
     const betweenMs = clock.nowMs() + 1
     while (clock.nowMs() <= betweenMs) await new Promise((resolve) => setImmediate(resolve))
-    await fill(name, ['after'], 0)
+    await produceValues(name, ['after'], 0)
     const { rows } = await scan(name, { from: { type: 'timestamp', timestampMs: betweenMs } })
     expect(rows.map(({ value }) => value.text)).toEqual(['after'])
   })
 
-  it('return new records until they are cancelled', async () => {
+  it('return new records in live mode until the scan is cancelled', async () => {
     const name = await makeTopic('tailed', 1)
-    const abort = new AbortController()
-    const seen: string[] = []
-    const tail = (async () => {
+    const abortController = new AbortController()
+    const receivedValues: string[] = []
+    const tailTask = (async () => {
       const input: ScanInput = {
         connectionId,
         topic: name,
@@ -244,14 +244,15 @@ describe('scans', () => {
         predicate: '',
         isolation: 'readCommitted',
       }
-      for await (const event of messages.scan(input, { signal: abort.signal })) {
-        if (event.type === 'progress' && seen.length === 0) void fill(name, ['first', 'second'], 0)
-        if (event.type === 'records') seen.push(...event.records.map(({ value }) => value.text))
-        if (seen.length >= 2) abort.abort()
+      for await (const event of messages.scan(input, { signal: abortController.signal })) {
+        if (event.type === 'progress' && receivedValues.length === 0)
+          void produceValues(name, ['first', 'second'], 0)
+        if (event.type === 'records') receivedValues.push(...event.records.map(({ value }) => value.text))
+        if (receivedValues.length >= 2) abortController.abort()
       }
     })()
-    await tail
-    expect(seen.slice(0, 2)).toEqual(['first', 'second'])
+    await tailTask
+    expect(receivedValues.slice(0, 2)).toEqual(['first', 'second'])
   })
 
   it('reject a partition and a topic that do not exist', async () => {
@@ -265,9 +266,9 @@ describe('records', () => {
   it('are returned with exact bytes, and distinguish tombstones from empty values', async () => {
     const topic = await makeTopic('exact', 1)
     const value = '{"id":9007199254740993,"n":1.10}'
-    await fill(topic, [value], 0)
+    await produceValues(topic, [value], 0)
     const produce = (input: { type: 'null' } | { type: 'empty' } | { type: 'base64'; base64: string }) =>
-      producing.send(
+      producingService.send(
         {
           connectionId,
           topic,
@@ -283,19 +284,24 @@ describe('records', () => {
     await produce({ type: 'null' })
     await produce({ type: 'empty' })
     await produce({ type: 'base64', base64: '/wA=' })
-    const get = (offset: number) =>
+    const getRecord = (offset: number) =>
       messages.get({ connectionId, topic, topicId: null, partition: 0, offset }, context())
-    await expect(get(0)).resolves.toMatchObject({ value: { kind: 'json', text: value }, compression: 'lz4' })
-    await expect(get(1)).resolves.toMatchObject({ value: { kind: 'null', base64: null } })
-    await expect(get(2)).resolves.toMatchObject({ value: { kind: 'empty', base64: '' } })
-    await expect(get(3)).resolves.toMatchObject({ value: { kind: 'binary', text: null, base64: '/wA=' } })
-    await expect(get(4)).rejects.toMatchObject({ code: 'not-found' })
+    await expect(getRecord(0)).resolves.toMatchObject({
+      value: { kind: 'json', text: value },
+      compression: 'lz4',
+    })
+    await expect(getRecord(1)).resolves.toMatchObject({ value: { kind: 'null', base64: null } })
+    await expect(getRecord(2)).resolves.toMatchObject({ value: { kind: 'empty', base64: '' } })
+    await expect(getRecord(3)).resolves.toMatchObject({
+      value: { kind: 'binary', text: null, base64: '/wA=' },
+    })
+    await expect(getRecord(4)).rejects.toMatchObject({ code: 'not-found' })
   })
 })
 
 describe('write protection', () => {
-  const attempt = (id: ConnectionId, name: string, confirmation?: string) =>
-    codeOf(
+  const tryCreateTopic = (id: ConnectionId, name: string, confirmation?: string) =>
+    errorCodeOf(
       topics.create(
         { connectionId: id, name, partitionCount: 1, replicationFactor: 1, configs: {}, confirmation },
         context(),
@@ -304,22 +310,22 @@ describe('write protection', () => {
 
   it('rejects every change on a read-only connection, even with a confirmation', async () => {
     const id = await saveConnection(connections, cluster.bootstrap, 'readOnly')
-    await expect(attempt(id, 'guarded-a', 'guarded-a')).resolves.toBe('read-only')
+    await expect(tryCreateTopic(id, 'guarded-a', 'guarded-a')).resolves.toBe('read-only')
   })
 
-  it('requires a confirmation or the exact name of the object', async () => {
-    const ask = await saveConnection(connections, cluster.bootstrap, 'ask')
-    await expect(attempt(ask, 'guarded-b')).resolves.toBe('confirmation-required')
-    await expect(attempt(ask, 'guarded-b', 'yes')).resolves.toBe('done')
-    const typed = await saveConnection(connections, cluster.bootstrap, 'typed')
-    await expect(attempt(typed, 'guarded-c', 'yes')).resolves.toBe('confirmation-required')
-    await expect(attempt(typed, 'guarded-c', 'guarded-c')).resolves.toBe('done')
+  it('requires a confirmation in `ask` mode, and the exact topic name in `typed` mode', async () => {
+    const askConnectionId = await saveConnection(connections, cluster.bootstrap, 'ask')
+    await expect(tryCreateTopic(askConnectionId, 'guarded-b')).resolves.toBe('confirmation-required')
+    await expect(tryCreateTopic(askConnectionId, 'guarded-b', 'yes')).resolves.toBe('done')
+    const typedConnectionId = await saveConnection(connections, cluster.bootstrap, 'typed')
+    await expect(tryCreateTopic(typedConnectionId, 'guarded-c', 'yes')).resolves.toBe('confirmation-required')
+    await expect(tryCreateTopic(typedConnectionId, 'guarded-c', 'guarded-c')).resolves.toBe('done')
   })
 })
 
 describe('clusters', () => {
   it('have a summary with every broker', async () => {
-    const summary = await createBrokersService(connections, watchesOf(connections)).summary(
+    const summary = await createBrokersService(connections, createClusterWatches(connections)).summary(
       { connectionId },
       context(),
     )
@@ -327,8 +333,8 @@ describe('clusters', () => {
     expect(summary.brokers.every(({ sizeBytes }) => sizeBytes !== null)).toBe(true)
   })
 
-  it('return the error not-connected if they cannot be reached', async () => {
-    const saved = await connections.service.save(
+  it('return the error `not-connected` if they cannot be reached', async () => {
+    const savedConnection = await connections.service.save(
       {
         name: 'dead',
         bootstrapServers: '127.0.0.1:1',
@@ -339,14 +345,14 @@ describe('clusters', () => {
       },
       context(),
     )
-    await expect(codeOf(topics.list({ connectionId: saved.id as ConnectionId }, context()))).resolves.toBe(
-      'not-connected',
-    )
+    await expect(
+      errorCodeOf(topics.list({ connectionId: savedConnection.id as ConnectionId }, context())),
+    ).resolves.toBe('not-connected')
   })
 
-  it('return not-found for an unknown group', async () => {
+  it('return the error `not-found` for an unknown group', async () => {
     const groups = createGroupsService(connections, clock)
-    await expect(codeOf(groups.get({ connectionId, groupId: 'unknown' }, context()))).resolves.toBe(
+    await expect(errorCodeOf(groups.get({ connectionId, groupId: 'unknown' }, context()))).resolves.toBe(
       'not-found',
     )
     await expect(groups.list({ connectionId }, context())).resolves.toMatchObject({ unreachable: [] })
@@ -361,12 +367,12 @@ describe('clusters', () => {
       steps.push(step)
     expect(steps.every(({ outcome }) => outcome === 'ok')).toBe(true)
     expect(steps.map(({ step }) => step)).toContain('advertised')
-    const dead: { step: string; outcome: string }[] = []
+    const unreachableSteps: { step: string; outcome: string }[] = []
     for await (const step of connections.service.test(
       { bootstrapServers: '127.0.0.1:1', ...PLAINTEXT },
       context(),
     ))
-      dead.push(step)
-    expect(dead.at(-1)).toMatchObject({ step: 'connect', outcome: 'failed' })
+      unreachableSteps.push(step)
+    expect(unreachableSteps.at(-1)).toMatchObject({ step: 'connect', outcome: 'failed' })
   })
 })

@@ -8,7 +8,7 @@ import { alterShareGroupOffsets } from '#broker/wire/generated/alter-share-group
 import { shareFetch } from '#broker/wire/generated/share-fetch'
 import { shareGroupHeartbeat } from '#broker/wire/generated/share-group-heartbeat'
 import type { ConnectionId } from '#contract/values'
-import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../testing/connections-fixture.ts'
 import type { Connections } from './connections/connections-service.ts'
 import { createGroupsService } from './groups/groups-service.ts'
 import { createTopicsService } from './topics/topics-service.ts'
@@ -27,16 +27,16 @@ describe('a share group', () => {
   let connectionId: ConnectionId
   let topicId = ''
   const client = () => connections.client(connectionId)
-  const groups = () => createGroupsService(connections, clock)
+  const groupsService = () => createGroupsService(connections, clock)
 
   beforeAll(async () => {
     cluster = await startCluster({ brokers: 1 })
-    connections = connectionsIn(dataDirectory)
+    connections = createConnections(dataDirectory)
     connectionId = await saveConnection(connections, cluster.bootstrap)
-    const [created] = await client().admin.createTopics([
+    const [creationResult] = await client().admin.createTopics([
       { name: TOPIC, partitionCount: 1, replicationFactor: 1 },
     ])
-    topicId = created?.topicId ?? ''
+    topicId = creationResult?.topicId ?? ''
     // The group coordinator and the share coordinator create their internal topics on first use.
     await client().admin.alterGroupOffsets('first', [{ topic: TOPIC, partition: 0, offset: 0 }])
     const producer = client().producer()
@@ -51,7 +51,7 @@ describe('a share group', () => {
     fs.rmSync(dataDirectory, { recursive: true, force: true })
   })
 
-  const startAtZero = () =>
+  const setStartOffsetToZero = () =>
     client().send(
       alterShareGroupOffsets,
       { groupId: GROUP, topics: [{ topicName: TOPIC, partitions: [{ partitionIndex: 0, startOffset: 0 }] }] },
@@ -68,7 +68,7 @@ describe('a share group', () => {
       },
       { broker: 1 },
     )
-  const fetch = (memberId: string, shareSessionEpoch: number, accepted: readonly number[]) =>
+  const sendShareFetch = (memberId: string, shareSessionEpoch: number, acceptedOffsets: readonly number[]) =>
     client().send(
       shareFetch,
       {
@@ -86,7 +86,7 @@ describe('a share group', () => {
             partitions: [
               {
                 partitionIndex: 0,
-                acknowledgementBatches: accepted.map((offset) => ({
+                acknowledgementBatches: acceptedOffsets.map((offset) => ({
                   firstOffset: offset,
                   lastOffset: offset,
                   acknowledgeTypes: [ACCEPT],
@@ -100,26 +100,29 @@ describe('a share group', () => {
       { broker: 1 },
     )
 
-  it('has several members on one partition, and its lag excludes all acknowledged records', async () => {
-    await expect.poll(async () => (await startAtZero()).responses[0]?.partitions[0]?.errorCode).toBe(0)
+  it('assigns one partition to several members, and its lag excludes all acknowledged records', async () => {
+    await expect
+      .poll(async () => (await setStartOffsetToZero()).responses[0]?.partitions[0]?.errorCode)
+      .toBe(0)
     const epochs = { a: 0, b: 0 }
     await expect
       .poll(async () => {
         epochs.a = (await heartbeat('a', epochs.a)).memberEpoch
         epochs.b = (await heartbeat('b', epochs.b)).memberEpoch
-        return (await groups().get({ connectionId, groupId: GROUP }, context())).partitions[0]?.memberIds
+        return (await groupsService().get({ connectionId, groupId: GROUP }, context())).partitions[0]
+          ?.memberIds
       })
       .toEqual(['a', 'b'])
     await expect
       .poll(async () => {
-        const { responses } = await fetch('a', 0, [])
+        const { responses } = await sendShareFetch('a', 0, [])
         return responses[0]?.partitions[0]?.acquiredRecords.length ?? 0
       })
       .toBeGreaterThan(0)
-    const { responses } = await fetch('a', 1, [2])
+    const { responses } = await sendShareFetch('a', 1, [2])
     expect(responses[0]?.partitions[0]?.acknowledgeErrorCode).toBe(0)
 
-    const detail = await groups().get({ connectionId, groupId: GROUP }, context())
+    const detail = await groupsService().get({ connectionId, groupId: GROUP }, context())
     expect(detail).toMatchObject({
       kind: 'share',
       state: 'Stable',
@@ -134,7 +137,7 @@ describe('a share group', () => {
       ['a', epochs.a],
       ['b', epochs.b],
     ])
-    const summaries = await groups().summaries({ connectionId, groupIds: ['first', GROUP] }, context())
+    const summaries = await groupsService().summaries({ connectionId, groupIds: ['first', GROUP] }, context())
     expect(summaries).toMatchObject([
       { groupId: 'first', memberCount: 0, lagRecords: 4, error: null },
       { groupId: GROUP, memberCount: 2, topics: [TOPIC], lagRecords: 3, isLagPartial: false, error: null },
@@ -149,13 +152,14 @@ describe('a share group', () => {
     ])
   })
 
-  it('is deleted when its members have left', async () => {
-    const remove = () => groups().delete({ connectionId, groupId: GROUP, confirmation: GROUP }, context())
-    await expect(remove()).rejects.toMatchObject({ detail: { kafkaError: 'NON_EMPTY_GROUP' } })
+  it('can be deleted only after its members have left', async () => {
+    const deleteGroup = () =>
+      groupsService().delete({ connectionId, groupId: GROUP, confirmation: GROUP }, context())
+    await expect(deleteGroup()).rejects.toMatchObject({ detail: { kafkaError: 'NON_EMPTY_GROUP' } })
     await heartbeat('a', -1)
     await heartbeat('b', -1)
-    await remove()
-    await expect(groups().get({ connectionId, groupId: GROUP }, context())).rejects.toMatchObject({
+    await deleteGroup()
+    await expect(groupsService().get({ connectionId, groupId: GROUP }, context())).rejects.toMatchObject({
       code: 'not-found',
     })
   })

@@ -1,8 +1,8 @@
-/** Streams of changing values and of events. */
+/** Adapts change listeners and event listeners to async generators. */
 
 /**
- * Yields the value of `read()` immediately and after each change, until `signal` aborts. A slow reader receives only
- * the latest value.
+ * Yields the value of `read()` immediately and after each change, until `signal` aborts. A slow subscriber receives
+ * only the latest value.
  */
 export async function* watchValue<T>(
   read: () => T,
@@ -34,7 +34,7 @@ export async function* watchValue<T>(
   }
 }
 
-/** Maximum number of buffered events for a slow reader. The oldest events are dropped first. */
+/** Maximum number of buffered events for a slow subscriber. The oldest events are dropped first. */
 export const MAX_PENDING_EVENTS = 5_000
 
 /** Yields every event until `signal` aborts. */
@@ -42,18 +42,18 @@ export async function* watchEvents<T>(
   subscribe: (listener: (event: T) => void) => () => void,
   signal: AbortSignal,
 ): AsyncGenerator<T> {
-  let pending: T[] = []
+  let pendingEvents: T[] = []
   let wake: () => void = () => {}
   const unsubscribe = subscribe((event) => {
-    pending.push(event)
-    if (pending.length > MAX_PENDING_EVENTS) pending = pending.slice(-MAX_PENDING_EVENTS)
+    pendingEvents.push(event)
+    if (pendingEvents.length > MAX_PENDING_EVENTS) pendingEvents = pendingEvents.slice(-MAX_PENDING_EVENTS)
     wake()
   })
   const onAbort = () => wake()
   signal.addEventListener('abort', onAbort, { once: true })
   try {
     while (!signal.aborted) {
-      const event = pending.shift()
+      const event = pendingEvents.shift()
       if (event !== undefined) {
         yield event
         continue

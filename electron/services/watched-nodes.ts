@@ -1,4 +1,4 @@
-/** The states of the nodes in the local cluster, according to its supervisor. */
+/** The states of the nodes in the local cluster, as reported by the supervisor that runs them. */
 import type { NodeState } from '#contract/local-cluster'
 
 /** The state of one node. */
@@ -7,11 +7,11 @@ export interface WatchedNode {
   readonly role: 'broker' | 'controller' | 'combined'
   readonly state: NodeState
   readonly isKilled: boolean
-  /** The node cannot reach a majority of the controllers, so its metadata may be outdated. */
+  /** True if the node cannot reach a majority of the controllers. Its metadata may then be outdated. */
   readonly isCutOff: boolean
 }
 
-/** All node states and their changes. */
+/** Returns the current state of all nodes, and notifies listeners when a state changes. */
 export interface WatchedNodes {
   readonly read: () => readonly WatchedNode[]
   readonly onChange: (listener: () => void) => () => void

@@ -1,6 +1,6 @@
 /**
  * The app's embedded database: DuckDB, in one file of the data directory. DuckDB is a native module that starts
- * threads. It is loaded at the first use. If it cannot be loaded, only features that need the database fail.
+ * threads, so it is loaded on first use. If it cannot be loaded, only features that need the database fail.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -9,16 +9,16 @@ import { describeError, type Logger } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 
 /** Limits for DuckDB. Without limits, it uses all cores and most of the memory. */
-const LIMITS = { threads: '2', memory_limit: '512MB' } as const
+const RESOURCE_LIMITS = { threads: '2', memory_limit: '512MB' } as const
 
 /**
  * The block size of new files. With the default of 256 KiB, the tables of metric samples waste a third of each block.
  */
 const BLOCK_SIZE = { default_block_size: '65536' } as const
 
-const CANCEL_CHECK_MS = 50
+const CANCEL_CHECK_INTERVAL_MS = 50
 
-/** After such an error, DuckDB refuses all statements until the file is opened again. */
+/** Matches fatal errors. After a fatal error, DuckDB rejects all statements until the file is reopened. */
 const FATAL_ERROR = /FATAL Error|database has been invalidated/
 
 export type SqlValue = string | number | null
@@ -28,20 +28,23 @@ interface OpenDatabase {
   readonly instance: DuckDB.DuckDBInstance
   readonly connection: DuckDB.DuckDBConnection
   readonly scanConnection: DuckDB.DuckDBConnection
-  /** The statements in progress. The connections must stay open until they end. */
-  readonly running: Set<Promise<unknown>>
+  /** The statements in progress. The connections must stay open until all these statements finish. */
+  readonly runningStatements: Set<Promise<unknown>>
 }
 
 export interface DatabaseOptions {
   readonly dataDirectory: string
   readonly logger: Logger
-  /** Creates missing tables. Runs at every start. */
+  /** SQL that creates the missing tables. It runs whenever the database is opened. */
   readonly schema: string
   /** Loads the native module. Tests replace it. */
   readonly load?: () => Promise<typeof DuckDB>
 }
 
-/** DuckDB has no error codes, but it quotes the message of the operating system. */
+/**
+ * Returns true if the error means that the disk is full. It checks the message text, because DuckDB has no error codes,
+ * but includes the error message of the operating system.
+ */
 export function isDiskFull(error: unknown): boolean {
   return /no space left|not enough space|quota exceeded/i.test(describeError(error))
 }
@@ -49,8 +52,8 @@ export function isDiskFull(error: unknown): boolean {
 export class Database {
   readonly #options: DatabaseOptions
   readonly #file: string
-  #opening: Promise<OpenDatabase> | null = null
-  #closing: Promise<void> = Promise.resolve()
+  #openPromise: Promise<OpenDatabase> | null = null
+  #closePromise: Promise<void> = Promise.resolve()
   #lastScan: Promise<unknown> = Promise.resolve()
 
   constructor(options: DatabaseOptions) {
@@ -58,25 +61,29 @@ export class Database {
     this.#file = path.join(options.dataDirectory, 'loupe.duckdb')
   }
 
-  /** Runs a statement with the parameters `$1`, `$2` and returns its rows. @throws AppError unsupported. */
+  /**
+   * Runs a statement and returns its rows. `values` are bound to `$1`, `$2` and so on. Throws an `unsupported` error if
+   * DuckDB is not available.
+   */
   run(sql: string, values: readonly SqlValue[] = []): Promise<readonly SqlRow[]> {
-    return this.#use(async ({ connection }) =>
+    return this.#withDatabase(async ({ connection }) =>
       (await connection.runAndReadAll(sql, [...values])).getRowObjects(),
     )
   }
 
   /**
-   * Like `run`, for a query that can take seconds. It has its own connection, so it does not delay other statements. Such
-   * queries run one at a time, because each one occupies a thread that Node.js also needs for files and DNS.
+   * Like `run`, but for a query that can take seconds. It uses a separate connection, so it does not delay other
+   * statements. Such queries run one at a time, because each one occupies a thread that Node.js also needs for file I/O
+   * and DNS lookups.
    */
   scan(sql: string, values: readonly SqlValue[] = [], signal?: AbortSignal): Promise<readonly SqlRow[]> {
-    const read = async ({ scanConnection: connection }: OpenDatabase) => {
+    const runQuery = async ({ scanConnection: connection }: OpenDatabase) => {
       // Poll instead of using an abort listener, because DuckDB ignores an interrupt that arrives before the query
       // starts.
-      const timer = setInterval(() => signal?.aborted && connection.interrupt(), CANCEL_CHECK_MS)
+      const timer = setInterval(() => signal?.aborted && connection.interrupt(), CANCEL_CHECK_INTERVAL_MS)
       try {
         signal?.throwIfAborted()
-        // Pass undefined instead of an empty list, so that DuckDB skips the separate prepare step.
+        // Pass `undefined` instead of an empty list, so that DuckDB skips the separate prepare step.
         const reader = await connection.runAndReadAll(sql, values.length === 0 ? undefined : [...values])
         return reader.getRowObjects()
       } catch (error) {
@@ -86,17 +93,17 @@ export class Database {
         clearInterval(timer)
       }
     }
-    const result = this.#lastScan.then(() => this.#use(read))
+    const result = this.#lastScan.then(() => this.#withDatabase(runQuery))
     this.#lastScan = result.catch(() => null) // the caller receives the error
     return result
   }
 
   /**
-   * Adds rows to a table, much faster than `INSERT`. Numbers are converted to the types of the columns.
-   * @throws AppError unsupported.
+   * Adds rows to a table with DuckDB's appender, which is much faster than `INSERT`. Numbers are converted to the
+   * column types. Throws an `unsupported` error if DuckDB is not available.
    */
   append(table: string, rows: readonly (readonly SqlValue[])[]): Promise<void> {
-    return this.#use(async ({ connection }) => {
+    return this.#withDatabase(async ({ connection }) => {
       const appender = await connection.createAppender(table)
       try {
         for (const row of rows) {
@@ -115,39 +122,42 @@ export class Database {
 
   async close(): Promise<void> {
     await this.#lastScan
-    await this.#closing
-    const openDatabase = await this.#opening?.catch(() => null)
-    this.#opening = null
+    await this.#closePromise
+    const openDatabase = await this.#openPromise?.catch(() => null)
+    this.#openPromise = null
     if (openDatabase) await closeWhenIdle(openDatabase)
   }
 
-  /** Opens the database if necessary. After a fatal error, such as a checkpoint on a full disk, it is opened again. */
-  async #use<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
-    this.#opening ??= this.#load()
-    const opening = this.#opening
-    const database = await opening.catch((error: unknown) => {
-      if (isDiskFull(error) && this.#opening === opening) this.#opening = null
+  /**
+   * Runs a task, and first opens the database if necessary. After a fatal error, such as a failed checkpoint on a full
+   * disk, the next call reopens the database.
+   */
+  async #withDatabase<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
+    this.#openPromise ??= this.#open()
+    const openPromise = this.#openPromise
+    const database = await openPromise.catch((error: unknown) => {
+      if (isDiskFull(error) && this.#openPromise === openPromise) this.#openPromise = null
       throw error
     })
     const result = task(database)
-    database.running.add(result)
+    database.runningStatements.add(result)
     try {
       return await result
     } catch (error) {
-      if (FATAL_ERROR.test(describeError(error)) && this.#opening === opening) {
-        this.#opening = null
-        this.#closing = closeWhenIdle(database)
+      if (FATAL_ERROR.test(describeError(error)) && this.#openPromise === openPromise) {
+        this.#openPromise = null
+        this.#closePromise = closeWhenIdle(database)
       }
       throw error
     } finally {
-      database.running.delete(result)
+      database.runningStatements.delete(result)
     }
   }
 
-  async #load(): Promise<OpenDatabase> {
+  async #open(): Promise<OpenDatabase> {
     const { load = () => import('@duckdb/node-api') } = this.#options
     try {
-      await this.#closing
+      await this.#closePromise
       const duckdb = await load()
       fs.mkdirSync(path.dirname(this.#file), { recursive: true })
       return await this.#openFile(duckdb).catch((error: unknown) => {
@@ -164,11 +174,11 @@ export class Database {
   }
 
   async #openFile({ DuckDBInstance }: typeof DuckDB): Promise<OpenDatabase> {
-    const instance = await DuckDBInstance.create(this.#file, { ...LIMITS, ...BLOCK_SIZE })
+    const instance = await DuckDBInstance.create(this.#file, { ...RESOURCE_LIMITS, ...BLOCK_SIZE })
     const connection = await instance.connect()
     try {
       await connection.run(this.#options.schema)
-      return { instance, connection, scanConnection: await instance.connect(), running: new Set() }
+      return { instance, connection, scanConnection: await instance.connect(), runningStatements: new Set() }
     } catch (error) {
       connection.closeSync()
       instance.closeSync()
@@ -190,8 +200,13 @@ export class Database {
   }
 }
 
-async function closeWhenIdle({ instance, connection, scanConnection, running }: OpenDatabase): Promise<void> {
-  await Promise.allSettled(running)
+async function closeWhenIdle({
+  instance,
+  connection,
+  scanConnection,
+  runningStatements,
+}: OpenDatabase): Promise<void> {
+  await Promise.allSettled(runningStatements)
   connection.closeSync()
   scanConnection.closeSync()
   instance.closeSync()

@@ -1,6 +1,6 @@
 /**
  * Stores a value in a small JSON file. The file is validated when it is read, and replaced atomically when it is
- * written. Numbered migrations update old files. An invalid file is renamed instead of overwritten.
+ * written. Migrations upgrade files of older versions. An invalid file is renamed instead of overwritten.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -13,8 +13,8 @@ export type Migration = (data: unknown) => unknown
 export interface JsonStoreOptions<T> {
   readonly file: string
   readonly schema: z.ZodType<T>
-  readonly initial: T
-  /** The migrations in order. A file of version N includes the first N migrations. */
+  readonly initialValue: T
+  /** The migrations in order. In a file of version N, the first N migrations have already been applied. */
   readonly migrations: readonly Migration[]
   readonly logger: Logger
 }
@@ -32,24 +32,24 @@ export class JsonStore<T> {
     return this.#value
   }
 
-  /** Replaces the value and writes it to disk before it returns. Throws if the folder is not writable. */
+  /** Replaces the value and writes it to disk synchronously. Throws if the folder is not writable. */
   save(value: T): void {
     const { file, migrations } = this.#options
     fs.mkdirSync(path.dirname(file), { recursive: true })
-    const temporary = `${file}.${process.pid}.tmp`
+    const tempFile = `${file}.${process.pid}.tmp`
     const content = `${JSON.stringify({ version: migrations.length, data: value }, null, 2)}\n`
-    fs.writeFileSync(temporary, content, { mode: 0o600 })
-    fs.renameSync(temporary, file)
+    fs.writeFileSync(tempFile, content, { mode: 0o600 })
+    fs.renameSync(tempFile, file)
     this.#value = value
   }
 
   #load(): T {
-    const { file, initial, logger } = this.#options
+    const { file, initialValue, logger } = this.#options
     let text: string
     try {
       text = fs.readFileSync(file, 'utf8')
     } catch {
-      return initial // the file does not exist at the first start
+      return initialValue // The file does not exist yet when the app starts for the first time.
     }
     try {
       return this.#parse(text)
@@ -61,18 +61,19 @@ export class JsonStore<T> {
         error: describeError(error),
       })
       fs.renameSync(file, renamedFile)
-      return initial
+      return initialValue
     }
   }
 
   #parse(text: string): T {
     const { schema, migrations } = this.#options
     const content: unknown = JSON.parse(text)
-    const isStored =
+    const hasVersionEnvelope =
       typeof content === 'object' && content !== null && 'version' in content && 'data' in content
-    const version = isStored && typeof content.version === 'number' ? content.version : migrations.length
-    const data = isStored ? content.data : content
-    const migrated = migrations.slice(version).reduce((value, migrate) => migrate(value), data)
-    return schema.parse(migrated)
+    const version =
+      hasVersionEnvelope && typeof content.version === 'number' ? content.version : migrations.length
+    const data = hasVersionEnvelope ? content.data : content
+    const migratedData = migrations.slice(version).reduce((value, migrate) => migrate(value), data)
+    return schema.parse(migratedData)
   }
 }

@@ -1,4 +1,7 @@
-/** Stores remote connections on disk. The connection to the local cluster always exists and is not stored. */
+/**
+ * Stores the connection profiles of remote clusters on disk. The connection to the local cluster always exists and is
+ * not stored.
+ */
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
@@ -18,7 +21,7 @@ export class ProfileStore {
     this.#store = new JsonStore({
       file: path.join(dataDirectory, 'connections.json'),
       schema: Profiles,
-      initial: [],
+      initialValue: [],
       migrations: [],
       logger,
     })

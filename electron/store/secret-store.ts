@@ -1,6 +1,6 @@
 /**
- * Stores encrypted passwords on disk, for connections and for the local cluster. They are decrypted once and stay in
- * the memory of this process, because every new Kafka client needs them.
+ * Stores encrypted passwords on disk, for connections and for the local cluster. The passwords are decrypted once and
+ * kept in the memory of this process, because every new Kafka client needs them.
  */
 import path from 'node:path'
 import { z } from 'zod'
@@ -12,14 +12,14 @@ import type { SecretCipher } from '../platform/platform.ts'
 import { JsonStore } from './json-store.ts'
 
 /** Encrypted secrets by connection id and name. */
-const Encrypted = z.record(z.string(), z.partialRecord(SecretName, z.string()))
-type Encrypted = z.infer<typeof Encrypted>
+const EncryptedSecrets = z.record(z.string(), z.partialRecord(SecretName, z.string()))
+type EncryptedSecrets = z.infer<typeof EncryptedSecrets>
 
 /** A reserved id under which the passwords of the local cluster are stored. */
-const CLUSTER_PASSWORDS = ConnectionId.parse('local-cluster-passwords')
+const CLUSTER_PASSWORDS_ID = ConnectionId.parse('local-cluster-passwords')
 
 export class SecretStore {
-  readonly #store: JsonStore<Encrypted>
+  readonly #store: JsonStore<EncryptedSecrets>
   readonly #cipher: SecretCipher
   readonly #logger: Logger
   readonly #secrets = new Map<string, ConnectionSecrets>()
@@ -33,8 +33,8 @@ export class SecretStore {
     this.#logger = options.logger
     this.#store = new JsonStore({
       file: path.join(options.dataDirectory, 'secrets.json'),
-      schema: Encrypted,
-      initial: {},
+      schema: EncryptedSecrets,
+      initialValue: {},
       migrations: [],
       logger: options.logger,
     })
@@ -43,9 +43,12 @@ export class SecretStore {
   /** Decrypts all secrets. A secret that cannot be decrypted is treated as missing, so the user must enter it again. */
   async load(): Promise<void> {
     for (const [id, secrets] of Object.entries(this.#store.value)) {
-      const entries = Object.entries(secrets).map(async ([name, text]) => [name, await this.#decrypt(text)])
-      const decrypted = (await Promise.all(entries)).filter(([, secret]) => secret !== null)
-      this.#secrets.set(id, ConnectionSecrets.parse(Object.fromEntries(decrypted)))
+      const entries = Object.entries(secrets).map(async ([name, encryptedText]) => [
+        name,
+        await this.#decrypt(encryptedText),
+      ])
+      const decryptedEntries = (await Promise.all(entries)).filter(([, secret]) => secret !== null)
+      this.#secrets.set(id, ConnectionSecrets.parse(Object.fromEntries(decryptedEntries)))
     }
   }
 
@@ -53,13 +56,16 @@ export class SecretStore {
     return this.#secrets.get(id) ?? {}
   }
 
-  /** The passwords of the local cluster. If they cannot be saved, the next start of the app creates new ones. */
+  /**
+   * The store for the passwords of the local cluster. If the passwords cannot be saved, the app creates new passwords
+   * at its next start.
+   */
   get clusterPasswords(): PasswordStore {
     return {
-      read: () => this.get(CLUSTER_PASSWORDS).password ?? null,
+      read: () => this.get(CLUSTER_PASSWORDS_ID).password ?? null,
       write: (password) => {
-        this.#secrets.set(CLUSTER_PASSWORDS, { password })
-        this.put(CLUSTER_PASSWORDS, { password }).catch((error: unknown) =>
+        this.#secrets.set(CLUSTER_PASSWORDS_ID, { password })
+        this.put(CLUSTER_PASSWORDS_ID, { password }).catch((error: unknown) =>
           this.#logger.warn('the passwords of the local cluster cannot be saved', {
             error: describeError(error),
           }),
@@ -68,7 +74,7 @@ export class SecretStore {
     }
   }
 
-  /** Replaces the given secrets. An empty secret is removed. */
+  /** Replaces the given secrets. An empty string removes a secret. */
   async put(id: ConnectionId, changes: ConnectionSecrets): Promise<void> {
     if (Object.keys(changes).length === 0) return
     const secrets = withChanges(this.get(id), changes)
@@ -76,8 +82,8 @@ export class SecretStore {
       name,
       await this.#cipher.encrypt(secret ?? ''),
     ])
-    const encrypted: unknown = Object.fromEntries(await Promise.all(entries))
-    this.#store.save(Encrypted.parse({ ...this.#store.value, [id]: encrypted }))
+    const encryptedSecrets: unknown = Object.fromEntries(await Promise.all(entries))
+    this.#store.save(EncryptedSecrets.parse({ ...this.#store.value, [id]: encryptedSecrets }))
     this.#secrets.set(id, secrets)
   }
 
@@ -86,9 +92,9 @@ export class SecretStore {
     this.#store.save(Object.fromEntries(Object.entries(this.#store.value).filter(([key]) => key !== id)))
   }
 
-  async #decrypt(text: string): Promise<string | null> {
+  async #decrypt(encryptedText: string): Promise<string | null> {
     try {
-      return await this.#cipher.decrypt(text)
+      return await this.#cipher.decrypt(encryptedText)
     } catch (error) {
       this.#logger.warn('a saved password cannot be decrypted', { error: describeError(error) })
       return null
@@ -96,7 +102,7 @@ export class SecretStore {
   }
 }
 
-/** Returns the secrets after a change. */
+/** Returns `secrets` merged with `changes`, without empty secrets. */
 export function withChanges(secrets: ConnectionSecrets, changes: ConnectionSecrets): ConnectionSecrets {
   const entries = Object.entries({ ...secrets, ...changes }).filter(
     ([, secret]) => secret !== '' && secret !== undefined,

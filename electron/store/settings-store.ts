@@ -11,11 +11,11 @@ export class SettingsStore {
   constructor(dataDirectory: string, logger: Logger) {
     this.#store = new JsonStore({
       file: path.join(dataDirectory, 'settings.json'),
-      // Fields that are missing in a file of an earlier version have the default values.
+      // A file written by an earlier version can lack fields. Use the default values for these fields.
       schema: Settings.partial().transform(
         (storedSettings) => ({ ...DEFAULT_SETTINGS, ...storedSettings }) as Settings,
       ),
-      initial: DEFAULT_SETTINGS,
+      initialValue: DEFAULT_SETTINGS,
       migrations: [],
       logger,
     })

@@ -6,15 +6,21 @@ import { ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
 import { JsonStore } from './json-store.ts'
 
-const Plans = z.record(z.string(), z.array(ClusterChange))
+const ChangesByConnection = z.record(z.string(), z.array(ClusterChange))
 
 export class StagedChangesStore {
-  readonly #store: JsonStore<z.infer<typeof Plans>>
+  readonly #store: JsonStore<z.infer<typeof ChangesByConnection>>
   readonly #listeners = new Set<() => void>()
 
   constructor(dataDirectory: string, logger: Logger) {
     const file = path.join(dataDirectory, 'staged-changes.json')
-    this.#store = new JsonStore({ file, schema: Plans, initial: {}, migrations: [], logger })
+    this.#store = new JsonStore({
+      file,
+      schema: ChangesByConnection,
+      initialValue: {},
+      migrations: [],
+      logger,
+    })
   }
 
   /** Returns the changes in the order in which they were staged. */
@@ -23,8 +29,10 @@ export class StagedChangesStore {
   }
 
   put(connectionId: ConnectionId, changes: readonly ClusterChange[]): void {
-    const { [connectionId]: _, ...others } = this.#store.value
-    this.#store.save(changes.length === 0 ? others : { ...others, [connectionId]: [...changes] })
+    const { [connectionId]: _, ...otherConnections } = this.#store.value
+    this.#store.save(
+      changes.length === 0 ? otherConnections : { ...otherConnections, [connectionId]: [...changes] },
+    )
     for (const listener of this.#listeners) listener()
   }
 

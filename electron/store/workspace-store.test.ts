@@ -12,22 +12,22 @@ beforeEach(() => {
 })
 afterEach(() => fs.rmSync(directory, { recursive: true, force: true }))
 
-async function reopen(): Promise<WorkspaceStore> {
+async function openStore(): Promise<WorkspaceStore> {
   const store = new WorkspaceStore(directory, silentLogger)
   await store.load()
   return store
 }
 
 describe('the workspace store', () => {
-  it('keeps values after a restart, without removed values', async () => {
-    const store = await reopen()
+  it('restores values after a restart, except values that were removed', async () => {
+    const store = await openStore()
     await store.write({ 'tabs./c/local': '["topics"]', width: '300' })
     await store.write({ width: null })
-    expect((await reopen()).changedSince(0)).toEqual({ 'tabs./c/local': '["topics"]' })
+    expect((await openStore()).changedSince(0)).toEqual({ 'tabs./c/local': '["topics"]' })
   })
 
   it('returns only values that have changed since a version, including removed values', async () => {
-    const store = await reopen()
+    const store = await openStore()
     await store.write({ first: '1', second: '2' })
     const { version } = store
     await store.write({ second: null, third: '3' })
@@ -35,15 +35,15 @@ describe('the workspace store', () => {
   })
 
   it('skips a damaged file and keeps the other values', async () => {
-    await (await reopen()).write({ first: '1', second: '2' })
+    await (await openStore()).write({ first: '1', second: '2' })
     const folder = path.join(directory, 'workspace')
     const [damagedFile = ''] = fs.readdirSync(folder)
     fs.writeFileSync(path.join(folder, damagedFile), '{"name": "fir')
-    expect(Object.keys((await reopen()).changedSince(0))).toHaveLength(1)
+    expect(Object.keys((await openStore()).changedSince(0))).toHaveLength(1)
   })
 
-  it('removes the oldest values above the limit', async () => {
-    const store = await reopen()
+  it('removes the oldest values if there are more than `MAX_VALUES`', async () => {
+    const store = await openStore()
     const values = Array.from({ length: MAX_VALUES + 1 }, (_, index) => [`value-${index}`, '0'] as const)
     await store.write(Object.fromEntries(values))
     const remainingValues = store.changedSince(0)
@@ -53,11 +53,11 @@ describe('the workspace store', () => {
   })
 
   it('rejects writes if the folder is not writable, and accepts writes when it is writable again', async () => {
-    const store = await reopen()
+    const store = await openStore()
     fs.writeFileSync(path.join(directory, 'workspace'), 'a file in place of the folder')
     await expect(store.write({ first: '1' })).rejects.toThrow(/EEXIST|ENOTDIR/)
     fs.rmSync(path.join(directory, 'workspace'))
     await store.write({ second: '2' })
-    expect((await reopen()).changedSince(0)).toEqual({ second: '2' })
+    expect((await openStore()).changedSince(0)).toEqual({ second: '2' })
   })
 })

@@ -1,6 +1,6 @@
 /**
- * Stores UI state on disk, with one file per value. So a small change writes a small file, and a damaged file affects
- * only one value. Writes are asynchronous, in order, and replace files atomically.
+ * Stores UI state on disk, with one file per value. This way, a small change writes a small file, and a damaged file
+ * affects only one value. Writes are asynchronous, run in order, and replace files atomically.
  */
 import { createHash } from 'node:crypto'
 import fs from 'node:fs/promises'
@@ -9,12 +9,15 @@ import { z } from 'zod'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 
-/** Limits for all values. Above a limit, the least recently changed values are removed. */
+/**
+ * Limits for the number and total size of the values. If a limit is exceeded, the least recently changed values are
+ * removed.
+ */
 export const MAX_VALUES = 2_000
 const MAX_TOTAL_CHARACTERS = 128 * MIB
 
 /** Maximum number of files that are read at the same time. */
-const PARALLEL_READS = 32
+const MAX_PARALLEL_READS = 32
 
 const StoredFile = z.object({ name: z.string(), value: z.string() })
 
@@ -29,13 +32,13 @@ export class WorkspaceStore {
   readonly #directory: string
   readonly #logger: Logger
   /**
-   * The values in the order of their last change. A removed value remains as null for a while, so that every window is
-   * notified.
+   * The values in the order of their last change. A removed value stays for a while as a `null` tombstone, so that
+   * every window is notified of the removal.
    */
   readonly #entries = new Map<string, StoredValue>()
   readonly #listeners = new Set<() => void>()
   #version = 0
-  #loading: Promise<void> | null = null
+  #loadPromise: Promise<void> | null = null
   #lastWrite: Promise<void> = Promise.resolve()
 
   constructor(dataDirectory: string, logger: Logger) {
@@ -50,8 +53,8 @@ export class WorkspaceStore {
 
   /** Reads the files once. Damaged files are skipped. */
   load(): Promise<void> {
-    this.#loading ??= this.#load()
-    return this.#loading
+    this.#loadPromise ??= this.#load()
+    return this.#loadPromise
   }
 
   /** Returns null for a missing value. */
@@ -60,7 +63,7 @@ export class WorkspaceStore {
     return this.#entries.get(name)?.value ?? null
   }
 
-  /** Returns the values that have changed after `version`. Version 0 returns all values. */
+  /** Returns the values that have changed after `version`. If `version` is 0, returns all values. */
   changedSince(version: number): ValueChanges {
     const changes = [...this.#entries].filter(
       ([, entry]) => entry.version > version && (version > 0 || entry.value !== null),
@@ -72,7 +75,7 @@ export class WorkspaceStore {
   async write(changes: ValueChanges): Promise<void> {
     await this.load()
     const names = Object.keys(changes)
-    for (const name of names) this.#set(name, changes[name] ?? null)
+    for (const name of names) this.#setEntry(name, changes[name] ?? null)
     const removedNames = this.#removeOldest()
     for (const listener of this.#listeners) listener()
     const whenWritten = this.#lastWrite.then(async () => {
@@ -92,7 +95,7 @@ export class WorkspaceStore {
     await this.#lastWrite
   }
 
-  #set(name: string, value: string | null): void {
+  #setEntry(name: string, value: string | null): void {
     this.#version += 1
     this.#entries.delete(name)
     this.#entries.set(name, { value, version: this.#version })
@@ -102,15 +105,15 @@ export class WorkspaceStore {
     const storedValues = [...this.#entries].flatMap(([name, { value }]) =>
       value === null ? [] : [{ name, value }],
     )
-    let count = storedValues.length
-    let characters = storedValues.reduce((sum, { value }) => sum + value.length, 0)
+    let valueCount = storedValues.length
+    let characterCount = storedValues.reduce((sum, { value }) => sum + value.length, 0)
     const removedNames: string[] = []
     for (const { name, value } of storedValues) {
-      if (count <= MAX_VALUES && characters <= MAX_TOTAL_CHARACTERS) break
-      count -= 1
-      characters -= value.length
+      if (valueCount <= MAX_VALUES && characterCount <= MAX_TOTAL_CHARACTERS) break
+      valueCount -= 1
+      characterCount -= value.length
       removedNames.push(name)
-      this.#set(name, null)
+      this.#setEntry(name, null)
     }
     for (const [name, { value }] of this.#entries) {
       if (this.#entries.size <= 2 * MAX_VALUES) break
@@ -124,30 +127,30 @@ export class WorkspaceStore {
     const value = this.#entries.get(name)?.value ?? null
     if (value === null) return fs.rm(file, { force: true })
     await fs.mkdir(this.#directory, { recursive: true })
-    const temporary = `${file}.tmp`
-    await fs.writeFile(temporary, JSON.stringify({ name, value } satisfies z.infer<typeof StoredFile>), {
+    const tempFile = `${file}.tmp`
+    await fs.writeFile(tempFile, JSON.stringify({ name, value } satisfies z.infer<typeof StoredFile>), {
       mode: 0o600,
     })
-    await fs.rename(temporary, file)
+    await fs.rename(tempFile, file)
   }
 
   async #load(): Promise<void> {
-    const names = await fs.readdir(this.#directory).catch(() => []) // the folder does not exist at the first start
-    const files = names.filter((name) => name.endsWith('.json'))
-    const storedFiles: { readonly name: string; readonly value: string; readonly writtenMs: number }[] = []
-    for (let start = 0; start < files.length; start += PARALLEL_READS) {
-      const batch = files.slice(start, start + PARALLEL_READS)
+    const fileNames = await fs.readdir(this.#directory).catch(() => []) // The folder may not exist yet.
+    const files = fileNames.filter((name) => name.endsWith('.json'))
+    const storedFiles: { readonly name: string; readonly value: string; readonly writtenAtMs: number }[] = []
+    for (let start = 0; start < files.length; start += MAX_PARALLEL_READS) {
+      const batch = files.slice(start, start + MAX_PARALLEL_READS)
       storedFiles.push(...(await Promise.all(batch.map((file) => this.#readFile(file)))).flat())
     }
-    for (const { name, value } of storedFiles.sort((a, b) => a.writtenMs - b.writtenMs))
-      this.#set(name, value)
+    for (const { name, value } of storedFiles.sort((a, b) => a.writtenAtMs - b.writtenAtMs))
+      this.#setEntry(name, value)
   }
 
   async #readFile(fileName: string) {
     const file = path.join(this.#directory, fileName)
     try {
       const [text, { mtimeMs }] = await Promise.all([fs.readFile(file, 'utf8'), fs.stat(file)])
-      return [{ ...StoredFile.parse(JSON.parse(text)), writtenMs: mtimeMs }]
+      return [{ ...StoredFile.parse(JSON.parse(text)), writtenAtMs: mtimeMs }]
     } catch (error) {
       this.#logger.warn('a damaged file was skipped', { file, error: describeError(error) })
       return []

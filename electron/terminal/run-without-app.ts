@@ -1,6 +1,6 @@
 /**
- * Runs a query with the services of the app in a temporary directory, so that it does not lock the app's data
- * directory.
+ * Runs a query while the app is not running. The services use a temporary data directory, so that they do not lock the
+ * real one.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -16,7 +16,10 @@ import type { TerminalOutput, TerminalQuery } from './terminal-query.ts'
 
 const COPIED_FILES = ['connections.json', 'secrets.json', 'settings.json', 'workspace']
 
-/** A query for the local cluster connects to `address` instead. */
+/**
+ * Runs the query in this process. If the query names no connection, or names the local cluster, it runs against
+ * `address`.
+ */
 export async function* runWithoutApp(
   query: TerminalQuery,
   {
@@ -25,25 +28,29 @@ export async function* runWithoutApp(
     ...context
   }: CallContext & { readonly address: LocalAddress; readonly dataDirectory: string },
 ): AsyncGenerator<TerminalOutput> {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-'))
+  const tempDataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-'))
   for (const name of COPIED_FILES) {
     const file = path.join(dataDirectory, name)
     if (fs.existsSync(file))
-      fs.cpSync(file, path.join(folder, name), {
+      fs.cpSync(file, path.join(tempDataDirectory, name), {
         recursive: true,
         dereference: true,
         filter: (source) => !source.endsWith('.tmp'),
       })
   }
   const platform = createHeadlessPlatform({ dataDirectory, notice: null })
-  let hasLockedSecrets = false
+  let hasDecryptionFailed = false
   const decrypt = (text: string) =>
     platform.secretCipher.decrypt(text).catch((error: unknown) => {
-      hasLockedSecrets = true
+      hasDecryptionFailed = true
       throw error
     })
   const app = await createApp({
-    platform: { ...platform, dataDirectory: folder, secretCipher: { ...platform.secretCipher, decrypt } },
+    platform: {
+      ...platform,
+      dataDirectory: tempDataDirectory,
+      secretCipher: { ...platform.secretCipher, decrypt },
+    },
     logger: silentLogger,
     isDemoAllowed: false,
     printNotice: () => {},
@@ -51,14 +58,14 @@ export async function* runWithoutApp(
   })
   try {
     const { connections } = app.services
-    const local = (await connections.list({}, context)).find(({ id }) => id === LOCAL_CONNECTION_ID)
-    const isLocal = [undefined, local?.id, local?.name].includes(query.connection)
-    const connection = isLocal
-      ? (await connections.save(connectionTo(address), context)).id
+    const localConnection = (await connections.list({}, context)).find(({ id }) => id === LOCAL_CONNECTION_ID)
+    const isLocalCluster = [undefined, localConnection?.id, localConnection?.name].includes(query.connection)
+    const connection = isLocalCluster
+      ? (await connections.save(connectionInputFor(address), context)).id
       : query.connection
     for await (const output of app.runTerminalQuery({ ...query, connection }, context)) {
       yield output
-      if (output.exitCode === 1 && hasLockedSecrets && !isLocal)
+      if (output.exitCode === 1 && hasDecryptionFailed && !isLocalCluster)
         yield {
           notice:
             'Only the app can read the keychain. If the connection needs a password, open the app first.',
@@ -66,11 +73,15 @@ export async function* runWithoutApp(
     }
   } finally {
     await app.dispose()
-    fs.rmSync(folder, { recursive: true, force: true })
+    fs.rmSync(tempDataDirectory, { recursive: true, force: true })
   }
 }
 
-function connectionTo({ bootstrapServers, schemaRegistry, propertiesFile }: LocalAddress): ConnectionInput {
+function connectionInputFor({
+  bootstrapServers,
+  schemaRegistry,
+  propertiesFile,
+}: LocalAddress): ConnectionInput {
   return {
     bootstrapServers,
     schemaRegistry,
@@ -80,12 +91,12 @@ function connectionTo({ bootstrapServers, schemaRegistry, propertiesFile }: Loca
     guard: 'readOnly',
     ...(propertiesFile === undefined
       ? { security: NO_CONNECTION_SECURITY, secrets: {} }
-      : adminLogin(propertiesFile)),
+      : readAdminCredentials(propertiesFile)),
   }
 }
 
-/** Reads the files of a secured local cluster (`docs/internals/security.md`). */
-function adminLogin(propertiesFile: string): Pick<ConnectionInput, 'security' | 'secrets'> {
+/** Reads the admin credentials from the files that a secured local cluster writes (`docs/internals/security.md`). */
+function readAdminCredentials(propertiesFile: string): Pick<ConnectionInput, 'security' | 'secrets'> {
   const pathOf = (name: string) => path.join(path.dirname(propertiesFile), name)
   const protocol = SecurityProtocol.parse(
     /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],

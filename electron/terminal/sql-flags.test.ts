@@ -10,7 +10,7 @@ it.each([
   'q --param x',
   'q --other',
   '--header',
-])('rejects %s', (line) => {
+])('rejects the invalid command line "%s"', (line) => {
   expect(() => parseSqlFlags(line.split(' '))).toThrow(UsageError)
 })
 

@@ -1,4 +1,4 @@
-/** The command line of `npm run sql`. */
+/** Parses the command-line arguments of `npm run sql`. */
 import { parseArgs } from 'node:util'
 import { describeError } from '#broker/base/logger'
 import { dataDirectoryOption, integerOption, UsageError } from '../options.ts'
@@ -8,52 +8,53 @@ export const SQL_HELP = `Usage: npm run sql -- "SELECT ..." [flags]
 
   --connection NAME       a connection that is saved in the app (default: the local cluster)
   --bootstrap HOST:PORT   a cluster without TLS and SASL
-  --schema-registry URL   the registry for --bootstrap
+  --schema-registry URL   the Schema Registry to use with --bootstrap
   --format FORMAT         table (default), csv or json
-  --header                starts csv with the names of the columns
+  --header                adds a header row to csv output
   --param NAME=VALUE      the value of :NAME; can be repeated
   --newest                uses only the newest 10,000 records of each topic
   --memory MIB            memory for DuckDB (default: 1024)
-  --timeout SECONDS       time for the query after its topics are read (default: 120)
+  --timeout SECONDS       time limit, excluding the time to read topics (default: 120)
   --data-dir DIRECTORY    the data directory of the app
 
 Queries can read files in the current directory. Notes and errors go to stderr.
-While the app is open, it runs the query with its passwords and snapshots.
+If the app is running, the query runs in the app and uses its saved passwords and snapshots.
 `
 
-const TEXT = { type: 'string' } as const
-const FLAG = { type: 'boolean', default: false } as const
+const STRING_OPTION = { type: 'string' } as const
+const BOOLEAN_OPTION = { type: 'boolean', default: false } as const
 const OPTIONS = {
-  connection: TEXT,
-  bootstrap: TEXT,
-  'schema-registry': TEXT,
-  format: TEXT,
-  header: FLAG,
-  param: { ...TEXT, multiple: true },
-  newest: FLAG,
-  memory: TEXT,
-  timeout: TEXT,
-  'data-dir': TEXT,
-  help: FLAG,
+  connection: STRING_OPTION,
+  bootstrap: STRING_OPTION,
+  'schema-registry': STRING_OPTION,
+  format: STRING_OPTION,
+  header: BOOLEAN_OPTION,
+  param: { ...STRING_OPTION, multiple: true },
+  newest: BOOLEAN_OPTION,
+  memory: STRING_OPTION,
+  timeout: STRING_OPTION,
+  'data-dir': STRING_OPTION,
+  help: BOOLEAN_OPTION,
 } as const
 
 export type SqlFlags = Exclude<ReturnType<typeof parseSqlFlags>, 'help'>
 
-/** @throws UsageError. */
+/** Throws a `UsageError` if the arguments are invalid. */
 export function parseSqlFlags(argv: readonly string[]) {
   const { values, positionals } = parse(argv)
   if (values.help) return 'help'
   const [text, extra] = positionals
   if (text === undefined || extra !== undefined) throw new UsageError('Pass one query, in quotes.')
   const format = (['table', 'csv', 'json'] as const).find((name) => name === (values.format ?? 'table'))
-  if (format === undefined) throw new UsageError(`--format takes table, csv or json, not "${values.format}".`)
+  if (format === undefined)
+    throw new UsageError(`--format must be table, csv or json, not "${values.format}".`)
   const { connection, bootstrap, 'schema-registry': schemaRegistry = null, memory, timeout } = values
   if (connection !== undefined && bootstrap !== undefined)
     throw new UsageError('Use either --connection or --bootstrap.')
   if (bootstrap !== undefined && !/^[^\s,/]+:\d+(,[^\s,/]+:\d+)*$/.test(bootstrap))
-    throw new UsageError(`--bootstrap takes HOST:PORT, not "${bootstrap}".`)
+    throw new UsageError(`--bootstrap must be HOST:PORT, not "${bootstrap}".`)
   if (schemaRegistry !== null && (bootstrap === undefined || !/^https?:\/\/./.test(schemaRegistry)))
-    throw new UsageError('--schema-registry takes an HTTP URL, and needs --bootstrap.')
+    throw new UsageError('--schema-registry must be an HTTP URL, and requires --bootstrap.')
   return {
     text,
     format,
@@ -61,7 +62,7 @@ export function parseSqlFlags(argv: readonly string[]) {
     address: bootstrap === undefined ? null : { bootstrapServers: bootstrap, schemaRegistry },
     hasHeader: values.header,
     scope: values.newest ? 'newest' : 'all',
-    parameters: Object.fromEntries((values.param ?? []).map(parameterOf)),
+    parameters: Object.fromEntries((values.param ?? []).map(parseParameter)),
     limits: {
       ...(memory === undefined
         ? {}
@@ -75,7 +76,7 @@ export function parseSqlFlags(argv: readonly string[]) {
 }
 
 function parse(argv: readonly string[]) {
-  // A query that starts with a comment is not a flag.
+  // Prepend a space to a query that starts with a SQL comment (`--`), so that it is not parsed as a flag.
   const args = argv.map((arg) => (/^--\s/.test(arg) ? ` ${arg}` : arg))
   try {
     return parseArgs({ args, options: OPTIONS, allowPositionals: true })
@@ -84,8 +85,8 @@ function parse(argv: readonly string[]) {
   }
 }
 
-function parameterOf(text: string): [string, string] {
+function parseParameter(text: string): [string, string] {
   const [, name, value = ''] = /^:?(\w+)=(.*)$/s.exec(text) ?? []
-  if (name === undefined) throw new UsageError(`--param takes NAME=VALUE, not "${text}".`)
+  if (name === undefined) throw new UsageError(`--param must be NAME=VALUE, not "${text}".`)
   return [name, value]
 }

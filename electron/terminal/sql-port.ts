@@ -14,15 +14,15 @@ import { AppError } from '#contract/errors'
 import { type RunTerminalQuery, TerminalOutput, TerminalQuery } from './terminal-query.ts'
 
 const PATH = '/sql'
-/** Time for the app to accept a query. The query itself has other limits. */
-const ACCEPT_TIMEOUT_MS = 30_000
+/** Timeout for the response headers. The execution of the query has a separate timeout. */
+const RESPONSE_HEADERS_TIMEOUT_MS = 30_000
 
-export async function openSqlPort(run: RunTerminalQuery, logger: Logger) {
+export async function openSqlPort(runQuery: RunTerminalQuery, logger: Logger) {
   const token = randomBytes(24).toString('base64url')
   const handle = async (request: HttpRequest) => {
     const query = TerminalQuery.safeParse(await request.json())
     if (!query.success) throw new HttpError(400, 'The query is invalid.')
-    return { body: linesOf(run(query.data, { signal: request.signal })) }
+    return { body: toJsonLines(runQuery(query.data, { signal: request.signal })) }
   }
   const server = await openHttpServer({
     port: 0,
@@ -34,7 +34,7 @@ export async function openSqlPort(run: RunTerminalQuery, logger: Logger) {
   return { address: { port: server.port, token }, close: () => server.close() }
 }
 
-/** Runs a query in the open app. Closing the connection cancels the query. */
+/** Runs a query in the running app. Closing the connection cancels the query. */
 export async function* runInApp(
   query: TerminalQuery,
   { port, token, signal }: CallContext & { readonly port: number; readonly token: string },
@@ -49,7 +49,9 @@ export async function* runInApp(
     signal,
     agent: false,
   })
-  request.setTimeout(ACCEPT_TIMEOUT_MS, () => request.destroy(new AppError('timeout', 'no response')))
+  request.setTimeout(RESPONSE_HEADERS_TIMEOUT_MS, () =>
+    request.destroy(new AppError('timeout', 'no response')),
+  )
   try {
     const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
       request.on('response', resolve).on('error', reject).end(JSON.stringify(query))
@@ -60,9 +62,9 @@ export async function* runInApp(
     for await (const chunk of response.setEncoding('utf8')) {
       const [first = '', ...others] = String(chunk).split('\n')
       line += first
-      for (const next of others) {
+      for (const nextLine of others) {
         yield TerminalOutput.parse(JSON.parse(line))
-        line = next
+        line = nextLine
       }
     }
   } catch (error) {
@@ -76,7 +78,7 @@ export async function* runInApp(
   }
 }
 
-async function* linesOf(outputs: AsyncIterable<TerminalOutput>): AsyncGenerator<string> {
-  yield '{}\n' // sends the headers before a long query
+async function* toJsonLines(outputs: AsyncIterable<TerminalOutput>): AsyncGenerator<string> {
+  yield '{}\n' // Flushes the HTTP headers, so that a long query does not cause a client timeout.
   for await (const output of outputs) yield `${JSON.stringify(output)}\n`
 }

@@ -1,4 +1,7 @@
-/** A query of `npm run sql` and its output. The query runs in the open app, or in the process of the command. */
+/**
+ * Executes a query from `npm run sql` and formats its output. This code runs in the app if the app is running, and
+ * otherwise in the command-line process.
+ */
 import { z } from 'zod'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
@@ -6,12 +9,12 @@ import { AppError } from '#contract/errors'
 import { SqlScope, SqlStatement } from '#contract/sql'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { SqlService } from '../services/sql/sql-service.ts'
-import { outputFormat } from './sql-output.ts'
+import { createFormatter } from './sql-output.ts'
 
 const MAX_ROWS = 100_000_000
 
 export const TerminalQuery = SqlStatement.omit({ connectionId: true }).extend({
-  /** A name or an id. Default: the local cluster. */
+  /** The name or id of the connection. Default: the local cluster. */
   connection: z.string().optional(),
   scope: SqlScope,
   format: z.enum(['table', 'csv', 'json']),
@@ -21,7 +24,7 @@ export const TerminalQuery = SqlStatement.omit({ connectionId: true }).extend({
 })
 export type TerminalQuery = z.infer<typeof TerminalQuery>
 
-/** The last item of a complete output has the exit code. */
+/** One chunk of the command’s output. Only the last chunk contains `exitCode`. */
 export const TerminalOutput = z
   .object({ stdout: z.string(), notice: z.string(), exitCode: z.int() })
   .partial()
@@ -33,24 +36,27 @@ interface QueryDependencies extends CallContext, Pick<AppServices, 'connections'
   readonly sql: SqlService
 }
 
-/** Reports a failed query with a notice and the exit code 1. */
+/** Runs a query and yields its output. If the query fails, yields the error message and exit code 1. */
 export async function* runTerminalQuery(
   query: TerminalQuery,
   dependencies: QueryDependencies,
 ): AsyncGenerator<TerminalOutput> {
   try {
-    yield* resultOf(query, dependencies)
+    yield* streamResult(query, dependencies)
   } catch (error) {
     if (dependencies.signal.aborted) return
     if (!(error instanceof AppError)) throw error
     const { offset } = error.detail
-    const lines = typeof offset === 'number' ? query.text.slice(0, offset).split('\n') : null
-    const location = lines === null ? '' : `Line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}: `
+    const linesBeforeError = typeof offset === 'number' ? query.text.slice(0, offset).split('\n') : null
+    const location =
+      linesBeforeError === null
+        ? ''
+        : `Line ${linesBeforeError.length}, column ${(linesBeforeError.at(-1)?.length ?? 0) + 1}: `
     yield { notice: location + error.message, exitCode: 1 }
   }
 }
 
-async function* resultOf(
+async function* streamResult(
   query: TerminalQuery,
   { sql, connections, ...context }: QueryDependencies,
 ): AsyncGenerator<TerminalOutput> {
@@ -70,14 +76,14 @@ async function* resultOf(
     const { columns, rowCount, notes, isTruncated } = run.result
     let offset = 0
     let rows = await sql.service.rows({ runId: run.id, offset }, context)
-    const format = outputFormat(query, columns, rows)
-    yield { stdout: format.start }
+    const formatter = createFormatter(query, columns, rows)
+    yield { stdout: formatter.start }
     while (rows.length > 0) {
-      yield { stdout: rows.map((row, index) => format.row(row, offset + index)).join('') }
+      yield { stdout: rows.map((row, index) => formatter.row(row, offset + index)).join('') }
       offset += rows.length
       rows = offset < rowCount ? await sql.service.rows({ runId: run.id, offset }, context) : []
     }
-    yield { stdout: format.end }
+    yield { stdout: formatter.end }
     for (const notice of notes) yield { notice }
     if (isTruncated) yield { notice: `The result was truncated at the limit of ${rowCount} rows.` }
     yield { exitCode: 0 }

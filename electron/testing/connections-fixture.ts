@@ -1,4 +1,4 @@
-/** The connections service with an empty data directory, for tests with a real cluster. */
+/** Helpers that create the connections service and save connections, for tests with a real cluster. */
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/connections'
@@ -9,11 +9,14 @@ import { Connections } from '../services/connections/connections-service.ts'
 import { ProfileStore } from '../store/profile-store.ts'
 import { SecretStore } from '../store/secret-store.ts'
 
-/** The settings of a connection without TLS, SASL and schema registry. */
+/** The settings of a connection that uses no TLS, SASL or schema registry. */
 export const PLAINTEXT = { schemaRegistry: null, security: NO_CONNECTION_SECURITY, secrets: {} }
 
-/** Creates the connections service without a local cluster. Saves connections in `dataDirectory`. */
-export function connectionsIn(dataDirectory: string, recordActivity: RecordActivity = () => {}): Connections {
+/** Creates the connections service without a local cluster. The service stores its connections in `dataDirectory`. */
+export function createConnections(
+  dataDirectory: string,
+  recordActivity: RecordActivity = () => {},
+): Connections {
   return new Connections({
     profiles: new ProfileStore(dataDirectory, silentLogger),
     secrets: new SecretStore({
@@ -32,13 +35,13 @@ export function connectionsIn(dataDirectory: string, recordActivity: RecordActiv
   })
 }
 
-/** Saves a production connection with the given protection mode. */
+/** Saves a production connection with the given write protection mode (`guard`), and returns its id. */
 export async function saveConnection(
   connections: Connections,
   bootstrapServers: string,
   guard: GuardMode = 'open',
 ): Promise<ConnectionId> {
-  const saved = await connections.service.save(
+  const savedProfile = await connections.service.save(
     {
       name: `cluster ${guard}`,
       bootstrapServers,
@@ -49,5 +52,5 @@ export async function saveConnection(
     },
     { signal: new AbortController().signal },
   )
-  return saved.id as ConnectionId // safe, because the service returns an id
+  return savedProfile.id as ConnectionId // the cast is safe, because the service returns a valid connection id
 }

@@ -1,4 +1,4 @@
-/** The offsets service with a real cluster and a database. */
+/** A test fixture that runs the offsets service against a real cluster and a real database. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -13,9 +13,9 @@ import { createRecordsService } from '../services/messages/records-service.ts'
 import { createOffsetsService } from '../services/offsets/offsets-service.ts'
 import { SNAPSHOTS_SCHEMA, Snapshots } from '../services/offsets/snapshots.ts'
 import { Database } from '../store/database.ts'
-import { connectionsIn, saveConnection } from './connections-fixture.ts'
+import { createConnections, saveConnection } from './connections-fixture.ts'
 
-export const context = () => ({ signal: new AbortController().signal })
+export const callContext = () => ({ signal: new AbortController().signal })
 
 export interface OffsetsFixture {
   readonly cluster: RunningCluster
@@ -25,7 +25,7 @@ export interface OffsetsFixture {
   readonly database: Database
   /** The entries of the activity log. */
   readonly activity: readonly ActivityRecord[]
-  /** Adds a connection to the same cluster. */
+  /** Saves another connection to the same cluster, with the given write protection mode. */
   readonly connect: (guard: GuardMode) => Promise<ConnectionId>
   readonly stop: () => Promise<void>
 }
@@ -34,7 +34,7 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-offsets-'))
   const cluster = await startCluster({ brokers })
   const activity: ActivityRecord[] = []
-  const connections = connectionsIn(dataDirectory, (entry) => activity.push(entry))
+  const connections = createConnections(dataDirectory, (entry) => activity.push(entry))
   const connect = (guard: GuardMode) => saveConnection(connections, cluster.bootstrap, guard)
   const connectionId = await connect('open')
   const client = connections.client(connectionId)
@@ -68,7 +68,10 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
   }
 }
 
-/** The offsets of a group by partition, for example `{ 'orders-0': 12, 'orders-1': '9 metadata' }`. */
+/**
+ * Returns the committed offsets of a group by partition. If an offset has metadata, the value is a string with both,
+ * for example `{ 'orders-0': 12, 'orders-1': '9 metadata' }`.
+ */
 export async function committedOffsets(
   client: KafkaClient,
   groupId: string,

@@ -9,15 +9,17 @@ export interface FakePartition {
   leaderId?: number
   /** If set, every fetch of this partition fails with this error. */
   error?: KafkaError
-  isSilent?: boolean
-  /** Changes a batch before it is returned. */
+  isUnresponsive?: boolean
+  /** If set, a fetch returns the result of this function instead of the valid batch. */
   corrupt?: (batch: Buffer, baseOffset: number) => Buffer
 }
 
-/** Number of records in each batch. */
-const BATCH_RECORDS = 7
+const RECORDS_PER_BATCH = 7
 
-export function clientOn(partitions: FakePartition[], fetchPartitions = { count: 0 }): ScanOptions['client'] {
+export function createFakeClient(
+  partitions: FakePartition[],
+  fetchCounter = { count: 0 },
+): ScanOptions['client'] {
   const leaderOf = (partition: number) => partitions[partition]?.leaderId ?? 1
   return {
     metadata: async () =>
@@ -32,32 +34,36 @@ export function clientOn(partitions: FakePartition[], fetchPartitions = { count:
             },
           ],
         ]),
-      }) as never, // safe: a scan uses only these members
+      }) as never, // The cast is safe, because a scan reads only these fields.
     admin: {
       listGroupOffsets: async () => [],
-      listOffsets: async (wanted) =>
-        wanted.map(({ topic, partition, timestampMs }) => {
+      listOffsets: async (queries) =>
+        queries.map(({ topic, partition, timestampMs }) => {
           const { timestamps } = partitions[partition] ?? { timestamps: [] }
-          const found = timestamps.findIndex((one) => one >= timestampMs)
-          const offset = timestampMs === -2 ? 0 : timestampMs === -1 ? timestamps.length : found
+          const matchingOffset = timestamps.findIndex((recordTimestampMs) => recordTimestampMs >= timestampMs)
+          const offset = timestampMs === -2 ? 0 : timestampMs === -1 ? timestamps.length : matchingOffset
           return { topic, partition, offset, timestampMs, leaderEpoch: 0, error: null }
         }),
     },
-    fetchBatches: async ({ broker, partitions: asked, signal }) => {
-      if (asked.some(({ partition }) => partitions[partition]?.isSilent && leaderOf(partition) === broker)) {
+    fetchBatches: async ({ broker, partitions: requestedPartitions, signal }) => {
+      if (
+        requestedPartitions.some(
+          ({ partition }) => partitions[partition]?.isUnresponsive && leaderOf(partition) === broker,
+        )
+      ) {
         await new Promise((_, reject) => {
           signal?.addEventListener('abort', () => reject(signal.reason))
-          timeouts.push(() => reject(new KafkaError('REQUEST_TIMED_OUT', 'The broker is silent')))
+          timeoutTriggers.push(() => reject(new KafkaError('REQUEST_TIMED_OUT', 'The broker is silent')))
         })
       }
-      fetchPartitions.count += asked.length
-      return asked.map(({ topic, partition, fetchOffset }) => {
+      fetchCounter.count += requestedPartitions.length
+      return requestedPartitions.map(({ topic, partition, fetchOffset }) => {
         const { timestamps, error = null, corrupt } = partitions[partition] ?? { timestamps: [] }
-        const base = Math.floor(fetchOffset / BATCH_RECORDS) * BATCH_RECORDS
-        const part = timestamps.slice(base, base + BATCH_RECORDS)
-        const records = part.map((timestampMs, index) => ({
+        const baseOffset = Math.floor(fetchOffset / RECORDS_PER_BATCH) * RECORDS_PER_BATCH
+        const batchTimestamps = timestamps.slice(baseOffset, baseOffset + RECORDS_PER_BATCH)
+        const records = batchTimestamps.map((timestampMs, index) => ({
           key: null,
-          value: Buffer.from(`${partition}@${base + index}`),
+          value: Buffer.from(`${partition}@${baseOffset + index}`),
           timestampMs,
         }))
         return {
@@ -71,20 +77,23 @@ export function clientOn(partitions: FakePartition[], fetchPartitions = { count:
           records:
             error !== null || records.length === 0
               ? Buffer.alloc(0)
-              : (corrupt ?? unchanged)(encodeBatch({ records, baseOffset: base }), base),
+              : (corrupt ?? identity)(encodeBatch({ records, baseOffset }), baseOffset),
         }
       })
     },
   }
 }
 
-const unchanged = (batch: Buffer) => batch
+const identity = (batch: Buffer) => batch
 
-/** One function for each fetch that hangs on an unresponsive broker. Call it to make the fetch time out. */
-export const timeouts: (() => void)[] = []
+/**
+ * Contains one callback for each fetch that hangs on an unresponsive broker. Calling the callback makes that fetch time
+ * out.
+ */
+export const timeoutTriggers: (() => void)[] = []
 
-/** Reads all partitions, oldest records first. */
-export const INPUT: ScanInput = {
+/** The default scan input: all partitions, oldest records first. */
+export const DEFAULT_SCAN_INPUT: ScanInput = {
   connectionId: 'c' as ScanInput['connectionId'], // any string is a valid id
   topic: 't',
   from: { type: 'earliest' },

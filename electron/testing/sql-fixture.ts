@@ -1,4 +1,4 @@
-/** The services of the app with a connection to a real cluster, for tests and benchmarks of SQL. */
+/** A fixture for SQL tests and benchmarks. It starts the app's services and connects them to a real cluster. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -13,7 +13,7 @@ import { createHeadlessPlatform } from '../platform/headless/headless-platform.t
 import type { SqlOptions } from '../services/sql/sql-service.ts'
 import { PLAINTEXT } from './connections-fixture.ts'
 
-export const CALL = { signal: new AbortController().signal }
+export const CALL_CONTEXT = { signal: new AbortController().signal }
 
 interface RunOptions {
   readonly scope?: SqlScope
@@ -24,12 +24,12 @@ interface RunOptions {
 
 export type SqlFixture = Awaited<ReturnType<typeof openSqlFixture>>
 
-export async function openSqlFixture(cluster: RunningCluster, sql: SqlOptions = {}) {
+export async function openSqlFixture(cluster: RunningCluster, sqlOptions: SqlOptions = {}) {
   const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-test-'))
   const platform = createHeadlessPlatform({ dataDirectory, notice: null })
   const app = await createApp({
     platform,
-    sql,
+    sql: sqlOptions,
     logger: silentLogger,
     isDemoAllowed: false,
     printNotice: () => {},
@@ -42,7 +42,7 @@ export async function openSqlFixture(cluster: RunningCluster, sql: SqlOptions = 
   }
   const connect = async (name: string, guard: GuardMode) => {
     const profile = { ...address, name, guard, color: 1, environment: 'development' } as const
-    return ConnectionId.parse((await services.connections.save(profile, CALL)).id)
+    return ConnectionId.parse((await services.connections.save(profile, CALL_CONTEXT)).id)
   }
   const connectionId = await connect('Shop', 'open')
   const client = new KafkaClient({
@@ -53,7 +53,7 @@ export async function openSqlFixture(cluster: RunningCluster, sql: SqlOptions = 
   const producer = client.producer()
   return {
     services,
-    serveTerminal: () => app.serveTerminal(),
+    openSqlEndpoint: () => app.openSqlEndpoint(),
     dataDirectory,
     connectionId,
     connect,
@@ -61,7 +61,7 @@ export async function openSqlFixture(cluster: RunningCluster, sql: SqlOptions = 
     createTopic: (name: string, partitionCount = 1) =>
       services.topics.create(
         { connectionId, name, partitionCount, replicationFactor: 1, configs: { 'retention.ms': '-1' } },
-        CALL,
+        CALL_CONTEXT,
       ),
     produce: (topic: string, records: readonly (string | Partial<ProducerRecord>)[]) =>
       Promise.all(
@@ -75,14 +75,14 @@ export async function openSqlFixture(cluster: RunningCluster, sql: SqlOptions = 
         ),
       ),
     run: async (text: string, options: RunOptions = {}) => {
-      const { scope = 'all', parameters = {}, signal = CALL.signal } = options
-      for await (const item of services.sql.run({ connectionId, text, scope, parameters }, { signal })) {
-        if ('step' in item) options.onProgress?.(item)
-        else if (item.result !== null)
+      const { scope = 'all', parameters = {}, signal = CALL_CONTEXT.signal } = options
+      for await (const event of services.sql.run({ connectionId, text, scope, parameters }, { signal })) {
+        if ('step' in event) options.onProgress?.(event)
+        else if (event.result !== null)
           return {
-            ...item.result,
-            runId: item.id,
-            rows: await services.sql.rows({ runId: item.id, offset: 0 }, CALL),
+            ...event.result,
+            runId: event.id,
+            rows: await services.sql.rows({ runId: event.id, offset: 0 }, CALL_CONTEXT),
           }
       }
       throw new AppError('cancelled', 'The run has no result.')

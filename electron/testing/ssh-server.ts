@@ -6,20 +6,20 @@ import path from 'node:path'
 export const NO_SSH_SERVER = 'SKIPPED: LOUPE_SSHD is not set to the path of sshd'
 
 /**
- * Makes `ssh` use new keys in `folder`. Its known_hosts file contains only `bastion`. Returns the function that
- * restores the PATH, or null if sshd is not installed.
+ * Generates a key pair in `folder`, and adds an `ssh` wrapper script that uses it to the PATH. The only known host is
+ * `bastion`. Returns a function that restores the PATH, or null if `LOUPE_SSHD` is not set.
  */
 export function useSshServer(folder: string): (() => void) | null {
-  const { LOUPE_SSHD: server, PATH: previousPath } = process.env
-  if (server === undefined) return null
-  const key = path.join(folder, 'key')
-  execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key])
+  const { LOUPE_SSHD: sshdPath, PATH: previousPath } = process.env
+  if (sshdPath === undefined) return null
+  const keyFile = path.join(folder, 'key')
+  execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', keyFile])
   const files = {
-    hosts: [`bastion ${fs.readFileSync(`${key}.pub`, 'utf8')}`],
-    server: [`HostKey ${key}`, `AuthorizedKeysFile ${key}.pub`, 'StrictModes no'],
+    hosts: [`bastion ${fs.readFileSync(`${keyFile}.pub`, 'utf8')}`],
+    server: [`HostKey ${keyFile}`, `AuthorizedKeysFile ${keyFile}.pub`, 'StrictModes no'],
     client: [
-      `ProxyCommand ${server} -i -f ${folder}/server`,
-      `IdentityFile ${key}`,
+      `ProxyCommand ${sshdPath} -i -f ${folder}/server`,
+      `IdentityFile ${keyFile}`,
       'IdentitiesOnly yes',
       `UserKnownHostsFile ${folder}/hosts`,
     ],

@@ -1,5 +1,6 @@
 /**
- * The main window: sandboxed, isolated and limited to Loupe's own UI. Its size and position are stored between starts.
+ * Creates the main window. The window is sandboxed, uses context isolation, and can show only Loupe's own UI. Its size
+ * and position are restored after a restart.
  */
 import path from 'node:path'
 import { BrowserWindow, session, shell } from 'electron'
@@ -11,7 +12,7 @@ const MIN_HEIGHT = 600
 
 export function openMainWindow(options: {
   readonly preloadPath: string
-  readonly pageDirectory: string
+  readonly staticDirectory: string
   readonly dataDirectory: string
 }): BrowserWindow {
   const store = new WindowStateStore(path.join(options.dataDirectory, 'window.json'))
@@ -35,8 +36,8 @@ export function openMainWindow(options: {
   if (state.isMaximized) window.maximize()
   window.once('ready-to-show', () => window.show())
   window.on('close', () => store.write({ ...window.getNormalBounds(), isMaximized: window.isMaximized() }))
-  restrictNavigation(window, options.pageDirectory)
-  void window.loadURL(pageUrl(options.pageDirectory))
+  restrictNavigation(window, options.staticDirectory)
+  void window.loadURL(pageUrl(options.staticDirectory))
   return window
 }
 
@@ -44,16 +45,19 @@ function boundsOf({ x, y, width, height }: WindowState): Electron.BrowserWindowC
   return { width, height, ...(x === undefined || y === undefined ? {} : { x, y }) }
 }
 
-/** Blocks navigation, new windows and permissions. https links open in the user's browser. */
-function restrictNavigation(window: BrowserWindow, pageDirectory: string): void {
+/**
+ * Blocks navigation to other pages, new windows, and all permissions except clipboard writes. HTTPS links open in the
+ * user's browser.
+ */
+function restrictNavigation(window: BrowserWindow, staticDirectory: string): void {
   window.webContents.setWindowOpenHandler(({ url }) => {
     if (url.startsWith('https://')) void shell.openExternal(url)
     return { action: 'deny' }
   })
   window.webContents.on('will-navigate', (event) => {
-    if (!isPageUrl(event.url, pageDirectory)) event.preventDefault()
+    if (!isPageUrl(event.url, staticDirectory)) event.preventDefault()
   })
-  session.defaultSession.setPermissionRequestHandler((_contents, permission, answer) =>
-    answer(permission === 'clipboard-sanitized-write'),
+  session.defaultSession.setPermissionRequestHandler((_contents, permission, callback) =>
+    callback(permission === 'clipboard-sanitized-write'),
   )
 }

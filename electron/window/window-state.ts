@@ -1,15 +1,15 @@
-/** Stores the position and the size of the window between starts. Ignores errors. */
+/** Stores the position and the size of the window across app restarts. Read and write errors are ignored. */
 import fs from 'node:fs'
 import { z } from 'zod'
 
-const Stored = z.object({
+const WindowStateSchema = z.object({
   x: z.number().int().optional(),
   y: z.number().int().optional(),
   width: z.number().int().min(400).max(20_000),
   height: z.number().int().min(300).max(20_000),
   isMaximized: z.boolean(),
 })
-export type WindowState = z.infer<typeof Stored>
+export type WindowState = z.infer<typeof WindowStateSchema>
 
 const DEFAULT_STATE: WindowState = { width: 1_280, height: 800, isMaximized: false }
 
@@ -22,9 +22,9 @@ export class WindowStateStore {
 
   read(): WindowState {
     try {
-      return Stored.parse(JSON.parse(fs.readFileSync(this.#file, 'utf8')))
+      return WindowStateSchema.parse(JSON.parse(fs.readFileSync(this.#file, 'utf8')))
     } catch {
-      return DEFAULT_STATE // the file does not exist at the first start, or cannot be read
+      return DEFAULT_STATE // The file does not exist yet, or cannot be read.
     }
   }
 
@@ -32,7 +32,7 @@ export class WindowStateStore {
     try {
       fs.writeFileSync(this.#file, JSON.stringify(state))
     } catch {
-      // If the file cannot be written, the next start uses the default size.
+      // Ignore the error. The next start uses the last saved size, or the default size.
     }
   }
 }

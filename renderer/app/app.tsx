@@ -10,11 +10,11 @@ import { cssVariables, theme } from './theme.tsx'
  */
 const Workbench = lazy(async () => ({ default: (await import('./workbench.tsx')).Workbench }))
 
-/** The whole app. `link` connects the UI to the back end. */
-export function App({ link }: { readonly link: BackendConnection }) {
+/** The root component of the app. `connection` connects the UI to the back end. */
+export function App({ connection }: { readonly connection: BackendConnection }) {
   return (
     <MantineProvider theme={theme} cssVariablesResolver={cssVariables} defaultColorScheme="auto">
-      <BackendConnectionProvider link={link}>
+      <BackendConnectionProvider connection={connection}>
         <BackendGate>
           <Suspense fallback={null}>
             <Workbench />

@@ -5,7 +5,7 @@ import type { AuthError } from '../bridge/websocket-transport.ts'
 import { useDelayed } from '../ui/skeleton.tsx'
 import './link-gate.css'
 
-/** Shows `children` when the UI is connected to the back end and the stored state is loaded. */
+/** Renders `children` once the UI is connected to the back end and the stored UI state has loaded. */
 export function BackendGate({ children }: { readonly children: ReactNode }) {
   const { client, failedAttempts, authError, retry } = useBackendConnection()
   const isLoaded = useStoredState(client)
@@ -16,7 +16,7 @@ export function BackendGate({ children }: { readonly children: ReactNode }) {
   return (
     <div className="link-gate" role="status">
       <p className="link-gate-title">
-        {failedAttempts < 3 ? 'Connecting to Loupe' : 'Loupe does not respond'}
+        {failedAttempts < 3 ? 'Connecting to Loupe' : 'Loupe is not responding'}
       </p>
       {failedAttempts >= 3 && (
         <p className="secondary">

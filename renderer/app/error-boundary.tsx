@@ -11,7 +11,7 @@ export function ErrorBoundaryPage({
   readonly reset?: () => void
 }) {
   return (
-    <Page title="This page failed">
+    <Page title="This page failed to render">
       <Failure
         what="This page"
         error={error}

@@ -34,7 +34,7 @@ export const features: readonly Feature[] = [
 ]
 
 export interface NavEntry extends NavItem {
-  /** The entry is highlighted on these pages. */
+  /** The route names of the pages on which this navigation entry is highlighted. */
   readonly pageNames: readonly string[]
 }
 
@@ -48,12 +48,12 @@ const pages = features.flatMap((feature) => feature.pages)
 const pageByName = new Map<string, FeaturePage>(pages.map((page) => [page.route.name, page]))
 const pageByPath = new Map<string, FeaturePage>(pages.map((page) => [page.route.path, page]))
 
-export function pageNamed(name: string): FeaturePage | undefined {
+export function findPageByName(name: string): FeaturePage | undefined {
   return pageByName.get(name)
 }
 
-/** The page with this path pattern, such as `/c/$connectionId/topics`. */
-export function pageAt(pathPattern: string): FeaturePage | undefined {
+/** Returns the page for a path pattern, such as `/c/$connectionId/topics`. */
+export function findPageByPath(pathPattern: string): FeaturePage | undefined {
   return pageByPath.get(pathPattern)
 }
 

@@ -1,12 +1,12 @@
 import { useConnectionId } from '../domain/connection-context.tsx'
-import { PageLink, useAddress } from '../navigation/navigation.tsx'
+import { PageLink, useHref } from '../navigation/navigation.tsx'
 import { routes } from '../navigation/routes.ts'
 import { EmptyState } from '../ui/empty-state.tsx'
 import { Page } from '../ui/page.tsx'
 
 export function NotFoundPage() {
   const connectionId = useConnectionId()
-  const address = useAddress()
+  const address = useHref()
   return (
     <Page title="Not found">
       <EmptyState

@@ -4,8 +4,9 @@ import { AppError } from '#contract/errors'
 const MAX_RETRIES = 2
 
 /**
- * Caches all data from the back end. Retries a failed query if its error is retriable. Never retries a mutation.
- * Timeouts are not retried either: the back end has already retried, and the user is waiting.
+ * Creates the TanStack Query client that caches all data from the back end. It retries a failed query if the error is
+ * retriable, but never retries a mutation. Timeouts are not retried either: the back end has already retried, and the
+ * user is waiting.
  */
 export function createQueryClient(): QueryClient {
   return new QueryClient({

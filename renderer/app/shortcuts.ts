@@ -27,7 +27,7 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
   {
     title: 'Messages',
     shortcuts: [
-      { keys: 'mod+Enter', description: 'Search the whole range, or send the message' },
+      { keys: 'mod+Enter', description: 'Search the whole selected range of records, or send the message' },
       { keys: 'mod+.', description: 'Stop the search or the live tail' },
       { keys: 'Home', description: 'Show the newest records of the live tail' },
     ],
@@ -37,7 +37,7 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     shortcuts: [
       { keys: 'mod+w', description: 'Close the tab' },
       { keys: 'alt+w', description: 'Close the tab (in a browser)' },
-      { keys: 'mod+shift+t', description: 'Open the last closed tab' },
+      { keys: 'mod+shift+t', description: 'Reopen the last closed tab' },
       { keys: 'alt+1', description: 'Go to the first tab; use 2 to 9 for the other tabs' },
     ],
   },
@@ -56,13 +56,13 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
 ]
 
 /** Returns whether the event matches a shortcut such as `mod+k`. `mod` is Ctrl or Cmd. */
-export function isKey(event: KeyboardEvent, keys: string): boolean {
-  const parts = keys.split('+')
-  const key = parts.at(-1) ?? ''
-  const wantsMod = parts.includes('mod')
-  if (wantsMod !== (event.ctrlKey || event.metaKey)) return false
-  if (parts.includes('alt') !== event.altKey) return false
-  if (parts.includes('shift') !== event.shiftKey && /^[a-z0-9]$/i.test(key)) return false
+export function matchesShortcut(event: KeyboardEvent, keys: string): boolean {
+  const keyNames = keys.split('+')
+  const key = keyNames.at(-1) ?? ''
+  const requiresMod = keyNames.includes('mod')
+  if (requiresMod !== (event.ctrlKey || event.metaKey)) return false
+  if (keyNames.includes('alt') !== event.altKey) return false
+  if (keyNames.includes('shift') !== event.shiftKey && /^[a-z0-9]$/i.test(key)) return false
   return (
     event.key.toLowerCase() === key.toLowerCase() ||
     event.code === `Key${key.toUpperCase()}` ||

@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import { useSettings } from '../domain/settings-context.tsx'
 import { useOpenPage } from '../navigation/navigation.tsx'
 import { routes } from '../navigation/routes.ts'
-import { lastAddress } from '../navigation/tab-store.ts'
+import { lastVisitedHref } from '../navigation/tab-store.ts'
 
 /** Redirects to the welcome page at the first start, and to the last visited page at later starts. */
 export function StartPage() {
@@ -12,7 +12,7 @@ export function StartPage() {
   const router = useRouter()
   useEffect(() => {
     if (!isLoaded) return
-    const address = lastAddress()
+    const address = lastVisitedHref()
     if (!settings.hasSeenWelcome) openPage(routes.welcome(), { replaces: true })
     else if (address === null) openPage(routes.overview('local'), { replaces: true })
     else router.history.replace(address)

@@ -1,8 +1,8 @@
 import { type CSSVariablesResolver, createTheme, type MantineColorsTuple } from '@mantine/core'
 
 /**
- * The Mantine theme. All colours of Mantine refer to variables in tokens.css, which defines the light and the dark
- * colours.
+ * The Mantine theme. Every Mantine colour refers to a CSS variable in tokens.css, which defines the values for the
+ * light and dark themes.
  */
 const ACCENT: MantineColorsTuple = [
   'var(--accent-soft)',

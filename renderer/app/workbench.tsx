@@ -9,7 +9,7 @@ import { ErrorBoundary } from './error-boundary.tsx'
 import { createQueryClient } from './query-client.ts'
 import { createAppRouter } from './router.tsx'
 
-/** The window with all pages and their shared data. */
+/** Renders the router inside the providers that all pages share. */
 export function Workbench() {
   const client = useClient()
   const [queryClient] = useState(createQueryClient)

@@ -1,6 +1,6 @@
 /**
- * Connects the UI to its back end. When the connection closes, it reconnects with exponential backoff. In the meantime,
- * the store keeps the closed client, so that pages keep their data.
+ * Connects the UI to its back end. When the connection closes, it reconnects with exponential backoff. While it
+ * reconnects, the store still holds the closed client, so that pages continue to show their data.
  */
 import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
@@ -15,7 +15,7 @@ export interface BackendConnectionState {
   readonly state: 'connecting' | 'open' | 'lost'
   /** The most recent client, which is closed while the connection is lost. Null before the first connection. */
   readonly client: AppClient | null
-  /** Number of failed attempts since the last connection. The loss of the connection counts as the first. */
+  /** Number of failed attempts since the last connection. Losing the connection counts as the first failed attempt. */
   readonly failedAttempts: number
   /** Set if the back end is reachable but rejects the access token. */
   readonly authError: AuthError | null
@@ -38,40 +38,40 @@ export function createBackendConnection(openTransport: () => Promise<Transport>)
   let timer: ReturnType<typeof setTimeout> | null = null
   let isOpening = false
 
-  const schedule = () => {
+  const scheduleReconnect = () => {
     const { failedAttempts } = store.get()
-    const pauseMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** failedAttempts)
-    store.update((link) => ({ ...link, failedAttempts: failedAttempts + 1 }))
-    timer = setTimeout(() => void open(), pauseMs)
+    const backoffMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** failedAttempts)
+    store.update((connection) => ({ ...connection, failedAttempts: failedAttempts + 1 }))
+    timer = setTimeout(() => void connect(), backoffMs)
   }
-  const open = async () => {
+  const connect = async () => {
     if (isOpening) return
     isOpening = true
     if (timer !== null) clearTimeout(timer)
     try {
-      const handle = createClient(contract, await openTransport())
-      store.set({ state: 'open', client: handle.client, failedAttempts: 0, authError: null })
-      handle.onClose(() => {
-        store.update((link) => ({ ...link, state: 'lost' }))
-        schedule()
+      const clientHandle = createClient(contract, await openTransport())
+      store.set({ state: 'open', client: clientHandle.client, failedAttempts: 0, authError: null })
+      clientHandle.onClose(() => {
+        store.update((connection) => ({ ...connection, state: 'lost' }))
+        scheduleReconnect()
       })
     } catch (error) {
-      // The UI shows the number of failed attempts until an attempt succeeds.
-      store.update((link) => ({
-        ...link,
-        state: link.client === null ? 'connecting' : 'lost',
+      // The error is not rethrown. The UI shows the number of failed attempts until an attempt succeeds.
+      store.update((connection) => ({
+        ...connection,
+        state: connection.client === null ? 'connecting' : 'lost',
         authError: authErrorOf(error),
       }))
-      schedule()
+      scheduleReconnect()
     } finally {
       isOpening = false
     }
   }
-  void open()
-  return { store, retry: () => void open() }
+  void connect()
+  return { store, retry: () => void connect() }
 }
 
-/** Creates a connection that always has the given client, for previews and tests. */
+/** Creates a connection that is always open and uses the given client. Previews and tests use it. */
 export function createFixedBackendConnection(client: AppClient): BackendConnection {
   return {
     store: createStore<BackendConnectionState>({ state: 'open', client, failedAttempts: 0, authError: null }),

@@ -24,29 +24,29 @@ describe('createBackendConnection', () => {
   it('keeps the old client while disconnected and replaces the client after a reconnect', async () => {
     vi.useFakeTimers()
     const transports = [createTestTransport(), createTestTransport()]
-    let opened = 0
-    const link = createBackendConnection(async () => transports[opened++] ?? createTestTransport())
+    let openCount = 0
+    const connection = createBackendConnection(async () => transports[openCount++] ?? createTestTransport())
     await vi.advanceTimersByTimeAsync(0)
-    const first = link.store.get()
+    const initialState = connection.store.get()
     transports[0]?.end()
-    const lost = link.store.get()
+    const lostState = connection.store.get()
     await vi.advanceTimersByTimeAsync(1_000)
-    const reconnected = link.store.get()
+    const reconnectedState = connection.store.get()
     vi.useRealTimers()
-    expect([first.state, lost.state, reconnected.state]).toEqual(['open', 'lost', 'open'])
-    expect(lost.client).toBe(first.client)
-    expect(reconnected.client).not.toBe(first.client)
+    expect([initialState.state, lostState.state, reconnectedState.state]).toEqual(['open', 'lost', 'open'])
+    expect(lostState.client).toBe(initialState.client)
+    expect(reconnectedState.client).not.toBe(initialState.client)
   })
 
   it('retries with exponential backoff and counts the failed attempts', async () => {
     vi.useFakeTimers()
     let attempts = 0
-    const link = createBackendConnection(async () => {
+    const connection = createBackendConnection(async () => {
       attempts += 1
       return Promise.reject(new TypeError('refused'))
     })
     await vi.advanceTimersByTimeAsync(2_000)
-    const { state, client, failedAttempts, authError } = link.store.get()
+    const { state, client, failedAttempts, authError } = connection.store.get()
     vi.useRealTimers()
     expect({ state, client, failedAttempts, authError, attempts }).toEqual({
       authError: null,
@@ -77,7 +77,7 @@ describe('openWebSocketTransport', () => {
     return authErrorOf(error)
   }
 
-  it('reports whether the back end rejected the token or is unreachable', async () => {
+  it('distinguishes a rejected token from an unreachable back end', async () => {
     await expect(authErrorFor('old', true)).resolves.toBe('wrong-key')
     await expect(authErrorFor(null, true)).resolves.toBe('no-key')
     await expect(authErrorFor('old', false)).resolves.toBeNull()
@@ -85,16 +85,18 @@ describe('openWebSocketTransport', () => {
 
   it('reports the rejected token until a connection succeeds', async () => {
     vi.useFakeTimers()
-    const refused = new AppError('disconnected', 'No.', { detail: { authError: 'wrong-key' } })
-    const attempts = [Promise.reject(refused), Promise.resolve(createTestTransport())]
-    const link = createBackendConnection(() => attempts.shift() ?? Promise.resolve(createTestTransport()))
+    const authFailure = new AppError('disconnected', 'No.', { detail: { authError: 'wrong-key' } })
+    const attempts = [Promise.reject(authFailure), Promise.resolve(createTestTransport())]
+    const connection = createBackendConnection(
+      () => attempts.shift() ?? Promise.resolve(createTestTransport()),
+    )
     await vi.advanceTimersByTimeAsync(0)
-    const before = link.store.get().authError
+    const authErrorBeforeRetry = connection.store.get().authError
     await vi.advanceTimersByTimeAsync(1_000)
-    const after = link.store.get()
+    const stateAfterRetry = connection.store.get()
     vi.useRealTimers()
-    expect(before).toBe('wrong-key')
-    expect(after).toMatchObject({ state: 'open', authError: null })
+    expect(authErrorBeforeRetry).toBe('wrong-key')
+    expect(stateAfterRetry).toMatchObject({ state: 'open', authError: null })
   })
 })
 
@@ -102,13 +104,13 @@ describe('createMessagePortTransport', () => {
   it('transfers messages in both directions and calls the close listener once', async () => {
     const { port1, port2 } = new MessageChannel()
     const transport = createMessagePortTransport(port1)
-    const received = new Promise((resolve) => transport.onMessage(resolve))
-    const echoed = new Promise((resolve) => {
+    const receivedByTransport = new Promise((resolve) => transport.onMessage(resolve))
+    const receivedByPeer = new Promise((resolve) => {
       port2.onmessage = (event) => resolve(event.data)
     })
     transport.send({ type: 'call' })
     port2.postMessage({ type: 'result' })
-    expect([await echoed, await received]).toEqual([{ type: 'call' }, { type: 'result' }])
+    expect([await receivedByPeer, await receivedByTransport]).toEqual([{ type: 'call' }, { type: 'result' }])
     const onClose = vi.fn()
     transport.onClose(onClose)
     transport.close()
@@ -116,7 +118,7 @@ describe('createMessagePortTransport', () => {
     expect(onClose).toHaveBeenCalledTimes(1)
   })
 
-  it('detects the preload script by the property window.loupe', () => {
+  it('detects the preload script by the `window.loupe` property', () => {
     expect(readPreload({ loupe: { host: 'electron' } })).toEqual({ host: 'electron' })
     expect(readPreload({})).toBeNull()
     expect(readPreload({ loupe: 'electron' })).toBeNull()
@@ -124,40 +126,43 @@ describe('createMessagePortTransport', () => {
 })
 
 describe('takeToken', () => {
-  const page = (hash: string, stored: string | null = null) => {
-    const saved: { token: string | null; address: string | null } = { token: stored, address: null }
+  const createFakeWindow = (hash: string, storedToken: string | null = null) => {
+    const browserState: { token: string | null; address: string | null } = {
+      token: storedToken,
+      address: null,
+    }
     const target = {
       location: { hash, pathname: '/', search: '' },
       sessionStorage: {
-        getItem: () => saved.token,
+        getItem: () => browserState.token,
         setItem: (_: string, value: string) => {
-          saved.token = value
+          browserState.token = value
         },
       },
       history: {
         replaceState: (_: unknown, __: string, address: string) => {
-          saved.address = address
+          browserState.address = address
         },
       },
     }
     // The tested functions use only the members above.
-    return { saved, target: target as unknown as Window }
+    return { browserState, target: target as unknown as Window }
   }
 
   it('removes the token from the URL and stores the token', () => {
-    const { saved, target } = page('#token=aB3-_x')
+    const { browserState, target } = createFakeWindow('#token=aB3-_x')
     expect(takeToken(target)).toBe('aB3-_x')
-    expect(saved).toEqual({ token: 'aB3-_x', address: '/' })
+    expect(browserState).toEqual({ token: 'aB3-_x', address: '/' })
   })
 
   it('reads the token from the session storage after a reload', () => {
-    expect(takeToken(page('#/c/local/topics', 'kept').target)).toBe('kept')
-    expect(takeToken(page('#/c/local/topics').target)).toBeNull()
+    expect(takeToken(createFakeWindow('#/c/local/topics', 'kept').target)).toBe('kept')
+    expect(takeToken(createFakeWindow('#/c/local/topics').target)).toBeNull()
   })
 
   it('connects to the back end that served the UI', () => {
-    const at = (protocol: string) => ({ protocol, host: '127.0.0.1:4550' }) as Location
-    expect(socketUrl(at('http:'))).toBe('ws://127.0.0.1:4550/rpc')
-    expect(socketUrl(at('https:'))).toBe('wss://127.0.0.1:4550/rpc')
+    const locationWithProtocol = (protocol: string) => ({ protocol, host: '127.0.0.1:4550' }) as Location
+    expect(socketUrl(locationWithProtocol('http:'))).toBe('ws://127.0.0.1:4550/rpc')
+    expect(socketUrl(locationWithProtocol('https:'))).toBe('wss://127.0.0.1:4550/rpc')
   })
 })

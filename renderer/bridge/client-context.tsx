@@ -7,20 +7,21 @@ import type { BackendConnection, BackendConnectionState } from './backend-connec
 const BackendContext = createContext<BackendConnection | null>(null)
 
 export function BackendConnectionProvider({
-  link,
+  connection,
   children,
 }: {
-  readonly link: BackendConnection
+  readonly connection: BackendConnection
   readonly children: ReactNode
 }) {
-  return <BackendContext value={link}>{children}</BackendContext>
+  return <BackendContext value={connection}>{children}</BackendContext>
 }
 
-/** The state of the connection to the back end, and a function to retry immediately. */
+/** Returns the state of the back-end connection, and a function that reconnects immediately. */
 export function useBackendConnection(): BackendConnectionState & { readonly retry: () => void } {
-  const link = useContext(BackendContext)
-  if (link === null) throw new AppError('internal', 'A component is outside the BackendConnectionProvider.')
-  return { ...useStore(link.store), retry: link.retry }
+  const connection = useContext(BackendContext)
+  if (connection === null)
+    throw new AppError('internal', 'A component is outside the BackendConnectionProvider.')
+  return { ...useStore(connection.store), retry: connection.retry }
 }
 
 /** Returns the back-end client. Use it only in components that mount after the first successful connection. */

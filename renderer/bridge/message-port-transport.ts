@@ -1,6 +1,6 @@
 /**
- * The transport in Electron. The preload script sets `window.loupe` and sends a port of a MessageChannel with the
- * message `{ type: 'loupe-port' }`.
+ * The RPC transport that the UI uses in Electron. The preload script sets `window.loupe` and transfers a `MessagePort`
+ * in the message `{ type: 'loupe-port' }`.
  */
 import type { Transport } from '#contract/envelope'
 

@@ -5,7 +5,7 @@ import { asNumber, readStored, writeStored } from '../lib/local-store.ts'
 import { syncStoredState } from './stored-state.ts'
 
 /** Returns a client that has only the `workspace` service. */
-function clientWith(workspace: AppClient['workspace']): AppClient {
+function createWorkspaceClient(workspace: AppClient['workspace']): AppClient {
   return { workspace } as unknown as AppClient
 }
 
@@ -24,30 +24,30 @@ function startSync(client: AppClient): Promise<void> {
 
 it('reads the values that the back end has stored and sends changes to the back end', async () => {
   const write = vi.fn(async () => ({}))
-  await startSync(clientWith({ watch: watchThatSends({ width: '300' }), write }))
+  await startSync(createWorkspaceClient({ watch: watchThatSends({ width: '300' }), write }))
   expect(readStored('width', asNumber)).toBe(300)
   writeStored('width', 420)
   await vi.waitFor(() => expect(write).toHaveBeenCalledWith({ values: { width: '420' } }))
 })
 
 it('resends an unacknowledged change after a reconnect', async () => {
-  const lost = vi.fn(async () => {
+  const failingWrite = vi.fn(async () => {
     throw new AppError('disconnected', 'The connection was lost.')
   })
-  await startSync(clientWith({ watch: watchThatSends({}), write: lost }))
+  await startSync(createWorkspaceClient({ watch: watchThatSends({}), write: failingWrite }))
   writeStored('height', 200)
-  await vi.waitFor(() => expect(lost).toHaveBeenCalledOnce())
+  await vi.waitFor(() => expect(failingWrite).toHaveBeenCalledOnce())
   const write = vi.fn(async () => ({}))
-  await startSync(clientWith({ watch: watchThatSends({ height: '100' }), write }))
+  await startSync(createWorkspaceClient({ watch: watchThatSends({ height: '100' }), write }))
   expect(readStored('height', asNumber)).toBe(200)
   await vi.waitFor(() => expect(write).toHaveBeenCalledWith({ values: { height: '200' } }))
 })
 
 it('starts with defaults when the back end cannot read the state', async () => {
-  const failing: AppClient['workspace']['watch'] = async function* () {
+  const failingWatch: AppClient['workspace']['watch'] = async function* () {
     yield* []
     throw new AppError('internal', 'The folder is not readable.')
   }
-  await startSync(clientWith({ watch: failing, write: async () => ({}) }))
+  await startSync(createWorkspaceClient({ watch: failingWatch, write: async () => ({}) }))
   expect(readStored('unknown', asNumber)).toBeNull()
 })

@@ -1,12 +1,12 @@
-/** Connects the stored state of the UI (`lib/local-store.ts`) to the back end. */
+/** Synchronizes the stored UI state (`lib/local-store.ts`) with the back end. */
 import { useEffect, useState } from 'react'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import { connectStorage, receiveStored } from '../lib/local-store.ts'
 
 /**
- * Loads the stored state and keeps it in sync with the back end. Returns true when the state is loaded or cannot be
- * read.
+ * Loads the stored state and keeps it in sync with the back end. Returns true once loading has finished, even if it
+ * failed.
  */
 export function useStoredState(client: AppClient | null): boolean {
   const [isLoaded, setIsLoaded] = useState(false)
@@ -20,14 +20,14 @@ export function useStoredState(client: AppClient | null): boolean {
 }
 
 /**
- * Receives values until `signal` aborts or the connection closes. Local changes are saved only after the initial values
- * have arrived.
+ * Receives stored values from the back end until `signal` aborts or the connection closes. Local changes are saved only
+ * after the initial values have arrived.
  */
 export async function syncStoredState(
   client: AppClient,
   { signal, onLoad }: { readonly signal: AbortSignal; readonly onLoad: () => void },
 ): Promise<void> {
-  const start = () => {
+  const startSaving = () => {
     connectStorage((values) =>
       client.workspace.write({ values }).then(
         () => true,
@@ -40,13 +40,13 @@ export async function syncStoredState(
   try {
     for await (const values of client.workspace.watch({}, { signal })) {
       receiveStored(values)
-      if (!isStarted) start()
+      if (!isStarted) startSaving()
       isStarted = true
     }
   } catch (error) {
-    // If the connection is lost, the UI waits for the next connection. After other errors the UI starts with default
+    // If the connection is lost, the UI waits until it reconnects. After other errors the UI starts with default
     // values.
-    if (!isStarted && !signal.aborted && !isDisconnected(error)) start()
+    if (!isStarted && !signal.aborted && !isDisconnected(error)) startSaving()
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Hooks for streams of the contract. Items are kept in a bounded buffer and rendered at most once per frame. While the
- * document is hidden, the UI reads no items. Flow control then pauses the sender.
+ * React hooks that consume streaming RPCs from the back end. Items are kept in a bounded buffer and rendered at most
+ * once per frame. While the document is hidden, the UI reads no items. Flow control then pauses the sender.
  */
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { AppError } from '#contract/errors'
@@ -22,18 +22,18 @@ export interface StreamView<T> {
 export interface StreamOptions {
   /** Maximum number of items in the buffer. When the buffer is full, the oldest items are removed. */
   readonly capacity: number
-  /** False closes the stream and keeps the received items. */
+  /** If false, the stream is closed, but the received items stay in the buffer. */
   readonly isEnabled?: boolean
   /**
    * Reopens the stream with exponential backoff when it fails or ends. The buffer keeps the received
    * items until the reopened stream sends its first item.
    */
-  readonly reopens?: boolean
+  readonly shouldReopen?: boolean
 }
 
 /**
- * Opens a stream. Must be stable (useCallback): a new function opens a new stream and clears the buffer if its
- * capacity is greater than 1.
+ * A function that opens a stream. Memoize it with `useCallback`, because passing a different function opens a new
+ * stream, and clears the buffer if `capacity` is greater than 1.
  */
 export type OpenStream<T> = (signal: AbortSignal) => AsyncIterable<T>
 
@@ -45,9 +45,9 @@ type Snapshot<T> = Omit<StreamView<T>, 'restart' | 'clear'>
 const IDLE: Snapshot<never> = { items: [], latest: undefined, state: 'idle', error: null, droppedCount: 0 }
 
 export function useStream<T>(open: OpenStream<T>, options: StreamOptions): StreamView<T> {
-  const { capacity, isEnabled = true, reopens = false } = options
+  const { capacity, isEnabled = true, shouldReopen = false } = options
   const [view, setView] = useState<Snapshot<T>>(IDLE)
-  const [restartCount, setRun] = useState(0)
+  const [restartCount, setRestartCount] = useState(0)
   const buffer = useRef<RingBuffer<T>>({ items: [], droppedCount: 0 })
   const previousOpen = useRef(open)
   const clear = useCallback(() => {
@@ -63,29 +63,29 @@ export function useStream<T>(open: OpenStream<T>, options: StreamOptions): Strea
     if (previousOpen.current !== open && capacity > 1) clear()
     previousOpen.current = open
     const controller = new AbortController()
-    const state: StreamReader<T> = { buffer: buffer.current, capacity, reopens, publish: () => {} }
-    state.publish = limitToOncePerFrame(controller.signal, (status) => {
+    const reader: StreamReader<T> = { buffer: buffer.current, capacity, shouldReopen, publish: () => {} }
+    reader.publish = limitToOncePerFrame(controller.signal, (status) => {
       setView({
-        items: state.buffer.items.slice(),
-        latest: state.buffer.items.at(-1),
-        droppedCount: state.buffer.droppedCount,
+        items: reader.buffer.items.slice(),
+        latest: reader.buffer.items.at(-1),
+        droppedCount: reader.buffer.droppedCount,
         ...status,
       })
     })
-    void readStream(open, state, controller.signal)
+    void readStream(open, reader, controller.signal)
     return () => controller.abort()
-  }, [open, capacity, isEnabled, reopens, restartCount, clear])
+  }, [open, capacity, isEnabled, shouldReopen, restartCount, clear])
 
   const restart = useCallback(() => {
     clear()
-    setRun((count) => count + 1)
+    setRestartCount((count) => count + 1)
   }, [clear])
   return { ...view, restart, clear }
 }
 
 /** Returns the latest item of a stream. Reopens the stream automatically. */
 export function useLatest<T>(open: OpenStream<T>, isEnabled = true): StreamView<T> {
-  return useStream(open, { capacity: 1, isEnabled, reopens: true })
+  return useStream(open, { capacity: 1, isEnabled, shouldReopen: true })
 }
 
 interface RingBuffer<T> {
@@ -93,7 +93,7 @@ interface RingBuffer<T> {
   droppedCount: number
 }
 
-interface Status {
+interface StreamStatus {
   readonly state: 'open' | 'ended' | 'failed'
   readonly error: AppError | null
 }
@@ -101,32 +101,32 @@ interface Status {
 interface StreamReader<T> {
   readonly buffer: RingBuffer<T>
   readonly capacity: number
-  readonly reopens: boolean
-  publish: (status: Status) => void
+  readonly shouldReopen: boolean
+  publish: (status: StreamStatus) => void
 }
 
 async function readStream<T>(
   open: OpenStream<T>,
-  state: StreamReader<T>,
+  reader: StreamReader<T>,
   signal: AbortSignal,
 ): Promise<void> {
-  let pauseMs = FIRST_REOPEN_MS
+  let backoffMs = FIRST_REOPEN_MS
   let isReopened = false
-  state.publish({ state: 'open', error: null })
+  reader.publish({ state: 'open', error: null })
   while (!signal.aborted) {
     const failure = await readItems(open, signal, (item) => {
-      pauseMs = FIRST_REOPEN_MS
-      if (isReopened) clearBuffer(state.buffer)
+      backoffMs = FIRST_REOPEN_MS
+      if (isReopened) clearBuffer(reader.buffer)
       isReopened = false
-      addItem(state, item)
-      state.publish({ state: 'open', error: null })
+      addItem(reader, item)
+      reader.publish({ state: 'open', error: null })
     })
     if (signal.aborted) return
-    state.publish(failure === null ? { state: 'ended', error: null } : { state: 'failed', error: failure })
-    if (!state.reopens) return
-    await wait(pauseMs, signal)
+    reader.publish(failure === null ? { state: 'ended', error: null } : { state: 'failed', error: failure })
+    if (!reader.shouldReopen) return
+    await wait(backoffMs, signal)
     isReopened = true
-    pauseMs = Math.min(MAX_REOPEN_MS, pauseMs * 2)
+    backoffMs = Math.min(MAX_REOPEN_MS, backoffMs * 2)
   }
 }
 
@@ -167,16 +167,16 @@ function addItem<T>({ buffer, capacity }: StreamReader<T>, item: T): void {
 
 function limitToOncePerFrame(
   signal: AbortSignal,
-  render: (status: Status) => void,
-): (status: Status) => void {
-  let next: Status | null = null
+  render: (status: StreamStatus) => void,
+): (status: StreamStatus) => void {
+  let pendingStatus: StreamStatus | null = null
   return (status) => {
-    const isScheduled = next !== null
-    next = status
+    const isScheduled = pendingStatus !== null
+    pendingStatus = status
     if (isScheduled) return
     requestAnimationFrame(() => {
-      const latestStatus = next
-      next = null
+      const latestStatus = pendingStatus
+      pendingStatus = null
       if (latestStatus !== null && !signal.aborted) render(latestStatus)
     })
   }
@@ -184,14 +184,14 @@ function limitToOncePerFrame(
 
 function waitUntilVisible(signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    const check = () => {
+    const resolveIfVisible = () => {
       if (document.hidden && !signal.aborted) return
-      document.removeEventListener('visibilitychange', check)
-      signal.removeEventListener('abort', check)
+      document.removeEventListener('visibilitychange', resolveIfVisible)
+      signal.removeEventListener('abort', resolveIfVisible)
       resolve()
     }
-    document.addEventListener('visibilitychange', check)
-    signal.addEventListener('abort', check)
+    document.addEventListener('visibilitychange', resolveIfVisible)
+    signal.addEventListener('abort', resolveIfVisible)
   })
 }
 

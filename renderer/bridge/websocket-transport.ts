@@ -1,25 +1,32 @@
-/** The transport to the local HTTP host: a WebSocket that sends the token as a subprotocol. */
+/**
+ * The RPC transport that the UI uses in a browser: a WebSocket to the local Loupe server. The access token is sent as a
+ * WebSocket subprotocol.
+ */
 import type { Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
 
-const TOKEN_KEY = 'loupe.token'
+const TOKEN_STORAGE_KEY = 'loupe.token'
 
-/** Maximum time for the socket to open. */
+/** Maximum time to wait for the socket to open. */
 const OPEN_TIMEOUT_MS = 8_000
 
 /** Timeout of the health check. */
 const HEALTH_TIMEOUT_MS = 2_000
 
 /**
- * Returns the token from the URL (`#token=…`). Removes the token from the URL and stores it for reloads of this browser
- * tab.
+ * Returns the token from the URL (`#token=…`). Removes the token from the URL and saves it in `sessionStorage`, so that
+ * it is still available after a reload.
  */
-export function takeToken(page: Window): string | null {
-  const match = /(?:^#|[#&?])token=([A-Za-z0-9_-]+)/.exec(page.location.hash)
+export function takeToken(browserWindow: Window): string | null {
+  const match = /(?:^#|[#&?])token=([A-Za-z0-9_-]+)/.exec(browserWindow.location.hash)
   const token = match?.[1]
-  if (token === undefined) return page.sessionStorage.getItem(TOKEN_KEY)
-  page.sessionStorage.setItem(TOKEN_KEY, token)
-  page.history.replaceState(null, '', `${page.location.pathname}${page.location.search}`)
+  if (token === undefined) return browserWindow.sessionStorage.getItem(TOKEN_STORAGE_KEY)
+  browserWindow.sessionStorage.setItem(TOKEN_STORAGE_KEY, token)
+  browserWindow.history.replaceState(
+    null,
+    '',
+    `${browserWindow.location.pathname}${browserWindow.location.search}`,
+  )
   return token
 }
 
@@ -29,20 +36,20 @@ export function socketUrl(location: Location): string {
 }
 
 /**
- * Opens the WebSocket. Rejects with `disconnected` if this fails. If the back end is reachable but rejects the token,
- * `detail.authError` is `no-key` or `wrong-key`.
+ * Opens the WebSocket. On failure, rejects with the error code `disconnected`. If the back end is reachable but rejects
+ * the token, `detail.authError` is `no-key` or `wrong-key`.
  */
 export async function openWebSocketTransport(
   url: string,
   token: string | null,
-  isHostRunning: () => Promise<boolean> = isLoupeRunning,
+  isBackendRunning: () => Promise<boolean> = isLoupeRunning,
 ): Promise<Transport> {
   try {
     return await openSocket(url, token)
   } catch (error) {
-    // A browser does not report the HTTP status 401 of a WebSocket handshake. If the health check succeeds, the back
-    // end has rejected the token.
-    if (!(error instanceof AppError) || !(await isHostRunning())) throw error
+    // A browser does not report the HTTP status 401 of a WebSocket handshake. If the handshake failed but the health
+    // check succeeds, assume that the back end rejected the token.
+    if (!(error instanceof AppError) || !(await isBackendRunning())) throw error
     const authError: AuthError = token === null ? 'no-key' : 'wrong-key'
     throw new AppError('disconnected', AUTH_ERROR_MESSAGES[authError], {
       detail: { authError },
@@ -65,7 +72,7 @@ export function authErrorOf(error: unknown): AuthError | null {
   return authError === 'no-key' || authError === 'wrong-key' ? authError : null
 }
 
-/** Returns whether the Loupe host is running. Checks the response text, because another server may use the port. */
+/** Returns whether the Loupe back end is running. Checks the response text, because another server may use the port. */
 async function isLoupeRunning(): Promise<boolean> {
   try {
     const response = await fetch('/health', {
@@ -121,7 +128,7 @@ function parseMessage(data: unknown): unknown {
   try {
     return JSON.parse(data)
   } catch {
-    // Ignore messages that are not JSON. The client validates all other messages.
+    // Ignore messages that are not JSON. The RPC client validates the parsed messages.
     return undefined
   }
 }

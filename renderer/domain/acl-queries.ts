@@ -1,10 +1,10 @@
 import { queryOptions, skipToken } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
-import type { AccessQuestion, MatrixQuestion } from '#contract/acls'
+import type { AccessCheckRequest, MatrixRequest } from '#contract/acls'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from './queries.ts'
 
-const ACLS_INTERVAL_MS = 10_000
+const REFETCH_INTERVAL_MS = 10_000
 
 export const aclQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'acls'] as const,
@@ -12,40 +12,40 @@ export const aclQueries = {
     queryOptions({
       queryKey: [...aclQueries.all(id), 'list'],
       queryFn: ({ signal }) => client.acls.list({ connectionId: id }, { signal }),
-      refetchInterval: ACLS_INTERVAL_MS,
+      refetchInterval: REFETCH_INTERVAL_MS,
     }),
   users: (client: AppClient, id: ConnectionId) =>
     queryOptions({
       queryKey: [...aclQueries.all(id), 'users'],
       queryFn: ({ signal }) => client.users.list({ connectionId: id }, { signal }),
-      refetchInterval: ACLS_INTERVAL_MS,
+      refetchInterval: REFETCH_INTERVAL_MS,
     }),
   quotas: (client: AppClient, id: ConnectionId) =>
     queryOptions({
       queryKey: [...aclQueries.all(id), 'quotas'],
       queryFn: ({ signal }) => client.quotas.list({ connectionId: id }, { signal }),
-      refetchInterval: ACLS_INTERVAL_MS,
+      refetchInterval: REFETCH_INTERVAL_MS,
     }),
-  matrix: (client: AppClient, id: ConnectionId, question: MatrixQuestion) =>
+  matrix: (client: AppClient, id: ConnectionId, question: MatrixRequest) =>
     queryOptions({
       queryKey: [...aclQueries.all(id), 'matrix', question],
       queryFn: async ({ signal }) => ({
         question,
         rows: await client.acls.matrix({ connectionId: id, question }, { signal }),
       }),
-      refetchInterval: ACLS_INTERVAL_MS,
+      refetchInterval: REFETCH_INTERVAL_MS,
     }),
   /** Checks one permission. The query is disabled while `question` is null. */
-  ask: (client: AppClient, id: ConnectionId, question: AccessQuestion | null) =>
+  checkAccess: (client: AppClient, id: ConnectionId, question: AccessCheckRequest | null) =>
     queryOptions({
-      queryKey: [...aclQueries.all(id), 'ask', question],
+      queryKey: [...aclQueries.all(id), 'checkAccess', question],
       queryFn:
         question === null
           ? skipToken
           : async ({ signal }) => ({
               question,
-              answer: await client.acls.ask({ connectionId: id, question }, { signal }),
+              answer: await client.acls.checkAccess({ connectionId: id, question }, { signal }),
             }),
-      refetchInterval: ACLS_INTERVAL_MS,
+      refetchInterval: REFETCH_INTERVAL_MS,
     }),
 }

@@ -5,17 +5,17 @@ import { EmptyState } from '../ui/empty-state.tsx'
 import { useConnectionId } from './connection-context.tsx'
 
 /** Shows which permission the connection's user lacks. */
-export function WithoutPermission({ what }: { readonly what: 'ACLs' | 'users' }) {
+export function MissingPermissionNotice({ resourceLabel }: { readonly resourceLabel: 'ACLs' | 'users' }) {
   return (
-    <EmptyState title={`You may not list the ${what}`}>
+    <EmptyState title={`You are not allowed to list the ${resourceLabel}`}>
       The user of this connection needs the operation <strong>Describe</strong> on the{' '}
-      <strong>cluster</strong>. An administrator can allow it with kafka-acls.sh --add --operation Describe
-      --cluster.
+      <strong>cluster</strong>. An administrator can grant this permission with kafka-acls.sh --add
+      --operation Describe --cluster.
     </EmptyState>
   )
 }
 
-export function WithoutAuthorizer() {
+export function NoAuthorizerNotice() {
   if (useConnectionId() === LOCAL_CONNECTION_ID)
     return (
       <EmptyState

@@ -17,7 +17,7 @@ const STATE_LABELS: Readonly<Record<ReplicaState, string>> = {
   offline: 'offline',
 }
 
-/** A broker id in the colour of the broker. The style shows the state of the replica. */
+/** Shows a broker id in the colour that is assigned to that broker. The style shows the state of the replica. */
 export function BrokerChip({ id, state = 'inSync', isLeader }: BrokerChipProps) {
   const description = `Broker ${id}${isLeader === true ? ', leader' : ''}, ${STATE_LABELS[state]}`
   return (

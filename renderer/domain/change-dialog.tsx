@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { type ClusterChange, confirmationNameOf, isDeletion } from '#contract/changes'
+import { type ClusterChange, confirmationNameOf, isPermanentDeletion } from '#contract/changes'
 import { ConfirmDialog } from '../ui/confirm-dialog.tsx'
 import { useConnection } from './connection-context.tsx'
 import { errorMessage } from './describe-error.tsx'
@@ -12,7 +12,10 @@ export interface ChangeDialogProps {
   readonly confirmLabel: string
   /** The changes to apply. Empty while the user has not changed anything. */
   readonly changes: readonly ClusterChange[]
-  /** A validation error. It blocks submitting, and is shown after the first attempt. */
+  /**
+   * A validation error. It prevents the user from applying the changes, and is shown after the first attempt to apply
+   * them.
+   */
   readonly problem?: string | null
   readonly children: ReactNode
   readonly onClose: () => void
@@ -33,20 +36,20 @@ export function ChangeDialog(props: ChangeDialogProps) {
     onClose()
     onDone?.(result)
   }
-  const isPermanent = changes.some(isDeletion)
-  const confirmation = confirmationNameOf(changes, name)
+  const hasDeletion = changes.some(isPermanentDeletion)
+  const confirmationName = confirmationNameOf(changes, name)
   const submit = () => {
     setIsSubmitted(true)
     if (readOnlyReason !== null || problem !== null) return
     if (changes.length === 0) onClose()
-    else apply.mutate({ changes, confirmation }, { onSuccess: () => finish('applied') })
+    else apply.mutate({ changes, confirmation: confirmationName }, { onSuccess: () => finish('applied') })
   }
   return (
     <ConfirmDialog
       title={title}
       confirmLabel={confirmLabel}
-      isDanger={isPermanent}
-      {...(problem === null && (isPermanent || guard === 'typed') ? { nameToType: confirmation } : {})}
+      isDanger={hasDeletion}
+      {...(problem === null && (hasDeletion || guard === 'typed') ? { nameToType: confirmationName } : {})}
       isBusy={apply.isPending}
       problem={
         readOnlyReason ?? (isSubmitted ? problem : null) ?? (apply.isError ? errorMessage(apply.error) : null)

@@ -1,4 +1,7 @@
-/** Shows operations on the local cluster: a rolling restart, the removal of a broker, and a network partition. */
+/**
+ * Banners for operations in progress on the local cluster: a rolling restart, a broker removal, or a simulated network
+ * partition.
+ */
 import { useMutation } from '@tanstack/react-query'
 import type { BrokerRemoval, LocalClusterStatus } from '#contract/local-cluster'
 import { useClient } from '../bridge/client-context.tsx'
@@ -8,13 +11,13 @@ import { nowMs } from '../lib/now.ts'
 import { StateDot } from '../ui/badge.tsx'
 import { Button } from '../ui/button.tsx'
 import { Progress } from '../ui/progress.tsx'
-import { RollingRestartLine } from './rolling-restart.tsx'
+import { RollingRestartBanner } from './rolling-restart.tsx'
 import './cluster-events.css'
 
-/** Time for which the result of an operation stays visible. */
+/** How long the result of an operation stays visible. */
 const RESULT_VISIBLE_MS = 60_000
 
-const END_LABELS = {
+const RESULT_LABELS = {
   done: 'Broker removed',
   cancelled: 'Removal cancelled',
   failed: 'Removal failed',
@@ -24,30 +27,30 @@ export function ClusterBanners({ status }: { readonly status: LocalClusterStatus
   if (status === undefined) return null
   return (
     <>
-      <RollingRestartLine rolling={status.rollingRestart} />
-      <RemovalLine removal={status.removal} />
-      <NetworkPartitionLine groups={status.isolatedNodeGroups} />
+      <RollingRestartBanner rollingRestart={status.rollingRestart} />
+      <BrokerRemovalBanner removal={status.removal} />
+      <NetworkPartitionBanner nodeGroups={status.isolatedNodeGroups} />
     </>
   )
 }
 
 /**
- * Shows the progress of a broker removal with a cancel button, and afterwards briefly shows the result.
+ * Shows the progress of a broker removal and a button to cancel it. Afterwards, briefly shows the result.
  */
-function RemovalLine({ removal }: { readonly removal: BrokerRemoval | null }) {
+function BrokerRemovalBanner({ removal }: { readonly removal: BrokerRemoval | null }) {
   const client = useClient()
   const cancel = useMutation({ mutationFn: () => client.localCluster.cancelBrokerRemoval({}) })
   if (removal === null) return null
   const { state, nodeId, movedCount, replicaCount, startedAtMs, endedAtMs } = removal
-  const count = `${movedCount} of ${plural(replicaCount, 'replica')}`
+  const progressText = `${movedCount} of ${plural(replicaCount, 'replica')}`
   if (state === 'done' || state === 'cancelled' || state === 'failed') {
     if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null
-    const tookMs = (endedAtMs ?? startedAtMs) - startedAtMs
+    const durationMs = (endedAtMs ?? startedAtMs) - startedAtMs
     return (
       <div className="event-strip" role="status">
-        <StateDot tone={state === 'done' ? 'good' : 'notice'} label={END_LABELS[state]} />
+        <StateDot tone={state === 'done' ? 'good' : 'notice'} label={RESULT_LABELS[state]} />
         <span className="truncate">
-          Broker {nodeId}: {count} moved in {formatDuration(tookMs)}. {removal.error}
+          Broker {nodeId}: {progressText} moved in {formatDuration(durationMs)}. {removal.error}
         </span>
       </div>
     )
@@ -55,7 +58,7 @@ function RemovalLine({ removal }: { readonly removal: BrokerRemoval | null }) {
   return (
     <div className="event-strip" role="status">
       <StateDot tone="busy" label={`Removing broker ${nodeId}`} />
-      <span>{state === 'moving' ? `${count} in sync on other brokers` : 'stopping the broker'}</span>
+      <span>{state === 'moving' ? `${progressText} in sync on other brokers` : 'stopping the broker'}</span>
       <Progress ratio={replicaCount === 0 ? 0 : movedCount / replicaCount} label="Replicas moved" />
       <span className="fill" />
       {state === 'moving' && (
@@ -68,15 +71,15 @@ function RemovalLine({ removal }: { readonly removal: BrokerRemoval | null }) {
 }
 
 /** The simulated network partition, with a button to end it. */
-function NetworkPartitionLine({ groups }: { readonly groups: readonly (readonly number[])[] }) {
+function NetworkPartitionBanner({ nodeGroups }: { readonly nodeGroups: readonly (readonly number[])[] }) {
   const client = useClient()
   const reconnect = useMutation({ mutationFn: () => client.localCluster.cutOff({ groups: [] }) })
-  if (groups.length === 0) return null
+  if (nodeGroups.length === 0) return null
   return (
     <div className="event-strip" role="status">
       <StateDot tone="notice" label="Network partition" />
       <span className="truncate">
-        No traffic between {groups.map((group) => group.join(', ')).join(' and ')}.
+        No traffic between {nodeGroups.map((group) => group.join(', ')).join(' and ')}.
       </span>
       <span className="fill" />
       <Button isSmall isBusy={reconnect.isPending} onClick={() => reconnect.mutate()}>

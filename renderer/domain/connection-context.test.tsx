@@ -9,25 +9,25 @@ function Address() {
   return <output>{profile === undefined ? 'loading' : `[${profile.bootstrapServers}]`}</output>
 }
 
-it('reads the address of the local cluster again when the cluster has started', async () => {
-  const fake = createFakeClient({ latencyMs: 0 })
-  const started = Promise.withResolvers<void>()
+it('reloads the bootstrap servers of the local cluster after the cluster has started', async () => {
+  const fakeClient = createFakeClient({ latencyMs: 0 })
+  const clusterStarted = Promise.withResolvers<void>()
   let bootstrapServers = ''
   const client: AppClient = {
-    ...fake,
+    ...fakeClient,
     connections: {
-      ...fake.connections,
+      ...fakeClient.connections,
       list: async (input) =>
-        (await fake.connections.list(input)).map((one) => ({ ...one, bootstrapServers })),
+        (await fakeClient.connections.list(input)).map((profile) => ({ ...profile, bootstrapServers })),
       async *watch(input, options) {
-        await started.promise
-        yield* fake.connections.watch(input, options)
+        await clusterStarted.promise
+        yield* fakeClient.connections.watch(input, options)
       },
     },
   }
   const screen = await renderWithClient(<Address />, client)
   await expect.element(screen.getByText('[]')).toBeVisible()
   bootstrapServers = '127.0.0.1:9098'
-  started.resolve()
+  clusterStarted.resolve()
   await expect.element(screen.getByText('[127.0.0.1:9098]')).toBeVisible()
 })

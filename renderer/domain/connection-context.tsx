@@ -41,13 +41,14 @@ export function ConnectionsProvider(props: { readonly currentId: string; readonl
   const client = useClient()
   const { data } = useQuery(connectionQueries.list(client))
   const openStream = useCallback((signal: AbortSignal) => client.connections.watch({}, { signal }), [client])
-  const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, reopens: true })
-  const queries = useQueryClient()
+  const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, shouldReopen: true })
+  const queryClient = useQueryClient()
   const localState = items.findLast(({ id }) => id === LOCAL_CONNECTION_ID)?.state
-  // The profile of the local cluster has an address only while the cluster runs.
+  // Reload the profiles when the local cluster changes state, because its profile has an address only while it is
+  // running.
   useEffect(() => {
-    if (localState !== undefined) void queries.invalidateQueries({ queryKey: connectionQueries.all })
-  }, [queries, localState])
+    if (localState !== undefined) void queryClient.invalidateQueries({ queryKey: connectionQueries.all })
+  }, [queryClient, localState])
   const value = useMemo((): Connections => {
     const profiles = data ?? []
     return {
@@ -65,7 +66,7 @@ export function useConnections(): Connections {
   return useContext(ConnectionsContext)
 }
 
-/** Returns the id of the current connection, for requests. */
+/** Returns the id of the current connection. */
 export function useConnectionId(): ConnectionId {
   return useContext(ConnectionsContext).currentId
 }

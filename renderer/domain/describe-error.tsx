@@ -10,7 +10,7 @@ export function errorMessage(error: unknown): string {
     : 'An internal error occurred in Loupe. Reload the page. If the error occurs again, report it.'
 }
 
-/** While the cluster does not respond, requests fail with these errors. */
+/** The error codes that requests return during a cluster outage. */
 const OUTAGE_CODES: ReadonlySet<string> = new Set(['not-connected', 'timeout', 'disconnected'])
 
 /** Returns true if the outage banner is visible and the error is a symptom of that outage. */
@@ -19,11 +19,11 @@ export function useIsOutageError(error: unknown): boolean {
 }
 
 export interface FailureProps {
-  /** The data that failed to load, for example `Topics`. */
+  /** The name of the data that failed to load, for example `Topics`. */
   readonly what: string
   readonly error: unknown
   readonly onRetry?: () => void
-  /** An additional sentence that is shown while the cluster does not respond. */
+  /** An additional sentence that is shown during a cluster outage. */
   readonly outageNote?: string
 }
 
@@ -47,6 +47,6 @@ export function Failure({ what, error, onRetry, outageNote }: FailureProps) {
 
 function errorDetails(error: unknown): Record<string, string> {
   if (!(error instanceof AppError)) return error instanceof Error ? { error: error.message } : {}
-  const detail = Object.entries(error.detail).map(([name, value]) => [name, String(value)] as const)
-  return { code: error.code, ...Object.fromEntries(detail) }
+  const detailEntries = Object.entries(error.detail).map(([name, value]) => [name, String(value)] as const)
+  return { code: error.code, ...Object.fromEntries(detailEntries) }
 }

@@ -1,8 +1,8 @@
 import type { ChangeRequest } from './guarded-action.tsx'
 
 /**
- * The confirmation dialog for a preferred leader election. `objectName` must equal the text that the service expects as
- * confirmation.
+ * The confirmation dialog for a preferred leader election. `objectName` must equal the confirmation text that the
+ * back-end service expects.
  */
 export const PREFERRED_LEADERS_REQUEST: ChangeRequest = {
   title: 'Elect preferred leaders',

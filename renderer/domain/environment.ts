@@ -22,7 +22,7 @@ export const GUARD_LABELS: Readonly<Record<GuardMode, string>> = {
 export const GUARD_EXPLANATIONS: Readonly<Record<GuardMode, string>> = {
   open: 'Most changes apply immediately. Only large changes, and changes that cannot be undone, need a confirmation.',
   ask: 'Every change needs a confirmation, including producing a record.',
-  typed: 'To confirm a change, including producing a record, type the name of the object.',
+  typed: 'To confirm a change, including producing a record, type the name of the affected resource.',
   readOnly: 'Changes are not possible. You can only read.',
 }
 

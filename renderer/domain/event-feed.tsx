@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useState } from 'react'
-import { type ClusterEvent, MAX_KEPT_EVENTS } from '#contract/cluster-map'
+import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../bridge/client-context.tsx'
 import { useStream } from '../bridge/use-stream.ts'
@@ -8,17 +8,17 @@ import { StateDot } from '../ui/badge.tsx'
 import { EmptyState } from '../ui/empty-state.tsx'
 import { FilterBox } from '../ui/filter-box.tsx'
 import { Segmented } from '../ui/segmented.tsx'
-import { StatusScope } from '../ui/slots.tsx'
+import { StatusBarText } from '../ui/slots.tsx'
 import { VirtualList } from '../ui/virtual-list.tsx'
-import { type EventGroup, eventText } from './event-text.ts'
-import { UnavailabilityLine } from './unavailability-line.tsx'
+import { describeEvent, type EventCategory } from './event-text.ts'
+import { UnavailabilityBanner } from './unavailability-banner.tsx'
 import { useClusterMap } from './use-cluster-map.ts'
 import { Timestamp } from './values.tsx'
 import './cluster-events.css'
 
 const ROW_HEIGHT = 22
 
-const EVENT_CATEGORIES: readonly { readonly value: EventGroup | 'all'; readonly label: string }[] = [
+const EVENT_CATEGORIES: readonly { readonly value: EventCategory | 'all'; readonly label: string }[] = [
   { value: 'all', label: 'All' },
   { value: 'leaders', label: 'Leaders' },
   { value: 'replicas', label: 'Replicas' },
@@ -27,30 +27,39 @@ const EVENT_CATEGORIES: readonly { readonly value: EventGroup | 'all'; readonly 
 
 const eventKey = ({ sequence }: ClusterEvent): number => sequence
 
-/** Elections, ISR changes, and state changes of brokers and nodes, newest first. */
+/** Lists leader elections, ISR changes, and state changes of brokers and nodes, newest first. */
 export function EventFeed({ connectionId }: { readonly connectionId: ConnectionId }) {
   const client = useClient()
-  const [group, setGroup] = useState<EventGroup | 'all'>('all')
-  const [text, setText] = useState('')
+  const [category, setCategory] = useState<EventCategory | 'all'>('all')
+  const [filterText, setFilterText] = useState('')
   const openStream = useCallback(
     (signal: AbortSignal) => client.brokers.events({ connectionId }, { signal }),
     [client, connectionId],
   )
-  const { items, state } = useStream(openStream, { capacity: MAX_KEPT_EVENTS, reopens: true })
-  const { latest: map } = useClusterMap(connectionId)
-  const visibleEvents = useMemo(() => filterEvents(items, group, text), [items, group, text])
+  const { items, state } = useStream(openStream, { capacity: MAX_RETAINED_EVENTS, shouldReopen: true })
+  const { latest: clusterMap } = useClusterMap(connectionId)
+  const visibleEvents = useMemo(
+    () => filterEvents(items, category, filterText),
+    [items, category, filterText],
+  )
   return (
     <section className="events" aria-label="Events">
       <div className="page-toolbar">
-        <Segmented label="Kind" value={group} onChange={setGroup} options={EVENT_CATEGORIES} />
-        <FilterBox label="Filter events" placeholder="Filter" width={200} value={text} onChange={setText} />
+        <Segmented label="Kind" value={category} onChange={setCategory} options={EVENT_CATEGORIES} />
+        <FilterBox
+          label="Filter events"
+          placeholder="Filter"
+          width={200}
+          value={filterText}
+          onChange={setFilterText}
+        />
         <span className="fill" />
         <span className="muted truncate">
           Loupe checks the cluster about twice a second. Several changes between two checks appear as one
           event.
         </span>
       </div>
-      {map !== undefined && <UnavailabilityLine map={map} />}
+      {clusterMap !== undefined && <UnavailabilityBanner map={clusterMap} />}
       {visibleEvents.length === 0 ? (
         <EmptyState title={items.length === 0 ? 'No events yet' : 'No event matches this filter'}>
           {items.length === 0 && 'Elections, ISR changes and brokers that start or stop appear here.'}
@@ -62,28 +71,28 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
           items={visibleEvents}
           rowHeight={ROW_HEIGHT}
           keyOf={eventKey}
-          render={(event) => <EventLine event={event} />}
+          render={(event) => <EventRow event={event} />}
         />
       )}
-      <StatusScope>
+      <StatusBarText>
         <span>
           {formatInteger(visibleEvents.length)} of {formatInteger(items.length)} events. Loupe keeps at most{' '}
-          {formatInteger(MAX_KEPT_EVENTS)}.
+          {formatInteger(MAX_RETAINED_EVENTS)}.
         </span>
         {state === 'failed' && <span>The event feed failed; retrying</span>}
-      </StatusScope>
+      </StatusBarText>
     </section>
   )
 }
 
-function EventLine({ event }: { readonly event: ClusterEvent }) {
-  const description = eventText(event.what)
+function EventRow({ event }: { readonly event: ClusterEvent }) {
+  const description = describeEvent(event.what)
   return (
     <div className="event-line">
       <Timestamp ms={event.timeMs} />
       <StateDot tone={description.tone} label={description.label} />
-      <span className="mono truncate" title={description.object}>
-        {description.object}
+      <span className="mono truncate" title={description.subject}>
+        {description.subject}
       </span>
       <span className="truncate" title={description.text}>
         {description.text}
@@ -95,17 +104,17 @@ function EventLine({ event }: { readonly event: ClusterEvent }) {
 /** Returns the matching events, newest first. */
 function filterEvents(
   events: readonly ClusterEvent[],
-  group: EventGroup | 'all',
+  category: EventCategory | 'all',
   text: string,
 ): readonly ClusterEvent[] {
   const searchText = text.trim().toLowerCase()
   return events
     .filter(({ what }) => {
-      const description = eventText(what)
-      if (group !== 'all' && description.group !== group) return false
+      const description = describeEvent(what)
+      if (category !== 'all' && description.category !== category) return false
       return (
         searchText === '' ||
-        `${description.label} ${description.object} ${description.text}`.toLowerCase().includes(searchText)
+        `${description.label} ${description.subject} ${description.text}`.toLowerCase().includes(searchText)
       )
     })
     .toReversed()

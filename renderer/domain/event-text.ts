@@ -1,16 +1,16 @@
-import type { ClusterChange } from '#contract/cluster-map'
+import type { ClusterEventDetail } from '#contract/cluster-map'
 import { formatDuration } from '../lib/format-duration.ts'
 import type { StateTone } from '../ui/badge.tsx'
 
-export type EventGroup = 'leaders' | 'replicas' | 'brokers'
+export type EventCategory = 'leaders' | 'replicas' | 'brokers'
 
-export interface EventText {
-  readonly group: EventGroup
+export interface EventDescription {
+  readonly category: EventCategory
   readonly tone: StateTone
   /** The type of the event. */
   readonly label: string
   /** The affected partition, broker or node. */
-  readonly object: string
+  readonly subject: string
   readonly text: string
 }
 
@@ -18,74 +18,78 @@ const NODE_LABELS = {
   started: ['good', 'Started', 'accepts requests'],
   stopped: ['unknown', 'Stopped', 'was stopped cleanly'],
   killed: ['bad', 'Killed', 'was killed, as in a crash'],
-  failed: ['bad', 'Failed', 'ended unexpectedly'],
+  failed: ['bad', 'Failed', 'stopped unexpectedly'],
   frozen: ['notice', 'Frozen', 'is frozen: its connections are open, but it does not respond'],
   unfrozen: ['good', 'Unfrozen', 'is running again'],
 } as const
 
-export function eventText(event: ClusterChange): EventText {
+export function describeEvent(event: ClusterEventDetail): EventDescription {
   switch (event.kind) {
     case 'leader':
       return {
-        group: 'leaders',
+        category: 'leaders',
         tone: event.to < 0 ? 'bad' : 'good',
         label: event.to < 0 ? 'No leader' : 'Elected',
-        object: `${event.topic}-${event.partition}`,
+        subject: `${event.topic}-${event.partition}`,
         text: `${leaderLabel(event.from)} → ${leaderLabel(event.to)}, epoch ${event.leaderEpoch}${event.afterMs === null ? '' : `, after ${formatDuration(event.afterMs)} without a leader`}`,
       }
     case 'available':
       return {
-        group: 'leaders',
+        category: 'leaders',
         tone: 'good',
         label: 'Available',
-        object: `${event.topic}-${event.partition}`,
+        subject: `${event.topic}-${event.partition}`,
         text: `has a leader again after ${formatDuration(event.afterMs)}`,
       }
     case 'inSync': {
-      const isShrunk = event.to.length < event.from.length
+      const hasShrunk = event.to.length < event.from.length
       return {
-        group: 'replicas',
-        tone: isShrunk ? 'notice' : 'good',
-        label: isShrunk ? 'ISR shrunk' : event.to.length > event.from.length ? 'ISR expanded' : 'ISR changed',
-        object: `${event.topic}-${event.partition}`,
+        category: 'replicas',
+        tone: hasShrunk ? 'notice' : 'good',
+        label: hasShrunk
+          ? 'ISR shrunk'
+          : event.to.length > event.from.length
+            ? 'ISR expanded'
+            : 'ISR changed',
+        subject: `${event.topic}-${event.partition}`,
         text: `in sync ${formatIds(event.from)} → ${formatIds(event.to)}`,
       }
     }
     case 'replicas':
       return {
-        group: 'replicas',
+        category: 'replicas',
         tone: 'unknown',
         label: 'Reassigned',
-        object: `${event.topic}-${event.partition}`,
+        subject: `${event.topic}-${event.partition}`,
         text: `replicas ${formatIds(event.from)} → ${formatIds(event.to)}`,
       }
     case 'coordinator':
       return {
-        group: 'leaders',
+        category: 'leaders',
         tone: 'good',
         label: 'Coordinator',
-        object: event.groupId,
-        text: `${leaderLabel(event.from)} → ${event.to}, its members can commit offsets again`,
+        subject: event.groupId,
+        text: `${leaderLabel(event.from)} → ${event.to}, the group can commit offsets again`,
       }
     case 'broker':
       return {
-        group: 'brokers',
+        category: 'brokers',
         tone: event.change === 'fenced' ? 'bad' : 'good',
         label: event.change === 'fenced' ? 'Fenced' : 'Unfenced',
-        object: `Broker ${event.brokerId}`,
+        subject: `Broker ${event.brokerId}`,
         text: event.change === 'fenced' ? 'was fenced by the controller' : 'joined the cluster',
       }
     case 'node': {
       const [tone, label, text] = NODE_LABELS[event.change]
-      return { group: 'brokers', tone, label, object: `Node ${event.nodeId}`, text }
+      return { category: 'brokers', tone, label, subject: `Node ${event.nodeId}`, text }
     }
     case 'gap':
       return {
-        group: 'brokers',
+        category: 'brokers',
         tone: 'unknown',
         label: 'Paused',
-        object: '',
-        text: 'Loupe did not check the cluster for a while: several changes in this time appear as one event',
+        subject: '',
+        text: 'Loupe did not check the cluster for a while: several changes during this period appear as one event',
       }
   }
 }

@@ -1,33 +1,38 @@
 /**
- * Parses the text of list filters. A row must contain each `word` and must not contain a `-word`. Quotes group a
- * phrase: `"two words"`. Each list also defines keywords and operators such as `size:>10MB`.
+ * Parses the text that the user enters in the filter box of a list. A row must contain every word, and must not contain
+ * a word that has the prefix `-`. Quotes group a phrase: `"two words"`. Each list also defines keywords and operators
+ * such as `size:>10MB`.
  */
 import { parseBytes } from '../lib/format-bytes.ts'
 
-/** One parsed token of a filter (a word, keyword or operator): its test, or an error message. */
-export interface FilterPart<Row> {
+/** The result of parsing one filter token (a word, keyword or operator): either a row predicate or an error message. */
+export interface FilterCondition<Row> {
   readonly test?: (row: Row) => boolean
   /**
-   * True if the test needs lazily loaded statistics, such as the lag. The list must then load them for all rows.
+   * True if the predicate needs statistics that are loaded lazily, such as the lag. The list must then load these
+   * statistics for all rows.
    */
   readonly needsStats?: boolean
   readonly problem?: string
 }
 
-export interface FilterLanguage<Row, Part extends FilterPart<Row>> {
-  readonly keywords: Readonly<Record<string, Part>>
-  /** Operator parsers by name. For incomplete input such as `size:>`, a parser returns no test, so all rows match. */
-  readonly operators: Readonly<Record<string, (value: string) => Part | FilterPart<Row>>>
+export interface FilterLanguage<Row, Condition extends FilterCondition<Row>> {
+  readonly keywords: Readonly<Record<string, Condition>>
+  /**
+   * Maps each operator name to a function that parses the operand. For incomplete input such as `size:>`, the function
+   * returns no predicate, so all rows match.
+   */
+  readonly operators: Readonly<Record<string, (value: string) => Condition | FilterCondition<Row>>>
   /** Returns the searchable text of a row. */
   readonly textOf: (row: Row) => string
 }
 
-export interface Filter<Row, Part extends FilterPart<Row> = FilterPart<Row>> {
+export interface Filter<Row, Condition extends FilterCondition<Row> = FilterCondition<Row>> {
   readonly test: (row: Row) => boolean
   readonly needsStats: boolean
   /** The reason why the filter is invalid, or null. */
   readonly problem: string | null
-  readonly parts: readonly (Part | FilterPart<Row>)[]
+  readonly conditions: readonly (Condition | FilterCondition<Row>)[]
 }
 
 /** A predefined filter, see `QuickFilters`. */
@@ -36,43 +41,45 @@ export interface FilterPreset {
   readonly filter: string
 }
 
-/** Splits a filter into its conditions: `rf:<3 "two words"` has two. */
-export function filterWords(text: string): readonly string[] {
+/** Splits the filter text into tokens. For example, `rf:<3 "two words"` has two tokens. */
+export function tokenizeFilter(text: string): readonly string[] {
   return text.match(/-?"[^"]*"?|\S+/g) ?? []
 }
 
-export function parseFilter<Row, Part extends FilterPart<Row>>(
+export function parseFilter<Row, Condition extends FilterCondition<Row>>(
   text: string,
-  language: FilterLanguage<Row, Part>,
-): Filter<Row, Part> {
-  const parts = filterWords(text).map((token) => parseToken(token, language))
+  language: FilterLanguage<Row, Condition>,
+): Filter<Row, Condition> {
+  const conditions = tokenizeFilter(text).map((token) => parseToken(token, language))
   return {
-    test: (row) => parts.every((part) => part.test?.(row) ?? true),
-    needsStats: parts.some((part) => part.needsStats === true),
-    problem: parts.find((part) => part.problem !== undefined)?.problem ?? null,
-    parts,
+    test: (row) => conditions.every((condition) => condition.test?.(row) ?? true),
+    needsStats: conditions.some((condition) => condition.needsStats === true),
+    problem: conditions.find((condition) => condition.problem !== undefined)?.problem ?? null,
+    conditions,
   }
 }
 
-function parseToken<Row, Part extends FilterPart<Row>>(
+function parseToken<Row, Condition extends FilterCondition<Row>>(
   token: string,
-  language: FilterLanguage<Row, Part>,
-): Part | FilterPart<Row> {
+  language: FilterLanguage<Row, Condition>,
+): Condition | FilterCondition<Row> {
   const { keywords, operators, textOf } = language
-  const word = (text: string, isExcluded: boolean): FilterPart<Row> => {
-    const lower = text.toLowerCase()
-    return { test: (row) => textOf(row).toLowerCase().includes(lower) !== isExcluded }
+  const wordCondition = (text: string, isExcluded: boolean): FilterCondition<Row> => {
+    const lowerCaseText = text.toLowerCase()
+    return { test: (row) => textOf(row).toLowerCase().includes(lowerCaseText) !== isExcluded }
   }
-  const quoted = /^(-?)"([^"]*)"?$/.exec(token)
-  if (quoted !== null) return word(quoted[2] ?? '', quoted[1] === '-')
+  const quotedMatch = /^(-?)"([^"]*)"?$/.exec(token)
+  if (quotedMatch !== null) return wordCondition(quotedMatch[2] ?? '', quotedMatch[1] === '-')
   const keyword = ownValue(keywords, token.toLowerCase())
   if (keyword !== undefined) return keyword
-  const operator = /^([a-z-]+):(.*)$/i.exec(token)
-  if (operator === null)
-    return token.startsWith('-') && token.length > 1 ? word(token.slice(1), true) : word(token, false)
-  const name = (operator[1] ?? '').toLowerCase().replace('-', '')
-  const createPart = ownValue(operators, name)
-  if (createPart !== undefined) return createPart(operator[2] ?? '')
+  const operatorMatch = /^([a-z-]+):(.*)$/i.exec(token)
+  if (operatorMatch === null)
+    return token.startsWith('-') && token.length > 1
+      ? wordCondition(token.slice(1), true)
+      : wordCondition(token, false)
+  const name = (operatorMatch[1] ?? '').toLowerCase().replace('-', '')
+  const createCondition = ownValue(operators, name)
+  if (createCondition !== undefined) return createCondition(operatorMatch[2] ?? '')
   return { problem: `Unknown operator ${name}. Use ${joinNames(Object.keys(operators))}.` }
 }
 
@@ -87,16 +94,17 @@ function ownValue<T>(record: Readonly<Record<string, T>>, key: string): T | unde
 export function numberOperator<Row>(
   name: string,
   options: { readonly valueOf: (row: Row) => number | null | undefined; readonly needsStats: boolean },
-): (value: string) => FilterPart<Row> {
+): (value: string) => FilterCondition<Row> {
   return (value) => {
     if (/^[<>=]*$/.test(value)) return {}
-    const comparison = parseComparison(value)
-    if (comparison === null) return { problem: `${name}:${value} is not a comparison. Example: ${name}:>10.` }
+    const matchesComparison = parseComparison(value)
+    if (matchesComparison === null)
+      return { problem: `${name}:${value} is not a comparison. Example: ${name}:>10.` }
     return {
       needsStats: options.needsStats,
       test: (row) => {
-        const found = options.valueOf(row)
-        return found !== null && found !== undefined && comparison(found)
+        const rowValue = options.valueOf(row)
+        return rowValue !== null && rowValue !== undefined && matchesComparison(rowValue)
       },
     }
   }
@@ -109,32 +117,32 @@ export function numberOperator<Row>(
 export function textOperator<Row>(options: {
   readonly valueOf: (row: Row) => readonly string[]
   readonly needsStats: boolean
-}): (value: string) => FilterPart<Row> {
+}): (value: string) => FilterCondition<Row> {
   return (value) => {
     if (value === '') return {}
-    const lower = value.toLowerCase()
+    const lowerCaseText = value.toLowerCase()
     return {
       needsStats: options.needsStats,
-      test: (row) => options.valueOf(row).some((text) => text.toLowerCase().includes(lower)),
+      test: (row) => options.valueOf(row).some((text) => text.toLowerCase().includes(lowerCaseText)),
     }
   }
 }
 
 function parseComparison(text: string): ((value: number) => boolean) | null {
   const match = /^(<=|>=|<|>|=)?(.+)$/.exec(text)
-  const limit = match === null ? null : parseBytes(match[2] ?? '')
-  if (match === null || limit === null) return null
+  const operand = match === null ? null : parseBytes(match[2] ?? '')
+  if (match === null || operand === null) return null
   switch (match[1]) {
     case '<':
-      return (value) => value < limit
+      return (value) => value < operand
     case '<=':
-      return (value) => value <= limit
+      return (value) => value <= operand
     case '>':
-      return (value) => value > limit
+      return (value) => value > operand
     case '>=':
-      return (value) => value >= limit
+      return (value) => value >= operand
     default:
-      return (value) => value === limit
+      return (value) => value === operand
   }
 }
 

@@ -1,26 +1,26 @@
 /**
- * Asks the user to confirm a change if the protection mode of the connection requires it. The service checks the
- * confirmation again.
+ * Asks the user to confirm a change if the protection mode of the connection requires it. The back-end service also
+ * checks the confirmation.
  */
 import { createContext, type ReactNode, useCallback, useContext, useMemo, useState } from 'react'
 import { ConfirmDialog } from '../ui/confirm-dialog.tsx'
 import { useConnection } from './connection-context.tsx'
 
 export interface ChangeRequest {
-  /** For example `Delete topic`. */
+  /** The title of the confirmation dialog, for example `Delete topic`. */
   readonly title: string
-  /** The change and its consequences. */
+  /** Explains the change and its consequences. */
   readonly description: ReactNode
-  /** For example `Delete`. */
+  /** The label of the confirm button, for example `Delete`. */
   readonly confirmLabel: string
   /**
-   * The name of the affected resource, such as a topic or group. The user types it if the protection mode is `typed` or
-   * the change is destructive.
+   * The name of the affected resource, such as a topic or group. The user must type this name if the protection mode is
+   * `typed` or the change is destructive.
    */
   readonly objectName: string
   /** True if the change deletes data permanently. The user must then always type the name. */
   readonly isDestructive?: boolean
-  /** True if the change also needs a confirmation on connections without write protection. */
+  /** True if the change needs a confirmation even if the protection mode is `open`. */
   readonly alwaysNeedsConfirmation?: boolean
 }
 
@@ -28,8 +28,8 @@ export interface GuardedAction {
   /** The reason why changes are not possible, or null. Pass it to buttons and menus as `disabledReason`. */
   readonly readOnlyReason: string | null
   /**
-   * Asks for a confirmation if one is required. Resolves to null if the user cancels. Otherwise resolves to fields to
-   * spread into the request: `{ confirmation }`, or `{}` if none was needed.
+   * Asks for a confirmation if one is required. Resolves to null if the user cancels. Otherwise resolves to an object
+   * that the caller spreads into its RPC request: `{ confirmation }`, or `{}` if no confirmation was needed.
    */
   readonly confirm: (request: ChangeRequest) => Promise<{ readonly confirmation?: string } | null>
 }
@@ -49,28 +49,31 @@ const ConfirmationContext = createContext<AskForConfirmation>(() => Promise.reso
 
 /** Shows the confirmation dialog for `useGuardedAction`. */
 export function GuardProvider({ children }: { readonly children: ReactNode }) {
-  const [pending, setPending] = useState<PendingConfirmation | null>(null)
+  const [pendingConfirmation, setPendingConfirmation] = useState<PendingConfirmation | null>(null)
   const askForConfirmation = useCallback<AskForConfirmation>(
-    (request, mustTypeName) => new Promise((resolve) => setPending({ request, mustTypeName, resolve })),
+    (request, mustTypeName) =>
+      new Promise((resolve) => setPendingConfirmation({ request, mustTypeName, resolve })),
     [],
   )
-  const answer = (value: { readonly confirmation?: string } | null) => {
-    pending?.resolve(value)
-    setPending(null)
+  const closeWithAnswer = (value: { readonly confirmation?: string } | null) => {
+    pendingConfirmation?.resolve(value)
+    setPendingConfirmation(null)
   }
   return (
     <ConfirmationContext value={askForConfirmation}>
       {children}
-      {pending !== null && (
+      {pendingConfirmation !== null && (
         <ConfirmDialog
-          title={pending.request.title}
-          confirmLabel={pending.request.confirmLabel}
-          isDanger={pending.request.isDestructive === true}
-          {...(pending.mustTypeName ? { nameToType: pending.request.objectName } : {})}
-          onCancel={() => answer(null)}
-          onConfirm={() => answer({ confirmation: pending.request.objectName })}
+          title={pendingConfirmation.request.title}
+          confirmLabel={pendingConfirmation.request.confirmLabel}
+          isDanger={pendingConfirmation.request.isDestructive === true}
+          {...(pendingConfirmation.mustTypeName
+            ? { nameToType: pendingConfirmation.request.objectName }
+            : {})}
+          onCancel={() => closeWithAnswer(null)}
+          onConfirm={() => closeWithAnswer({ confirmation: pendingConfirmation.request.objectName })}
         >
-          {pending.request.description}
+          {pendingConfirmation.request.description}
         </ConfirmDialog>
       )}
     </ConfirmationContext>
@@ -104,6 +107,6 @@ function readOnlyReason(connection: {
 }): string | null {
   if (connection.isUnknown) return `The connection ${connection.name} does not exist.`
   return connection.isReadOnly
-    ? `${connection.name} is read-only. Change the mode of the connection in the settings.`
+    ? `${connection.name} is read-only. Change the protection mode of the connection in the settings.`
     : null
 }

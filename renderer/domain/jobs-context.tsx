@@ -6,7 +6,7 @@ import { useLatest } from '../bridge/use-stream.ts'
 const NO_JOBS: readonly Job[] = []
 const JobsContext = createContext<readonly Job[]>(NO_JOBS)
 
-/** Opens one stream of jobs for all components. */
+/** Subscribes to job updates once and shares the jobs with all components. */
 export function JobsProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
   const openStream = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
@@ -14,7 +14,7 @@ export function JobsProvider({ children }: { readonly children: ReactNode }) {
   return <JobsContext value={latest}>{children}</JobsContext>
 }
 
-/** Returns the running and ended jobs of all connections, oldest first. */
+/** Returns the running and finished jobs of all connections, oldest first. */
 export function useJobs(): readonly Job[] {
   return useContext(JobsContext)
 }

@@ -1,15 +1,21 @@
-/** A JSON document as a tree with expandable levels. Scalars are shown exactly as in the source. */
+/** Renders a JSON document as an expandable tree. Scalars are shown exactly as in the source. */
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
-import { type JsonChildren, type JsonSpan, jsonChildren, jsonRoot, jsonText } from '#contract/json-outline'
+import {
+  type JsonChildren,
+  type JsonSpan,
+  jsonChildren,
+  jsonRoot,
+  jsonScalarText,
+} from '#contract/json-outline'
 import { CopyButton } from '../ui/copy-button.tsx'
 import './json-tree.css'
 
-/** Number of children shown initially, and added by each click on "more". */
+/** The number of children that a node shows initially. Each click on the "more" button adds the same number. */
 const CHILDREN_PER_STEP = 200
 
-/** Levels that are expanded initially. */
-const OPEN_LEVELS = 2
+/** The number of levels that are expanded initially. */
+const INITIALLY_EXPANDED_LEVELS = 2
 
 /** Renders the actions for a scalar value. The actions are visible while the pointer is on the row of the value. */
 export type ScalarActions = (path: readonly string[], value: string) => ReactNode
@@ -44,12 +50,16 @@ const NO_PATH: readonly string[] = []
 
 function TreeNode(props: TreeNodeProps) {
   const { node } = props
-  return node.type === 'object' || node.type === 'array' ? <Container {...props} /> : <Scalar {...props} />
+  return node.type === 'object' || node.type === 'array' ? (
+    <ContainerNode {...props} />
+  ) : (
+    <ScalarNode {...props} />
+  )
 }
 
-function Scalar({ path, node, text, actions, renderScalar }: TreeNodeProps) {
+function ScalarNode({ path, node, text, actions, renderScalar }: TreeNodeProps) {
   const source = text.slice(node.start, node.end)
-  const value = jsonText(text, node)
+  const value = jsonScalarText(text, node)
   return (
     <li role="treeitem" aria-level={path.length + 1} className="json-tree-row">
       <span className="json-tree-fold" />
@@ -65,10 +75,10 @@ function Scalar({ path, node, text, actions, renderScalar }: TreeNodeProps) {
   )
 }
 
-function Container({ path, node, text, actions, renderScalar }: TreeNodeProps) {
+function ContainerNode({ path, node, text, actions, renderScalar }: TreeNodeProps) {
   const level = path.length
-  const [isOpen, setOpen] = useState(level < OPEN_LEVELS)
-  const [visibleCount, setShown] = useState(CHILDREN_PER_STEP)
+  const [isOpen, setOpen] = useState(level < INITIALLY_EXPANDED_LEVELS)
+  const [visibleCount, setVisibleCount] = useState(CHILDREN_PER_STEP)
   const { children, count } = useMemo(
     () => jsonChildren(text, node, visibleCount),
     [text, node, visibleCount],
@@ -88,7 +98,7 @@ function Container({ path, node, text, actions, renderScalar }: TreeNodeProps) {
         {isOpen ? (
           <span className="muted">{node.type === 'array' ? `[${count}]` : `{${count}}`}</span>
         ) : (
-          <Summary {...{ node, text, renderScalar, children, count }} />
+          <CollapsedSummary {...{ node, text, renderScalar, children, count }} />
         )}
         <span className="json-tree-copy">
           <CopyButton isSmall what="JSON" text={text.slice(node.start, node.end)} />
@@ -109,7 +119,7 @@ function Container({ path, node, text, actions, renderScalar }: TreeNodeProps) {
               <button
                 type="button"
                 className="json-tree-more"
-                onClick={() => setShown(visibleCount + CHILDREN_PER_STEP)}
+                onClick={() => setVisibleCount(visibleCount + CHILDREN_PER_STEP)}
               >
                 {count - children.length} more
               </button>
@@ -121,14 +131,14 @@ function Container({ path, node, text, actions, renderScalar }: TreeNodeProps) {
   )
 }
 
-/** Number of children in the summary of a collapsed node, and maximum length of each. */
+/** Limits for the summary of a collapsed node: the number of children, and the number of characters per child. */
 const MAX_SUMMARY_CHILDREN = 8
 const MAX_SUMMARY_CHARACTERS = 100
 
 type SummaryProps = Pick<TreeNodeProps, 'node' | 'text' | 'renderScalar'> & JsonChildren
 
-/** The first children of a collapsed object or array on one line: `{ sku: "lamp", quantity: 2, … }`. */
-function Summary({ node, text, renderScalar, children, count }: SummaryProps) {
+/** Shows the first children of a collapsed object or array on one line: `{ sku: "lamp", quantity: 2, … }`. */
+function CollapsedSummary({ node, text, renderScalar, children, count }: SummaryProps) {
   const isObject = node.type === 'object'
   const visibleChildren = children.slice(0, MAX_SUMMARY_CHILDREN)
   return (

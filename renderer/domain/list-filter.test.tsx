@@ -9,7 +9,7 @@ const onFocusRows = vi.fn()
 
 function TopicFilter({ initial = '' }: { readonly initial?: string }) {
   const [value, setValue] = useState(initial)
-  const change = (next: string) => {
+  const handleChange = (next: string) => {
     onChange(next)
     setValue(next)
   }
@@ -19,11 +19,11 @@ function TopicFilter({ initial = '' }: { readonly initial?: string }) {
         label="Filter topics"
         placeholder="Filter by name"
         value={value}
-        onChange={change}
+        onChange={handleChange}
         onFocusRows={onFocusRows}
         problem={null}
       />
-      <QuickFilters presets={[{ label: 'Behind', filter: 'lag:>0' }]} value={value} onChange={change} />
+      <QuickFilters presets={[{ label: 'Behind', filter: 'lag:>0' }]} value={value} onChange={handleChange} />
     </>
   )
 }
@@ -48,31 +48,31 @@ describe('ListFilter', () => {
     expect(onChange.mock.lastCall).toEqual(['rf:3 "a b" or'])
   })
 
-  it('removes chips with Backspace, and edits a chip after a click', async () => {
+  it('removes the last chip on Backspace, and lets the user edit a chip by clicking it', async () => {
     const screen = await renderWidget(<TopicFilter initial="rf:3 size:>1GB" />)
     const input = screen.getByRole('textbox', { name: 'Filter topics' })
     await input.click()
     await userEvent.keyboard('{Backspace}')
     expect(onChange.mock.lastCall).toEqual(['rf:3'])
-    await screen.getByTitle('rf:3. Click to change it.').click()
+    await screen.getByTitle('rf:3. Click to edit this condition.').click()
     await expect.element(input).toHaveValue('rf:3')
     await userEvent.keyboard('{Backspace}2')
     expect(onChange.mock.lastCall).toEqual(['rf:2'])
   })
 
-  it('adds the conditions of a quick filter at the first click and removes them at the second', async () => {
+  it('adds the conditions of a quick filter on the first click and removes them on the second click', async () => {
     const screen = await renderWidget(<TopicFilter initial="orders" />)
-    const behind = screen.getByRole('button', { name: 'Behind' })
-    await behind.click()
+    const behindButton = screen.getByRole('button', { name: 'Behind' })
+    await behindButton.click()
     expect(onChange.mock.lastCall).toEqual(['orders lag:>0'])
-    await expect.element(behind).toHaveAttribute('aria-pressed', 'true')
-    await behind.click()
+    await expect.element(behindButton).toHaveAttribute('aria-pressed', 'true')
+    await behindButton.click()
     expect(onChange.mock.lastCall).toEqual(['orders'])
   })
 
   it('shows the match count of each condition, and removes a condition', async () => {
     const screen = await renderWidget(
-      <ConditionCounts value="rf:3 orders" onChange={onChange} countOf={({ length }) => length} />,
+      <ConditionCounts value="rf:3 orders" onChange={onChange} countMatchingRows={({ length }) => length} />,
     )
     await expect.element(screen.getByRole('list')).toHaveTextContent('rf:34Removeorders6Remove')
     await screen.getByRole('button', { name: 'Remove condition rf:3' }).click()

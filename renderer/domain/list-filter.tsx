@@ -3,7 +3,7 @@ import { type KeyboardEvent, useRef, useState } from 'react'
 import { cx } from '../lib/cx.ts'
 import { formatInteger, plural } from '../lib/format-number.ts'
 import { Button, IconButton } from '../ui/button.tsx'
-import { type FilterPreset, filterWords } from './filter-text.ts'
+import { type FilterPreset, tokenizeFilter } from './filter-text.ts'
 import '../ui/filter-field.css'
 import './list-filter.css'
 
@@ -14,37 +14,39 @@ export interface ListFilterProps {
   readonly value: string
   readonly onChange: (value: string) => void
   /** Called to move the focus to the list. */
-  readonly onFocusRows: () => void
-  /** The problem with the filter, or null. */
+  readonly onFocusRows: () => void /** The error message if the filter is invalid, otherwise null. */
   readonly problem: string | null
 }
 
-/** The filter of a list. Each condition is a chip. The text in the input applies while the user types. */
+/**
+ * The filter box above a list. Each completed condition is shown as a chip. The list is filtered while the user types.
+ */
 export function ListFilter(props: ListFilterProps) {
   const { label, placeholder, value, onChange, onFocusRows, problem } = props
-  const input = useRef<HTMLInputElement>(null)
-  const [typed, setTyped] = useState('')
-  // `value` is the chips followed by the draft in the input. If the parent replaces `value`, all of it becomes chips.
-  const draft = value.endsWith(typed) ? typed : ''
-  const chips = filterWords(value.slice(0, value.length - draft.length))
-  const change = (words: readonly string[], text: string) => {
-    setTyped(text)
+  const inputRef = useRef<HTMLInputElement>(null)
+  const [inputText, setInputText] = useState('')
+  // `value` consists of the completed conditions (the chips), followed by the text that is still in the input (the
+  // draft). If the parent component replaces `value`, the whole new value is shown as chips.
+  const draft = value.endsWith(inputText) ? inputText : ''
+  const chips = tokenizeFilter(value.slice(0, value.length - draft.length))
+  const updateFilter = (words: readonly string[], text: string) => {
+    setInputText(text)
     onChange([...words, text].filter((word) => word !== '').join(' '))
   }
   const commitDraft = () => {
-    if (draft !== '') change([...chips, ...filterWords(draft)], '')
+    if (draft !== '') updateFilter([...chips, ...tokenizeFilter(draft)], '')
   }
-  const removeAt = (index: number, text: string) => {
-    change(chips.toSpliced(index, 1), text)
-    input.current?.focus()
+  const removeChip = (index: number, text: string) => {
+    updateFilter(chips.toSpliced(index, 1), text)
+    inputRef.current?.focus()
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return
     if (event.key === 'Escape' && draft !== '') {
       event.stopPropagation()
-      change(chips, '')
+      updateFilter(chips, '')
     } else if (event.key === 'Backspace' && draft === '' && chips.length > 0) {
-      change(chips.slice(0, -1), '')
+      updateFilter(chips.slice(0, -1), '')
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
       commitDraft()
@@ -64,12 +66,12 @@ export function ListFilter(props: ListFilterProps) {
             // The React key includes the index, because a word can occur twice.
             key={`${index} ${word}`}
             word={word}
-            onEdit={() => removeAt(index, word)}
-            onRemove={() => removeAt(index, draft)}
+            onEdit={() => removeChip(index, word)}
+            onRemove={() => removeChip(index, draft)}
           />
         ))}
         <input
-          ref={input}
+          ref={inputRef}
           className="filter-input"
           aria-label={label}
           autoComplete="off"
@@ -78,7 +80,10 @@ export function ListFilter(props: ListFilterProps) {
           value={draft}
           onChange={({ currentTarget: { value: text } }) => {
             const isComplete = /\S\s$/.test(text) && (text.match(/"/g) ?? []).length % 2 === 0
-            change(isComplete ? [...chips, ...filterWords(text)] : chips, isComplete ? '' : text.trimStart())
+            updateFilter(
+              isComplete ? [...chips, ...tokenizeFilter(text)] : chips,
+              isComplete ? '' : text.trimStart(),
+            )
           }}
           onBlur={commitDraft}
           onKeyDown={onKeyDown}
@@ -90,8 +95,8 @@ export function ListFilter(props: ListFilterProps) {
           label="Clear filter"
           icon={<X size={13} />}
           onClick={() => {
-            change([], '')
-            input.current?.focus()
+            updateFilter([], '')
+            inputRef.current?.focus()
           }}
         />
       )}
@@ -109,7 +114,12 @@ function Chip({ word, onEdit, onRemove }: ChipProps) {
   const [, operator = '', text = word] = /^([a-z-]+:)(.*)$/i.exec(word) ?? []
   return (
     <span className="chip">
-      <button type="button" className="chip-text" title={`${word}. Click to change it.`} onClick={onEdit}>
+      <button
+        type="button"
+        className="chip-text"
+        title={`${word}. Click to edit this condition.`}
+        onClick={onEdit}
+      >
         <span className="truncate">
           {operator !== '' && <b>{operator}</b>}
           {text}
@@ -132,11 +142,11 @@ export interface ListCountProps {
   readonly count: number
   readonly totalCount: number
   readonly noun: string
-  /** The problem with the filter, or null. */
+  /** The error message if the filter is invalid, otherwise null. */
   readonly problem: string | null
 }
 
-/** The number of rows that match, or the problem with the filter. Empty without a filter. */
+/** Shows the number of matching rows, or the error message of an invalid filter. Shows nothing if all rows match. */
 export function ListCount({ count, totalCount, noun, problem }: ListCountProps) {
   const text = count === totalCount ? '' : `${formatInteger(count)} of ${plural(totalCount, noun)}`
   return (
@@ -152,22 +162,22 @@ export interface QuickFiltersProps {
   readonly onChange: (value: string) => void
 }
 
-/** Common filters. Each button adds its conditions to the filter, or removes them. */
+/** Toggle buttons for predefined filters. Each button adds its conditions to the current filter, or removes them. */
 export function QuickFilters({ presets, value, onChange }: QuickFiltersProps) {
-  const words = filterWords(value)
+  const words = tokenizeFilter(value)
   return (
     <div className="quick-filters" role="group" aria-label="Quick filters">
       {presets.map(({ label, filter }) => {
-        const presetWords = filterWords(filter)
-        const isOn = presetWords.every((word) => words.includes(word))
+        const presetWords = tokenizeFilter(filter)
+        const isActive = presetWords.every((word) => words.includes(word))
         const otherWords = words.filter((word) => !presetWords.includes(word))
         return (
           <button
             key={label}
             type="button"
-            aria-pressed={isOn}
+            aria-pressed={isActive}
             title={filter}
-            onClick={() => onChange([...otherWords, ...(isOn ? [] : presetWords)].join(' '))}
+            onClick={() => onChange([...otherWords, ...(isActive ? [] : presetWords)].join(' '))}
           >
             {label}
           </button>
@@ -180,16 +190,16 @@ export function QuickFilters({ presets, value, onChange }: QuickFiltersProps) {
 export interface ConditionCountsProps {
   readonly value: string
   readonly onChange: (value: string) => void
-  /** The number of rows that match a condition. */
-  readonly countOf: (condition: string) => number
+  /** Returns the number of rows that match a single condition. */
+  readonly countMatchingRows: (condition: string) => number
 }
 
 /**
  * Shown when no row matches all conditions. Shows how many rows match each condition, with a button to remove the
  * condition.
  */
-export function ConditionCounts({ value, onChange, countOf }: ConditionCountsProps) {
-  const words = filterWords(value)
+export function ConditionCounts({ value, onChange, countMatchingRows }: ConditionCountsProps) {
+  const words = tokenizeFilter(value)
   if (words.length < 2) return null
   return (
     <ul className="condition-counts" aria-label="Matches of each condition">
@@ -197,7 +207,7 @@ export function ConditionCounts({ value, onChange, countOf }: ConditionCountsPro
         // The React key includes the index, because a word can occur twice.
         <li key={`${index} ${word}`}>
           <span className="mono truncate">{word}</span>
-          <span>{formatInteger(countOf(word))}</span>
+          <span>{formatInteger(countMatchingRows(word))}</span>
           <Button
             isSmall
             variant="quiet"

@@ -5,7 +5,7 @@ import { useLatest } from '../bridge/use-stream.ts'
 
 const LocalClusterContext = createContext<LocalClusterStatus | undefined>(undefined)
 
-/** Opens one status stream of the local cluster for all components. */
+/** Subscribes to the status of the local cluster once and shares it with all components. */
 export function LocalClusterProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
   const openStream = useCallback((signal: AbortSignal) => client.localCluster.watch({}, { signal }), [client])

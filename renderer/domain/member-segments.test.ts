@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { MemberSpan } from '#contract/history'
-import { changeTimes, clientsText, memberSegments } from './member-segments.ts'
+import { clientsText, memberSegments, membershipChangeTimes } from './member-segments.ts'
 
 const span = (fromMs: number, toMs: number, ...clientIds: string[]): MemberSpan => ({
   fromMs,
@@ -26,9 +26,9 @@ describe('memberSegments', () => {
   })
 })
 
-describe('changeTimes', () => {
+describe('membershipChangeTimes', () => {
   it('returns the times at which the clients changed, except the start and the end of the history', () => {
-    expect(changeTimes(SPANS, memberSegments(SPANS))).toEqual([20, 30, 40, 50])
+    expect(membershipChangeTimes(SPANS, memberSegments(SPANS))).toEqual([20, 30, 40, 50])
   })
 })
 

@@ -5,7 +5,7 @@ import type { MemberSpan } from '#contract/history'
 export interface MemberSegment {
   readonly fromMs: number
   readonly toMs: number
-  /** The client ids, see `clientsText`. */
+  /** The client ids, formatted by `clientsText`. */
   readonly label: string
 }
 
@@ -13,31 +13,32 @@ export interface MemberSegment {
 const MAX_LABEL_CLIENTS = 3
 
 /**
- * Returns the periods in which the group had members. Adjacent spans with the same client ids merge into one segment,
- * for example when only the number of members has changed.
+ * Returns the periods in which the group had members. Adjacent spans with the same client ids are merged into one
+ * segment, for example when only the number of members has changed.
  */
 export function memberSegments(spans: readonly MemberSpan[]): readonly MemberSegment[] {
   const segments: MemberSegment[] = []
   for (const { fromMs, toMs, members } of spans) {
     if (members.length === 0) continue
     const label = clientsText(members.map(({ clientId }) => clientId))
-    const last = segments.at(-1)
-    if (last?.toMs === fromMs && last.label === label) segments[segments.length - 1] = { ...last, toMs }
+    const previousSegment = segments.at(-1)
+    if (previousSegment?.toMs === fromMs && previousSegment.label === label)
+      segments[segments.length - 1] = { ...previousSegment, toMs }
     else segments.push({ fromMs, toMs, label })
   }
   return segments
 }
 
-/** Returns the times at which clients started or stopped reading, in ascending order. */
-export function changeTimes(
+/** Returns the times at which clients joined or left the group, in ascending order. */
+export function membershipChangeTimes(
   spans: readonly MemberSpan[],
   segments: readonly MemberSegment[],
 ): readonly number[] {
-  const [first] = spans
-  const last = spans.at(-1)
+  const [firstSpan] = spans
+  const lastSpan = spans.at(-1)
   const times = new Set(segments.flatMap(({ fromMs, toMs }) => [fromMs, toMs]))
-  // The times of the first and the last sample are not changes.
-  return [...times].filter((timeMs) => timeMs !== first?.fromMs && timeMs !== last?.toMs)
+  // The first and the last sample only mark the ends of the history. The membership did not change at these times.
+  return [...times].filter((timeMs) => timeMs !== firstSpan?.fromMs && timeMs !== lastSpan?.toMs)
 }
 
 /**
@@ -45,12 +46,14 @@ export function changeTimes(
  * `app-*`.
  */
 export function clientsText(clientIds: readonly string[]): string {
-  const idsByStem = new Map<string, Set<string>>()
+  const idsByPrefix = new Map<string, Set<string>>()
   for (const clientId of clientIds) {
-    const stem = clientId.replace(/(?<=[-_])\d+$/, '')
-    idsByStem.set(stem, (idsByStem.get(stem) ?? new Set()).add(clientId))
+    const prefix = clientId.replace(/(?<=[-_])\d+$/, '')
+    idsByPrefix.set(prefix, (idsByPrefix.get(prefix) ?? new Set()).add(clientId))
   }
-  const names = [...idsByStem].map(([stem, ids]) => (ids.size === 1 ? [...ids].join() : `${stem}*`)).sort()
+  const names = [...idsByPrefix]
+    .map(([prefix, ids]) => (ids.size === 1 ? [...ids].join() : `${prefix}*`))
+    .sort()
   const namesText = names.slice(0, MAX_LABEL_CLIENTS).join(', ')
   return names.length > MAX_LABEL_CLIENTS ? `${namesText} +${names.length - MAX_LABEL_CLIENTS}` : namesText
 }

@@ -4,11 +4,11 @@ import './members-band.css'
 
 export interface MembersBandProps {
   readonly segments: readonly MemberSegment[]
-  /** The time range of the adjacent chart, so that the band lines up with it. */
+  /** The time range of the adjacent chart, so that this timeline is aligned with the chart. */
   readonly range: { readonly fromMs: number; readonly toMs: number }
 }
 
-/** A timeline that shows when each client was a member of the group. The band fills the width of its container. */
+/** A timeline that shows when each client was a member of the group. It fills the width of its container. */
 export function MembersBand({ segments, range: { fromMs, toMs } }: MembersBandProps) {
   const fractionAt = (timeMs: number) =>
     Math.min(1, Math.max(0, (timeMs - fromMs) / Math.max(1, toMs - fromMs)))

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { groupCountText, missingGroupsText } from './missing-groups-text.ts'
 
 describe('missingGroupsText', () => {
-  it('returns a message with the brokers whose groups may be missing', () => {
+  it('names the unreachable brokers, and warns that their groups may be missing', () => {
     expect(missingGroupsText([2])).toBe(
       'Broker 2 is down or does not respond. Groups that it coordinates may be missing.',
     )

@@ -2,7 +2,7 @@ import { BrokerChip } from './broker-chip.tsx'
 import { missingGroupsText } from './missing-groups-text.ts'
 import './domain.css'
 
-/** Warns above a list of groups that the list may be incomplete, because some brokers did not respond. */
+/** A banner above a list of groups. It warns that the list may be incomplete because some brokers did not respond. */
 export function MissingGroupsBanner({ brokerIds }: { readonly brokerIds: readonly number[] }) {
   if (brokerIds.length === 0) return null
   return (

@@ -12,29 +12,32 @@ import { useLocalCluster } from './local-cluster-context.tsx'
 import { useNodeFaults } from './node-faults.tsx'
 import { nodeName } from './node-name.ts'
 
-type ConfirmedAction = 'kill' | 'restart' | 'stop' | 'freeze'
+type ActionWithConfirmation = 'kill' | 'restart' | 'stop' | 'freeze'
 
-export interface ActionDialog {
-  readonly action: ConfirmedAction
+export interface NodeActionDialogState {
+  readonly action: ActionWithConfirmation
   readonly node: LocalNode
 }
 
-/** The open dialog. Pages and the command palette open it. */
-const dialogStore = createStore<ActionDialog | null>(null)
+/**
+ * The dialog that is currently open, or null. It is in a global store because both pages and the command palette can
+ * open it.
+ */
+const dialogStore = createStore<NodeActionDialogState | null>(null)
 
 /** Asks the user to confirm an action for a node. */
-export function openNodeDialog(dialog: ActionDialog): void {
+export function openNodeDialog(dialog: NodeActionDialogState): void {
   dialogStore.set(dialog)
 }
 
-/** Shows the dialog of `openNodeDialog`. */
+/** Renders the dialog that `openNodeDialog` requests. */
 export function NodeActionDialogHost() {
-  const shownDialog = useStore(dialogStore)
-  if (shownDialog === null) return null
+  const dialogState = useStore(dialogStore)
+  if (dialogState === null) return null
   return (
     <NodeActionDialog
-      key={`${shownDialog.action}-${shownDialog.node.id}`}
-      shownDialog={shownDialog}
+      key={`${dialogState.action}-${dialogState.node.id}`}
+      dialogState={dialogState}
       onClose={() => dialogStore.set(null)}
     />
   )
@@ -42,32 +45,35 @@ export function NodeActionDialogHost() {
 
 const DEFAULT_FREEZE_SECONDS = 10
 
-const LABELS: Readonly<Record<ConfirmedAction, string>> = {
+const ACTION_LABELS: Readonly<Record<ActionWithConfirmation, string>> = {
   kill: 'Kill',
   restart: 'Restart',
   stop: 'Stop',
   freeze: 'Freeze',
 }
 
-function consequenceText(action: ConfirmedAction, { role }: LocalNode): string {
+function consequenceText(action: ActionWithConfirmation, { role }: LocalNode): string {
   if (role === 'controller') {
     return 'If a majority of the controllers is still running, the cluster continues to work. Otherwise, topics cannot be created or changed, and no leaders are elected, until the controller runs again. Producing and consuming continue on partitions with a leader.'
   }
   switch (action) {
     case 'kill':
-      return 'The broker stops immediately, as in a crash, without a clean shutdown. Its partitions have no leader until its session times out (after about two seconds) and new leaders are elected. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
+      return 'The broker stops immediately, as in a crash, without a clean shutdown. The partitions that it leads have no leader until its session times out (after about two seconds) and new leaders are elected. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
     case 'restart':
-      return 'The broker moves the leadership of its partitions to other brokers, shuts down and starts again. Partitions with a single replica are unavailable during the restart. After the restart, the broker replicates the missing records and then leads its partitions again.'
+      return 'The broker transfers the leadership of its partitions to other brokers, shuts down and starts again. Partitions with a single replica are unavailable during the restart. After the restart, the broker replicates the missing records and then leads its partitions again.'
     case 'stop':
-      return 'The broker moves the leadership of its partitions to other brokers and shuts down. Partitions with a single replica are unavailable until you start the broker again.'
+      return 'The broker transfers the leadership of its partitions to other brokers and shuts down. Partitions with a single replica are unavailable until you start the broker again.'
     case 'freeze':
       return 'The broker is suspended, as in a long garbage collection pause. Its connections stay open, but it does not respond, and client requests to it time out. When its session times out, the controller fences it and elects new leaders.'
   }
 }
 
-/** Returns the menu entries for a node, and the open dialog. The component must render `dialog`. */
+/**
+ * Returns a function that builds the action menu of a node, and the dialog that a menu entry has opened. The caller
+ * must render `dialog`.
+ */
 export function useNodeActions(): {
-  readonly entriesOf: (node: LocalNode) => readonly MenuEntry[]
+  readonly menuEntriesOf: (node: LocalNode) => readonly MenuEntry[]
   readonly dialog: ReactNode
 } {
   const client = useClient()
@@ -78,11 +84,11 @@ export function useNodeActions(): {
   const start = useMutation({
     mutationFn: (nodeId: number) => client.localCluster.node({ nodeId, action: 'start' }),
   })
-  const entriesOf = (node: LocalNode): readonly MenuEntry[] => {
+  const menuEntriesOf = (node: LocalNode): readonly MenuEntry[] => {
     const notRunningReason =
       node.state === 'running' || node.state === 'frozen' ? null : 'The node is not running.'
     const isDown = node.state === 'stopped' || node.state === 'failed'
-    const dialogEntry = (action: ConfirmedAction, label: string): MenuEntry => ({
+    const dialogEntry = (action: ActionWithConfirmation, label: string): MenuEntry => ({
       id: action,
       label,
       isDanger: action === 'kill',
@@ -99,20 +105,20 @@ export function useNodeActions(): {
         : dialogEntry('freeze', 'Freeze…'),
       dialogEntry('kill', 'Kill (simulate a crash)…'),
       'divider',
-      ...faults.entriesOf(node),
+      ...faults.menuEntriesOf(node),
     ]
   }
-  return { entriesOf, dialog: faults.dialog }
+  return { menuEntriesOf, dialog: faults.dialog }
 }
 
 function NodeActionDialog({
-  shownDialog,
+  dialogState,
   onClose,
 }: {
-  readonly shownDialog: ActionDialog
+  readonly dialogState: NodeActionDialogState
   readonly onClose: () => void
 }) {
-  const { action, node } = shownDialog
+  const { action, node } = dialogState
   const client = useClient()
   const [seconds, setSeconds] = useState<number | null>(DEFAULT_FREEZE_SECONDS)
   const mutation = useMutation({
@@ -124,8 +130,8 @@ function NodeActionDialog({
   })
   return (
     <ConfirmDialog
-      title={`${LABELS[action]} ${nodeName(node).toLowerCase()}`}
-      confirmLabel={LABELS[action]}
+      title={`${ACTION_LABELS[action]} ${nodeName(node).toLowerCase()}`}
+      confirmLabel={ACTION_LABELS[action]}
       isDanger={action === 'kill'}
       isBusy={mutation.isPending}
       problem={mutation.isError ? errorMessage(mutation.error) : null}

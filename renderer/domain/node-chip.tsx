@@ -9,7 +9,7 @@ export interface NodeChipProps {
   readonly isDown?: boolean
 }
 
-/** The id of a node of the local cluster. Each broker has a colour; controllers are grey. */
+/** Shows a node id of the local cluster as a chip. Each broker has a colour; controllers are grey. */
 export function NodeChip({ id, role, isDown = false }: NodeChipProps) {
   if (role !== 'controller') return <BrokerChip id={id} state={isDown ? 'offline' : 'inSync'} />
   const description = `${nodeName({ id, role })}${isDown ? ', offline' : ''}`

@@ -1,4 +1,6 @@
-/** Simulates failures of a node of the local cluster, and removes brokers. */
+/**
+ * Menu entries and dialogs that simulate network and disk faults on a node of the local cluster, or remove a broker.
+ */
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import { type LocalClusterStatus, type LocalNode, MAX_DISK_LATENCY_MS } from '#contract/local-cluster'
@@ -18,33 +20,38 @@ interface FaultDialogState {
 /** This latency is noticeable, but the cluster keeps working. */
 const DEFAULT_LATENCY_MS = 200
 
-/** Returns the menu entries for a node, and the open dialog. The component must render `dialog`. */
+/**
+ * Returns a function that builds the fault menu entries of a node, and the dialog that a menu entry has opened. The
+ * caller must render `dialog`.
+ */
 export function useNodeFaults(status: LocalClusterStatus | undefined): {
-  readonly entriesOf: (node: LocalNode) => readonly MenuEntry[]
+  readonly menuEntriesOf: (node: LocalNode) => readonly MenuEntry[]
   readonly dialog: ReactNode
 } {
   const client = useClient()
-  const [shownDialog, setShownDialog] = useState<FaultDialogState | null>(null)
+  const [dialogState, setDialogState] = useState<FaultDialogState | null>(null)
   const reconnect = useMutation({ mutationFn: () => client.localCluster.cutOff({ groups: [] }) })
   const restoreDiskSpeed = useMutation({
     mutationFn: (nodeId: number) => client.localCluster.slowDisk({ nodeId, latencyMs: 0 }),
   })
-  const entriesOf = (node: LocalNode): readonly MenuEntry[] => [
+  const menuEntriesOf = (node: LocalNode): readonly MenuEntry[] => [
     node.cutFrom.length > 0
       ? { id: 'heal', label: 'Reconnect the network', onSelect: () => reconnect.mutate() }
-      : { id: 'cut', label: 'Cut off…', onSelect: () => setShownDialog({ fault: 'cut', node }) },
+      : { id: 'cut', label: 'Cut off…', onSelect: () => setDialogState({ fault: 'cut', node }) },
     node.diskLatencyMs > 0
       ? { id: 'quick', label: 'Restore disk speed', onSelect: () => restoreDiskSpeed.mutate(node.id) }
-      : { id: 'slow', label: 'Slow disk…', onSelect: () => setShownDialog({ fault: 'slow', node }) },
-    ...(node.role === 'broker' ? [removeEntry(status, () => setShownDialog({ fault: 'remove', node }))] : []),
+      : { id: 'slow', label: 'Slow disk…', onSelect: () => setDialogState({ fault: 'slow', node }) },
+    ...(node.role === 'broker'
+      ? [removeBrokerMenuEntry(status, () => setDialogState({ fault: 'remove', node }))]
+      : []),
   ]
-  const close = () => setShownDialog(null)
+  const close = () => setDialogState(null)
   return {
-    entriesOf,
-    dialog: shownDialog !== null && status !== undefined && (
+    menuEntriesOf,
+    dialog: dialogState !== null && status !== undefined && (
       <FaultDialog
-        key={`${shownDialog.fault}-${shownDialog.node.id}`}
-        shownDialog={shownDialog}
+        key={`${dialogState.fault}-${dialogState.node.id}`}
+        dialogState={dialogState}
         status={status}
         onClose={close}
       />
@@ -52,7 +59,7 @@ export function useNodeFaults(status: LocalClusterStatus | undefined): {
   }
 }
 
-function removeEntry(status: LocalClusterStatus | undefined, onSelect: () => void): MenuEntry {
+function removeBrokerMenuEntry(status: LocalClusterStatus | undefined, onSelect: () => void): MenuEntry {
   const { brokers } = nodesByRole(status?.nodes ?? [])
   const isRemoving = status?.removal?.endedAtMs === null
   return {
@@ -69,22 +76,22 @@ function removeEntry(status: LocalClusterStatus | undefined, onSelect: () => voi
 }
 
 interface FaultDialogProps {
-  readonly shownDialog: FaultDialogState
+  readonly dialogState: FaultDialogState
   readonly status: LocalClusterStatus
   readonly onClose: () => void
 }
 
-function FaultDialog({ shownDialog: { fault, node }, status, onClose }: FaultDialogProps) {
+function FaultDialog({ dialogState: { fault, node }, status, onClose }: FaultDialogProps) {
   const props = { node, status, onClose }
-  if (fault === 'remove') return <RemoveDialog {...props} />
+  if (fault === 'remove') return <RemoveBrokerDialog {...props} />
   return fault === 'cut' ? <CutOffDialog {...props} /> : <SlowDiskDialog {...props} />
 }
 
-interface NodeDialogProps extends Omit<FaultDialogProps, 'shownDialog'> {
+interface NodeDialogProps extends Omit<FaultDialogProps, 'dialogState'> {
   readonly node: LocalNode
 }
 
-function RemoveDialog({ node, onClose }: NodeDialogProps) {
+function RemoveBrokerDialog({ node, onClose }: NodeDialogProps) {
   const client = useClient()
   const mutation = useMutation({
     mutationFn: () => client.localCluster.removeBroker({ nodeId: node.id }),
@@ -102,9 +109,9 @@ function RemoveDialog({ node, onClose }: NodeDialogProps) {
     >
       <p className="secondary">
         The {node.partitionCount} replicas of the broker move to other brokers. Each old replica is deleted
-        when its new copy is in sync. Then the broker stops and is unregistered from the cluster, and its data
-        is deleted. You can cancel the removal until the broker stops. The removal is not possible if a topic
-        has as many replicas as the cluster has brokers.
+        when its replacement is in sync. Then the broker stops and is unregistered from the cluster, and its
+        data is deleted. You can cancel the removal until the broker stops. The removal is not possible if the
+        replication factor of a topic equals the number of brokers.
       </p>
     </ConfirmDialog>
   )
@@ -114,13 +121,13 @@ type CutOffTarget = 'all' | 'brokers' | 'controller'
 
 function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
   const client = useClient()
-  const [from, setFrom] = useState<CutOffTarget>('all')
+  const [cutOffTarget, setCutOffTarget] = useState<CutOffTarget>('all')
   const nodesByTarget: Readonly<Record<CutOffTarget, readonly LocalNode[]>> = {
     all: status.nodes,
     brokers: nodesByRole(status.nodes).brokers,
     controller: votersOf(status.nodes),
   }
-  const otherNodeIds = nodesByTarget[from].map(({ id }) => id).filter((id) => id !== node.id)
+  const otherNodeIds = nodesByTarget[cutOffTarget].map(({ id }) => id).filter((id) => id !== node.id)
   const mutation = useMutation({
     mutationFn: () => client.localCluster.cutOff({ groups: [[node.id], otherNodeIds] }),
     onSuccess: onClose,
@@ -137,8 +144,8 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
       {node.role === 'broker' && (
         <Segmented<CutOffTarget>
           label="Cut off from"
-          value={from}
-          onChange={setFrom}
+          value={cutOffTarget}
+          onChange={setCutOffTarget}
           options={[
             { value: 'all', label: 'All nodes' },
             { value: 'brokers', label: 'Brokers only' },
@@ -147,20 +154,20 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
         />
       )}
       <p className="secondary">
-        {cutOffConsequence(node, from)} To end the simulation, select “Reconnect the network” in the menu of
-        the node.
+        {cutOffConsequence(node, cutOffTarget)} To end the simulation, select “Reconnect the network” in the
+        menu of the node.
       </p>
     </ConfirmDialog>
   )
 }
 
-function cutOffConsequence({ role }: LocalNode, from: CutOffTarget): string {
+function cutOffConsequence({ role }: LocalNode, cutOffTarget: CutOffTarget): string {
   if (role === 'controller') {
-    return 'No traffic between the controller and the other nodes. If the other controllers are a majority of the quorum, one of them is the active controller, and the cluster continues to work. Otherwise, topics cannot be created or changed, and no leaders are elected. Clients still reach the brokers.'
+    return 'All traffic between this controller and the other nodes is blocked. If the other controllers are a majority of the quorum, one of them remains or becomes the active controller, and the cluster continues to work. Otherwise, topics cannot be created or changed, and no leaders are elected. Clients still reach the brokers.'
   }
-  switch (from) {
+  switch (cutOffTarget) {
     case 'all':
-      return 'No traffic between the broker and the other nodes. When the broker’s session times out, the controller fences the broker and elects new leaders. Clients still reach the broker, but produce requests with acks=all time out.'
+      return 'All traffic between the broker and the other nodes is blocked. When the broker’s session times out, the controller fences the broker and elects new leaders. Clients still reach the broker, but produce requests with acks=all time out.'
     case 'brokers':
       return 'The broker still sends heartbeats to the controller, so it is not fenced. Its followers cannot fetch records, so they leave the ISR. The broker cannot fetch from other brokers.'
     case 'controller':

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { LocalNode } from '#contract/local-cluster'
 import { fakeLocalNode } from '../testing/fake-local-node.ts'
-import { lostControllers } from './node-name.ts'
+import { downControllersIfQuorumLost } from './node-name.ts'
 
-describe('lostControllers', () => {
+describe('downControllersIfQuorumLost', () => {
   const controller = (state: LocalNode['state'], id = 101) => fakeLocalNode(id, { role: 'controller', state })
-  const lostIds = (...nodes: LocalNode[]) => lostControllers(nodes).map(({ id }) => id)
+  const lostIds = (...nodes: LocalNode[]) => downControllersIfQuorumLost(nodes).map(({ id }) => id)
 
   it('returns the only controller if it is down', () => {
     expect(lostIds(fakeLocalNode(1), controller('stopped'))).toEqual([101])
@@ -23,7 +23,7 @@ describe('lostControllers', () => {
     expect(lostIds(controller('stopped'), second, controller('frozen', 103))).toEqual([101, 103])
   })
 
-  it('returns a broker that is also a controller', () => {
+  it('returns a combined broker and controller node if it is down', () => {
     expect(lostIds(fakeLocalNode(1, { role: 'combined', state: 'stopped' }), fakeLocalNode(2))).toEqual([1])
   })
 })

@@ -5,7 +5,7 @@ export function nodeName({ id, role }: Pick<LocalNode, 'id' | 'role'>): string {
   return role === 'controller' ? `Controller ${id}` : `Broker ${id}`
 }
 
-/** Returns whether a node runs and is not fenced. */
+/** Returns whether a node is running and is not fenced. */
 export function isServing({ state, isFenced }: Pick<LocalNode, 'state' | 'isFenced'>): boolean {
   return state === 'running' && !isFenced
 }
@@ -28,7 +28,7 @@ export function votersOf<Node extends Pick<LocalNode, 'role'>>(nodes: readonly N
 }
 
 /** If the quorum has lost its majority, returns the controllers that are down. Otherwise returns an empty list. */
-export function lostControllers<Node extends Pick<LocalNode, 'role' | 'state'>>(
+export function downControllersIfQuorumLost<Node extends Pick<LocalNode, 'role' | 'state'>>(
   nodes: readonly Node[],
 ): readonly Node[] {
   const voters = votersOf(nodes)

@@ -3,14 +3,14 @@ import { parseTime } from './parse-time.ts'
 
 const nowMs = Date.parse('2026-03-01T12:00:00Z')
 const utc = { timeZone: 'utc', nowMs } as const
-const iso = (text: string) => {
-  const parsed = parseTime(text, utc)
-  return parsed === null ? null : new Date(parsed).toISOString()
+const parseToIso = (text: string) => {
+  const timeMs = parseTime(text, utc)
+  return timeMs === null ? null : new Date(timeMs).toISOString()
 }
 
 describe('parseTime', () => {
   it('rejects a day that the month does not have', () => {
-    expect(iso('2026-02-31 10:00')).toBeNull()
+    expect(parseToIso('2026-02-31 10:00')).toBeNull()
   })
 
   it.each([
@@ -30,10 +30,10 @@ describe('parseTime', () => {
     ['2026-02-27 09:15+02:00', '2026-02-27T07:15:00.000Z'],
     ['1772366400000', '2026-03-01T12:00:00.000Z'],
   ])('parses %s', (text, expected) => {
-    expect(iso(text)).toBe(expected)
+    expect(parseToIso(text)).toBe(expected)
   })
 
-  it('accepts timestamps in microseconds and nanoseconds, and rejects times before 1970', () => {
+  it('accepts microsecond and nanosecond timestamps that fit in int64, and clamps times before 1970 to 0', () => {
     expect(parseTime('1700000000000123', utc)).toBe(1_700_000_000_000_123)
     expect(parseTime('1700000000000123456', utc)).toBe('1700000000000123456')
     expect(parseTime('9223372036854775808', utc)).toBeNull()

@@ -1,15 +1,15 @@
 /**
  * Parses times that the user enters: `14:30`, `yesterday`, `yesterday 9:00`, `2026-03-01 09:15:30`, `2 h ago`, ISO
- * text, epoch milliseconds.
+ * 8601, epoch milliseconds.
  */
 
-import { dayOf, formatDate, type TimeZone } from '../lib/format-time.ts'
+import { dayBounds, formatDate, type TimeZone } from '../lib/format-time.ts'
 import type { RecordTime } from '../lib/record-time.ts'
 
 const MINUTE_MS = 60_000
 const DAY_MS = 1_440 * MINUTE_MS
 
-/** Units by their first letter. `m` means minutes. */
+/** The length of each time unit in milliseconds, keyed by the first letter of the unit. `m` means minutes. */
 const UNITS_MS: Readonly<Record<string, number>> = {
   s: 1_000,
   m: MINUTE_MS,
@@ -18,7 +18,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
   w: 7 * DAY_MS,
 }
 
-const AGO = /^(\d+)\s*(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?|w|weeks?)(?:\s+ago)?$/
+const RELATIVE_TIME_PATTERN = /^(\d+)\s*(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?|w|weeks?)(?:\s+ago)?$/
 
 /** Shorter numbers are not accepted as epoch milliseconds. The smallest 12-digit timestamp is in 1973. */
 const MIN_EPOCH_DIGITS = 12
@@ -33,37 +33,40 @@ export interface TimeContext {
 
 /**
  * Returns epoch milliseconds, or null if the text is not a time. A plain number is returned unchanged, even if it is in
- * microseconds or nanoseconds. A time without a date is on the current day.
+ * microseconds or nanoseconds. A time without a date refers to the current day.
  */
 export function parseTime(text: string, context: TimeContext): RecordTime | null {
-  const trimmed = text.trim()
-  if (trimmed === 'now') return context.nowMs
-  const [, amount, unit = ''] = AGO.exec(trimmed) ?? []
+  const trimmedText = text.trim()
+  if (trimmedText === 'now') return context.nowMs
+  const [, amount, unit = ''] = RELATIVE_TIME_PATTERN.exec(trimmedText) ?? []
   if (amount !== undefined)
     return Math.max(0, context.nowMs - Number(amount) * (UNITS_MS[unit.charAt(0)] ?? 0))
-  if (/^\d+$/.test(trimmed)) return parseEpoch(trimmed)
-  const [, day, clock, zone] =
+  if (/^\d+$/.test(trimmedText)) return parseEpoch(trimmedText)
+  const [, day, timeText, zone] =
     /^(?:(\d{4}-\d\d-\d\d|today|yesterday)[ T]?)?(\d{1,2}:\d\d(?::\d\d(?:\.\d{1,3})?)?)?(Z|[+-]\d\d:?\d\d)?$/.exec(
-      trimmed,
+      trimmedText,
     ) ?? []
-  if (day === undefined && clock === undefined) return null
-  const timeOfDay = (clock ?? '00:00').padStart(5, '0')
-  const suffix = zone ?? (context.timeZone === 'utc' ? 'Z' : '')
-  const date = dateOf(day ?? 'today', context)
+  if (day === undefined && timeText === undefined) return null
+  const timeOfDay = (timeText ?? '00:00').padStart(5, '0')
+  const zoneSuffix = zone ?? (context.timeZone === 'utc' ? 'Z' : '')
+  const date = resolveDate(day ?? 'today', context)
   // Reject dates such as February 31, which JavaScript rolls over into March.
   if (new Date(date).getUTCDate() !== Number(date.slice(-2))) return null
-  const parsed = Date.parse(`${date}T${timeOfDay.length === 4 ? `0${timeOfDay}` : timeOfDay}${suffix}`)
-  return Number.isNaN(parsed) ? null : parsed
+  const timeMs = Date.parse(`${date}T${timeOfDay.length === 4 ? `0${timeOfDay}` : timeOfDay}${zoneSuffix}`)
+  return Number.isNaN(timeMs) ? null : timeMs
 }
 
-function dateOf(day: string, { timeZone, nowMs }: TimeContext): string {
+function resolveDate(day: string, { timeZone, nowMs }: TimeContext): string {
   if (day === 'today') return formatDate(nowMs, timeZone)
-  // Subtracts a millisecond from the start of the day instead of 24 hours, because days can have 23 or 25 hours.
-  if (day === 'yesterday') return formatDate(dayOf(nowMs, timeZone).fromMs - 1, timeZone)
+  // Use the last millisecond before today. Subtracting 24 hours could be wrong, because a day can have 23 or 25 hours.
+  if (day === 'yesterday') return formatDate(dayBounds(nowMs, timeZone).fromMs - 1, timeZone)
   return day
 }
 
-/** Returns large numbers as strings, because a JavaScript number cannot represent all timestamps in nanoseconds. */
+/**
+ * Parses an epoch timestamp. Returns large values as strings, because a JavaScript number cannot represent all
+ * timestamps in nanoseconds.
+ */
 function parseEpoch(digits: string): RecordTime | null {
   if (digits.length < MIN_EPOCH_DIGITS || digits.length > MAX_EPOCH_DIGITS) return null
   const value = BigInt(digits)

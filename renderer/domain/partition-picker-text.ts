@@ -6,8 +6,8 @@
  */
 export function parsePartitions(text: string, partitionCount: number): readonly number[] | null {
   const selectedPartitions = new Set<number>()
-  for (const part of text.split(/[\s,;]+/).filter((one) => one !== '')) {
-    const [, first, last = first] = /^(\d{1,6})(?:(?:-|\.\.|–)(\d{1,6}))?$/.exec(part) ?? []
+  for (const token of text.split(/[\s,;]+/).filter((word) => word !== '')) {
+    const [, first, last = first] = /^(\d{1,6})(?:(?:-|\.\.|–)(\d{1,6}))?$/.exec(token) ?? []
     if (first === undefined || Number(last) >= partitionCount || Number(first) > Number(last)) return null
     for (let partition = Number(first); partition <= Number(last); partition += 1)
       selectedPartitions.add(partition)
@@ -17,14 +17,14 @@ export function parsePartitions(text: string, partitionCount: number): readonly 
 
 /** Formats partitions as a short text, for example `3, 7-12`. */
 export function formatPartitions(partitions: readonly number[]): string {
-  const sorted = [...partitions].sort((left, right) => left - right)
-  const ranges: [number, number][] = []
-  for (const partition of sorted) {
-    const last = ranges.at(-1)
+  const sortedPartitions = [...partitions].sort((left, right) => left - right)
+  const partitionRanges: [number, number][] = []
+  for (const partition of sortedPartitions) {
+    const last = partitionRanges.at(-1)
     if (last !== undefined && last[1] === partition - 1) last[1] = partition
-    else ranges.push([partition, partition])
+    else partitionRanges.push([partition, partition])
   }
-  return ranges
+  return partitionRanges
     .map(([first, last]) =>
       first === last ? String(first) : last === first + 1 ? `${first}, ${last}` : `${first}-${last}`,
     )

@@ -7,12 +7,12 @@ import { formatPartitions, parsePartitions } from './partition-picker-text.ts'
 
 export interface PartitionPickerProps {
   readonly partitionCount: number
-  /** An empty list means all partitions. */
+  /** The selected partitions. An empty list means all partitions. */
   readonly selected: readonly number[]
   readonly onChange: (selected: readonly number[]) => void
 }
 
-/** Topics with more partitions have no menu: the user types the partitions. */
+/** If a topic has more partitions than this, no menu is shown, and the user must type the partition numbers. */
 const MAX_MENU_ENTRIES = 32
 
 /**
@@ -22,10 +22,11 @@ export function PartitionPicker({ partitionCount, selected, onChange }: Partitio
   const selectionText = formatPartitions(selected)
   const [text, setText] = useState(selectionText)
   useEffect(() => setText(selectionText), [selectionText])
-  const parsed = parsePartitions(text, partitionCount)
-  const commit = () => {
-    if (parsed !== null && formatPartitions(parsed) !== selectionText) onChange(parsed)
-    else if (parsed !== null) setText(selectionText)
+  const parsedPartitions = parsePartitions(text, partitionCount)
+  const applyText = () => {
+    if (parsedPartitions !== null && formatPartitions(parsedPartitions) !== selectionText)
+      onChange(parsedPartitions)
+    else if (parsedPartitions !== null) setText(selectionText)
   }
   return (
     <TextField
@@ -34,11 +35,11 @@ export function PartitionPicker({ partitionCount, selected, onChange }: Partitio
       className="partition-picker"
       value={text}
       placeholder="All partitions"
-      error={parsed === null}
+      error={parsedPartitions === null}
       onChange={setText}
-      onBlur={commit}
+      onBlur={applyText}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') commit()
+        if (event.key === 'Enter') applyText()
         else if (event.key === 'Escape') setText(selectionText)
       }}
       rightSection={
@@ -64,24 +65,28 @@ export function PartitionPicker({ partitionCount, selected, onChange }: Partitio
 
 function PartitionMenu({ partitionCount, selected, onChange }: PartitionPickerProps) {
   const selectedPartitions = new Set(selected)
-  const entries = Array.from({ length: partitionCount }, (_, partition) => ({
+  const partitionEntries = Array.from({ length: partitionCount }, (_, partition) => ({
     id: String(partition),
     label: `Partition ${partition}`,
     isChecked: selectedPartitions.has(partition),
     onSelect: () => {
-      const next = new Set(selectedPartitions)
-      if (!next.delete(partition)) next.add(partition)
-      onChange([...next].sort((left, right) => left - right))
+      const newSelection = new Set(selectedPartitions)
+      if (!newSelection.delete(partition)) newSelection.add(partition)
+      onChange([...newSelection].sort((left, right) => left - right))
     },
   }))
-  const all = {
+  const allPartitionsEntry = {
     id: 'all',
     label: 'All partitions',
     isChecked: selected.length === 0,
     onSelect: () => onChange([]),
   }
   return (
-    <MenuButton label="Partitions" position="bottom-end" entries={[all, 'divider', ...entries]}>
+    <MenuButton
+      label="Partitions"
+      position="bottom-end"
+      entries={[allPartitionsEntry, 'divider', ...partitionEntries]}
+    >
       <button type="button" className="icon-button icon-button--small" aria-label="Choose partitions">
         <ChevronDown size={13} aria-hidden="true" />
       </button>

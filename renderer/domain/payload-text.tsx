@@ -6,14 +6,14 @@ export interface PayloadTextProps {
   readonly kind: 'null' | 'empty' | 'json' | 'text' | 'binary'
   readonly text: string
   readonly isTruncated?: boolean
-  /** True shows one truncated line. False wraps the text. */
+  /** If true, the text is truncated to one line. Otherwise it wraps. */
   readonly isInline?: boolean
 }
 
-/** Maximum length for syntax colouring, in characters. */
+/** Text with more characters than this is shown without syntax highlighting. */
 const MAX_COLOURED_CHARACTERS = 100_000
 
-/** A key, value or header as text. Null and empty values are shown as labels. */
+/** Shows the key, value or header of a record as text. Null and empty values are shown as labels. */
 export const PayloadText = memo(function PayloadText(props: PayloadTextProps) {
   const { kind, text, isTruncated, isInline } = props
   const className = isInline === true ? 'payload mono truncate' : 'payload payload--block mono'

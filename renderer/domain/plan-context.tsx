@@ -1,4 +1,4 @@
-/** The staged changes of the current connection, from one shared stream. */
+/** Provides the staged changes of the current connection. All components share one subscription to the back end. */
 import { createContext, type ReactNode, useCallback, useContext } from 'react'
 import type { ClusterChange } from '#contract/changes'
 import { useClient } from '../bridge/client-context.tsx'
@@ -10,7 +10,7 @@ const NO_CHANGES: readonly ClusterChange[] = []
 const PlanContext = createContext<readonly ClusterChange[]>(NO_CHANGES)
 
 /** Whether the panel of staged changes is open. */
-const panelOpen = createStore(false)
+const isPanelOpenStore = createStore(false)
 
 export function PlanProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
@@ -30,7 +30,7 @@ export function PlanProvider({ children }: { readonly children: ReactNode }) {
   return <PlanContext value={changes}>{children}</PlanContext>
 }
 
-export interface Plan {
+export interface StagedChangesState {
   readonly changes: readonly ClusterChange[]
   readonly isOpen: boolean
   readonly setOpen: (isOpen: boolean) => void
@@ -38,15 +38,20 @@ export interface Plan {
   readonly stage: (changes: readonly ClusterChange[]) => Promise<void>
 }
 
-export function usePlan(): Plan {
+export function usePlan(): StagedChangesState {
   const client = useClient()
   const connectionId = useConnectionId()
   const stage = useCallback(
     async (changes: readonly ClusterChange[]) => {
       await client.changes.stage({ connectionId, changes: [...changes] })
-      panelOpen.set(true)
+      isPanelOpenStore.set(true)
     },
     [client, connectionId],
   )
-  return { changes: useContext(PlanContext), isOpen: useStore(panelOpen), setOpen: panelOpen.set, stage }
+  return {
+    changes: useContext(PlanContext),
+    isOpen: useStore(isPanelOpenStore),
+    setOpen: isPanelOpenStore.set,
+    stage,
+  }
 }

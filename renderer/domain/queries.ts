@@ -1,6 +1,6 @@
 /**
- * Queries that several features use. Features share the cached results, so they always show the same values. Each key
- * starts with the connection, so that a change can invalidate all data of the connection.
+ * Queries that several features use. Features share the cached results, so they always show the same values. Each query
+ * key starts with the connection id, so that all cached data of a connection can be invalidated at once.
  */
 import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
@@ -11,7 +11,8 @@ import { nowMs } from '../lib/now.ts'
 /** Refresh interval of visible lists. */
 const LIST_INTERVAL_MS = 5_000
 /**
- * With this many lag entries or more, topic lag is refreshed less often, because it needs the offsets of all groups.
+ * If the topic lag query returns at least this many entries, it is refreshed less often. The query is expensive because
+ * it fetches the offsets of all groups.
  */
 const SLOW_REFRESH_THRESHOLD = 1_000
 const SLOW_REFRESH_INTERVAL_MS = 30_000
@@ -98,7 +99,7 @@ export const groupQueries = {
 
 export const schemaQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'schemas'] as const,
-  /** The names of all subjects. Fails with `unsupported` if the connection has no schema registry. */
+  /** The names of all subjects. Fails with the error code `unsupported` if the connection has no schema registry. */
   list: (client: AppClient, id: ConnectionId, withDeleted = false) =>
     queryOptions({
       queryKey: [...schemaQueries.all(id), 'list', withDeleted],
@@ -129,7 +130,7 @@ export const historyQueries = {
       queryFn: ({ signal }) => client.history.groups({ connectionId: id }, { signal }),
       refetchInterval: SAMPLE_INTERVAL_MS,
     }),
-  /** Lag and rates from `spanMs` ago until now. */
+  /** The lag and throughput of a group over the last `spanMs` milliseconds. */
   group: (
     client: AppClient,
     id: ConnectionId,
@@ -148,7 +149,7 @@ export const historyQueries = {
       },
       refetchInterval: SAMPLE_INTERVAL_MS,
     }),
-  /** The members of a group from `spanMs` ago until now. */
+  /** The members of a group over the last `spanMs` milliseconds. */
   members: (client: AppClient, id: ConnectionId, groupId: string, spanMs: number) =>
     queryOptions({
       queryKey: [...historyQueries.all(id), 'members', groupId, spanMs],

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import {
-  ANY_NAME,
+  ACL_WILDCARD,
   aclText,
   type Grant,
-  kafkaName,
+  listPrincipals,
   MAX_MATRIX_CELLS,
   type MatrixRow,
-  principalsOf,
+  toKafkaCliName,
 } from '#contract/acls'
 import { useClient } from '../bridge/client-context.tsx'
 import { formatInteger } from '../lib/format-number.ts'
@@ -18,29 +18,32 @@ import type { Column } from '../ui/data-table/columns.ts'
 import { DataTable } from '../ui/data-table/data-table.tsx'
 import { EmptyState } from '../ui/empty-state.tsx'
 import { aclQueries } from './acl-queries.ts'
-import { WithoutAuthorizer, WithoutPermission } from './acl-states.tsx'
+import { MissingPermissionNotice, NoAuthorizerNotice } from './acl-states.tsx'
 import { useConnectionId } from './connection-context.tsx'
 import { Failure } from './describe-error.tsx'
 
-/** The Access tab: each principal's permissions on a topic or group, and the ACLs behind them. */
+/** The Access tab: each principal's permissions on a topic or group, and the ACLs that allow or deny them. */
 export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP'; readonly name: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const list = useQuery(aclQueries.list(client, connectionId))
-  const principals = list.data?.state === 'listed' ? [...new Set(['User:*', ...principalsOf(list.data)])] : []
-  const matrix = useQuery({
+  const aclListQuery = useQuery(aclQueries.list(client, connectionId))
+  const principals =
+    aclListQuery.data?.state === 'listed'
+      ? [...new Set(['User:*', ...listPrincipals(aclListQuery.data)])]
+      : []
+  const matrixQuery = useQuery({
     ...aclQueries.matrix(client, connectionId, {
       resourceType: type,
       names: [name],
       principals: principals.slice(0, MAX_MATRIX_CELLS),
-      host: ANY_NAME,
+      host: ACL_WILDCARD,
     }),
     enabled: principals.length > 0,
   })
-  if (list.data?.state === 'denied') return <WithoutPermission what="ACLs" />
-  if (list.data?.state === 'no-authorizer') return <WithoutAuthorizer />
-  const failedQuery = [list, matrix].find(({ data, isError }) => isError && data === undefined)
+  if (aclListQuery.data?.state === 'denied') return <MissingPermissionNotice resourceLabel="ACLs" />
+  if (aclListQuery.data?.state === 'no-authorizer') return <NoAuthorizerNotice />
+  const failedQuery = [aclListQuery, matrixQuery].find(({ data, isError }) => isError && data === undefined)
   if (failedQuery !== undefined)
     return <Failure what="ACLs" error={failedQuery.error} onRetry={() => void failedQuery.refetch()} />
   return (
@@ -53,13 +56,14 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
       <DataTable
         label="Access"
         rows={
-          matrix.data?.rows.filter(({ isSuperUser, cells }) => isSuperUser || cells.flat().length > 0) ?? []
+          matrixQuery.data?.rows.filter(({ isSuperUser, cells }) => isSuperUser || cells.flat().length > 0) ??
+          []
         }
         rowKey={({ principal }) => principal}
         columns={COLUMNS}
         storageKey="access"
         defaultSort={{ columnId: 'principal', isDescending: false }}
-        isLoading={matrix.isPending}
+        isLoading={matrixQuery.isPending}
         onOpen={({ principal }) => openPage(routes.acls(connectionId, { view: 'acls', q: principal }))}
         empty={
           <EmptyState
@@ -68,7 +72,7 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
               <Button onClick={() => openPage(routes.acls(connectionId, { dialog: 'add' }))}>Add ACLs</Button>
             }
           >
-            By default, Kafka then allows only super users.
+            By default, only super users can access a resource that has no ACLs.
           </EmptyState>
         }
       />
@@ -76,18 +80,18 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
   )
 }
 
-/** Returns the reason for a grant, for example `Allow Read on topics orders*, from any host`. */
+/** Describes the ACL that allows or denies an operation, for example `Allow Read on topics orders*, from any host`. */
 export function grantReason({ acl }: Grant): string {
   return acl === null
-    ? 'Everybody may use resources without ACLs'
-    : `${kafkaName(acl.permission)} ${aclText(acl)}${acl.principal === 'User:*' ? ', for all users' : ''}`
+    ? 'The resource has no ACLs, so all users have access'
+    : `${toKafkaCliName(acl.permission)} ${aclText(acl)}${acl.principal === 'User:*' ? ', for all users' : ''}`
 }
 
-const operationsOf = ({ cells }: MatrixRow, isAllowed: boolean) =>
+const formatOperations = ({ cells }: MatrixRow, isAllowed: boolean) =>
   cells
     .flat()
     .filter((grant) => grant.isAllowed === isAllowed)
-    .map(({ operation }) => kafkaName(operation))
+    .map(({ operation }) => toKafkaCliName(operation))
     .join(', ')
 const textCell = (text: string) => (
   <span className="truncate" title={text}>
@@ -108,13 +112,14 @@ const COLUMNS: readonly Column<MatrixRow>[] = [
     id: 'allowed',
     header: 'Allowed',
     width: 220,
-    cell: (row) => textCell(row.isSuperUser ? 'Everything' : operationsOf(row, true)),
+    cell: (row) => textCell(row.isSuperUser ? 'Everything' : formatOperations(row, true)),
   },
   {
     id: 'denied',
     header: 'Denied',
     width: 140,
-    cell: (row) => operationsOf(row, false) !== '' && <Badge tone="bad">{operationsOf(row, false)}</Badge>,
+    cell: (row) =>
+      formatOperations(row, false) !== '' && <Badge tone="bad">{formatOperations(row, false)}</Badge>,
   },
   {
     id: 'reason',

@@ -1,4 +1,4 @@
-/** The dialog and the progress of a rolling restart of the local cluster. */
+/** The confirmation dialog and the progress banner for a rolling restart of the local cluster. */
 import { useMutation } from '@tanstack/react-query'
 import { type ReactNode, useState } from 'react'
 import type { LocalClusterStatus, RollingRestart } from '#contract/local-cluster'
@@ -14,10 +14,10 @@ import { Progress } from '../ui/progress.tsx'
 import { errorMessage } from './describe-error.tsx'
 import './cluster-events.css'
 
-/** Time for which the result stays visible. */
+/** How long the banner shows the result after the restart has ended. */
 const RESULT_VISIBLE_MS = 60_000
 
-/** Returns the menu entry for a rolling restart, and the dialog. */
+/** Returns the menu entry for a rolling restart, and its confirmation dialog, which the caller must render. */
 export function useRollingRestart(status: LocalClusterStatus | undefined): {
   readonly entry: MenuEntry
   readonly dialog: ReactNode
@@ -28,7 +28,7 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
     mutationFn: () => client.localCluster.rollingRestart({}),
     onSuccess: () => setDialogOpen(false),
   })
-  const isUp = status?.state === 'running'
+  const isClusterRunning = status?.state === 'running'
   const isRestarting = status?.rollingRestart?.state === 'running'
   return {
     entry: {
@@ -36,7 +36,7 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
       label: 'Rolling restart…',
       disabledReason: isRestarting
         ? 'A rolling restart is already running.'
-        : isUp
+        : isClusterRunning
           ? null
           : 'All nodes must be running.',
       onSelect: () => setDialogOpen(true),
@@ -54,8 +54,8 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
         onConfirm={() => mutation.mutate()}
       >
         <p className="secondary">
-          Each broker moves the leadership of its partitions to other brokers, shuts down and starts again.
-          The next broker restarts when all replicas are in sync. Partitions with several replicas stay
+          Each broker transfers the leadership of its partitions to other brokers, shuts down and starts
+          again. The next broker restarts when all replicas are in sync. Partitions with several replicas stay
           available. Partitions with a single replica are unavailable while their broker restarts. If you
           cancel the rolling restart, the current broker still completes its restart.
         </p>
@@ -65,23 +65,23 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
 }
 
 /**
- * The progress of the rolling restart, with a button to cancel it. After the restart, shows the result for a short
- * time.
+ * Shows the progress of the rolling restart, with a button to cancel it. After the restart, shows the result for a
+ * short time.
  */
-export function RollingRestartLine({ rolling }: { readonly rolling: RollingRestart | null }) {
+export function RollingRestartBanner({ rollingRestart }: { readonly rollingRestart: RollingRestart | null }) {
   const client = useClient()
   const cancel = useMutation({ mutationFn: () => client.localCluster.cancelRollingRestart({}) })
-  if (rolling === null) return null
-  const { state, nodeId, doneCount, brokerCount, endedAtMs, startedAtMs } = rolling
+  if (rollingRestart === null) return null
+  const { state, nodeId, doneCount, brokerCount, endedAtMs, startedAtMs } = rollingRestart
   if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null
-  const count = `${doneCount} of ${plural(brokerCount, 'broker')}`
+  const progressText = `${doneCount} of ${plural(brokerCount, 'broker')}`
   if (state !== 'running') {
-    const tookMs = (endedAtMs ?? startedAtMs) - startedAtMs
+    const durationMs = (endedAtMs ?? startedAtMs) - startedAtMs
     return (
       <div className="event-strip" role="status">
-        <StateDot tone={state === 'done' ? 'good' : 'notice'} label={END_LABELS[state]} />
+        <StateDot tone={state === 'done' ? 'good' : 'notice'} label={RESULT_LABELS[state]} />
         <span className="truncate">
-          {count} restarted in {formatDuration(tookMs)}. {rolling.error}
+          {progressText} restarted in {formatDuration(durationMs)}. {rollingRestart.error}
         </span>
       </div>
     )
@@ -90,7 +90,8 @@ export function RollingRestartLine({ rolling }: { readonly rolling: RollingResta
     <div className="event-strip" role="status">
       <StateDot tone="busy" label="Rolling restart" />
       <span>
-        {rolling.step === 'restarting' ? `restarting broker ${nodeId}` : waitingText(rolling)}, {count} done
+        {rollingRestart.step === 'restarting' ? `restarting broker ${nodeId}` : waitingText(rollingRestart)},{' '}
+        {progressText} done
       </span>
       <Progress ratio={doneCount / brokerCount} label="Brokers restarted" />
       <span className="fill" />
@@ -101,7 +102,7 @@ export function RollingRestartLine({ rolling }: { readonly rolling: RollingResta
   )
 }
 
-const END_LABELS = {
+const RESULT_LABELS = {
   done: 'Rolling restart done',
   cancelled: 'Cancelled',
   failed: 'Rolling restart failed',

@@ -22,15 +22,18 @@ export function SettingsProvider({ children }: { readonly children: ReactNode })
   const client = useClient()
   const openStream = useCallback((signal: AbortSignal) => client.settings.watch({}, { signal }), [client])
   const { latest } = useLatest(openStream)
-  const [pending, setPending] = useState<Partial<Settings>>({})
-  const settings = useMemo(() => ({ ...DEFAULT_SETTINGS, ...latest, ...pending }), [latest, pending])
+  const [unsavedChanges, setUnsavedChanges] = useState<Partial<Settings>>({})
+  const settings = useMemo(
+    () => ({ ...DEFAULT_SETTINGS, ...latest, ...unsavedChanges }),
+    [latest, unsavedChanges],
+  )
   const update = useCallback(
     async (change: Partial<Settings>) => {
-      setPending((current) => ({ ...current, ...change }))
+      setUnsavedChanges((current) => ({ ...current, ...change }))
       try {
         await client.settings.update(change)
       } finally {
-        setPending((current) => withoutKeys(current, change))
+        setUnsavedChanges((current) => withoutKeys(current, change))
       }
     },
     [client],
@@ -50,6 +53,6 @@ export function useSettings(): SettingsControl {
   return useContext(SettingsContext)
 }
 
-function withoutKeys(current: Partial<Settings>, done: Partial<Settings>): Partial<Settings> {
-  return Object.fromEntries(Object.entries(current).filter(([key]) => !(key in done)))
+function withoutKeys(current: Partial<Settings>, savedChanges: Partial<Settings>): Partial<Settings> {
+  return Object.fromEntries(Object.entries(current).filter(([key]) => !(key in savedChanges)))
 }

@@ -13,18 +13,18 @@ export interface StageButtonProps {
 /** Adds the changes of a dialog to the staged changes. The cluster does not change yet. */
 export function StageButton({ changes, disabledReason, onStaged }: StageButtonProps) {
   const { stage } = usePlan()
-  const staging = useMutation({ mutationFn: () => stage(changes), onSuccess: onStaged })
+  const stageMutation = useMutation({ mutationFn: () => stage(changes), onSuccess: onStaged })
   return (
     <span className="row">
       <Button
         variant="quiet"
-        isBusy={staging.isPending}
+        isBusy={stageMutation.isPending}
         disabledReason={disabledReason}
-        onClick={() => staging.mutate()}
+        onClick={() => stageMutation.mutate()}
       >
         Stage for later
       </Button>
-      {staging.isError && <span role="alert">{errorMessage(staging.error)}</span>}
+      {stageMutation.isError && <span role="alert">{errorMessage(stageMutation.error)}</span>}
     </span>
   )
 }

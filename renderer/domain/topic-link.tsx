@@ -37,11 +37,11 @@ export function GroupLink({ groupId }: { readonly groupId: string }) {
 
 export interface SubjectLinkProps {
   readonly subject: string
-  /** Undefined opens the latest version. */
+  /** If undefined, the link opens the latest version. */
   readonly version?: number
 }
 
-/** The name of a subject of the schema registry, with a link to its page. */
+/** A schema registry subject name with a link to its page. */
 export function SubjectLink({ subject, version }: SubjectLinkProps) {
   const connectionId = useConnectionId()
   return (

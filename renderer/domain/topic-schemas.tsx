@@ -8,8 +8,8 @@ import { SubjectLink } from './topic-link.tsx'
 const SUBJECTS_STALE_MS = 60_000
 
 /**
- * Returns the subjects of a topic according to TopicNameStrategy: `TOPIC-key` and `TOPIC-value`. Empty without a schema
- * registry.
+ * Returns the subjects of a topic according to TopicNameStrategy: `TOPIC-key` and `TOPIC-value`. Returns an empty list
+ * if the connection has no schema registry.
  */
 export function useTopicSubjects(topic: string): readonly string[] {
   const { data } = useQuery({

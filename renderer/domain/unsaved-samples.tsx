@@ -3,13 +3,13 @@ import { useClient } from '../bridge/client-context.tsx'
 import { historyQueries } from './queries.ts'
 import './domain.css'
 
-/** Warns above the history charts while new samples cannot be stored. */
+/** A warning banner above the history charts. It is shown while new offset samples cannot be saved. */
 export function UnsavedSamplesBanner() {
   const { data: problem = null } = useQuery(historyQueries.storageProblem(useClient()))
   if (problem === null) return null
   return (
     <p className="notice-strip" role="status">
-      <span>New samples are not stored, so the history has a gap. {problem}</span>
+      <span>New offset samples cannot be saved, so the history has a gap. {problem}</span>
     </p>
   )
 }

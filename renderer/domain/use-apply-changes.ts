@@ -5,7 +5,10 @@ import { useClient } from '../bridge/client-context.tsx'
 import { useConnectionId } from './connection-context.tsx'
 import { connectionKey } from './queries.ts'
 
-/** Applies changes directly, without staging them. Rejects with the errors of the changes. */
+/**
+ * Returns a mutation that applies changes directly, without staging them. If any change fails, the mutation rejects
+ * with the first error.
+ */
 export function useApplyChanges() {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -22,10 +25,11 @@ export function useApplyChanges() {
         ...rest,
       })
       const errors = results.flatMap(({ error }) => error ?? [])
-      const [first] = errors
-      if (first === undefined) return
-      const scope = changes.length === 1 ? '' : `${errors.length} of ${changes.length} changes failed. `
-      throw new AppError('broker-error', scope + first)
+      const [firstError] = errors
+      if (firstError === undefined) return
+      const messagePrefix =
+        changes.length === 1 ? '' : `${errors.length} of ${changes.length} changes failed. `
+      throw new AppError('broker-error', messagePrefix + firstError)
     },
     onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })

@@ -8,10 +8,10 @@ import { useEffect, useState } from 'react'
 import { nowMs } from '../lib/now.ts'
 
 /** Refresh interval for off-screen rows, when sorting or filtering needs their statistics. */
-const BACKGROUND_AGE_MS = 60_000
+const OFF_SCREEN_MAX_AGE_MS = 60_000
 const IDLE_PAUSE_MS = 500
 const SLOW_AFTER_MS = 4_000
-const ERROR_PAUSE_MS = 5_000
+const RETRY_BACKOFF_MS = 5_000
 
 export interface LoadedStats<T> {
   readonly stats: T
@@ -20,22 +20,22 @@ export interface LoadedStats<T> {
 
 export type LoadedStatsByName<T> = ReadonlyMap<string, LoadedStats<T>>
 
-/** The source of the statistics. Must be stable (useMemo), because a new source loads all statistics again. */
+/** The source of the statistics. Memoize it with `useMemo`, because passing a different source restarts the loading. */
 export interface StatsSource<T> {
   readonly queryKey: QueryKey
-  readonly maxBatch: number
+  readonly maxBatchSize: number
   /** Maximum age of the statistics of visible rows. */
   readonly visibleMaxAgeMs: number
-  readonly read: (names: string[], signal: AbortSignal) => Promise<readonly T[]>
+  readonly fetchStats: (names: string[], signal: AbortSignal) => Promise<readonly T[]>
   readonly nameOf: (stats: T) => string
 }
 
 export interface StatsRequest {
-  /** Names in the visible rows. */
+  /** The names of the topics or groups in the visible rows. */
   readonly visibleNames: readonly string[]
-  /** All names. Used only if `needsAll` is true. */
+  /** The names of all topics or groups in the list. Used only if `needsAllRows` is true. */
   readonly allNames: readonly string[]
-  readonly needsAll: boolean
+  readonly needsAllRows: boolean
 }
 
 export interface StatsView<T> {
@@ -43,14 +43,14 @@ export interface StatsView<T> {
   /** The error of the last batch, or null. */
   readonly error: unknown
   /** True if the current batch takes longer than `SLOW_AFTER_MS`. */
-  readonly isLate: boolean
+  readonly isSlow: boolean
 }
 
 export function useBatchedStats<T>(source: StatsSource<T>, request: StatsRequest): StatsView<T> {
-  const { visibleNames, allNames, needsAll } = request
+  const { visibleNames, allNames, needsAllRows } = request
   const queryClient = useQueryClient()
   const [error, setError] = useState<unknown>(null)
-  const [isLate, setIsLate] = useState(false)
+  const [isSlow, setIsSlow] = useState(false)
   const { data } = useQuery<LoadedStatsByName<T>>({
     queryKey: source.queryKey,
     queryFn: () => new Map(),
@@ -64,80 +64,82 @@ export function useBatchedStats<T>(source: StatsSource<T>, request: StatsRequest
     void loadRepeatedly({
       source,
       signal: controller.signal,
-      next: () => nextBatch(source, readCache(), { visibleNames, allNames, needsAll }),
-      onRead: (batch) => {
+      getNextBatch: () => selectNextBatch(source, readCache(), { visibleNames, allNames, needsAllRows }),
+      onBatchLoaded: (batch) => {
         setError(null)
         queryClient.setQueryData<LoadedStatsByName<T>>(source.queryKey, addBatch(source, readCache(), batch))
       },
       onError: setError,
-      onLate: setIsLate,
+      onSlowChange: setIsSlow,
     })
     return () => controller.abort()
-  }, [source, queryClient, visibleNames, allNames, needsAll])
-  return { byName: data, error, isLate }
+  }, [source, queryClient, visibleNames, allNames, needsAllRows])
+  return { byName: data, error, isSlow }
 }
 
 /**
  * Returns the names to load next. Visible rows with missing or stale statistics come first. Returns an empty list if
  * all statistics are up to date.
  */
-function nextBatch<T>(
-  { visibleMaxAgeMs, maxBatch }: StatsSource<T>,
-  cached: LoadedStatsByName<T>,
-  { visibleNames, allNames, needsAll }: StatsRequest,
+function selectNextBatch<T>(
+  { visibleMaxAgeMs, maxBatchSize }: StatsSource<T>,
+  cachedStats: LoadedStatsByName<T>,
+  { visibleNames, allNames, needsAllRows }: StatsRequest,
 ): string[] {
   const now = nowMs()
   const isOlderThan = (maxAgeMs: number) => (name: string) =>
-    now - (cached.get(name)?.readAtMs ?? 0) > maxAgeMs
-  const visible = visibleNames.filter(isOlderThan(visibleMaxAgeMs)).slice(0, maxBatch)
-  if (visible.length > 0 || !needsAll) return visible
-  const missing = allNames.filter((name) => !cached.has(name)).slice(0, maxBatch)
-  return missing.length > 0 ? missing : allNames.filter(isOlderThan(BACKGROUND_AGE_MS)).slice(0, maxBatch)
+    now - (cachedStats.get(name)?.readAtMs ?? 0) > maxAgeMs
+  const staleVisibleNames = visibleNames.filter(isOlderThan(visibleMaxAgeMs)).slice(0, maxBatchSize)
+  if (staleVisibleNames.length > 0 || !needsAllRows) return staleVisibleNames
+  const uncachedNames = allNames.filter((name) => !cachedStats.has(name)).slice(0, maxBatchSize)
+  return uncachedNames.length > 0
+    ? uncachedNames
+    : allNames.filter(isOlderThan(OFF_SCREEN_MAX_AGE_MS)).slice(0, maxBatchSize)
 }
 
 function addBatch<T>(
   { nameOf }: StatsSource<T>,
-  cached: LoadedStatsByName<T>,
+  cachedStats: LoadedStatsByName<T>,
   batch: readonly T[],
 ): LoadedStatsByName<T> {
   const readAtMs = nowMs()
-  const next = new Map(cached)
+  const updatedStats = new Map(cachedStats)
   for (const stats of batch) {
     const name = nameOf(stats)
     // Keep the old object if nothing changed, so that the row does not re-render.
-    next.set(name, { stats: replaceEqualDeep(cached.get(name)?.stats, stats), readAtMs })
+    updatedStats.set(name, { stats: replaceEqualDeep(cachedStats.get(name)?.stats, stats), readAtMs })
   }
-  return next
+  return updatedStats
 }
 
 interface StatsLoader<T> {
   readonly source: StatsSource<T>
   readonly signal: AbortSignal
-  readonly next: () => string[]
-  readonly onRead: (batch: readonly T[]) => void
+  readonly getNextBatch: () => string[]
+  readonly onBatchLoaded: (batch: readonly T[]) => void
   readonly onError: (error: unknown) => void
-  readonly onLate: (isLate: boolean) => void
+  readonly onSlowChange: (isSlow: boolean) => void
 }
 
 async function loadRepeatedly<T>(loader: StatsLoader<T>): Promise<void> {
-  const { source, signal, next, onRead, onError, onLate } = loader
+  const { source, signal, getNextBatch, onBatchLoaded, onError, onSlowChange } = loader
   while (!signal.aborted) {
-    const names = document.hidden ? [] : next()
+    const names = document.hidden ? [] : getNextBatch()
     if (names.length === 0) {
       await wait(IDLE_PAUSE_MS, signal)
       continue
     }
-    const timer = setTimeout(() => onLate(true), SLOW_AFTER_MS)
+    const timer = setTimeout(() => onSlowChange(true), SLOW_AFTER_MS)
     try {
-      const batch = await source.read(names, signal)
-      if (!signal.aborted) onRead(batch)
+      const batch = await source.fetchStats(names, signal)
+      if (!signal.aborted) onBatchLoaded(batch)
     } catch (error) {
       // The caller of `useBatchedStats` shows the error.
       if (!signal.aborted) onError(error)
-      await wait(ERROR_PAUSE_MS, signal)
+      await wait(RETRY_BACKOFF_MS, signal)
     } finally {
       clearTimeout(timer)
-      if (!signal.aborted) onLate(false)
+      if (!signal.aborted) onSlowChange(false)
     }
   }
 }

@@ -3,7 +3,7 @@ import type { ConnectionId } from '#contract/values'
 import { useClient } from '../bridge/client-context.tsx'
 import { useLatest } from '../bridge/use-stream.ts'
 
-/** Returns all replicas of a cluster, and updates them continuously. */
+/** Subscribes to the cluster map, which contains the placement and state of all replicas in a cluster. */
 export function useClusterMap(connectionId: ConnectionId, isEnabled = true) {
   const client = useClient()
   const openStream = useCallback(

@@ -28,37 +28,37 @@ const summary = (brokers: Broker[]): ClusterSummary => ({
   underReplicatedCount: 0,
 })
 describe('markDownBrokers', () => {
-  it('does not change the summary while all brokers run', () => {
-    const reported = summary([broker(1), broker(2)])
-    expect(markDownBrokers(reported, [fakeLocalNode(1), fakeLocalNode(2)])).toEqual({
-      summary: reported,
-      unfencedDownBrokers: [],
+  it('does not change the summary if all brokers are running', () => {
+    const controllerSummary = summary([broker(1), broker(2)])
+    expect(markDownBrokers(controllerSummary, [fakeLocalNode(1), fakeLocalNode(2)])).toEqual({
+      summary: controllerSummary,
+      unfencedDownBrokerIds: [],
     })
-    expect(markDownBrokers(reported, []).summary).toBe(reported)
+    expect(markDownBrokers(controllerSummary, []).summary).toBe(controllerSummary)
   })
 
   it('marks a stopped broker as down before the controller fences it', () => {
-    const marked = markDownBrokers(summary([broker(1), broker(2)]), [
+    const result = markDownBrokers(summary([broker(1), broker(2)]), [
       fakeLocalNode(1),
       fakeLocalNode(2, { state: 'stopped' }),
     ])
-    expect(marked.unfencedDownBrokers).toEqual([2])
-    expect(marked.summary.brokers.map(({ isFenced }) => isFenced)).toEqual([false, true])
-    expect(marked.summary.brokers.map(({ outOfSyncCount }) => outOfSyncCount)).toEqual([0, 1])
+    expect(result.unfencedDownBrokerIds).toEqual([2])
+    expect(result.summary.brokers.map(({ isFenced }) => isFenced)).toEqual([false, true])
+    expect(result.summary.brokers.map(({ outOfSyncCount }) => outOfSyncCount)).toEqual([0, 1])
   })
 
   it('does not change the summary after the controller has fenced the broker', () => {
-    const reported = summary([broker(1), broker(2, true)])
-    expect(markDownBrokers(reported, [fakeLocalNode(2, { state: 'failed' })])).toEqual({
-      summary: reported,
-      unfencedDownBrokers: [],
+    const controllerSummary = summary([broker(1), broker(2, true)])
+    expect(markDownBrokers(controllerSummary, [fakeLocalNode(2, { state: 'failed' })])).toEqual({
+      summary: controllerSummary,
+      unfencedDownBrokerIds: [],
     })
   })
 
   it('does not count a stopped controller as a broker', () => {
     expect(
       markDownBrokers(summary([broker(1)]), [fakeLocalNode(1, { role: 'controller', state: 'stopped' })])
-        .unfencedDownBrokers,
+        .unfencedDownBrokerIds,
     ).toEqual([])
   })
 })

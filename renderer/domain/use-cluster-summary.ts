@@ -6,7 +6,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from './connection-context.tsx'
 import { useLocalCluster } from './local-cluster-context.tsx'
-import { isServing, lostControllers, nodesByRole } from './node-name.ts'
+import { downControllersIfQuorumLost, isServing, nodesByRole } from './node-name.ts'
 import { brokerQueries, DETAIL_INTERVAL_MS } from './queries.ts'
 import { useLocalNodes } from './use-local-nodes.ts'
 
@@ -14,9 +14,9 @@ import { useLocalNodes } from './use-local-nodes.ts'
 const UNFENCED_INTERVAL_MS = 300
 
 /**
- * Returns the brokers of the current connection and refreshes them periodically. In the local cluster, the supervisor
- * detects immediately that a broker is down. The controller notices only after the session timeout, so this hook marks
- * such brokers as down in the meantime.
+ * Returns the brokers of the current connection and refreshes them periodically. In the local cluster, the process
+ * supervisor detects immediately that a broker is down. The controller notices only after the session timeout, so this
+ * hook marks such brokers as down in the meantime.
  */
 export function useClusterSummary() {
   const client = useClient()
@@ -27,7 +27,7 @@ export function useClusterSummary() {
     ...options,
     // Refresh more often until the controller has fenced the broker.
     refetchInterval: ({ state: { data } }) =>
-      data !== undefined && markDownBrokers(data, nodes).unfencedDownBrokers.length > 0
+      data !== undefined && markDownBrokers(data, nodes).unfencedDownBrokerIds.length > 0
         ? UNFENCED_INTERVAL_MS
         : DETAIL_INTERVAL_MS,
   })
@@ -38,36 +38,39 @@ export function useClusterSummary() {
   return {
     query,
     summary: summaryWithDownBrokers?.summary,
-    unfencedDownBrokers: summaryWithDownBrokers?.unfencedDownBrokers ?? [],
-    lostControllers: lostControllers(nodes),
+    unfencedDownBrokers: summaryWithDownBrokers?.unfencedDownBrokerIds ?? [],
+    lostControllers: downControllersIfQuorumLost(nodes),
   }
 }
 
 /** Returns the number of brokers of the current connection, and the number of running brokers. */
 export function useBrokerCount(): { readonly upCount: number; readonly count: number } {
   const { id, state } = useConnection()
-  const local = useLocalCluster()
-  if (id === LOCAL_CONNECTION_ID && local !== undefined) {
-    const { brokers } = nodesByRole(local.nodes)
+  const localCluster = useLocalCluster()
+  if (id === LOCAL_CONNECTION_ID && localCluster !== undefined) {
+    const { brokers } = nodesByRole(localCluster.nodes)
     return { upCount: brokers.filter(isServing).length, count: brokers.length }
   }
   return { upCount: state?.upBrokerCount ?? 0, count: state?.brokerCount ?? 0 }
 }
 
-export interface MarkedSummary {
+export interface SummaryWithDownBrokers {
   readonly summary: ClusterSummary
   /** Brokers that are down but not fenced yet. */
-  readonly unfencedDownBrokers: readonly number[]
+  readonly unfencedDownBrokerIds: readonly number[]
 }
 
-export function markDownBrokers(summary: ClusterSummary, nodes: readonly LocalNode[]): MarkedSummary {
+export function markDownBrokers(
+  summary: ClusterSummary,
+  nodes: readonly LocalNode[],
+): SummaryWithDownBrokers {
   const downBrokerIds = new Set(
     nodes.filter(({ role, state }) => role !== 'controller' && state !== 'running').map(({ id }) => id),
   )
-  const unfencedDownBrokers = summary.brokers
+  const unfencedDownBrokerIds = summary.brokers
     .filter(({ id, isFenced }) => downBrokerIds.has(id) && !isFenced)
     .map(({ id }) => id)
-  if (unfencedDownBrokers.length === 0) return { summary, unfencedDownBrokers }
+  if (unfencedDownBrokerIds.length === 0) return { summary, unfencedDownBrokerIds }
   return {
     summary: {
       ...summary,
@@ -77,6 +80,6 @@ export function markDownBrokers(summary: ClusterSummary, nodes: readonly LocalNo
           : broker,
       ),
     },
-    unfencedDownBrokers,
+    unfencedDownBrokerIds,
   }
 }

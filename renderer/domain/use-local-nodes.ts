@@ -5,8 +5,8 @@ import { useLocalCluster } from './local-cluster-context.tsx'
 
 const NO_NODES: readonly LocalNode[] = []
 
-/** Returns the nodes of the local cluster. Returns an empty list if another cluster is the current connection. */
+/** Returns the nodes of the local cluster. Returns an empty list if the current connection is to another cluster. */
 export function useLocalNodes(): readonly LocalNode[] {
-  const local = useLocalCluster()
-  return useConnectionId() === LOCAL_CONNECTION_ID ? (local?.nodes ?? NO_NODES) : NO_NODES
+  const localCluster = useLocalCluster()
+  return useConnectionId() === LOCAL_CONNECTION_ID ? (localCluster?.nodes ?? NO_NODES) : NO_NODES
 }

@@ -4,7 +4,10 @@ import { useSettings } from './settings-context.tsx'
 
 export const MASKING_SHORTCUT = 'mod+shift+h'
 
-/** The `meta` of queries whose results contain records. The results are removed when the masking changes. */
+/**
+ * Set this as the `meta` option of a query whose results contain Kafka records. The cached results are then cleared
+ * when the masking settings change.
+ */
 export const HAS_RECORDS = { hasRecords: true } as const
 
 /** A cache key that changes with the masking settings. Records cached under a different key must not be shown. */
@@ -14,8 +17,8 @@ export function useMaskingKey(): string {
 }
 
 /**
- * Toggles masking. `isMasking` changes only after the back end has saved the setting, so the reload that follows is
- * already masked.
+ * Toggles masking. `isMasking` changes only after the back end has saved the setting, so records that are reloaded
+ * afterwards already use the new setting.
  */
 export function useMasking(): { readonly isMasking: boolean; readonly toggle: () => void } {
   const client = useClient()

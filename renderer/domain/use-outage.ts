@@ -3,14 +3,14 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useConnection } from './connection-context.tsx'
 import { useLocalCluster } from './local-cluster-context.tsx'
 
-/** A period in which the current cluster does not respond. */
+/** A period in which the current cluster is unreachable. */
 export interface Outage {
   /** True if this is the local cluster and no broker runs. The user can then start the cluster. */
   readonly isStopped: boolean
   /** Start of the outage in Unix ms; null if the cluster never responded. */
   readonly sinceMs: number | null
   readonly reason: string | null
-  /** Time of the next check; null if the cluster is stopped. */
+  /** The time of the next connection attempt; null if the cluster is stopped. */
   readonly nextCheckMs: number | null
 }
 
@@ -27,13 +27,13 @@ export function isStopped({ state, nodes }: Pick<LocalClusterStatus, 'state' | '
  */
 export function useOutage(): Outage | null {
   const { id, state } = useConnection()
-  const local = useLocalCluster()
-  if (id === LOCAL_CONNECTION_ID && local !== undefined && isStopped(local)) {
-    const stoppedAtMs = local.nodes.map(({ sinceMs }) => sinceMs)
+  const localCluster = useLocalCluster()
+  if (id === LOCAL_CONNECTION_ID && localCluster !== undefined && isStopped(localCluster)) {
+    const nodeStopTimesMs = localCluster.nodes.map(({ sinceMs }) => sinceMs)
     return {
       isStopped: true,
-      sinceMs: stoppedAtMs.length === 0 ? null : Math.max(...stoppedAtMs),
-      reason: local.error,
+      sinceMs: nodeStopTimesMs.length === 0 ? null : Math.max(...nodeStopTimesMs),
+      reason: localCluster.error,
       nextCheckMs: null,
     }
   }

@@ -10,16 +10,16 @@ import { useConnections } from './connection-context.tsx'
 const OTHER_CONNECTIONS_STALE_MS = 60_000
 
 export interface PaletteTargetSource<T> {
-  readonly queryOf: (
+  readonly queryOptionsFor: (
     client: AppClient,
     connectionId: ConnectionId,
   ) => { readonly queryKey: readonly unknown[]; readonly queryFn?: unknown }
-  readonly targetsOf: (list: T, connectionId: ConnectionId) => readonly PaletteTarget[]
+  readonly toTargets: (list: T, connectionId: ConnectionId) => readonly PaletteTarget[]
 }
 
 /**
- * Returns the topics, groups or brokers of all connected clusters for the command palette, the current cluster first.
- * Does not open further connections. `source` must be a constant.
+ * Returns the topics, groups or brokers of all connected clusters for the command palette, starting with the current
+ * cluster. Does not connect to any other cluster. Pass the same `source` object on every render.
  */
 export function usePaletteTargetsOf<T>(source: PaletteTargetSource<T>): readonly PaletteTarget[] {
   const client = useClient()
@@ -37,7 +37,7 @@ export function usePaletteTargetsOf<T>(source: PaletteTargetSource<T>): readonly
       return results.flatMap(({ data }, index) => {
         const [connectionId, connectionName] = connections[index] ?? []
         if (data === undefined || connectionId === undefined) return []
-        const targets = source.targetsOf(data, connectionId)
+        const targets = source.toTargets(data, connectionId)
         return typeof connectionName !== 'string'
           ? targets
           : targets.map((target) => ({ ...target, id: `${connectionId}/${target.id}`, connectionName }))
@@ -47,7 +47,7 @@ export function usePaletteTargetsOf<T>(source: PaletteTargetSource<T>): readonly
   )
   return useQueries({
     queries: [currentId, ...otherConnections.map(({ id }) => id)].map((id) => ({
-      ...(source.queryOf(client, id) as {
+      ...(source.queryOptionsFor(client, id) as {
         readonly queryKey: readonly unknown[]
         readonly queryFn: () => Promise<T>
       }), // the source returns query options for T

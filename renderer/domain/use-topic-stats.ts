@@ -17,9 +17,9 @@ export function useTopicStats(request: StatsRequest): StatsView<TopicStats> {
   const source = useMemo(
     (): StatsSource<TopicStats> => ({
       queryKey: [...topicQueries.all(connectionId), 'stats'],
-      maxBatch: MAX_STATS_TOPICS,
+      maxBatchSize: MAX_STATS_TOPICS,
       visibleMaxAgeMs: VISIBLE_REFRESH_MS,
-      read: (names, signal) => client.topics.stats({ connectionId, names }, { signal }),
+      fetchStats: (names, signal) => client.topics.stats({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),
     [client, connectionId],

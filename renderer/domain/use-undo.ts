@@ -7,12 +7,12 @@ import { useGuardedAction } from './guarded-action.tsx'
 import { connectionKey } from './queries.ts'
 
 /**
- * Applies a change that restores a previous value. Asks for a confirmation if the connection requires it. Resolves to
- * false if the user cancels.
+ * Returns a mutation that applies a change to restore a previous value. The mutation asks for a confirmation if the
+ * connection’s protection mode requires one, and resolves to false if the user cancels.
  */
 export function useUndo() {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const { id, name } = useConnection()
   const { confirm } = useGuardedAction()
   return useMutation({
@@ -28,6 +28,6 @@ export function useUndo() {
       if (typeof result?.error === 'string') throw new AppError('broker-error', result.error)
       return true
     },
-    onSuccess: () => queries.invalidateQueries({ queryKey: connectionKey(id) }),
+    onSuccess: () => queryClient.invalidateQueries({ queryKey: connectionKey(id) }),
   })
 }

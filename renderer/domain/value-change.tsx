@@ -1,5 +1,5 @@
 import { formatInteger } from '../lib/format-number.ts'
-import { humanValue } from './config-table/config-text.ts'
+import { readableConfigValue } from './config-table/config-text.ts'
 
 export interface ValueChangeProps {
   /** The changed property, such as the name of a config. */
@@ -8,10 +8,10 @@ export interface ValueChangeProps {
   readonly after: string | null
 }
 
-/** The values before and after a change, in readable units. The tooltip has the exact values. */
+/** Shows the values before and after a change, in readable units. The tooltip shows the exact values. */
 export function ValueChange({ property, before, after }: ValueChangeProps) {
   const formatValue = (value: string) =>
-    humanValue(property, value) ?? (/^\d{1,15}$/.test(value) ? formatInteger(Number(value)) : value)
+    readableConfigValue(property, value) ?? (/^\d{1,15}$/.test(value) ? formatInteger(Number(value)) : value)
   return (
     <span className="truncate" title={`${property}: ${before ?? 'none'} → ${after ?? 'none'}`}>
       <span className="muted">{before === null ? 'none' : formatValue(before)} →</span>{' '}

@@ -1,4 +1,4 @@
-/** Components for formatted values. The text is short; the tooltip has the exact value. */
+/** Components for formatted values. Each shows a short text, with the exact value in a tooltip. */
 
 import { formatBytes, formatRate } from '../lib/format-bytes.ts'
 import { formatAgo, formatDuration } from '../lib/format-duration.ts'
@@ -9,7 +9,7 @@ import { type ProbableTime, probableTimeOf, type RecordTime } from '../lib/recor
 import { useSettings } from './settings-context.tsx'
 import './domain.css'
 
-/** A dash for a missing value. The tooltip has the reason. */
+/** A dash for a missing value. The tooltip explains why it is missing. */
 export function Missing({ reason = 'not known' }: { readonly reason?: string }) {
   return (
     <span className="muted" title={reason}>
@@ -23,7 +23,7 @@ export function Count({ value }: { readonly value: number | null }) {
   return value === null ? <Missing /> : <span className="figure">{formatInteger(value)}</span>
 }
 
-/** An offset with all digits. The tooltip has the digits without separators. */
+/** Shows an offset without rounding. The tooltip shows it without thousands separators. */
 export function OffsetText({ value }: { readonly value: number | string | null }) {
   if (value === null || Number(value) < 0) return <Missing />
   return (
@@ -65,7 +65,9 @@ export interface TimestampProps {
   readonly form?: 'time' | 'short' | 'full' | 'timeOfDay' | 'ago'
 }
 
-/** A time in the time zone of the settings. The tooltip shows the ISO time with its UTC offset. */
+/**
+ * Shows a time in the time zone that is selected in the settings. The tooltip shows the ISO time with its UTC offset.
+ */
 export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
   const { timeZone } = useSettings().settings
   if (time === null || Number(time) < 0) return <Missing reason="no timestamp" />
@@ -74,25 +76,25 @@ export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
   const ms = Number(time)
   const now = nowMs()
   const date = formatDate(ms, timeZone)
-  const hasDate = form === 'full' || date !== formatDate(now, timeZone)
+  const needsDate = form === 'full' || date !== formatDate(now, timeZone)
   const ago = formatAgo(now - ms)
   const timeOfDay = formatTimeOfDay(ms, timeZone)
-  const exactTime = hasDate && form === 'short' ? timeOfDay.slice(0, 8) : timeOfDay
+  const displayedTime = needsDate && form === 'short' ? timeOfDay.slice(0, 8) : timeOfDay
   return (
     <time
       className={form === 'ago' ? 'figure' : 'mono figure'}
       dateTime={new Date(ms).toISOString()}
       title={form === 'ago' ? formatIso(ms, timeZone) : `${ago} · ${formatIso(ms, timeZone)} · ${ms}`}
     >
-      {hasDate && form === 'timeOfDay' && <span className="visually-hidden">{date} </span>}
-      {form === 'ago' ? ago : `${hasDate && form !== 'timeOfDay' ? `${date} ` : ''}${exactTime}`}
+      {needsDate && form === 'timeOfDay' && <span className="visually-hidden">{date} </span>}
+      {form === 'ago' ? ago : `${needsDate && form !== 'timeOfDay' ? `${date} ` : ''}${displayedTime}`}
     </time>
   )
 }
 
 /**
- * A timestamp that is too large for milliseconds. Shows the raw number, and the date that results from reading it as
- * microseconds or nanoseconds.
+ * Renders a timestamp that is too large to be in epoch milliseconds. Shows the raw number, and the date that results
+ * from reading it as microseconds or nanoseconds.
  */
 function TooLargeTimestamp({
   time,
@@ -129,13 +131,13 @@ export interface LagBadgeProps {
   readonly isPartial?: boolean
 }
 
-/** The lag in records. */
+/** Shows consumer lag as a number of records. */
 export function LagBadge({ value, isPartial = false }: LagBadgeProps) {
   if (value === null)
     return <Missing reason={isPartial ? 'the end offsets could not be read' : 'no committed offset'} />
   return (
     <span
-      className={value === 0 ? 'lag lag--none' : value < LAG_NOTICE_RECORDS ? 'lag' : 'lag lag--high'}
+      className={value === 0 ? 'lag lag--none' : value < HIGH_LAG_THRESHOLD ? 'lag' : 'lag lag--high'}
       title={`${isPartial ? 'At least ' : ''}${plural(value, 'record')} behind${isPartial ? ': some partitions could not be read' : ''}`}
     >
       {isPartial && '≥ '}
@@ -145,4 +147,4 @@ export function LagBadge({ value, isPartial = false }: LagBadgeProps) {
 }
 
 /** The lag is highlighted if it is at least this value. */
-const LAG_NOTICE_RECORDS = 10_000
+const HIGH_LAG_THRESHOLD = 10_000

@@ -2,17 +2,17 @@ import { formatInteger } from './format-number.ts'
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'] as const
 
-/** Formats `1258291` as `1.2 MiB`. Small values have one decimal place. */
+/** Formats `1258291` as `1.2 MiB`. Values below 100 have one decimal place, unless the unit is `B`. */
 export function formatBytes(bytes: number): string {
   const magnitude = Math.abs(bytes)
   let exponent = 0
-  let scaled = magnitude
-  while (scaled >= 999.5 && exponent < UNITS.length - 1) {
-    scaled /= 1024
+  let scaledValue = magnitude
+  while (scaledValue >= 999.5 && exponent < UNITS.length - 1) {
+    scaledValue /= 1024
     exponent += 1
   }
-  const digits = exponent === 0 || scaled >= 99.95 ? 0 : 1
-  return `${bytes < 0 ? '\u2212' : ''}${scaled.toFixed(digits)} ${UNITS[exponent]}`
+  const digits = exponent === 0 || scaledValue >= 99.95 ? 0 : 1
+  return `${bytes < 0 ? '\u2212' : ''}${scaledValue.toFixed(digits)} ${UNITS[exponent]}`
 }
 
 /** Formats `312.4` as `312 rec/s`. Rates below ten have one decimal place, so that a low rate is not shown as 0. */
@@ -44,7 +44,7 @@ const SIZE_FACTORS: Readonly<Record<string, number>> = {
   tib: 1024 ** 4,
 }
 
-/** Parses a size: `10MB` is 10485760 bytes. Returns null if the text is not a size. All units are binary. */
+/** Parses a size: `10MB` is 10485760 bytes. Returns null if the text is not a size. All units are powers of 1024. */
 export function parseBytes(text: string): number | null {
   const match = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text.trim())
   if (match === null) return null

@@ -10,9 +10,9 @@ export function formatDuration(ms: number): string {
   if (ms < SECOND) return `${Math.round(ms)} ms`
   if (ms < 10 * SECOND && ms % SECOND !== 0) return `${(ms / SECOND).toFixed(1)} s`
   if (ms < MINUTE) return `${Math.floor(ms / SECOND)} s`
-  if (ms < HOUR) return formatTwoUnits(ms, { unit: MINUTE, name: 'm', minorUnit: SECOND, minorName: 's' })
-  if (ms < DAY) return formatTwoUnits(ms, { unit: HOUR, name: 'h', minorUnit: MINUTE, minorName: 'm' })
-  return formatTwoUnits(ms, { unit: DAY, name: 'd', minorUnit: HOUR, minorName: 'h' })
+  if (ms < HOUR) return formatTwoUnits(ms, { unitMs: MINUTE, name: 'm', minorUnitMs: SECOND, minorName: 's' })
+  if (ms < DAY) return formatTwoUnits(ms, { unitMs: HOUR, name: 'h', minorUnitMs: MINUTE, minorName: 'm' })
+  return formatTwoUnits(ms, { unitMs: DAY, name: 'd', minorUnitMs: HOUR, minorName: 'h' })
 }
 
 /** Formats an age in one unit: `4 s ago`, `12 m ago`, `3 d ago`. */
@@ -25,21 +25,24 @@ export function formatAgo(ageMs: number): string {
 }
 
 interface UnitPair {
-  readonly unit: number
+  readonly unitMs: number
   readonly name: string
-  readonly minorUnit: number
+  readonly minorUnitMs: number
   readonly minorName: string
 }
 
-function formatTwoUnits(ms: number, { unit, name, minorUnit, minorName }: UnitPair): string {
-  const major = Math.floor(ms / unit)
-  const minor = Math.floor((ms % unit) / minorUnit)
+function formatTwoUnits(ms: number, { unitMs, name, minorUnitMs, minorName }: UnitPair): string {
+  const major = Math.floor(ms / unitMs)
+  const minor = Math.floor((ms % unitMs) / minorUnitMs)
   return minor === 0 ? `${major} ${name}` : `${major} ${name} ${minor} ${minorName}`
 }
 
 const WEEK = 7 * DAY
 
-/** A pattern for the spellings of each unit, and its length in milliseconds. `m` means minutes. */
+/**
+ * For each time unit: a regular expression that matches its spellings, and its duration in milliseconds. `m` means
+ * minutes.
+ */
 const UNITS_MS: readonly (readonly [names: string, ms: number])[] = [
   ['ms|milliseconds?', 1],
   ['s|secs?|seconds?', SECOND],
@@ -54,12 +57,12 @@ const DURATION = new RegExp(String.raw`^(?:${AMOUNT}\s*)+$`, 'i')
 
 /** Parses a duration such as `90 minutes` or `1 h 30 m`. Returns milliseconds, or null if the text is invalid. */
 export function parseDuration(text: string): number | null {
-  const trimmed = text.trim()
-  if (!DURATION.test(trimmed)) return null
-  const amounts = [...trimmed.matchAll(new RegExp(AMOUNT, 'gi'))]
-  return Math.round(amounts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * msOf(unit), 0))
+  const trimmedText = text.trim()
+  if (!DURATION.test(trimmedText)) return null
+  const amounts = [...trimmedText.matchAll(new RegExp(AMOUNT, 'gi'))]
+  return Math.round(amounts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * unitToMs(unit), 0))
 }
 
-function msOf(unit: string): number {
+function unitToMs(unit: string): number {
   return UNITS_MS.find(([names]) => new RegExp(`^(?:${names})$`, 'i').test(unit))?.[1] ?? 0
 }

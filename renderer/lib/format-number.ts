@@ -4,8 +4,8 @@ export const THIN_SPACE = '\u202f'
 /** Formats `1204` as `1 204`. Pass integers above 2^53 as a string, so that all digits are kept. */
 export function formatInteger(value: number | string): string {
   const digits = typeof value === 'string' ? value.replace('-', '') : Math.trunc(Math.abs(value)).toString()
-  const grouped = digits.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)
-  return Number(value) < 0 ? `\u2212${grouped}` : grouped
+  const groupedDigits = digits.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)
+  return Number(value) < 0 ? `\u2212${groupedDigits}` : groupedDigits
 }
 
 /** Formats `12 400 000` as `12.4M`. Callers should show the exact number in a tooltip. */
@@ -13,7 +13,7 @@ export function formatCompact(value: number): string {
   const magnitude = Math.abs(value)
   if (magnitude < 10_000) return formatInteger(value)
   for (const [limit, divisor, suffix] of COMPACT_STEPS) {
-    if (magnitude < limit) return `${trimZero((value / divisor).toPrecision(3))}${suffix}`
+    if (magnitude < limit) return `${trimTrailingZeros((value / divisor).toPrecision(3))}${suffix}`
   }
   return formatInteger(value)
 }
@@ -33,10 +33,10 @@ export function formatPercent(ratio: number): string {
 }
 
 /** Formats a count with its noun: `plural(3, 'topic')` is `3 topics`. */
-export function plural(count: number, noun: string, nouns = `${noun}s`): string {
-  return `${formatInteger(count)} ${count === 1 ? noun : nouns}`
+export function plural(count: number, noun: string, pluralNoun = `${noun}s`): string {
+  return `${formatInteger(count)} ${count === 1 ? noun : pluralNoun}`
 }
 
-function trimZero(text: string): string {
+function trimTrailingZeros(text: string): string {
   return text.includes('.') ? text.replace(/\.?0+$/, '') : text
 }

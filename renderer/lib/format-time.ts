@@ -12,27 +12,27 @@ interface DateParts {
 
 /** Returns the time in the selected time zone, for example `14:03:22.118`. */
 export function formatTimeOfDay(timestampMs: number, zone: TimeZone): string {
-  const { hour, minute, second, ms } = partsOf(timestampMs, zone)
+  const { hour, minute, second, ms } = toDateParts(timestampMs, zone)
   return `${padTwoDigits(hour)}:${padTwoDigits(minute)}:${padTwoDigits(second)}.${ms.toString().padStart(3, '0')}`
 }
 
 /** Returns the date in the selected time zone, for example `2026-11-21`. */
 export function formatDate(timestampMs: number, zone: TimeZone): string {
-  const { year, month, day } = partsOf(timestampMs, zone)
+  const { year, month, day } = toDateParts(timestampMs, zone)
   return `${year.toString().padStart(4, '0')}-${padTwoDigits(month)}-${padTwoDigits(day)}`
 }
 
-export interface Day {
+export interface DayBounds {
   readonly fromMs: number
   /** Start of the next day. */
   readonly untilMs: number
 }
 
 /**
- * Returns the start and the end of the day that contains a time, in the selected time zone. When daylight saving time
- * starts or ends, the day has 23 or 25 hours.
+ * Returns the start and the end of the calendar day that contains `timestampMs`, in the given time zone. When daylight
+ * saving time starts or ends, the day has 23 or 25 hours.
  */
-export function dayOf(timestampMs: number, zone: TimeZone): Day {
+export function dayBounds(timestampMs: number, zone: TimeZone): DayBounds {
   const date = new Date(timestampMs)
   if (zone === 'utc') return { fromMs: date.setUTCHours(0, 0, 0, 0), untilMs: date.setUTCHours(24, 0, 0, 0) }
   return { fromMs: date.setHours(0, 0, 0, 0), untilMs: date.setHours(24, 0, 0, 0) }
@@ -65,7 +65,7 @@ export function zoneLabel(zone: TimeZone, atMs: number): string {
   return `UTC${offsetMinutes < 0 ? '\u2212' : '+'}${hours}${minutes === 0 ? '' : `:${padTwoDigits(minutes)}`}`
 }
 
-function partsOf(timestampMs: number, zone: TimeZone): DateParts {
+function toDateParts(timestampMs: number, zone: TimeZone): DateParts {
   const date = new Date(timestampMs)
   return zone === 'utc'
     ? {

@@ -4,7 +4,7 @@ import { formatAgo, formatDuration, parseDuration } from './format-duration.ts'
 import { formatCompact, formatInteger, formatPercent, plural } from './format-number.ts'
 import { formatDateTime, formatIso, formatTimeOfDay, zoneLabel } from './format-time.ts'
 
-const NOON_MS = Date.UTC(2026, 10, 21, 14, 3, 22, 118)
+const TIMESTAMP_MS = Date.UTC(2026, 10, 21, 14, 3, 22, 118)
 
 describe('formatInteger', () => {
   it.each([
@@ -13,7 +13,7 @@ describe('formatInteger', () => {
     [1_204, '1\u202f204'],
     [-1_234_567, '\u22121\u202f234\u202f567'],
     [Number.MAX_SAFE_INTEGER, '9\u202f007\u202f199\u202f254\u202f740\u202f991'],
-  ])('groups %d', (value, text) => {
+  ])('groups the digits of %d', (value, text) => {
     expect(formatInteger(value)).toBe(text)
   })
 })
@@ -43,7 +43,7 @@ describe('formatBytes', () => {
     expect(formatBytes(bytes)).toBe(text)
   })
 
-  it('parses typed sizes as binary units', () => {
+  it('parses size units as powers of 1024', () => {
     expect(parseBytes('10MB')).toBe(10 * 1024 * 1024)
     expect(parseBytes('1.5 KiB')).toBe(1_536)
     expect(parseBytes('512')).toBe(512)
@@ -77,7 +77,7 @@ describe('formatDuration', () => {
     expect(formatDuration(ms)).toBe(text)
   })
 
-  it('formats an age in one unit', () => {
+  it('formatAgo uses only the largest unit', () => {
     expect(formatAgo(300)).toBe('just now')
     expect(formatAgo(4_200)).toBe('4 s ago')
     expect(formatAgo(3 * 24 * 3_600_000)).toBe('3 d ago')
@@ -104,10 +104,10 @@ describe('parseDuration', () => {
 
 describe('time formats', () => {
   it('include milliseconds in UTC', () => {
-    expect(formatTimeOfDay(NOON_MS, 'utc')).toBe('14:03:22.118')
-    expect(formatDateTime(NOON_MS, 'utc')).toBe('2026-11-21 14:03:22.118')
-    expect(formatIso(NOON_MS, 'utc')).toBe('2026-11-21T14:03:22.118Z')
-    expect(zoneLabel('utc', NOON_MS)).toBe('UTC')
+    expect(formatTimeOfDay(TIMESTAMP_MS, 'utc')).toBe('14:03:22.118')
+    expect(formatDateTime(TIMESTAMP_MS, 'utc')).toBe('2026-11-21 14:03:22.118')
+    expect(formatIso(TIMESTAMP_MS, 'utc')).toBe('2026-11-21T14:03:22.118Z')
+    expect(zoneLabel('utc', TIMESTAMP_MS)).toBe('UTC')
   })
 })
 

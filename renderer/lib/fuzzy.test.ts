@@ -9,7 +9,7 @@ describe('fuzzyMatch', () => {
     expect(fuzzyMatch('ov2', 'orders.v2')?.positions).toEqual([0, 7, 8])
   })
 
-  it('returns null if the characters do not occur in this order', () => {
+  it('returns null if the text does not contain the query characters in the same order', () => {
     expect(fuzzyMatch('xyz', 'orders')).toBeNull()
     expect(fuzzyMatch('sredro', 'orders')).toBeNull()
   })
@@ -18,7 +18,7 @@ describe('fuzzyMatch', () => {
     expect(fuzzyMatch('Or Ders', 'orders')?.positions).toEqual([0, 1, 2, 3, 4, 5])
   })
 
-  it('matches every text with an empty query', () => {
+  it('matches any text if the query is empty', () => {
     expect(fuzzyMatch('', 'orders')).toEqual({ score: 0, positions: [] })
   })
 })
@@ -37,11 +37,11 @@ describe('fuzzyRank', () => {
     expect(fuzzyMatch('pay', 'repay.payments')?.positions).toEqual([6, 7, 8])
   })
 
-  it('prefers consecutive characters to characters of the next word', () => {
+  it('ranks consecutive matching characters above matches that are spread over several words', () => {
     expect(rank('shop ord', ['cdc.shop.public.orders', 'shop.orders'])[0]).toBe('shop.orders')
   })
 
-  it('returns the ten best of 10,000 names', () => {
+  it('returns only the ten best matches from 10,000 names', () => {
     const names = Array.from({ length: 10_000 }, (_, index) => `team-${index % 97}.domain.events.${index}.v1`)
     expect(rank('t42ev1', names).length).toBe(10)
   })

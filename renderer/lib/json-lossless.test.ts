@@ -17,7 +17,7 @@ describe('parseJson', () => {
     '{}',
     'null',
     '[true,false,null,"",{"":[]}]',
-  ])('formats %s without changes', (text) => {
+  ])('returns %s unchanged after parsing and formatting', (text) => {
     expect(roundTrip(text)).toBe(text)
   })
 
@@ -48,8 +48,8 @@ describe('parseJson', () => {
   })
 
   it('rejects deeply nested documents', () => {
-    const deep = '['.repeat(MAX_JSON_DEPTH + 2)
-    expect(roundTrip(deep)).toContain('Nested deeper')
+    const deepDocument = '['.repeat(MAX_JSON_DEPTH + 2)
+    expect(roundTrip(deepDocument)).toContain('Nested deeper')
   })
 })
 
@@ -61,7 +61,7 @@ describe('formatJson', () => {
 })
 
 describe('tokenizeJson', () => {
-  it('returns tokens for the whole text, with different types for keys and strings', () => {
+  it('returns tokens that cover the whole text, and distinguishes keys from string values', () => {
     const text = '{ "a": [1, "b", null, true] }'
     const tokens = tokenizeJson(text) ?? []
     expect(tokens.map((token) => text.slice(token.start, token.end)).join('')).toBe(text)

@@ -1,6 +1,6 @@
 /**
- * Parses and formats JSON without changing values: `12345678901234567890` and `1.0` keep their source text. The order
- * of keys and duplicate keys are also kept. Numbers are never parsed with JSON.parse.
+ * Parses and formats JSON without changing values: `12345678901234567890` and `1.0` keep their source text. Key order
+ * is preserved, and so are duplicate keys. Numbers are never parsed with JSON.parse.
  */
 export type JsonNode =
   | { readonly type: 'object'; readonly entries: readonly JsonEntry[]; readonly span: Span }
@@ -44,24 +44,27 @@ export interface JsonToken extends Span {
 export const MAX_JSON_DEPTH = 500
 
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
-// JSON does not allow raw control characters, so the pattern must exclude them.
+// JSON strings must not contain unescaped control characters, so the pattern excludes them.
 // oxlint-disable-next-line no-control-regex
 const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
 const SPACE = /[ \t\n\r]+/y
-const WORD = /true|false|null/y
+const LITERAL = /true|false|null/y
 
 /** Parses one JSON document; only white space may follow it. */
 export function parseJson(text: string): JsonResult {
   const parser = new Parser(text)
   try {
-    return { isOk: true, root: parser.document() }
+    return { isOk: true, root: parser.parseDocument() }
   } catch (error) {
     if (error instanceof JsonSyntaxError) return { isOk: false, problem: problemAt(text, error) }
     throw error
   }
 }
 
-/** Writes a node with `indent` spaces per level (0: on one line), with every scalar unchanged. */
+/**
+ * Formats a node with `indent` spaces per level, or on one line if `indent` is 0. Strings and numbers keep their source
+ * text.
+ */
 export function formatJson(node: JsonNode, indent = 2): string {
   const parts: string[] = []
   write(node, { parts, indent, depth: 0 })
@@ -72,7 +75,7 @@ export function formatJson(node: JsonNode, indent = 2): string {
 export function tokenizeJson(text: string): readonly JsonToken[] | null {
   const parser = new Parser(text)
   try {
-    parser.document()
+    parser.parseDocument()
     return parser.tokens
   } catch (error) {
     if (error instanceof JsonSyntaxError) return null
@@ -93,93 +96,93 @@ class JsonSyntaxError extends Error {
 class Parser {
   readonly tokens: JsonToken[] = []
   readonly #text: string
-  #at = 0
+  #position = 0
 
   constructor(text: string) {
     this.#text = text
   }
 
-  document(): JsonNode {
-    this.#space()
-    const root = this.#value(0)
-    this.#space()
-    if (this.#at < this.#text.length) this.#fail('Unexpected text after the end of the document')
+  parseDocument(): JsonNode {
+    this.#skipWhitespace()
+    const root = this.#parseValue(0)
+    this.#skipWhitespace()
+    if (this.#position < this.#text.length) this.#fail('Unexpected text after the end of the document')
     return root
   }
 
-  #value(depth: number): JsonNode {
+  #parseValue(depth: number): JsonNode {
     if (depth > MAX_JSON_DEPTH) this.#fail(`Nested deeper than ${MAX_JSON_DEPTH} levels`)
-    const character = this.#text.charAt(this.#at)
-    if (character === '{') return this.#object(depth)
-    if (character === '[') return this.#array(depth)
-    if (character === '"') return this.#string('string')
-    if (character === '-' || (character >= '0' && character <= '9')) return this.#number()
-    return this.#word()
+    const character = this.#text.charAt(this.#position)
+    if (character === '{') return this.#parseObject(depth)
+    if (character === '[') return this.#parseArray(depth)
+    if (character === '"') return this.#parseString('string')
+    if (character === '-' || (character >= '0' && character <= '9')) return this.#parseNumber()
+    return this.#parseLiteral()
   }
 
-  #object(depth: number): JsonNode {
-    const start = this.#at
+  #parseObject(depth: number): JsonNode {
+    const start = this.#position
     const entries: JsonEntry[] = []
-    this.#punctuation('{')
-    this.#space()
-    while (this.#text.charAt(this.#at) !== '}') {
+    this.#expectPunctuation('{')
+    this.#skipWhitespace()
+    while (this.#text.charAt(this.#position) !== '}') {
       if (entries.length > 0) {
-        this.#punctuation(',')
-        this.#space()
+        this.#expectPunctuation(',')
+        this.#skipWhitespace()
       }
-      if (this.#text.charAt(this.#at) !== '"') this.#fail('Expected a key in double quotes')
-      const key = this.#string('key')
-      this.#space()
-      this.#punctuation(':')
-      this.#space()
-      entries.push({ key: key.value, keySource: key.source, value: this.#value(depth + 1) })
-      this.#space()
+      if (this.#text.charAt(this.#position) !== '"') this.#fail('Expected a key in double quotes')
+      const key = this.#parseString('key')
+      this.#skipWhitespace()
+      this.#expectPunctuation(':')
+      this.#skipWhitespace()
+      entries.push({ key: key.value, keySource: key.source, value: this.#parseValue(depth + 1) })
+      this.#skipWhitespace()
     }
-    this.#punctuation('}')
-    return { type: 'object', entries, span: { start, end: this.#at } }
+    this.#expectPunctuation('}')
+    return { type: 'object', entries, span: { start, end: this.#position } }
   }
 
-  #array(depth: number): JsonNode {
-    const start = this.#at
+  #parseArray(depth: number): JsonNode {
+    const start = this.#position
     const items: JsonNode[] = []
-    this.#punctuation('[')
-    this.#space()
-    while (this.#text.charAt(this.#at) !== ']') {
+    this.#expectPunctuation('[')
+    this.#skipWhitespace()
+    while (this.#text.charAt(this.#position) !== ']') {
       if (items.length > 0) {
-        this.#punctuation(',')
-        this.#space()
+        this.#expectPunctuation(',')
+        this.#skipWhitespace()
       }
-      items.push(this.#value(depth + 1))
-      this.#space()
+      items.push(this.#parseValue(depth + 1))
+      this.#skipWhitespace()
     }
-    this.#punctuation(']')
-    return { type: 'array', items, span: { start, end: this.#at } }
+    this.#expectPunctuation(']')
+    return { type: 'array', items, span: { start, end: this.#position } }
   }
 
-  #string(type: 'key' | 'string'): Extract<JsonNode, { type: 'string' }> {
-    const start = this.#at
+  #parseString(type: 'key' | 'string'): Extract<JsonNode, { type: 'string' }> {
+    const start = this.#position
     const source = this.#match(STRING)
     if (source === null)
       this.#fail('A string is not closed, or contains a control character or an invalid escape sequence')
-    this.tokens.push({ type, start, end: this.#at })
-    // The pattern matches only valid JSON strings, so the result is a string and this cannot throw.
+    this.tokens.push({ type, start, end: this.#position })
+    // The pattern matches only valid JSON strings, so the result is a string and `JSON.parse` cannot throw.
     const value = JSON.parse(source) as string
-    return { type: 'string', value, source, span: { start, end: this.#at } }
+    return { type: 'string', value, source, span: { start, end: this.#position } }
   }
 
-  #number(): JsonNode {
-    const start = this.#at
+  #parseNumber(): JsonNode {
+    const start = this.#position
     const source = this.#match(NUMBER)
     if (source === null) this.#fail('Not a number')
-    if (/[\d.eE+-]/.test(this.#text.charAt(this.#at))) this.#fail('Not a number')
-    this.tokens.push({ type: 'number', start, end: this.#at })
-    return { type: 'number', source, span: { start, end: this.#at } }
+    if (/[\d.eE+-]/.test(this.#text.charAt(this.#position))) this.#fail('Not a number')
+    this.tokens.push({ type: 'number', start, end: this.#position })
+    return { type: 'number', source, span: { start, end: this.#position } }
   }
 
-  #word(): JsonNode {
-    const start = this.#at
-    const word = this.#match(WORD)
-    const span = { start, end: this.#at }
+  #parseLiteral(): JsonNode {
+    const start = this.#position
+    const word = this.#match(LITERAL)
+    const span = { start, end: this.#position }
     if (word === null) {
       this.#fail(start >= this.#text.length ? 'The document ends too early' : 'Expected a value')
     }
@@ -187,29 +190,31 @@ class Parser {
     return word === 'null' ? { type: 'null', span } : { type: 'boolean', value: word === 'true', span }
   }
 
-  #punctuation(expected: string): void {
-    if (this.#text.charAt(this.#at) !== expected) {
-      this.#fail(this.#at >= this.#text.length ? 'The document ends too early' : `Expected "${expected}"`)
+  #expectPunctuation(expected: string): void {
+    if (this.#text.charAt(this.#position) !== expected) {
+      this.#fail(
+        this.#position >= this.#text.length ? 'The document ends too early' : `Expected "${expected}"`,
+      )
     }
-    this.tokens.push({ type: 'punctuation', start: this.#at, end: this.#at + 1 })
-    this.#at += 1
+    this.tokens.push({ type: 'punctuation', start: this.#position, end: this.#position + 1 })
+    this.#position += 1
   }
 
-  #space(): void {
-    const start = this.#at
-    if (this.#match(SPACE) !== null) this.tokens.push({ type: 'space', start, end: this.#at })
+  #skipWhitespace(): void {
+    const start = this.#position
+    if (this.#match(SPACE) !== null) this.tokens.push({ type: 'space', start, end: this.#position })
   }
 
   #match(pattern: RegExp): string | null {
-    pattern.lastIndex = this.#at
+    pattern.lastIndex = this.#position
     const match = pattern.exec(this.#text)
     if (match === null) return null
-    this.#at = pattern.lastIndex
+    this.#position = pattern.lastIndex
     return match[0]
   }
 
   #fail(message: string): never {
-    throw new JsonSyntaxError(message, this.#at)
+    throw new JsonSyntaxError(message, this.#position)
   }
 }
 
@@ -226,13 +231,13 @@ function write(node: JsonNode, writer: Writer): void {
         open: '{',
         close: '}',
         items: node.entries,
-        each: (entry, inner) => {
-          inner.parts.push(entry.keySource, writer.indent === 0 ? ':' : ': ')
-          write(entry.value, inner)
+        writeItem: (entry, innerWriter) => {
+          innerWriter.parts.push(entry.keySource, writer.indent === 0 ? ':' : ': ')
+          write(entry.value, innerWriter)
         },
       })
     case 'array':
-      return writeList(writer, { open: '[', close: ']', items: node.items, each: write })
+      return writeList(writer, { open: '[', close: ']', items: node.items, writeItem: write })
     case 'string':
     case 'number':
       writer.parts.push(node.source)
@@ -249,33 +254,33 @@ interface ListShape<T> {
   readonly open: string
   readonly close: string
   readonly items: readonly T[]
-  readonly each: (item: T, writer: Writer) => void
+  readonly writeItem: (item: T, writer: Writer) => void
 }
 
-function writeList<T>(writer: Writer, { open, close, items, each }: ListShape<T>): void {
+function writeList<T>(writer: Writer, { open, close, items, writeItem }: ListShape<T>): void {
   const { parts, indent, depth } = writer
   if (items.length === 0) {
     parts.push(open + close)
     return
   }
-  const inner = { parts, indent, depth: depth + 1 }
+  const innerWriter = { parts, indent, depth: depth + 1 }
   parts.push(open)
   items.forEach((item, index) => {
     if (index > 0) parts.push(',')
-    if (indent > 0) parts.push(`\n${' '.repeat(indent * inner.depth)}`)
-    each(item, inner)
+    if (indent > 0) parts.push(`\n${' '.repeat(indent * innerWriter.depth)}`)
+    writeItem(item, innerWriter)
   })
   if (indent > 0) parts.push(`\n${' '.repeat(indent * depth)}`)
   parts.push(close)
 }
 
 function problemAt(text: string, error: JsonSyntaxError): JsonProblem {
-  const before = text.slice(0, error.offset)
-  const lineStart = before.lastIndexOf('\n') + 1
+  const textBeforeError = text.slice(0, error.offset)
+  const lineStart = textBeforeError.lastIndexOf('\n') + 1
   return {
     message: error.message,
     offset: error.offset,
-    line: before.split('\n').length,
+    line: textBeforeError.split('\n').length,
     column: error.offset - lineStart + 1,
   }
 }

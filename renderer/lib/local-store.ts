@@ -3,23 +3,23 @@
  * The UI loads all values before it renders, so `readStored` is synchronous.
  */
 
-/** The first change is sent immediately. Further changes within this time are sent together. */
+/** The first change is sent to the back end immediately. Further changes within this interval are sent as one batch. */
 const SAVE_INTERVAL_MS = 300
 
 /** The back end's limit for key length. A key that contains a long subject name can exceed it. */
 const MAX_KEY_CHARACTERS = 1_024
 
-/** Session storage key for changes that the back end had not confirmed when the window closed. */
+/** The `sessionStorage` key for changes that the back end had not acknowledged when the window closed. */
 const UNSAVED_KEY = 'loupe.unsaved'
 
-/** JSON texts by key; null removes the value. */
+/** Maps each key to its value as JSON text. Null means that the key is removed. */
 export type StoredTexts = Readonly<Record<string, string | null>>
 
 /** Sends changes to the back end. Resolves to false when the connection to the back end is lost. */
 type SaveTexts = (texts: StoredTexts) => Promise<boolean>
 
 const texts = new Map<string, string>()
-const unsaved = new Map<string, string | null>()
+const unsavedChanges = new Map<string, string | null>()
 let save: SaveTexts | null = null
 let timer: ReturnType<typeof setTimeout> | null = null
 let isSaving = false
@@ -41,21 +41,21 @@ export function writeStored(key: string, value: unknown): void {
   const text = value === undefined ? null : JSON.stringify(value)
   if ((texts.get(key) ?? null) === text) return
   setText(key, text)
-  unsaved.set(key, text)
+  unsavedChanges.set(key, text)
   if (isPageClosing) saveBeforeClose()
-  else timer ??= setTimeout(saveRepeatedly)
+  else timer ??= setTimeout(savePeriodically)
 }
 
 /** Applies values from the back end. Ignores a value if the UI has an unsaved change for the same key. */
-export function receiveStored(received: StoredTexts): void {
-  for (const [key, text] of Object.entries(received)) if (!unsaved.has(key)) setText(key, text)
+export function receiveStored(receivedTexts: StoredTexts): void {
+  for (const [key, text] of Object.entries(receivedTexts)) if (!unsavedChanges.has(key)) setText(key, text)
 }
 
 /** Sets the function that saves changes, and saves all unsaved changes. */
 export function connectStorage(saveTexts: SaveTexts): void {
   save = saveTexts
   restoreUnsaved()
-  if (unsaved.size > 0) void saveChanges()
+  if (unsavedChanges.size > 0) void saveChanges()
 }
 
 function setText(key: string, text: string | null): void {
@@ -63,31 +63,31 @@ function setText(key: string, text: string | null): void {
   else texts.set(key, text)
 }
 
-function saveRepeatedly(): void {
-  const hasWork = unsaved.size > 0 && save !== null
-  timer = hasWork ? setTimeout(saveRepeatedly, SAVE_INTERVAL_MS) : null
-  if (hasWork && !isSaving) void saveChanges()
+function savePeriodically(): void {
+  const canSave = unsavedChanges.size > 0 && save !== null
+  timer = canSave ? setTimeout(savePeriodically, SAVE_INTERVAL_MS) : null
+  if (canSave && !isSaving) void saveChanges()
 }
 
 async function saveChanges(): Promise<void> {
   if (save === null) return
-  const sent = new Map(unsaved)
+  const sentChanges = new Map(unsavedChanges)
   isSaving = true
-  const isDone = await save(Object.fromEntries(sent))
+  const isSaved = await save(Object.fromEntries(sentChanges))
   isSaving = false
-  if (!isDone)
-    save = null // the next connection sends the changes again
-  else for (const [key, text] of sent) if (unsaved.get(key) === text) unsaved.delete(key)
+  if (!isSaved)
+    save = null // The changes are sent again after reconnecting.
+  else for (const [key, text] of sentChanges) if (unsavedChanges.get(key) === text) unsavedChanges.delete(key)
 }
 
 /**
- * Sends the unsaved changes and also writes them to the session storage, because the back end may not receive the last
- * message of a closing window.
+ * Sends the unsaved changes and also writes them to the session storage, because the back end might not receive the
+ * last message of a closing window.
  */
 function saveBeforeClose(): void {
-  if (unsaved.size === 0) return
+  if (unsavedChanges.size === 0) return
   try {
-    sessionStorage.setItem(UNSAVED_KEY, JSON.stringify([...unsaved]))
+    sessionStorage.setItem(UNSAVED_KEY, JSON.stringify([...unsavedChanges]))
   } catch {
     // The session storage is full or blocked. The changes are still sent to the back end.
   }
@@ -96,16 +96,16 @@ function saveBeforeClose(): void {
 
 function restoreUnsaved(): void {
   try {
-    const stored: unknown = JSON.parse(sessionStorage.getItem(UNSAVED_KEY) ?? '[]')
+    const storedChanges: unknown = JSON.parse(sessionStorage.getItem(UNSAVED_KEY) ?? '[]')
     sessionStorage.removeItem(UNSAVED_KEY)
-    for (const [key, text] of stored as [string, string | null][]) {
+    for (const [key, text] of storedChanges as [string, string | null][]) {
       // The cast is safe, because only `saveBeforeClose` writes this entry.
-      if (unsaved.has(key)) continue
-      unsaved.set(key, text)
+      if (unsavedChanges.has(key)) continue
+      unsavedChanges.set(key, text)
       setText(key, text)
     }
   } catch {
-    // The session storage is blocked or invalid. Only the values from the back end are used.
+    // The session storage is blocked, or the stored entry is invalid. Only the values from the back end are used.
   }
 }
 
@@ -119,7 +119,7 @@ if (typeof window !== 'undefined') {
   })
 }
 
-/** A parser for `readStored`. */
+/** A parser to pass to `readStored`, like the other `as…` functions below. Returns null for a value of another type. */
 export function asNumber(value: unknown): number | null {
   return typeof value === 'number' && Number.isFinite(value) ? value : null
 }

@@ -1,4 +1,4 @@
-/** Returns the current time. */
+/** Returns the current time in milliseconds since the epoch. */
 export function nowMs(): number {
   return Date.now()
 }

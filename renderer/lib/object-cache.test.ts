@@ -3,11 +3,11 @@ import { createObjectCache } from './object-cache.ts'
 
 describe('createObjectCache', () => {
   it('returns the cached object while its properties are unchanged', () => {
-    const keep = createObjectCache<{ readonly name: string; readonly size: number }>()
+    const memoize = createObjectCache<{ readonly name: string; readonly size: number }>()
     const key = {}
-    const first = keep(key, { name: 'orders', size: 1 })
-    expect(keep(key, { name: 'orders', size: 1 })).toBe(first)
-    expect(keep(key, { name: 'orders', size: 2 })).toEqual({ name: 'orders', size: 2 })
-    expect(keep({}, { name: 'orders', size: 2 })).not.toBe(keep(key, { name: 'orders', size: 2 }))
+    const first = memoize(key, { name: 'orders', size: 1 })
+    expect(memoize(key, { name: 'orders', size: 1 })).toBe(first)
+    expect(memoize(key, { name: 'orders', size: 2 })).toEqual({ name: 'orders', size: 2 })
+    expect(memoize({}, { name: 'orders', size: 2 })).not.toBe(memoize(key, { name: 'orders', size: 2 }))
   })
 })

@@ -1,13 +1,13 @@
 /**
- * Returns a function that stores one object per key. If a new object has the same properties as the stored object,
- * the function returns the stored object. Lists use this function for their rows, so that a refresh renders only
- * changed rows.
+ * Returns a function that caches one object per key. If a new object is shallowly equal to the cached one, the function
+ * returns the cached object. Tables use it to keep the identity of their rows, so that a refresh re-renders only the
+ * rows that changed.
  */
 export function createObjectCache<T extends object>(): (key: object, next: T) => T {
   const objects = new WeakMap<object, T>()
   return (key, next) => {
-    const cached = objects.get(key)
-    if (cached !== undefined && hasSameProperties(cached, next)) return cached
+    const cachedObject = objects.get(key)
+    if (cachedObject !== undefined && hasSameProperties(cachedObject, next)) return cachedObject
     objects.set(key, next)
     return next
   }

@@ -3,7 +3,7 @@ import { probableTimeOf, timestampAsText } from './record-time.ts'
 
 const AT_MS = Date.parse('2023-11-14T22:13:20.123Z')
 
-describe('timestamps of records', () => {
+describe('record timestamps', () => {
   it.each([
     ['a timestamp in milliseconds', AT_MS, null],
     ['the last day of 9999', Date.parse('9999-12-31T23:59:59.999Z'), null],
@@ -16,11 +16,11 @@ describe('timestamps of records', () => {
       '9223372036854775807',
       { unit: 'nanoseconds', timestampMs: Date.parse('2262-04-11T23:47:16.854Z') },
     ],
-  ])('have their unit guessed correctly: %s', (_what, time, expected) => {
+  ])('probableTimeOf guesses the unit, or returns null, for %s', (_what, time, expected) => {
     expect(probableTimeOf(time)).toEqual(expected)
   })
 
-  it('are copied as an ISO date if they are milliseconds, and as the raw number otherwise', () => {
+  it('timestampAsText returns an ISO date for milliseconds, and the raw number otherwise', () => {
     const times = [AT_MS, '1700000000123456789', -1, '-9223372036854775808']
     expect(times.map(timestampAsText)).toEqual([
       '2023-11-14T22:13:20.123Z',

@@ -15,16 +15,19 @@ export interface ProbableTime {
 
 /** Returns the probable unit and date of a timestamp that is too large for milliseconds; null for other timestamps. */
 export function probableTimeOf(time: RecordTime): ProbableTime | null {
-  const approximate = Number(time)
-  if (approximate <= LAST_PLAUSIBLE_MS) return null
-  const isMicroseconds = approximate <= LAST_PLAUSIBLE_MS * 1_000
+  const approximateValue = Number(time)
+  if (approximateValue <= LAST_PLAUSIBLE_MS) return null
+  const isMicroseconds = approximateValue <= LAST_PLAUSIBLE_MS * 1_000
   return {
     unit: isMicroseconds ? 'microseconds' : 'nanoseconds',
     timestampMs: Number(BigInt(time) / (isMicroseconds ? 1_000n : 1_000_000n)),
   }
 }
 
-/** Returns the text to copy: an ISO date, or the number if it is not in milliseconds. */
+/**
+ * Formats a timestamp for the clipboard: as an ISO date, or as the raw number if it is negative or too large for
+ * milliseconds.
+ */
 export function timestampAsText(time: RecordTime): string {
   return Number(time) < 0 || probableTimeOf(time) !== null
     ? String(time)

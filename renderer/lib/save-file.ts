@@ -1,4 +1,4 @@
-/** Lets the browser or Electron save a file. */
+/** Saves `content` as a file by starting a download in the browser or in Electron. */
 export function saveFile(name: string, content: BlobPart): void {
   const url = URL.createObjectURL(new Blob([content]))
   const link = document.createElement('a')

@@ -9,10 +9,10 @@ export interface FeaturePage {
   readonly title: (params: PageParams) => string
   readonly icon: ReactNode
   /**
-   * True for the detail page of a resource, such as a topic or a group. It opens in a preview tab, which the next
-   * detail page replaces unless the user chooses "Keep open".
+   * True for the detail page of a resource, such as a topic or a group. Such a page opens in a preview tab. The next
+   * detail page replaces the preview tab, unless the user chooses "Keep open".
    */
-  readonly isObject?: boolean
+  readonly isDetailPage?: boolean
 }
 
 /** An entry of the side bar. It is highlighted on every page of its feature. */
@@ -21,9 +21,9 @@ export interface NavItem {
   readonly icon: ReactNode
   readonly order: number
   readonly target: (connectionId: string) => Target
-  /** A count or a state next to the label. */
+  /** Renders a count or a status indicator next to the label. */
   readonly Badge?: FunctionComponent
-  /** True if the page does not depend on the connection. The entry is then below the divider. */
+  /** True if the page does not depend on the connection. The side bar shows such entries below its divider. */
   readonly isGlobal?: boolean
 }
 
@@ -39,23 +39,26 @@ export interface Command {
   /** Additional search terms for the action. */
   readonly keywords?: string
   readonly shortcut?: string
-  /** True for an action on one object, such as a broker. It ranks below general actions that match equally well. */
-  readonly isForOneObject?: boolean
+  /**
+   * True if the action applies to one specific resource, such as a broker. In search results, such an action ranks
+   * below general actions that match equally well.
+   */
+  readonly isForOneResource?: boolean
   /** Null when the command is available. */
   readonly disabledReason?: string | null
-  /** Runs the action, or lets the user select the object of the action. */
-  readonly run: (() => void) | ObjectChoice
+  /** Either the function that runs the action, or a `ResourceChoice` if the user must first select a resource. */
+  readonly run: (() => void) | ResourceChoice
 }
 
-/** Asks the user to pick the target of an action, such as the topic for “Produce to topic…”. */
-export interface ObjectChoice {
-  /** The palette offers the current connection's targets of this kind, such as `Topic`. */
+/** Asks the user to pick the resource that an action applies to, such as the topic for “Produce to topic…”. */
+export interface ResourceChoice {
+  /** The `PaletteTarget.kind` to choose from, such as `Topic`. Only targets of the current connection are offered. */
   readonly kind: string
-  /** Receives the label of the selected object. */
+  /** Receives the label of the selected resource. */
   readonly onChoose: (label: string) => void
 }
 
-/** A named object that the command palette can open. */
+/** A named resource, such as a topic, that the command palette can open. */
 export interface PaletteTarget {
   readonly id: string
   readonly label: string
@@ -84,7 +87,7 @@ export interface Feature {
   readonly navItem?: NavItem
   /** The Messages tab on the topic page. At most one feature provides this tab. */
   readonly MessagesTab?: FunctionComponent<MessagesTabProps>
-  /** The offset reset on the group page. At most one feature provides this view. */
+  /** The view for resetting offsets on the consumer group page. At most one feature provides this view. */
   readonly OffsetReset?: FunctionComponent<OffsetResetProps>
   /** A React hook that runs while the command palette is open. */
   readonly useCommands?: (context: CommandContext) => readonly Command[]

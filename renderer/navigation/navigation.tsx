@@ -4,10 +4,10 @@ import { type ComponentPropsWithRef, type MouseEvent, useCallback, useMemo } fro
 import type { z } from 'zod'
 import { useCellTabIndex } from '../ui/data-table/in-grid.ts'
 import type { PageParams, PageSearch, Target } from './routes.ts'
-import { openBackgroundTab, openTabHref } from './tab-store.ts'
+import { findOpenTabHref, openBackgroundTab } from './tab-store.ts'
 
 export interface CurrentPage {
-  /** The path with `$` before its parameters, or `/` if no page matches. */
+  /** The route pattern, such as `/c/$connectionId/topics`, or `/` if no page matches. */
   readonly pathPattern: string
   readonly params: PageParams
   readonly search: PageSearch
@@ -22,12 +22,13 @@ export function useCurrentPage(): CurrentPage {
   const location = useRouterState({ select: (state) => state.location })
   const match = useRouterState({ select: (state) => state.matches.at(-1) })
   return useMemo(() => {
-    // While a page loads, `location` is already the URL of the new page. `match` is the visible page.
+    // While a page loads, `location` is already the URL of the new page. `match` still describes the page that is
+    // visible.
     const path = decodePath(match?.pathname ?? location.pathname)
     const isSettled = path === decodePath(location.pathname)
     return {
       pathPattern: match?.fullPath ?? '/',
-      params: { ...(match?.params as PageParams | undefined) }, // all parameters of the routes are path segments
+      params: { ...(match?.params as PageParams | undefined) }, // route parameters are path segments, so they are strings
       search: isSettled ? location.search : {},
       href: isSettled ? location.href : path,
       path,
@@ -36,7 +37,10 @@ export function useCurrentPage(): CurrentPage {
   }, [location, match])
 }
 
-/** The router encodes spaces and accents in the path of a match, but not in the path of the location. */
+/**
+ * The router percent-encodes spaces and accents in `match.pathname` but not in `location.pathname`, so paths are
+ * decoded before they are compared.
+ */
 function decodePath(path: string): string {
   try {
     return decodeURI(path.replaceAll('%25', '%2525'))
@@ -46,7 +50,7 @@ function decodePath(path: string): string {
 }
 
 /** Returns the part of the URL after `#`, even if no page has this URL. */
-export function useAddress(): string {
+export function useHref(): string {
   return useRouterState({ select: (state) => state.location.href })
 }
 
@@ -67,13 +71,16 @@ export function useOpenPage(): OpenPage {
   )
 }
 
-/** Like `useOpenPage`, but a target without search parameters shows its open tab as the user left it. */
+/**
+ * Like `useOpenPage`. However, if the target has no search parameters and is already open in a tab, that tab keeps its
+ * current search parameters.
+ */
 export function useSwitchToPage(): (target: Target) => void {
   const navigate = useNavigate()
   const openPage = useOpenPage()
   return useCallback(
     (target) => {
-      const href = Object.keys(target.search).length === 0 ? openTabHref(target) : null
+      const href = Object.keys(target.search).length === 0 ? findOpenTabHref(target) : null
       if (href === null) openPage(target)
       else void navigate({ href })
     },
@@ -93,23 +100,23 @@ export type SearchChange<S extends z.ZodObject> = {
 export function useSearchState<S extends z.ZodObject>(
   schema: S,
 ): readonly [z.output<S>, (change: SearchChange<S>) => void] {
-  const raw = useRouterState({ select: (state) => state.location.search as PageSearch })
+  const rawSearch = useRouterState({ select: (state) => state.location.search as PageSearch })
   const navigate = useNavigate()
-  const value = useMemo(() => schema.parse(raw), [schema, raw])
-  const set = useCallback(
+  const value = useMemo(() => schema.parse(rawSearch), [schema, rawSearch])
+  const setSearch = useCallback(
     (change: SearchChange<S>) => {
       void navigate({
         to: '.',
-        search: (current: PageSearch) => withoutEmpty({ ...current, ...change }),
+        search: (current: PageSearch) => withoutEmptyValues({ ...current, ...change }),
         replace: true,
       })
     },
     [navigate],
   )
-  return [value, set]
+  return [value, setSearch]
 }
 
-function withoutEmpty(search: PageSearch): PageSearch {
+function withoutEmptyValues(search: PageSearch): PageSearch {
   return Object.fromEntries(Object.entries(search).filter(([, value]) => value !== undefined && value !== ''))
 }
 
@@ -120,8 +127,8 @@ export interface PageLinkProps extends Omit<ComponentPropsWithRef<'a'>, 'href'> 
 }
 
 /**
- * A link to a page. Ctrl-click, Cmd-click and middle click open the page in a background tab. In a table, the Tab key
- * skips the link.
+ * A link to a page. Ctrl-click, Cmd-click and middle click open the page in a background tab. Inside a table, the link
+ * is not in the keyboard tab order.
  */
 export function PageLink({ to, keepsTabState = false, onClick, ...rest }: PageLinkProps) {
   const router = useRouter()

@@ -9,8 +9,8 @@ import { onTabClosed } from './tab-store.ts'
 
 export { onTabClosed }
 
-/** The values of each tab. The keys are the path of the tab and the name of the value. */
-const pages = new Map<string, Map<string, unknown>>()
+/** The state of all tabs, by tab path and then by value name. */
+const statesByPath = new Map<string, Map<string, unknown>>()
 const listeners = new Set<() => void>()
 const removalListeners = new Set<(path: string) => void>()
 
@@ -22,11 +22,11 @@ const removalListeners = new Set<(path: string) => void>()
 export function usePageState<T>(
   name: string,
   initial: T,
-  parse?: (stored: unknown) => T | null,
+  parse?: (storedValue: unknown) => T | null,
 ): [T, (next: T) => void] {
   const { path } = useCurrentPage()
-  const first = useRef({ initial, parse })
-  const value = useSyncExternalStore(subscribe, () => readPageState(path, name, first.current))
+  const initialOptions = useRef({ initial, parse })
+  const value = useSyncExternalStore(subscribe, () => readPageState(path, name, initialOptions.current))
   const isStored = parse !== undefined
   const setValue = useCallback(
     (next: T) => writePageState(path, name, { value: next, isStored }),
@@ -35,19 +35,24 @@ export function usePageState<T>(
   return [value, setValue]
 }
 
-/** Returns a value of a tab. The first call reads the stored value. */
+/** Returns a named state value of the tab at `path`. The first call loads the persisted value, if there is one. */
 export function readPageState<T>(
   path: string,
   name: string,
-  { initial, parse }: { readonly initial: T; readonly parse?: ((stored: unknown) => T | null) | undefined },
+  {
+    initial,
+    parse,
+  }: { readonly initial: T; readonly parse?: ((storedValue: unknown) => T | null) | undefined },
 ): T {
-  const values = valuesOf(path)
+  const values = getOrCreateTabState(path)
   if (!values.has(name)) {
-    const stored =
-      parse === undefined ? null : readStored(keyOf(path), (all) => parse(Reflect.get(Object(all), name)))
-    values.set(name, stored ?? initial)
+    const storedValue =
+      parse === undefined
+        ? null
+        : readStored(storageKeyOf(path), (storedValues) => parse(Reflect.get(Object(storedValues), name)))
+    values.set(name, storedValue ?? initial)
   }
-  return values.get(name) as T // each name is used with one type
+  return values.get(name) as T // callers always use the same type for a name
 }
 
 export function writePageState(
@@ -55,17 +60,17 @@ export function writePageState(
   name: string,
   { value, isStored }: { readonly value: unknown; readonly isStored: boolean },
 ): void {
-  const values = valuesOf(path)
+  const values = getOrCreateTabState(path)
   if (Object.is(values.get(name), value)) return
   values.set(name, value)
   if (isStored) storePageState(path, name, value)
   for (const listener of listeners) listener()
 }
 
-/** Sets the value that a tab has after a reload. Does not change the current value. */
+/** Persists a value, so that the tab starts with it after a reload. Does not change the value in memory. */
 export function storePageState(path: string, name: string, value: unknown): void {
-  const previous = readStored(keyOf(path), asObject) ?? {}
-  writeStored(keyOf(path), { ...previous, [name]: value })
+  const storedValues = readStored(storageKeyOf(path), asObject) ?? {}
+  writeStored(storageKeyOf(path), { ...storedValues, [name]: value })
 }
 
 /** Like `onTabClosed`, but `listener` can still read the state of the tab. */
@@ -75,8 +80,8 @@ export function beforePageStateRemoved(listener: (path: string) => void): void {
 
 onTabClosed((path) => {
   for (const listener of removalListeners) listener(path)
-  pages.delete(path)
-  writeStored(keyOf(path), undefined)
+  statesByPath.delete(path)
+  writeStored(storageKeyOf(path), undefined)
 })
 
 function subscribe(listener: () => void): () => void {
@@ -84,13 +89,13 @@ function subscribe(listener: () => void): () => void {
   return () => void listeners.delete(listener)
 }
 
-function valuesOf(path: string): Map<string, unknown> {
-  const values = pages.get(path) ?? new Map<string, unknown>()
-  pages.set(path, values)
+function getOrCreateTabState(path: string): Map<string, unknown> {
+  const values = statesByPath.get(path) ?? new Map<string, unknown>()
+  statesByPath.set(path, values)
   return values
 }
 
-function keyOf(path: string): string {
+function storageKeyOf(path: string): string {
   return `page.${path}`
 }
 

@@ -1,6 +1,6 @@
 /**
- * The URLs of pages, and functions that create links to them. If only one feature links to a page, the feature defines
- * the `PageRoute` of this page.
+ * The URLs of pages, and functions that create links to them. A page that only one feature links to is not listed here;
+ * that feature defines its `PageRoute`.
  */
 
 /** The URL of a page. */
@@ -38,7 +38,7 @@ export const pageRoutes = {
   settings: { name: 'settings', path: '/settings' },
 } as const satisfies Record<string, PageRoute>
 
-/** The tabs on the topic page. The URL contains these names. */
+/** The tabs on the topic page. These are the values of the `tab` search parameter. */
 export type TopicTab = 'messages' | 'partitions' | 'configuration' | 'consumers' | 'access'
 
 /** The tabs on the subject page of the schema registry. */
@@ -61,7 +61,7 @@ export const routes = {
     linkTo(pageRoutes.group, { connectionId, groupId }, search),
   schemas: (connectionId: string, search: { readonly dialog?: 'create'; readonly q?: string } = {}): Target =>
     linkTo(pageRoutes.schemas, { connectionId }, search),
-  /** The subject page. `version` selects a version in the tab `versions`. */
+  /** The subject page. `version` selects a version in the `versions` tab. */
   schema: (
     connectionId: string,
     subject: string,
@@ -88,7 +88,7 @@ export function linkTo(route: PageRoute, params: PageParams = {}, search: PageSe
   return { route, params, search }
 }
 
-/** Returns the broker id in a part of the URL, or null. */
-export function brokerIdOf(text: string): number | null {
+/** Parses a broker id from a URL parameter. Returns null if the text is not a valid id. */
+export function parseBrokerId(text: string): number | null {
   return /^\d{1,9}$/.test(text) ? Number(text) : null
 }

@@ -25,24 +25,24 @@ describe('visitTab', () => {
     expect(paths(visitTab([tab('a'), tab('t1', true)], tab('t2', true), 'a'))).toEqual(['a', 't2'])
   })
 
-  it('does not replace a tab that the user keeps', () => {
+  it('does not replace a preview tab after the user chose “Keep open”', () => {
     const tabs = keepTab([tab('t1', true)], 't1')
     expect(paths(visitTab(tabs, tab('t2', true), 't1'))).toEqual(['t1', 't2'])
   })
 
   it('removes the first tab if there are more than MAX_TABS', () => {
-    const full = Array.from({ length: MAX_TABS }, (_, index) => tab(`t${index}`))
-    const tabs = visitTab(full, tab('one-more'), null)
+    const fullTabList = Array.from({ length: MAX_TABS }, (_, index) => tab(`t${index}`))
+    const tabs = visitTab(fullTabList, tab('one-more'), null)
     expect(tabs.length).toBe(MAX_TABS)
     expect(paths(tabs)[0]).toBe('t1')
   })
 })
 
 describe('closeTab', () => {
-  it('returns the next tab, or the last tab if the closed tab was the last', () => {
-    expect(closeTab([tab('a'), tab('b'), tab('c')], 'b').next?.path).toBe('c')
-    expect(closeTab([tab('a'), tab('b')], 'b').next?.path).toBe('a')
-    expect(closeTab([tab('a')], 'a').next).toBeNull()
+  it('returns the next tab, or the previous tab if the closed tab was the last one', () => {
+    expect(closeTab([tab('a'), tab('b'), tab('c')], 'b').nextTab?.path).toBe('c')
+    expect(closeTab([tab('a'), tab('b')], 'b').nextTab?.path).toBe('a')
+    expect(closeTab([tab('a')], 'a').nextTab).toBeNull()
   })
 })
 

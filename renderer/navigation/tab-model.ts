@@ -2,7 +2,7 @@
 import type { PageParams } from './routes.ts'
 
 export interface OpenTab {
-  /** The path without search parameters. There is one tab per page or object. */
+  /** The path without search parameters. There is at most one tab for each path. */
   readonly path: string
   /** The path with search parameters. */
   readonly href: string
@@ -15,10 +15,14 @@ export interface OpenTab {
 
 export type TabList = readonly OpenTab[]
 
-/** Maximum number of tabs. Above this limit, a new tab closes the first tab of the list. */
+/** Maximum number of tabs. If a new tab exceeds this limit, the first tab in the list is closed. */
 export const MAX_TABS = 24
 
-/** Updates the tab of the opened page. If the page has no tab, adds a tab after the tab with the path `afterPath`. */
+/**
+ * Returns the tab list after the user navigates to `tab`. If a tab with the same path is open, its URL is updated.
+ * Otherwise the new tab replaces the preview tab (if it is a preview itself), or is inserted after the tab at
+ * `afterPath`.
+ */
 export function visitTab(tabs: TabList, tab: OpenTab, afterPath: string | null): TabList {
   const index = tabs.findIndex(({ path }) => path === tab.path)
   const openTab = tabs[index]
@@ -30,7 +34,7 @@ export function visitTab(tabs: TabList, tab: OpenTab, afterPath: string | null):
   if (previewIndex >= 0) return tabs.with(previewIndex, tab)
   const afterIndex = tabs.findIndex(({ path }) => path === afterPath)
   const insertIndex = afterIndex < 0 ? tabs.length : afterIndex + 1
-  return withinLimit(tabs.toSpliced(insertIndex, 0, tab), tab.path)
+  return enforceTabLimit(tabs.toSpliced(insertIndex, 0, tab), tab.path)
 }
 
 /** Turns a preview tab into a permanent tab. */
@@ -38,18 +42,18 @@ export function keepTab(tabs: TabList, path: string): TabList {
   return tabs.map((tab) => (tab.path === path && tab.isPreview ? { ...tab, isPreview: false } : tab))
 }
 
-export interface ClosedTab {
+export interface CloseTabResult {
   readonly tabs: TabList
-  /** The tab to show next; null if no tab is left. */
-  readonly next: OpenTab | null
+  /** The tab to show next; null if the last tab was closed. */
+  readonly nextTab: OpenTab | null
 }
 
-export function closeTab(tabs: TabList, path: string): ClosedTab {
+export function closeTab(tabs: TabList, path: string): CloseTabResult {
   const index = tabs.findIndex((tab) => tab.path === path)
   const remainingTabs = tabs.filter((tab) => tab.path !== path)
   return {
     tabs: remainingTabs,
-    next: remainingTabs[Math.min(Math.max(0, index), remainingTabs.length - 1)] ?? null,
+    nextTab: remainingTabs[Math.min(Math.max(0, index), remainingTabs.length - 1)] ?? null,
   }
 }
 
@@ -74,7 +78,7 @@ export function parseTabs(value: unknown, isPage: (name: string) => boolean): Ta
   })
 }
 
-function withinLimit(tabs: TabList, keptPath: string): TabList {
+function enforceTabLimit(tabs: TabList, keptPath: string): TabList {
   if (tabs.length <= MAX_TABS) return tabs
   const index = tabs.findIndex((tab) => tab.path !== keptPath)
   return tabs.toSpliced(index, 1)
@@ -84,6 +88,6 @@ function isParams(value: unknown): value is PageParams {
   return (
     typeof value === 'object' &&
     value !== null &&
-    Object.values(value).every((part) => typeof part === 'string')
+    Object.values(value).every((param) => typeof param === 'string')
   )
 }

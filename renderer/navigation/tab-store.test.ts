@@ -1,14 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { deactivateTab, tabStore, visitPage } from './tab-store.ts'
 
-const topics = { page: 'topics', params: {}, href: '/c/local/topics', path: '/c/local/topics' } as const
+const topicsTab = { page: 'topics', params: {}, href: '/c/local/topics', path: '/c/local/topics' } as const
 
 beforeEach(() => tabStore.set({ connectionId: '', tabs: [], activePath: null, closedTabs: [] }))
 
 describe('tabStore', () => {
   it('makes the visited page the active tab', () => {
-    visitPage(topics, false)
-    expect(tabStore.get()).toMatchObject({ activePath: topics.path, tabs: [{ page: 'topics' }] })
+    visitPage(topicsTab, false)
+    expect(tabStore.get()).toMatchObject({ activePath: topicsTab.path, tabs: [{ page: 'topics' }] })
   })
 
   it.each([
@@ -16,13 +16,13 @@ describe('tabStore', () => {
     ['?dialog=create&filter=a', '?filter=a'],
     ['?filter=a&dialog=create', '?filter=a'],
     ['?filter=dialog', '?filter=dialog'],
-  ])('strips the dialog parameter when it stores %j', (search, kept) => {
-    visitPage({ ...topics, href: topics.href + search }, false)
-    expect(tabStore.get().tabs[0]?.href).toBe(topics.href + kept)
+  ])('removes the `dialog` parameter when it stores the query string %j', (search, expectedSearch) => {
+    visitPage({ ...topicsTab, href: topicsTab.href + search }, false)
+    expect(tabStore.get().tabs[0]?.href).toBe(topicsTab.href + expectedSearch)
   })
 
   it('has no active tab if the URL matches no page, and keeps the open tabs', () => {
-    visitPage(topics, false)
+    visitPage(topicsTab, false)
     deactivateTab()
     expect(tabStore.get()).toMatchObject({ activePath: null, tabs: [{ page: 'topics' }] })
   })

@@ -36,8 +36,11 @@ export function loadTabs(connectionId: string, isPage: (name: string) => boolean
   tabStore.set({ connectionId, tabs, activePath: null, closedTabs: [] })
 }
 
-/** Returns the URL that the open tab of this page shows, or null. The tab can belong to another connection. */
-export function openTabHref({ route, params }: Target): string | null {
+/**
+ * Returns the current URL of the open tab for a link target, or null if no such tab is open. The tab can belong to
+ * another connection.
+ */
+export function findOpenTabHref({ route, params }: Target): string | null {
   const state = tabStore.get()
   const connectionId = params['connectionId'] ?? state.connectionId
   const tabs =
@@ -50,24 +53,24 @@ export function openTabHref({ route, params }: Target): string | null {
 }
 
 /** Storage key of the URL of the last visited page. */
-const LAST_ADDRESS_KEY = 'address.last'
+const LAST_HREF_KEY = 'address.last'
 
 /** The URL to open after a restart, or null. */
-export function lastAddress(): string | null {
-  return readStored(LAST_ADDRESS_KEY, asText)
+export function lastVisitedHref(): string | null {
+  return readStored(LAST_HREF_KEY, asText)
 }
 
-export function visitPage(page: VisitedPage, isObject: boolean): void {
+export function visitPage(page: VisitedPage, isDetailPage: boolean): void {
   const href = withoutDialog(page.href)
-  writeStored(LAST_ADDRESS_KEY, href)
+  writeStored(LAST_HREF_KEY, href)
   updateTabs((state) => ({
     ...state,
-    tabs: visitTab(state.tabs, { ...page, href, isPreview: isObject }, state.activePath),
+    tabs: visitTab(state.tabs, { ...page, href, isPreview: isDetailPage }, state.activePath),
     activePath: page.path,
   }))
 }
 
-/** Removes the parameter `dialog`, so that a tab does not open a dialog again when the user returns to it. */
+/** Removes the `dialog` parameter, so that the dialog does not reopen when the user returns to the tab. */
 function withoutDialog(href: string): string {
   return href.replace(/([?&])dialog=[^&]*&?/, '$1').replace(/[?&]$/, '')
 }
@@ -89,19 +92,19 @@ export function keepTabOpen(path: string): void {
 }
 
 /**
- * Closes a tab. If the tab was active, returns the tab to show next, or null if no tab is left. Otherwise returns
- * undefined.
+ * Closes a tab. If the tab was active, returns the tab to show next, or null if no tabs remain. If it was not active,
+ * returns undefined.
  */
 export function closeOpenTab(path: string): OpenTab | null | undefined {
   const state = tabStore.get()
-  const tab = state.tabs.find((open) => open.path === path)
+  const tab = state.tabs.find((openTab) => openTab.path === path)
   if (tab === undefined) return undefined
-  const { tabs, next } = closeTab(state.tabs, path)
+  const { tabs, nextTab } = closeTab(state.tabs, path)
   updateTabs(() => ({ ...state, tabs, closedTabs: [...state.closedTabs, tab].slice(-MAX_CLOSED_TABS) }))
-  return state.activePath === path ? next : undefined
+  return state.activePath === path ? nextTab : undefined
 }
 
-/** Reopens the last closed tab. */
+/** Removes the most recently closed tab from `closedTabs` and returns it, so that the caller can navigate to it. */
 export function reopenTab(): OpenTab | null {
   const { closedTabs } = tabStore.get()
   const tab = closedTabs.at(-1) ?? null
@@ -117,13 +120,13 @@ export function onTabClosed(listener: (path: string) => void): () => void {
   return () => void closeListeners.delete(listener)
 }
 
-function updateTabs(next: (state: TabState) => TabState): void {
-  const before = tabStore.get().tabs
-  tabStore.update(next)
+function updateTabs(update: (state: TabState) => TabState): void {
+  const previousTabs = tabStore.get().tabs
+  tabStore.update(update)
   const { connectionId, tabs } = tabStore.get()
   if (connectionId !== '') writeStored(`tabs.${connectionId}`, tabs)
   const openPaths = new Set(tabs.map(({ path }) => path))
-  for (const { path } of before) {
+  for (const { path } of previousTabs) {
     if (!openPaths.has(path)) for (const listener of closeListeners) listener(path)
   }
 }

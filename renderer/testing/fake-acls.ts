@@ -1,30 +1,30 @@
 import type { AppClient } from '#contract'
-import { type Acl, kafkaName, resourceText } from '#contract/acls'
+import { type Acl, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ChangePreview, ClusterChange } from '#contract/changes'
 import type { FakeContext } from './fake-context.ts'
 
 const acl = (
-  principal: string,
+  userName: string,
   operation: Acl['operation'],
   resourceName: string,
-  change: Partial<Acl> = {},
+  overrides: Partial<Acl> = {},
 ): Acl => ({
-  principal: `User:${principal}`,
+  principal: `User:${userName}`,
   host: '*',
   permission: 'ALLOW',
   operation,
   resourceType: 'TOPIC',
   pattern: 'LITERAL',
   resourceName,
-  ...change,
+  ...overrides,
 })
 
-const DENIAL = acl('billing', 'READ', 'orders.eu', { permission: 'DENY' })
+const DENY_ACL = acl('billing', 'READ', 'orders.eu', { permission: 'DENY' })
 
 const ACLS: readonly Acl[] = [
   acl('billing', 'READ', 'orders', { pattern: 'PREFIXED' }),
   acl('billing', 'READ', 'billing', { resourceType: 'GROUP' }),
-  DENIAL,
+  DENY_ACL,
   acl('checkout', 'WRITE', 'orders'),
   acl('checkout', 'WRITE', 'checkout-', { resourceType: 'TRANSACTIONAL_ID', pattern: 'PREFIXED' }),
   acl('deploy', 'ALTER', 'kafka-cluster', { resourceType: 'CLUSTER', host: '10.0.0.4' }),
@@ -33,7 +33,10 @@ const ACLS: readonly Acl[] = [
   acl('*', 'WRITE', 'clicks'),
 ]
 
-/** Every permission check gets the same fixed answer, because the real authorizer runs only in the back end. */
+/**
+ * A fake ACL service. Every permission check returns the same result, because the real authorizer runs only in the back
+ * end.
+ */
 export function fakeAcls({ cluster, simulateRequest }: FakeContext): AppClient['acls'] {
   return {
     list: async (_, options) => {
@@ -48,13 +51,13 @@ export function fakeAcls({ cluster, simulateRequest }: FakeContext): AppClient['
     },
     matrix: async ({ question: { principals, names } }) =>
       principals.map((principal) => ({ principal, isSuperUser: false, cells: names.map(() => []) })),
-    ask: async (_, options) => {
+    checkAccess: async (_, options) => {
       await simulateRequest(options?.signal)
       return {
         isAllowed: false,
         decidedBy: 'deny',
         isSuperUser: false,
-        denying: DENIAL,
+        denying: DENY_ACL,
         allowing: ACLS[0] ?? null,
         hasAcls: true,
         allowsWithoutAcl: false,
@@ -65,19 +68,19 @@ export function fakeAcls({ cluster, simulateRequest }: FakeContext): AppClient['
 
 export function describeAclChange({
   type,
-  acl: changed,
+  acl: changedAcl,
 }: Extract<ClusterChange, { acl: Acl }>): Omit<ChangePreview, 'target'> {
-  const permission = kafkaName(changed.permission)
+  const permission = toKafkaCliName(changedAcl.permission)
   const isCreation = type === 'createAcl'
   return {
     action: isCreation ? 'Create ACL' : 'Delete ACL',
-    objectName: changed.principal,
-    property: `${kafkaName(changed.operation)} on ${resourceText(changed)}`,
+    objectName: changedAcl.principal,
+    property: `${toKafkaCliName(changedAcl.operation)} on ${resourceText(changedAcl)}`,
     before: isCreation ? null : permission,
     after: isCreation ? permission : 'none',
     consequence: 'Applies immediately.',
     isPermanent: false,
-    command: `kafka-acls.sh --bootstrap-server 127.0.0.1:9092 --allow-principal ${changed.principal}`,
+    command: `kafka-acls.sh --bootstrap-server 127.0.0.1:9092 --allow-principal ${changedAcl.principal}`,
     problem: null,
   }
 }

@@ -5,7 +5,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { nowMs } from '../lib/now.ts'
 import { pauseMs } from './fake-stream.ts'
 
-type Line = readonly [
+type SampleEntry = readonly [
   minutesAgo: number,
   action: string,
   object: string,
@@ -13,7 +13,7 @@ type Line = readonly [
   after: string | null,
 ]
 
-const LINES: readonly Line[] = [
+const SAMPLE_ENTRIES: readonly SampleEntry[] = [
   [2, 'Delete topic', 'scratch.ab-test', 'records=4210332', null],
   [2, 'Add partitions', 'shop.carts.abandoned', 'partitions=6', 'partitions=12'],
   [3, 'Change config', 'analytics.page-views', 'retention.ms=604800000', 'retention.ms=259200000'],
@@ -23,37 +23,39 @@ const LINES: readonly Line[] = [
 ]
 
 export function fakeActivity(): AppClient['activity'] {
-  const entries = LINES.map(([minutesAgo, action, objectName, before, after], index): ActivityEntry => {
-    const isConfig = action === 'Change config'
-    return {
-      id: LINES.length - index,
-      timeMs: nowMs() - minutesAgo * 60_000,
-      connectionId: LOCAL_CONNECTION_ID,
-      kind: action === 'Export' ? 'job' : 'change',
-      action,
-      objectName,
-      before,
-      after,
-      error: index === 3 ? 'Policy: retention.ms is at most 30 days.' : null,
-      command: isConfig
-        ? `kafka-configs.sh --bootstrap-server 127.0.0.1:9092 --alter --entity-type topics --entity-name ${objectName} --add-config ${after}`
-        : null,
-      undo:
-        isConfig && index !== 3
-          ? { type: 'topicConfig', topic: objectName, config: 'retention.ms', value: '604800000' }
+  const entries = SAMPLE_ENTRIES.map(
+    ([minutesAgo, action, objectName, before, after], index): ActivityEntry => {
+      const isConfigChange = action === 'Change config'
+      return {
+        id: SAMPLE_ENTRIES.length - index,
+        timeMs: nowMs() - minutesAgo * 60_000,
+        connectionId: LOCAL_CONNECTION_ID,
+        kind: action === 'Export' ? 'job' : 'change',
+        action,
+        objectName,
+        before,
+        after,
+        error: index === 3 ? 'Policy: retention.ms is at most 30 days.' : null,
+        command: isConfigChange
+          ? `kafka-configs.sh --bootstrap-server 127.0.0.1:9092 --alter --entity-type topics --entity-name ${objectName} --add-config ${after}`
           : null,
-      undoneBy: null,
-    }
-  })
+        undo:
+          isConfigChange && index !== 3
+            ? { type: 'topicConfig', topic: objectName, config: 'retention.ms', value: '604800000' }
+            : null,
+        undoneBy: null,
+      }
+    },
+  )
   return {
     watch: async function* ({ search, show }, call) {
-      const shown = entries.filter(
+      const matchingEntries = entries.filter(
         (entry) =>
           JSON.stringify(entry).toLowerCase().includes(search.toLowerCase()) &&
           (show === 'all' ||
             (show === 'failed' ? entry.error !== null : entry.kind === (show === 'jobs' ? 'job' : 'change'))),
       )
-      yield { entries: shown, matchCount: shown.length, failedCount: 1 }
+      yield { entries: matchingEntries, matchCount: matchingEntries.length, failedCount: 1 }
       await pauseMs(2_000_000_000, call?.signal)
     },
   }

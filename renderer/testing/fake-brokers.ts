@@ -1,5 +1,5 @@
 import type { AppClient } from '#contract'
-import type { ClusterChange, ClusterMap } from '#contract/cluster-map'
+import type { ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
 import { AppError } from '#contract/errors'
 import type { Quorum, QuorumReplica } from '#contract/quorum'
 import { nowMs } from '../lib/now.ts'
@@ -13,30 +13,31 @@ export function fakeBrokers({ cluster, simulateRequest, notifier }: FakeContext)
     summary: async (_, options) => {
       await simulateRequest(options?.signal)
       const partitions = [...cluster.topics.values()].flatMap((topic) => topic.partitions)
-      const controller = cluster.nodes.find(({ state }) => state === 'running')?.id ?? null
+      const controllerId = cluster.nodes.find(({ state }) => state === 'running')?.id ?? null
       return {
         clusterId: cluster.clusterId,
-        controllerId: controller,
+        controllerId,
         topicCount: cluster.topics.size,
         partitionCount: partitions.length,
         leaderlessCount: partitions.filter((partition) => leaderOf(cluster, partition) === -1).length,
         underReplicatedCount: partitions.filter(
-          (partition) => inSyncOf(cluster, partition).length < partition.replicas.length,
+          (partition) => inSyncReplicasOf(cluster, partition).length < partition.replicas.length,
         ).length,
         brokers: cluster.nodes.map((node) => {
-          const ownPartitions = partitions.filter(({ replicas }) => replicas.includes(node.id))
+          const hostedPartitions = partitions.filter(({ replicas }) => replicas.includes(node.id))
           const isUp = node.state === 'running'
           return {
             id: node.id,
             host: '127.0.0.1',
             port: node.port,
             rack: null,
-            isController: node.id === controller,
+            isController: node.id === controllerId,
             isFenced: !isUp,
-            partitionCount: ownPartitions.length,
-            leaderCount: ownPartitions.filter((partition) => leaderOf(cluster, partition) === node.id).length,
-            outOfSyncCount: isUp ? 0 : ownPartitions.length,
-            sizeBytes: isUp ? ownPartitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) : null,
+            partitionCount: hostedPartitions.length,
+            leaderCount: hostedPartitions.filter((partition) => leaderOf(cluster, partition) === node.id)
+              .length,
+            outOfSyncCount: isUp ? 0 : hostedPartitions.length,
+            sizeBytes: isUp ? hostedPartitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) : null,
             diskTotalBytes: isUp ? 512_110_190_592 : null,
             diskUsableBytes: isUp ? 218_402_181_120 : null,
             logDirError: isUp ? null : `Broker ${node.id} does not respond.`,
@@ -46,7 +47,7 @@ export function fakeBrokers({ cluster, simulateRequest, notifier }: FakeContext)
     },
     map: async function* (_, options) {
       await simulateRequest(options?.signal)
-      yield* notifier.watch(() => mapOf(cluster), 60_000, options?.signal)
+      yield* notifier.watch(() => clusterMapOf(cluster), 60_000, options?.signal)
     },
     events: async function* (_, options) {
       await simulateRequest(options?.signal)
@@ -78,11 +79,13 @@ export function isUp(cluster: FakeCluster, id: number): boolean {
   return cluster.nodes.find((node) => node.id === id)?.state === 'running'
 }
 
-export function inSyncOf(cluster: FakeCluster, partition: FakePartition): number[] {
+export function inSyncReplicasOf(cluster: FakeCluster, partition: FakePartition): number[] {
   return partition.replicas.filter((id) => isUp(cluster, id))
 }
 
-/** Returns the id of the first running replica, or -1. */
+/**
+ * Returns the id of the partition leader, which is the first replica whose broker is running, or -1 if there is none.
+ */
 export function leaderOf(cluster: FakeCluster, partition: FakePartition): number {
   return partition.replicas.find((id) => isUp(cluster, id)) ?? -1
 }
@@ -92,7 +95,7 @@ function quorumOf(cluster: FakeCluster): Quorum {
   const replica = (nodeId: number, role: QuorumReplica['role'], lagRecords: number): QuorumReplica => ({
     nodeId,
     role,
-    logEndOffset: METADATA_END - lagRecords,
+    logEndOffset: METADATA_END_OFFSET - lagRecords,
     lagRecords,
     lastFetchMs: nowMs() - (lagRecords === 0 ? 180 : 21_000),
     lastCaughtUpMs: nowMs() - (lagRecords === 0 ? 180 : 64_000),
@@ -100,7 +103,7 @@ function quorumOf(cluster: FakeCluster): Quorum {
   return {
     leaderId,
     leaderEpoch: 7,
-    highWatermark: METADATA_END,
+    highWatermark: METADATA_END_OFFSET,
     replicas: [
       replica(leaderId, 'leader', 0),
       ...cluster.nodes.map(({ id, state }) => replica(id, 'observer', state === 'running' ? 0 : 12)),
@@ -116,11 +119,11 @@ function quorumOf(cluster: FakeCluster): Quorum {
   }
 }
 
-const METADATA_END = 1_482
+const METADATA_END_OFFSET = 1_482
 
 const EVENT_SPACING_MS = 700
 
-const EVENTS: readonly ClusterChange[] = [
+const EVENTS: readonly ClusterEventDetail[] = [
   { kind: 'node', nodeId: 2, change: 'killed' },
   { kind: 'broker', brokerId: 2, change: 'fenced' },
   { kind: 'leader', topic: 'shop.orders', partition: 1, from: 2, to: 3, leaderEpoch: 5, afterMs: 1_742 },
@@ -130,7 +133,7 @@ const EVENTS: readonly ClusterChange[] = [
   { kind: 'inSync', topic: 'shop.orders', partition: 1, from: [1, 3], to: [1, 2, 3] },
 ]
 
-function mapOf(cluster: FakeCluster): ClusterMap {
+function clusterMapOf(cluster: FakeCluster): ClusterMap {
   return {
     atMs: nowMs(),
     brokers: cluster.nodes.map(({ id, state }) => ({ id, rack: null, isDown: state !== 'running' })),
@@ -142,7 +145,7 @@ function mapOf(cluster: FakeCluster): ClusterMap {
         leaderId: leaderOf(cluster, partition),
         leaderEpoch: 4,
         replicas: [...partition.replicas],
-        inSync: inSyncOf(cluster, partition),
+        inSync: inSyncReplicasOf(cluster, partition),
       })),
     })),
     unavailability: null,

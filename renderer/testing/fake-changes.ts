@@ -7,83 +7,86 @@ import type { FakeContext } from './fake-context.ts'
 import { pauseMs } from './fake-stream.ts'
 import { topicOf } from './fake-topics.ts'
 
-const retention = {
+const retentionChange = {
   type: 'topicConfig',
   topic: 'analytics.page-views',
   config: 'retention.ms',
   value: '259200000',
 } satisfies ClusterChange
 
-/** Initially, one valid change of each type and one invalid change are staged. */
+/**
+ * A fake service for staged changes. The plan starts with three valid changes (a topic config, more partitions and a
+ * topic deletion) and one invalid change.
+ */
 export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClient['changes'] {
-  let plan: ClusterChange[] = cluster.topics.has(retention.topic)
+  let plan: ClusterChange[] = cluster.topics.has(retentionChange.topic)
     ? [
-        retention,
+        retentionChange,
         { type: 'addPartitions', topic: 'shop.carts', partitionCount: 12 },
         { type: 'deleteTopic', topic: 'scratch.load-test' },
-        { ...retention, topic: 'shop.customers', value: 'soon' },
+        { ...retentionChange, topic: 'shop.customers', value: 'soon' },
       ]
     : []
   const listeners = new Set<() => void>()
-  const change = (next: ClusterChange[]) => {
-    plan = next
+  const setPlan = (nextPlan: ClusterChange[]) => {
+    plan = nextPlan
     for (const wake of listeners) wake()
     return {}
   }
-  const apply = (item: ClusterChange): string | null => {
-    const { problem } = describe(item)
+  const apply = (change: ClusterChange): string | null => {
+    const { problem } = previewChange(change)
     if (problem !== null) return problem
-    if (!('topic' in item)) return null
-    const topic = topicOf(cluster, item.topic)
-    if (item.type === 'deleteTopic') cluster.topics.delete(item.topic)
-    else if (item.type === 'topicConfig' && item.value === null) topic.overrides.delete(item.config)
-    else if (item.type === 'topicConfig') topic.overrides.set(item.config, item.value ?? '')
+    if (!('topic' in change)) return null
+    const topic = topicOf(cluster, change.topic)
+    if (change.type === 'deleteTopic') cluster.topics.delete(change.topic)
+    else if (change.type === 'topicConfig' && change.value === null) topic.overrides.delete(change.config)
+    else if (change.type === 'topicConfig') topic.overrides.set(change.config, change.value ?? '')
     else
-      for (let partition = topic.partitions.length; partition < item.partitionCount; partition++)
+      for (let partition = topic.partitions.length; partition < change.partitionCount; partition++)
         topic.partitions.push({ partition, replicas: [1, 2, 3], startOffset: 0, endOffset: 0, sizeBytes: 0 })
     return null
   }
-  const describe = (item: ClusterChange): ChangePreview => {
-    if ('acl' in item) return { target: targetOf(item), ...describeAclChange(item) }
-    if ('user' in item || 'entity' in item)
-      throw new AppError('unsupported', 'The preview cannot change users and quotas.')
-    if (!('topic' in item)) return describeSchemaChange(item)
-    const topic = cluster.topics.get(item.topic)
-    const base = { target: targetOf(item), objectName: item.topic, problem: null }
-    switch (item.type) {
+  const previewChange = (change: ClusterChange): ChangePreview => {
+    if ('acl' in change) return { target: targetOf(change), ...describeAclChange(change) }
+    if ('user' in change || 'entity' in change)
+      throw new AppError('unsupported', 'The fake client cannot change users or quotas.')
+    if (!('topic' in change)) return describeSchemaChange(change)
+    const topic = cluster.topics.get(change.topic)
+    const commonFields = { target: targetOf(change), objectName: change.topic, problem: null }
+    switch (change.type) {
       case 'topicConfig':
         return {
-          ...base,
+          ...commonFields,
           action: 'Change config',
-          property: item.config,
-          before: topic?.overrides.get(item.config) ?? '604800000',
-          after: item.value,
+          property: change.config,
+          before: topic?.overrides.get(change.config) ?? '604800000',
+          after: change.value,
           consequence: 'Deletes records above the new limit.',
           isPermanent: true,
-          command: `kafka-configs.sh --bootstrap-server 127.0.0.1:9092 --alter --entity-type topics --entity-name ${item.topic} --add-config ${item.config}=${item.value}`,
-          problem: item.value === 'soon' ? 'Invalid value soon for configuration retention.ms.' : null,
+          command: `kafka-configs.sh --bootstrap-server 127.0.0.1:9092 --alter --entity-type topics --entity-name ${change.topic} --add-config ${change.config}=${change.value}`,
+          problem: change.value === 'soon' ? 'Invalid value soon for configuration retention.ms.' : null,
         }
       case 'addPartitions':
         return {
-          ...base,
+          ...commonFields,
           action: 'Add partitions',
           property: 'partitions',
           before: String(topic?.partitions.length ?? 0),
-          after: String(item.partitionCount),
+          after: String(change.partitionCount),
           consequence: 'Keys move to other partitions. The number cannot be reduced.',
           isPermanent: true,
-          command: `kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --alter --topic ${item.topic} --partitions ${item.partitionCount}`,
+          command: `kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --alter --topic ${change.topic} --partitions ${change.partitionCount}`,
         }
       case 'deleteTopic':
         return {
-          ...base,
+          ...commonFields,
           action: 'Delete topic',
           property: 'records',
           before: '941140',
           after: null,
           consequence: 'Deletes the topic, its records and its configuration.',
           isPermanent: true,
-          command: `kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --delete --topic ${item.topic}`,
+          command: `kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --delete --topic ${change.topic}`,
         }
     }
   }
@@ -91,34 +94,36 @@ export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClien
     plan: async function* (_, call) {
       while (call?.signal?.aborted !== true) {
         yield plan
-        const woken = new AbortController()
-        const wake = () => woken.abort()
+        const wakeController = new AbortController()
+        const wake = () => wakeController.abort()
         listeners.add(wake)
         call?.signal?.addEventListener('abort', wake)
-        await pauseMs(2_000_000_000, woken.signal)
+        await pauseMs(2_000_000_000, wakeController.signal)
         listeners.delete(wake)
       }
     },
     stage: async ({ changes }) => {
       const targets = new Set(changes.map(targetOf))
-      return change([...plan.filter((item) => !targets.has(targetOf(item))), ...changes])
+      return setPlan([...plan.filter((change) => !targets.has(targetOf(change))), ...changes])
     },
-    unstage: async ({ targets }) => change(plan.filter((item) => !targets.includes(targetOf(item)))),
+    unstage: async ({ targets }) => setPlan(plan.filter((change) => !targets.includes(targetOf(change)))),
     preview: async ({ changes }) => {
       await simulateRequest()
-      return changes.map(describe)
+      return changes.map(previewChange)
     },
     apply: async ({ changes }) => {
       await simulateRequest()
-      const results = changes.map(({ change: item }) => {
+      const results = changes.map(({ change }) => {
         const undo: ClusterChange | null =
-          item.type === 'topicConfig' ? { ...item, value: describe(item).before } : null
-        const error = apply(item)
+          change.type === 'topicConfig' ? { ...change, value: previewChange(change).before } : null
+        const error = apply(change)
         const state = error === null ? ('done' as const) : ('failed' as const)
-        return { target: targetOf(item), state, error, undo: error === null ? undo : null }
+        return { target: targetOf(change), state, error, undo: error === null ? undo : null }
       })
-      const done = new Set(results.filter(({ error }) => error === null).map(({ target }) => target))
-      change(plan.filter((item) => !done.has(targetOf(item))))
+      const appliedTargets = new Set(
+        results.filter(({ error }) => error === null).map(({ target }) => target),
+      )
+      setPlan(plan.filter((change) => !appliedTargets.has(targetOf(change))))
       return results
     },
   }
@@ -130,18 +135,18 @@ function targetOf(change: ClusterChange): string {
   return `${change.type}/${objectNameOf(change) ?? ''}${property}`
 }
 
-function describeSchemaChange(item: Extract<ClusterChange, { subject: unknown }>): ChangePreview {
-  const base = {
-    target: targetOf(item),
-    objectName: item.subject ?? 'schema registry',
+function describeSchemaChange(change: Extract<ClusterChange, { subject: unknown }>): ChangePreview {
+  const commonFields = {
+    target: targetOf(change),
+    objectName: change.subject ?? 'schema registry',
     isPermanent: false,
-    command: `curl http://127.0.0.1:8081/subjects/${item.subject ?? ''}`,
+    command: `curl http://127.0.0.1:8081/subjects/${change.subject ?? ''}`,
     problem: null,
   }
-  switch (item.type) {
+  switch (change.type) {
     case 'registerSchema':
       return {
-        ...base,
+        ...commonFields,
         action: 'Register schema',
         property: 'schema',
         before: 'version 2',
@@ -150,30 +155,30 @@ function describeSchemaChange(item: Extract<ClusterChange, { subject: unknown }>
       }
     case 'schemaCompatibility':
       return {
-        ...base,
+        ...commonFields,
         action: 'Change compatibility',
         property: 'compatibility',
         before: 'default, BACKWARD',
-        after: item.level ?? 'default, BACKWARD',
+        after: change.level ?? 'default, BACKWARD',
         consequence: 'Applies to new versions.',
       }
     case 'schemaMode':
       return {
-        ...base,
+        ...commonFields,
         action: 'Change mode',
         property: 'mode',
         before: 'default, READWRITE',
-        after: item.mode ?? 'default, READWRITE',
+        after: change.mode ?? 'default, READWRITE',
         consequence: 'Versions can no longer be registered or deleted.',
       }
     case 'deleteSchema':
     case 'restoreSchema':
       return {
-        ...base,
-        action: item.type === 'deleteSchema' ? 'Delete schema' : 'Restore schema',
+        ...commonFields,
+        action: change.type === 'deleteSchema' ? 'Delete schema' : 'Restore schema',
         property: 'versions',
-        before: item.type === 'deleteSchema' ? '1, 2' : 'deleted',
-        after: item.type === 'deleteSchema' ? null : item.versions.join(', '),
+        before: change.type === 'deleteSchema' ? '1, 2' : 'deleted',
+        after: change.type === 'deleteSchema' ? null : change.versions.join(', '),
         consequence: 'Producers can no longer use the schema. Consumers still can.',
       }
   }

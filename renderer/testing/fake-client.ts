@@ -1,6 +1,6 @@
 /**
- * An `AppClient` for previews and tests. It simulates a cluster in memory and needs no back end. The folder `testing`
- * is not part of the build.
+ * A fake `AppClient` for UI previews and tests. It simulates a cluster in memory and needs no back end. The `testing`
+ * folder is not included in the production build.
  */
 
 import type { AppClient } from '#contract'
@@ -36,14 +36,14 @@ import { fakeTransactions } from './fake-transactions.ts'
 import { fakeUsers } from './fake-users.ts'
 
 export interface FakeClientOptions {
-  /** Creates this number of topics in place of the demo topics. */
+  /** If set, the cluster has this many generated topics instead of the demo topics. */
   readonly topicCount?: number
   readonly isEmpty?: boolean
   /** True if requests to the cluster never finish. */
   readonly isLoading?: boolean
   /** True if requests to the cluster fail. */
   readonly isFailing?: boolean
-  /** Duration of each request. */
+  /** The simulated latency of each request. */
   readonly latencyMs?: number
   readonly settings?: Partial<Settings>
 }
@@ -99,7 +99,7 @@ function notReachableError(): AppError {
   )
 }
 
-/** Connections with different kinds, environments and protection modes. */
+/** Connections with different kinds, environments and protection modes (`guard`). */
 const PROFILES: readonly (Omit<ConnectionProfile, 'id' | 'security' | 'savedSecrets'> & {
   readonly id: string
 })[] = [
@@ -146,7 +146,7 @@ const PROFILES: readonly (Omit<ConnectionProfile, 'id' | 'security' | 'savedSecr
 ]
 
 function fakeConnections(context: FakeContext, options: FakeClientOptions): AppClient['connections'] {
-  const stateOf = (id: string): ConnectionState => {
+  const connectionStateOf = (id: string): ConnectionState => {
     const isUp = options.isFailing !== true && id !== 'audit'
     return {
       id: ConnectionId.parse(id),
@@ -173,9 +173,9 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
   )
   return {
     list: async () => [...profiles.values()],
-    duplicate: unsupported,
-    export: unsupported,
-    import: unsupported,
+    duplicate: rejectUnsupported,
+    export: rejectUnsupported,
+    import: rejectUnsupported,
     save: async (input) => {
       const id = ConnectionId.parse(input.id ?? `remote-${profiles.size}`)
       const profile: ConnectionProfile = {
@@ -240,9 +240,9 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
     diagnose: async function* () {
       yield []
     },
-    retry: async ({ connectionId }) => stateOf(connectionId),
+    retry: async ({ connectionId }) => connectionStateOf(connectionId),
     watch: async function* (_, call) {
-      for (const id of profiles.keys()) yield stateOf(id)
+      for (const id of profiles.keys()) yield connectionStateOf(id)
       await pauseMs(2_000_000_000, call?.signal)
     },
   }
@@ -254,7 +254,7 @@ function fakeSettings(initial: Settings): AppClient['settings'] {
   return {
     get: async () => settings,
     update: async (change) => {
-      // Ignore undefined values, because they would remove a setting.
+      // Skip `undefined` values, so that they do not overwrite existing settings.
       settings = {
         ...settings,
         ...Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined)),
@@ -292,7 +292,7 @@ function fakeSystem(): AppClient['system'] {
   }
 }
 
-/** Has no stored state and ignores all changes. */
+/** A fake workspace service that has no saved UI state and ignores all writes. */
 function fakeWorkspace(): AppClient['workspace'] {
   return {
     watch: async function* (_, call) {
@@ -303,6 +303,6 @@ function fakeWorkspace(): AppClient['workspace'] {
   }
 }
 
-function unsupported(): Promise<never> {
-  return Promise.reject(new AppError('unsupported', 'The preview does not support this action.'))
+function rejectUnsupported(): Promise<never> {
+  return Promise.reject(new AppError('unsupported', 'The fake client does not support this action.'))
 }

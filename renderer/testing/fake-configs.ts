@@ -1,17 +1,17 @@
 import type { ConfigEntry } from '#contract/brokers'
 
-type Definition = readonly [name: string, type: string, defaultValue: string, documentation: string]
+type ConfigDefinition = readonly [name: string, type: string, defaultValue: string, documentation: string]
 
-const TOPIC_CONFIGS: readonly Definition[] = [
-  ['cleanup.policy', 'LIST', 'delete', 'The cleanup of old segments: delete, compact, or both.'],
+const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
+  ['cleanup.policy', 'LIST', 'delete', 'How old segments are cleaned up: “delete”, “compact”, or both.'],
   ['compression.gzip.level', 'INT', '-1', 'The compression level for gzip.'],
   [
     'compression.type',
     'STRING',
     'producer',
-    'The compression type of stored batches. With the value “producer”, the broker does not change the compression type.',
+    'The compression type of stored batches. With the value “producer”, the broker keeps the producer’s compression.',
   ],
-  ['delete.retention.ms', 'LONG', '86400000', 'The time for which a compacted topic keeps tombstones.'],
+  ['delete.retention.ms', 'LONG', '86400000', 'How long a compacted topic keeps tombstones.'],
   [
     'file.delete.delay.ms',
     'LONG',
@@ -60,18 +60,18 @@ const TOPIC_CONFIGS: readonly Definition[] = [
     'segment.jitter.ms',
     'LONG',
     '0',
-    'A random delay for new segments, so that not all partitions create segments at the same time.',
+    'The maximum random jitter that is subtracted from segment.ms, so that partitions do not all roll segments at the same time.',
   ],
-  ['segment.ms', 'LONG', '604800000', 'The maximum time until a new segment is created.'],
+  ['segment.ms', 'LONG', '604800000', 'The maximum time until the broker rolls a new segment.'],
   [
     'unclean.leader.election.enable',
     'BOOLEAN',
     'false',
-    'Whether a replica that is not in sync can become the leader. Records can be lost.',
+    'Whether a replica that is not in sync can become the leader. This can cause data loss.',
   ],
 ]
 
-const BROKER_CONFIGS: readonly Definition[] = [
+const BROKER_CONFIGS: readonly ConfigDefinition[] = [
   ['advertised.listeners', 'STRING', '', 'The address that clients use.'],
   [
     'auto.create.topics.enable',
@@ -84,9 +84,9 @@ const BROKER_CONFIGS: readonly Definition[] = [
     'group.initial.rebalance.delay.ms',
     'INT',
     '3000',
-    'The time for which a new group waits for more members before the first rebalance.',
+    'How long a new group waits for more members before the first rebalance.',
   ],
-  ['log.dirs', 'STRING', '/tmp/kafka-logs', 'The directories for the partitions.'],
+  ['log.dirs', 'STRING', '/tmp/kafka-logs', 'The directories that store the partition logs.'],
   ['log.retention.ms', 'LONG', '604800000', 'The maximum age of a segment. A topic can override this value.'],
   ['log.segment.bytes', 'INT', '1073741824', 'The maximum size of a segment.'],
   [
@@ -97,12 +97,7 @@ const BROKER_CONFIGS: readonly Definition[] = [
   ],
   ['node.id', 'INT', '1', 'The id of the broker.'],
   ['num.partitions', 'INT', '1', 'The number of partitions of automatically created topics.'],
-  [
-    'offsets.retention.minutes',
-    'INT',
-    '10080',
-    'The time for which the offsets of a group without members are kept.',
-  ],
+  ['offsets.retention.minutes', 'INT', '10080', 'How long the offsets of an empty group are kept.'],
   ['ssl.keystore.password', 'PASSWORD', '', 'The password of the keystore.'],
 ]
 

@@ -25,7 +25,7 @@ export function fakeGroups({ cluster, simulateRequest, notifier }: FakeContext):
       return groupIds.map((groupId) => {
         const group = groupOf(cluster, groupId)
         const lags = group.topics.map((topic) => lagOf(cluster, group, topic) ?? 0)
-        const isLagPartial = group.topics.some((topic) => hasLeaderless(cluster, topic))
+        const isLagPartial = group.topics.some((topic) => hasLeaderlessPartition(cluster, topic))
         return {
           groupId,
           memberCount: group.memberCount,
@@ -59,15 +59,15 @@ export function fakeGroups({ cluster, simulateRequest, notifier }: FakeContext):
   }
 }
 
-/** Returns the lag of a group for a topic. */
+/** Returns the total lag of a group on a topic, or null if the topic does not exist. */
 export function lagOf(cluster: FakeCluster, group: FakeGroup, topicName: string): number | null {
   const topic = cluster.topics.get(topicName)
   if (topic === undefined) return null
   return topic.partitions.reduce((sum, partition) => sum + partitionLag(group, partition), 0)
 }
 
-/** Returns whether a partition of the topic has no leader. */
-export function hasLeaderless(cluster: FakeCluster, topicName: string): boolean {
+/** Returns true if any partition of the topic has no leader. */
+export function hasLeaderlessPartition(cluster: FakeCluster, topicName: string): boolean {
   return (cluster.topics.get(topicName)?.partitions ?? []).some(
     (partition) => leaderOf(cluster, partition) === -1,
   )
@@ -84,7 +84,7 @@ function partitionLag(
   return Math.round((endOffset - startOffset) * group.lagRatio * (0.6 + ((partition * 7) % 5) * 0.2))
 }
 
-/** The epoch of all groups with the consumer protocol. */
+/** The group epoch that all fake consumer-protocol groups and share groups report. */
 const GROUP_EPOCH = 7
 
 export function groupOf(cluster: FakeCluster, groupId: string): FakeGroup {
@@ -95,13 +95,13 @@ export function groupOf(cluster: FakeCluster, groupId: string): FakeGroup {
 }
 
 export function detailOf(cluster: FakeCluster, group: FakeGroup): GroupDetail {
-  const isShared = group.kind === 'share'
-  const isModern = group.kind === 'consumer' || isShared
+  const isShareGroup = group.kind === 'share'
+  const hasGroupEpoch = group.kind === 'consumer' || isShareGroup
   const members = Array.from({ length: group.memberCount }, (_, index) => {
     const assignments = group.topics.map((topic) => ({
       topic,
       partitions: (cluster.topics.get(topic)?.partitions ?? [])
-        .filter(({ partition }) => isShared || partition % group.memberCount === index)
+        .filter(({ partition }) => isShareGroup || partition % group.memberCount === index)
         .map(({ partition }) => partition),
     }))
     return {
@@ -110,7 +110,7 @@ export function detailOf(cluster: FakeCluster, group: FakeGroup): GroupDetail {
       clientId: `${group.groupId}-${index + 1}`,
       host: `10.20.1.${31 + index}`,
       assignments,
-      modern: isModern
+      modern: hasGroupEpoch
         ? {
             memberEpoch: GROUP_EPOCH,
             target: assignments,
@@ -127,13 +127,13 @@ export function detailOf(cluster: FakeCluster, group: FakeGroup): GroupDetail {
       return {
         topic,
         partition: partition.partition,
-        committedOffset: partition.endOffset - (isShared ? Math.round(lag * 1.2) : lag),
+        committedOffset: partition.endOffset - (isShareGroup ? Math.round(lag * 1.2) : lag),
         startOffset: partition.startOffset,
         endOffset: partition.endOffset,
         lagRecords: lag,
         metadata: '',
         memberIds: members
-          .filter((_, index) => isShared || index === partition.partition % members.length)
+          .filter((_, index) => isShareGroup || index === partition.partition % members.length)
           .map(({ memberId }) => memberId),
         error: null,
       }
@@ -143,10 +143,10 @@ export function detailOf(cluster: FakeCluster, group: FakeGroup): GroupDetail {
     groupId: group.groupId,
     state: group.state,
     kind: group.kind,
-    protocolType: isShared ? 'share' : 'consumer',
-    protocolName: isShared ? 'simple' : isModern ? 'uniform' : 'range',
+    protocolType: isShareGroup ? 'share' : 'consumer',
+    protocolName: isShareGroup ? 'simple' : hasGroupEpoch ? 'uniform' : 'range',
     coordinatorId: (group.groupId.length % 3) + 1,
-    epochs: isModern ? { groupEpoch: GROUP_EPOCH, assignmentEpoch: GROUP_EPOCH } : null,
+    epochs: hasGroupEpoch ? { groupEpoch: GROUP_EPOCH, assignmentEpoch: GROUP_EPOCH } : null,
     members,
     partitions,
     lagRecords:

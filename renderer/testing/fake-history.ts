@@ -4,8 +4,11 @@ import { nowMs } from '../lib/now.ts'
 import type { FakeContext } from './fake-context.ts'
 import { detailOf, groupOf } from './fake-groups.ts'
 
-/** When the group was empty, as fractions of the displayed time range. */
-const EMPTY = { from: 0.85, to: 0.92 } as const
+/**
+ * The period in which the fake consumer group has no members. Its start and end are fractions of the requested time
+ * range.
+ */
+const EMPTY_GROUP_PERIOD = { from: 0.85, to: 0.92 } as const
 
 const HOUR_MS = 3_600_000
 
@@ -15,8 +18,8 @@ interface Range {
   readonly pointCount: number
 }
 
-/** Times in a range, and their position in it from 0 to 1. */
-function timesOf({ fromMs, toMs, pointCount }: Range) {
+/** Returns evenly spaced timestamps in a time range, each with its relative position (0 to 1) in the range. */
+function sampleTimes({ fromMs, toMs, pointCount }: Range) {
   return Array.from({ length: pointCount }, (_, index) => {
     const position = (index + 1) / pointCount
     return { timeMs: Math.round(fromMs + (toMs - fromMs) * position), position }
@@ -30,7 +33,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
     const { lagRecords, members } = detailOf(cluster, group)
     const writtenPerSecond = group.topics.reduce((sum, topic) => sum + rateOf(topic), 0)
     const readPerSecond = members.length === 0 ? 0 : writtenPerSecond * (lagRecords === 0 ? 1 : 1.6)
-    const difference = readPerSecond - writtenPerSecond
+    const catchUpRate = readPerSecond - writtenPerSecond
     return {
       groupId,
       memberCount: members.length,
@@ -42,7 +45,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
           : { seconds: lagRecords / writtenPerSecond, isMinimum: false },
       readPerSecond,
       writtenPerSecond,
-      zeroInSeconds: lagRecords === null || difference <= 0 ? null : lagRecords / difference,
+      zeroInSeconds: lagRecords === null || catchUpRate <= 0 ? null : lagRecords / catchUpRate,
       sampledAtMs: nowMs(),
     }
   }
@@ -61,30 +64,47 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
       const lag =
         (partition === null
           ? stats.lagRecords
-          : partitions.find((one) => one.topic === partition.topic && one.partition === partition.partition)
-              ?.lagRecords) ?? 0
-      const written = stats.writtenPerSecond ?? 0
+          : partitions.find(
+              (groupPartition) =>
+                groupPartition.topic === partition.topic && groupPartition.partition === partition.partition,
+            )?.lagRecords) ?? 0
+      const writeRate = stats.writtenPerSecond ?? 0
       return {
-        points: timesOf(range).map(({ timeMs, position }) => {
-          const isEmpty = position > EMPTY.from && position < EMPTY.to
-          const rise = Math.max(0, Math.min(1, (position - EMPTY.from) / (EMPTY.to - EMPTY.from)))
+        points: sampleTimes(range).map(({ timeMs, position }) => {
+          const isGroupEmpty = position > EMPTY_GROUP_PERIOD.from && position < EMPTY_GROUP_PERIOD.to
+          const emptyPeriodProgress = Math.max(
+            0,
+            Math.min(
+              1,
+              (position - EMPTY_GROUP_PERIOD.from) / (EMPTY_GROUP_PERIOD.to - EMPTY_GROUP_PERIOD.from),
+            ),
+          )
           return {
             timeMs,
             lagRecords: Math.round(
-              lag * (isEmpty ? 2.4 * rise : position <= EMPTY.from ? 0.02 : 1 + (1 - position) * 17),
+              lag *
+                (isGroupEmpty
+                  ? 2.4 * emptyPeriodProgress
+                  : position <= EMPTY_GROUP_PERIOD.from
+                    ? 0.02
+                    : 1 + (1 - position) * 17),
             ),
-            readPerSecond: isEmpty ? 0 : position <= EMPTY.from ? written : written * 1.6,
-            writtenPerSecond: written,
+            readPerSecond: isGroupEmpty
+              ? 0
+              : position <= EMPTY_GROUP_PERIOD.from
+                ? writeRate
+                : writeRate * 1.6,
+            writtenPerSecond: writeRate,
           }
         }),
-        behind: partitions.flatMap((one) =>
-          one.lagRecords === null || written === 0
+        behind: partitions.flatMap((groupPartition) =>
+          groupPartition.lagRecords === null || writeRate === 0
             ? []
             : [
                 {
-                  topic: one.topic,
-                  partition: one.partition,
-                  seconds: (one.lagRecords * partitions.length) / written,
+                  topic: groupPartition.topic,
+                  partition: groupPartition.partition,
+                  seconds: (groupPartition.lagRecords * partitions.length) / writeRate,
                   isMinimum: false,
                 },
               ],
@@ -98,28 +118,31 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
         clientId,
         host,
       }))
-      const leftMs = toMs - (1 - EMPTY.from) * HOUR_MS
-      const joinedMs = toMs - (1 - EMPTY.to) * HOUR_MS
+      const leftAtMs = toMs - (1 - EMPTY_GROUP_PERIOD.from) * HOUR_MS
+      const rejoinedAtMs = toMs - (1 - EMPTY_GROUP_PERIOD.to) * HOUR_MS
       return clients.length === 0
         ? []
         : [
-            { fromMs, toMs: leftMs, members: clients },
-            { fromMs: leftMs, toMs: joinedMs, members: [] },
-            { fromMs: joinedMs, toMs, members: clients },
+            { fromMs, toMs: leftAtMs, members: clients },
+            { fromMs: leftAtMs, toMs: rejoinedAtMs, members: [] },
+            { fromMs: rejoinedAtMs, toMs, members: clients },
           ]
     },
     cluster: async (range, options) => {
       await simulateRequest(options?.signal)
-      const produced = [...cluster.topics.values()].reduce((sum, { recordsPerSec }) => sum + recordsPerSec, 0)
-      return timesOf(range).map(({ timeMs, position }) => {
-        const isEmpty = position > EMPTY.from && position < EMPTY.to
+      const produceRate = [...cluster.topics.values()].reduce(
+        (sum, { recordsPerSec }) => sum + recordsPerSec,
+        0,
+      )
+      return sampleTimes(range).map(({ timeMs, position }) => {
+        const isGroupEmpty = position > EMPTY_GROUP_PERIOD.from && position < EMPTY_GROUP_PERIOD.to
         return {
           timeMs,
-          producedPerSecond: produced * (1 + Math.sin(position * 40) * 0.03),
-          consumedPerSecond: isEmpty ? produced * 0.6 : produced * 1.02,
-          lagRecords: isEmpty
-            ? 420_000 * (position - EMPTY.from) * 14
-            : position < EMPTY.from
+          producedPerSecond: produceRate * (1 + Math.sin(position * 40) * 0.03),
+          consumedPerSecond: isGroupEmpty ? produceRate * 0.6 : produceRate * 1.02,
+          lagRecords: isGroupEmpty
+            ? 420_000 * (position - EMPTY_GROUP_PERIOD.from) * 14
+            : position < EMPTY_GROUP_PERIOD.from
               ? 1_200
               : 390_000,
         }
@@ -128,7 +151,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
     topics: async ({ topics, ...range }, options) => {
       await simulateRequest(options?.signal)
       return topics.map((topic) =>
-        timesOf(range).map(
+        sampleTimes(range).map(
           ({ position }) => rateOf(topic) * (1 + Math.sin(position * 60 + topic.length) * 0.2),
         ),
       )

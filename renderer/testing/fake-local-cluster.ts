@@ -9,16 +9,16 @@ import { pauseMs } from './fake-stream.ts'
 
 const STEP_MS = 500
 
-type LocalClusterArea = AppClient['localCluster']
+type LocalClusterApi = AppClient['localCluster']
 
-export function fakeLocalCluster(context: FakeContext): LocalClusterArea {
-  return { ...clusterCalls(context), ...nodeCalls(context), ...scalingCalls(context) }
+export function fakeLocalCluster(context: FakeContext): LocalClusterApi {
+  return { ...clusterMethods(context), ...nodeMethods(context), ...scalingMethods(context) }
 }
 
-function clusterCalls(
+function clusterMethods(
   context: FakeContext,
 ): Pick<
-  LocalClusterArea,
+  LocalClusterApi,
   'status' | 'watch' | 'start' | 'stop' | 'reset' | 'secure' | 'adminPassword' | 'demo' | 'traffic' | 'logs'
 > {
   const { cluster, notifier } = context
@@ -26,17 +26,20 @@ function clusterCalls(
     status: async () => statusOf(context),
     watch: (_, call) => notifier.watch(() => statusOf(context), 1_000, call?.signal),
     start: async () => {
-      const stopped = nodesOf(cluster)
+      const stoppedNodeIds = allNodes(cluster)
         .filter(({ state }) => state === 'stopped')
         .map(({ id }) => id)
-      await changeNodeStates(context, stopped, { through: 'starting', to: 'running' })
+      await changeNodeStates(context, stoppedNodeIds, {
+        intermediateState: 'starting',
+        targetState: 'running',
+      })
       return statusOf(context)
     },
     stop: async () => {
       await changeNodeStates(
         context,
-        nodesOf(cluster).map(({ id }) => id),
-        { through: 'stopping', to: 'stopped' },
+        allNodes(cluster).map(({ id }) => id),
+        { intermediateState: 'stopping', targetState: 'stopped' },
       )
       return statusOf(context)
     },
@@ -45,20 +48,22 @@ function clusterCalls(
         throw new AppError('confirmation-required', 'This is not the cluster id.')
       await changeNodeStates(
         context,
-        nodesOf(cluster).map(({ id }) => id),
-        { through: 'stopping', to: 'stopped' },
+        allNodes(cluster).map(({ id }) => id),
+        { intermediateState: 'stopping', targetState: 'stopped' },
       )
       cluster.topics.clear()
       cluster.groups.length = 0
       await changeNodeStates(
         context,
-        nodesOf(cluster).map(({ id }) => id),
-        { through: 'starting', to: 'running' },
+        allNodes(cluster).map(({ id }) => id),
+        { intermediateState: 'starting', targetState: 'running' },
       )
       return statusOf(context)
     },
-    secure: () => Promise.reject(new AppError('cluster-error', 'The preview has no security.')),
-    adminPassword: () => Promise.reject(new AppError('cluster-error', 'The preview has no security.')),
+    secure: () =>
+      Promise.reject(new AppError('cluster-error', 'The fake cluster does not support security.')),
+    adminPassword: () =>
+      Promise.reject(new AppError('cluster-error', 'The fake cluster does not support security.')),
     demo: async ({ isEnabled }) => {
       cluster.isDemoEnabled = isEnabled
       notifier.notify()
@@ -75,54 +80,56 @@ function clusterCalls(
   }
 }
 
-function nodeCalls(
+function nodeMethods(
   context: FakeContext,
 ): Pick<
-  LocalClusterArea,
+  LocalClusterApi,
   'node' | 'freeze' | 'rollingRestart' | 'cancelRollingRestart' | 'cutOff' | 'slowDisk'
 > {
   const { cluster, notifier } = context
   return {
     node: async ({ nodeId, action }) => {
       if (action === 'stop' || action === 'restart')
-        await changeNodeStates(context, [nodeId], { through: 'stopping', to: 'stopped' })
-      if (action === 'kill') await changeNodeStates(context, [nodeId], { through: null, to: 'stopped' })
-      if (action === 'unfreeze') await changeNodeStates(context, [nodeId], { through: null, to: 'running' })
+        await changeNodeStates(context, [nodeId], { intermediateState: 'stopping', targetState: 'stopped' })
+      if (action === 'kill')
+        await changeNodeStates(context, [nodeId], { intermediateState: null, targetState: 'stopped' })
+      if (action === 'unfreeze')
+        await changeNodeStates(context, [nodeId], { intermediateState: null, targetState: 'running' })
       if (action === 'start' || action === 'restart')
-        await changeNodeStates(context, [nodeId], { through: 'starting', to: 'running' })
+        await changeNodeStates(context, [nodeId], { intermediateState: 'starting', targetState: 'running' })
       return statusOf(context)
     },
     freeze: async ({ nodeId, seconds }) => {
-      const node = nodesOf(cluster).find(({ id }) => id === nodeId)
+      const node = allNodes(cluster).find(({ id }) => id === nodeId)
       if (node === undefined) throw new AppError('not-found', `Node ${nodeId} does not exist.`)
       node.state = 'frozen'
-      node.sinceMs = nowMs()
+      node.stateChangedAtMs = nowMs()
       notifier.notify()
       void pauseMs(seconds * 1_000, undefined).then(() =>
-        changeNodeStates(context, [nodeId], { through: null, to: 'running' }),
+        changeNodeStates(context, [nodeId], { intermediateState: null, targetState: 'running' }),
       )
       return statusOf(context)
     },
     rollingRestart: async () => {
       void (async () => {
         for (const { id } of cluster.nodes) {
-          await changeNodeStates(context, [id], { through: 'stopping', to: 'stopped' })
-          await changeNodeStates(context, [id], { through: 'starting', to: 'running' })
+          await changeNodeStates(context, [id], { intermediateState: 'stopping', targetState: 'stopped' })
+          await changeNodeStates(context, [id], { intermediateState: 'starting', targetState: 'running' })
         }
       })()
       return statusOf(context)
     },
     cancelRollingRestart: async () => statusOf(context),
     cutOff: async ({ groups }) => {
-      for (const node of nodesOf(cluster)) {
+      for (const node of allNodes(cluster)) {
         const isInGroup = groups.some((group) => group.includes(node.id))
-        node.cutFrom = isInGroup ? groups.filter((group) => !group.includes(node.id)).flat() : []
+        node.disconnectedNodeIds = isInGroup ? groups.filter((group) => !group.includes(node.id)).flat() : []
       }
       notifier.notify()
       return statusOf(context)
     },
     slowDisk: async ({ nodeId, latencyMs }) => {
-      const node = nodesOf(cluster).find(({ id }) => id === nodeId)
+      const node = allNodes(cluster).find(({ id }) => id === nodeId)
       if (node !== undefined) node.diskLatencyMs = latencyMs
       notifier.notify()
       return statusOf(context)
@@ -130,17 +137,22 @@ function nodeCalls(
   }
 }
 
-function scalingCalls(
+function scalingMethods(
   context: FakeContext,
-): Pick<LocalClusterArea, 'addBroker' | 'removeBroker' | 'cancelBrokerRemoval'> {
+): Pick<LocalClusterApi, 'addBroker' | 'removeBroker' | 'cancelBrokerRemoval'> {
   const { cluster, notifier } = context
   return {
     addBroker: async () => {
       const id = Math.max(...cluster.nodes.map((node) => node.id)) + 1
       const port = cluster.controller.port + id
-      const healthyNode = { isKilled: false, sinceMs: nowMs(), cutFrom: [], diskLatencyMs: 0 }
+      const healthyNode = {
+        isKilled: false,
+        stateChangedAtMs: nowMs(),
+        disconnectedNodeIds: [],
+        diskLatencyMs: 0,
+      }
       cluster.nodes.push({ id, port, state: 'stopped', ...healthyNode })
-      await changeNodeStates(context, [id], { through: 'starting', to: 'running' })
+      await changeNodeStates(context, [id], { intermediateState: 'starting', targetState: 'running' })
       return statusOf(context)
     },
     removeBroker: async ({ nodeId }) => {
@@ -172,34 +184,34 @@ function scalingCalls(
 }
 
 interface NodeChange {
-  readonly through: 'starting' | 'stopping' | null
-  readonly to: 'running' | 'stopped'
+  readonly intermediateState: 'starting' | 'stopping' | null
+  readonly targetState: 'running' | 'stopped'
 }
 
-/** Changes the state of nodes to `to`. If `through` is not null, the nodes pass through that state first. */
+/** Sets the given nodes to `targetState`. If `intermediateState` is not null, the nodes enter that state first. */
 async function changeNodeStates(
   { cluster, notifier }: FakeContext,
   ids: readonly number[],
-  { through, to }: NodeChange,
+  { intermediateState, targetState }: NodeChange,
 ): Promise<void> {
-  const nodes = nodesOf(cluster).filter(({ id }) => ids.includes(id))
-  for (const state of through === null ? [to] : [through, to]) {
+  const nodes = allNodes(cluster).filter(({ id }) => ids.includes(id))
+  for (const state of intermediateState === null ? [targetState] : [intermediateState, targetState]) {
     for (const node of nodes) {
       node.state = state
-      node.isKilled = through === null && state === 'stopped'
-      node.sinceMs = nowMs()
+      node.isKilled = intermediateState === null && state === 'stopped'
+      node.stateChangedAtMs = nowMs()
     }
     notifier.notify()
-    if (state !== to) await pauseMs(STEP_MS, undefined)
+    if (state !== targetState) await pauseMs(STEP_MS, undefined)
   }
 }
 
-function nodesOf(cluster: FakeCluster): readonly FakeNode[] {
+function allNodes(cluster: FakeCluster): readonly FakeNode[] {
   return [cluster.controller, ...cluster.nodes]
 }
 
 function statusOf({ cluster }: FakeContext): LocalClusterStatus {
-  const nodes = nodesOf(cluster)
+  const nodes = allNodes(cluster)
   const partitions = [...cluster.topics.values()].flatMap((topic) => topic.partitions)
   const runningCount = nodes.filter(({ state }) => state === 'running').length
   const transition = nodes.find(({ state }) => state === 'starting' || state === 'stopping')?.state
@@ -231,7 +243,7 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
     error: null,
     rollingRestart: null,
     removal: cluster.removal,
-    isolatedNodeGroups: cutGroupsOf(nodes),
+    isolatedNodeGroups: isolatedGroupsOf(nodes),
     demo: {
       isEnabled: cluster.isDemoEnabled,
       isRunning: cluster.isDemoEnabled && runningCount > 0,
@@ -250,7 +262,7 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
         host: '127.0.0.1',
         port: node.port,
         dataDirectory: `/home/ada/.loupe/cluster/node-${node.id}`,
-        sinceMs: node.sinceMs,
+        sinceMs: node.stateChangedAtMs,
         error: null,
         startDurationMs: 402 + node.id * 31,
         diskBytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
@@ -262,7 +274,7 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
         bytesOutPerSec: isUp ? 118_000 + wave * 14_000 : 0,
         recordsInPerSec: isUp ? 137 + wave * 8 + node.id : 0,
         busyRatio: isUp ? 0.06 + wave * 0.02 : 0,
-        cutFrom: [...node.cutFrom],
+        cutFrom: [...node.disconnectedNodeIds],
         diskLatencyMs: node.diskLatencyMs,
       }
     }),
@@ -270,14 +282,18 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
 }
 
 /** A running broker without a connection to the controller is fenced. */
-function isFenced({ controller }: FakeCluster, { state, cutFrom }: FakeNode): boolean {
-  return state === 'running' && cutFrom.includes(controller.id)
+function isFenced({ controller }: FakeCluster, { state, disconnectedNodeIds }: FakeNode): boolean {
+  return state === 'running' && disconnectedNodeIds.includes(controller.id)
 }
 
-function cutGroupsOf(nodes: readonly FakeNode[]): number[][] {
-  const cut = nodes.filter(({ cutFrom }) => cutFrom.length > 0)
-  const [first] = [...cut].sort((a, b) => b.cutFrom.length - a.cutFrom.length)
-  return first === undefined ? [] : [[first.id], [...first.cutFrom]]
+function isolatedGroupsOf(nodes: readonly FakeNode[]): number[][] {
+  const disconnectedNodes = nodes.filter(({ disconnectedNodeIds }) => disconnectedNodeIds.length > 0)
+  const [mostIsolatedNode] = [...disconnectedNodes].sort(
+    (a, b) => b.disconnectedNodeIds.length - a.disconnectedNodeIds.length,
+  )
+  return mostIsolatedNode === undefined
+    ? []
+    : [[mostIsolatedNode.id], [...mostIsolatedNode.disconnectedNodeIds]]
 }
 
 const LOG_TEXTS: readonly (readonly [LogLine['level'], string, string])[] = [
@@ -300,7 +316,7 @@ async function* logLines(
   nodeId: number | undefined,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<LogLine> {
-  const line = (sequence: number, timeMs: number): LogLine => {
+  const createLogLine = (sequence: number, timeMs: number): LogLine => {
     const [level, source, message] = LOG_TEXTS[(sequence * 5) % LOG_TEXTS.length] ??
       LOG_TEXTS[0] ?? ['info', '', '']
     return {
@@ -312,10 +328,11 @@ async function* logLines(
       nodeId: nodeId ?? cluster.nodes[sequence % 3]?.id ?? 1,
     }
   }
-  const start = nowMs()
-  for (let sequence = 0; sequence < 240; sequence++) yield line(sequence, start - (240 - sequence) * 1_310)
+  const startMs = nowMs()
+  for (let sequence = 0; sequence < 240; sequence++)
+    yield createLogLine(sequence, startMs - (240 - sequence) * 1_310)
   for (let sequence = 240; signal?.aborted !== true; sequence++) {
     await pauseMs(900, signal)
-    yield line(sequence, nowMs())
+    yield createLogLine(sequence, nowMs())
   }
 }

@@ -1,5 +1,5 @@
 import type { AppClient } from '#contract'
-import { jsonAt, jsonText } from '#contract/json-outline'
+import { findJsonValue, jsonScalarText } from '#contract/json-outline'
 import type { Payload, RecordFilter, RecordPreview, ScanEvent } from '#contract/messages'
 import { nowMs } from '../lib/now.ts'
 import type { FakeCluster, FakeTopic } from './fake-cluster.ts'
@@ -7,7 +7,7 @@ import type { FakeContext } from './fake-context.ts'
 import { pauseMs } from './fake-stream.ts'
 import { topicOf } from './fake-topics.ts'
 
-const BATCH = 50
+const BATCH_SIZE = 50
 const WEEK_MS = 7 * 86_400_000
 
 export function fakeMessages({ cluster, simulateRequest }: FakeContext): AppClient['messages'] {
@@ -19,16 +19,22 @@ export function fakeMessages({ cluster, simulateRequest }: FakeContext): AppClie
     },
     histogram: async ({ topic, partitions, bucketCount }) => {
       await simulateRequest()
-      const chosen = topicOf(cluster, topic).partitions.filter(
+      const scannedPartitions = topicOf(cluster, topic).partitions.filter(
         ({ partition }) => partitions.length === 0 || partitions.includes(partition),
       )
-      const recordCount = chosen.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0)
-      const shares = Array.from({ length: bucketCount }, (_, bar) => 1.3 + Math.sin((bar / bucketCount) * 44))
-      const total = shares.reduce((sum, share) => sum + share, 0)
+      const recordCount = scannedPartitions.reduce(
+        (sum, { startOffset, endOffset }) => sum + endOffset - startOffset,
+        0,
+      )
+      const weights = Array.from(
+        { length: bucketCount },
+        (_, bar) => 1.3 + Math.sin((bar / bucketCount) * 44),
+      )
+      const totalWeight = weights.reduce((sum, weight) => sum + weight, 0)
       return {
         fromMs: nowMs() - WEEK_MS,
         toMs: nowMs(),
-        counts: shares.map((share) => Math.round((share / total) * recordCount)),
+        counts: weights.map((weight) => Math.round((weight / totalWeight) * recordCount)),
         recordCount,
         missingPartitions: [],
       }
@@ -83,15 +89,15 @@ export function fakeMessages({ cluster, simulateRequest }: FakeContext): AppClie
 type ScanInput = Parameters<AppClient['messages']['scan']>[0]
 type FakePartition = FakeTopic['partitions'][number]
 
-function chosenPartitions(cluster: FakeCluster, input: ScanInput): readonly FakePartition[] {
+function partitionsToScan(cluster: FakeCluster, input: ScanInput): readonly FakePartition[] {
   return topicOf(cluster, input.topic)
     .partitions.filter(
       ({ partition }) => input.partitions.length === 0 || input.partitions.includes(partition),
     )
-    .flatMap((one) => {
-      if (input.ranges === undefined) return [one]
-      const range = input.ranges.find(({ partition }) => partition === one.partition)
-      return range === undefined ? [] : [{ ...one, startOffset: range.from, endOffset: range.to }]
+    .flatMap((fakePartition) => {
+      if (input.ranges === undefined) return [fakePartition]
+      const range = input.ranges.find(({ partition }) => partition === fakePartition.partition)
+      return range === undefined ? [] : [{ ...fakePartition, startOffset: range.from, endOffset: range.to }]
     })
 }
 
@@ -100,10 +106,10 @@ async function* liveRecords(
   input: ScanInput,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<ScanEvent> {
-  const chosen = chosenPartitions(cluster, input)
+  const scannedPartitions = partitionsToScan(cluster, input)
   while (signal?.aborted !== true) {
     await pauseMs(180, signal)
-    const partition = chosen[cluster.seeded.between(0, chosen.length - 1)]
+    const partition = scannedPartitions[cluster.random.between(0, scannedPartitions.length - 1)]
     if (partition === undefined) continue
     const record = recordAt(input.topic, partition.partition, partition.endOffset++, nowMs())
     yield { type: 'records', records: [record] }
@@ -115,15 +121,15 @@ async function* storedRecords(
   input: ScanInput,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<ScanEvent> {
-  const chosen = chosenPartitions(cluster, input)
-  const start = nowMs()
-  const records = matchingRecords(chosen, input, start)
-  for (let at = 0; at < records.length; at += BATCH) {
+  const scannedPartitions = partitionsToScan(cluster, input)
+  const startMs = nowMs()
+  const records = matchingRecords(scannedPartitions, input, startMs)
+  for (let batchStart = 0; batchStart < records.length; batchStart += BATCH_SIZE) {
     await pauseMs(20, signal)
-    yield { type: 'records', records: records.slice(at, at + BATCH) }
+    yield { type: 'records', records: records.slice(batchStart, batchStart + BATCH_SIZE) }
     yield {
       type: 'progress',
-      partitions: chosen.map(({ partition, startOffset, endOffset }) => ({
+      partitions: scannedPartitions.map(({ partition, startOffset, endOffset }) => ({
         partition,
         fromOffset: startOffset,
         toOffset: endOffset,
@@ -131,33 +137,39 @@ async function* storedRecords(
         error: null,
         skipped: null,
       })),
-      scannedRecords: input.filters.length > 0 ? input.limit : Math.min(records.length, at + BATCH),
+      scannedRecords:
+        input.filters.length > 0 ? input.limit : Math.min(records.length, batchStart + BATCH_SIZE),
       restScannedRecords: 0,
-      matchedRecords: Math.min(records.length, at + BATCH),
-      scannedBytes: (at + BATCH) * 412,
-      elapsedMs: nowMs() - start,
-      rest: unreadRanges(chosen, input, records.slice(0, at + BATCH)),
+      matchedRecords: Math.min(records.length, batchStart + BATCH_SIZE),
+      scannedBytes: (batchStart + BATCH_SIZE) * 412,
+      elapsedMs: nowMs() - startMs,
+      rest: unreadRanges(scannedPartitions, input, records.slice(0, batchStart + BATCH_SIZE)),
     }
   }
-  const rest = unreadRanges(chosen, input, records)
+  const rest = unreadRanges(scannedPartitions, input, records)
   yield { type: 'done', reason: rest.length > 0 ? 'limit' : 'end', rest }
 }
 
 function matchingRecords(
-  chosen: readonly FakePartition[],
+  scannedPartitions: readonly FakePartition[],
   input: ScanInput,
-  start: number,
+  startMs: number,
 ): readonly RecordPreview[] {
-  const perPartition = Math.ceil(input.limit / Math.max(1, chosen.length))
-  return chosen
+  const limitPerPartition = Math.ceil(input.limit / Math.max(1, scannedPartitions.length))
+  return scannedPartitions
     .flatMap(({ partition, startOffset, endOffset }) => {
-      const count = Math.min(perPartition, endOffset - startOffset)
-      const first = input.order === 'oldest' ? startOffset : endOffset - count
+      const count = Math.min(limitPerPartition, endOffset - startOffset)
+      const firstOffset = input.order === 'oldest' ? startOffset : endOffset - count
       return Array.from({ length: count }, (_, index) =>
-        recordAt(input.topic, partition, first + index, start - (endOffset - first - index) * 730),
+        recordAt(
+          input.topic,
+          partition,
+          firstOffset + index,
+          startMs - (endOffset - firstOffset - index) * 730,
+        ),
       )
     })
-    .filter((record) => input.filters.every((filter) => passes(record, filter) !== filter.isNegated))
+    .filter((record) => input.filters.every((filter) => matchesFilter(record, filter) !== filter.isNegated))
     .sort((left, right) =>
       input.order === 'newest'
         ? Number(right.timestampMs) - Number(left.timestampMs)
@@ -166,25 +178,38 @@ function matchingRecords(
     .slice(0, input.limit)
 }
 
-/** Supports only text searches, and conditions such as `field = value`. Previews need no other conditions. */
-function passes({ key, value }: RecordPreview, { target, value: wanted }: RecordFilter): boolean {
-  if (target.type !== 'field') return `${key.text} ${value.text}`.toLowerCase().includes(wanted.toLowerCase())
-  const span = jsonAt(value.text, target.path)
-  return span !== null && jsonText(value.text, span) === wanted
+/**
+ * Returns whether a record matches a filter. Supports only text search and `field = value`, which is enough for page
+ * previews.
+ */
+function matchesFilter(
+  { key, value }: RecordPreview,
+  { target, value: expectedValue }: RecordFilter,
+): boolean {
+  if (target.type !== 'field')
+    return `${key.text} ${value.text}`.toLowerCase().includes(expectedValue.toLowerCase())
+  const span = findJsonValue(value.text, target.path)
+  return span !== null && jsonScalarText(value.text, span) === expectedValue
 }
 
 /** Returns the offset ranges that the scan has not read. */
 function unreadRanges(
-  chosen: readonly FakePartition[],
+  scannedPartitions: readonly FakePartition[],
   input: ScanInput,
   records: readonly RecordPreview[],
 ): { partition: number; from: number; to: number }[] {
-  return chosen.flatMap(({ partition, startOffset, endOffset }) => {
-    const shown = records.filter((one) => one.partition === partition).map(({ offset }) => offset)
+  return scannedPartitions.flatMap(({ partition, startOffset, endOffset }) => {
+    const returnedOffsets = records
+      .filter((record) => record.partition === partition)
+      .map(({ offset }) => offset)
     const range =
       input.order === 'newest'
-        ? { partition, from: startOffset, to: Math.min(endOffset, ...shown) }
-        : { partition, from: Math.max(startOffset, ...shown.map((offset) => offset + 1)), to: endOffset }
+        ? { partition, from: startOffset, to: Math.min(endOffset, ...returnedOffsets) }
+        : {
+            partition,
+            from: Math.max(startOffset, ...returnedOffsets.map((offset) => offset + 1)),
+            to: endOffset,
+          }
     return range.from < range.to ? [range] : []
   })
 }

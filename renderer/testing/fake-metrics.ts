@@ -1,9 +1,10 @@
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 
-/** A cluster without samples, endpoints and rules. */
+/** A fake metrics service that has no samples, metric endpoints or alert rules. */
 export function fakeMetrics(): AppClient['metrics'] {
-  const reject = () => Promise.reject(new AppError('unsupported', 'The preview has no metrics.'))
+  const reject = () =>
+    Promise.reject(new AppError('unsupported', 'The fake client does not support metrics.'))
   return {
     status: async () => ({
       sampledAtMs: null,

@@ -7,43 +7,45 @@ import type { FakeContext } from './fake-context.ts'
 import { detailOf, groupOf } from './fake-groups.ts'
 import { recordAt } from './fake-messages.ts'
 
-/** The records of a partition are spread evenly over this time. */
-const LOG_MS = 6 * 3_600_000
+/** The timestamps of each partition's records are spread evenly over this period, which ends at the current time. */
+const LOG_DURATION_MS = 6 * 3_600_000
 
 type Position = ReturnType<typeof detailOf>['partitions'][number]
-type Applied = { readonly partitions: OffsetsResult['partitions'] }
+type AppliedOffsets = { readonly partitions: OffsetsResult['partitions'] }
 
 export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext): AppClient['offsets'] {
   const snapshots: OffsetSnapshot[] = []
-  const save = (reason: string, partitionCount: number) => {
+  const saveSnapshot = (reason: string, partitionCount: number) => {
     const snapshot = { id: `s${snapshots.length}`, savedAtMs: nowMs(), reason, partitionCount }
     snapshots.unshift(snapshot)
     return snapshot
   }
-  const resultOf = ({ partitions }: Applied, reason: string): OffsetsResult => ({
+  const resultOf = ({ partitions }: AppliedOffsets, reason: string): OffsetsResult => ({
     appliedAtMs: nowMs(),
     partitions,
-    snapshotId: save(`Before: ${reason}`, partitions.length).id,
+    snapshotId: saveSnapshot(`Before: ${reason}`, partitions.length).id,
   })
   return {
     plan: async ({ groupId, strategy, topics, selected, moved }, options) => {
       await simulateRequest(options?.signal)
-      const { partitions: read, members } = detailOf(cluster, groupOf(cluster, groupId))
+      const { partitions: committedPositions, members } = detailOf(cluster, groupOf(cluster, groupId))
       const partitions = [
-        ...read,
+        ...committedPositions,
         ...topics
-          .filter((topic) => read.every((position) => position.topic !== topic))
-          .flatMap((topic) => unreadPositions(cluster, topic)),
+          .filter((topic) => committedPositions.every((position) => position.topic !== topic))
+          .flatMap((topic) => uncommittedPositions(cluster, topic)),
       ]
       const isSelected = ({ topic, partition }: Position) =>
-        selected === null || selected.some((one) => one.topic === topic && one.partition === partition)
+        selected === null ||
+        selected.some((candidate) => candidate.topic === topic && candidate.partition === partition)
       return {
         partitions: partitions.map((position) => {
-          const manual = moved.find(
-            (one) => one.topic === position.topic && one.partition === position.partition,
+          const manualOffset = moved.find(
+            (candidate) => candidate.topic === position.topic && candidate.partition === position.partition,
           )
-          const target = manual === undefined ? targetOf(strategy, position) : Number(manual.offset)
-          return plannedOf(position, isSelected(position) ? target : null)
+          const targetOffset =
+            manualOffset === undefined ? targetOffsetOf(strategy, position) : Number(manualOffset.offset)
+          return plannedOffsetOf(position, isSelected(position) ? targetOffset : null)
         }),
         members: members.map(({ clientId, host }) => ({ clientId, host })),
         command: `kafka-consumer-groups.sh --bootstrap-server 127.0.0.1:9092 --group ${groupId} --reset-offsets --to-earliest --execute`,
@@ -52,19 +54,19 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
     },
     lanes: async ({ partitions, fromMs, toMs, bucketCount }, options) => {
       await simulateRequest(options?.signal)
-      const from = fromMs ?? nowMs() - LOG_MS
-      const to = toMs ?? nowMs()
+      const rangeStartMs = fromMs ?? nowMs() - LOG_DURATION_MS
+      const rangeEndMs = toMs ?? nowMs()
       return {
-        fromMs: from,
-        toMs: to,
+        fromMs: rangeStartMs,
+        toMs: rangeEndMs,
         lanes: partitions.map(({ topic, partition }) => {
           const log = logOf(cluster, topic, partition)
           const times = Array.from(
             { length: bucketCount + 1 },
-            (_, index) => from + ((to - from) * index) / bucketCount,
+            (_, index) => rangeStartMs + ((rangeEndMs - rangeStartMs) * index) / bucketCount,
           )
           const { startOffset, endOffset } = log
-          const startMs = endOffset === startOffset ? null : nowMs() - LOG_MS
+          const startMs = endOffset === startOffset ? null : nowMs() - LOG_DURATION_MS
           return {
             topic,
             partition,
@@ -107,15 +109,15 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
     stopWaiting: async () => ({}),
     snapshots: async () => [...snapshots],
     saveSnapshot: async ({ groupId, reason }) =>
-      save(reason, detailOf(cluster, groupOf(cluster, groupId)).partitions.length),
+      saveSnapshot(reason, detailOf(cluster, groupOf(cluster, groupId)).partitions.length),
     restore: async () => resultOf({ partitions: [] }, 'Restore snapshot'),
     deleteTopicOffsets: async ({ topic }) => resultOf({ partitions: [] }, `Delete offsets of ${topic}`),
     removeMember: async () => ({}),
   }
 }
 
-/** The partitions of a topic that a group has not read. */
-function unreadPositions(cluster: FakeCluster, topic: string): readonly Position[] {
+/** Returns a position without a committed offset for each partition of the topic. */
+function uncommittedPositions(cluster: FakeCluster, topic: string): readonly Position[] {
   return (cluster.topics.get(topic)?.partitions ?? []).map(({ partition, startOffset, endOffset }) => ({
     topic,
     partition,
@@ -139,17 +141,21 @@ function offsetAt(
   { startOffset, endOffset }: Pick<FakePartition, 'startOffset' | 'endOffset'>,
   timeMs: number,
 ): number {
-  const part = 1 - (nowMs() - timeMs) / LOG_MS
-  return Math.round(startOffset + (endOffset - startOffset) * Math.min(1, Math.max(0, part)))
+  const fraction = 1 - (nowMs() - timeMs) / LOG_DURATION_MS
+  return Math.round(startOffset + (endOffset - startOffset) * Math.min(1, Math.max(0, fraction)))
 }
 
 function timeAt({ startOffset, endOffset }: FakePartition, offset: number): number {
-  return Math.round(nowMs() - LOG_MS * (1 - (offset - startOffset) / Math.max(1, endOffset - startOffset)))
+  return Math.round(
+    nowMs() - LOG_DURATION_MS * (1 - (offset - startOffset) / Math.max(1, endOffset - startOffset)),
+  )
 }
 
-/** Null when the partition does not change. */
-function targetOf(strategy: ResetStrategy, position: Position): number | null {
-  const committed = position.committedOffset === null ? null : Number(position.committedOffset)
+/**
+ * Returns the offset that a reset strategy selects for a partition, or null if the committed offset does not change.
+ */
+function targetOffsetOf(strategy: ResetStrategy, position: Position): number | null {
+  const currentOffset = position.committedOffset === null ? null : Number(position.committedOffset)
   const log = { startOffset: position.startOffset ?? 0, endOffset: position.endOffset ?? 0 }
   switch (strategy.type) {
     case 'earliest':
@@ -161,35 +167,35 @@ function targetOf(strategy: ResetStrategy, position: Position): number | null {
     case 'ago':
       return offsetAt(log, nowMs() - strategy.durationMs)
     case 'shift':
-      return committed === null ? null : committed + strategy.by
+      return currentOffset === null ? null : currentOffset + strategy.by
     case 'offset':
       return strategy.offset
     case 'group':
     case 'snapshot':
     case 'file':
     case 'match':
-      return committed
+      return currentOffset
   }
 }
 
-function plannedOf(position: Position, target: number | null): PlannedOffset {
+function plannedOffsetOf(position: Position, targetOffset: number | null): PlannedOffset {
   const { topic, partition, committedOffset, error } = position
   const startOffset = position.startOffset ?? 0
   const endOffset = position.endOffset ?? 0
-  const newOffset = target === null ? null : Math.min(endOffset, Math.max(startOffset, target))
-  const committed = committedOffset === null ? newOffset : Number(committedOffset)
+  const newOffset = targetOffset === null ? null : Math.min(endOffset, Math.max(startOffset, targetOffset))
+  const currentOffset = committedOffset === null ? newOffset : Number(committedOffset)
   return {
     topic,
     partition,
-    isSelected: target !== null,
+    isSelected: targetOffset !== null,
     committedOffset,
     startOffset,
     endOffset,
     newOffset,
-    readAgainCount: Math.max(0, (committed ?? 0) - (newOffset ?? committed ?? 0)),
-    skippedCount: Math.max(0, (newOffset ?? 0) - (committed ?? 0)),
-    note: target !== null && target < startOffset ? 'log-start' : null,
-    deletedCount: Math.max(0, startOffset - (target ?? startOffset)),
+    readAgainCount: Math.max(0, (currentOffset ?? 0) - (newOffset ?? currentOffset ?? 0)),
+    skippedCount: Math.max(0, (newOffset ?? 0) - (currentOffset ?? 0)),
+    note: targetOffset !== null && targetOffset < startOffset ? 'log-start' : null,
+    deletedCount: Math.max(0, startOffset - (targetOffset ?? startOffset)),
     error,
   }
 }

@@ -7,14 +7,21 @@ import { pauseMs } from './fake-stream.ts'
 import { topicOf } from './fake-topics.ts'
 
 export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppClient['producing'] {
-  let run: RunStatus | null = null
+  let runStatus: RunStatus | null = null
   return {
     send: async ({ topic, partition }) => {
       await simulateRequest()
-      const found = topicOf(cluster, topic).partitions[partition ?? 0]
-      if (found === undefined) throw new AppError('not-found', `${topic} has no partition ${partition}.`)
-      const offset = found.endOffset++
-      return { partition: found.partition, offset, timestampMs: nowMs(), sizeBytes: 96, elapsedMs: 6 }
+      const targetPartition = topicOf(cluster, topic).partitions[partition ?? 0]
+      if (targetPartition === undefined)
+        throw new AppError('not-found', `${topic} has no partition ${partition}.`)
+      const offset = targetPartition.endOffset++
+      return {
+        partition: targetPartition.partition,
+        offset,
+        timestampMs: nowMs(),
+        sizeBytes: 96,
+        elapsedMs: 6,
+      }
     },
     partitionsOf: async ({ topic, keys }) => {
       await simulateRequest()
@@ -23,7 +30,11 @@ export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppCli
     },
     describeSchema: async () => {
       await simulateRequest()
-      return { messages: [], textSchema: JSON.stringify(PAYMENT), sample: JSON.stringify(SAMPLE, null, 2) }
+      return {
+        messages: [],
+        textSchema: JSON.stringify(PAYMENT_SCHEMA),
+        sample: JSON.stringify(SAMPLE, null, 2),
+      }
     },
     checkText: async ({ text }) => {
       await simulateRequest()
@@ -37,17 +48,18 @@ export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppCli
     },
     startRun: async (input) => {
       await simulateRequest()
-      run = { ...fakeRun(RunInput.parse(input), 0), state: 'running' }
-      return { id: run.id, jobId: run.jobId }
+      runStatus = { ...fakeRun(RunInput.parse(input), 0), state: 'running' }
+      return { id: runStatus.id, jobId: runStatus.jobId }
     },
     changeRun: async ({ isPaused }) => {
-      if (run !== null) run = { ...run, state: isPaused === true ? 'paused' : 'running' }
+      if (runStatus !== null) runStatus = { ...runStatus, state: isPaused === true ? 'paused' : 'running' }
       return {}
     },
     watchRun: async function* (_input, options) {
       while (options?.signal?.aborted !== true) {
-        if (run?.state === 'running') run = fakeRun(run.input, run.storedCount + run.input.ratePerSecond / 2)
-        yield run
+        if (runStatus?.state === 'running')
+          runStatus = fakeRun(runStatus.input, runStatus.storedCount + runStatus.input.ratePerSecond / 2)
+        yield runStatus
         await pauseMs(500, options?.signal)
       }
     },
@@ -56,7 +68,7 @@ export function fakeProducing({ cluster, simulateRequest }: FakeContext): AppCli
 
 const SAMPLE = { orderId: 0, method: 'card', amount: 0 }
 
-const PAYMENT = {
+const PAYMENT_SCHEMA = {
   type: 'object',
   properties: {
     orderId: { type: 'integer', description: 'The order that was paid. long' },
@@ -66,7 +78,7 @@ const PAYMENT = {
   required: ['orderId'],
 }
 
-/** Returns a run that has already stored some records. */
+/** Returns the status of a bulk produce run in which the brokers have acknowledged `storedCount` records. */
 function fakeRun(input: Omit<RunInput, 'confirmation'>, storedCount: number): RunStatus {
   const sampleCount = Math.floor(storedCount / input.ratePerSecond)
   const now = nowMs()
@@ -80,7 +92,7 @@ function fakeRun(input: Omit<RunInput, 'confirmation'>, storedCount: number): Ru
     storedCount,
     failedCount: 0,
     storedBytes: storedCount * 180,
-    partitionCounts: [0.1, 0.15, 0.19, 0.1, 0.24, 0.22].map((share) => Math.round(share * storedCount)),
+    partitionCounts: [0.1, 0.15, 0.19, 0.1, 0.24, 0.22].map((fraction) => Math.round(fraction * storedCount)),
     samples: Array.from({ length: sampleCount }, (_, index) => ({
       atMs: now - (sampleCount - index) * 1_000,
       ratePerSecond: input.ratePerSecond * (index % 7 === 3 ? 0.9 : 1),

@@ -10,7 +10,7 @@ import {
 import type { FakeContext } from './fake-context.ts'
 import { pauseMs } from './fake-stream.ts'
 
-type Row = readonly [
+type SubjectFixture = readonly [
   subject: string,
   type: SubjectDetails['type'],
   versionCount: number,
@@ -19,7 +19,7 @@ type Row = readonly [
 ]
 
 /** Subjects of every schema type. A null compatibility level means that the subject inherits the default. */
-const ROWS: readonly Row[] = [
+const SUBJECT_FIXTURES: readonly SubjectFixture[] = [
   ['addresses-value', 'AVRO', 3, null, 25],
   ['carts-value', 'JSON', 4, 'NONE', 47],
   ['clicks-value', 'AVRO', 6, null, 53],
@@ -65,7 +65,7 @@ const PAYMENT_FIELDS: readonly (readonly object[])[] = [
   ],
 ]
 
-function versionOf(type: SubjectDetails['type'], version: number): string {
+function schemaTextOf(type: SubjectDetails['type'], version: number): string {
   if (type === 'PROTOBUF')
     return `syntax = "proto3";\npackage shop;\n\nmessage Parcel {\n  int64 parcel_id = 1;\n  string carrier = 2;\n}\n`
   if (type === 'JSON')
@@ -74,7 +74,7 @@ function versionOf(type: SubjectDetails['type'], version: number): string {
   return JSON.stringify({ type: 'record', name: 'Payment', namespace: 'shop.payments', fields }, null, 2)
 }
 
-const detailsOf = ([subject, type, versionCount, level, latestId]: Row): SubjectDetails => ({
+const detailsOf = ([subject, type, versionCount, level, latestId]: SubjectFixture): SubjectDetails => ({
   subject,
   type,
   latestVersion: versionCount,
@@ -88,10 +88,10 @@ const detailsOf = ([subject, type, versionCount, level, latestId]: Row): Subject
   error: subject === 'returns-value' ? 'money.proto is missing.' : null,
 })
 
-/** The schemas of the demo shop. This fake does not compare schemas; it returns fixed problems. */
+/** The schemas of the demo shop. This fake does not compare schemas; it returns hard-coded compatibility problems. */
 export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClient['schemas'] {
-  const rows = cluster.topics.size === 0 ? [] : ROWS
-  const find = (subject: string): Row => {
+  const rows = cluster.topics.size === 0 ? [] : SUBJECT_FIXTURES
+  const findSubject = (subject: string): SubjectFixture => {
     const row = rows.find(([name]) => name === subject)
     if (row === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
     return row
@@ -107,23 +107,23 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
     },
     details: async ({ subjects }, call) => {
       await simulateRequest(call?.signal)
-      return subjects.map((subject) => detailsOf(find(subject)))
+      return subjects.map((subject) => detailsOf(findSubject(subject)))
     },
     search: async ({ text }, call) => {
       await simulateRequest(call?.signal)
-      const found = rows.filter(([, type, , , id]) => String(id) === text || type === 'AVRO')
-      return found.map(([subject, , , , id]) => ({
+      const matchingRows = rows.filter(([, type, , , id]) => String(id) === text || type === 'AVRO')
+      return matchingRows.map(([subject, , , , id]) => ({
         subject,
         match: String(id) === text ? `id ${id}` : 'paymentId',
       }))
     },
     versions: async ({ subject }, call) => {
       await simulateRequest(call?.signal)
-      const [, type, versionCount, , latestId] = find(subject)
+      const [, type, versionCount, , latestId] = findSubject(subject)
       return Array.from({ length: versionCount }, (_, index): SchemaVersion => {
         const version = versionCount - index
         const id = index === 0 ? latestId : Math.max(1, latestId - 17 * index)
-        return { version, id, type, text: versionOf(type, version), references: [], isDeleted: false }
+        return { version, id, type, text: schemaTextOf(type, version), references: [], isDeleted: false }
       })
     },
     compare: async ({ from }, call) => {
@@ -155,15 +155,15 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
     },
     usage: async ({ subject }, call) => {
       await simulateRequest(call?.signal)
-      const { topics } = detailsOf(find(subject))
+      const { topics } = detailsOf(findSubject(subject))
       const [topic = ''] = topics
-      const group = (groupId: string, first: number, second: number) => ({
+      const group = (groupId: string, version1Records: number, version2Records: number) => ({
         groupId,
         topic,
-        lagRecords: first + second,
+        lagRecords: version1Records + version2Records,
         versions: [
-          { version: 2, records: second },
-          { version: 1, records: first },
+          { version: 2, records: version2Records },
+          { version: 1, records: version1Records },
         ],
       })
       return {
@@ -186,10 +186,10 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
       return checkDraft(draft.text)
     },
     impact: async function* ({ subject, recordCount }, call) {
-      const { topics } = detailsOf(find(subject))
-      for (const part of [0.4, 1]) {
+      const { topics } = detailsOf(findSubject(subject))
+      for (const fraction of [0.4, 1]) {
         await pauseMs(200, call?.signal)
-        const readCount = Math.round(recordCount * part)
+        const readCount = Math.round(recordCount * fraction)
         yield {
           topics,
           readCount,
@@ -209,25 +209,30 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
     },
     inferSchema: async ({ type }, call) => {
       await simulateRequest(call?.signal)
-      return { type, text: versionOf(type, 2), references: [] }
+      return { type, text: schemaTextOf(type, 2), references: [] }
     },
   }
 }
 
-/** A draft with a field `customerId` without a default breaks backward compatibility. */
+/**
+ * Simulates a compatibility check. The edited schema is backward incompatible if it has a `customerId` field that has
+ * no default.
+ */
 function checkDraft(text: string): DraftCheck {
   if (text.trim() === '')
     return { type: 'invalid', message: 'A value is expected here.', position: { line: 1, column: 1 } }
   const lines = text.split('\n')
-  const index = lines.findIndex((one) => one.includes('customerId') && !one.includes('default'))
-  const line = lines[index] ?? ''
-  const end = { line: index + 1, column: line.lastIndexOf('}') }
+  const lineIndex = lines.findIndex(
+    (sourceLine) => sourceLine.includes('customerId') && !sourceLine.includes('default'),
+  )
+  const line = lines[lineIndex] ?? ''
+  const end = { line: lineIndex + 1, column: line.lastIndexOf('}') }
   const problemOf = (version: number): CompatibilityProblem => ({
     version,
     direction: 'backward',
     kind: 'READER_FIELD_MISSING_DEFAULT_VALUE',
     path: '/fields/2',
-    position: { line: index + 1, column: line.indexOf('"customerId"') + 1 },
+    position: { line: lineIndex + 1, column: line.indexOf('"customerId"') + 1 },
     message: 'The field customerId has no default, and the data does not contain it.',
     fix: { label: 'Add a default to customerId', edit: { start: end, end, text: ', "default": ""' } },
   })
@@ -235,9 +240,9 @@ function checkDraft(text: string): DraftCheck {
     type: 'valid',
     sameAsVersion: text.includes('customerId') ? null : 2,
     levels: CompatibilityLevel.options.map((level) => {
-      const isBroken = index >= 0 && /^(BACKWARD|FULL)/.test(level)
+      const isViolated = lineIndex >= 0 && /^(BACKWARD|FULL)/.test(level)
       const versions = level.endsWith('TRANSITIVE') ? [2, 1] : [2]
-      const problems = isBroken ? versions.map(problemOf) : []
+      const problems = isViolated ? versions.map(problemOf) : []
       return { level, problemCount: problems.length, problems }
     }),
     changes: text.includes('customerId')

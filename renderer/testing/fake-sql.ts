@@ -1,26 +1,26 @@
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 
-/** UI previews run without DuckDB, so they show only the empty and error states. */
+/** A fake SQL service. UI previews run without DuckDB, so the SQL page shows only its empty and error states. */
 export function fakeSql(): AppClient['sql'] {
-  const unsupported = () => {
-    throw new AppError('unsupported', 'The preview cannot run SQL.')
+  const throwUnsupported = () => {
+    throw new AppError('unsupported', 'The fake client cannot run SQL.')
   }
-  const reject = async () => unsupported()
-  const empty = async () => []
+  const reject = async () => throwUnsupported()
+  const returnEmptyList = async () => []
   return {
-    run: unsupported,
+    run: throwUnsupported,
     rows: reject,
     export: reject,
     produce: reject,
     pin: reject,
     save: reject,
     deleteSnapshots: reject,
-    explain: empty,
-    columns: empty,
-    functions: empty,
-    history: empty,
-    saved: empty,
+    explain: returnEmptyList,
+    columns: returnEmptyList,
+    functions: returnEmptyList,
+    history: returnEmptyList,
+    saved: returnEmptyList,
     catalog: async () => ({ kafkaTables: [], filesFolder: 'files', files: [] }),
   }
 }

@@ -1,4 +1,4 @@
-/** Waits for `ms`, or until the signal aborts. */
+/** Waits for `ms` milliseconds, or until the signal aborts. */
 export function pauseMs(ms: number, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, ms)
@@ -28,15 +28,15 @@ export function createChangeNotifier(): ChangeNotifier {
       while (signal?.aborted !== true) {
         yield read()
         await new Promise<void>((resolve) => {
-          const timer = setTimeout(done, intervalMs)
-          function done(): void {
+          const timer = setTimeout(stopWaiting, intervalMs)
+          function stopWaiting(): void {
             clearTimeout(timer)
-            listeners.delete(done)
-            signal?.removeEventListener('abort', done)
+            listeners.delete(stopWaiting)
+            signal?.removeEventListener('abort', stopWaiting)
             resolve()
           }
-          listeners.add(done)
-          signal?.addEventListener('abort', done)
+          listeners.add(stopWaiting)
+          signal?.addEventListener('abort', stopWaiting)
         })
       }
     },

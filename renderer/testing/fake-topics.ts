@@ -3,22 +3,22 @@ import { AppError } from '#contract/errors'
 import { RATE_POINTS } from '#contract/topics'
 import { plural } from '../lib/format-number.ts'
 import { nowMs } from '../lib/now.ts'
-import { inSyncOf, isUp, leaderOf } from './fake-brokers.ts'
+import { inSyncReplicasOf, isUp, leaderOf } from './fake-brokers.ts'
 import { addTopic, type FakeCluster, type FakeTopic } from './fake-cluster.ts'
 import { fakeTopicConfigs } from './fake-configs.ts'
 import type { FakeContext } from './fake-context.ts'
-import { hasLeaderless, lagOf } from './fake-groups.ts'
+import { hasLeaderlessPartition, lagOf } from './fake-groups.ts'
 
 export function fakeTopics(context: FakeContext): AppClient['topics'] {
-  return { ...readTopics(context), ...changeTopics(context) }
+  return { ...topicReadMethods(context), ...topicWriteMethods(context) }
 }
 
-type TopicsArea = AppClient['topics']
+type TopicsApi = AppClient['topics']
 
-function readTopics({
+function topicReadMethods({
   cluster,
   simulateRequest,
-}: FakeContext): Pick<TopicsArea, 'list' | 'stats' | 'lags' | 'rates' | 'get' | 'configs' | 'consumers'> {
+}: FakeContext): Pick<TopicsApi, 'list' | 'stats' | 'lags' | 'rates' | 'get' | 'configs' | 'consumers'> {
   return {
     list: async (_, options) => {
       await simulateRequest(options?.signal)
@@ -32,7 +32,7 @@ function readTopics({
           replicationFactor: topic.replicationFactor,
           leaderlessCount: topic.partitions.filter((partition) => leaderOf(cluster, partition) === -1).length,
           underReplicatedCount: topic.partitions.filter(
-            (partition) => inSyncOf(cluster, partition).length < partition.replicas.length,
+            (partition) => inSyncReplicasOf(cluster, partition).length < partition.replicas.length,
           ).length,
         }))
     },
@@ -49,11 +49,13 @@ function readTopics({
           lagRecords: lagOf(cluster, group, topic),
         })),
       )
-      const worst = [...Map.groupBy(lags, ({ topic }) => topic).values()].flatMap((ofTopic) => {
-        const [first] = ofTopic.toSorted((left, right) => (right.lagRecords ?? 0) - (left.lagRecords ?? 0))
-        return first === undefined ? [] : [{ ...first, groupCount: ofTopic.length }]
+      const highestLags = [...Map.groupBy(lags, ({ topic }) => topic).values()].flatMap((topicLags) => {
+        const [highestLag] = topicLags.toSorted(
+          (left, right) => (right.lagRecords ?? 0) - (left.lagRecords ?? 0),
+        )
+        return highestLag === undefined ? [] : [{ ...highestLag, groupCount: topicLags.length }]
       })
-      return { lags: worst, isPartial: false }
+      return { lags: highestLags, isPartial: false }
     },
     rates: async ({ names }, options) => {
       await simulateRequest(options?.signal)
@@ -75,7 +77,7 @@ function readTopics({
         isInternal: topic.isInternal,
         replicationFactor: topic.replicationFactor,
         cleanupPolicy: topic.overrides.get('cleanup.policy') ?? 'delete',
-        partitions: topic.partitions.map((partition) => partitionOf(cluster, partition)),
+        partitions: topic.partitions.map((partition) => describePartition(cluster, partition)),
       }
     },
     configs: async ({ name }, options) => {
@@ -90,7 +92,7 @@ function readTopics({
           groupId: group.groupId,
           state: group.state,
           lagRecords: lagOf(cluster, group, name),
-          isLagPartial: hasLeaderless(cluster, name),
+          isLagPartial: hasLeaderlessPartition(cluster, name),
           memberCount: group.memberCount,
         }))
         .sort((left, right) => (right.lagRecords ?? 0) - (left.lagRecords ?? 0))
@@ -98,10 +100,10 @@ function readTopics({
   }
 }
 
-function partitionOf(
+function describePartition(
   cluster: FakeCluster,
   partition: FakeTopic['partitions'][number],
-): Awaited<ReturnType<TopicsArea['get']>>['partitions'][number] {
+): Awaited<ReturnType<TopicsApi['get']>>['partitions'][number] {
   const leaderId = leaderOf(cluster, partition)
   const hasLeader = leaderId !== -1
   return {
@@ -109,19 +111,19 @@ function partitionOf(
     leaderId,
     leaderEpoch: 4,
     replicas: [...partition.replicas],
-    inSyncReplicas: inSyncOf(cluster, partition),
+    inSyncReplicas: inSyncReplicasOf(cluster, partition),
     offlineReplicas: partition.replicas.filter((id) => !isUp(cluster, id)),
     startOffset: hasLeader ? partition.startOffset : null,
     endOffset: hasLeader ? partition.endOffset : null,
     sizeBytes: hasLeader ? partition.sizeBytes : null,
-    error: hasLeader ? null : 'The partition has no leader, because none of its replicas runs.',
+    error: hasLeader ? null : 'The partition has no leader, because all its replicas are offline.',
   }
 }
 
-function changeTopics({
+function topicWriteMethods({
   cluster,
   simulateRequest,
-}: FakeContext): Pick<TopicsArea, 'create' | 'deleteRecords'> {
+}: FakeContext): Pick<TopicsApi, 'create' | 'deleteRecords'> {
   return {
     create: async ({ name, partitionCount, replicationFactor, configs }) => {
       await simulateRequest()
@@ -144,12 +146,12 @@ function changeTopics({
       await simulateRequest()
       const topic = topicOf(cluster, name)
       return partitions.map(({ partition }) => {
-        const found = topic.partitions[partition]
-        if (found === undefined)
+        const targetPartition = topic.partitions[partition]
+        if (targetPartition === undefined)
           return { partition, startOffset: null, error: 'The partition does not exist.' }
-        found.startOffset = found.endOffset
-        found.sizeBytes = 0
-        return { partition, startOffset: found.startOffset, error: null }
+        targetPartition.startOffset = targetPartition.endOffset
+        targetPartition.sizeBytes = 0
+        return { partition, startOffset: targetPartition.startOffset, error: null }
       })
     },
   }
@@ -162,11 +164,11 @@ export function topicOf(cluster: FakeCluster, name: string): FakeTopic {
   return topic
 }
 
-function statsOf(cluster: FakeCluster, name: string): Awaited<ReturnType<TopicsArea['stats']>>[number] {
+function statsOf(cluster: FakeCluster, name: string): Awaited<ReturnType<TopicsApi['stats']>>[number] {
   const topic = topicOf(cluster, name)
   const partitionsWithLeader = topic.partitions.filter((partition) => leaderOf(cluster, partition) !== -1)
-  const sum = (of: (partition: FakeTopic['partitions'][number]) => number) =>
-    partitionsWithLeader.reduce((total, partition) => total + of(partition), 0)
+  const sum = (valueOf: (partition: FakeTopic['partitions'][number]) => number) =>
+    partitionsWithLeader.reduce((total, partition) => total + valueOf(partition), 0)
   const cleanupPolicy = topic.overrides.get('cleanup.policy') ?? 'delete'
   return {
     name,

@@ -3,7 +3,7 @@ import { nowMs } from '../lib/now.ts'
 import type { FakeContext } from './fake-context.ts'
 
 export function fakeTransactions({ cluster, simulateRequest }: FakeContext): AppClient['transactions'] {
-  const aborted = new Set<number | string>()
+  const abortedProducerIds = new Set<number | string>()
   return {
     overview: async (_, options) => {
       await simulateRequest(options?.signal)
@@ -31,9 +31,9 @@ export function fakeTransactions({ cluster, simulateRequest }: FakeContext): App
           coordinatorEpoch: 3,
           lastSequence: 810,
           lastWriteMs: nowMs() - 4_000 * (index * 400 + 1),
-          openSinceOffset: aborted.has(producerId) ? null : 128_400,
+          openSinceOffset: abortedProducerIds.has(producerId) ? null : 128_400,
           transactionalId: index === 0 ? 'billing-copy-1' : null,
-          isHanging: index === 1 && !aborted.has(producerId),
+          isHanging: index === 1 && !abortedProducerIds.has(producerId),
         })),
         unreachable: [],
         unreadCount: 0,
@@ -41,7 +41,7 @@ export function fakeTransactions({ cluster, simulateRequest }: FakeContext): App
     },
     abort: async ({ producerId }, options) => {
       await simulateRequest(options?.signal)
-      aborted.add(producerId)
+      abortedProducerIds.add(producerId)
       return {}
     },
   }

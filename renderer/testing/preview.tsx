@@ -1,5 +1,5 @@
 /**
- * Shows the app with the fake client, without a cluster:
+ * The UI preview: renders the app with the fake client, so that it needs no cluster. Open it at
  * `/testing/preview.html?scenario=data|empty|loading|error|large&theme=light|dark|system&welcome=1#/…`.
  */
 import '../styles/all.ts'
@@ -26,4 +26,4 @@ const client = createFakeClient({
   settings: { theme, timeZone: 'utc', hasSeenWelcome: query.get('welcome') === null },
 })
 const root = document.getElementById('root')
-if (root !== null) createRoot(root).render(<App link={createFixedBackendConnection(client)} />)
+if (root !== null) createRoot(root).render(<App connection={createFixedBackendConnection(client)} />)

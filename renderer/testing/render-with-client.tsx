@@ -11,11 +11,14 @@ import { GuardProvider } from '../domain/guarded-action.tsx'
 import { SettingsProvider } from '../domain/settings-context.tsx'
 import { renderWidget } from './render-widget.tsx'
 
-/** Renders a component with a client. The local cluster is the current connection. */
+/**
+ * Renders a component inside the app's providers, which use the given `AppClient`. The local cluster is the current
+ * connection.
+ */
 export function renderWithClient(children: ReactNode, client: AppClient): Promise<RenderResult> {
   return renderWidget(
     <QueryClientProvider client={createQueryClient()}>
-      <BackendConnectionProvider link={createFixedBackendConnection(client)}>
+      <BackendConnectionProvider connection={createFixedBackendConnection(client)}>
         <SettingsProvider>
           <ConnectionsProvider currentId={LOCAL_CONNECTION_ID}>
             <GuardProvider>{children}</GuardProvider>

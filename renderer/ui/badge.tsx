@@ -32,7 +32,7 @@ export interface StateDotProps {
 }
 
 /**
- * Shows a state as a shape and a text. The shapes are a disc (good), triangle (notice), square (bad), ring (unknown)
+ * Shows a status as an icon and a label. The shapes are a disc (good), triangle (notice), square (bad), ring (unknown)
  * and half ring (busy). While the data is stale, the shape is always the ring.
  */
 export function StateDot(props: StateDotProps) {

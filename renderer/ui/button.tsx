@@ -10,7 +10,7 @@ export interface ButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'disa
   readonly icon?: ReactNode
   /** True while the action runs. The button then ignores clicks. */
   readonly isBusy?: boolean
-  /** Disables the button. The tooltip shows this reason. */
+  /** If set, the button is disabled and its tooltip shows this reason. */
   readonly disabledReason?: string | null | undefined
 }
 

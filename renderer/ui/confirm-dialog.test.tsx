@@ -28,7 +28,7 @@ describe('ConfirmDialog', () => {
     const input = dialog.getByRole('textbox')
     await expect.element(input).toHaveFocus()
     await userEvent.keyboard('order{Enter}')
-    await expect.element(dialog).toMatchTextContent(/This is not orders\./)
+    await expect.element(dialog).toMatchTextContent(/The text does not match “orders”\./)
     expect(onConfirm).not.toHaveBeenCalled()
     await userEvent.keyboard('s{Enter}')
     expect(onConfirm).toHaveBeenCalledExactlyOnceWith('orders')

@@ -4,32 +4,34 @@ import { TextField } from './text-field.tsx'
 
 export interface ConfirmDialogProps {
   readonly title: string
-  /** The consequences of the action. */
+  /** The body of the dialog, which describes the consequences of the action. */
   readonly children: ReactNode
   readonly confirmLabel: string
   readonly isDanger?: boolean
-  /** The name of the object, which the user must type to confirm. */
+  /** If set, the user must type this name (for example the topic name) to confirm. */
   readonly nameToType?: string
   readonly onCancel: () => void
   /** Receives the typed name, or an empty string if no name is required. */
-  readonly onConfirm: (typed: string) => void
+  readonly onConfirm: (typedName: string) => void
   readonly isBusy?: boolean
   readonly problem?: string | null
-  /** An alternative action, at the left of the buttons. */
+  /** An alternative action, which is shown to the left of the buttons. */
   readonly aside?: ReactNode
 }
 
 /** A dialog that asks the user to confirm an action. The dialog is open while the component is mounted. */
 export function ConfirmDialog(props: ConfirmDialogProps) {
   const { title, children, confirmLabel, isDanger, nameToType, onCancel, onConfirm, isBusy, problem } = props
-  const [typed, setTyped] = useState('')
-  const [mismatch, setMismatch] = useState<string | null>(null)
+  const [typedName, setTypedName] = useState('')
+  const [mismatchMessage, setMismatchMessage] = useState<string | null>(null)
   const submit = () => {
-    if (nameToType !== undefined && typed !== nameToType) {
-      setMismatch(typed === '' ? `Type ${nameToType} to continue.` : `This is not ${nameToType}.`)
+    if (nameToType !== undefined && typedName !== nameToType) {
+      setMismatchMessage(
+        typedName === '' ? `Type ${nameToType} to continue.` : `The text does not match “${nameToType}”.`,
+      )
       return
     }
-    onConfirm(typed)
+    onConfirm(typedName)
   }
   return (
     <Dialog
@@ -56,12 +58,12 @@ export function ConfirmDialog(props: ConfirmDialogProps) {
               Type <span className="mono">{nameToType}</span> to confirm
             </>
           }
-          value={typed}
+          value={typedName}
           onChange={(value) => {
-            setTyped(value)
-            setMismatch(null)
+            setTypedName(value)
+            setMismatchMessage(null)
           }}
-          error={mismatch}
+          error={mismatchMessage}
           isData
           autoFocus
         />

@@ -25,8 +25,8 @@ export function CopyButton({ text, what, isSmall }: CopyButtonProps) {
       isSmall={isSmall === true}
       icon={outcome === 'done' ? <Check size={13} /> : <Copy size={13} />}
       onClick={() => {
-        const copied = typeof text === 'string' ? copyText(text) : text().then(copyText, () => false) // the label shows the failure
-        void copied.then((isCopied) => setOutcome(isCopied ? 'done' : 'failed'))
+        const copyResult = typeof text === 'string' ? copyText(text) : text().then(copyText, () => false) // on failure, the label says "Copying failed"
+        void copyResult.then((isCopied) => setOutcome(isCopied ? 'done' : 'failed'))
       }}
     />
   )

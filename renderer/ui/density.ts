@@ -2,7 +2,7 @@ import { createStore, useStore } from '../lib/create-store.ts'
 
 export type Density = 'compact' | 'comfortable'
 
-/** The row height setting. `--row` in tokens.css has the same values. */
+/** The density setting. The heights in `useRowHeight` must match `--row` in tokens.css. */
 export const densityStore = createStore<Density>('compact')
 
 export function useRowHeight(): number {

@@ -17,8 +17,8 @@ export interface DialogProps {
    * True for dialogs without input fields. The body then receives the focus, so that the user can scroll with the
    * keyboard.
    */
-  readonly isText?: boolean
-  /** Makes the body a form. Enter submits the form. */
+  readonly isTextOnly?: boolean
+  /** If set, the body is a form, and pressing Enter submits it. */
   readonly onSubmit?: () => void
 }
 
@@ -30,18 +30,18 @@ export function Dialog({
   width = 480,
   result,
   footer,
-  isText,
+  isTextOnly,
   onSubmit,
 }: DialogProps) {
   const content = (
     <>
       <div
         className="dialog-body"
-        {...(isText === true ? { tabIndex: 0, role: 'group', 'aria-label': title } : {})}
+        {...(isTextOnly === true ? { tabIndex: 0, role: 'group', 'aria-label': title } : {})}
       >
         {children}
       </div>
-      {/* This element always exists, because screen readers announce only changes of existing elements. */}
+      {/* This element is always rendered, because screen readers announce changes only in elements that already exist. */}
       <div className="dialog-result" aria-live="polite">
         {result}
       </div>
@@ -81,13 +81,13 @@ export interface DialogFooterProps {
   readonly confirmLabel: string
   readonly isDanger?: boolean
   readonly isBusy?: boolean
-  /** Disables the confirm button. The tooltip shows this reason. */
+  /** If set, the confirm button is disabled and its tooltip shows this reason. */
   readonly disabledReason?: string | null
   readonly cancelLabel?: string
   readonly onCancel: () => void
-  /** Omit it inside a form; the button then submits the form. */
+  /** Omit this handler if the dialog has `onSubmit`. The confirm button then submits the form. */
   readonly onConfirm?: () => void
-  /** Content at the left of the buttons. */
+  /** Content to the left of the buttons. */
   readonly aside?: ReactNode
 }
 

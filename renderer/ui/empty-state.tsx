@@ -5,7 +5,7 @@ import './empty-state.css'
 export interface EmptyStateProps {
   /** States what is missing, for example `No topics`. */
   readonly title: string
-  /** Explains what appears here. */
+  /** Explains what this area shows when it is not empty. */
   readonly children?: ReactNode
   /** A button or link for the next step. */
   readonly action?: ReactNode
@@ -23,7 +23,7 @@ export function EmptyState({ title, children, action }: EmptyStateProps) {
 
 export interface ErrorStateProps {
   readonly title: string
-  /** The problem, its effect and a suggestion. */
+  /** Describes the problem, its effect, and what the user can do. */
   readonly message: string
   readonly onRetry?: (() => void) | undefined
   /** Error codes and names, collapsed by default. */
@@ -31,23 +31,27 @@ export interface ErrorStateProps {
 }
 
 export function ErrorState({ title, message, onRetry, details }: ErrorStateProps) {
-  const [isOpen, setIsOpen] = useState(false)
-  const entries = Object.entries(details ?? {})
+  const [areDetailsOpen, setAreDetailsOpen] = useState(false)
+  const detailEntries = Object.entries(details ?? {})
   return (
     <div className="empty-state error-state" role="alert">
       <p className="empty-title">{title}</p>
       <p className="empty-text">{message}</p>
       <div className="empty-action row">
         {onRetry !== undefined && <Button onClick={onRetry}>Retry</Button>}
-        {entries.length > 0 && (
-          <Button variant="quiet" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
-            {isOpen ? 'Hide details' : 'Details'}
+        {detailEntries.length > 0 && (
+          <Button
+            variant="quiet"
+            aria-expanded={areDetailsOpen}
+            onClick={() => setAreDetailsOpen(!areDetailsOpen)}
+          >
+            {areDetailsOpen ? 'Hide details' : 'Details'}
           </Button>
         )}
       </div>
-      {isOpen && (
+      {areDetailsOpen && (
         <dl className="error-details mono">
-          {entries.map(([name, value]) => (
+          {detailEntries.map(([name, value]) => (
             <div key={name}>
               <dt>{name}</dt>
               <dd>{value}</dd>

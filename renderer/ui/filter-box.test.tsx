@@ -20,7 +20,7 @@ describe('FilterBox', () => {
     expect(onChange.mock.calls).toEqual([['o'], ['or'], ['ord']])
   })
 
-  it('clears the text with Escape and with the button', async () => {
+  it('clears the text when the user presses Escape or clicks the clear button', async () => {
     const screen = await renderWidget(<TopicFilter initial="orders" />)
     const input = screen.getByRole('textbox', { name: 'Filter topics' })
     await input.click()
@@ -42,7 +42,7 @@ describe('FilterBox', () => {
     expect(onFocusRows).toHaveBeenCalledOnce()
   })
 
-  it('announces the problem with the filter to screen readers', async () => {
+  it('announces a filter error to screen readers', async () => {
     const screen = await renderWidget(
       <FilterBox label="Filter groups" value="lag:x" onChange={() => {}} problem="lag needs a number." />,
     )

@@ -2,7 +2,7 @@ import './key-hint.css'
 
 const isMac = typeof navigator !== 'undefined' && navigator.userAgent.includes('Mac')
 
-/** Formats keys such as `mod+k` for this operating system. */
+/** Returns the key names of a shortcut such as `mod+k`, as the current operating system labels them. */
 export function keyNames(keys: string): readonly string[] {
   return keys.split('+').map((key) => {
     if (key === 'mod') return isMac ? '⌘' : 'Ctrl'

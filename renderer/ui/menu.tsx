@@ -10,7 +10,7 @@ export interface MenuAction {
   readonly isDanger?: boolean
   /** If defined, the entry is a check box. The menu stays open after a click. */
   readonly isChecked?: boolean
-  /** Disables the entry. The entry shows this reason. */
+  /** If set, the entry is disabled and shows this reason. */
   readonly disabledReason?: string | null | undefined
   readonly onSelect: () => void
 }
@@ -27,9 +27,9 @@ export interface MenuButtonProps {
 }
 
 export function MenuButton({ entries, children, position = 'bottom-start', label }: MenuButtonProps) {
-  const keepsOpen = entries.some((entry) => isAction(entry) && entry.isChecked !== undefined)
+  const staysOpenOnClick = entries.some((entry) => isAction(entry) && entry.isChecked !== undefined)
   return (
-    <MantineMenu position={position} closeOnItemClick={!keepsOpen} {...MENU_DEFAULTS}>
+    <MantineMenu position={position} closeOnItemClick={!staysOpenOnClick} {...MENU_DEFAULTS}>
       <MantineMenu.Target>{children}</MantineMenu.Target>
       <MantineMenu.Dropdown aria-label={label}>
         <MenuEntries entries={entries} />
@@ -45,7 +45,10 @@ export interface ContextMenuProps {
   readonly onClose: () => void
 }
 
-/** A menu at the mouse pointer. The menu is closed if `at` is null. Always render this component. */
+/**
+ * A context menu that opens at the position `at`. To close the menu, pass null for `at` instead of unmounting the
+ * component.
+ */
 export function ContextMenu({ at, entries, label, onClose }: ContextMenuProps) {
   if (at === null) return null
   return (

@@ -10,8 +10,8 @@ export interface MiddleTextProps {
 }
 
 /**
- * A name that is shortened in the middle, because similar names often differ at the start or at the end. The parent
- * element must have a width and a monospaced font.
+ * Shows a name, with an ellipsis in the middle if it is too long. Both ends stay visible, because similar names often
+ * differ at the start or at the end. The parent element must have a width and a monospaced font.
  */
 export function MiddleText({ text, tailLength = DEFAULT_TAIL_LENGTH }: MiddleTextProps) {
   if (text.length <= 2 * tailLength) return text

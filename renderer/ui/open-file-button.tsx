@@ -6,11 +6,14 @@ import { Button } from './button.tsx'
 
 const MAX_FILE_BYTES = 4 * 1024 * 1024
 
-/** Reads a text file that the user selects. Shows its name, or the reason why it cannot be read. */
+/**
+ * A button that lets the user select a text file and reads it. Shows the file name, or the reason why the file cannot
+ * be read.
+ */
 export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => void }) {
   const [status, setStatus] = useState('')
   const reset = useRef<() => void>(null)
-  const open = (file: File | null) => {
+  const readFile = (file: File | null) => {
     reset.current?.() // reset, so that choosing the same file again fires a change event
     if (file === null) return
     const isTooLarge = file.size > MAX_FILE_BYTES
@@ -19,7 +22,7 @@ export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => 
   }
   return (
     <div className="row">
-      <FileButton resetRef={reset} onChange={open}>
+      <FileButton resetRef={reset} onChange={readFile}>
         {(props) => (
           <Button {...props} icon={<FolderOpen size={13} />}>
             Open file

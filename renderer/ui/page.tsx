@@ -1,43 +1,45 @@
 import { type ReactNode, useContext, useRef } from 'react'
 import { useScrollMemory } from './scroll-memory.ts'
 import { StaleContext } from './stale-context.ts'
-import { useIsOlder } from './use-is-older.ts'
+import { useIsOutdated } from './use-is-outdated.ts'
 import './page.css'
 
-/** Data counts as stale after this time, which is three refresh intervals of a list. */
+/** Data that is older than this is stale. The value is three times the interval at which lists are refreshed. */
 const STALE_AFTER_MS = 15_000
 
 export interface PageProps {
   /** The name of the page or of the displayed object. */
   readonly title: ReactNode
-  /** Uses the monospaced font, for names of objects. */
-  readonly isTitleData?: boolean
+  /** If true, the title uses the monospaced font. Set it for resource names, such as a topic name. */
+  readonly isTitleMonospaced?: boolean
   /** Tabs shown next to the title. If they are present, the summary moves to the right. */
   readonly views?: ReactNode
-  /** State and important numbers, next to the title. */
+  /** The status and key statistics, shown next to the title. */
   readonly summary?: ReactNode
   /** Buttons at the right of the header. At most one button is primary. */
   readonly actions?: ReactNode
   /** Filters or tabs, below the header. */
   readonly toolbar?: ReactNode
   /**
-   * Time of the last successful request for the data, or 0 before the first one. The page marks the states and numbers
-   * as outdated if the data is too old.
+   * Time of the last successful request for the data, or 0 before the first one. If the data is too old, the page shows
+   * its status indicators and numbers as stale.
    */
   readonly readAtMs?: number
   readonly children: ReactNode
 }
 
-/** The layout of a screen: header, optional toolbar, and a body that fills the remaining height. */
+/** The layout of a page: header, optional toolbar, and a body that fills the remaining height. */
 export function Page(props: PageProps) {
-  const { title, isTitleData, views, summary, actions, toolbar, readAtMs = 0, children } = props
-  const isOld = useIsOlder(readAtMs === 0 ? null : readAtMs, STALE_AFTER_MS)
-  const isStale = useContext(StaleContext) || isOld
+  const { title, isTitleMonospaced, views, summary, actions, toolbar, readAtMs = 0, children } = props
+  const isOutdated = useIsOutdated(readAtMs === 0 ? null : readAtMs, STALE_AFTER_MS)
+  const isStale = useContext(StaleContext) || isOutdated
   return (
     <StaleContext value={isStale}>
       <section className="page" data-stale={isStale}>
         <header className={views === undefined ? 'page-header' : 'page-header page-header--views'}>
-          <h1 className={isTitleData === true ? 'page-title page-title--data' : 'page-title'}>{title}</h1>
+          <h1 className={isTitleMonospaced === true ? 'page-title page-title--data' : 'page-title'}>
+            {title}
+          </h1>
           {views}
           <div className="page-summary">{summary}</div>
           <div className="page-actions">{actions}</div>

@@ -7,15 +7,17 @@ import { PopoverContext } from './popover-context.ts'
 export interface PopoverButtonProps {
   readonly label: ReactNode
   /** The accessible name of the panel. */
-  readonly name: string
+  readonly panelLabel: string
   readonly title?: string
   readonly width: number
   /** Returns the content of the panel. `close` closes the panel and returns the focus to the button. */
   readonly children: (close: () => void) => ReactNode
 }
 
-/** A button that opens a small panel with controls. Escape and a click outside close it. */
-export function PopoverButton({ label, name, title, width, children }: PopoverButtonProps) {
+/**
+ * A button that opens a small panel with controls. The panel closes when the user presses Escape or clicks outside it.
+ */
+export function PopoverButton({ label, panelLabel, title, width, children }: PopoverButtonProps) {
   const [isOpen, setOpen] = useState(false)
   const close = () => setOpen(false)
   return (
@@ -37,7 +39,7 @@ export function PopoverButton({ label, name, title, width, children }: PopoverBu
           <ChevronDown size={13} aria-hidden="true" />
         </Button>
       </Popover.Target>
-      <Popover.Dropdown aria-label={name}>
+      <Popover.Dropdown aria-label={panelLabel}>
         <PopoverContext value={true}>{isOpen && children(close)}</PopoverContext>
       </Popover.Dropdown>
     </Popover>

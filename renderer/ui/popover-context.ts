@@ -1,7 +1,7 @@
 import { createContext } from 'react'
 
 /**
- * True inside a popover. Dropdowns must then not render in a portal, because a click on them would count as outside and
- * close the popover.
+ * True inside a popover. There, a dropdown must not render in a portal: the popover would treat a click on the dropdown
+ * as an outside click, and close.
  */
 export const PopoverContext = createContext(false)

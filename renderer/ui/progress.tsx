@@ -1,6 +1,6 @@
 import './progress.css'
 
-/** A progress bar; the ratio is 0 to 1. */
+/** A progress bar. `ratio` is between 0 and 1. */
 export function Progress({ ratio, label }: { readonly ratio: number; readonly label: string }) {
   const percent = Math.round(Math.min(1, Math.max(0, ratio)) * 100)
   return (
@@ -10,22 +10,25 @@ export function Progress({ ratio, label }: { readonly ratio: number; readonly la
   )
 }
 
-export interface ShareBarProps {
-  /** 0 to 1. */
+export interface RatioBarProps {
+  /** The filled fraction of the bar, from 0 to 1. */
   readonly ratio: number
   readonly color?: string
   /** Position of a marker, 0 to 1, for example the average. */
-  readonly mark?: number
+  readonly markerRatio?: number
   readonly title?: string
 }
 
-/** A bar next to a number; hidden from screen readers, which read the number. */
-export function ShareBar({ ratio, color, mark, title }: ShareBarProps) {
+/**
+ * A small bar that visualizes the number next to it. The bar is hidden from screen readers, because they read the
+ * number.
+ */
+export function RatioBar({ ratio, color, markerRatio, title }: RatioBarProps) {
   const width = `${Math.min(1, Math.max(0, ratio)) * 100}%`
   return (
     <span className="share" title={title} aria-hidden="true">
       <span style={{ width, ...(color === undefined ? {} : { background: color }) }} />
-      {mark !== undefined && <i style={{ left: `${Math.min(1, mark) * 100}%` }} />}
+      {markerRatio !== undefined && <i style={{ left: `${Math.min(1, markerRatio) * 100}%` }} />}
     </span>
   )
 }

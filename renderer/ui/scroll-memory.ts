@@ -1,5 +1,5 @@
 /**
- * Restores the scroll positions of lists and pages after a change of tab and after a reload. A `ScrollMemoryContext`
+ * Restores the scroll positions of lists and pages after the user switches tabs or reloads. A `ScrollMemoryContext`
  * stores the positions.
  */
 import { createContext, type RefObject, useContext, useEffect, useLayoutEffect, useRef } from 'react'
@@ -16,24 +16,24 @@ const SAVE_DELAY_MS = 200
 /** Saves the scroll position of `element` under `name`, and restores it when the element has enough content. */
 export function useScrollMemory(element: RefObject<HTMLElement | null>, name: string | null): void {
   const memory = useContext(ScrollMemoryContext)
-  const pending = useRef(0)
+  const pendingScrollTop = useRef(0)
   useLayoutEffect(() => {
-    pending.current = name === null ? 0 : (memory?.read(name) ?? 0)
+    pendingScrollTop.current = name === null ? 0 : (memory?.read(name) ?? 0)
   }, [memory, name])
-  // Runs after each render, because the content is loaded later than the page.
+  // Retry after each render, because the element cannot scroll to the saved position until its content has loaded.
   useLayoutEffect(() => {
-    const target = pending.current
-    if (target === 0 || element.current === null) return
-    element.current.scrollTop = target
-    if (element.current.scrollTop >= target - 1) pending.current = 0
+    const savedScrollTop = pendingScrollTop.current
+    if (savedScrollTop === 0 || element.current === null) return
+    element.current.scrollTop = savedScrollTop
+    if (element.current.scrollTop >= savedScrollTop - 1) pendingScrollTop.current = 0
   })
   useEffect(() => {
     const scroller = element.current
     if (memory === null || name === null || scroller === null) return
-    return saveScrolling(scroller, {
-      isPending: () => pending.current > 0,
+    return trackScrollPosition(scroller, {
+      isRestorePending: () => pendingScrollTop.current > 0,
       onUserInput: () => {
-        pending.current = 0
+        pendingScrollTop.current = 0
       },
       save: (scrollTop) => memory.write(name, scrollTop),
     })
@@ -42,7 +42,7 @@ export function useScrollMemory(element: RefObject<HTMLElement | null>, name: st
 
 interface SaveOptions {
   /** True until the saved position is restored. */
-  readonly isPending: () => boolean
+  readonly isRestorePending: () => boolean
   readonly onUserInput: () => void
   readonly save: (scrollTop: number) => void
 }
@@ -50,17 +50,20 @@ interface SaveOptions {
 const USER_EVENTS = ['wheel', 'pointerdown', 'keydown'] as const
 
 /** Saves the position when scrolling has stopped and when the page closes. Returns a function that stops saving. */
-function saveScrolling(scroller: HTMLElement, { isPending, onUserInput, save }: SaveOptions): () => void {
-  let changed: number | null = null
+function trackScrollPosition(
+  scroller: HTMLElement,
+  { isRestorePending, onUserInput, save }: SaveOptions,
+): () => void {
+  let unsavedScrollTop: number | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
   const flush = () => {
     clearTimeout(timer)
-    if (changed !== null) save(changed)
-    changed = null
+    if (unsavedScrollTop !== null) save(unsavedScrollTop)
+    unsavedScrollTop = null
   }
   const onScroll = () => {
-    if (isPending()) return
-    changed = scroller.scrollTop
+    if (isRestorePending()) return
+    unsavedScrollTop = scroller.scrollTop
     clearTimeout(timer)
     timer = setTimeout(flush, SAVE_DELAY_MS)
   }

@@ -24,9 +24,9 @@ export function Segmented<T extends string>({ label, value, options, onChange }:
     event.preventDefault()
     const index = options.findIndex((option) => option.value === value)
     const nextIndex = (index + step + options.length) % options.length
-    const next = options[nextIndex]
-    if (next === undefined) return
-    onChange(next.value)
+    const nextOption = options[nextIndex]
+    if (nextOption === undefined) return
+    onChange(nextOption.value)
     const button = group.current?.children[nextIndex]
     if (button instanceof HTMLElement) button.focus()
   }

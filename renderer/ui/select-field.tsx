@@ -39,8 +39,8 @@ export function SelectField<T extends string>(props: SelectFieldProps<T>) {
       {...(width === undefined ? {} : { w: width })}
       comboboxProps={{ shadow: 'none', transitionProps: { duration: 80 }, withinPortal: !isInPopover }}
       onChange={(next) => {
-        const chosen = options.find((option) => option.value === next)
-        if (chosen !== undefined) onChange(chosen.value)
+        const selectedOption = options.find((option) => option.value === next)
+        if (selectedOption !== undefined) onChange(selectedOption.value)
       }}
     />
   )

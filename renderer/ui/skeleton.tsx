@@ -6,19 +6,19 @@ const SKELETON_DELAY_MS = 150
 
 /** Returns true after `isOn` has been true for 150 ms. */
 export function useDelayed(isOn: boolean): boolean {
-  const [isDue, setIsDue] = useState(false)
+  const [hasDelayElapsed, setHasDelayElapsed] = useState(false)
   useEffect(() => {
     if (!isOn) return
-    const timer = setTimeout(() => setIsDue(true), SKELETON_DELAY_MS)
+    const timer = setTimeout(() => setHasDelayElapsed(true), SKELETON_DELAY_MS)
     return () => {
       clearTimeout(timer)
-      setIsDue(false)
+      setHasDelayElapsed(false)
     }
   }, [isOn])
-  return isOn && isDue
+  return isOn && hasDelayElapsed
 }
 
-/** A grey placeholder for text that loads. It is invisible for the first 150 ms. */
+/** A grey placeholder for text that is still loading. It is invisible for the first 150 ms. */
 export function Skeleton({
   width = '60%',
   height = 10,

@@ -11,7 +11,7 @@ import { asBoolean, readStored, writeStored } from '../lib/local-store.ts'
 const inspectorElement = createStore<HTMLElement | null>(null)
 const statusElement = createStore<HTMLElement | null>(null)
 const mountedInspectorCount = createStore(0)
-const inspectorOpen = createStore(readStored('inspector.open', asBoolean) ?? false)
+const isInspectorOpenStore = createStore(readStored('inspector.open', asBoolean) ?? false)
 
 /** Renders content into the inspector. Visible only while the inspector is open. */
 export function Inspector({ title, children }: { readonly title: ReactNode; readonly children: ReactNode }) {
@@ -38,34 +38,42 @@ function InspectorTitle({ children }: { readonly children: ReactNode }) {
 export interface InspectorControl {
   readonly isOpen: boolean
   /** True if the current page has content for the inspector. */
-  readonly isUsed: boolean
+  readonly hasPageContent: boolean
   readonly setOpen: (isOpen: boolean) => void
   readonly toggle: () => void
 }
 
 export function useInspector(): InspectorControl {
-  const isOpen = useStore(inspectorOpen)
-  const isUsed = useStore(mountedInspectorCount) > 0
-  return { isOpen, isUsed, setOpen: setInspectorOpen, toggle: () => setInspectorOpen(!inspectorOpen.get()) }
+  const isOpen = useStore(isInspectorOpenStore)
+  const hasPageContent = useStore(mountedInspectorCount) > 0
+  return {
+    isOpen,
+    hasPageContent,
+    setOpen: setInspectorOpen,
+    toggle: () => setInspectorOpen(!isInspectorOpenStore.get()),
+  }
 }
 
 export function setInspectorOpen(isOpen: boolean): void {
-  inspectorOpen.set(isOpen)
+  isInspectorOpenStore.set(isOpen)
   writeStored('inspector.open', isOpen)
 }
 
-/** Returns true in smaller windows, where the inspector is below the page. */
+/** Returns true if the window is narrower than 1440 px. The inspector is then below the page. */
 export function useIsInspectorBelow(): boolean {
   return !useMediaQuery('(min-width: 1440px)', undefined, { getInitialValueInEffect: false })
 }
 
-/** Text at the left of the status bar: the number of shown objects and the age of the data. */
-export function StatusScope({ children }: { readonly children: ReactNode }) {
+/**
+ * Renders its children into the left part of the status bar. Pages use it for the number of listed rows and the age of
+ * the data.
+ */
+export function StatusBarText({ children }: { readonly children: ReactNode }) {
   const element = useStore(statusElement)
   return element === null ? null : createPortal(children, element)
 }
 
-/** React refs for the elements of the shell. */
+/** Ref callbacks with which the app shell registers the portal target elements. */
 export const slotRefs = {
   inspector: (element: HTMLElement | null) => inspectorElement.set(element),
   status: (element: HTMLElement | null) => statusElement.set(element),

@@ -26,33 +26,34 @@ const KEYBOARD_STEP_PX = 16
  */
 export function SplitPane(props: SplitPaneProps) {
   const { main, side, sidePosition = 'right', initialSize, minSize, maxSize, label, storageKey } = props
-  // Sizes by storage key. The pane has a different storage key for each position.
+  // Keep one size per storage key, because the caller can change `storageKey` when it moves the side pane to another
+  // position.
   const [sizes, setSizes] = useState<Readonly<Record<string, number>>>({})
   const size = sizes[storageKey] ?? readStored(`split.${storageKey}`, asNumber) ?? initialSize
   const isVertical = sidePosition === 'bottom'
   const sign = sidePosition === 'left' ? 1 : -1
-  const resize = (next: number) => {
-    const clamped = Math.round(Math.min(maxSize, Math.max(minSize, next)))
-    setSizes((current) => ({ ...current, [storageKey]: clamped }))
-    writeStored(`split.${storageKey}`, clamped)
+  const resize = (requestedSize: number) => {
+    const clampedSize = Math.round(Math.min(maxSize, Math.max(minSize, requestedSize)))
+    setSizes((current) => ({ ...current, [storageKey]: clampedSize }))
+    writeStored(`split.${storageKey}`, clampedSize)
   }
   const onPointerDown = (event: PointerEvent<HTMLDivElement>) => {
     const handle = event.currentTarget
-    const start = isVertical ? event.clientY : event.clientX
+    const startPosition = isVertical ? event.clientY : event.clientX
     handle.setPointerCapture(event.pointerId)
-    handle.onpointermove = (move) =>
-      resize(size + sign * ((isVertical ? move.clientY : move.clientX) - start))
+    handle.onpointermove = (moveEvent) =>
+      resize(size + sign * ((isVertical ? moveEvent.clientY : moveEvent.clientX) - startPosition))
     handle.onpointerup = () => {
       handle.onpointermove = null
       handle.onpointerup = null
     }
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const forward = isVertical ? 'ArrowDown' : 'ArrowRight'
-    const back = isVertical ? 'ArrowUp' : 'ArrowLeft'
-    if (event.key !== forward && event.key !== back) return
+    const forwardKey = isVertical ? 'ArrowDown' : 'ArrowRight'
+    const backKey = isVertical ? 'ArrowUp' : 'ArrowLeft'
+    if (event.key !== forwardKey && event.key !== backKey) return
     event.preventDefault()
-    resize(size + sign * (event.key === forward ? KEYBOARD_STEP_PX : -KEYBOARD_STEP_PX))
+    resize(size + sign * (event.key === forwardKey ? KEYBOARD_STEP_PX : -KEYBOARD_STEP_PX))
   }
   const sidePane =
     side === null ? null : (

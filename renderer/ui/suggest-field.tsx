@@ -3,13 +3,16 @@ import { type ReactNode, useContext } from 'react'
 import { PopoverContext } from './popover-context.ts'
 import './field.css'
 
-/** Limits the dropdown, because rendering thousands of suggestions would block the UI. */
+/**
+ * Maximum number of suggestions in the dropdown. There is a limit because rendering thousands of suggestions would
+ * block the UI.
+ */
 const MAX_SHOWN_SUGGESTIONS = 50
 
 export interface SuggestFieldProps {
   readonly value: string
   readonly onChange: (value: string) => void
-  /** Known values. The user can also type another value. */
+  /** The values to suggest. The user can also type any other value. */
   readonly suggestions: readonly string[]
   readonly label?: ReactNode
   readonly ariaLabel?: string
@@ -19,7 +22,7 @@ export interface SuggestFieldProps {
   readonly autoFocus?: boolean
 }
 
-/** A field for data, such as a name, with suggestions while the user types. */
+/** A monospaced text field, for example for a topic name, that shows suggestions while the user types. */
 export function SuggestField(props: SuggestFieldProps) {
   const { value, onChange, suggestions, label, ariaLabel, help, placeholder, width, autoFocus } = props
   const isInPopover = useContext(PopoverContext)

@@ -14,7 +14,7 @@ export interface TabsProps<T extends string> {
   readonly value: T
   readonly options: readonly TabOption<T>[]
   readonly onChange: (value: T) => void
-  /** The same id as the `TabPanel`. */
+  /** Must equal the `id` of the corresponding `TabPanel`. */
   readonly id: string
 }
 
@@ -22,15 +22,15 @@ export interface TabsProps<T extends string> {
 export function Tabs<T extends string>({ label, value, options, onChange, id }: TabsProps<T>) {
   const list = useRef<HTMLDivElement>(null)
   const onKeyDown = (event: KeyboardEvent) => {
-    const nextIndex = stepIndex(
+    const nextIndex = tabIndexForKey(
       event.key,
       options.findIndex((option) => option.value === value),
       options.length,
     )
-    const next = nextIndex === null ? undefined : options[nextIndex]
-    if (nextIndex === null || next === undefined) return
+    const nextOption = nextIndex === null ? undefined : options[nextIndex]
+    if (nextIndex === null || nextOption === undefined) return
     event.preventDefault()
-    onChange(next.value)
+    onChange(nextOption.value)
     const button = list.current?.children[nextIndex]
     if (button instanceof HTMLElement) button.focus()
   }
@@ -72,8 +72,8 @@ export function TabPanel(props: {
   )
 }
 
-/** Returns the index of the tab that a key selects, or null for other keys. */
-function stepIndex(key: string, index: number, count: number): number | null {
+/** Returns the index of the tab that a key press selects, or null for other keys. */
+function tabIndexForKey(key: string, index: number, count: number): number | null {
   if (key === 'ArrowRight') return (index + 1) % count
   if (key === 'ArrowLeft') return (index - 1 + count) % count
   if (key === 'Home') return 0

@@ -13,7 +13,7 @@ interface FieldProps {
   /** The label above the field. Use `ariaLabel` if there is no space for a label. */
   readonly label?: ReactNode
   readonly ariaLabel?: string
-  /** A text below the field. */
+  /** Help text below the field. */
   readonly help?: ReactNode
   readonly error?: ReactNode
   readonly autoFocus?: boolean
@@ -24,7 +24,7 @@ export interface TextFieldProps extends FieldProps {
   readonly value: string
   readonly onChange: (value: string) => void
   readonly placeholder?: string
-  /** Monospaced and without spell checking, for names, ids and addresses. */
+  /** If true, the field is monospaced and has no spell checking. Set it for names, ids and addresses. */
   readonly isData?: boolean
   readonly isReadOnly?: boolean
   /** Hides the characters, for passwords. */

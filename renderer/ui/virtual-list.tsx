@@ -6,33 +6,33 @@ export interface VirtualListProps<T> {
   readonly rowHeight: number
   readonly keyOf: (item: T) => string | number
   readonly render: (item: T, index: number) => ReactNode
-  /** Scrolls to the end when items are added. */
-  readonly follows?: boolean
+  /** If true, the list scrolls to the end when items are added. */
+  readonly isFollowing?: boolean
   /** Called with false when the user scrolls away from the end, and with true when the user scrolls to the end. */
-  readonly onFollowChange?: (follows: boolean) => void
+  readonly onFollowChange?: (isFollowing: boolean) => void
   readonly className?: string
 }
 
 /** Number of rows that are rendered above and below the visible rows. */
-const OVERSCAN = 10
+const OVERSCAN_ROWS = 10
 
 /** A list that renders only the visible rows, for logs and long texts. All rows have the same height. Use `DataTable` for tables. */
 export function VirtualList<T>(props: VirtualListProps<T>) {
-  const { label, items, rowHeight, keyOf, render, follows = false, onFollowChange, className } = props
+  const { label, items, rowHeight, keyOf, render, isFollowing = false, onFollowChange, className } = props
   const scroller = useRef<HTMLDivElement>(null)
   const { top, height } = useScrollPosition(scroller)
-  const first = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN)
-  const visible = items.slice(first, Math.ceil((top + height) / rowHeight) + OVERSCAN)
+  const firstIndex = Math.max(0, Math.floor(top / rowHeight) - OVERSCAN_ROWS)
+  const visibleItems = items.slice(firstIndex, Math.ceil((top + height) / rowHeight) + OVERSCAN_ROWS)
   const lastItem = items.at(-1)
   useEffect(() => {
     const element = scroller.current
-    if (follows && element !== null && lastItem !== undefined) element.scrollTop = element.scrollHeight
-  }, [follows, lastItem])
-  const onScroll = () => {
+    if (isFollowing && element !== null && lastItem !== undefined) element.scrollTop = element.scrollHeight
+  }, [isFollowing, lastItem])
+  const updateFollowState = () => {
     const element = scroller.current
     if (element === null || onFollowChange === undefined) return
     const isAtEnd = element.scrollHeight - element.scrollTop - element.clientHeight < rowHeight
-    if (isAtEnd !== follows) onFollowChange(isAtEnd)
+    if (isAtEnd !== isFollowing) onFollowChange(isAtEnd)
   }
   return (
     <div
@@ -43,13 +43,13 @@ export function VirtualList<T>(props: VirtualListProps<T>) {
       aria-live="off"
       aria-label={label}
       tabIndex={0}
-      onWheel={onScroll}
-      onKeyUp={onScroll}
-      onPointerUp={onScroll}
+      onWheel={updateFollowState}
+      onKeyUp={updateFollowState}
+      onPointerUp={updateFollowState}
     >
       <div style={{ position: 'relative', height: items.length * rowHeight }}>
-        {visible.map((item, position) => {
-          const index = first + position
+        {visibleItems.map((item, position) => {
+          const index = firstIndex + position
           return (
             <div
               key={keyOf(item)}
@@ -71,7 +71,7 @@ export function VirtualList<T>(props: VirtualListProps<T>) {
   )
 }
 
-/** Returns the position and the height of the visible part, in pixels. */
+/** Returns the scroll position and the viewport height of an element, in pixels. */
 function useScrollPosition(scroller: RefObject<HTMLElement | null>): {
   readonly top: number
   readonly height: number

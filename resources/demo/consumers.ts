@@ -2,7 +2,7 @@
 import { type Consumer, type KafkaClient, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
 
-/** Interval of offset commits. */
+/** Minimum time between two offset commits. */
 const COMMIT_INTERVAL_MS = 2_000
 
 /** The slow group alternates between this rate, which builds up lag, and full speed. */
@@ -10,20 +10,26 @@ const SLOW_RECORDS_PER_SEC = 90
 const SLOW_PHASE_MS = 90_000
 const CATCH_UP_PHASE_MS = 15_000
 
-/** Runs both groups until `signal` aborts. Rejects with an error that a consumer cannot recover from. */
+/** Runs both groups until `signal` aborts. Rejects if a consumer fails with an unrecoverable error. */
 export async function runConsumers(client: KafkaClient, signal: AbortSignal): Promise<void> {
   const createConsumer = (groupId: string) =>
     client.consumer({ groupId, autoOffsetReset: 'earliest', sessionTimeoutMs: 10_000, maxPollRecords: 200 })
   await Promise.all([
-    consume(createConsumer('order-fulfilment'), ['orders', 'payments'], { signal, pauseAfter: () => 0 }),
-    consume(createConsumer('click-analytics'), ['clicks'], { signal, pauseAfter: createSlowPace() }),
+    consume(createConsumer('order-fulfilment'), ['orders', 'payments'], {
+      signal,
+      pauseMsAfterPoll: () => 0,
+    }),
+    consume(createConsumer('click-analytics'), ['clicks'], {
+      signal,
+      pauseMsAfterPoll: createSlowConsumerPause(),
+    }),
   ])
 }
 
-/** Returns the pause in milliseconds after `count` records. */
+/** Returns how many milliseconds a consumer should pause after it has polled `count` records. */
 type PauseAfterRecords = (count: number) => number
 
-function createSlowPace(): PauseAfterRecords {
+function createSlowConsumerPause(): PauseAfterRecords {
   const startMs = systemRuntime.clock.monotonicMs()
   return (count) => {
     const phaseMs = (systemRuntime.clock.monotonicMs() - startMs) % (SLOW_PHASE_MS + CATCH_UP_PHASE_MS)
@@ -34,22 +40,25 @@ function createSlowPace(): PauseAfterRecords {
 async function consume(
   consumer: Consumer,
   topics: readonly string[],
-  { signal, pauseAfter }: { readonly signal: AbortSignal; readonly pauseAfter: PauseAfterRecords },
+  {
+    signal,
+    pauseMsAfterPoll,
+  }: { readonly signal: AbortSignal; readonly pauseMsAfterPoll: PauseAfterRecords },
 ): Promise<void> {
   const { clock } = systemRuntime
   try {
     await consumer.subscribe(topics)
     let committedAtMs = clock.monotonicMs()
-    let hasUncommitted = false
+    let hasUncommittedOffsets = false
     while (!signal.aborted) {
       const records = await consumer.poll({ maxWaitMs: 500, signal })
-      hasUncommitted ||= records.length > 0
-      if (hasUncommitted && clock.monotonicMs() - committedAtMs >= COMMIT_INTERVAL_MS) {
+      hasUncommittedOffsets ||= records.length > 0
+      if (hasUncommittedOffsets && clock.monotonicMs() - committedAtMs >= COMMIT_INTERVAL_MS) {
         await consumer.commit()
         committedAtMs = clock.monotonicMs()
-        hasUncommitted = false
+        hasUncommittedOffsets = false
       }
-      const pauseMs = pauseAfter(records.length)
+      const pauseMs = pauseMsAfterPoll(records.length)
       if (pauseMs > 0) await delay(clock, pauseMs, signal)
     }
   } catch (error) {

@@ -1,6 +1,6 @@
 /**
- * Demo data: topics of a small shop, a continuous stream of records, and two consumer groups. It uses the public client
- * only. The retention of the topics limits the disk usage.
+ * Demo data: topics of a small shop, a continuous stream of records, and two consumer groups. The demo uses only the
+ * public API of the Kafka client. The retention config of each topic limits the disk usage.
  */
 import { KafkaClient, type KafkaClientOptions, type Producer, systemRuntime } from '#broker'
 import { delay } from '#broker/base/clock'
@@ -12,17 +12,17 @@ import { runConsumers } from './consumers.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
 
-/** Number of records per second. */
+/** Number of events per second. One purchase produces several records. */
 const RATES = { clicks: 250, purchases: 5, customers: 0.5 } as const
 
 const TICK_MS = 100
 const TICKS_PER_SECOND = 1_000 / TICK_MS
 
-/** Every start generates the same data, except that order ids keep increasing. */
+/** With a fixed seed, every run generates the same data, except for timestamps and order ids. */
 const SEED = 20_26
 
 /** A record that is not acknowledged within this time counts as delayed. */
-const DELAYED_MS = 600
+const DELAY_THRESHOLD_MS = 600
 
 /** Backoff before a retry after an error. */
 const RETRY_DELAY_MS = 2_000
@@ -57,7 +57,8 @@ export interface Demo {
   /** The current error, or null. */
   readonly error: () => string | null
   /**
-   * Counts of records that were delayed or failed since the demo started, and of records that are delayed right now.
+   * `delayedCount` counts the records that were acknowledged late, and `lostCount` the records that failed. Both are
+   * totals since the demo started. `waitingCount` counts the records whose acknowledgement is currently overdue.
    */
   readonly delays: () => {
     readonly delayedCount: number
@@ -67,60 +68,63 @@ export interface Demo {
   stop(): Promise<void>
 }
 
-/** Replication factor if there are enough brokers. Replicas let the demo survive a broker failure. */
+/**
+ * The replication factor of the demo topics, if there are enough brokers. Replicas let the demo survive a broker
+ * failure.
+ */
 const MAX_REPLICATION_FACTOR = 3
 
 /** Starts the demo. If the cluster is not available, the demo retries until `stop()`. */
 export function startDemo(options: {
   readonly bootstrap: string
-  /** The runtime of the Kafka client. Default: without authentication. */
+  /** The runtime of the Kafka client. The default runtime does not authenticate. */
   readonly runtime?: KafkaClientOptions['runtime']
-  /** Without a schema registry (null), all records are JSON. */
+  /** If null, all record values are plain JSON. */
   readonly schemaRegistry: HttpEndpoint | null
   readonly onError: (message: string) => void
 }): Demo {
-  const stopped = new AbortController()
+  const stopController = new AbortController()
   const status = {
     sentInWindow: 0,
     recordsPerSec: 0,
     error: null as string | null,
     delayedCount: 0,
     lostCount: 0,
-    pendingSinceMs: new Map<ShopRecord, number>(),
+    sentAtMsByRecord: new Map<ShopRecord, number>(),
   }
   const { clock } = systemRuntime
-  const stopMeter = clock.every(1_000, () => {
+  const stopRateTimer = clock.every(1_000, () => {
     status.recordsPerSec = status.sentInWindow
     status.sentInWindow = 0
   })
-  const run = async () => {
-    while (!stopped.signal.aborted) {
+  const runWithRetries = async () => {
+    while (!stopController.signal.aborted) {
       try {
-        await runUntilError(options, status, stopped.signal)
+        await runUntilError(options, status, stopController.signal)
       } catch (error) {
-        if (stopped.signal.aborted) return
+        if (stopController.signal.aborted) return
         status.error = describeError(error)
         options.onError(status.error)
-        await delay(clock, RETRY_DELAY_MS, stopped.signal).catch(() => {}) // stopped while waiting
+        await delay(clock, RETRY_DELAY_MS, stopController.signal).catch(() => {}) // Rejects only if the demo was stopped.
       }
     }
   }
-  const running = run()
+  const runPromise = runWithRetries()
   return {
     recordsPerSec: () => status.recordsPerSec,
     error: () => status.error,
     delays: () => {
-      const { delayedCount, lostCount, pendingSinceMs } = status
+      const { delayedCount, lostCount, sentAtMsByRecord } = status
       const nowMs = clock.monotonicMs()
-      const waitingCount = [...pendingSinceMs.values()].filter(
-        (sinceMs) => nowMs - sinceMs > DELAYED_MS,
+      const waitingCount = [...sentAtMsByRecord.values()].filter(
+        (sinceMs) => nowMs - sinceMs > DELAY_THRESHOLD_MS,
       ).length
       return { delayedCount, waitingCount, lostCount }
     },
     stop: async () => {
-      stopMeter()
-      stopped.abort()
-      await running
+      stopRateTimer()
+      stopController.abort()
+      await runPromise
     },
   }
 }
@@ -130,8 +134,8 @@ interface DemoStatus {
   error: string | null
   delayedCount: number
   lostCount: number
-  /** The send time of each unacknowledged record. */
-  readonly pendingSinceMs: Map<ShopRecord, number>
+  /** The time at which each unacknowledged record was sent. */
+  readonly sentAtMsByRecord: Map<ShopRecord, number>
 }
 
 async function runUntilError(
@@ -149,23 +153,23 @@ async function runUntilError(
     runtime,
   })
   // If the producer or a consumer fails, all of them stop, and the demo starts again.
-  const attempt = new AbortController()
-  const stop = () => attempt.abort(signal.reason)
-  signal.addEventListener('abort', stop, { once: true })
+  const attemptController = new AbortController()
+  const abortAttempt = () => attemptController.abort(signal.reason)
+  signal.addEventListener('abort', abortAttempt, { once: true })
   try {
     await createTopics(client, signal)
     const encode = await openShopEncoder(schemaRegistry, signal)
     status.error = null
     await Promise.all([
-      produceShop(client, { status, encode, signal: attempt.signal }),
-      runConsumers(client, attempt.signal),
+      produceShopRecords(client, { status, encode, signal: attemptController.signal }),
+      runConsumers(client, attemptController.signal),
     ]).catch((error: unknown) => {
-      attempt.abort(error)
+      attemptController.abort(error)
       throw error
     })
   } finally {
-    signal.removeEventListener('abort', stop)
-    attempt.abort()
+    signal.removeEventListener('abort', abortAttempt)
+    attemptController.abort()
     await client.close()
   }
 }
@@ -173,10 +177,10 @@ async function runUntilError(
 /** Creates the missing topics. If all topics exist, the demo can start without the controller. */
 async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<void> {
   const { topics, brokers } = await client.metadata({ fresh: true, signal })
-  const missing = TOPICS.filter(({ name }) => topics.get(name) === undefined)
-  if (missing.length === 0) return
+  const missingTopics = TOPICS.filter(({ name }) => topics.get(name) === undefined)
+  if (missingTopics.length === 0) return
   const results = await client.admin.createTopics(
-    missing.map(({ name, partitionCount, configs }) => ({
+    missingTopics.map(({ name, partitionCount, configs }) => ({
       name,
       partitionCount,
       replicationFactor: Math.min(MAX_REPLICATION_FACTOR, brokers.length),
@@ -189,10 +193,13 @@ async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<v
   }
 }
 
-/** If a record is not acknowledged within this time, the demo restarts. This happens if a topic was deleted. */
+/**
+ * If a record is not acknowledged within this time, the demo restarts. This happens, for example, if a topic was
+ * deleted.
+ */
 const DELIVERY_TIMEOUT_MS = 10_000
 
-async function produceShop(
+async function produceShopRecords(
   client: KafkaClient,
   options: { readonly status: DemoStatus; readonly encode: ShopEncoder; readonly signal: AbortSignal },
 ): Promise<void> {
@@ -208,19 +215,19 @@ async function produceShop(
   let failure: { readonly error: unknown } | null = null
   const send = (record: ShopRecord) => {
     const sentAtMs = clock.monotonicMs()
-    status.pendingSinceMs.set(record, sentAtMs)
+    status.sentAtMsByRecord.set(record, sentAtMs)
     sendRecord(producer, record, { encode, nowMs: clock.nowMs() })
       .then(
         () => {
           status.sentInWindow += 1
-          if (clock.monotonicMs() - sentAtMs > DELAYED_MS) status.delayedCount += 1
+          if (clock.monotonicMs() - sentAtMs > DELAY_THRESHOLD_MS) status.delayedCount += 1
         },
         (error: unknown) => {
           failure ??= { error }
           if (!signal.aborted) status.lostCount += 1
         },
       )
-      .finally(() => status.pendingSinceMs.delete(record))
+      .finally(() => status.sentAtMsByRecord.delete(record))
   }
   try {
     for (let index = 0; index < CUSTOMER_COUNT; index += 1) send(shop.customer(index, clock.nowMs()))
@@ -247,8 +254,8 @@ async function produceShop(
       ) {
         send(shop.customer(random.below(CUSTOMER_COUNT), nowMs))
       }
-      await delay(clock, TICK_MS, signal).catch(() => {}) // stopped: the loop ends
-      if (failure !== null) throw (failure as { readonly error: unknown }).error // set by a callback of `send`
+      await delay(clock, TICK_MS, signal).catch(() => {}) // Rejects only on abort, which ends the loop.
+      if (failure !== null) throw (failure as { readonly error: unknown }).error // TypeScript cannot see that a callback sets `failure`.
     }
   } finally {
     await producer.close()

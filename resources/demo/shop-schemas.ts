@@ -1,4 +1,4 @@
-/** The schemas of the shop. Some producers still use the first version of the payment schema. */
+/** The Avro and Protobuf schemas of the demo shop. Some producers still use the first version of the payment schema. */
 
 import { systemRuntime } from '#broker'
 import { HttpClient, type HttpEndpoint } from '#broker/http/http-client'
@@ -64,25 +64,28 @@ enum Carrier {
 }
 `
 
-const avro = (schema: object): SchemaText => ({
+const avroSchemaText = (schema: object): SchemaText => ({
   type: 'AVRO',
   text: JSON.stringify(schema, null, 2),
   references: [],
 })
 
-/** In the order in which they are registered. */
+/** The schemas of the demo, in the order in which they are registered. */
 export const SHOP_SCHEMAS = {
-  payment: { subject: 'payments-value', ...avro(PAYMENT) },
-  paymentWithCurrency: { subject: 'payments-value', ...avro(PAYMENT_WITH_CURRENCY) },
+  payment: { subject: 'payments-value', ...avroSchemaText(PAYMENT) },
+  paymentWithCurrency: { subject: 'payments-value', ...avroSchemaText(PAYMENT_WITH_CURRENCY) },
   shipment: { subject: 'shipments-value', type: 'PROTOBUF', text: SHIPMENT, references: [] },
 } as const satisfies Readonly<Record<string, SchemaText & { readonly subject: string }>>
 
 export type ShopSchema = keyof typeof SHOP_SCHEMAS
 
-/** Converts the JSON text of a value to its payload. */
+/** Serializes the JSON text of a record value with the given schema. */
 export type ShopEncoder = (text: string, schema: ShopSchema) => Buffer
 
-/** Registers the schemas. Without a registry, all values are JSON. Rejects if the registry refuses a schema. */
+/**
+ * Registers the schemas and returns an encoder for them. Without a registry, the encoder writes plain JSON. Throws if
+ * the registry rejects a schema.
+ */
 export async function openShopEncoder(
   registry: HttpEndpoint | null,
   signal: AbortSignal,
@@ -113,5 +116,5 @@ async function register(
   const reply: unknown = JSON.parse(response.text)
   const id: unknown = Reflect.get(Object(reply), 'id')
   if (typeof id === 'number') return id
-  throw new TypeError(`The schema registry refused a schema of the demo: ${JSON.stringify(reply)}`)
+  throw new TypeError(`The Schema Registry rejected a demo schema: ${JSON.stringify(reply)}`)
 }

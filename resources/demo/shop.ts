@@ -54,17 +54,20 @@ const PRODUCTS = [
   ['headphones', 18_900],
   ['seed-box', 990],
 ] as const
-const METHODS = ['card', 'invoice', 'transfer', 'wallet'] as const
+const PAYMENT_METHODS = ['card', 'invoice', 'transfer', 'wallet'] as const
 const CARRIERS = ['CARRIER_POST', 'CARRIER_EXPRESS', 'CARRIER_PICKUP'] as const
 const DECLINE_REASONS = ['expired', 'insufficient funds', 'suspected fraud'] as const
 
 /** Number of customers of the shop. */
 export const CUSTOMER_COUNT = 400
 
-/** Order ids are above 2^53, to show that every page displays 64-bit values exactly. */
-const FIRST_ORDER_ID = 9_007_199_254_740_993n
+/** Order ids are above 2^53, to show that Loupe displays 64-bit values without loss of precision. */
+const BASE_ORDER_ID = 9_007_199_254_740_993n
 
-/** Order ids reserved for each millisecond, so that a restarted demo uses higher ids. */
+/**
+ * The first order id of a run is `BASE_ORDER_ID` plus the start time multiplied by this factor, so that a restarted
+ * demo uses higher ids than the previous run.
+ */
 const ORDER_IDS_PER_MS = 1_000n
 
 interface Order {
@@ -75,19 +78,19 @@ interface Order {
 
 export class Shop {
   readonly #random: Random
-  #orderId: bigint
+  #nextOrderId: bigint
 
-  /** `openedAtMs` determines only the first order id. */
-  constructor(random: Random, openedAtMs: number) {
+  /** `startTimeMs` is used only to compute the first order id. */
+  constructor(random: Random, startTimeMs: number) {
     this.#random = random
-    this.#orderId = FIRST_ORDER_ID + BigInt(openedAtMs) * ORDER_IDS_PER_MS
+    this.#nextOrderId = BASE_ORDER_ID + BigInt(startTimeMs) * ORDER_IDS_PER_MS
   }
 
   /** Returns a customer record with the customer id as its key. Some records are tombstones. */
   customer(index: number, nowMs: number): ShopRecord {
     const id = customerId(index)
-    if (this.#random.below(200) === 0) return record('customers', id, null)
-    return record('customers', id, {
+    if (this.#random.below(200) === 0) return jsonRecord('customers', id, null)
+    return jsonRecord('customers', id, {
       id,
       name: `${this.#pick(FIRST_NAMES)} ${this.#pick(LAST_NAMES)}`,
       city: this.#pick(CITIES),
@@ -100,7 +103,7 @@ export class Shop {
   click(nowMs: number): ShopRecord {
     const session = `s-${this.#random.below(1_500).toString(36).padStart(3, '0')}`
     const isProduct = this.#random.below(3) === 0
-    return record('clicks', session, {
+    return jsonRecord('clicks', session, {
       session,
       page: isProduct ? `/p/${this.#pick(PRODUCTS)[0]}` : this.#pick(PAGES),
       at: nowMs,
@@ -110,18 +113,18 @@ export class Shop {
   }
 
   /**
-   * Returns an order, its payment and, if the payment was approved, its shipment. One in forty orders also has a dead
-   * letter.
+   * Returns an order, its payment and, if the payment was approved, its shipment. For one in forty orders, it also
+   * returns a record for the dead-letter topic.
    */
   purchase(nowMs: number): ShopRecord[] {
-    const orderId = this.#orderId++
+    const orderId = this.#nextOrderId++
     const customer = customerId(this.#random.below(CUSTOMER_COUNT))
     const lines = Array.from({ length: 1 + this.#random.below(3) }, () => {
       const [sku, cents] = this.#pick(PRODUCTS)
       return { sku, quantity: 1 + this.#random.below(3), cents }
     })
     const totalCents = lines.reduce((sum, line) => sum + line.quantity * line.cents, 0)
-    const headers = { source: 'web-shop', trace: this.#hex(16) }
+    const headers = { source: 'web-shop', trace: this.#randomHex(16) }
     // The order id is too large for a JavaScript number, so its digits are inserted into the JSON text.
     const order = JSON.stringify({
       orderId: '#',
@@ -134,19 +137,25 @@ export class Shop {
     const orderText = order.replace('"#"', String(orderId))
     const records: ShopRecord[] = [
       { topic: 'orders', key: customer, value: orderText, headers },
-      ...this.#settle({ orderId, lines, totalCents }, nowMs).map((one) => ({ ...one, headers })),
+      ...this.#createPaymentAndShipment({ orderId, lines, totalCents }, nowMs).map((shopRecord) => ({
+        ...shopRecord,
+        headers,
+      })),
     ]
-    if (this.#random.below(40) === 0) records.push(deadLetter(customer, orderText, headers))
+    if (this.#random.below(40) === 0) records.push(deadLetterRecord(customer, orderText, headers))
     return records
   }
 
-  #settle({ orderId, lines, totalCents }: Order, nowMs: number): Omit<ShopRecord, 'headers'>[] {
+  #createPaymentAndShipment(
+    { orderId, lines, totalCents }: Order,
+    nowMs: number,
+  ): Omit<ShopRecord, 'headers'>[] {
     const key = String(orderId)
-    const method = this.#pick(METHODS)
+    const method = this.#pick(PAYMENT_METHODS)
     const isApproved = this.#random.below(20) > 0
-    const at = new Date(nowMs).toISOString()
+    const isoTime = new Date(nowMs).toISOString()
     const amount = (totalCents / 100).toFixed(2)
-    const payment = `"orderId":${key},"method":"${method}","amount":${amount},"approved":${isApproved},"at":"${at}"`
+    const payment = `"orderId":${key},"method":"${method}","amount":${amount},"approved":${isApproved},"at":"${isoTime}"`
     // Simulates an outdated producer: invoice payments still use the first schema version.
     const usesOldSchema = method === 'invoice'
     const reason = isApproved ? null : this.#pick(DECLINE_REASONS)
@@ -162,7 +171,7 @@ export class Shop {
       orderId: key,
       carrier: this.#pick(CARRIERS),
       city: this.#pick(CITIES),
-      sentAt: at,
+      sentAt: isoTime,
       parcels: lines.map(({ sku, quantity }) => ({
         sku,
         quantity,
@@ -172,16 +181,16 @@ export class Shop {
     return [paymentRecord, { topic: 'shipments', key, value: JSON.stringify(shipment), schema: 'shipment' }]
   }
 
-  #pick<T>(from: readonly T[]): T {
-    return from[this.#random.below(from.length)] as T // `below` returns a valid index, and no list is empty
+  #pick<T>(choices: readonly T[]): T {
+    return choices[this.#random.below(choices.length)] as T // `below` returns a valid index, and no list is empty
   }
 
-  #hex(length: number): string {
+  #randomHex(length: number): string {
     return Buffer.from(this.#random.bytes(length / 2)).toString('hex')
   }
 }
 
-function deadLetter(key: string, order: string, headers: ShopRecord['headers']): ShopRecord {
+function deadLetterRecord(key: string, order: string, headers: ShopRecord['headers']): ShopRecord {
   return {
     topic: 'orders.dead-letters',
     key,
@@ -195,7 +204,7 @@ function deadLetter(key: string, order: string, headers: ShopRecord['headers']):
   }
 }
 
-function record(topic: string, key: string, value: object | null): ShopRecord {
+function jsonRecord(topic: string, key: string, value: object | null): ShopRecord {
   return { topic, key, value: value === null ? null : JSON.stringify(value), headers: {} }
 }
 

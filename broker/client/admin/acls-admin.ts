@@ -9,10 +9,10 @@ import type { ClientCore } from '../client-core.ts'
 import { errorOf, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 
-/** Matches every resource type, operation and permission. */
+/** Filter value that matches every resource type, operation and permission. */
 const ANY = 1
 
-/** Returns all ACLs of the cluster. Rejects with SECURITY_DISABLED if it has no authorizer. */
+/** Returns all ACLs of the cluster. Rejects with SECURITY_DISABLED if the cluster has no authorizer. */
 export function describeAcls(core: ClientCore, scope: CallScope): Promise<Acl[]> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
@@ -45,7 +45,10 @@ export function describeAcls(core: ClientCore, scope: CallScope): Promise<Acl[]>
   })
 }
 
-/** Returns the error of each ACL, or null. Safe to retry, because an existing ACL is not an error. */
+/**
+ * Creates ACLs. Returns one result per ACL: an error, or null on success. Safe to retry, because creating an ACL that
+ * already exists succeeds.
+ */
 export function createAcls(
   core: ClientCore,
   acls: readonly Acl[],
@@ -60,12 +63,15 @@ export function createAcls(
         }),
         { broker: 'any', scope },
       )
-      return acls.map((_, index) => outcomeOf(results[index]))
+      return acls.map((_, index) => errorOfResult(results[index]))
     },
   })
 }
 
-/** Returns the error of each ACL, or null. Safe to retry, because a missing ACL is not an error. */
+/**
+ * Deletes ACLs. Returns one result per ACL: an error, or null on success. Safe to retry, because deleting an ACL that
+ * does not exist succeeds.
+ */
 export function deleteAcls(
   core: ClientCore,
   acls: readonly Acl[],
@@ -90,13 +96,13 @@ export function deleteAcls(
       )
       return acls.map((_, index) => {
         const result = filterResults[index]
-        return outcomeOf(result?.matchingAcls.find(({ errorCode }) => errorCode !== 0) ?? result)
+        return errorOfResult(result?.matchingAcls.find(({ errorCode }) => errorCode !== 0) ?? result)
       })
     },
   })
 }
 
-function outcomeOf(
+function errorOfResult(
   result: { readonly errorCode: number; readonly errorMessage: string | null } | undefined,
 ): KafkaError | null {
   return result === undefined

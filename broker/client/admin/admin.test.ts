@@ -12,9 +12,9 @@ import { metadata } from '../../wire/generated/metadata.ts'
 import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { unregisterBroker } from '../../wire/generated/unregister-broker.ts'
 import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
-import { clientOn, KAFKA_2_1, serveMetadata } from '../testing/client-fixture.ts'
+import { createTestClient, KAFKA_2_1, serveMetadata } from '../testing/client-fixture.ts'
 
-const topic = (name: string) => ({ name, partitionCount: 1, replicationFactor: 1 })
+const topicToCreate = (name: string) => ({ name, partitionCount: 1, replicationFactor: 1 })
 
 /** Two brokers that report the same controller. */
 function twoBrokersWithController(controllerId: () => number): FakeBroker[] {
@@ -41,8 +41,8 @@ describe('creating and deleting topics', () => {
         return { topics: [{ name: 't', errorCode: isController ? 0 : errorCode('NOT_CONTROLLER') }] }
       })
     }
-    const { client, runWithClock } = clientOn(brokers)
-    const [result] = await runWithClock(client.admin.createTopics([topic('t')]))
+    const { client, runWithClock } = createTestClient(brokers)
+    const [result] = await runWithClock(client.admin.createTopics([topicToCreate('t')]))
     expect(result?.error).toBeNull()
     expect(brokers.map((broker) => broker.requestsOf(createTopics).length)).toEqual([1, 1])
     await client.close()
@@ -52,8 +52,8 @@ describe('creating and deleting topics', () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     broker.on(createTopics, () => CLOSE_CONNECTION)
-    const { client, runWithClock } = clientOn([broker])
-    await expect(runWithClock(client.admin.createTopics([topic('t')]))).rejects.toMatchObject({
+    const { client, runWithClock } = createTestClient([broker])
+    await expect(runWithClock(client.admin.createTopics([topicToCreate('t')]))).rejects.toMatchObject({
       errorName: 'NETWORK_EXCEPTION',
     })
     expect(broker.requestsOf(createTopics)).toHaveLength(1)
@@ -61,12 +61,12 @@ describe('creating and deleting topics', () => {
   })
 
   it('requires a partition count and deletes topics by name if the broker is older than Kafka 2.4', async () => {
-    const broker = new FakeBroker({ brokerId: 1, ranges: KAFKA_2_1 })
+    const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
     serveMetadata([broker], {})
     broker.on(deleteTopics, (request) => ({
       responses: request.topicNames.map((name) => ({ name, errorCode: 0 })),
     }))
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     const attempt = client.admin.createTopics([{ name: 't', partitionCount: -1, replicationFactor: 1 }])
     await expect(runWithClock(attempt)).rejects.toThrow('older than Kafka 2.4')
     expect(await runWithClock(client.admin.deleteTopics(['a', 'b']))).toEqual([
@@ -78,11 +78,11 @@ describe('creating and deleting topics', () => {
 })
 
 describe('unregistering a broker', () => {
-  it('sends the request to the new controller if the previous one is down', async () => {
+  it('sends the request to the new controller if the previous controller is down', async () => {
     let controllerId = 1
     const brokers = twoBrokersWithController(() => controllerId)
     for (const broker of brokers) broker.on(unregisterBroker, () => ({ errorCode: 0 }))
-    const { client, runWithClock } = clientOn(brokers)
+    const { client, runWithClock } = createTestClient(brokers)
     await runWithClock(client.admin.unregisterBroker(3))
     brokers[0]?.goDown()
     controllerId = 2
@@ -128,8 +128,8 @@ describe('changing configs', () => {
       })),
     }))
 
-  it('falls back to AlterConfigs with all existing configs before Kafka 2.3', async () => {
-    const broker = new FakeBroker({ brokerId: 1, ranges: KAFKA_2_1 })
+  it('falls back to AlterConfigs and resends the existing overrides if the broker is older than Kafka 2.3', async () => {
+    const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
     serveMetadata([broker], {})
     serveDescribeConfigs(broker)
     broker.on(alterConfigs, (request) => ({
@@ -139,7 +139,7 @@ describe('changing configs', () => {
         resourceName,
       })),
     }))
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     await runWithClock(
       client.admin.alterConfigs({ type: 'topic', name: 't' }, [
         { name: 'segment.ms', operation: 'delete', value: null },
@@ -155,7 +155,7 @@ describe('changing configs', () => {
     await client.close()
   })
 
-  it('returns the error message of the broker', async () => {
+  it('rejects with the error message from the broker if a config value is invalid', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     broker.on(incrementalAlterConfigs, () => ({
@@ -168,7 +168,7 @@ describe('changing configs', () => {
         },
       ],
     }))
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     const change = client.admin.alterConfigs({ type: 'topic', name: 't' }, [
       { name: 'x', operation: 'set', value: 'y' },
     ])
@@ -185,14 +185,14 @@ describe('listing and describing groups', () => {
       errorCode: 0,
       groups: [{ groupId: 'g', protocolType: 'consumer', groupState: 'Stable', groupType: 'classic' }],
     }))
-    const { client, runWithClock } = clientOn(brokers)
+    const { client, runWithClock } = createTestClient(brokers)
     await runWithClock(client.metadata())
     brokers[1]?.goDown()
-    const { groups, failed } = await runWithClock(client.admin.listGroups())
+    const { groups, failedBrokers } = await runWithClock(client.admin.listGroups())
     expect(groups).toEqual([
       { groupId: 'g', state: 'Stable', protocolType: 'consumer', groupType: 'classic', coordinatorId: 1 },
     ])
-    expect(failed.map(({ brokerId, error }) => [brokerId, error.errorName])).toEqual([
+    expect(failedBrokers.map(({ brokerId, error }) => [brokerId, error.errorName])).toEqual([
       [2, 'NETWORK_EXCEPTION'],
     ])
     await client.close()
@@ -201,18 +201,18 @@ describe('listing and describing groups', () => {
   it.each([
     ['with one request per group on Kafka 2.1', KAFKA_2_1, 3],
     ['with one request for all groups on newer brokers', undefined, 1],
-  ] as const)('reads committed offsets %s', async (_how, ranges, requestCount) => {
-    const broker = new FakeBroker({ brokerId: 1, ...(ranges === undefined ? {} : { ranges }) })
+  ] as const)('reads committed offsets %s', async (_how, versionRanges, requestCount) => {
+    const broker = new FakeBroker({ brokerId: 1, ...(versionRanges === undefined ? {} : { versionRanges }) })
     serveMetadata([broker], {})
-    const rows = [
+    const topicOffsets = [
       { name: 't', partitions: [{ partitionIndex: 0, committedOffset: 5, metadata: null, errorCode: 0 }] },
     ]
     broker.on(offsetFetch, (request, version) =>
       version >= 8
-        ? { groups: request.groups.map(({ groupId }) => ({ groupId, errorCode: 0, topics: rows })) }
-        : { errorCode: 0, topics: rows },
+        ? { groups: request.groups.map(({ groupId }) => ({ groupId, errorCode: 0, topics: topicOffsets })) }
+        : { errorCode: 0, topics: topicOffsets },
     )
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     const offsets = await runWithClock(client.admin.listGroupOffsets(['a', 'b', 'c']))
     expect(offsets.map(({ groupId, partitions }) => [groupId, partitions[0]?.offset])).toEqual([
       ['a', 5],
@@ -226,14 +226,14 @@ describe('listing and describing groups', () => {
 })
 
 describe('listing offsets', () => {
-  it('returns an error per partition if the broker cannot search for the record with the highest timestamp', async () => {
-    const broker = new FakeBroker({ brokerId: 1, ranges: KAFKA_2_1 })
+  it('returns an error per partition if the broker does not support `MAX_TIMESTAMP` (-3)', async () => {
+    const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
     serveMetadata([broker], { t: [1] })
-    const { client, runWithClock } = clientOn([broker])
-    const [results] = await runWithClock(
+    const { client, runWithClock } = createTestClient([broker])
+    const [partitionResult] = await runWithClock(
       client.admin.listOffsets([{ topic: 't', partition: 0, timestampMs: -3 }]),
     )
-    expect(results?.error?.errorName).toBe('UNSUPPORTED_VERSION')
+    expect(partitionResult?.error?.errorName).toBe('UNSUPPORTED_VERSION')
     await client.close()
   })
 
@@ -250,7 +250,7 @@ describe('listing offsets', () => {
         })),
       })),
     }))
-    const { client, runWithClock } = clientOn([broker])
+    const { client, runWithClock } = createTestClient([broker])
     const queries = [
       [1, -1],
       [0, -2],
@@ -266,20 +266,20 @@ describe('listing offsets', () => {
     await client.close()
   })
 
-  it('rejects the whole call only if the caller cancels it', async () => {
+  it('rejects if the caller aborts, but returns an error per partition after a timeout', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [-1] })
-    const { client, runWithClock } = clientOn([broker])
-    const abort = new AbortController()
+    const { client, runWithClock } = createTestClient([broker])
+    const abortController = new AbortController()
     const call = client.admin.listOffsets([{ topic: 't', partition: 0, timestampMs: -1 }], {
-      signal: abort.signal,
+      signal: abortController.signal,
     })
-    abort.abort(new Error('enough'))
+    abortController.abort(new Error('enough'))
     await expect(runWithClock(call)).rejects.toThrow('enough')
-    const [row] = await runWithClock(
+    const [partitionResult] = await runWithClock(
       client.admin.listOffsets([{ topic: 't', partition: 0, timestampMs: -1 }], { timeoutMs: 400 }),
     )
-    expect(row?.error).toBeInstanceOf(KafkaError)
+    expect(partitionResult?.error).toBeInstanceOf(KafkaError)
     await client.close()
   })
 })

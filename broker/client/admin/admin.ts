@@ -1,6 +1,7 @@
 /**
  * Administration of a cluster. Every method accepts `CallOptions`. Requests are sent to the current leader,
- * coordinator or controller. An item that fails has an `error`. A method rejects only when the whole request fails.
+ * coordinator or controller. If the operation fails for a single topic, partition or group, its result has an `error`.
+ * A method rejects only when the whole request fails.
  */
 import type { Int64 } from '../../base/int64.ts'
 import type { Acl } from '../../security/acl.ts'
@@ -19,13 +20,14 @@ import type {
 export interface Admin {
   describeCluster(options?: CallOptions): Promise<ClusterDescription>
   /**
-   * Asks `broker` for all topics and all brokers, including fenced brokers. Sends the request once,
-   * without retries or cache. Use it for frequent health checks, which must fail fast if the broker is down.
+   * Requests the metadata of all topics and all brokers, including fenced brokers, from `broker`. Does not retry, and
+   * bypasses the metadata cache. Use it for frequent health checks, which must fail fast if the broker is down.
    */
   describePlacement(options: CallOptions & { readonly broker: number | 'any' }): Promise<ClusterPlacement>
   /**
-   * Elects the preferred replicas as leaders. If `partitions` is null, elects the leaders of all partitions, and the
-   * result contains only partitions with a new leader. ELECTION_NOT_NEEDED is not an error here.
+   * Elects the preferred replicas as leaders. If `partitions` is null, runs the election for all partitions, and the
+   * result contains only partitions with a new leader. ELECTION_NOT_NEEDED is reported as `isElected: false`, not as an
+   * error.
    */
   electPreferredLeaders(
     partitions: readonly TopicPartition[] | null,
@@ -42,12 +44,12 @@ export interface Admin {
   listReassignments(options?: CallOptions): Promise<readonly OngoingReassignment[]>
   /**
    * Returns the node id of the active controller, or null if there is none. In KRaft, this is the leader of
-   * the metadata quorum, which may not be a broker. With ZooKeeper, it is a broker. Rejects with KafkaError.
+   * the metadata quorum, which is not necessarily a broker. With ZooKeeper, it is a broker. Rejects with KafkaError.
    */
   findController(options?: CallOptions): Promise<number | null>
   /** Describes the metadata quorum and the feature levels. Rejects with UNSUPPORTED_VERSION before Kafka 3.0. */
   describeQuorum(options?: CallOptions): Promise<QuorumDescription>
-  /** Removes the registration of a broker that will not return. Rejects with KafkaError. */
+  /** Removes the registration of a broker that has been shut down permanently. Rejects with KafkaError. */
   unregisterBroker(brokerId: number, options?: CallOptions): Promise<void>
   /** Lists the transactions of all coordinators. */
   listTransactions(options?: CallOptions): Promise<TransactionListing>
@@ -57,15 +59,21 @@ export interface Admin {
     options?: CallOptions,
   ): Promise<readonly PartitionProducers[]>
   /**
-   * Aborts a hanging transaction in one partition, without the transaction coordinator. Rejects with
+   * Aborts a hanging transaction in one partition. The request bypasses the transaction coordinator. Rejects with
    * KafkaError.
    */
-  abortTransaction(hanging: HangingTransaction, options?: CallOptions): Promise<void>
+  abortTransaction(transaction: HangingTransaction, options?: CallOptions): Promise<void>
   /** Returns all ACLs. Rejects with SECURITY_DISABLED if the cluster has no authorizer. */
   describeAcls(options?: CallOptions): Promise<readonly Acl[]>
-  /** Returns the error of each ACL, or null. An ACL that exists is not an error. */
+  /**
+   * Creates ACLs. Returns one result per ACL: an error, or null on success. Creating an ACL that already exists
+   * succeeds.
+   */
   createAcls(acls: readonly Acl[], options?: CallOptions): Promise<readonly (KafkaError | null)[]>
-  /** Deletes exactly these ACLs. Returns the error of each ACL, or null. A missing ACL is not an error. */
+  /**
+   * Deletes the ACLs that match exactly. Returns one result per ACL: an error, or null on success. Deleting an ACL that
+   * does not exist succeeds.
+   */
   deleteAcls(acls: readonly Acl[], options?: CallOptions): Promise<readonly (KafkaError | null)[]>
   /** Returns the quotas of all entities. Rejects with UNSUPPORTED_VERSION before Kafka 2.6. */
   listQuotas(options?: CallOptions): Promise<readonly DescribeClientQuotasResponseEntry[]>
@@ -88,7 +96,7 @@ export interface Admin {
     options?: CallOptions & { readonly validateOnly?: boolean },
   ): Promise<readonly CreatedTopic[]>
   deleteTopics(names: readonly string[], options?: CallOptions): Promise<readonly NamedOutcome[]>
-  /** Increases the partitions of a topic to `totalCount`. Rejects with KafkaError. */
+  /** Increases the partition count of a topic to `totalCount`. Rejects with KafkaError. */
   createPartitions(name: string, totalCount: number, options?: CallOptions): Promise<void>
   /** Deletes the records before `offset`; -1 deletes all records up to the high watermark. */
   deleteRecords(
@@ -101,8 +109,9 @@ export interface Admin {
     options?: CallOptions,
   ): Promise<readonly ResourceConfigs[]>
   /**
-   * Changes individual configs. Before Kafka 2.3, reads all configs and writes all of them with the change. Rejects
-   * with KafkaError. With `validateOnly`, the broker checks the changes without making them.
+   * Changes individual configs. Brokers before Kafka 2.3 lack IncrementalAlterConfigs, so the client reads the current
+   * configs, applies the changes, and writes the result with AlterConfigs. Rejects with KafkaError. With
+   * `validateOnly`, the broker checks the changes without making them.
    */
   alterConfigs(
     resource: ConfigResource,
@@ -114,7 +123,7 @@ export interface Admin {
     queries: readonly OffsetQuery[],
     options?: CallOptions & { readonly isolation?: Isolation },
   ): Promise<readonly OffsetResult[]>
-  /** Returns the sizes of the replicas of `partitions` on each broker. Default: all partitions. */
+  /** Returns the replica sizes on each broker, for `partitions` or by default for all partitions. */
   describeLogDirs(
     brokerIds: readonly number[],
     options?: CallOptions & { readonly partitions?: readonly TopicPartition[] },
@@ -124,14 +133,14 @@ export interface Admin {
    * Describes classic, consumer and share groups. Groups of any other type have the error UNSUPPORTED_VERSION.
    */
   describeGroups(groupIds: readonly string[], options?: CallOptions): Promise<readonly GroupDescription[]>
-  /** Returns the committed offsets of groups. Share groups do not commit offsets. */
+  /** Returns the committed offsets of groups. For share groups, use `listShareGroupOffsets`. */
   listGroupOffsets(groupIds: readonly string[], options?: CallOptions): Promise<readonly GroupOffsets[]>
-  /** Returns the start offsets and the lag of share groups. UNSUPPORTED_VERSION before Kafka 4.1. */
+  /** Returns the start offsets and the lag of share groups. Fails with UNSUPPORTED_VERSION before Kafka 4.1. */
   listShareGroupOffsets(
     groupIds: readonly string[],
     options?: CallOptions,
   ): Promise<readonly ShareGroupOffsets[]>
-  /** Sets the committed offsets of a group without members. */
+  /** Sets the committed offsets of a group. The group must be empty. */
   alterGroupOffsets(
     groupId: string,
     offsets: readonly OffsetToCommit[],
@@ -142,13 +151,18 @@ export interface Admin {
     partitions: readonly TopicPartition[],
     options?: CallOptions,
   ): Promise<readonly PartitionOutcome[]>
-  /** Sets the start offsets of a share group without members. UNSUPPORTED_VERSION before Kafka 4.1. */
+  /**
+   * Sets the start offsets of a share group. The group must be empty. Fails with UNSUPPORTED_VERSION before Kafka 4.1.
+   */
   alterShareGroupOffsets(
     groupId: string,
     offsets: readonly (TopicPartition & { readonly offset: number })[],
     options?: CallOptions,
   ): Promise<readonly PartitionOutcome[]>
-  /** Deletes the offsets of topics from a share group without members. UNSUPPORTED_VERSION before Kafka 4.1. */
+  /**
+   * Deletes a share group's offsets for `topics`. The group must be empty. Fails with UNSUPPORTED_VERSION before Kafka
+   * 4.1.
+   */
   deleteShareGroupOffsets(
     groupId: string,
     topics: readonly string[],
@@ -184,7 +198,7 @@ export interface ClusterDescription {
   readonly features: ReadonlyMap<string, number>
 }
 
-/** The replicas of all topics. `isFenced` is false before Kafka 4.0. */
+/** The brokers of a cluster and the replica assignments of all topics. `isFenced` is false before Kafka 4.0. */
 export interface ClusterPlacement {
   /** Null before Kafka 0.10.1. */
   readonly clusterId: string | null
@@ -192,7 +206,10 @@ export interface ClusterPlacement {
   readonly topics: ClusterMetadata['topics']
 }
 
-/** `isElected` is false if the preferred replica was already the leader or the election failed. */
+/**
+ * The result of a preferred leader election in one partition. `isElected` is false if the preferred replica was already
+ * the leader or the election failed.
+ */
 export interface ElectionOutcome extends TopicPartition {
   readonly isElected: boolean
   readonly error: KafkaError | null
@@ -257,7 +274,7 @@ export interface TransactionDescription {
 /** The transactions of all brokers that responded, and the brokers that failed. */
 export interface TransactionListing {
   readonly transactions: readonly TransactionDescription[]
-  readonly failed: readonly { readonly brokerId: number; readonly error: KafkaError }[]
+  readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
 }
 
 /** The idempotent and transactional producers of a partition, as reported by its leader. */
@@ -270,13 +287,13 @@ export interface PartitionProducers extends TopicPartition {
 export interface PartitionProducer {
   readonly producerId: Int64
   readonly producerEpoch: number
-  /** -1 if the broker knows no batch of this producer. */
+  /** The sequence number of the producer's last record; -1 if the broker has no batch metadata for this producer. */
   readonly lastSequence: number
-  /** -1 if the broker does not know the timestamp. */
+  /** The timestamp of the producer's last write; -1 if unknown. */
   readonly lastTimestampMs: Int64
   readonly coordinatorEpoch: number
   /** First offset of the open transaction in this partition; -1 if no transaction is open. */
-  readonly openSinceOffset: number
+  readonly transactionStartOffset: number
 }
 
 /** A hanging transaction in one partition. `describeProducers` returns its producer id and epochs. */
@@ -286,20 +303,23 @@ export interface HangingTransaction extends TopicPartition {
   readonly coordinatorEpoch: number
 }
 
-/** A topic to create. A count of -1 selects the cluster's default (Kafka 2.4 and later). */
+/**
+ * A topic to create. A `partitionCount` or `replicationFactor` of -1 selects the cluster's default (Kafka 2.4 and
+ * later).
+ */
 export interface TopicToCreate {
   readonly name: string
   readonly partitionCount: number
   readonly replicationFactor: number
   readonly configs?: ReadonlyMap<string, string>
   /**
-   * Brokers of each partition, the preferred leader first. If set, `partitionCount` and `replicationFactor`
-   * must be -1.
+   * The replica assignment of each partition, with the preferred leader first. If set, `partitionCount` and
+   * `replicationFactor` must be -1.
    */
   readonly assignments?: readonly { readonly partition: number; readonly brokerIds: readonly number[] }[]
 }
 
-/** `topicId` is null on failure and if the broker does not support topic ids. */
+/** The result of creating one topic. `topicId` is null on failure and if the broker does not support topic ids. */
 export interface CreatedTopic {
   readonly name: string
   readonly topicId: string | null
@@ -317,14 +337,14 @@ export interface PartitionOutcome extends TopicPartition {
   readonly error: KafkaError | null
 }
 
-/** `lowWatermark` is the new log start offset; -1 on failure. */
+/** The result of DeleteRecords for one partition. `lowWatermark` is the new log start offset; -1 on failure. */
 export interface DeletedRecords {
   readonly partition: number
   readonly lowWatermark: number
   readonly error: KafkaError | null
 }
 
-/** A resource with configs. The name of a broker is its id, or '' for the cluster-wide default. */
+/** A resource with configs. For a broker, `name` is the broker id, or '' for the cluster-wide default. */
 export interface ConfigResource {
   readonly type: 'topic' | 'broker' | 'group'
   readonly name: string
@@ -337,8 +357,8 @@ export interface ResourceConfigs extends ConfigResource {
 }
 
 /**
- * One config. Source and type are the numeric ids of DescribeConfigs: `sourceId` is 1 (topic) to 8 (group), `typeId` is
- * 1 (boolean) to 9 (password). 0 means unknown.
+ * One config. The source and the type use the numeric ids from the DescribeConfigs response: `sourceId` is 1 (topic) to
+ * 8 (group), `typeId` is 1 (boolean) to 9 (password). 0 means unknown.
  */
 export interface ConfigDescription {
   readonly name: string
@@ -371,7 +391,7 @@ export interface OffsetQuery extends TopicPartition {
   readonly timestampMs: Int64
 }
 
-/** `offset` is -1 if no record has this timestamp or a later one. */
+/** The result of an `OffsetQuery`. `offset` is -1 if no record has the requested timestamp or a later one. */
 export interface OffsetResult extends TopicPartition {
   readonly offset: number
   readonly timestampMs: Int64
@@ -380,8 +400,8 @@ export interface OffsetResult extends TopicPartition {
 }
 
 /**
- * Sizes are in bytes. `totalBytes` and `usableBytes` describe the disk. They are -1 if the broker does not report them
- * (before Kafka 3.3).
+ * The disk usage of one broker, in bytes. `totalBytes` and `usableBytes` describe the disk. They are -1 if the broker
+ * does not report them (before Kafka 3.3).
  */
 export interface BrokerLogDirs {
   readonly brokerId: number
@@ -394,10 +414,10 @@ export interface BrokerLogDirs {
 /** The groups of all brokers that responded, and the brokers that failed. */
 export interface GroupListing {
   readonly groups: readonly ListedGroup[]
-  readonly failed: readonly { readonly brokerId: number; readonly error: KafkaError }[]
+  readonly failedBrokers: readonly { readonly brokerId: number; readonly error: KafkaError }[]
 }
 
-/** `state` and `groupType` are '' if the broker does not report them. */
+/** A group as returned by ListGroups. `state` and `groupType` are '' if the broker does not report them. */
 export interface ListedGroup {
   readonly groupId: string
   readonly state: string
@@ -425,7 +445,7 @@ export interface GroupDescription {
 
 /** The epochs of a consumer group (KIP-848) or a share group. */
 export interface GroupEpochs {
-  /** The version of the group. Increases with every change. */
+  /** Increases with every change of the group's members or subscriptions. */
   readonly groupEpoch: number
   /** The group epoch for which the target assignment was computed. */
   readonly assignmentEpoch: number
@@ -454,7 +474,7 @@ export interface ModernMemberDescription {
   /** -2 if the member is static and has left the group temporarily. */
   readonly memberEpoch: number
   /** The target assignment. `assignment` contains the current assignment. In share groups, both are equal. */
-  readonly target: GroupAssignment
+  readonly targetAssignment: GroupAssignment
   /**
    * True if the member uses the classic protocol; false if the broker does not report it (before Kafka 4.0).
    */
@@ -494,8 +514,8 @@ export interface ShareOffset extends TopicPartition {
   readonly startOffset: number | null
   readonly leaderEpoch: number
   /**
-   * Records that are not yet acknowledged. Null if the broker cannot report it (before Kafka 4.2, or without
-   * a leader).
+   * The number of records that are not yet acknowledged. Null if the broker cannot report the lag (before Kafka 4.2, or
+   * if the partition has no leader).
    */
   readonly lagRecords: number | null
   readonly error: KafkaError | null
@@ -518,8 +538,8 @@ export interface QuotaChange {
 
 /** A resource whose configs are read. */
 export interface ConfigQuery extends ConfigResource {
-  /** Default: all configs. */
+  /** The names of the configs to read. Default: all configs. */
   readonly keys?: readonly string[]
-  /** True if synonyms and documentation are not needed. They make up most of a response. */
-  readonly isBrief?: boolean
+  /** If true, the response omits synonyms and documentation, which otherwise make up most of its size. */
+  readonly omitsDetails?: boolean
 }

@@ -29,11 +29,12 @@ const RESOURCE_SOURCE_IDS: Readonly<Record<ConfigResource['type'], readonly numb
   group: [8],
 }
 
-/** With this broker id, the request can be sent to any broker. */
+/** Placeholder broker id for requests that can be sent to any broker. */
 const ANY_BROKER = -1
 
 /**
- * Returns one result per resource, in the requested order. A request for broker configs must be sent to that broker.
+ * Returns one result per resource, in the requested order. The configs of a specific broker are requested from that
+ * broker, because no other broker can describe them.
  */
 export async function describeConfigs(
   core: ClientCore,
@@ -43,9 +44,9 @@ export async function describeConfigs(
   const outcomes = await sendItems<ConfigQuery, ConfigDescription[]>(core, scope, {
     items: resources,
     work: {
-      route: (items) => Promise.resolve(new Map(items.map((item) => [item, brokerOf(item)]))),
+      route: (items) => Promise.resolve(new Map(items.map((item) => [item, brokerIdForResource(item)]))),
       call: async (brokerId, items) => {
-        const hasDetails = items.some(({ isBrief }) => isBrief !== true)
+        const needsDetails = items.some(({ omitsDetails }) => omitsDetails !== true)
         const response = await core.request(
           describeConfigsApi,
           () => ({
@@ -54,12 +55,12 @@ export async function describeConfigs(
               resourceName: name,
               configurationKeys: keys ?? null,
             })),
-            includeSynonyms: hasDetails,
-            includeDocumentation: hasDetails,
+            includeSynonyms: needsDetails,
+            includeDocumentation: needsDetails,
           }),
           { broker: brokerId === ANY_BROKER ? 'any' : brokerId, scope },
         )
-        return resultsOf(response, items)
+        return configsByQuery(response, items)
       },
       onFailure: () => core.invalidateMetadata(),
     },
@@ -71,7 +72,10 @@ export async function describeConfigs(
   )
 }
 
-/** Returns the configs that clients have set on the resource, or as the default of all brokers. */
+/**
+ * Returns the dynamic configs: the overrides of the resource itself and, for a broker, the cluster-wide dynamic
+ * defaults.
+ */
 export function dynamicConfigsOf({ type, configs }: ResourceConfigs): ConfigDescription[] {
   return configs.filter(({ sourceId }) => RESOURCE_SOURCE_IDS[type].includes(sourceId))
 }
@@ -82,16 +86,16 @@ interface AlterConfigsInput {
   readonly validateOnly: boolean
 }
 
-/** Rejects with the KafkaError of the broker. */
-export function alterConfigs(core: ClientCore, change: AlterConfigsInput, scope: CallScope): Promise<void> {
+/** Changes the configs of one resource. Rejects with a `KafkaError` if the broker returns an error. */
+export function alterConfigs(core: ClientCore, input: AlterConfigsInput, scope: CallScope): Promise<void> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
       try {
-        await alterIncrementally(core, change, scope)
+        await alterIncrementally(core, input, scope)
       } catch (error) {
         const isUnsupported = error instanceof KafkaError && error.errorName === 'UNSUPPORTED_VERSION'
         if (!isUnsupported) throw error
-        await alterWithExistingConfigs(core, change, scope)
+        await alterWithExistingConfigs(core, input, scope)
       }
     },
     onFailure: () => core.invalidateMetadata(),
@@ -119,9 +123,10 @@ async function alterIncrementally(
       ],
       validateOnly,
     }),
-    { broker: targetOf(resource), scope },
+    { broker: alterRequestDestination(resource), scope },
   )
-  for (const row of response.responses) throwIfError(row.errorCode, row.errorMessage, 'AlterConfigs')
+  for (const resourceResult of response.responses)
+    throwIfError(resourceResult.errorCode, resourceResult.errorMessage, 'AlterConfigs')
 }
 
 /** AlterConfigs replaces all configs, so the request also contains the configs that do not change. */
@@ -134,12 +139,12 @@ async function alterWithExistingConfigs(
   if (description === undefined || description.error !== null) {
     throw description?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
   }
-  const currentConfigs = dynamicConfigsOf(description)
-  const current = new Map(description.configs.map(({ name, value }) => [name, value]))
-  const values = new Map(
-    currentConfigs.filter(({ isSensitive }) => !isSensitive).map(({ name, value }) => [name, value]),
+  const dynamicConfigs = dynamicConfigsOf(description)
+  const effectiveValues = new Map(description.configs.map(({ name, value }) => [name, value]))
+  const newValues = new Map(
+    dynamicConfigs.filter(({ isSensitive }) => !isSensitive).map(({ name, value }) => [name, value]),
   )
-  for (const change of changes) applyChange(values, current, change)
+  for (const change of changes) applyChange(newValues, effectiveValues, change)
   const response = await core.request(
     alterConfigsApi,
     () => ({
@@ -147,57 +152,62 @@ async function alterWithExistingConfigs(
         {
           resourceType: RESOURCE_TYPE_IDS[resource.type],
           resourceName: resource.name,
-          configs: [...values].map(([name, value]) => ({ name, value })),
+          configs: [...newValues].map(([name, value]) => ({ name, value })),
         },
       ],
       validateOnly,
     }),
-    { broker: targetOf(resource), scope },
+    { broker: alterRequestDestination(resource), scope },
   )
-  for (const row of response.responses) throwIfError(row.errorCode, row.errorMessage, 'AlterConfigs')
+  for (const resourceResult of response.responses)
+    throwIfError(resourceResult.errorCode, resourceResult.errorMessage, 'AlterConfigs')
 }
 
 function applyChange(
-  values: Map<string, string | null>,
-  current: ReadonlyMap<string, string | null>,
+  newValues: Map<string, string | null>,
+  effectiveValues: ReadonlyMap<string, string | null>,
   { name, operation, value }: ConfigChange,
 ): void {
   if (operation === 'delete') {
-    values.delete(name)
+    newValues.delete(name)
     return
   }
   if (operation === 'set') {
-    values.set(name, value)
+    newValues.set(name, value)
     return
   }
-  const currentEntries = (values.get(name) ?? current.get(name) ?? '')
+  const currentEntries = (newValues.get(name) ?? effectiveValues.get(name) ?? '')
     .split(',')
     .filter((entry) => entry !== '')
   const changedEntries = (value ?? '').split(',')
-  const rest = currentEntries.filter((entry) => !changedEntries.includes(entry))
-  values.set(name, (operation === 'append' ? [...rest, ...changedEntries] : rest).join(','))
+  const otherEntries = currentEntries.filter((entry) => !changedEntries.includes(entry))
+  newValues.set(
+    name,
+    (operation === 'append' ? [...otherEntries, ...changedEntries] : otherEntries).join(','),
+  )
 }
 
-function brokerOf(resource: ConfigResource): number {
+function brokerIdForResource(resource: ConfigResource): number {
   return resource.type === 'broker' && /^\d+$/.test(resource.name) ? Number(resource.name) : ANY_BROKER
 }
 
-function targetOf(resource: ConfigResource): number | 'controller' {
-  const brokerId = brokerOf(resource)
+function alterRequestDestination(resource: ConfigResource): number | 'controller' {
+  const brokerId = brokerIdForResource(resource)
   return brokerId === ANY_BROKER ? 'controller' : brokerId
 }
 
-function resultsOf(
+function configsByQuery(
   response: DescribeConfigsResponse,
   items: readonly ConfigQuery[],
 ): Map<ConfigQuery, ConfigDescription[] | KafkaError> {
   const outcomes = new Map<ConfigQuery, ConfigDescription[] | KafkaError>()
-  for (const row of response.results) {
+  for (const resourceResult of response.results) {
     const item = items.find(
-      ({ type, name }) => RESOURCE_TYPE_IDS[type] === row.resourceType && name === row.resourceName,
+      ({ type, name }) =>
+        RESOURCE_TYPE_IDS[type] === resourceResult.resourceType && name === resourceResult.resourceName,
     )
     if (item === undefined) continue
-    const configs = row.configs.map((config) => ({
+    const configs = resourceResult.configs.map((config) => ({
       name: config.name,
       value: config.value,
       sourceId: Math.max(0, config.configSource),
@@ -207,7 +217,10 @@ function resultsOf(
       documentation: config.documentation,
       synonyms: config.synonyms.map(({ name, value, source }) => ({ name, value, sourceId: source })),
     }))
-    outcomes.set(item, errorOf(row.errorCode, row.errorMessage, 'DescribeConfigs') ?? configs)
+    outcomes.set(
+      item,
+      errorOf(resourceResult.errorCode, resourceResult.errorMessage, 'DescribeConfigs') ?? configs,
+    )
   }
   return outcomes
 }

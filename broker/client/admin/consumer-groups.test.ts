@@ -1,6 +1,6 @@
 /**
- * Tests the admin client with groups using the consumer protocol, on a real broker whose network and disk are in
- * memory.
+ * Tests the admin client against groups that use the consumer protocol (KIP-848). The tests run a real broker with an
+ * in-memory network and disk.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
@@ -9,7 +9,7 @@ import { ClusterFixture } from '../../testing/cluster-fixture.ts'
 import { consumerGroupHeartbeat } from '../../wire/generated/consumer-group-heartbeat.ts'
 import { KafkaClient } from '../kafka-client.ts'
 
-describe('admin of consumer groups', () => {
+describe('administration of consumer groups', () => {
   let cluster: ClusterFixture
   let client: KafkaClient
   let topicId = ''
@@ -25,7 +25,7 @@ describe('admin of consumer groups', () => {
       { name: 'orders', partitionCount: 4, replicationFactor: 1 },
     ])
     topicId = topic?.topicId ?? ''
-    // The first request for a coordinator creates the offsets topic.
+    // The first FindCoordinator request creates the offsets topic.
     await client.admin.alterGroupOffsets('first', [{ topic: 'orders', partition: 0, offset: 0 }])
   })
   afterAll(async () => {
@@ -58,10 +58,14 @@ describe('admin of consumer groups', () => {
         ['first', 'classic', 'Empty'],
       ]),
     )
-    const [first, shop, unknownGroup] = await client.admin.describeGroups(['first', 'shop', 'gone'])
-    expect(first).toMatchObject({ error: null, state: 'Empty', epochs: null })
+    const [classicGroup, consumerGroup, unknownGroup] = await client.admin.describeGroups([
+      'first',
+      'shop',
+      'gone',
+    ])
+    expect(classicGroup).toMatchObject({ error: null, state: 'Empty', epochs: null })
     expect(unknownGroup?.error?.errorName ?? unknownGroup?.state).toMatch(/GROUP_ID_NOT_FOUND|Dead/)
-    expect(shop).toMatchObject({
+    expect(consumerGroup).toMatchObject({
       error: null,
       state: 'Reconciling',
       protocolType: 'consumer',
@@ -74,7 +78,7 @@ describe('admin of consumer groups', () => {
           assignment: [{ topic: 'orders', partitions: [0, 1] }],
           modern: {
             memberEpoch: 1,
-            target: [{ topic: 'orders', partitions: [0, 1] }],
+            targetAssignment: [{ topic: 'orders', partitions: [0, 1] }],
             isClassic: false,
             subscribedTopics: ['orders'],
             subscribedRegex: null,
@@ -83,20 +87,20 @@ describe('admin of consumer groups', () => {
         {
           memberId: 'b',
           assignment: [],
-          modern: { memberEpoch: 2, target: [{ topic: 'orders', partitions: [2, 3] }] },
+          modern: { memberEpoch: 2, targetAssignment: [{ topic: 'orders', partitions: [2, 3] }] },
         },
       ],
     })
   })
 
-  it('changes the offsets of a group and deletes the group only if it is empty', async () => {
+  it('rejects an offset change while a group has members, and allows offset changes and deletion once it is empty', async () => {
     const offsets = [{ topic: 'orders', partition: 1, offset: 0 }]
-    const [result] = await client.admin.alterGroupOffsets('shop', offsets)
-    expect(result?.error?.errorName).toBe('UNKNOWN_MEMBER_ID')
+    const [rejectedChange] = await client.admin.alterGroupOffsets('shop', offsets)
+    expect(rejectedChange?.error?.errorName).toBe('UNKNOWN_MEMBER_ID')
     await heartbeat('a', -1)
     await heartbeat('b', -1)
-    const [secondResult] = await client.admin.alterGroupOffsets('shop', offsets)
-    expect(secondResult?.error).toBeNull()
+    const [acceptedChange] = await client.admin.alterGroupOffsets('shop', offsets)
+    expect(acceptedChange?.error).toBeNull()
     const [{ partitions } = { partitions: [] }] = await client.admin.listGroupOffsets(['shop'])
     expect(partitions).toMatchObject([{ topic: 'orders', partition: 1, offset: 0 }])
     const [deletion] = await client.admin.deleteGroups(['shop'])

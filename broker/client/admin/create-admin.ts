@@ -21,7 +21,7 @@ import {
 import { createPartitions, createTopics, deleteRecords, deleteTopics } from './topics-admin.ts'
 import { abortTransaction, describeProducers, listTransactions } from './transactions-admin.ts'
 
-/** Creates the admin client on the connections of `core`. */
+/** Creates an admin client that uses the connections of `core`. */
 export function createAdmin(core: ClientCore): Admin {
   return {
     describeCluster: (options) => describeCluster(core, core.scope(options)),

@@ -4,7 +4,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { Admin, ClusterPlacement, Reassignment } from './admin.ts'
 import { checkDrain, drainBroker, planMoves, replicaCountOf } from './drain-broker.ts'
 
-function placement(
+function createPlacement(
   brokers: readonly (readonly [id: number, rack?: string | null, isFenced?: boolean])[],
   topics: Readonly<Record<string, readonly (readonly number[])[]>>,
 ): ClusterPlacement {
@@ -40,9 +40,9 @@ function placement(
   }
 }
 
-describe('planning the moves from a broker that is being drained', () => {
+describe('planning the reassignments that drain a broker', () => {
   it('selects the broker with the fewest replicas', () => {
-    const cluster = placement([[1], [2], [3], [4]], {
+    const cluster = createPlacement([[1], [2], [3], [4]], {
       orders: [
         [1, 2],
         [2, 3],
@@ -59,7 +59,7 @@ describe('planning the moves from a broker that is being drained', () => {
   })
 
   it('prefers a rack without a replica of the partition', () => {
-    const cluster = placement(
+    const cluster = createPlacement(
       [
         [1, 'a'],
         [2, 'b'],
@@ -71,13 +71,15 @@ describe('planning the moves from a broker that is being drained', () => {
     expect(planMoves(cluster, 2)).toEqual([{ topic: 'orders', partition: 0, replicas: [1, 4] }])
   })
 
-  it('skips fenced brokers, and rejects the plan if no broker remains', () => {
-    const cluster = placement([[1], [2], [3, null, true]], { orders: [[1, 2]] })
-    expect(() => planMoves(cluster, 2)).toThrow('topic orders has 2 replicas, and only 1 other broker runs')
+  it('skips fenced brokers, and throws if too few brokers remain for the replication factor', () => {
+    const cluster = createPlacement([[1], [2], [3, null, true]], { orders: [[1, 2]] })
+    expect(() => planMoves(cluster, 2)).toThrow(
+      'topic orders has 2 replicas, and only 1 other broker is running',
+    )
   })
 
   it('skips partitions that are being reassigned', () => {
-    const cluster = placement([[1], [2], [3]], {
+    const cluster = createPlacement([[1], [2], [3]], {
       orders: [
         [1, 2, 3],
         [1, 2],
@@ -88,14 +90,14 @@ describe('planning the moves from a broker that is being drained', () => {
     ])
   })
 
-  it('keeps the replicas of other brokers', () => {
-    expect(planMoves(placement([[1], [2]], { orders: [[1], [1]] }), 2)).toEqual([])
+  it('does not move the replicas of other brokers', () => {
+    expect(planMoves(createPlacement([[1], [2]], { orders: [[1], [1]] }), 2)).toEqual([])
   })
 })
 
 /**
- * An admin client that returns the given replica assignments one after another, and records the requested
- * reassignments.
+ * Creates an admin client whose `describePlacement` returns the next element of `placements` on each call. The client
+ * collects the requested reassignments in `requestedMoves`.
  */
 function fakeAdmin(placements: readonly (ClusterPlacement | KafkaError)[]) {
   const requestedMoves: Reassignment[] = []
@@ -105,9 +107,9 @@ function fakeAdmin(placements: readonly (ClusterPlacement | KafkaError)[]) {
     get: (_, name) => {
       if (name === 'describePlacement') {
         return async () => {
-          const next = placements[Math.min(index++, placements.length - 1)]
-          if (next instanceof KafkaError) throw next
-          return next
+          const nextPlacement = placements[Math.min(index++, placements.length - 1)]
+          if (nextPlacement instanceof KafkaError) throw nextPlacement
+          return nextPlacement
         }
       }
       if (name === 'listReassignments') {
@@ -126,16 +128,19 @@ function fakeAdmin(placements: readonly (ClusterPlacement | KafkaError)[]) {
 }
 
 describe('draining a broker', () => {
-  const drain = async (placements: readonly (ClusterPlacement | KafkaError)[], abortAfter = Infinity) => {
+  const drain = async (
+    placements: readonly (ClusterPlacement | KafkaError)[],
+    abortAfterReportCount = Infinity,
+  ) => {
     const { admin, requestedMoves } = fakeAdmin(placements)
     const clock = new ManualClock()
-    const abort = new AbortController()
+    const abortController = new AbortController()
     const progress: string[] = []
     let hasEnded = false
-    const draining = drainBroker(admin, {
+    const drainPromise = drainBroker(admin, {
       nodeId: 2,
       clock,
-      signal: abort.signal,
+      signal: abortController.signal,
       onProgress: ({ movedCount, replicaCount }) => void progress.push(`${movedCount}/${replicaCount}`),
     })
       .then(
@@ -145,26 +150,26 @@ describe('draining a broker', () => {
       .finally(() => (hasEnded = true))
     for (let step = 0; !hasEnded && step < 500; step += 1) {
       await new Promise<void>((resolve) => setImmediate(resolve))
-      if (progress.length >= abortAfter) abort.abort()
+      if (progress.length >= abortAfterReportCount) abortController.abort()
       clock.advance(250)
     }
-    return { outcome: await draining, progress, requestedMoves }
+    return { outcome: await drainPromise, progress, requestedMoves }
   }
 
-  const startedPlacement = placement([[1], [2], [3]], {
+  const initialPlacement = createPlacement([[1], [2], [3]], {
     orders: [
       [1, 2],
       [2, 3],
     ],
   })
-  const partlyMovedPlacement = placement([[1], [2], [3]], {
+  const partlyMovedPlacement = createPlacement([[1], [2], [3]], {
     orders: [
       [1, 3],
       [2, 3, 1],
     ],
     fresh: [[2]],
   })
-  const finishedPlacement = placement([[1], [2], [3]], {
+  const finishedPlacement = createPlacement([[1], [2], [3]], {
     orders: [
       [1, 3],
       [1, 3],
@@ -172,9 +177,9 @@ describe('draining a broker', () => {
     fresh: [[1]],
   })
 
-  it('moves all replicas, including the replicas of new topics, and ends when the broker is empty', async () => {
+  it('moves all replicas, including the replicas of new topics, and resolves when the broker has no replicas', async () => {
     const { outcome, progress, requestedMoves } = await drain([
-      startedPlacement,
+      initialPlacement,
       partlyMovedPlacement,
       finishedPlacement,
     ])
@@ -187,22 +192,22 @@ describe('draining a broker', () => {
     ])
   })
 
-  it('retries until a broker responds', async () => {
+  it('retries after a network error, and fails if the error persists', async () => {
     const networkError = new KafkaError('NETWORK_EXCEPTION')
-    expect((await drain([startedPlacement, networkError, networkError, finishedPlacement])).outcome).toBe(
+    expect((await drain([initialPlacement, networkError, networkError, finishedPlacement])).outcome).toBe(
       'drained',
     )
     expect((await drain([networkError])).outcome).toBe('NETWORK_EXCEPTION')
   })
 
-  it('cancels open reassignments when the caller aborts', async () => {
-    const { outcome, requestedMoves } = await drain([startedPlacement], 2)
+  it('cancels ongoing reassignments when the caller aborts', async () => {
+    const { outcome, requestedMoves } = await drain([initialPlacement], 2)
     expect(outcome).toBe('aborted')
     expect(requestedMoves.at(-1)).toEqual({ topic: 'orders', partition: 0, replicas: null })
   })
 
   it('rejects a broker that is down and has the only in-sync replica of a partition', async () => {
-    const { admin } = fakeAdmin([placement([[1], [2, null, true]], { orders: [[2]] })])
+    const { admin } = fakeAdmin([createPlacement([[1], [2, null, true]], { orders: [[2]] })])
     await expect(checkDrain(admin, { nodeId: 2, isRunning: false })).rejects.toThrow(
       'the only in-sync replica of topic orders',
     )

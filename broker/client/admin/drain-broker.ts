@@ -1,25 +1,25 @@
 /**
- * Moves all replicas of a broker to other brokers. A replica is removed only after the new replica is in sync. The
- * move can be cancelled at any time. Completed reassignments remain.
+ * Moves all replicas of a broker to other brokers. A replica is removed only after the new replica is in sync. Draining
+ * can be cancelled at any time, but completed reassignments are not reverted.
  */
 import { type Clock, delay } from '../../base/clock.ts'
 import { SECOND_MS } from '../../base/units.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { Admin, ClusterPlacement, Reassignment } from './admin.ts'
 
-/** Pause between two checks of the progress. */
+/** Interval between two progress checks. */
 const CHECK_INTERVAL_MS = 250
 
-/** Timeout for one check. */
+/** Timeout for one progress check. */
 const CHECK_TIMEOUT_MS = 5 * SECOND_MS
 
 /** Maximum number of reassignments in one request. */
 const MOVES_PER_REQUEST = 500
 
-/** Maximum number of consecutive failed checks. Checks can fail during an election. */
+/** Maximum number of consecutive failed checks. Checks can fail during a controller election. */
 const MAX_FAILED_CHECKS = 120
 
-/** The initial number of replicas on the broker, and how many of them have moved. */
+/** The total number of replicas to move off the broker, and how many of them have moved. */
 export interface DrainProgress {
   readonly replicaCount: number
   readonly movedCount: number
@@ -34,8 +34,8 @@ export interface DrainOptions {
 }
 
 /**
- * Resolves when the broker has no replicas. Rejects with the signal's reason after cancelling open
- * reassignments, or with KafkaError: INVALID_REPLICATION_FACTOR if no other broker can take a replica.
+ * Resolves when the broker has no replicas. If `signal` is aborted, cancels the ongoing reassignments and rejects with
+ * the abort reason. Rejects with INVALID_REPLICATION_FACTOR if a replica cannot be moved to any other broker.
  */
 export async function drainBroker(
   admin: Admin,
@@ -43,29 +43,29 @@ export async function drainBroker(
 ): Promise<void> {
   const requestedMoves = new Set<string>()
   let movedCount = 0
-  let previousCount = 0
-  let failedChecks = 0
+  let previousRemainingCount = 0
+  let failedCheckCount = 0
   try {
     for (;;) {
       signal.throwIfAborted()
       const placement = await admin
         .describePlacement({ broker: 'any', timeoutMs: CHECK_TIMEOUT_MS, signal })
         .catch((error: unknown) => {
-          failedChecks += 1
-          if (!(error instanceof KafkaError) || failedChecks > MAX_FAILED_CHECKS) throw error
+          failedCheckCount += 1
+          if (!(error instanceof KafkaError) || failedCheckCount > MAX_FAILED_CHECKS) throw error
           return null
         })
       if (placement !== null) {
-        failedChecks = 0
+        failedCheckCount = 0
         const remainingCount = replicaCountOf(placement, nodeId)
-        movedCount += Math.max(0, previousCount - remainingCount)
-        previousCount = remainingCount
+        movedCount += Math.max(0, previousRemainingCount - remainingCount)
+        previousRemainingCount = remainingCount
         onProgress({ replicaCount: movedCount + remainingCount, movedCount })
         if (remainingCount === 0) return
-        // Also finds topics that were created since the last check.
+        // Plan again at every check, to include new topics.
         const moves = planMoves(placement, nodeId, requestedMoves)
         await startReassignments(admin, moves, signal)
-        for (const move of moves) requestedMoves.add(keyOf(move))
+        for (const move of moves) requestedMoves.add(topicPartitionKey(move))
       }
       await delay(clock, CHECK_INTERVAL_MS, signal)
     }
@@ -77,8 +77,8 @@ export async function drainBroker(
 
 /**
  * Checks whether a broker can be drained now. Rejects with KafkaError:
- * INVALID_REPLICATION_FACTOR if no other broker can take a replica, NOT_ENOUGH_REPLICAS if a broker that is
- * down has the only in-sync replica.
+ * INVALID_REPLICATION_FACTOR if a replica cannot be moved to any other broker, or NOT_ENOUGH_REPLICAS if the broker is
+ * down and has the only in-sync replica of a partition.
  */
 export async function checkDrain(
   admin: Admin,
@@ -116,23 +116,29 @@ async function startReassignments(
 }
 
 /**
- * Cancels the open reassignments that move replicas away from the broker. Completed reassignments are not
+ * Cancels the ongoing reassignments that move replicas away from the broker. Completed reassignments are not
  * reverted.
  */
 async function cancelMoves(admin: Admin, nodeId: number): Promise<void> {
-  const ongoing = await admin.listReassignments().catch(() => []) // on failure, there is nothing to cancel
-  const drainReassignments = ongoing.filter(({ removingReplicas }) => removingReplicas.includes(nodeId))
+  const reassignments = await admin.listReassignments().catch(() => []) // best effort: on failure, cancel nothing
+  const drainReassignments = reassignments.filter(({ removingReplicas }) => removingReplicas.includes(nodeId))
   const cancellations = drainReassignments.map(({ topic, partition }) => ({
     topic,
     partition,
     replicas: null,
   }))
-  // If this fails, the controller completes the reassignments.
+  // If the cancellation fails, the controller completes the reassignments.
   if (cancellations.length > 0) await admin.alterReassignments(cancellations).catch(() => [])
 }
 
 /** A unique key of a partition. */
-function keyOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
+function topicPartitionKey({
+  topic,
+  partition,
+}: {
+  readonly topic: string
+  readonly partition: number
+}): string {
   return `${topic}-${partition}`
 }
 
@@ -146,44 +152,48 @@ export function replicaCountOf({ topics }: ClusterPlacement, nodeId: number): nu
 }
 
 /**
- * Selects a new broker for each replica: the broker with the fewest replicas. The broker must not have a replica of
- * the partition yet. If possible, its rack has no replica of the partition either. Replicas on other brokers do not
- * move. Skips the partitions in `ongoing`, which are already being reassigned.
+ * Selects a target broker for each replica on broker `nodeId`. The target must not have a replica of the partition yet.
+ * Prefers racks that have no replica of the partition, then the broker with the fewest replicas. Replicas on other
+ * brokers do not move. Skips the partitions in `reassigningPartitions`.
  * @throws KafkaError INVALID_REPLICATION_FACTOR if every other broker already has a replica of a partition.
  */
 export function planMoves(
   { brokers, topics }: ClusterPlacement,
   nodeId: number,
-  ongoing: ReadonlySet<string> = new Set(),
+  reassigningPartitions: ReadonlySet<string> = new Set(),
 ): Reassignment[] {
   const candidates = brokers.filter(({ brokerId, isFenced }) => brokerId !== nodeId && !isFenced)
-  const rackOf = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]))
-  const load = new Map(candidates.map(({ brokerId }) => [brokerId, 0]))
+  const rackByBroker = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]))
+  const replicaCountByBroker = new Map(candidates.map(({ brokerId }) => [brokerId, 0]))
   const partitions = [...topics.values()].flatMap((topic) =>
     topic.partitions.map((partition) => ({ topic: topic.name, ...partition })),
   )
   for (const { replicas } of partitions) {
-    for (const replica of replicas) load.set(replica, (load.get(replica) ?? 0) + 1)
+    for (const replica of replicas)
+      replicaCountByBroker.set(replica, (replicaCountByBroker.get(replica) ?? 0) + 1)
   }
   const moves: Reassignment[] = []
   for (const { topic, partition, replicas } of partitions) {
-    if (!replicas.includes(nodeId) || ongoing.has(keyOf({ topic, partition }))) continue
-    const racks = new Set(replicas.filter((id) => id !== nodeId).map((id) => rackOf.get(id) ?? null))
+    if (!replicas.includes(nodeId) || reassigningPartitions.has(topicPartitionKey({ topic, partition })))
+      continue
+    const otherReplicaRacks = new Set(
+      replicas.filter((id) => id !== nodeId).map((id) => rackByBroker.get(id) ?? null),
+    )
     const [target] = candidates
       .filter(({ brokerId }) => !replicas.includes(brokerId))
       .map(({ brokerId, rack }) => ({
         brokerId,
-        isSameRack: rack !== null && racks.has(rack) ? 1 : 0,
-        load: load.get(brokerId) ?? 0,
+        rackPenalty: rack !== null && otherReplicaRacks.has(rack) ? 1 : 0,
+        load: replicaCountByBroker.get(brokerId) ?? 0,
       }))
-      .sort((a, b) => a.isSameRack - b.isSameRack || a.load - b.load || a.brokerId - b.brokerId)
+      .sort((a, b) => a.rackPenalty - b.rackPenalty || a.load - b.load || a.brokerId - b.brokerId)
     if (target === undefined) {
       throw new KafkaError(
         'INVALID_REPLICATION_FACTOR',
-        `Broker ${nodeId} cannot be removed: topic ${topic} has ${replicas.length} replicas, and only ${candidates.length} other ${candidates.length === 1 ? 'broker runs' : 'brokers run'}. Add a broker first, or lower the topic's replication factor.`,
+        `Broker ${nodeId} cannot be removed: topic ${topic} has ${replicas.length} replicas, and only ${candidates.length} other ${candidates.length === 1 ? 'broker is running' : 'brokers are running'}. Add a broker first, or lower the topic's replication factor.`,
       )
     }
-    load.set(target.brokerId, target.load + 1)
+    replicaCountByBroker.set(target.brokerId, target.load + 1)
     moves.push({
       topic,
       partition,

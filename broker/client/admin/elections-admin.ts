@@ -8,7 +8,7 @@ import { withRetries } from '../retry.ts'
 import { groupByTopic } from '../send-items.ts'
 import type { ElectionOutcome } from './admin.ts'
 
-const PREFERRED = 0
+const PREFERRED_ELECTION_TYPE = 0
 
 /** Returns one result per partition, in the order of the controller's response. */
 export function electPreferredLeaders(
@@ -21,7 +21,7 @@ export function electPreferredLeaders(
       const response = await core.request(
         electLeadersApi,
         (version) => ({
-          ...(version >= 1 ? { electionType: PREFERRED } : {}),
+          ...(version >= 1 ? { electionType: PREFERRED_ELECTION_TYPE } : {}),
           topicPartitions:
             partitions === null
               ? null

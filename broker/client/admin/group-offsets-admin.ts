@@ -8,15 +8,18 @@ import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { commitOffsets } from '../consumer/commit-offsets.ts'
 import { errorOf, throwIfError } from '../failures.ts'
-import { groupByTopic, partitionKey, sendItems, sendToCoordinators } from '../send-items.ts'
+import { coordinatorHandlers, groupByTopic, partitionKey, sendItems } from '../send-items.ts'
 import type { CommittedOffset, GroupOffsets, OffsetToCommit, PartitionOutcome } from './admin.ts'
 
 /** First OffsetFetch version that accepts several groups in one request (KIP-709). */
 const FIRST_VERSION_FOR_SEVERAL_GROUPS = 8
-/** Last version with topic names. Later versions need topic ids, which are unknown for deleted topics. */
+/**
+ * Last OffsetFetch version that identifies topics by name. Later versions need topic ids, which are unknown for deleted
+ * topics.
+ */
 const LAST_VERSION_BY_NAME = 9
 
-interface OffsetRow {
+interface TopicOffsets {
   readonly name: string
   readonly partitions: readonly {
     readonly partitionIndex: number
@@ -33,30 +36,30 @@ export async function listGroupOffsets(
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<GroupOffsets[]> {
-  const work = sendToCoordinators<CommittedOffset[]>(core, scope, async (broker, items) => {
+  const work = coordinatorHandlers<CommittedOffset[]>(core, scope, async (broker, items) => {
     const outcomes = new Map<string, CommittedOffset[] | KafkaError>()
-    let remainingItems = items
-    while (remainingItems.length > 0) {
-      let requested = remainingItems
+    let remainingGroupIds = items
+    while (remainingGroupIds.length > 0) {
+      let requestedGroupIds = remainingGroupIds
       const response = await core.request(
         offsetFetch,
         (version) => {
-          if (version < FIRST_VERSION_FOR_SEVERAL_GROUPS) requested = remainingItems.slice(0, 1)
+          if (version < FIRST_VERSION_FOR_SEVERAL_GROUPS) requestedGroupIds = remainingGroupIds.slice(0, 1)
           return version < FIRST_VERSION_FOR_SEVERAL_GROUPS
-            ? { groupId: requested[0] ?? '', topics: null }
-            : { groups: requested.map((groupId) => ({ groupId, topics: null })) }
+            ? { groupId: requestedGroupIds[0] ?? '', topics: null }
+            : { groups: requestedGroupIds.map((groupId) => ({ groupId, topics: null })) }
         },
         { broker, scope, maxVersion: LAST_VERSION_BY_NAME },
       )
       const groups =
-        response.groups.length > 0 ? response.groups : [{ ...response, groupId: requested[0] ?? '' }]
+        response.groups.length > 0 ? response.groups : [{ ...response, groupId: requestedGroupIds[0] ?? '' }]
       for (const group of groups) {
         outcomes.set(
           group.groupId,
           errorOf(group.errorCode, null, 'Describe') ?? toCommittedOffsets(group.topics),
         )
       }
-      remainingItems = remainingItems.slice(requested.length)
+      remainingGroupIds = remainingGroupIds.slice(requestedGroupIds.length)
     }
     return outcomes
   })
@@ -84,7 +87,7 @@ export function deleteGroupOffsets(
   scope: CallScope,
 ): Promise<PartitionOutcome[]> {
   const { groupId, partitions } = change
-  return core.coordinators.run(groupId, scope, async (broker) => {
+  return core.coordinators.withCoordinator(groupId, scope, async (broker) => {
     const response = await core.request(
       offsetDelete,
       () => ({
@@ -98,12 +101,12 @@ export function deleteGroupOffsets(
     )
     throwIfError(response.errorCode, null, 'Delete')
     const errorByKey = new Map(
-      response.topics.flatMap(({ name, partitions: rows }) =>
-        rows.map(
-          (row) =>
+      response.topics.flatMap(({ name, partitions: partitionResults }) =>
+        partitionResults.map(
+          (partitionResult) =>
             [
-              partitionKey({ topic: name, partition: row.partitionIndex }),
-              errorOf(row.errorCode, null, 'Read'),
+              partitionKey({ topic: name, partition: partitionResult.partitionIndex }),
+              errorOf(partitionResult.errorCode, null, 'Read'),
             ] as const,
         ),
       ),
@@ -116,17 +119,17 @@ export function deleteGroupOffsets(
   })
 }
 
-function toCommittedOffsets(topics: readonly OffsetRow[]): CommittedOffset[] {
+function toCommittedOffsets(topics: readonly TopicOffsets[]): CommittedOffset[] {
   return topics.flatMap(({ name, partitions }) =>
     partitions
       .filter(({ committedOffset, errorCode }) => committedOffset >= 0 || errorCode !== 0)
-      .map((row) => ({
+      .map((partitionResult) => ({
         topic: name,
-        partition: row.partitionIndex,
-        offset: row.committedOffset,
-        leaderEpoch: row.committedLeaderEpoch,
-        metadata: row.metadata ?? '',
-        error: errorOf(row.errorCode, null, 'Describe'),
+        partition: partitionResult.partitionIndex,
+        offset: partitionResult.committedOffset,
+        leaderEpoch: partitionResult.committedLeaderEpoch,
+        metadata: partitionResult.metadata ?? '',
+        error: errorOf(partitionResult.errorCode, null, 'Describe'),
       })),
   )
 }

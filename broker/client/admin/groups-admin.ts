@@ -17,7 +17,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorOf, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
-import { sendItems, sendToCoordinators } from '../send-items.ts'
+import { coordinatorHandlers, sendItems } from '../send-items.ts'
 import type { GroupAssignment, GroupDescription, GroupListing, GroupMemberDescription } from './admin.ts'
 import { describeShareGroups } from './share-groups-admin.ts'
 
@@ -27,10 +27,10 @@ const CONSUMER_PROTOCOL = 'consumer'
 const DEAD = 'Dead'
 
 /** First LeaveGroup version with a list of members (KIP-345). */
-const STATIC_MEMBERS_VERSION = 3
+const FIRST_VERSION_WITH_MEMBER_LIST = 3
 
 /** The `memberType` of a member that uses the classic protocol (ConsumerGroupDescribe v1). */
-const CLASSIC_MEMBER = 0
+const CLASSIC_MEMBER_TYPE = 0
 
 /** Returns the groups of all brokers, and an error for each broker that failed. */
 export async function listGroups(core: ClientCore, scope: CallScope): Promise<GroupListing> {
@@ -72,7 +72,9 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
         coordinatorId: brokerId,
       })),
     ),
-    failed: listings.flatMap(({ brokerId, error }) => (error === undefined ? [] : [{ brokerId, error }])),
+    failedBrokers: listings.flatMap(({ brokerId, error }) =>
+      error === undefined ? [] : [{ brokerId, error }],
+    ),
   }
 }
 
@@ -82,22 +84,29 @@ export async function describeGroups(
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<GroupDescription[]> {
-  const work = sendToCoordinators<GroupDescription>(core, scope, async (broker, items) => {
-    const response = await core.request(describeGroupsApi, () => ({ groups: items }), { broker, scope })
+  const work = coordinatorHandlers<GroupDescription>(core, scope, async (broker, batchGroupIds) => {
+    const response = await core.request(describeGroupsApi, () => ({ groups: batchGroupIds }), {
+      broker,
+      scope,
+    })
     let outcomeById: ReadonlyMap<string, GroupDescription | KafkaError> = new Map(
       response.groups.map((group) => [
         group.groupId,
-        errorOf(group.errorCode, group.errorMessage, 'Describe') ?? descriptionOf(group, broker),
+        errorOf(group.errorCode, group.errorMessage, 'Describe') ?? toClassicGroupDescription(group, broker),
       ]),
     )
-    for (const describeKind of [describeConsumerGroups, describeShareGroups, explainUndescribedGroups]) {
+    for (const describeGroupType of [
+      describeConsumerGroups,
+      describeShareGroups,
+      errorsForUnsupportedGroups,
+    ]) {
       const remainingIds = [...outcomeById]
         .filter(([, outcome]) => mightNotBeClassic(outcome))
         .map(([groupId]) => groupId)
       if (remainingIds.length === 0) break
       outcomeById = new Map([
         ...outcomeById,
-        ...(await emptyIfUnsupported(describeKind(core, remainingIds, { broker, scope }))),
+        ...(await emptyIfUnsupported(describeGroupType(core, remainingIds, { broker, scope }))),
       ])
     }
     return outcomeById
@@ -127,7 +136,7 @@ function mightNotBeClassic(outcome: GroupDescription | KafkaError): boolean {
     : outcome.state === DEAD && outcome.members.length === 0
 }
 
-/** Returns an empty result if the broker does not support the request. */
+/** Returns the result of `request`, or an empty map if the broker does not support the API. */
 async function emptyIfUnsupported(
   request: Promise<ReadonlyMap<string, GroupDescription | KafkaError>>,
 ): Promise<ReadonlyMap<string, GroupDescription | KafkaError>> {
@@ -139,7 +148,7 @@ async function emptyIfUnsupported(
   }
 }
 
-/** Describes the groups that use the consumer protocol. */
+/** Describes the groups that use the consumer protocol (KIP-848). */
 async function describeConsumerGroups(
   core: ClientCore,
   groupIds: readonly string[],
@@ -154,13 +163,16 @@ async function describeConsumerGroups(
   for (const group of groups) {
     const error = errorOf(group.errorCode, group.errorMessage, 'Describe')
     if (error?.errorName === 'GROUP_ID_NOT_FOUND') continue
-    outcomeById.set(group.groupId, error ?? consumerDescriptionOf(group, target.broker))
+    outcomeById.set(group.groupId, error ?? toConsumerGroupDescription(group, target.broker))
   }
   return outcomeById
 }
 
-/** Returns an error message for groups that the coordinator lists but that no request can describe. */
-async function explainUndescribedGroups(
+/**
+ * Returns an UNSUPPORTED_VERSION error for each group that appears in ListGroups but has a type that the client cannot
+ * describe on this broker.
+ */
+async function errorsForUnsupportedGroups(
   core: ClientCore,
   groupIds: readonly string[],
   target: { readonly broker: number; readonly scope: CallScope },
@@ -172,7 +184,7 @@ async function explainUndescribedGroups(
       .filter(({ groupId, groupType }) => requestedGroupIds.has(groupId) && isNotClassic(groupType))
       .map(({ groupId, groupType }) => [
         groupId,
-        new KafkaError('UNSUPPORTED_VERSION', undescribedMessage(groupType.toLowerCase())),
+        new KafkaError('UNSUPPORTED_VERSION', unsupportedGroupMessage(groupType.toLowerCase())),
       ]),
   )
 }
@@ -181,7 +193,7 @@ function isNotClassic(groupType: string): boolean {
   return groupType !== '' && groupType.toLowerCase() !== 'classic'
 }
 
-function undescribedMessage(kind: string): string {
+function unsupportedGroupMessage(kind: string): string {
   return kind === 'share'
     ? 'This is a share group. Only Kafka 4.1 and later can describe share groups'
     : `Groups of the type "${kind}" can be listed but not described`
@@ -193,8 +205,11 @@ export async function deleteGroups(
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<{ readonly groupId: string; readonly error: KafkaError | null }[]> {
-  const work = sendToCoordinators<null>(core, scope, async (broker, items) => {
-    const response = await core.request(deleteGroupsApi, () => ({ groupsNames: items }), { broker, scope })
+  const work = coordinatorHandlers<null>(core, scope, async (broker, batchGroupIds) => {
+    const response = await core.request(deleteGroupsApi, () => ({ groupsNames: batchGroupIds }), {
+      broker,
+      scope,
+    })
     return new Map(response.results.map((row) => [row.groupId, errorOf(row.errorCode, null, 'Delete')]))
   })
   const outcomes = await sendItems(core, scope, { items: groupIds, work })
@@ -211,11 +226,11 @@ export async function removeGroupMember(
   scope: CallScope,
 ): Promise<void> {
   const { groupId, member } = change
-  await core.coordinators.run(groupId, scope, async (broker) => {
+  await core.coordinators.withCoordinator(groupId, scope, async (broker) => {
     const response = await core.request(
       leaveGroup,
       (version) =>
-        version < STATIC_MEMBERS_VERSION
+        version < FIRST_VERSION_WITH_MEMBER_LIST
           ? { groupId, memberId: member.memberId }
           : { groupId, members: [{ memberId: member.memberId, groupInstanceId: member.instanceId }] },
       { broker, scope },
@@ -225,7 +240,10 @@ export async function removeGroupMember(
   })
 }
 
-function descriptionOf(group: DescribeGroupsResponseGroup, coordinatorId: number): GroupDescription {
+function toClassicGroupDescription(
+  group: DescribeGroupsResponseGroup,
+  coordinatorId: number,
+): GroupDescription {
   return {
     groupId: group.groupId,
     error: null,
@@ -240,13 +258,14 @@ function descriptionOf(group: DescribeGroupsResponseGroup, coordinatorId: number
       instanceId: member.groupInstanceId,
       clientId: member.clientId,
       clientHost: member.clientHost,
-      assignment: group.protocolType === CONSUMER_PROTOCOL ? assignmentOf(member.memberAssignment) : [],
+      assignment:
+        group.protocolType === CONSUMER_PROTOCOL ? decodeMemberAssignment(member.memberAssignment) : [],
       modern: null,
     })),
   }
 }
 
-function consumerDescriptionOf(
+function toConsumerGroupDescription(
   group: ConsumerGroupDescribeResponseGroup,
   coordinatorId: number,
 ): GroupDescription {
@@ -265,11 +284,11 @@ function consumerDescriptionOf(
       instanceId: member.instanceId,
       clientId: member.clientId,
       clientHost: member.clientHost,
-      assignment: assignmentWithNames(member.assignment),
+      assignment: toGroupAssignment(member.assignment),
       modern: {
         memberEpoch: member.memberEpoch,
-        target: assignmentWithNames(member.targetAssignment),
-        isClassic: member.memberType === CLASSIC_MEMBER,
+        targetAssignment: toGroupAssignment(member.targetAssignment),
+        isClassic: member.memberType === CLASSIC_MEMBER_TYPE,
         subscribedTopics: member.subscribedTopicNames,
         subscribedRegex: member.subscribedTopicRegex === '' ? null : member.subscribedTopicRegex,
       },
@@ -277,12 +296,12 @@ function consumerDescriptionOf(
   }
 }
 
-function assignmentWithNames({ topicPartitions }: ConsumerGroupDescribeResponseAssignment): GroupAssignment {
+function toGroupAssignment({ topicPartitions }: ConsumerGroupDescribeResponseAssignment): GroupAssignment {
   return topicPartitions.map(({ topicName, partitions }) => ({ topic: topicName, partitions }))
 }
 
 /** Decodes the assignment of a member; empty if the bytes are not a ConsumerProtocolAssignment. */
-function assignmentOf(bytes: Buffer): GroupMemberDescription['assignment'] {
+function decodeMemberAssignment(bytes: Buffer): GroupMemberDescription['assignment'] {
   if (bytes.length === 0) return []
   try {
     return decodeConsumerAssignment(bytes).assignedPartitions

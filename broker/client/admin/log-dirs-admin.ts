@@ -10,7 +10,9 @@ import { errorOf } from '../failures.ts'
 import { groupByTopic, sendItems } from '../send-items.ts'
 import type { BrokerLogDirs } from './admin.ts'
 
-/** Sizes of the replicas on each broker, in the requested order. If `partitions` is null, returns all replicas. */
+/**
+ * Returns the replica sizes on each broker, in the order of `brokerIds`. If `partitions` is null, returns all replicas.
+ */
 export async function describeLogDirs(
   core: ClientCore,
   {
@@ -38,7 +40,7 @@ export async function describeLogDirs(
           ...(topics === null ? { connectionName: 'log-dirs' } : {}),
         })
         return new Map([
-          [brokerId, errorOf(response.errorCode, null, 'Describe') ?? summaryOf(brokerId, response)],
+          [brokerId, errorOf(response.errorCode, null, 'Describe') ?? combineLogDirs(brokerId, response)],
         ])
       },
       onFailure: () => core.invalidateMetadata(),
@@ -52,10 +54,10 @@ export async function describeLogDirs(
 }
 
 /**
- * Combines all log directories of a broker. If directories have failed, returns the error of the first failed
+ * Combines all log directories of a broker. If any directory has failed, `error` is the error of the first failed
  * directory.
  */
-function summaryOf(brokerId: number, response: DescribeLogDirsResponse): BrokerLogDirs {
+function combineLogDirs(brokerId: number, response: DescribeLogDirsResponse): BrokerLogDirs {
   const directoriesWithSizes = response.results.filter(({ totalBytes }) => totalBytes >= 0)
   const failure = response.results.find(({ errorCode }) => errorCode !== 0)
   let totalBytes = directoriesWithSizes.length === 0 ? -1 : 0

@@ -5,7 +5,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { Isolation } from '../client-types.ts'
 import { errorOf } from '../failures.ts'
-import { groupByTopic, partitionKey, sendItems, sendToLeaders } from '../send-items.ts'
+import { groupByTopic, leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
 import type { OffsetQuery, OffsetResult } from './admin.ts'
 
 /** This timestamp requests the log start offset. */
@@ -18,7 +18,7 @@ const FIRST_VERSION_WITH_MAX_TIMESTAMP = 7
 /** First ListOffsets version with the field `timeoutMs`. */
 const FIRST_VERSION_WITH_TIMEOUT = 10
 
-interface OffsetRow {
+interface FoundOffset {
   readonly offset: number
   readonly timestampMs: Int64
   readonly leaderEpoch: number
@@ -34,12 +34,12 @@ export async function listOffsets(
   options: { readonly scope: CallScope; readonly isolation: Isolation },
 ): Promise<OffsetResult[]> {
   const { scope } = options
-  const work = sendToLeaders<OffsetQuery, OffsetRow>(core, scope, async (broker, items) => {
+  const work = leaderHandlers<OffsetQuery, FoundOffset>(core, scope, async (broker, items) => {
     const response = await core.request(
       listOffsetsApi,
       (version) => {
-        const needsMaximum = items.some(({ timestampMs }) => timestampMs === MAX_TIMESTAMP)
-        if (needsMaximum && version < FIRST_VERSION_WITH_MAX_TIMESTAMP) {
+        const needsMaxTimestamp = items.some(({ timestampMs }) => timestampMs === MAX_TIMESTAMP)
+        if (needsMaxTimestamp && version < FIRST_VERSION_WITH_MAX_TIMESTAMP) {
           throw new KafkaError(
             'UNSUPPORTED_VERSION',
             'Finding the highest timestamp requires Kafka 3.0 or later',
@@ -51,9 +51,9 @@ export async function listOffsets(
           ...(version >= FIRST_VERSION_WITH_TIMEOUT
             ? { timeoutMs: Math.floor(core.requestTimeoutMs * 0.9) }
             : {}),
-          topics: groupByTopic(items).map(([name, group]) => ({
+          topics: groupByTopic(items).map(([name, topicQueries]) => ({
             name,
-            partitions: group.map(({ partition, timestampMs }) => ({
+            partitions: topicQueries.map(({ partition, timestampMs }) => ({
               partitionIndex: partition,
               timestamp: timestampMs,
             })),
@@ -62,44 +62,54 @@ export async function listOffsets(
       },
       { broker, scope },
     )
-    const rowByKey = new Map(
+    const responseByPartition = new Map(
       response.topics.flatMap(({ name, partitions }) =>
-        partitions.map((row) => [partitionKey({ topic: name, partition: row.partitionIndex }), row] as const),
+        partitions.map(
+          (partitionResponse) =>
+            [
+              partitionKey({ topic: name, partition: partitionResponse.partitionIndex }),
+              partitionResponse,
+            ] as const,
+        ),
       ),
     )
-    const outcomes = new Map<OffsetQuery, OffsetRow | KafkaError>()
-    for (const item of items) {
-      const row = rowByKey.get(partitionKey(item))
-      if (row === undefined) continue
-      const result = { offset: row.offset, timestampMs: row.timestamp, leaderEpoch: row.leaderEpoch }
-      outcomes.set(item, errorOf(row.errorCode, null, 'Describe') ?? result)
+    const outcomes = new Map<OffsetQuery, FoundOffset | KafkaError>()
+    for (const query of items) {
+      const partitionResponse = responseByPartition.get(partitionKey(query))
+      if (partitionResponse === undefined) continue
+      const foundOffset = {
+        offset: partitionResponse.offset,
+        timestampMs: partitionResponse.timestamp,
+        leaderEpoch: partitionResponse.leaderEpoch,
+      }
+      outcomes.set(query, errorOf(partitionResponse.errorCode, null, 'Describe') ?? foundOffset)
     }
     return outcomes
   })
   // One request cannot contain a partition twice, so repeated partitions need several requests.
-  const outcomes = new Map<OffsetQuery, OffsetRow | KafkaError>()
-  for (const items of splitRepeated(queries)) {
-    for (const [item, outcome] of await sendItems(core, scope, { items, work })) outcomes.set(item, outcome)
+  const outcomes = new Map<OffsetQuery, FoundOffset | KafkaError>()
+  for (const items of splitIntoRounds(queries)) {
+    for (const [query, outcome] of await sendItems(core, scope, { items, work })) outcomes.set(query, outcome)
   }
-  return queries.map((item) => {
-    const outcome = outcomes.get(item) ?? new KafkaError('UNKNOWN_SERVER_ERROR')
-    const { topic, partition } = item
+  return queries.map((query) => {
+    const outcome = outcomes.get(query) ?? new KafkaError('UNKNOWN_SERVER_ERROR')
+    const { topic, partition } = query
     return outcome instanceof KafkaError
       ? { topic, partition, offset: -1, timestampMs: -1, leaderEpoch: -1, error: outcome }
       : { topic, partition, ...outcome, error: null }
   })
 }
 
-/** Splits the list into parts. Each part contains a partition at most once. */
-function splitRepeated(queries: readonly OffsetQuery[]): OffsetQuery[][] {
+/** Splits the queries into rounds, so that no round contains the same partition twice. */
+function splitIntoRounds(queries: readonly OffsetQuery[]): OffsetQuery[][] {
   const rounds: OffsetQuery[][] = []
-  const roundByKey = new Map<string, number>()
-  for (const item of queries) {
-    const round = roundByKey.get(partitionKey(item)) ?? 0
-    roundByKey.set(partitionKey(item), round + 1)
-    const list = rounds[round]
-    if (list === undefined) rounds.push([item])
-    else list.push(item)
+  const nextRoundByPartition = new Map<string, number>()
+  for (const query of queries) {
+    const round = nextRoundByPartition.get(partitionKey(query)) ?? 0
+    nextRoundByPartition.set(partitionKey(query), round + 1)
+    const roundQueries = rounds[round]
+    if (roundQueries === undefined) rounds.push([query])
+    else roundQueries.push(query)
   }
   return rounds
 }

@@ -1,4 +1,4 @@
-/** The brokers and the replicas of all topics, as reported by one broker. */
+/** Asks one broker for the list of brokers and the replica assignments of all topics. */
 import { describeCluster as describeClusterApi } from '../../wire/generated/describe-cluster.ts'
 import { metadata as metadataApi } from '../../wire/generated/metadata.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -6,12 +6,12 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { BrokerAddress } from '../client-types.ts'
 import { throwIfError } from '../failures.ts'
-import { clusterOf } from '../metadata-cache.ts'
+import { toClusterMetadata } from '../metadata-cache.ts'
 import type { ClusterPlacement } from './admin.ts'
 
 /** First DescribeCluster version that can list fenced brokers. */
 const FIRST_VERSION_WITH_FENCED_BROKERS = 2
-/** First Metadata version with a flag for automatic topic creation. */
+/** First Metadata version with the field `allowAutoTopicCreation`. */
 const FIRST_VERSION_WITH_AUTO_CREATION_FLAG = 4
 
 /** Sends Metadata and DescribeCluster to one broker, without retries. Rejects with the KafkaError of the first request that fails. */
@@ -29,12 +29,12 @@ export async function describePlacement(
     { broker, scope },
   )
   throwIfError(response.errorCode)
-  const { clusterId, topics, brokers } = clusterOf(response)
-  return { clusterId, topics, brokers: (await brokersOf(core, broker, scope)) ?? brokers.map(asUnfenced) }
+  const { clusterId, topics, brokers } = toClusterMetadata(response)
+  return { clusterId, topics, brokers: (await fetchBrokers(core, broker, scope)) ?? brokers.map(asUnfenced) }
 }
 
-/** Null if the broker does not support DescribeCluster (before Kafka 2.8). */
-async function brokersOf(
+/** Lists the brokers with DescribeCluster. Returns null if the broker does not support this API (before Kafka 2.8). */
+async function fetchBrokers(
   core: ClientCore,
   broker: number | 'any',
   scope: CallScope,

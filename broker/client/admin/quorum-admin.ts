@@ -16,13 +16,14 @@ const FIRST_VERSION_WITH_SOFTWARE_NAME = 3
 const METADATA_TOPIC = '__cluster_metadata'
 
 /**
- * Returns the leader and the progress of all replicas. Rejects with KafkaError UNSUPPORTED_VERSION before Kafka 3.0.
+ * Returns the quorum leader and the replication progress of all voters and observers. Rejects with KafkaError
+ * UNSUPPORTED_VERSION before Kafka 3.0.
  */
 export function describeQuorum(core: ClientCore, scope: CallScope): Promise<QuorumDescription> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
       const partition = await requestQuorum(core, scope)
-      const replicaOf = (replica: (typeof partition.currentVoters)[number]): QuorumReplica => ({
+      const toQuorumReplica = (replica: (typeof partition.currentVoters)[number]): QuorumReplica => ({
         nodeId: replica.replicaId,
         logEndOffset: replica.logEndOffset,
         lastFetchMs: replica.lastFetchTimestamp,
@@ -32,27 +33,31 @@ export function describeQuorum(core: ClientCore, scope: CallScope): Promise<Quor
         leaderId: partition.leaderId,
         leaderEpoch: partition.leaderEpoch,
         highWatermark: partition.highWatermark,
-        voters: partition.currentVoters.map(replicaOf),
-        observers: partition.observers.map(replicaOf),
+        voters: partition.currentVoters.map(toQuorumReplica),
+        observers: partition.observers.map(toQuorumReplica),
         features: await fetchFeatures(core, scope),
       }
     },
   })
 }
 
-/** Tries DescribeQuorum first: in a KRaft cluster, the controller id in a Metadata response is a random broker. */
+/**
+ * Returns the node id of the active controller, or null. Tries DescribeQuorum before Metadata, because in a KRaft
+ * cluster the controller id in a Metadata response is a random broker.
+ */
 export function findController(core: ClientCore, scope: CallScope): Promise<number | null> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
-      const nodeId = await requestQuorum(core, scope).then(
+      const quorumLeaderId = await requestQuorum(core, scope).then(
         ({ leaderId }) => leaderId,
         (error: unknown) => {
           if (!(error instanceof KafkaError) || error.errorName !== 'UNSUPPORTED_VERSION') throw error
           return null
         },
       )
-      const foundId = nodeId ?? (await core.metadata({ topics: [], fresh: true }, scope)).controllerId
-      return foundId < 0 ? null : foundId
+      const controllerId =
+        quorumLeaderId ?? (await core.metadata({ topics: [], fresh: true }, scope)).controllerId
+      return controllerId < 0 ? null : controllerId
     },
   })
 }
@@ -70,7 +75,10 @@ async function requestQuorum(core: ClientCore, scope: CallScope) {
   return partition
 }
 
-/** Always sends a request, because the feature levels might have changed since the connection was opened. */
+/**
+ * Fetches the feature levels with a new ApiVersions request, because they might have changed since the
+ * connection was opened.
+ */
 async function fetchFeatures(core: ClientCore, scope: CallScope): Promise<FeatureDescription[]> {
   const response = await core.request(
     apiVersions,
@@ -78,11 +86,13 @@ async function fetchFeatures(core: ClientCore, scope: CallScope): Promise<Featur
     { broker: 'any', scope },
   )
   throwIfError(response.errorCode)
-  const levels = new Map(response.finalizedFeatures.map((row) => [row.name, row.maxVersionLevel]))
+  const levelByFeature = new Map(
+    response.finalizedFeatures.map((feature) => [feature.name, feature.maxVersionLevel]),
+  )
   return response.supportedFeatures
     .map(({ name, minVersion, maxVersion }) => ({
       name,
-      level: levels.get(name) ?? 0,
+      level: levelByFeature.get(name) ?? 0,
       minLevel: minVersion,
       maxLevel: maxVersion,
     }))
@@ -90,7 +100,7 @@ async function fetchFeatures(core: ClientCore, scope: CallScope): Promise<Featur
 }
 
 /**
- * Removes the registration of a broker that will not return. Rejects with KafkaError, for example
+ * Removes the registration of a broker that has been shut down permanently. Rejects with KafkaError, for example
  * BROKER_ID_NOT_REGISTERED.
  */
 export function unregisterBroker(core: ClientCore, brokerId: number, scope: CallScope): Promise<void> {

@@ -12,12 +12,12 @@ import { throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import type { ScramUser } from './admin.ts'
 
-/** Rejects with UNSUPPORTED_VERSION before Kafka 2.7. */
+/** Returns the users that have SCRAM credentials. Rejects with UNSUPPORTED_VERSION before Kafka 2.7. */
 export function listScramUsers(core: ClientCore, scope: CallScope): Promise<ScramUser[]> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
-      // An empty list and null both mean all users. With null, Apache Kafka 4.3 sends no response if it denies the
-      // request.
+      // An empty list and null both mean all users. Send an empty list: if `users` is null and authorization fails,
+      // Apache Kafka 4.3 sends no response.
       const response = await core.request(describeUserScramCredentials, () => ({ users: [] }), {
         broker: 'controller',
         scope,
@@ -32,17 +32,17 @@ export function listScramUsers(core: ClientCore, scope: CallScope): Promise<Scra
   })
 }
 
-/** Sends only a salted hash of the password. */
+/** Sets a user's password for one SCRAM mechanism. Only a salted hash of the password is sent to the broker. */
 export async function setScramPassword(
   core: ClientCore,
   credential: { readonly user: string; readonly mechanism: ScramName; readonly password: string },
   scope: CallScope,
 ): Promise<void> {
   const { user, mechanism, password } = credential
-  const salted = await saltPassword(mechanism, password)
-  await alter(core, scope, {
+  const saltedCredential = await saltPassword(mechanism, password)
+  await alterCredentials(core, scope, {
     deletions: [],
-    upsertions: [{ name: user, mechanism: SCRAM_MECHANISMS[mechanism].id, ...salted }],
+    upsertions: [{ name: user, mechanism: SCRAM_MECHANISMS[mechanism].id, ...saltedCredential }],
   })
 }
 
@@ -51,13 +51,13 @@ export function deleteScramCredential(
   { user, mechanism }: { readonly user: string; readonly mechanism: ScramName },
   scope: CallScope,
 ): Promise<void> {
-  return alter(core, scope, {
+  return alterCredentials(core, scope, {
     deletions: [{ name: user, mechanism: SCRAM_MECHANISMS[mechanism].id }],
     upsertions: [],
   })
 }
 
-function alter(
+function alterCredentials(
   core: ClientCore,
   scope: CallScope,
   request: AlterUserScramCredentialsRequestInput,

@@ -1,6 +1,6 @@
 /**
- * Describes the members and the offsets of share groups (KIP-932). Share groups do not commit offsets. The
- * partition leaders store the acknowledgements of the members.
+ * Describes the members and the offsets of share groups (KIP-932). Members of a share group do not commit offsets. They
+ * send acknowledgements to the partition leaders instead.
  */
 import { alterShareGroupOffsets as alterShareGroupOffsetsApi } from '../../wire/generated/alter-share-group-offsets.ts'
 import { deleteShareGroupOffsets as deleteShareGroupOffsetsApi } from '../../wire/generated/delete-share-group-offsets.ts'
@@ -14,7 +14,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorOf, throwIfError } from '../failures.ts'
-import { groupByTopic, partitionKey, sendItems, sendToCoordinators } from '../send-items.ts'
+import { coordinatorHandlers, groupByTopic, partitionKey, sendItems } from '../send-items.ts'
 import type {
   GroupDescription,
   NamedOutcome,
@@ -44,7 +44,7 @@ export async function describeShareGroups(
     const error = errorOf(group.errorCode, group.errorMessage, 'Describe')
     // If the share group feature is disabled, treat the group as not found.
     if (error?.errorName === 'GROUP_ID_NOT_FOUND' || error?.errorName === 'UNSUPPORTED_VERSION') continue
-    outcomeById.set(group.groupId, error ?? descriptionOf(group, target.broker))
+    outcomeById.set(group.groupId, error ?? toShareGroupDescription(group, target.broker))
   }
   return outcomeById
 }
@@ -55,7 +55,7 @@ export async function listShareGroupOffsets(
   groupIds: readonly string[],
   scope: CallScope,
 ): Promise<ShareGroupOffsets[]> {
-  const work = sendToCoordinators<ShareOffset[]>(core, scope, async (broker, items) => {
+  const work = coordinatorHandlers<ShareOffset[]>(core, scope, async (broker, items) => {
     const response = await core.request(
       describeShareGroupOffsets,
       () => ({ groups: items.map((groupId) => ({ groupId, topics: null })) }),
@@ -64,7 +64,7 @@ export async function listShareGroupOffsets(
     return new Map(
       response.groups.map(({ groupId, errorCode, errorMessage, topics }) => [
         groupId,
-        errorOf(errorCode, errorMessage, 'Describe') ?? offsetsOf(topics),
+        errorOf(errorCode, errorMessage, 'Describe') ?? toShareOffsets(topics),
       ]),
     )
   })
@@ -76,7 +76,10 @@ export async function listShareGroupOffsets(
   )
 }
 
-/** One result per partition. Rejects if the whole request fails, for example for a group with members. */
+/**
+ * Sets the start offsets of a share group, and returns one result per partition. Rejects if the whole request fails,
+ * for example because the group is not empty.
+ */
 export function alterShareGroupOffsets(
   core: ClientCore,
   change: {
@@ -86,7 +89,7 @@ export function alterShareGroupOffsets(
   scope: CallScope,
 ): Promise<PartitionOutcome[]> {
   const { groupId, offsets } = change
-  return core.coordinators.run(groupId, scope, async (broker) => {
+  return core.coordinators.withCoordinator(groupId, scope, async (broker) => {
     const { errorCode, errorMessage, responses } = await core.request(
       alterShareGroupOffsetsApi,
       () => ({
@@ -102,7 +105,7 @@ export function alterShareGroupOffsets(
       { broker, scope },
     )
     throwIfError(errorCode, errorMessage, 'Read')
-    const errorByKey = new Map(
+    const errorByPartition = new Map(
       responses.flatMap(({ topicName, partitions }) =>
         partitions.map((row) => [
           partitionKey({ topic: topicName, partition: row.partitionIndex }),
@@ -113,19 +116,22 @@ export function alterShareGroupOffsets(
     return offsets.map(({ topic, partition }) => ({
       topic,
       partition,
-      error: errorByKey.get(partitionKey({ topic, partition })) ?? null,
+      error: errorByPartition.get(partitionKey({ topic, partition })) ?? null,
     }))
   })
 }
 
-/** One result per topic. Rejects if the whole request fails. */
+/**
+ * Deletes a share group's offsets for the given topics, and returns one result per topic. Rejects if the whole request
+ * fails.
+ */
 export function deleteShareGroupOffsets(
   core: ClientCore,
   change: { readonly groupId: string; readonly topics: readonly string[] },
   scope: CallScope,
 ): Promise<NamedOutcome[]> {
   const { groupId, topics } = change
-  return core.coordinators.run(groupId, scope, async (broker) => {
+  return core.coordinators.withCoordinator(groupId, scope, async (broker) => {
     const { errorCode, errorMessage, responses } = await core.request(
       deleteShareGroupOffsetsApi,
       () => ({ groupId, topics: topics.map((topicName) => ({ topicName })) }),
@@ -139,7 +145,7 @@ export function deleteShareGroupOffsets(
   })
 }
 
-interface OffsetRows {
+interface TopicShareOffsets {
   readonly topicName: string
   readonly partitions: readonly {
     readonly partitionIndex: number
@@ -151,7 +157,7 @@ interface OffsetRows {
   }[]
 }
 
-function offsetsOf(topics: readonly OffsetRows[]): ShareOffset[] {
+function toShareOffsets(topics: readonly TopicShareOffsets[]): ShareOffset[] {
   return topics.flatMap(({ topicName, partitions }) =>
     partitions.map((row) => ({
       topic: topicName,
@@ -164,7 +170,7 @@ function offsetsOf(topics: readonly OffsetRows[]): ShareOffset[] {
   )
 }
 
-function descriptionOf(
+function toShareGroupDescription(
   group: ShareGroupDescribeResponseDescribedGroup,
   coordinatorId: number,
 ): GroupDescription {
@@ -191,7 +197,7 @@ function descriptionOf(
         assignment,
         modern: {
           memberEpoch: member.memberEpoch,
-          target: assignment, // share groups have no reconciliation, so the target is the current assignment
+          targetAssignment: assignment, // share groups have no reconciliation, so the target is the current assignment
           isClassic: false,
           subscribedTopics: member.subscribedTopicNames,
           subscribedRegex: null,

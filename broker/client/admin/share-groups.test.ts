@@ -1,6 +1,6 @@
 /**
- * Tests the admin client with share groups, on older brokers and on a real broker whose network and disk are
- * in memory.
+ * Tests the admin client with share groups, against a real broker with an in-memory network and disk, and against a
+ * fake broker of an older Kafka version.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
@@ -14,9 +14,9 @@ import { listGroups } from '../../wire/generated/list-groups.ts'
 import { shareGroupHeartbeat } from '../../wire/generated/share-group-heartbeat.ts'
 import { errorCode } from '../../wire/kafka-error.ts'
 import { KafkaClient } from '../kafka-client.ts'
-import { clientOn, serveMetadata } from '../testing/client-fixture.ts'
+import { createTestClient, serveMetadata } from '../testing/client-fixture.ts'
 
-describe('admin of share groups', () => {
+describe('administration of share groups', () => {
   let cluster: ClusterFixture
   let client: KafkaClient
 
@@ -28,7 +28,7 @@ describe('admin of share groups', () => {
       runtime: { clock: systemClock, network: cluster.network, random: new SeededRandom(1) },
     })
     await cluster.topic('jobs', { partitions: 1 })
-    // The first request for a coordinator creates the offsets topic.
+    // The first FindCoordinator request creates the offsets topic.
     await client.admin.alterGroupOffsets('first', [{ topic: 'jobs', partition: 0, offset: 0 }])
   })
   afterAll(async () => {
@@ -47,20 +47,20 @@ describe('admin of share groups', () => {
       },
       { version: 1 },
     )
-  const member = (memberId: string, memberEpoch: number) => ({
+  const expectedMember = (memberId: string, memberEpoch: number) => ({
     memberId,
     instanceId: null,
     assignment: [{ topic: 'jobs', partitions: [0] }],
     modern: {
       memberEpoch,
-      target: [{ topic: 'jobs', partitions: [0] }],
+      targetAssignment: [{ topic: 'jobs', partitions: [0] }],
       isClassic: false,
       subscribedTopics: ['jobs'],
       subscribedRegex: null,
     },
   })
 
-  it('describes members that share a partition, in one call with groups of other types', async () => {
+  it('describes a share group and a classic group in one call, including two members that are assigned the same partition', async () => {
     const epochs = { a: 0, b: 0 }
     await cluster.until(async () => {
       epochs.a = (await sendHeartbeat('a', epochs.a)).memberEpoch
@@ -68,8 +68,12 @@ describe('admin of share groups', () => {
       const [workers] = await client.admin.describeGroups(['workers'])
       return workers?.members.length === 2 && workers.members.every(({ assignment }) => assignment.length > 0)
     })
-    const [first, workers, unknownGroup] = await client.admin.describeGroups(['first', 'workers', 'gone'])
-    expect(first).toMatchObject({ error: null, kind: 'classic', state: 'Empty' })
+    const [classicGroup, workers, unknownGroup] = await client.admin.describeGroups([
+      'first',
+      'workers',
+      'gone',
+    ])
+    expect(classicGroup).toMatchObject({ error: null, kind: 'classic', state: 'Empty' })
     expect(unknownGroup?.error?.errorName ?? unknownGroup?.state).toMatch(/GROUP_ID_NOT_FOUND|Dead/)
     expect(workers).toMatchObject({
       error: null,
@@ -78,19 +82,19 @@ describe('admin of share groups', () => {
       protocolType: 'share',
       protocolName: 'simple',
       coordinatorId: 1,
-      members: [member('a', epochs.a), member('b', epochs.b)],
+      members: [expectedMember('a', epochs.a), expectedMember('b', epochs.b)],
     })
     expect(workers?.epochs?.groupEpoch).toBe(workers?.epochs?.assignmentEpoch)
   })
 
   it('returns a null start offset before the first fetch, and deletes only empty groups', async () => {
-    const offsets = async () => (await client.admin.listShareGroupOffsets(['workers', 'gone']))[0]
-    expect(await offsets()).toMatchObject({
+    const fetchOffsets = async () => (await client.admin.listShareGroupOffsets(['workers', 'gone']))[0]
+    expect(await fetchOffsets()).toMatchObject({
       error: null,
       partitions: [{ topic: 'jobs', partition: 0, startOffset: null, lagRecords: null, error: null }],
     })
-    const [result] = await client.admin.deleteGroups(['workers'])
-    expect(result?.error?.errorName).toBe('NON_EMPTY_GROUP')
+    const [rejectedDeletion] = await client.admin.deleteGroups(['workers'])
+    expect(rejectedDeletion?.error?.errorName).toBe('NON_EMPTY_GROUP')
     await sendHeartbeat('a', -1)
     await sendHeartbeat('b', -1)
     await cluster.call(
@@ -101,7 +105,7 @@ describe('admin of share groups', () => {
       },
       { version: 0 },
     )
-    expect((await offsets())?.partitions).toMatchObject([{ startOffset: 0 }])
+    expect((await fetchOffsets())?.partitions).toMatchObject([{ startOffset: 0 }])
     const [deletion] = await client.admin.deleteGroups(['workers'])
     expect(deletion?.error).toBeNull()
     const { groups } = await client.admin.listGroups()
@@ -111,10 +115,10 @@ describe('admin of share groups', () => {
 
 describe('the admin client with a broker that cannot describe share groups', () => {
   const NOT_FOUND = errorCode('GROUP_ID_NOT_FOUND')
-  const olderBroker = () => {
+  const createOlderBroker = () => {
     const broker = new FakeBroker({
       brokerId: 1,
-      ranges: {
+      versionRanges: {
         ApiVersions: [0, 4],
         Metadata: [0, 12],
         FindCoordinator: [0, 6],
@@ -125,18 +129,22 @@ describe('the admin client with a broker that cannot describe share groups', () 
       },
     })
     serveMetadata([broker], {})
-    const asNotFound = (groupId: string) => ({
+    const groupNotFoundEntry = (groupId: string) => ({
       groupId,
       errorCode: NOT_FOUND,
       groupState: '',
       members: [],
     })
     broker.on(describeGroups, ({ groups }) => ({
-      groups: groups.map((groupId) => ({ ...asNotFound(groupId), protocolType: '', protocolData: '' })),
+      groups: groups.map((groupId) => ({
+        ...groupNotFoundEntry(groupId),
+        protocolType: '',
+        protocolData: '',
+      })),
     }))
     broker.on(consumerGroupDescribe, ({ groupIds }) => ({
       groups: groupIds.map((groupId) => ({
-        ...asNotFound(groupId),
+        ...groupNotFoundEntry(groupId),
         groupEpoch: 0,
         assignmentEpoch: 0,
         assignorName: '',
@@ -153,7 +161,7 @@ describe('the admin client with a broker that cannot describe share groups', () 
   }
 
   it('returns UNSUPPORTED_VERSION for existing groups, and GROUP_ID_NOT_FOUND for missing groups', async () => {
-    const { client, runWithClock } = clientOn([olderBroker()])
+    const { client, runWithClock } = createTestClient([createOlderBroker()])
     const groups = await runWithClock(client.admin.describeGroups(['workers', 'flows', 'gone']))
     expect(groups.map(({ error }) => error?.errorName)).toEqual([
       'UNSUPPORTED_VERSION',
@@ -166,7 +174,7 @@ describe('the admin client with a broker that cannot describe share groups', () 
   })
 
   it('returns UNSUPPORTED_VERSION for the offsets of share groups', async () => {
-    const { client, runWithClock } = clientOn([olderBroker()])
+    const { client, runWithClock } = createTestClient([createOlderBroker()])
     const [workers] = await runWithClock(client.admin.listShareGroupOffsets(['workers']))
     expect(workers?.error?.errorName).toBe('UNSUPPORTED_VERSION')
     await client.close()

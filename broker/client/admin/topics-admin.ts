@@ -9,12 +9,14 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import { errorOf, UnreachableError } from '../failures.ts'
 import { attemptLimitOf, pauseBeforeRetry } from '../retry.ts'
-import { partitionKey, sendItems, sendToLeaders } from '../send-items.ts'
+import { leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
 import type { CreatedTopic, DeletedRecords, NamedOutcome, TopicToCreate } from './admin.ts'
 
-/** First CreateTopics version with a default partition count and replication factor (KIP-464). */
+/**
+ * First CreateTopics version that accepts -1 to select the default partition count and replication factor (KIP-464).
+ */
 const FIRST_VERSION_WITH_DEFAULT_COUNTS = 4
-/** First DeleteTopics version with names and ids. */
+/** First DeleteTopics version that identifies a topic by name or by topic id. */
 const FIRST_VERSION_WITH_TOPIC_IDS = 6
 
 /** Creates topics. Returns one result per topic, in the requested order. */
@@ -29,7 +31,7 @@ export async function createTopics(
     const response = await core.request(
       createTopicsApi,
       (version) => {
-        rejectDefaultCounts(items, version)
+        checkDefaultCountsSupported(items, version)
         return {
           topics: items.map(toRequestTopic),
           timeoutMs: brokerTimeoutMs(core, scope),
@@ -38,11 +40,15 @@ export async function createTopics(
       },
       { broker: 'controller', scope },
     )
-    for (const row of response.topics) {
-      if (row.errorCode === 0 && row.topicId !== ZERO_UUID) idByName.set(row.name, row.topicId)
+    for (const topicResult of response.topics) {
+      if (topicResult.errorCode === 0 && topicResult.topicId !== ZERO_UUID)
+        idByName.set(topicResult.name, topicResult.topicId)
     }
     return new Map(
-      response.topics.map((row) => [row.name, errorOf(row.errorCode, row.errorMessage, 'Create')]),
+      response.topics.map((topicResult) => [
+        topicResult.name,
+        errorOf(topicResult.errorCode, topicResult.errorMessage, 'Create'),
+      ]),
     )
   })
   return topics.map(({ name }) => ({
@@ -74,7 +80,10 @@ export async function deleteTopics(
         { broker: 'controller', scope },
       )
       return new Map(
-        response.responses.map((row) => [row.name ?? '', errorOf(row.errorCode, row.errorMessage, 'Delete')]),
+        response.responses.map((topicResult) => [
+          topicResult.name ?? '',
+          errorOf(topicResult.errorCode, topicResult.errorMessage, 'Delete'),
+        ]),
       )
     },
   )
@@ -98,7 +107,10 @@ export async function createPartitions(
       { broker: 'controller', scope },
     )
     return new Map(
-      response.results.map((row) => [row.name, errorOf(row.errorCode, row.errorMessage, 'Alter')]),
+      response.results.map((topicResult) => [
+        topicResult.name,
+        errorOf(topicResult.errorCode, topicResult.errorMessage, 'Alter'),
+      ]),
     )
   })
   const error = outcomes.get(topic.name)
@@ -116,30 +128,41 @@ export async function deleteRecords(
 ): Promise<DeletedRecords[]> {
   const { offsets: before, scope } = options
   const items = before.map(({ partition, offset }) => ({ topic, partition, offset }))
-  const work = sendToLeaders<(typeof items)[number], number>(core, scope, async (broker, group) => {
+  const work = leaderHandlers<(typeof items)[number], number>(core, scope, async (broker, brokerItems) => {
     const response = await core.request(
       deleteRecordsApi,
       () => ({
         topics: [
           {
             name: topic,
-            partitions: group.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
+            partitions: brokerItems.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
           },
         ],
         timeoutMs: brokerTimeoutMs(core, scope),
       }),
       { broker, scope },
     )
-    const rows = response.topics.flatMap(({ name, partitions }) =>
-      partitions.map((row) => [partitionKey({ topic: name, partition: row.partitionIndex }), row] as const),
+    const responseEntries = response.topics.flatMap(({ name, partitions }) =>
+      partitions.map(
+        (partitionResponse) =>
+          [
+            partitionKey({ topic: name, partition: partitionResponse.partitionIndex }),
+            partitionResponse,
+          ] as const,
+      ),
     )
-    const rowByKey = new Map(rows)
+    const responseByPartition = new Map(responseEntries)
     return new Map(
-      group.flatMap((item) => {
-        const row = rowByKey.get(partitionKey(item))
-        return row === undefined
+      brokerItems.flatMap((item) => {
+        const partitionResponse = responseByPartition.get(partitionKey(item))
+        return partitionResponse === undefined
           ? []
-          : [[item, errorOf(row.errorCode, null, 'Delete') ?? row.lowWatermark] as const]
+          : [
+              [
+                item,
+                errorOf(partitionResponse.errorCode, null, 'Delete') ?? partitionResponse.lowWatermark,
+              ] as const,
+            ]
       }),
     )
   })
@@ -151,21 +174,21 @@ export async function deleteRecords(
   )
 }
 
-/** The `timeoutMs` field of the request. It is slightly shorter than the client's own timeout. */
+/** Returns the value for a request's `timeoutMs` field. It is slightly shorter than the client's own timeout. */
 function brokerTimeoutMs(core: ClientCore, scope: CallScope): number {
   return Math.max(1, Math.floor(Math.min(core.requestTimeoutMs, scope.remainingMs) * 0.9))
 }
 
 /**
  * Sends `items` to the controller. Retries the items that a node rejected because it is not the controller.
- * Does not retry after a lost response. The controller might have completed the request, and a retry would then fail,
- * for example with TOPIC_ALREADY_EXISTS.
+ * Does not retry after a lost response, because the controller might have completed the request, and a retry would then
+ * fail, for example with TOPIC_ALREADY_EXISTS.
  */
 async function sendToController<Item extends { readonly name: string }>(
   core: ClientCore,
   scope: CallScope,
   items: readonly Item[],
-  call: (items: readonly Item[]) => Promise<ReadonlyMap<string, KafkaError | null>>,
+  sendRequest: (items: readonly Item[]) => Promise<ReadonlyMap<string, KafkaError | null>>,
 ): Promise<Map<string, KafkaError | null>> {
   const outcomes = new Map<string, KafkaError | null>()
   let remainingItems = items
@@ -173,7 +196,7 @@ async function sendToController<Item extends { readonly name: string }>(
     for (let attempt = 0; remainingItems.length > 0; attempt += 1) {
       let failure: KafkaError | null = null
       try {
-        for (const [name, error] of await call(remainingItems)) outcomes.set(name, error)
+        for (const [name, error] of await sendRequest(remainingItems)) outcomes.set(name, error)
         remainingItems = remainingItems.filter(({ name }) => isNotController(outcomes.get(name) ?? null))
         failure = outcomes.get(remainingItems[0]?.name ?? '') ?? null
       } catch (error) {
@@ -209,7 +232,7 @@ function toRequestTopic(topic: TopicToCreate) {
   }
 }
 
-function rejectDefaultCounts(topics: readonly TopicToCreate[], version: number): void {
+function checkDefaultCountsSupported(topics: readonly TopicToCreate[], version: number): void {
   if (version >= FIRST_VERSION_WITH_DEFAULT_COUNTS) return
   const usesDefault = topics.some(
     (topic) => topic.assignments === undefined && (topic.partitionCount < 0 || topic.replicationFactor < 0),

@@ -8,7 +8,7 @@ import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
 import { errorOf, throwIfError } from '../failures.ts'
-import { groupByTopic, partitionKey, sendItems, sendToLeaders } from '../send-items.ts'
+import { groupByTopic, leaderHandlers, partitionKey, sendItems } from '../send-items.ts'
 import type {
   HangingTransaction,
   PartitionOutcome,
@@ -23,7 +23,7 @@ export async function listTransactions(core: ClientCore, scope: CallScope): Prom
   const listings = await Promise.all(
     brokers.map(async ({ brokerId }) => {
       try {
-        return { brokerId, transactions: await transactionsOf(core, brokerId, scope) }
+        return { brokerId, transactions: await fetchTransactions(core, brokerId, scope) }
       } catch (error) {
         scope.signal.throwIfAborted()
         if (!(error instanceof KafkaError)) throw error
@@ -33,11 +33,13 @@ export async function listTransactions(core: ClientCore, scope: CallScope): Prom
   )
   return {
     transactions: listings.flatMap(({ transactions = [] }) => transactions),
-    failed: listings.flatMap(({ brokerId, error }) => (error === undefined ? [] : [{ brokerId, error }])),
+    failedBrokers: listings.flatMap(({ brokerId, error }) =>
+      error === undefined ? [] : [{ brokerId, error }],
+    ),
   }
 }
 
-async function transactionsOf(
+async function fetchTransactions(
   core: ClientCore,
   coordinatorId: number,
   scope: CallScope,
@@ -74,39 +76,45 @@ export async function describeProducers(
   partitions: readonly TopicPartition[],
   scope: CallScope,
 ): Promise<PartitionProducers[]> {
-  const work = sendToLeaders<TopicPartition, PartitionProducers>(core, scope, async (broker, items) => {
+  const work = leaderHandlers<TopicPartition, PartitionProducers>(core, scope, async (broker, items) => {
     const response = await core.request(
       describeProducersApi,
       () => ({
-        topics: groupByTopic(items).map(([name, group]) => ({
+        topics: groupByTopic(items).map(([name, topicPartitions]) => ({
           name,
-          partitionIndexes: group.map(({ partition }) => partition),
+          partitionIndexes: topicPartitions.map(({ partition }) => partition),
         })),
       }),
       { broker, scope },
     )
-    const rows = new Map(
+    const responseByPartition = new Map(
       response.topics.flatMap(({ name, partitions: results }) =>
-        results.map((row) => [partitionKey({ topic: name, partition: row.partitionIndex }), row] as const),
+        results.map(
+          (partitionResponse) =>
+            [
+              partitionKey({ topic: name, partition: partitionResponse.partitionIndex }),
+              partitionResponse,
+            ] as const,
+        ),
       ),
     )
-    const missingResult = new KafkaError(
+    const missingResultError = new KafkaError(
       'UNKNOWN_SERVER_ERROR',
       "The broker's response has no result for this item",
     )
     return new Map<TopicPartition, PartitionProducers | KafkaError>(
       items.map((item) => {
-        const row = rows.get(partitionKey(item))
-        if (row === undefined) return [item, missingResult]
-        const error = errorOf(row.errorCode, row.errorMessage, 'Read')
+        const partitionResponse = responseByPartition.get(partitionKey(item))
+        if (partitionResponse === undefined) return [item, missingResultError]
+        const error = errorOf(partitionResponse.errorCode, partitionResponse.errorMessage, 'Read')
         if (error !== null) return [item, error]
-        const producers = row.activeProducers.map((producer) => ({
+        const producers = partitionResponse.activeProducers.map((producer) => ({
           producerId: producer.producerId,
           producerEpoch: producer.producerEpoch,
           lastSequence: producer.lastSequence,
           lastTimestampMs: producer.lastTimestamp,
           coordinatorEpoch: producer.coordinatorEpoch,
-          openSinceOffset: producer.currentTxnStartOffset,
+          transactionStartOffset: producer.currentTxnStartOffset,
         }))
         return [item, { ...item, error: null, producers }]
       }),
@@ -118,14 +126,17 @@ export async function describeProducers(
   )
 }
 
-/** Writes an abort marker at the partition's leader, without the coordinator. Rejects with KafkaError. */
+/**
+ * Sends an abort marker directly to the partition leader, bypassing the transaction coordinator. Rejects with
+ * KafkaError.
+ */
 export async function abortTransaction(
   core: ClientCore,
   transaction: HangingTransaction,
   scope: CallScope,
 ): Promise<void> {
   const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = transaction
-  const work = sendToLeaders<HangingTransaction, PartitionOutcome>(core, scope, async (broker, items) => {
+  const work = leaderHandlers<HangingTransaction, PartitionOutcome>(core, scope, async (broker, items) => {
     const response = await core.request(
       writeTxnMarkersApi,
       () => ({
@@ -141,11 +152,11 @@ export async function abortTransaction(
       }),
       { broker, scope },
     )
-    const code = response.markers[0]?.topics[0]?.partitions[0]?.errorCode
+    const errorCode = response.markers[0]?.topics[0]?.partitions[0]?.errorCode
     const error =
-      code === undefined
+      errorCode === undefined
         ? new KafkaError('UNKNOWN_SERVER_ERROR', "The broker's response has no result for this item")
-        : errorOf(code, null, 'Alter')
+        : errorOf(errorCode, null, 'Alter')
     return new Map(items.map((item) => [item, error ?? { topic, partition, error: null }]))
   })
   const [outcome] = (await sendItems(core, scope, { items: [transaction], work })).values()

@@ -14,8 +14,8 @@ export type Assignment = ReadonlyMap<string, readonly number[]>
 export interface Assignor {
   readonly name: string
   /**
-   * Assigns each partition of `partitionCounts` to one member that subscribes to the topic. Every member has
-   * an entry. Skips topics without a partition count.
+   * Assigns each partition of `partitionCounts` to one member that subscribes to the topic. The result has an entry for
+   * every member. Skips topics without a partition count.
    */
   assign(
     members: readonly GroupMember[],
@@ -36,7 +36,7 @@ export function compareMembers(a: GroupMember, b: GroupMember): number {
   return compareText(a.memberId, b.memberId)
 }
 
-/** Compares UTF-16 code units, as Java does. */
+/** Compares two strings by their UTF-16 code units, as Java's `String.compareTo` does. */
 export function compareText(a: string, b: string): number {
   if (a === b) return 0
   return a < b ? -1 : 1

@@ -14,18 +14,22 @@ const member = (
   topics,
 })
 
-const assignToLists = (assignor: Assignor, members: readonly GroupMember[], counts: Record<string, number>) =>
+const assignAsPlainObject = (
+  assignor: Assignor,
+  members: readonly GroupMember[],
+  partitionCounts: Record<string, number>,
+) =>
   Object.fromEntries(
-    [...assignor.assign(members, new Map(Object.entries(counts)))].map(([id, topics]) => [
+    [...assignor.assign(members, new Map(Object.entries(partitionCounts)))].map(([id, topics]) => [
       id,
       Object.fromEntries(topics),
     ]),
   )
 
 describe('range', () => {
-  it('gives the remainder to the first members if the partitions do not divide evenly', () => {
+  it('assigns the extra partitions to the first members if the partitions do not divide evenly', () => {
     const members = [member('b', ['t', 'u']), member('a', ['t', 'u'])]
-    expect(assignToLists(rangeAssignor, members, { t: 3, u: 3 })).toEqual({
+    expect(assignAsPlainObject(rangeAssignor, members, { t: 3, u: 3 })).toEqual({
       a: { t: [0, 1], u: [0, 1] },
       b: { t: [2], u: [2] },
     })
@@ -33,7 +37,7 @@ describe('range', () => {
 
   it('sorts static members by instance id, and dynamic members after them', () => {
     const members = [member('a', ['t']), member('z', ['t'], 'i2'), member('y', ['t'], 'i1')]
-    expect(assignToLists(rangeAssignor, members, { t: 3 })).toEqual({
+    expect(assignAsPlainObject(rangeAssignor, members, { t: 3 })).toEqual({
       y: { t: [0] },
       z: { t: [1] },
       a: { t: [2] },
@@ -41,7 +45,7 @@ describe('range', () => {
   })
 
   it('leaves some members without partitions if there are more members than partitions', () => {
-    expect(assignToLists(rangeAssignor, [member('a', ['t']), member('b', ['t'])], { t: 1 })).toEqual({
+    expect(assignAsPlainObject(rangeAssignor, [member('a', ['t']), member('b', ['t'])], { t: 1 })).toEqual({
       a: { t: [0] },
       b: {},
     })
@@ -51,7 +55,7 @@ describe('range', () => {
 describe('round robin', () => {
   it('assigns partitions of all topics in turn', () => {
     const members = [member('a', ['t', 'u']), member('b', ['t', 'u'])]
-    expect(assignToLists(roundRobinAssignor, members, { u: 3, t: 3 })).toEqual({
+    expect(assignAsPlainObject(roundRobinAssignor, members, { u: 3, t: 3 })).toEqual({
       a: { t: [0, 2], u: [1] },
       b: { t: [1], u: [0, 2] },
     })
@@ -59,7 +63,7 @@ describe('round robin', () => {
 
   it('skips members that do not subscribe to the topic', () => {
     const members = [member('a', ['t']), member('b', ['t', 'u']), member('c', ['t', 'u'])]
-    expect(assignToLists(roundRobinAssignor, members, { t: 1, u: 2 })).toEqual({
+    expect(assignAsPlainObject(roundRobinAssignor, members, { t: 1, u: 2 })).toEqual({
       a: { t: [0] },
       b: { u: [0] },
       c: { u: [1] },
@@ -78,16 +82,18 @@ describe.each([rangeAssignor, roundRobinAssignor])('$name', (assignor) => {
           topics.filter(() => random.below(2) === 1),
         ),
       )
-      const counts = new Map(topics.map((topic) => [topic, random.below(9)]))
-      const assignedPartitions = [...assignor.assign(members, counts)].flatMap(([id, shares]) =>
-        [...shares].flatMap(([topic, partitions]) => {
+      const partitionCounts = new Map(topics.map((topic) => [topic, random.below(9)]))
+      const assignedPartitions = [...assignor.assign(members, partitionCounts)].flatMap(([id, assignment]) =>
+        [...assignment].flatMap(([topic, partitions]) => {
           expect(members.find(({ memberId }) => memberId === id)?.topics, `seed ${seed}`).toContain(topic)
           return partitions.map((partition) => `${topic}-${partition}`)
         }),
       )
       const expected = topics
-        .filter((topic) => members.some((row) => row.topics.includes(topic)))
-        .flatMap((topic) => Array.from({ length: counts.get(topic) ?? 0 }, (_, index) => `${topic}-${index}`))
+        .filter((topic) => members.some((groupMember) => groupMember.topics.includes(topic)))
+        .flatMap((topic) =>
+          Array.from({ length: partitionCounts.get(topic) ?? 0 }, (_, index) => `${topic}-${index}`),
+        )
       expect(assignedPartitions.sort(), `seed ${seed}`).toEqual(expected.sort())
     }
   })

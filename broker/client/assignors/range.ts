@@ -1,8 +1,8 @@
 import { type Assignor, compareMembers } from './assignor.ts'
 
 /**
- * Assigns consecutive partitions of each topic. If the partitions cannot be divided evenly, each of the first
- * members receives one additional partition.
+ * For each topic, assigns a range of consecutive partitions to each subscribed member. If the division leaves a
+ * remainder of N partitions, the first N members receive one additional partition each.
  */
 export const rangeAssignor: Assignor = {
   name: 'range',
@@ -12,12 +12,12 @@ export const rangeAssignor: Assignor = {
     for (const [topic, partitionCount] of partitionCounts) {
       const subscribers = sortedMembers.filter(({ topics }) => topics.includes(topic))
       const partitionsPerMember = Math.floor(partitionCount / Math.max(1, subscribers.length))
-      const extra = partitionCount % Math.max(1, subscribers.length)
-      let next = 0
+      const extraPartitionCount = partitionCount % Math.max(1, subscribers.length)
+      let nextPartition = 0
       for (const [index, { memberId }] of subscribers.entries()) {
-        const count = partitionsPerMember + (index < extra ? 1 : 0)
-        const partitions = Array.from({ length: count }, (_, step) => next + step)
-        next += count
+        const count = partitionsPerMember + (index < extraPartitionCount ? 1 : 0)
+        const partitions = Array.from({ length: count }, (_, step) => nextPartition + step)
+        nextPartition += count
         if (count > 0) assignments.get(memberId)?.set(topic, partitions)
       }
     }

@@ -7,28 +7,30 @@ import { partitionKey } from '../send-items.ts'
 export type StartPosition = number | 'earliest' | 'latest' | 'committed'
 
 /**
- * One partition of a consumer. A new assignment creates a new object, so responses to requests of an earlier
- * assignment are ignored.
+ * The state of one partition that is assigned to a consumer. Each assignment creates new objects, so the consumer can
+ * detect and ignore responses that belong to an earlier assignment.
  */
 export interface AssignedPartition extends TopicPartition {
   /** Reads the partition. Null until `start` has been resolved to an offset. */
   reader: PartitionReader | null
-  /** The start position, if `reader` is null. */
+  /** The requested start position. It is only used while `reader` is null. */
   start: StartPosition
   /** Leader epoch of the last returned record; -1 before the first record. */
   lastEpoch: number
   isPaused: boolean
-  /** Increases with every `move`. Responses to earlier position requests are ignored. */
+  /**
+   * Incremented by every `seek`, so that the consumer can ignore offset lookups that started before the latest seek.
+   */
   seekCount: number
 }
 
 /** The partitions that a consumer reads. */
 export class AssignedPartitions {
-  readonly #reader: RecordReader
+  readonly #recordReader: RecordReader
   #byKey = new Map<string, AssignedPartition>()
 
   constructor(reader: RecordReader) {
-    this.#reader = reader
+    this.#recordReader = reader
   }
 
   get all(): readonly AssignedPartition[] {
@@ -39,7 +41,7 @@ export class AssignedPartitions {
     return this.#byKey.get(partitionKey(partition))
   }
 
-  /** Returns true if the partition is still part of the same assignment. */
+  /** Returns true if this partition object belongs to the current assignment. */
   isAssigned(partition: AssignedPartition): boolean {
     return this.#byKey.get(partitionKey(partition)) === partition
   }
@@ -58,20 +60,20 @@ export class AssignedPartitions {
         seekCount: 0,
       }
       this.#byKey.set(partitionKey(assignedPartition), assignedPartition)
-      this.move(assignedPartition, start)
+      this.seek(assignedPartition, start)
     }
   }
 
   /** Seeks to an offset, or to a symbolic position such as 'earliest' that is resolved later. */
-  move(partition: AssignedPartition, start: StartPosition): void {
+  seek(partition: AssignedPartition, start: StartPosition): void {
     partition.start = start
     partition.seekCount += 1
     if (typeof start === 'number' && partition.reader !== null) partition.reader.seek({ offset: start })
     else if (typeof start === 'number') {
-      partition.reader = this.#reader.open(partition, { offset: start })
+      partition.reader = this.#recordReader.open(partition, { offset: start })
       partition.reader.isPaused = partition.isPaused
     } else if (partition.reader !== null) {
-      this.#reader.remove(partition.reader)
+      this.#recordReader.remove(partition.reader)
       partition.reader = null
     }
   }
@@ -82,7 +84,7 @@ export class AssignedPartitions {
   }
 
   clear(): void {
-    for (const { reader } of this.#byKey.values()) if (reader !== null) this.#reader.remove(reader)
+    for (const { reader } of this.#byKey.values()) if (reader !== null) this.#recordReader.remove(reader)
     this.#byKey = new Map()
   }
 }

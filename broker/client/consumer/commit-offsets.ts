@@ -6,7 +6,10 @@ import type { ClientCore } from '../client-core.ts'
 import { COORDINATOR_ERRORS, errorOf } from '../failures.ts'
 import { groupByTopic, partitionKey } from '../send-items.ts'
 
-/** Last version with topic names. Later versions require topic ids, which the client does not always know. */
+/**
+ * Last OffsetCommit version that identifies topics by name. Later versions require topic ids, which the client does not
+ * always know.
+ */
 const LAST_VERSION_BY_NAME = 9
 
 /** The member that commits, and its generation. */
@@ -31,7 +34,7 @@ export function commitOffsets(
 ): Promise<PartitionOutcome[]> {
   const { groupId, member, offsets } = commit
   if (offsets.length === 0) return Promise.resolve([])
-  return core.coordinators.run(groupId, scope, async (broker) => {
+  return core.coordinators.withCoordinator(groupId, scope, async (broker) => {
     const response = await core.request(
       offsetCommit,
       () => ({
@@ -51,24 +54,25 @@ export function commitOffsets(
       }),
       { broker, scope, maxVersion: LAST_VERSION_BY_NAME },
     )
-    const errorByKey = new Map<string, KafkaError | null>()
+    const errorByPartition = new Map<string, KafkaError | null>()
     for (const { name, partitions } of response.topics) {
-      for (const row of partitions) {
-        const error = errorOf(row.errorCode, null, 'Read')
-        // A broker that is not the coordinator returns this error for every partition, so the whole commit is
-        // retried.
-        if (error !== null && (COORDINATOR_ERRORS.has(error.errorName) || isLoading(error))) throw error
-        errorByKey.set(partitionKey({ topic: name, partition: row.partitionIndex }), error)
+      for (const partitionResult of partitions) {
+        const error = errorOf(partitionResult.errorCode, null, 'Read')
+        // A broker that is not the coordinator returns the same error for every partition. Throw it, so that the whole
+        // commit is retried.
+        if (error !== null && (COORDINATOR_ERRORS.has(error.errorName) || isCoordinatorLoading(error)))
+          throw error
+        errorByPartition.set(partitionKey({ topic: name, partition: partitionResult.partitionIndex }), error)
       }
     }
     return offsets.map(({ topic, partition }) => ({
       topic,
       partition,
-      error: errorByKey.get(partitionKey({ topic, partition })) ?? null,
+      error: errorByPartition.get(partitionKey({ topic, partition })) ?? null,
     }))
   })
 }
 
-function isLoading(error: KafkaError): boolean {
+function isCoordinatorLoading(error: KafkaError): boolean {
   return error.errorName === 'COORDINATOR_LOAD_IN_PROGRESS'
 }

@@ -13,17 +13,17 @@ import {
 import { type AssignedPartition, AssignedPartitions } from './assigned-partitions.ts'
 import type { ConsumerRecord } from './consumer-types.ts'
 
-/** Maximum time that a fetch waits at the leader for records. */
+/** Maximum time that the leader waits for records before it responds to a fetch (`fetch.max.wait.ms`). */
 const FETCH_WAIT_MS = 500
 
 /** Reads the assigned partitions of one consumer. */
 export class ConsumerReader {
   readonly partitions: AssignedPartitions
-  readonly #reader: RecordReader
+  readonly #recordReader: RecordReader
   readonly #logger: Logger
   readonly #autoOffsetReset: 'earliest' | 'latest' | 'none'
   #failure: Error | null = null
-  #firstIndex = 0
+  #firstPartitionIndex = 0
 
   constructor(
     core: Pick<ClientCore, 'runtime' | 'requestTimeoutMs' | 'logger'>,
@@ -37,7 +37,7 @@ export class ConsumerReader {
   ) {
     this.#logger = core.logger
     this.#autoOffsetReset = options.autoOffsetReset
-    this.#reader = new RecordReader(source, {
+    this.#recordReader = new RecordReader(source, {
       runtime: core.runtime,
       isolation: options.isolation,
       maxWaitMs: FETCH_WAIT_MS,
@@ -46,28 +46,28 @@ export class ConsumerReader {
       onChange: options.onChange,
       onFailure: (partition, failure) => this.#handleFailure(partition, failure),
     })
-    this.partitions = new AssignedPartitions(this.#reader)
+    this.partitions = new AssignedPartitions(this.#recordReader)
   }
 
   /** Cancels all fetches. */
   close(): void {
-    this.#reader.close()
+    this.#recordReader.close()
   }
 
   /** Sends the fetches that are due. */
   sendFetches(): void {
-    this.#reader.sendFetches()
+    this.#recordReader.sendFetches()
   }
 
   /** Returns at most `limit` fetched records. @throws KafkaError for errors that the caller must handle. */
-  take(limit: number): ConsumerRecord[] {
+  takeRecords(limit: number): ConsumerRecord[] {
     const records: ConsumerRecord[] = []
     const { all } = this.partitions
-    // Each call starts with another partition, so that a busy partition does not block the other partitions.
-    this.#firstIndex += 1
+    // Each call starts with a different partition, so that a busy partition does not starve the others.
+    this.#firstPartitionIndex += 1
     for (let index = 0; index < all.length && records.length < limit; index += 1) {
-      const partition = all[(this.#firstIndex + index) % all.length]
-      if (partition !== undefined && !partition.isPaused) this.#takeFrom(partition, limit, records)
+      const partition = all[(this.#firstPartitionIndex + index) % all.length]
+      if (partition !== undefined && !partition.isPaused) this.#takeFromPartition(partition, limit, records)
     }
     if (records.length === 0 && this.#failure !== null) {
       const failure = this.#failure
@@ -77,12 +77,12 @@ export class ConsumerReader {
     return records
   }
 
-  #takeFrom(source: AssignedPartition, limit: number, records: ConsumerRecord[]): void {
-    const { reader, topic, partition } = source
+  #takeFromPartition(assignedPartition: AssignedPartition, limit: number, records: ConsumerRecord[]): void {
+    const { reader, topic, partition } = assignedPartition
     if (reader === null) return
     try {
       reader.read((view, batch) => {
-        source.lastEpoch = batch.partitionLeaderEpoch
+        assignedPartition.lastEpoch = batch.partitionLeaderEpoch
         const { offset, timestampMs, key, value, headers } = view.toRecord()
         const leaderEpoch = batch.partitionLeaderEpoch
         records.push({ offset, timestampMs, key, value, headers, topic, partition, leaderEpoch })
@@ -90,26 +90,26 @@ export class ConsumerReader {
       })
     } catch (error) {
       this.#storeFailure(reader, error)
-      this.#reader.refetch(reader)
+      this.#recordReader.refetch(reader)
     }
   }
 
-  #handleFailure(partition: PartitionReader, { error, isPermanent }: ReadFailure): void {
-    const failedPartition = this.partitions.get(partition)
-    if (failedPartition?.reader !== partition) return
+  #handleFailure(partitionReader: PartitionReader, { error, isPermanent }: ReadFailure): void {
+    const failedPartition = this.partitions.get(partitionReader)
+    if (failedPartition?.reader !== partitionReader) return
     if (error.errorName === 'OFFSET_OUT_OF_RANGE' && this.#autoOffsetReset !== 'none') {
       this.#logger.info('offset is out of range: resetting the position', {
-        topic: partition.topic,
-        partition: partition.partition,
-        offset: partition.offset,
+        topic: partitionReader.topic,
+        partition: partitionReader.partition,
+        offset: partitionReader.offset,
         resetTo: this.#autoOffsetReset,
       })
-      this.partitions.move(failedPartition, this.#autoOffsetReset)
+      this.partitions.seek(failedPartition, this.#autoOffsetReset)
     } else if (error instanceof TopicReplacedError) {
-      // Continue at the same offset, as the Java consumer does. If the log of the new leader does not contain
-      // this offset, reset the position.
-      partition.seekInRecreatedTopic({ offset: partition.offset })
-    } else if (isPermanent) this.#storeFailure(partition, error)
+      // The topic was deleted and recreated. Continue at the same offset, as the Java consumer does. If the new log
+      // does not contain this offset, the next fetch fails with OFFSET_OUT_OF_RANGE, and `autoOffsetReset` applies.
+      partitionReader.seekInRecreatedTopic({ offset: partitionReader.offset })
+    } else if (isPermanent) this.#storeFailure(partitionReader, error)
   }
 
   /** Stores an error. `poll` reports it after it has returned the buffered records. */

@@ -13,21 +13,21 @@ export interface ConsumerOptions {
   /** Makes the consumer a static member (Kafka 2.3 and later). */
   readonly groupInstanceId?: string
   /**
-   * The start position if there is no committed offset, or if the record at this offset was deleted. Default:
+   * The start position if there is no committed offset, or if the current offset is out of range. Default:
    * 'latest'. With 'none', `poll` rejects with OFFSET_OUT_OF_RANGE.
    */
   readonly autoOffsetReset?: 'earliest' | 'latest' | 'none'
   /** Time without heartbeats after which the coordinator removes the member; default 45,000 ms. */
   readonly sessionTimeoutMs?: number
-  /** Time for members to rejoin; default 60,000 ms. */
+  /** How long the coordinator waits for members to rejoin during a rebalance; default 60,000 ms. */
   readonly rebalanceTimeoutMs?: number
-  /** Default 3,000 ms. */
+  /** Interval between heartbeats; default 3,000 ms. */
   readonly heartbeatIntervalMs?: number
   /** Maximum number of records per `poll`; default 500. */
   readonly maxPollRecords?: number
   /**
-   * Interval at which the consumer commits the offsets of returned records. It also commits before it revokes
-   * partitions or leaves the group. Null (the default) disables automatic commits.
+   * Interval at which the consumer commits the offsets of the records that `poll` has returned. It also commits before
+   * it revokes partitions or leaves the group. Null (the default) disables automatic commits.
    */
   readonly autoCommitIntervalMs?: number | null
   /** Default 'readUncommitted'. */
@@ -37,8 +37,8 @@ export interface ConsumerOptions {
 }
 
 /**
- * A record with its partition. Key, value and header values are slices of the fetch response. Copy them if you keep
- * them, so that the response can be freed.
+ * A record with its partition. Key, value and header values are slices of the fetch response. Copy them before you
+ * store them; otherwise the whole response stays in memory.
  */
 export interface ConsumerRecord extends KafkaRecord, TopicPartition {
   /** -1 if unknown. */
@@ -51,8 +51,8 @@ export interface ConsumerRecord extends KafkaRecord, TopicPartition {
  */
 export interface Consumer {
   /**
-   * Joins the group at the next `poll`. Replaces the previous subscription. @throws KafkaError
-   * INVALID_GROUP_ID.
+   * Replaces the subscription with `topics`. The consumer joins the group at the next `poll`. Rejects with
+   * INVALID_GROUP_ID if no `groupId` is set.
    */
   subscribe(topics: readonly string[]): Promise<void>
   /** Assigns these partitions manually, without group management. */
@@ -60,8 +60,8 @@ export interface Consumer {
   /** Returns the next records, or an empty list after `maxWaitMs` (default 500). */
   poll(options?: CallOptions & { readonly maxWaitMs?: number }): Promise<readonly ConsumerRecord[]>
   /**
-   * Commits the given offsets, or the positions after the records that `poll` returned. Rejects with the
-   * first error.
+   * Commits the given offsets, or by default the consumer's current positions. If the commit fails for some partitions,
+   * rejects with the error of the first failed partition.
    */
   commit(
     offsets?: readonly (TopicPartition & { readonly offset: number; readonly metadata?: string })[],
@@ -74,7 +74,10 @@ export interface Consumer {
   pause(partitions: readonly TopicPartition[]): void
   resume(partitions: readonly TopicPartition[]): void
   assignment(): readonly TopicPartition[]
-  /** This consumer's group membership. Transactions need it to commit offsets. Null if the consumer is not a member. */
+  /**
+   * This consumer's group membership. A transactional producer needs it to commit offsets in a transaction. Null if the
+   * consumer is not a member.
+   */
   member(): CommittingMember | null
   /** Commits if automatic commits are enabled, leaves the group and closes the consumer. */
   close(): Promise<void>

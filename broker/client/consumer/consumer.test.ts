@@ -7,7 +7,13 @@ import { joinGroup } from '../../wire/generated/join-group.ts'
 import { leaveGroup } from '../../wire/generated/leave-group.ts'
 import { offsetCommit } from '../../wire/generated/offset-commit.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { clientOn, KAFKA_2_1, runPendingWork, serveMetadata, topicIdOf } from '../testing/client-fixture.ts'
+import {
+  createTestClient,
+  KAFKA_2_1,
+  runPendingWork,
+  serveMetadata,
+  topicIdOf,
+} from '../testing/client-fixture.ts'
 import { serveGroup, serveLog } from '../testing/scripted-log.ts'
 import type { Consumer, ConsumerRecord } from './consumer-types.ts'
 
@@ -20,41 +26,44 @@ async function pollUntil(consumer: Consumer, count: number): Promise<ConsumerRec
 
 const offsetsOf = (records: readonly ConsumerRecord[]) => records.map(({ offset }) => offset)
 
-describe('a consumer with assigned partitions', () => {
-  it('reads from the start, the end, or an offset', async () => {
+describe('a consumer with manually assigned partitions', () => {
+  it('reads from `earliest`, from `latest`, or from a given offset', async () => {
     const clock = new ManualClock()
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     const log = { start: 3, end: 6 }
     serveLog(broker, log, clock)
-    const { client, runWithClock } = clientOn([broker], {}, clock)
+    const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({})
     consumer.assign([{ topic: 't', partition: 0, offset: 'earliest' }])
     expect(offsetsOf(await runWithClock(pollUntil(consumer, 3)))).toEqual([3, 4, 5])
     expect(consumer.position('t', 0)).toBe(6)
     consumer.seek('t', 0, 4)
     expect(offsetsOf(await runWithClock(pollUntil(consumer, 2)))).toEqual([4, 5])
-    const tail = client.consumer({})
-    tail.assign([{ topic: 't', partition: 0, offset: 'latest' }])
-    expect(await runWithClock(tail.poll())).toEqual([])
+    const tailConsumer = client.consumer({})
+    tailConsumer.assign([{ topic: 't', partition: 0, offset: 'latest' }])
+    expect(await runWithClock(tailConsumer.poll())).toEqual([])
     log.end = 7
-    expect(offsetsOf(await runWithClock(pollUntil(tail, 1)))).toEqual([6])
+    expect(offsetsOf(await runWithClock(pollUntil(tailConsumer, 1)))).toEqual([6])
     await client.close()
   })
 
-  it('supports Kafka 2.1, and brokers with topic ids', async () => {
-    for (const ranges of [KAFKA_2_1, undefined]) {
+  it('fetches by topic name on a Kafka 2.1 broker, and by topic id on newer brokers', async () => {
+    for (const versionRanges of [KAFKA_2_1, undefined]) {
       const clock = new ManualClock()
-      const broker = new FakeBroker({ brokerId: 1, ...(ranges === undefined ? {} : { ranges }) })
+      const broker = new FakeBroker({
+        brokerId: 1,
+        ...(versionRanges === undefined ? {} : { versionRanges }),
+      })
       serveMetadata([broker], { t: [1] })
       serveLog(broker, { start: 0, end: 2 }, clock)
-      const { client, runWithClock } = clientOn([broker], {}, clock)
+      const { client, runWithClock } = createTestClient([broker], {}, clock)
       const consumer = client.consumer({ isolation: 'readCommitted' })
       consumer.assign([{ topic: 't', partition: 0, offset: 'earliest' }])
       expect(offsetsOf(await runWithClock(pollUntil(consumer, 2)))).toEqual([0, 1])
-      const [first] = broker.requestsOf(fetch)
-      expect(first?.version).toBe(ranges === undefined ? fetch.maxVersion : 10)
-      expect(first?.request.topics[0]?.topicId === topicIdOf('t')).toBe(ranges === undefined)
+      const [firstFetch] = broker.requestsOf(fetch)
+      expect(firstFetch?.version).toBe(versionRanges === undefined ? fetch.maxVersion : 10)
+      expect(firstFetch?.request.topics[0]?.topicId === topicIdOf('t')).toBe(versionRanges === undefined)
       await client.close()
     }
   })
@@ -64,7 +73,7 @@ describe('a consumer with assigned partitions', () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     serveLog(broker, { start: 5, end: 8 }, clock)
-    const { client, runWithClock } = clientOn([broker], {}, clock)
+    const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({ autoOffsetReset: 'earliest' })
     consumer.assign([{ topic: 't', partition: 0, offset: 1 }])
     expect(offsetsOf(await runWithClock(pollUntil(consumer, 3)))).toEqual([5, 6, 7])
@@ -74,12 +83,12 @@ describe('a consumer with assigned partitions', () => {
     await client.close()
   })
 
-  it('reports the position of a corrupt batch, and pauses before the next request', async () => {
+  it('reports the partition and offset of a corrupt batch, and backs off before the next fetch', async () => {
     const clock = new ManualClock()
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     serveLog(broker, { start: 0, end: 2, undecodableAt: 1 }, clock)
-    const { client, runWithClock } = clientOn([broker], {}, clock)
+    const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({})
     consumer.assign([{ topic: 't', partition: 0, offset: 'earliest' }])
     expect(offsetsOf(await runWithClock(pollUntil(consumer, 1)))).toEqual([0])
@@ -103,13 +112,13 @@ describe('a consumer with assigned partitions', () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1, 1] })
     serveLog(broker, { start: 0, end: 5 }, clock)
-    const { client, runWithClock } = clientOn([broker], {}, clock)
+    const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({ maxPollRecords: 2 })
     consumer.assign([0, 1].map((partition) => ({ topic: 't', partition, offset: 0 })))
     expect(await runWithClock(consumer.poll())).toHaveLength(2)
     consumer.pause([{ topic: 't', partition: 0 }])
-    const rest = await runWithClock(pollUntil(consumer, 5))
-    expect(new Set(rest.map(({ partition }) => partition))).toEqual(new Set([1]))
+    const recordsWhilePaused = await runWithClock(pollUntil(consumer, 5))
+    expect(new Set(recordsWhilePaused.map(({ partition }) => partition))).toEqual(new Set([1]))
     consumer.resume([{ topic: 't', partition: 0 }])
     expect((await runWithClock(pollUntil(consumer, 3))).every(({ partition }) => partition === 0)).toBe(true)
     await client.close()
@@ -120,7 +129,7 @@ describe('a consumer with assigned partitions', () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     serveLog(broker, { start: 0, end: 10 }, clock)
-    const { client, runWithClock } = clientOn([broker], {}, clock)
+    const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({ maxPollRecords: 1 })
     consumer.assign([{ topic: 't', partition: 0, offset: 0 }])
     expect(offsetsOf(await runWithClock(consumer.poll()))).toEqual([0])
@@ -130,21 +139,21 @@ describe('a consumer with assigned partitions', () => {
     await client.close()
   })
 
-  it('rejects a concurrent poll, and cancels a poll with the reason of its signal', async () => {
+  it('rejects a concurrent poll, and rejects an aborted poll with the abort reason', async () => {
     const clock = new ManualClock()
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     serveLog(broker, { start: 0, end: 0 }, clock)
     broker.on(fetch, () => NO_RESPONSE)
-    const { client } = clientOn([broker], {}, clock)
+    const { client } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({})
     consumer.assign([{ topic: 't', partition: 0, offset: 0 }])
-    const abort = new AbortController()
-    const poll = consumer.poll({ signal: abort.signal, maxWaitMs: 60_000 })
+    const abortController = new AbortController()
+    const poll = consumer.poll({ signal: abortController.signal, maxWaitMs: 60_000 })
     poll.catch(() => {})
     await runPendingWork()
     await expect(consumer.poll()).rejects.toThrow('Another poll')
-    abort.abort(new Error('enough'))
+    abortController.abort(new Error('enough'))
     await expect(poll).rejects.toThrow('enough')
     await consumer.close()
     await client.close()
@@ -158,7 +167,7 @@ describe('a consumer with assigned partitions', () => {
     serveMetadata([broker], { t: [1] })
     const log = { start: 0, end: 1 }
     serveLog(broker, log, clock)
-    const { client, runWithClock } = clientOn([broker], {}, clock)
+    const { client, runWithClock } = createTestClient([broker], {}, clock)
     const consumer = client.consumer({})
     consumer.assign([{ topic: 't', partition: 0, offset: 0 }])
     expect(offsetsOf(await runWithClock(pollUntil(consumer, 1)))).toEqual([0])
@@ -172,13 +181,13 @@ describe('a consumer with assigned partitions', () => {
 })
 
 describe('a consumer in a group', () => {
-  const setUp = (ranges = {}) => {
+  const setUp = (brokerOptions = {}) => {
     const clock = new ManualClock()
-    const broker = new FakeBroker({ brokerId: 1, ...ranges })
+    const broker = new FakeBroker({ brokerId: 1, ...brokerOptions })
     serveMetadata([broker], { t: [1, 1] })
     serveLog(broker, { start: 0, end: 3 }, clock)
     const group = serveGroup(broker, [0, 1])
-    const fixture = clientOn([broker], {}, clock)
+    const fixture = createTestClient([broker], {}, clock)
     const consumer = fixture.client.consumer({ groupId: 'g', autoOffsetReset: 'earliest' })
     return { broker, group, consumer, ...fixture }
   }
@@ -203,8 +212,8 @@ describe('a consumer in a group', () => {
     await client.close()
   })
 
-  it('joins, reads, commits and leaves with Kafka 2.1', async () => {
-    const { broker, group, consumer, client, runWithClock } = setUp({ ranges: KAFKA_2_1 })
+  it('joins, reads, commits and leaves on a Kafka 2.1 broker', async () => {
+    const { broker, group, consumer, client, runWithClock } = setUp({ versionRanges: KAFKA_2_1 })
     await consumer.subscribe(['t'])
     expect(await runWithClock(pollUntil(consumer, 6))).toHaveLength(6)
     await runWithClock(consumer.commit())
@@ -225,11 +234,11 @@ describe('a consumer in a group', () => {
 
   it.each(['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION', 'UNKNOWN_MEMBER_ID'] as const)(
     'rejoins the group when a heartbeat fails with %s',
-    async (name) => {
+    async (errorName) => {
       const { group, consumer, client, clock, runWithClock } = setUp()
       await consumer.subscribe(['t'])
       await runWithClock(pollUntil(consumer, 6))
-      group.next.set('Heartbeat', name)
+      group.nextErrors.set('Heartbeat', errorName)
       clock.advance(3_000)
       await runPendingWork()
       for (let polls = 0; polls < 20 && group.generation < 2; polls += 1) await runWithClock(consumer.poll())
@@ -243,7 +252,7 @@ describe('a consumer in a group', () => {
     'finds the new coordinator when %s fails with NOT_COORDINATOR',
     async (api) => {
       const { broker, group, consumer, client, runWithClock } = setUp()
-      group.next.set(api, 'NOT_COORDINATOR')
+      group.nextErrors.set(api, 'NOT_COORDINATOR')
       await consumer.subscribe(['t'])
       expect(await runWithClock(pollUntil(consumer, 6))).toHaveLength(6)
       await runWithClock(consumer.commit())
@@ -253,14 +262,14 @@ describe('a consumer in a group', () => {
     },
   )
 
-  it('continues after the coordinator has closed connections and restarted', async () => {
+  it('rejoins the group after the coordinator restarts', async () => {
     const { broker, group, consumer, client, clock, runWithClock } = setUp()
     await consumer.subscribe(['t'])
     await runWithClock(pollUntil(consumer, 6))
     broker.goDown()
     await runWithClock(consumer.poll({ maxWaitMs: 10_000 }))
     broker.isDown = false
-    group.next.set('Heartbeat', 'UNKNOWN_MEMBER_ID')
+    group.nextErrors.set('Heartbeat', 'UNKNOWN_MEMBER_ID')
     for (let polls = 0; polls < 20 && group.generation < 2; polls += 1) {
       clock.advance(1_000)
       await runWithClock(consumer.poll())
@@ -269,9 +278,9 @@ describe('a consumer in a group', () => {
     await client.close()
   })
 
-  it('rejects poll after a permanent error', async () => {
+  it('rejects `poll` after a non-retriable error', async () => {
     const { group, consumer, client, runWithClock } = setUp()
-    group.next.set('JoinGroup', 'GROUP_AUTHORIZATION_FAILED')
+    group.nextErrors.set('JoinGroup', 'GROUP_AUTHORIZATION_FAILED')
     await consumer.subscribe(['t'])
     await expect(runWithClock(pollUntil(consumer, 1))).rejects.toMatchObject({
       errorName: 'GROUP_AUTHORIZATION_FAILED',
@@ -280,7 +289,7 @@ describe('a consumer in a group', () => {
     await client.close()
   })
 
-  it('commits at the configured interval and when it closes', async () => {
+  it('auto-commits on `close` if the commit interval has not elapsed yet', async () => {
     const { broker, group, client, runWithClock } = setUp()
     const consumer = client.consumer({
       groupId: 'g',
@@ -307,7 +316,7 @@ describe('a consumer in a group', () => {
     expect(clock.pendingCount).toBe(0)
   })
 
-  it('requires a group id for subscribe and commit', async () => {
+  it('requires a group id for `subscribe` and `commit`', async () => {
     const { client } = setUp()
     const consumer = client.consumer({})
     await expect(consumer.subscribe(['t'])).rejects.toMatchObject({ errorName: 'INVALID_GROUP_ID' })
@@ -315,11 +324,11 @@ describe('a consumer in a group', () => {
     await client.close()
   })
 
-  it('rejects commit if the coordinator rejects the offsets', async () => {
+  it('rejects `commit` if the coordinator rejects the offsets', async () => {
     const { broker, group, consumer, client, runWithClock } = setUp()
     await consumer.subscribe(['t'])
     await runWithClock(pollUntil(consumer, 6))
-    group.next.set('OffsetCommit', 'ILLEGAL_GENERATION')
+    group.nextErrors.set('OffsetCommit', 'ILLEGAL_GENERATION')
     await expect(runWithClock(consumer.commit())).rejects.toMatchObject({ errorName: 'ILLEGAL_GENERATION' })
     broker.on(offsetCommit, () => CLOSE_CONNECTION)
     await expect(runWithClock(consumer.commit(undefined, { timeoutMs: 500 }))).rejects.toBeInstanceOf(

@@ -15,9 +15,12 @@ import type { AssignedPartition, AssignedPartitions } from './assigned-partition
 
 /** First OffsetFetch version with a list of groups. */
 const FIRST_VERSION_FOR_SEVERAL_GROUPS = 8
-/** Last version with topic names. */
+/** Last OffsetFetch version that identifies topics by name. */
 const LAST_VERSION_BY_NAME = 9
-/** First version in which the broker can wait for offsets of open transactions. */
+/**
+ * First OffsetFetch version with `requireStable`, which makes the request fail with a retriable error while a
+ * transactional offset commit is pending.
+ */
 const FIRST_VERSION_WITH_REQUIRE_STABLE = 7
 
 /** The consumer settings that determine start positions. */
@@ -28,8 +31,8 @@ export interface PositionOptions {
 }
 
 /**
- * Sets the position of every partition that has no position. Skips a partition if it was revoked, or `seek` was called,
- * in the meantime. Rejects with the first error, and keeps the positions that were found.
+ * Sets the position of every partition that has no position. Skips a partition if it is revoked or `seek` is called
+ * during the lookup. If a lookup fails, rejects with the first error; positions that were found remain set.
  */
 export async function findPositions(
   core: ClientCore,
@@ -37,22 +40,20 @@ export async function findPositions(
   options: PositionOptions & { readonly scope: CallScope },
 ): Promise<void> {
   const { scope } = options
-  const withoutPosition = partitions.all.filter(({ reader }) => reader === null)
-  if (withoutPosition.length === 0) return
-  await core.metadata({ topics: [...new Set(withoutPosition.map(({ topic }) => topic))] }, scope)
-  const startingFromCommitted = withoutPosition.filter(({ start }) => start === 'committed')
+  const partitionsWithoutPosition = partitions.all.filter(({ reader }) => reader === null)
+  if (partitionsWithoutPosition.length === 0) return
+  await core.metadata({ topics: [...new Set(partitionsWithoutPosition.map(({ topic }) => topic))] }, scope)
+  const startingFromCommitted = partitionsWithoutPosition.filter(({ start }) => start === 'committed')
   if (startingFromCommitted.length > 0)
-    await applyCommitted(core, { partitions, targets: startingFromCommitted }, options)
-  const withoutCommittedOffset = withoutPosition.filter(
+    await seekToCommittedOffsets(core, { partitions, targets: startingFromCommitted }, options)
+  const partitionsToReset = partitionsWithoutPosition.filter(
     (partition) =>
       partition.reader === null && partitions.isAssigned(partition) && typeof partition.start === 'string',
   )
-  const seekCountsBefore = new Map(
-    withoutCommittedOffset.map((partition) => [partition, partition.seekCount]),
-  )
+  const seekCountsBefore = new Map(partitionsToReset.map((partition) => [partition, partition.seekCount]))
   const results = await listOffsets(
     core,
-    withoutCommittedOffset.map(({ topic, partition, start }) => ({
+    partitionsToReset.map(({ topic, partition, start }) => ({
       topic,
       partition,
       timestampMs: start === 'earliest' ? EARLIEST_TIMESTAMP : LATEST_TIMESTAMP,
@@ -61,33 +62,33 @@ export async function findPositions(
   )
   let failure: KafkaError | null = null
   for (const [index, { offset, error }] of results.entries()) {
-    const partition = withoutCommittedOffset[index]
+    const partition = partitionsToReset[index]
     if (partition === undefined || seekCountsBefore.get(partition) !== partition.seekCount) continue
     if (!partitions.isAssigned(partition)) continue
-    if (error === null) partitions.move(partition, offset)
+    if (error === null) partitions.seek(partition, offset)
     else failure ??= error
   }
   if (failure !== null) throw failure
 }
 
-/** Seeks to the committed offsets. Uses `autoOffsetReset` for partitions without one. */
-async function applyCommitted(
+/** Seeks to the committed offsets. Uses `autoOffsetReset` for partitions that have no committed offset. */
+async function seekToCommittedOffsets(
   core: ClientCore,
   work: { readonly partitions: AssignedPartitions; readonly targets: readonly AssignedPartition[] },
   options: PositionOptions & { readonly scope: CallScope },
 ): Promise<void> {
   const { groupId, autoOffsetReset, scope } = options
-  const { partitions, targets: committed } = work
-  const seekCountsBefore = new Map(committed.map((partition) => [partition, partition.seekCount]))
+  const { partitions, targets } = work
+  const seekCountsBefore = new Map(targets.map((partition) => [partition, partition.seekCount]))
   const offsets =
     groupId === null
       ? new Map<string, number>()
-      : await committedOffsets(core, { groupId, partitions: committed }, scope)
-  for (const partition of committed) {
+      : await fetchCommittedOffsets(core, { groupId, partitions: targets }, scope)
+  for (const partition of targets) {
     if (seekCountsBefore.get(partition) !== partition.seekCount || !partitions.isAssigned(partition)) continue
     const offset = offsets.get(partitionKey(partition)) ?? -1
-    if (offset >= 0) partitions.move(partition, offset)
-    else if (autoOffsetReset !== 'none') partitions.move(partition, autoOffsetReset)
+    if (offset >= 0) partitions.seek(partition, offset)
+    else if (autoOffsetReset !== 'none') partitions.seek(partition, autoOffsetReset)
     else {
       throw new KafkaError(
         'OFFSET_OUT_OF_RANGE',
@@ -98,15 +99,16 @@ async function applyCommitted(
 }
 
 /**
- * Returns the committed offsets by partition. Partitions without a committed offset are missing or have the value -1.
+ * Returns the committed offsets by partition. A partition without a committed offset is either absent from the map or
+ * has the value -1.
  */
-function committedOffsets(
+function fetchCommittedOffsets(
   core: ClientCore,
   query: { readonly groupId: string; readonly partitions: readonly TopicPartition[] },
   scope: CallScope,
 ): Promise<Map<string, number>> {
   const { groupId, partitions } = query
-  return core.coordinators.run(groupId, scope, async (broker) => {
+  return core.coordinators.withCoordinator(groupId, scope, async (broker) => {
     const topics = groupByTopic(partitions).map(([name, items]) => ({
       name,
       partitionIndexes: items.map(({ partition }) => partition),
@@ -124,13 +126,13 @@ function committedOffsets(
     const group = response.groups[0] ?? response
     throwIfError(group.errorCode)
     const offsets = new Map<string, number>()
-    for (const { name, partitions: rows } of group.topics) {
-      for (const row of rows) {
-        const error = errorOf(row.errorCode)
+    for (const { name, partitions: partitionResults } of group.topics) {
+      for (const partitionResult of partitionResults) {
+        const error = errorOf(partitionResult.errorCode)
         if (error !== null) throw error
         offsets.set(
-          partitionKey({ topic: name, partition: row.partitionIndex }),
-          clampInt64(row.committedOffset),
+          partitionKey({ topic: name, partition: partitionResult.partitionIndex }),
+          clampInt64(partitionResult.committedOffset),
         )
       }
     }

@@ -1,6 +1,6 @@
 /**
  * The membership of a consumer in a classic group. Joins the group, assigns partitions if the member is the leader,
- * sends heartbeats, and leaves the group. If the coordinator moves or restarts, or if the member is removed from the
+ * sends heartbeats, and leaves the group. If the coordinator changes or restarts, or if the member is removed from the
  * group, the member joins again. This class does not handle records or positions.
  *
  * Heartbeat, JoinGroup and SyncGroup use a dedicated connection. Heartbeats pause
@@ -35,8 +35,8 @@ export interface MembershipOptions {
 
 const PROTOCOL_TYPE = 'consumer'
 /**
- * Version of the subscription. Every client can read version 0. Later versions add the owned partitions. An eager
- * member owns no partitions when it joins.
+ * Version of ConsumerProtocolSubscription. Every client can read version 0. Later versions add the owned partitions,
+ * which this client does not need: it uses the eager protocol, so it owns no partitions when it joins.
  */
 const SUBSCRIPTION_VERSION = 0
 const LEAVE_TIMEOUT_MS = 5_000
@@ -48,15 +48,18 @@ export class GroupMembership {
   readonly #core: ClientCore
   readonly #options: MembershipOptions
   readonly #connectionName: string
-  readonly #stopping = new AbortController()
+  readonly #stopController = new AbortController()
   #topics: readonly string[] = []
   #memberId = ''
-  #generation: CommittingMember | null = null
+  #currentMember: CommittingMember | null = null
   #needsRejoin = true
   #isJoining = false
   #failure: KafkaError | null = null
   #cancelHeartbeat: CancelTimer = () => {}
-  /** The partition counts that this group leader used for the assignment. Null for other members. */
+  /**
+   * The partition counts that this member used when it computed the assignment as group leader. Null if it is not the
+   * leader.
+   */
   #partitionCountsAtAssignment: ReadonlyMap<string, number> | null = null
 
   constructor(core: ClientCore, options: MembershipOptions) {
@@ -65,16 +68,16 @@ export class GroupMembership {
     this.#connectionName = core.newConnectionName('group')
   }
 
-  /** The member in its current generation, or null if the consumer is not a member. */
+  /** The member id and the current generation, or null if the consumer is not a member of the group. */
   get member(): CommittingMember | null {
-    return this.#generation
+    return this.#currentMember
   }
 
   get needsRejoin(): boolean {
     return this.#needsRejoin && !this.#isJoining
   }
 
-  /** Changes the subscribed topics. The change applies when the member joins the next time. */
+  /** Changes the subscribed topics. The change takes effect at the next join. */
   setTopics(topics: readonly string[]): void {
     this.#topics = [...topics]
     this.#needsRejoin = true
@@ -89,29 +92,31 @@ export class GroupMembership {
   /** Handles an error that a commit returned. */
   handleCommitError(error: KafkaError): void {
     if (error.errorName === 'REBALANCE_IN_PROGRESS') this.requestRejoin()
-    else if (isKafkaError(error, MEMBERSHIP_LOST)) this.#onMembershipLost(error)
+    else if (isKafkaError(error, MEMBERSHIP_LOST_ERRORS)) this.#onMembershipLost(error)
   }
 
-  /** Returns and clears the error that ended the membership permanently. */
+  /** Returns and clears the fatal membership error (FENCED_INSTANCE_ID), if there is one. */
   takeFailure(): KafkaError | null {
     const failure = this.#failure
     this.#failure = null
     return failure
   }
 
-  /** Joins the group, without a time limit. Rejects with permanent errors, or when the member is stopped. */
+  /**
+   * Joins the group, and retries without a time limit. Rejects after a non-retriable error, or when `stop` is called.
+   */
   async join(): Promise<Assignment> {
     this.#cancelHeartbeat()
     this.#isJoining = true
     this.#needsRejoin = false
-    this.#generation = null
+    this.#currentMember = null
     try {
       for (let attempt = 0; ; attempt += 1) {
         try {
           return await this.#joinOnce()
         } catch (error) {
-          this.#stopping.signal.throwIfAborted()
-          await this.#recover(error, attempt)
+          this.#stopController.signal.throwIfAborted()
+          await this.#prepareJoinRetry(error, attempt)
         }
       }
     } catch (error) {
@@ -123,30 +128,31 @@ export class GroupMembership {
   }
 
   /**
-   * Requests metadata and checks whether the partition counts have changed since this leader assigned the partitions.
+   * If this member is the group leader, triggers a rejoin when the partition count of a topic has changed since the
+   * last assignment.
    */
   async checkPartitionCounts(): Promise<void> {
-    const counts = this.#partitionCountsAtAssignment
-    if (counts === null || this.#generation === null) return
-    const scope = this.#core.scope({ signal: this.#stopping.signal }, this.#core.requestTimeoutMs)
-    const { topics } = await this.#core.metadata({ topics: [...counts.keys()] }, scope)
-    const hasChanged = [...counts].some(([name, count]) => {
+    const partitionCounts = this.#partitionCountsAtAssignment
+    if (partitionCounts === null || this.#currentMember === null) return
+    const scope = this.#core.scope({ signal: this.#stopController.signal }, this.#core.requestTimeoutMs)
+    const { topics } = await this.#core.metadata({ topics: [...partitionCounts.keys()] }, scope)
+    const hasChanged = [...partitionCounts].some(([name, count]) => {
       const topic = topics.get(name)
       return topic !== undefined && topic.error === null && topic.partitions.length !== count
     })
-    if (hasChanged && counts === this.#partitionCountsAtAssignment) this.requestRejoin()
+    if (hasChanged && partitionCounts === this.#partitionCountsAtAssignment) this.requestRejoin()
   }
 
-  /** Ends the membership. Sends a LeaveGroup request if the member is not static. */
+  /** Leaves the group. Sends a LeaveGroup request if the member is not static. */
   async leave(): Promise<void> {
     this.stop()
     const memberId = this.#memberId
-    this.#generation = null
+    this.#currentMember = null
     if (memberId === '' || this.#options.groupInstanceId !== null) return
     const { groupId } = this.#options
     const scope = this.#core.scope({}, LEAVE_TIMEOUT_MS)
     try {
-      await this.#core.coordinators.run(groupId, scope, async (broker) => {
+      await this.#core.coordinators.withCoordinator(groupId, scope, async (broker) => {
         const response = await this.#core.request(
           leaveGroup,
           (version) =>
@@ -158,23 +164,23 @@ export class GroupMembership {
         throwIfError(response.errorCode)
       })
     } catch (error) {
-      // The coordinator removes the member after the session timeout.
+      // The failure is harmless: the coordinator removes the member after the session timeout.
       this.#core.logger.debug('could not leave the group', { groupId, reason: describeError(error) })
     }
   }
 
-  /** Stops all activity immediately. */
+  /** Stops the heartbeats, aborts a pending join and closes the dedicated connection. Does not send LeaveGroup. */
   stop(): void {
     this.#cancelHeartbeat()
-    this.#stopping.abort(new KafkaError('NETWORK_EXCEPTION', 'The consumer was closed'))
-    this.#core.pool.closeNamed(this.#connectionName)
+    this.#stopController.abort(new KafkaError('NETWORK_EXCEPTION', 'The consumer was closed'))
+    this.#core.pool.closeByName(this.#connectionName)
   }
 
   async #joinOnce(): Promise<Assignment> {
     const { groupId, groupInstanceId, sessionTimeoutMs, rebalanceTimeoutMs, assignors } = this.#options
     const metadata = encodeConsumerSubscription({ topics: this.#topics }, SUBSCRIPTION_VERSION)
     const scope = this.#core.scope(
-      { signal: this.#stopping.signal },
+      { signal: this.#stopController.signal },
       rebalanceTimeoutMs + 2 * this.#core.requestTimeoutMs,
     )
     const broker = (await this.#core.coordinators.find([groupId], scope)).get(groupId)
@@ -213,7 +219,7 @@ export class GroupMembership {
     member: CommittingMember,
     partitionCounts: ReadonlyMap<string, number> | null,
   ): void {
-    this.#generation = member
+    this.#currentMember = member
     this.#partitionCountsAtAssignment = partitionCounts
     this.#core.logger.info('joined the group', {
       groupId: this.#options.groupId,
@@ -225,12 +231,12 @@ export class GroupMembership {
   }
 
   /** Prepares the next attempt to join after a temporary error. Rethrows permanent errors. */
-  async #recover(error: unknown, attempt: number): Promise<void> {
+  async #prepareJoinRetry(error: unknown, attempt: number): Promise<void> {
     if (!(error instanceof KafkaError)) throw error
     if (error.errorName === 'MEMBER_ID_REQUIRED') return
     if (error.errorName === 'UNKNOWN_MEMBER_ID' || error.errorName === 'ILLEGAL_GENERATION') {
       this.#memberId = ''
-    } else if (error.isRetriable || RETRIABLE_BY_JOINING.has(error.errorName)) {
+    } else if (error.isRetriable || REJOIN_ERRORS.has(error.errorName)) {
       this.#core.logger.debug('rejoining the group', {
         groupId: this.#options.groupId,
         reason: error.message,
@@ -238,23 +244,23 @@ export class GroupMembership {
     } else throw error
     if (isKafkaError(error, COORDINATOR_ERRORS)) this.#core.coordinators.invalidate(this.#options.groupId)
     const { clock, random } = this.#core.runtime
-    await delay(clock, backoffMs(attempt, random), this.#stopping.signal)
+    await delay(clock, backoffMs(attempt, random), this.#stopController.signal)
   }
 
-  #scheduleHeartbeat(afterMs: number): void {
+  #scheduleHeartbeat(delayMs: number): void {
     this.#cancelHeartbeat()
-    if (this.#stopping.signal.aborted) return
-    this.#cancelHeartbeat = this.#core.runtime.clock.after(afterMs, () => void this.#sendHeartbeat())
+    if (this.#stopController.signal.aborted) return
+    this.#cancelHeartbeat = this.#core.runtime.clock.after(delayMs, () => void this.#sendHeartbeat())
   }
 
   async #sendHeartbeat(): Promise<void> {
-    const member = this.#generation
+    const member = this.#currentMember
     if (member === null) return
     const { groupId, sessionTimeoutMs, heartbeatIntervalMs } = this.#options
-    let nextMs = heartbeatIntervalMs
+    let nextDelayMs = heartbeatIntervalMs
     try {
       const timeoutMs = Math.min(this.#core.requestTimeoutMs, sessionTimeoutMs)
-      const scope = this.#core.scope({ signal: this.#stopping.signal }, timeoutMs)
+      const scope = this.#core.scope({ signal: this.#stopController.signal }, timeoutMs)
       const broker = (await this.#core.coordinators.find([groupId], scope)).get(groupId)
       if (typeof broker !== 'number') throw broker ?? new KafkaError('COORDINATOR_NOT_AVAILABLE')
       const response = await this.#core.request(heartbeat, () => ({ groupId, ...member }), {
@@ -262,26 +268,26 @@ export class GroupMembership {
         scope,
         connectionName: this.#connectionName,
       })
-      if (this.#generation !== member) return
+      if (this.#currentMember !== member) return
       if (errorNameOf(response.errorCode) === 'REBALANCE_IN_PROGRESS') this.requestRejoin()
       else throwIfError(response.errorCode)
     } catch (error) {
-      if (this.#stopping.signal.aborted || this.#generation !== member) return
+      if (this.#stopController.signal.aborted || this.#currentMember !== member) return
       if (isKafkaError(error, COORDINATOR_ERRORS)) this.#core.coordinators.invalidate(groupId)
-      if (isKafkaError(error, MEMBERSHIP_LOST)) {
+      if (isKafkaError(error, MEMBERSHIP_LOST_ERRORS)) {
         this.#onMembershipLost(error)
         return
       }
       this.#core.logger.warn('heartbeat failed', { groupId, reason: describeError(error) })
-      nextMs = Math.min(heartbeatIntervalMs, backoffMs(2, this.#core.runtime.random))
+      nextDelayMs = Math.min(heartbeatIntervalMs, backoffMs(2, this.#core.runtime.random))
     }
-    if (this.#generation === member && !this.#isJoining) this.#scheduleHeartbeat(nextMs)
+    if (this.#currentMember === member && !this.#isJoining) this.#scheduleHeartbeat(nextDelayMs)
   }
 
   /** Called when the coordinator rejects the member id, the instance id or the generation. */
   #onMembershipLost(error: KafkaError): void {
     this.#cancelHeartbeat()
-    this.#generation = null
+    this.#currentMember = null
     this.#partitionCountsAtAssignment = null
     if (error.errorName === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
     if (error.errorName === 'FENCED_INSTANCE_ID') this.#failure = error
@@ -289,14 +295,14 @@ export class GroupMembership {
   }
 }
 
-const MEMBERSHIP_LOST: ReadonlySet<KafkaError['errorName']> = new Set<KafkaError['errorName']>([
+const MEMBERSHIP_LOST_ERRORS: ReadonlySet<KafkaError['errorName']> = new Set<KafkaError['errorName']>([
   'ILLEGAL_GENERATION',
   'UNKNOWN_MEMBER_ID',
   'FENCED_INSTANCE_ID',
 ])
 
 /** These errors are not retriable, but the member can recover from them by rejoining. */
-const RETRIABLE_BY_JOINING: ReadonlySet<KafkaError['errorName']> = new Set<KafkaError['errorName']>([
+const REJOIN_ERRORS: ReadonlySet<KafkaError['errorName']> = new Set<KafkaError['errorName']>([
   'REBALANCE_IN_PROGRESS',
   'BROKER_NOT_AVAILABLE',
 ])

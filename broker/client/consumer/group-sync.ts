@@ -1,5 +1,5 @@
 /**
- * The second step of joining a group: the leader assigns partitions, and every member receives its
+ * SyncGroup, the second step of joining a group: the leader assigns partitions, and every member receives its
  * assignment.
  */
 import {
@@ -17,10 +17,10 @@ import type { ClientCore } from '../client-core.ts'
 import { throwIfError } from '../failures.ts'
 import type { CommittingMember } from './commit-offsets.ts'
 
-/** Version of the assignment. All clients can read version 0. */
+/** Version of ConsumerProtocolAssignment. All clients can read version 0. */
 const ASSIGNMENT_VERSION = 0
 
-/** The member and its coordinator. */
+/** The input of `syncMember`. `broker` is the id of the group coordinator. */
 export interface SyncInput {
   readonly groupId: string
   readonly member: CommittingMember
@@ -32,8 +32,8 @@ export interface SyncInput {
 }
 
 /**
- * Receives the assignment of this member. The group leader also sends the assignments of all members.
- * `partitionCounts` is null if this member is not the leader.
+ * Sends SyncGroup and returns the assignment of this member. The group leader first computes the assignments of all
+ * members, and includes them in the request. `partitionCounts` is null if this member is not the leader.
  */
 export async function syncMember(
   core: ClientCore,
@@ -42,16 +42,16 @@ export async function syncMember(
   readonly assignment: Assignment
   readonly partitionCounts: ReadonlyMap<string, number> | null
 }> {
-  const { joinResponse: joined, member, scope } = input
-  const isLeader = joined.leader === member.memberId && !joined.skipAssignment
-  const memberAssignments = isLeader ? await createAssignments(core, joined, scope) : null
+  const { joinResponse, member, scope } = input
+  const isLeader = joinResponse.leader === member.memberId && !joinResponse.skipAssignment
+  const memberAssignments = isLeader ? await createAssignments(core, joinResponse, scope) : null
   const response = await core.request(
     syncGroup,
     () => ({
       groupId: input.groupId,
       ...member,
-      protocolType: joined.protocolType,
-      protocolName: joined.protocolName,
+      protocolType: joinResponse.protocolType,
+      protocolName: joinResponse.protocolName,
       assignments: memberAssignments?.assignments ?? [],
     }),
     { broker: input.broker, scope, connectionName: input.connectionName, waitMs: input.waitMs },
@@ -75,7 +75,7 @@ async function createAssignments(
   if (assignor === undefined) {
     throw new KafkaError(
       'INCONSISTENT_GROUP_PROTOCOL',
-      `The group selected "${response.protocolName}", which is unknown`,
+      `The group selected the assignor "${response.protocolName}", which this client does not support`,
     )
   }
   const members: GroupMember[] = response.members.map(({ memberId, groupInstanceId, metadata }) => ({
@@ -104,7 +104,7 @@ async function createAssignments(
   }
 }
 
-/** Some clients send zero bytes for an empty assignment. */
+/** Decodes a member's assignment. Accepts an empty buffer, which some clients send for an empty assignment. */
 function decodeAssignment(bytes: Buffer): Assignment {
   if (bytes.length === 0) return new Map()
   return new Map(

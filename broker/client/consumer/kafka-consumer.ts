@@ -1,7 +1,7 @@
 /**
- * Implements the consumer. `poll` starts all work. The consumer joins the group, finds positions and fetches records
- * in the background, and notifies the pending poll. At most one background task runs at a time, in addition to
- * fetches.
+ * Implements the consumer. All work is triggered by `poll`. The consumer joins the group, finds positions and fetches
+ * records in the background, and then wakes the waiting `poll` call. Apart from fetches, at most one background task
+ * runs at a time.
  */
 import { ChangeNotifier } from '../../base/change-notifier.ts'
 import { describeError } from '../../base/logger.ts'
@@ -24,7 +24,7 @@ const DEFAULT_HEARTBEAT_INTERVAL_MS = 3_000
 const DEFAULT_MAX_POLL_RECORDS = 500
 const DEFAULT_MAX_WAIT_MS = 500
 /** Timeout for the commit before partitions are revoked or the consumer leaves the group. */
-const LAST_COMMIT_TIMEOUT_MS = 5_000
+const FINAL_COMMIT_TIMEOUT_MS = 5_000
 
 /** The implementation of `Consumer`. */
 export class KafkaConsumer implements Consumer {
@@ -33,36 +33,36 @@ export class KafkaConsumer implements Consumer {
   readonly #positionOptions: PositionOptions
   readonly #reader: ConsumerReader
   readonly #onClose: () => void
-  readonly #stopping = new AbortController()
+  readonly #stopController = new AbortController()
   #membership: GroupMembership | null = null
   /** The background task that joins the group or finds positions. Null if no task is running. */
-  #task: Promise<void> | null = null
-  #taskNotBeforeMs = 0
+  #backgroundTask: Promise<void> | null = null
+  #taskBackoffEndMs = 0
   #taskAttempt = 0
   #failure: Error | null = null
-  #autoCommit: Promise<void> | null = null
+  #pendingAutoCommit: Promise<void> | null = null
   #nextAutoCommitMs: number
   #nextPartitionCountCheckMs: number
   #isPolling = false
-  /** Notifies the pending poll. */
-  readonly #changes = new ChangeNotifier()
+  /** Wakes the waiting `poll` call. */
+  readonly #changeNotifier = new ChangeNotifier()
 
   constructor(
     core: ClientCore,
     options: ConsumerOptions,
-    parts: { readonly source: RecordSource; readonly onEnd: () => void },
+    dependencies: { readonly source: RecordSource; readonly onEnd: () => void },
   ) {
     this.#core = core
     this.#options = options
-    this.#onClose = parts.onEnd
+    this.#onClose = dependencies.onEnd
     this.#positionOptions = {
       groupId: options.groupId ?? null,
       isolation: options.isolation ?? 'readUncommitted',
       autoOffsetReset: options.autoOffsetReset ?? 'latest',
     }
-    this.#reader = new ConsumerReader(core, parts.source, {
+    this.#reader = new ConsumerReader(core, dependencies.source, {
       ...this.#positionOptions,
-      onChange: () => this.#changes.notify(),
+      onChange: () => this.#changeNotifier.notify(),
     })
     const nowMs = core.runtime.clock.monotonicMs()
     this.#nextAutoCommitMs = nowMs + (options.autoCommitIntervalMs ?? 0)
@@ -75,7 +75,7 @@ export class KafkaConsumer implements Consumer {
     if (groupId === undefined || groupId === '') {
       throw new KafkaError(
         'INVALID_GROUP_ID',
-        'Subscribing requires a group id. Without a group id, assign partitions',
+        'Subscribing requires a group id. Without a group id, call assign instead',
       )
     }
     if (this.#membership === null) this.#partitions.clear()
@@ -86,10 +86,10 @@ export class KafkaConsumer implements Consumer {
       rebalanceTimeoutMs: this.#options.rebalanceTimeoutMs ?? DEFAULT_REBALANCE_TIMEOUT_MS,
       heartbeatIntervalMs: this.#options.heartbeatIntervalMs ?? DEFAULT_HEARTBEAT_INTERVAL_MS,
       assignors: this.#options.assignors ?? ['range', 'roundrobin'],
-      onChange: () => this.#changes.notify(),
+      onChange: () => this.#changeNotifier.notify(),
     })
     this.#membership.setTopics(topics)
-    this.#changes.notify()
+    this.#changeNotifier.notify()
   }
 
   assign(
@@ -97,12 +97,15 @@ export class KafkaConsumer implements Consumer {
   ): void {
     this.#throwIfClosed()
     if (this.#membership !== null) {
-      throw new KafkaError('INVALID_REQUEST', 'The group assigns the partitions of this consumer')
+      throw new KafkaError(
+        'INVALID_REQUEST',
+        'Cannot call assign after subscribe: the group assigns the partitions of this consumer',
+      )
     }
     this.#partitions.replace(
       partitions.map(({ topic, partition, offset }) => ({ topic, partition, start: offset })),
     )
-    this.#changes.notify()
+    this.#changeNotifier.notify()
   }
 
   async poll(
@@ -110,7 +113,8 @@ export class KafkaConsumer implements Consumer {
   ): Promise<readonly ConsumerRecord[]> {
     this.#throwIfClosed()
     options.signal?.throwIfAborted()
-    if (this.#isPolling) throw new KafkaError('INVALID_REQUEST', 'Another poll of this consumer is running')
+    if (this.#isPolling)
+      throw new KafkaError('INVALID_REQUEST', 'Another poll call of this consumer is still in progress')
     this.#isPolling = true
     try {
       const { clock } = this.#core.runtime
@@ -118,21 +122,21 @@ export class KafkaConsumer implements Consumer {
         options.maxWaitMs ?? DEFAULT_MAX_WAIT_MS,
         options.timeoutMs ?? Number.POSITIVE_INFINITY,
       )
-      const untilMs = clock.monotonicMs() + waitMs
+      const deadlineMs = clock.monotonicMs() + waitMs
       this.#autoCommitIfDue()
       this.#checkPartitionCountsIfDue()
       for (;;) {
-        const nextTaskMs = this.#advance()
-        const records = this.#reader.take(this.#options.maxPollRecords ?? DEFAULT_MAX_POLL_RECORDS)
+        const backoffEndMs = this.#startDueWork()
+        const records = this.#reader.takeRecords(this.#options.maxPollRecords ?? DEFAULT_MAX_POLL_RECORDS)
         if (records.length > 0) {
           this.#reader.sendFetches()
           return records
         }
-        this.#throwFailure()
+        this.#throwIfFailed()
         const remainingMs =
-          Math.min(untilMs, Math.max(nextTaskMs, clock.monotonicMs() + 1)) - clock.monotonicMs()
-        if (untilMs <= clock.monotonicMs()) return []
-        await this.#changes.wait(clock, remainingMs, options.signal)
+          Math.min(deadlineMs, Math.max(backoffEndMs, clock.monotonicMs() + 1)) - clock.monotonicMs()
+        if (deadlineMs <= clock.monotonicMs()) return []
+        await this.#changeNotifier.wait(clock, remainingMs, options.signal)
         this.#throwIfClosed()
       }
     } finally {
@@ -160,8 +164,8 @@ export class KafkaConsumer implements Consumer {
         `${topic}-${partition} is not assigned to this consumer`,
       )
     }
-    this.#partitions.move(assignedPartition, offset)
-    this.#changes.notify()
+    this.#partitions.seek(assignedPartition, offset)
+    this.#changeNotifier.notify()
   }
 
   pause(partitions: readonly TopicPartition[]): void {
@@ -181,24 +185,24 @@ export class KafkaConsumer implements Consumer {
   }
 
   async close(): Promise<void> {
-    if (this.#stopping.signal.aborted) return
+    if (this.#stopController.signal.aborted) return
     const membership = this.#membership
-    this.#stopping.abort(new KafkaError('NETWORK_EXCEPTION', 'The consumer was closed'))
-    this.#changes.notify()
+    this.#stopController.abort(new KafkaError('NETWORK_EXCEPTION', 'The consumer was closed'))
+    this.#changeNotifier.notify()
     this.#reader.close()
-    if (this.#isAutoCommitEnabled) await this.#commitQuietly()
+    if (this.#isAutoCommitEnabled) await this.#commitIgnoringErrors()
     membership?.stop()
-    await this.#task
+    await this.#backgroundTask
     await membership?.leave()
     this.#onClose()
   }
 
   /** Closes the consumer immediately, without notifying the group. */
   abort(reason: KafkaError): void {
-    this.#stopping.abort(reason)
+    this.#stopController.abort(reason)
     this.#reader.close()
     this.#membership?.stop()
-    this.#changes.notify()
+    this.#changeNotifier.notify()
     this.#onClose()
   }
 
@@ -210,49 +214,54 @@ export class KafkaConsumer implements Consumer {
     return (this.#options.autoCommitIntervalMs ?? null) !== null
   }
 
-  /** Starts the work that is due. Returns the time at which more work is due. */
-  #advance(): number {
+  /**
+   * Starts a rejoin, a position lookup and fetches, as needed. Returns the time at which the backoff of a failed
+   * background task ends, or `Infinity`.
+   */
+  #startDueWork(): number {
     const nowMs = this.#core.runtime.clock.monotonicMs()
     const membershipFailure = this.#membership?.takeFailure() ?? null
     if (membershipFailure !== null) this.#failure = membershipFailure
-    if (this.#task === null && nowMs >= this.#taskNotBeforeMs) {
-      if (this.#membership?.needsRejoin) this.#run(() => this.#rejoin())
+    if (this.#backgroundTask === null && nowMs >= this.#taskBackoffEndMs) {
+      if (this.#membership?.needsRejoin) this.#runBackgroundTask(() => this.#rejoin())
       else if (this.#partitions.all.some(({ reader }) => reader === null))
-        this.#run(() => this.#findPositions())
+        this.#runBackgroundTask(() => this.#findPositions())
     }
-    const taskAtMs =
-      this.#task === null && this.#taskNotBeforeMs > nowMs ? this.#taskNotBeforeMs : Number.POSITIVE_INFINITY
+    const backoffEndMs =
+      this.#backgroundTask === null && this.#taskBackoffEndMs > nowMs
+        ? this.#taskBackoffEndMs
+        : Number.POSITIVE_INFINITY
     this.#reader.sendFetches()
-    return taskAtMs
+    return backoffEndMs
   }
 
-  /** Runs the background task. Retries after temporary errors. Any other error makes the next poll reject. */
-  #run(task: () => Promise<void>): void {
+  /** Runs the background task. Retries after temporary errors. Any other error makes the next `poll` reject. */
+  #runBackgroundTask(task: () => Promise<void>): void {
     const { clock, random } = this.#core.runtime
-    this.#task = task()
+    this.#backgroundTask = task()
       .then(() => {
         this.#taskAttempt = 0
       })
       .catch((error: unknown) => {
-        if (this.#stopping.signal.aborted) return
+        if (this.#stopController.signal.aborted) return
         const isTemporary =
           error instanceof KafkaError && (error.isRetriable || error.errorName === 'BROKER_NOT_AVAILABLE')
         if (isTemporary) this.#core.logger.warn('retrying after a temporary error', { reason: error.message })
         else this.#failure = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
-        this.#taskNotBeforeMs = clock.monotonicMs() + backoffMs(this.#taskAttempt, random)
+        this.#taskBackoffEndMs = clock.monotonicMs() + backoffMs(this.#taskAttempt, random)
         this.#taskAttempt += 1
       })
       .finally(() => {
-        this.#task = null
-        this.#changes.notify()
+        this.#backgroundTask = null
+        this.#changeNotifier.notify()
       })
   }
 
-  /** Revokes all partitions, joins the group, and starts with the new assignment. */
+  /** Revokes all partitions, joins the group, and finds the start positions of the newly assigned partitions. */
   async #rejoin(): Promise<void> {
     const membership = this.#membership
     if (membership === null) return
-    if (this.#isAutoCommitEnabled) await this.#commitQuietly()
+    if (this.#isAutoCommitEnabled) await this.#commitIgnoringErrors()
     this.#partitions.clear()
     const assignment = await membership.join()
     this.#partitions.replace(
@@ -264,7 +273,7 @@ export class KafkaConsumer implements Consumer {
   }
 
   #findPositions(): Promise<void> {
-    const scope = this.#core.scope({ signal: this.#stopping.signal })
+    const scope = this.#core.scope({ signal: this.#stopController.signal })
     return findPositions(this.#core, this.#partitions, { ...this.#positionOptions, scope })
   }
 
@@ -295,11 +304,11 @@ export class KafkaConsumer implements Consumer {
     throw failure
   }
 
-  async #commitQuietly(): Promise<void> {
+  async #commitIgnoringErrors(): Promise<void> {
     const offsets = this.#positions()
     try {
-      await this.#autoCommit
-      await this.#commit(offsets, this.#core.scope({}, LAST_COMMIT_TIMEOUT_MS))
+      await this.#pendingAutoCommit
+      await this.#commit(offsets, this.#core.scope({}, FINAL_COMMIT_TIMEOUT_MS))
     } catch (error) {
       this.#core.logger.warn('could not commit offsets', { reason: describeError(error) })
     }
@@ -308,17 +317,18 @@ export class KafkaConsumer implements Consumer {
   #autoCommitIfDue(): void {
     const { autoCommitIntervalMs = null } = this.#options
     const nowMs = this.#core.runtime.clock.monotonicMs()
-    if (autoCommitIntervalMs === null || this.#autoCommit !== null || nowMs < this.#nextAutoCommitMs) return
-    if (this.#task !== null || this.#positions().length === 0) return
+    if (autoCommitIntervalMs === null || this.#pendingAutoCommit !== null || nowMs < this.#nextAutoCommitMs)
+      return
+    if (this.#backgroundTask !== null || this.#positions().length === 0) return
     this.#nextAutoCommitMs = nowMs + autoCommitIntervalMs
-    const scope = this.#core.scope({ signal: this.#stopping.signal })
-    this.#autoCommit = this.#commit(this.#positions(), scope)
+    const scope = this.#core.scope({ signal: this.#stopController.signal })
+    this.#pendingAutoCommit = this.#commit(this.#positions(), scope)
       .catch((error: unknown) => {
-        if (this.#stopping.signal.aborted) return
+        if (this.#stopController.signal.aborted) return
         this.#core.logger.warn('could not commit offsets', { reason: describeError(error) })
       })
       .finally(() => {
-        this.#autoCommit = null
+        this.#pendingAutoCommit = null
       })
   }
 
@@ -327,7 +337,7 @@ export class KafkaConsumer implements Consumer {
     if (this.#membership === null || nowMs < this.#nextPartitionCountCheckMs) return
     this.#nextPartitionCountCheckMs = nowMs + METADATA_MAX_AGE_MS
     this.#membership.checkPartitionCounts().catch((error: unknown) => {
-      if (this.#stopping.signal.aborted) return
+      if (this.#stopController.signal.aborted) return
       this.#core.logger.debug('could not check partition counts', { reason: describeError(error) })
     })
   }
@@ -337,16 +347,16 @@ export class KafkaConsumer implements Consumer {
       const assignedPartition = this.#partitions.get(partition)
       if (assignedPartition !== undefined) this.#partitions.setPaused(assignedPartition, isPaused)
     }
-    this.#changes.notify()
+    this.#changeNotifier.notify()
   }
 
-  #throwFailure(): void {
+  #throwIfFailed(): void {
     const failure = this.#failure
     this.#failure = null
     if (failure !== null) throw failure
   }
 
   #throwIfClosed(): void {
-    this.#stopping.signal.throwIfAborted()
+    this.#stopController.signal.throwIfAborted()
   }
 }

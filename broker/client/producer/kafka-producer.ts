@@ -21,19 +21,19 @@ import type { Producer, ProducerOptions, ProducerRecord, SendOptions, SentRecord
 import { Sender } from './sender.ts'
 import { TopicLookups } from './topic-lookups.ts'
 
-/** Default time limit of `send` for buffer space and metadata. */
+/** Default time that `send` may wait for buffer space and metadata (like `max.block.ms`). */
 const DEFAULT_SEND_TIMEOUT_MS = 60_000
 /** Maximum number of `send` calls that wait for buffer space. */
 const MAX_WAITING_SENDS = 100_000
 
 const DEFAULT_LINGER_MS = 5
 const DEFAULT_BATCH_BYTES = 64 * KIB
-const DEFAULT_BUFFERED_BYTES = 32 * MIB
+const DEFAULT_MAX_BUFFERED_BYTES = 32 * MIB
 const DEFAULT_DELIVERY_TIMEOUT_MS = 120_000
 
 /** Records that were accepted between two calls of `flush`. */
 interface FlushGroup {
-  openRecords: number
+  unfinishedCount: number
   isSealed: boolean
   readonly whenDone: Deferred<void>
 }
@@ -43,20 +43,20 @@ export class KafkaProducer implements Producer {
   readonly #core: ClientCore
   readonly #queues = new Map<string, PartitionQueue>()
   readonly #sender: Sender
-  readonly #lookups: TopicLookups
+  readonly #topicLookups: TopicLookups
   readonly #onClose: () => void
   readonly #batchBytes: number
   readonly #maxBufferedBytes: number
-  readonly #stickyByTopic = new Map<string, number>()
+  readonly #stickyPartitionByTopic = new Map<string, number>()
   /** Records that wait for buffer space, in order. Cancelled and timed-out records are skipped. */
-  #waiting: PendingRecord[] = []
-  readonly #unfinished = new Set<PendingRecord>()
+  #recordsWaitingForBuffer: PendingRecord[] = []
+  readonly #unfinishedRecords = new Set<PendingRecord>()
   #bufferedBytes = 0
   #nextOrdinal = 0
   #currentFlushGroup = newFlushGroup()
-  /** Resolves when all previous flushes have ended. */
-  #flushed: Promise<unknown> = Promise.resolve()
-  #activeFlushes = 0
+  /** Resolves when all earlier `flush` calls have completed. */
+  #flushPromise: Promise<unknown> = Promise.resolve()
+  #activeFlushCount = 0
   #closeReason: KafkaError | null = null
 
   /** @throws KafkaError INVALID_REQUIRED_ACKS if idempotence is requested without acks -1. */
@@ -66,7 +66,7 @@ export class KafkaProducer implements Producer {
       /** Provides the producer id and epoch. By default, the producer requests them from a broker. */
       readonly identity?: ProducerIdSource
     },
-    onEnd: () => void,
+    onClose: () => void,
   ) {
     const acks = options.acks ?? -1
     if (options.isIdempotent === true && acks !== -1) {
@@ -74,10 +74,10 @@ export class KafkaProducer implements Producer {
     }
     const isIdempotent = options.isIdempotent ?? acks === -1
     this.#core = core
-    this.#onClose = onEnd
+    this.#onClose = onClose
     this.#batchBytes = options.batchBytes ?? DEFAULT_BATCH_BYTES
-    this.#maxBufferedBytes = options.maxBufferedBytes ?? DEFAULT_BUFFERED_BYTES
-    this.#lookups = new TopicLookups(core)
+    this.#maxBufferedBytes = options.maxBufferedBytes ?? DEFAULT_MAX_BUFFERED_BYTES
+    this.#topicLookups = new TopicLookups(core)
     this.#sender = new Sender(core, {
       acks,
       compression: options.compression ?? 'none',
@@ -85,7 +85,7 @@ export class KafkaProducer implements Producer {
       deliveryTimeoutMs: options.deliveryTimeoutMs ?? DEFAULT_DELIVERY_TIMEOUT_MS,
       queues: this.#queues,
       identity: options.identity ?? (isIdempotent ? new ProducerId(core) : null),
-      isFlushing: () => this.#activeFlushes > 0,
+      isFlushing: () => this.#activeFlushCount > 0,
     })
   }
 
@@ -97,7 +97,7 @@ export class KafkaProducer implements Producer {
         timestampMs: normalizedTimestamp(record.timestampMs) ?? Math.floor(this.#core.runtime.clock.nowMs()),
         ...(record.headers === undefined ? {} : { headers: record.headers }),
       }
-      const rejection = this.#rejectionOf(input, options)
+      const rejection = this.#findRejectionReason(input, options)
       if (rejection !== null) {
         reject(rejection.reason)
         return
@@ -108,23 +108,23 @@ export class KafkaProducer implements Producer {
         input,
         sizeBytes: recordSizeBytes(input),
       }
-      this.#addToBuffer(this.#accept(details, options, { resolve, reject }))
+      this.#addToBuffer(this.#createPendingRecord(details, options, { resolve, reject }))
     })
   }
 
   async flush(): Promise<void> {
-    if (this.#unfinished.size === 0) return
+    if (this.#unfinishedRecords.size === 0) return
     const flushGroup = this.#currentFlushGroup
     this.#currentFlushGroup = newFlushGroup()
     flushGroup.isSealed = true
-    if (flushGroup.openRecords === 0) flushGroup.whenDone.resolve()
-    this.#flushed = Promise.all([this.#flushed, flushGroup.whenDone.promise])
-    this.#activeFlushes += 1
+    if (flushGroup.unfinishedCount === 0) flushGroup.whenDone.resolve()
+    this.#flushPromise = Promise.all([this.#flushPromise, flushGroup.whenDone.promise])
+    this.#activeFlushCount += 1
     this.#sender.wake()
     try {
-      await this.#flushed
+      await this.#flushPromise
     } finally {
-      this.#activeFlushes -= 1
+      this.#activeFlushCount -= 1
     }
   }
 
@@ -132,7 +132,7 @@ export class KafkaProducer implements Producer {
     if (this.#closeReason !== null) return
     const closeReason = new KafkaError('NETWORK_EXCEPTION', 'The producer was closed')
     this.#closeReason = closeReason
-    while (this.#unfinished.size > 0) await this.flush()
+    while (this.#unfinishedRecords.size > 0) await this.flush()
     this.abort(closeReason)
   }
 
@@ -153,53 +153,56 @@ export class KafkaProducer implements Producer {
   abort(reason: KafkaError): void {
     this.#closeReason ??= reason
     this.#sender.stop()
-    this.#waiting = []
-    for (const record of this.#unfinished) record.complete(reason)
+    this.#recordsWaitingForBuffer = []
+    for (const record of this.#unfinishedRecords) record.complete(reason)
     this.#onClose()
   }
 
-  /** Creates the pending record. Its promise resolves or rejects once. */
-  #accept(
+  /** Creates the `PendingRecord` that tracks one `send` call and settles its promise exactly once. */
+  #createPendingRecord(
     details: Pick<PendingRecord, 'topic' | 'partition' | 'input' | 'sizeBytes'>,
     options: SendOptions,
-    promise: { readonly resolve: (sent: SentRecord) => void; readonly reject: (reason: unknown) => void },
+    promise: {
+      readonly resolve: (sentRecord: SentRecord) => void
+      readonly reject: (reason: unknown) => void
+    },
   ): PendingRecord {
     const flushGroup = this.#currentFlushGroup
     const { signal, timeoutMs = DEFAULT_SEND_TIMEOUT_MS } = options
-    let stopWaiting = () => {}
-    const end = (settlePromise: () => void) => {
-      if (!this.#unfinished.has(record)) return
-      stopWaiting()
+    let cancelTimeout = () => {}
+    const settleRecord = (settlePromise: () => void) => {
+      if (!this.#unfinishedRecords.has(record)) return
+      cancelTimeout()
       signal?.removeEventListener('abort', onAbort)
-      this.#release(record, flushGroup)
+      this.#releaseRecord(record, flushGroup)
       settlePromise()
     }
     const record: PendingRecord = {
       ...details,
-      isCounted: false,
-      stopWaiting: () => stopWaiting(),
-      isSettled: () => !this.#unfinished.has(record),
+      isBufferReserved: false,
+      cancelSendTimeout: () => cancelTimeout(),
+      isSettled: () => !this.#unfinishedRecords.has(record),
       onWriteStateChange: options.onWriteStateChange ?? null,
       complete: (outcome) =>
-        end(() => (outcome instanceof Error ? promise.reject(outcome) : promise.resolve(outcome))),
+        settleRecord(() => (outcome instanceof Error ? promise.reject(outcome) : promise.resolve(outcome))),
     }
     const onAbort = () => {
-      end(() => promise.reject(signal?.reason))
-      this.#sender.dropAbandoned()
+      settleRecord(() => promise.reject(signal?.reason))
+      this.#sender.dropCancelledRecords()
     }
     signal?.addEventListener('abort', onAbort, { once: true })
-    flushGroup.openRecords += 1
-    this.#unfinished.add(record)
-    if (this.#isBufferFull(record) || this.#lookups.cachedTopic(record) === null) {
+    flushGroup.unfinishedCount += 1
+    this.#unfinishedRecords.add(record)
+    if (this.#isBufferFull(record) || this.#topicLookups.cachedTopic(record) === null) {
       const timeoutMessage = `The record could not be added to a batch within ${timeoutMs} ms, because the buffer was full or the topic was not available`
-      stopWaiting = this.#core.runtime.clock.after(timeoutMs, () =>
+      cancelTimeout = this.#core.runtime.clock.after(timeoutMs, () =>
         record.complete(new KafkaError('REQUEST_TIMED_OUT', timeoutMessage)),
       )
     }
     return record
   }
 
-  #rejectionOf(input: RecordInput, { signal }: CallOptions): { readonly reason: unknown } | null {
+  #findRejectionReason(input: RecordInput, { signal }: CallOptions): { readonly reason: unknown } | null {
     if (this.#closeReason !== null) return { reason: this.#closeReason }
     if (signal?.aborted) return { reason: signal.reason }
     if (typeof input.timestampMs === 'number' && !Number.isSafeInteger(input.timestampMs)) {
@@ -213,36 +216,39 @@ export class KafkaProducer implements Producer {
         reason: new KafkaError('MESSAGE_TOO_LARGE', 'The record is larger than the buffer of the producer'),
       }
     }
-    if (this.#waiting.length < MAX_WAITING_SENDS) return null
+    if (this.#recordsWaitingForBuffer.length < MAX_WAITING_SENDS) return null
     return {
       reason: new KafkaError(
         'REQUEST_TIMED_OUT',
-        `${MAX_WAITING_SENDS} records already wait for buffer space`,
+        `${MAX_WAITING_SENDS} records are already waiting for buffer space`,
       ),
     }
   }
 
   #isBufferFull(record: PendingRecord): boolean {
-    return this.#waiting.length > 0 || this.#bufferedBytes + record.sizeBytes > this.#maxBufferedBytes
+    return (
+      this.#recordsWaitingForBuffer.length > 0 ||
+      this.#bufferedBytes + record.sizeBytes > this.#maxBufferedBytes
+    )
   }
 
   #addToBuffer(record: PendingRecord): void {
-    if (this.#isBufferFull(record)) this.#waiting.push(record)
+    if (this.#isBufferFull(record)) this.#recordsWaitingForBuffer.push(record)
     else this.#reserveAndAppend(record)
   }
 
   #reserveAndAppend(record: PendingRecord): void {
     this.#bufferedBytes += record.sizeBytes
-    record.isCounted = true
-    const topic = this.#lookups.cachedTopic(record)
+    record.isBufferReserved = true
+    const topic = this.#topicLookups.cachedTopic(record)
     if (topic !== null) {
       this.#append(record, topic)
       return
     }
-    this.#lookups.wait(record, (result) => {
-      if (!this.#unfinished.has(record)) return
-      if (result instanceof Error) record.complete(result)
-      else this.#append(record, result)
+    this.#topicLookups.lookUp(record, (topicOrError) => {
+      if (!this.#unfinishedRecords.has(record)) return
+      if (topicOrError instanceof Error) record.complete(topicOrError)
+      else this.#append(record, topicOrError)
     })
   }
 
@@ -254,60 +260,61 @@ export class KafkaProducer implements Producer {
       queue = new PartitionQueue(topic.name, partition)
       this.#queues.set(key, queue)
     }
-    const isFirst = queue.waitingBatches.length === 0
+    const wasQueueEmpty = queue.waitingBatches.length === 0
     const isNewBatch = queue.append(record, this.#batchBytes, () => {
       this.#nextOrdinal += 1
       const createdAtMs = this.#core.runtime.clock.monotonicMs()
       return new ProducerBatch({ topic: topic.name, partition, createdAtMs, ordinal: this.#nextOrdinal })
     })
-    record.stopWaiting()
+    record.cancelSendTimeout()
     // The batch of the current sticky partition is full, so the next record without a key selects another
     // partition.
-    if (isNewBatch && !isFirst) this.#stickyByTopic.delete(topic.name)
+    if (isNewBatch && !wasQueueEmpty) this.#stickyPartitionByTopic.delete(topic.name)
     if (isNewBatch || queue.waitingBatches.at(-1)?.isSealed === true) this.#sender.wake()
   }
 
   #choosePartition(record: PendingRecord, topic: TopicMetadata): number {
     const { key } = record.input
     if (key !== null) return partitionOfKey(key, topic.partitions.length)
-    const sticky = this.#stickyByTopic.get(topic.name)
-    if (sticky !== undefined && sticky < topic.partitions.length) {
-      const last = this.#queues
-        .get(partitionKey({ topic: topic.name, partition: sticky }))
+    const stickyPartition = this.#stickyPartitionByTopic.get(topic.name)
+    if (stickyPartition !== undefined && stickyPartition < topic.partitions.length) {
+      const lastBatch = this.#queues
+        .get(partitionKey({ topic: topic.name, partition: stickyPartition }))
         ?.waitingBatches.at(-1)
-      if (last !== undefined && !last.isSealed) return sticky
+      if (lastBatch !== undefined && !lastBatch.isSealed) return stickyPartition
     }
-    const withLeader = topic.partitions.filter(({ leaderId }) => leaderId >= 0)
-    const candidates = withLeader.length > 0 ? withLeader : topic.partitions
-    const index = sticky === undefined ? this.#core.runtime.random.below(candidates.length) : sticky + 1
+    const partitionsWithLeader = topic.partitions.filter(({ leaderId }) => leaderId >= 0)
+    const candidates = partitionsWithLeader.length > 0 ? partitionsWithLeader : topic.partitions
+    const index =
+      stickyPartition === undefined ? this.#core.runtime.random.below(candidates.length) : stickyPartition + 1
     const partition = candidates[index % candidates.length]?.partition ?? 0
-    this.#stickyByTopic.set(topic.name, partition)
+    this.#stickyPartitionByTopic.set(topic.name, partition)
     return partition
   }
 
-  #release(record: PendingRecord, flushGroup: FlushGroup): void {
-    this.#unfinished.delete(record)
-    if (record.isCounted) this.#bufferedBytes -= record.sizeBytes
-    flushGroup.openRecords -= 1
-    if (flushGroup.isSealed && flushGroup.openRecords === 0) flushGroup.whenDone.resolve()
+  #releaseRecord(record: PendingRecord, flushGroup: FlushGroup): void {
+    this.#unfinishedRecords.delete(record)
+    if (record.isBufferReserved) this.#bufferedBytes -= record.sizeBytes
+    flushGroup.unfinishedCount -= 1
+    if (flushGroup.isSealed && flushGroup.unfinishedCount === 0) flushGroup.whenDone.resolve()
     this.#addWaitingRecords()
   }
 
   #addWaitingRecords(): void {
-    let addedRecords = 0
-    for (const next of this.#waiting) {
-      if (this.#unfinished.has(next)) {
-        if (this.#bufferedBytes + next.sizeBytes > this.#maxBufferedBytes) break
-        this.#reserveAndAppend(next)
+    let dequeuedCount = 0
+    for (const waitingRecord of this.#recordsWaitingForBuffer) {
+      if (this.#unfinishedRecords.has(waitingRecord)) {
+        if (this.#bufferedBytes + waitingRecord.sizeBytes > this.#maxBufferedBytes) break
+        this.#reserveAndAppend(waitingRecord)
       }
-      addedRecords += 1
+      dequeuedCount += 1
     }
-    if (addedRecords > 0) this.#waiting.splice(0, addedRecords)
+    if (dequeuedCount > 0) this.#recordsWaitingForBuffer.splice(0, dequeuedCount)
   }
 }
 
 function newFlushGroup(): FlushGroup {
-  return { openRecords: 0, isSealed: false, whenDone: deferred() }
+  return { unfinishedCount: 0, isSealed: false, whenDone: deferred() }
 }
 
 /** Converts a bigint timestamp to a number if no precision is lost. */

@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts'
 import { nextSequence, type PendingRecord, type ProducerBatch } from './producer-batch.ts'
 
-/** The producer id and epoch in batches. */
+/** The producer id and epoch that are written to batch headers. */
 export interface ProducerIdentity {
   readonly producerId: number
   readonly producerEpoch: number
@@ -10,8 +10,8 @@ export interface ProducerIdentity {
 }
 
 /**
- * The batches of one partition: waiting, in flight, or requeued for a retry. When a batch is requeued, the queue first
- * waits for all batches in flight. It then resends the requeued batches, in order.
+ * The batches of one partition: waiting, in flight, or requeued for a retry. After a batch is requeued, nothing is sent
+ * until all batches in flight have a result. The requeued batches are then resent first, in order.
  */
 export class PartitionQueue {
   readonly topic: string
@@ -22,11 +22,12 @@ export class PartitionQueue {
   notBeforeMs = 0
   /**
    * True after the broker has acknowledged a batch of the current producer id. Until then, only one batch may
-   * be in flight, because the broker accepts any first sequence number.
+   * be in flight, because the broker accepts any sequence number from a new producer id, and so could not detect
+   * reordered batches.
    */
-  hasAcknowledged = false
+  hasAcknowledgedBatch = false
   #retryBatches: ProducerBatch[] = []
-  #sequence = 0
+  #nextBaseSequence = 0
 
   constructor(topic: string, partition: number) {
     this.topic = topic
@@ -37,37 +38,37 @@ export class PartitionQueue {
     return this.waitingBatches.length + this.batchesInFlight.length + this.#retryBatches.length === 0
   }
 
-  get isDraining(): boolean {
+  get hasPendingRetries(): boolean {
     return this.#retryBatches.length > 0
   }
 
   /**
-   * Adds a record to the last batch, or to a new batch that `begin` creates. Returns true if it created a
+   * Adds a record to the last batch, or to a new batch that `createBatch` returns. Returns true if it created a
    * batch.
    */
-  append(record: PendingRecord, batchBytes: number, begin: () => ProducerBatch): boolean {
+  append(record: PendingRecord, maxBatchBytes: number, createBatch: () => ProducerBatch): boolean {
     let batch = this.waitingBatches.at(-1)
     const hasSpace =
-      batch !== undefined && !batch.isSealed && batch.sizeBytes + record.sizeBytes <= batchBytes
+      batch !== undefined && !batch.isSealed && batch.sizeBytes + record.sizeBytes <= maxBatchBytes
     if (batch === undefined || !hasSpace) {
       if (batch !== undefined) batch.isSealed = true
-      batch = begin()
+      batch = createBatch()
       this.waitingBatches.push(batch)
     }
     batch.add(record)
-    if (batch.sizeBytes >= batchBytes) batch.isSealed = true
+    if (batch.sizeBytes >= maxBatchBytes) batch.isSealed = true
     return !hasSpace
   }
 
   /** Removes the first waiting batch for sending, and sets its sequence number. */
-  take(identity: ProducerIdentity | null): ProducerBatch {
+  takeNextBatch(identity: ProducerIdentity | null): ProducerBatch {
     const batch = this.waitingBatches.shift()
     assert(batch !== undefined, 'a batch is waiting')
-    assert(!this.isDraining, 'requeued batches are sent first')
+    assert(!this.hasPendingRetries, 'requeued batches are sent first')
     batch.isSealed = true
     if (identity !== null && batch.sequence === null) {
-      batch.setSequence({ ...identity, baseSequence: this.#sequence })
-      this.#sequence = nextSequence(this.#sequence, batch.records.length)
+      batch.setSequence({ ...identity, baseSequence: this.#nextBaseSequence })
+      this.#nextBaseSequence = nextSequence(this.#nextBaseSequence, batch.records.length)
     }
     this.batchesInFlight.push(batch)
     return batch
@@ -79,26 +80,27 @@ export class PartitionQueue {
   }
 
   /** Stops tracking an in-flight batch that has completed or failed. */
-  finish(batch: ProducerBatch): void {
+  finishBatch(batch: ProducerBatch): void {
     this.#removeInFlight(batch)
-    this.#requeue()
+    this.#requeueRetriesIfIdle()
   }
 
   /** Puts an in-flight batch back into the queue for a retry. If the batch was split, `parts` are its halves. */
   requeueForRetry(batch: ProducerBatch, parts: readonly ProducerBatch[] = [batch]): void {
     this.#removeInFlight(batch)
     this.#retryBatches.push(...parts)
-    this.#requeue()
+    this.#requeueRetriesIfIdle()
   }
 
   /**
-   * Restarts the sequence numbers for another producer id. Returns the batches with an unknown outcome. They must fail,
-   * because resending them with another producer id could create duplicates.
+   * Restarts the sequence numbers after the producer id has changed. Removes and returns the batches that the broker
+   * may already have appended. The caller must fail them, because resending them with the new producer id could create
+   * duplicates.
    */
   restartSequence(): ProducerBatch[] {
     assert(this.batchesInFlight.length === 0, 'no batch is in flight when the sequence restarts')
-    this.#sequence = 0
-    this.hasAcknowledged = false
+    this.#nextBaseSequence = 0
+    this.hasAcknowledgedBatch = false
     const uncertainBatches = this.waitingBatches.filter(
       ({ sequence, isOutcomeUnknown }) => sequence !== null && isOutcomeUnknown,
     )
@@ -120,7 +122,7 @@ export class PartitionQueue {
     this.batchesInFlight.splice(index, 1)
   }
 
-  #requeue(): void {
+  #requeueRetriesIfIdle(): void {
     if (this.batchesInFlight.length > 0 || this.#retryBatches.length === 0) return
     this.waitingBatches.unshift(...this.#retryBatches.sort((a, b) => a.ordinal - b.ordinal))
     this.#retryBatches = []

@@ -27,52 +27,52 @@ export interface AttemptState {
 }
 
 /** After these errors, it is unknown whether the batch was appended. */
-const OUTCOME_UNKNOWN: ReadonlySet<ErrorName> = new Set<ErrorName>([
+const OUTCOME_UNKNOWN_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'NETWORK_EXCEPTION',
   'REQUEST_TIMED_OUT',
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ])
 
 /** Errors that mean that the broker has lost the state of this producer. */
-const IDENTITY_LOST: ReadonlySet<ErrorName> = new Set<ErrorName>([
+const PRODUCER_STATE_LOST_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'OUT_OF_ORDER_SEQUENCE_NUMBER',
   'UNKNOWN_PRODUCER_ID',
   'INVALID_PRODUCER_EPOCH',
 ])
 
 /**
- * Decides how to continue after a failed attempt. Source: KIP-98, KIP-360, for producers without
- * transactions.
+ * Decides how to continue after a failed attempt. Follows the rules of KIP-98 and KIP-360 for non-transactional
+ * producers.
  */
 export function decideNextStep(batch: ProducerBatch, error: Error, state: AttemptState): NextStep {
-  const name = error instanceof KafkaError ? error.errorName : 'UNKNOWN_SERVER_ERROR'
+  const errorName = error instanceof KafkaError ? error.errorName : 'UNKNOWN_SERVER_ERROR'
   const wasSent = !(error instanceof UnreachableError)
-  const isOutcomeUnknown = wasSent && OUTCOME_UNKNOWN.has(name)
-  const kind = kindOf(batch, error, { ...state, name })
-  switch (kind) {
+  const isOutcomeUnknown = wasSent && OUTCOME_UNKNOWN_ERRORS.has(errorName)
+  const failureKind = classifyFailure(batch, error, { ...state, name: errorName })
+  switch (failureKind) {
     case 'fail':
       // The failed batch leaves a gap in the sequence, so the broker would reject all later batches.
       return {
         action: 'fail',
         isOutcomeUnknown,
         needsProducerId: batch.sequence !== null,
-        ...failureOf(batch, error),
+        ...errorsForRecords(batch, error),
       }
     case 'identityLost':
       if (batch.isOutcomeUnknown || state.isExpired) {
-        return { action: 'fail', isOutcomeUnknown, needsProducerId: true, ...failureOf(batch, error) }
+        return { action: 'fail', isOutcomeUnknown, needsProducerId: true, ...errorsForRecords(batch, error) }
       }
       return { action: 'resend', isOutcomeUnknown: false, needsProducerId: true }
     case 'resend':
     case 'split':
     case 'succeed':
-      return { action: kind, isOutcomeUnknown, needsProducerId: false }
+      return { action: failureKind, isOutcomeUnknown, needsProducerId: false }
     default:
-      return assertNever(kind)
+      return assertNever(failureKind)
   }
 }
 
-function kindOf(
+function classifyFailure(
   batch: ProducerBatch,
   error: Error,
   state: AttemptState & { readonly name: ErrorName },
@@ -80,8 +80,9 @@ function kindOf(
   const { name } = state
   if (!(error instanceof KafkaError)) return 'fail'
   if (state.isIdempotent && name === 'DUPLICATE_SEQUENCE_NUMBER') return 'succeed'
-  if (state.isIdempotent && IDENTITY_LOST.has(name)) {
-    // If an earlier batch has failed, its missing sequence numbers cause this error.
+  if (state.isIdempotent && PRODUCER_STATE_LOST_ERRORS.has(name)) {
+    // If an earlier batch has failed, the gap in the sequence numbers causes OUT_OF_ORDER_SEQUENCE_NUMBER, although the
+    // broker still has the producer state.
     const isCausedByEarlierBatch = name === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && state.hasEarlierBatches
     return isCausedByEarlierBatch && !state.isExpired ? 'resend' : 'identityLost'
   }
@@ -90,13 +91,13 @@ function kindOf(
   return isTemporary && !state.isExpired ? 'resend' : 'fail'
 }
 
-function failureOf(
+function errorsForRecords(
   batch: ProducerBatch,
   error: Error,
 ): { readonly error: Error; readonly errorByIndex?: ReadonlyMap<number, Error> } {
   if (!(error instanceof RejectedRecordsError)) return { error }
   const errorByIndex = new Map<number, Error>()
-  for (const [index, message] of error.messages)
+  for (const [index, message] of error.messageByIndex)
     errorByIndex.set(index, new KafkaError('INVALID_RECORD', message))
   if (errorByIndex.size === batch.records.length) return { error, errorByIndex }
   return {

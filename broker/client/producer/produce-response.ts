@@ -14,52 +14,58 @@ export interface ProduceOutcome {
 
 /** The broker has rejected individual records of a batch. */
 export class RejectedRecordsError extends KafkaError {
-  /** Error messages by index in the batch. */
-  readonly messages: ReadonlyMap<number, string>
+  /** The error message for each rejected record, by the record's index in the batch. */
+  readonly messageByIndex: ReadonlyMap<number, string>
 
-  constructor(message: string, messages: ReadonlyMap<number, string>) {
+  constructor(message: string, messageByIndex: ReadonlyMap<number, string>) {
     super('INVALID_RECORD', message)
-    this.messages = messages
+    this.messageByIndex = messageByIndex
   }
 }
 
 /** The result for each batch of a request. */
-export function outcomesOf(
+export function outcomesByBatch(
   response: ProduceResponse,
   batches: readonly ProducerBatch[],
   topicIds: ReadonlyMap<string, string | null>,
 ): Map<ProducerBatch, ProduceOutcome | Error> {
   const nameById = new Map([...topicIds].map(([name, id]) => [id, name]))
-  const rowByKey = new Map(
+  const responseByPartition = new Map(
     response.responses.flatMap(({ name, topicId, partitionResponses }) =>
       partitionResponses.map(
-        (row) =>
+        (partitionResponse) =>
           [
-            partitionKey({ topic: name === '' ? (nameById.get(topicId) ?? '') : name, partition: row.index }),
-            row,
+            partitionKey({
+              topic: name === '' ? (nameById.get(topicId) ?? '') : name,
+              partition: partitionResponse.index,
+            }),
+            partitionResponse,
           ] as const,
       ),
     ),
   )
   const outcomes = new Map<ProducerBatch, ProduceOutcome | Error>()
   for (const batch of batches) {
-    const row = rowByKey.get(partitionKey(batch))
-    if (row === undefined) continue
+    const partitionResponse = responseByPartition.get(partitionKey(batch))
+    if (partitionResponse === undefined) continue
     outcomes.set(
       batch,
-      failureOf(row) ?? { baseOffset: row.baseOffset, logAppendTimeMs: row.logAppendTimeMs },
+      partitionErrorOf(partitionResponse) ?? {
+        baseOffset: partitionResponse.baseOffset,
+        logAppendTimeMs: partitionResponse.logAppendTimeMs,
+      },
     )
   }
   return outcomes
 }
 
-function failureOf(row: ProduceResponsePartition): KafkaError | null {
-  const error = errorOf(row.errorCode, row.errorMessage, 'Write')
-  if (error === null || row.recordErrors.length === 0) return error
+function partitionErrorOf(partitionResponse: ProduceResponsePartition): KafkaError | null {
+  const error = errorOf(partitionResponse.errorCode, partitionResponse.errorMessage, 'Write')
+  if (error === null || partitionResponse.recordErrors.length === 0) return error
   return new RejectedRecordsError(
     error.message,
     new Map(
-      row.recordErrors.map(({ batchIndex, batchIndexErrorMessage }) => [
+      partitionResponse.recordErrors.map(({ batchIndex, batchIndexErrorMessage }) => [
         batchIndex,
         batchIndexErrorMessage ?? error.message,
       ]),

@@ -16,10 +16,10 @@ export interface PendingRecord {
   readonly input: RecordInput
   readonly sizeBytes: number
   /** True if the size of this record is included in the buffered bytes. */
-  isCounted: boolean
+  isBufferReserved: boolean
   /** Called when the record was added to a batch. The timeout of `send` then no longer applies. */
-  readonly stopWaiting: () => void
-  /** Returns true if the caller has cancelled `send` or it has timed out. */
+  readonly cancelSendTimeout: () => void
+  /** Returns true if the promise of `send` is settled, for example because the call was cancelled or timed out. */
   readonly isSettled: () => boolean
   readonly onWriteStateChange: ((mayBeWritten: boolean) => void) | null
   /** Resolves or rejects the promise of `send`. Only the first call has an effect. */
@@ -49,16 +49,16 @@ export class ProducerBatch {
   /** Increases with each batch that the producer creates. If a batch is split, both halves keep this number. */
   readonly ordinal: number
   readonly records: PendingRecord[] = []
-  #hasWatchers = false
+  #hasWriteStateListeners = false
   sizeBytes = 0
   /** A sealed batch accepts no more records. */
   isSealed = false
   /** True if the broker may have appended the batch although no response arrived. */
   isOutcomeUnknown = false
-  attempts = 0
+  attemptCount = 0
   lastError: Error | null = null
   #sequence: BatchSequence | null = null
-  #encoded: Buffer | null = null
+  #encodedBytes: Buffer | null = null
 
   constructor(options: {
     readonly topic: string
@@ -80,7 +80,7 @@ export class ProducerBatch {
     assert(!this.isSealed, 'a sealed batch accepts no records')
     this.records.push(record)
     this.sizeBytes += record.sizeBytes
-    if (record.onWriteStateChange !== null) this.#hasWatchers = true
+    if (record.onWriteStateChange !== null) this.#hasWriteStateListeners = true
   }
 
   get isAbandoned(): boolean {
@@ -88,37 +88,40 @@ export class ProducerBatch {
   }
 
   /** Removes cancelled records. The batch must not have a sequence number yet. */
-  dropSettled(): void {
+  removeSettledRecords(): void {
     assert(this.#sequence === null, 'the batch has no sequence number yet')
-    const openRecords = this.records.filter((record) => !record.isSettled())
-    if (openRecords.length === this.records.length) return
-    this.records.splice(0, this.records.length, ...openRecords)
-    this.sizeBytes = openRecords.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
-    this.#encoded = null
+    const unsettledRecords = this.records.filter((record) => !record.isSettled())
+    if (unsettledRecords.length === this.records.length) return
+    this.records.splice(0, this.records.length, ...unsettledRecords)
+    this.sizeBytes = unsettledRecords.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
+    this.#encodedBytes = null
   }
 
   /** Calls `onWriteStateChange` of each record. */
   notifyWriteState(mayBeWritten: boolean): void {
-    if (!this.#hasWatchers) return
+    if (!this.#hasWriteStateListeners) return
     for (const record of this.records) record.onWriteStateChange?.(mayBeWritten)
   }
 
-  /** Sets the sequence number and discards the encoded bytes. */
+  /**
+   * Sets the producer id, epoch and base sequence. Discards the cached encoding, because the batch header contains
+   * these values.
+   */
   setSequence(sequence: BatchSequence | null): void {
     this.#sequence = sequence
-    this.#encoded = null
+    this.#encodedBytes = null
   }
 
-  /** The encoded batch. @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE. */
+  /** Encodes the batch and caches the result. @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE. */
   encode(compression: CompressionName): Buffer {
     assert(this.isSealed, 'only a sealed batch is encoded')
     assert(this.records.length > 0, 'a batch has records')
-    this.#encoded ??= encodeBatch({
+    this.#encodedBytes ??= encodeBatch({
       records: this.records.map(({ input }) => input),
       compression,
       ...this.#sequence,
     })
-    return this.#encoded
+    return this.#encodedBytes
   }
 
   /** Resolves the promise of every record with its offset and, if the broker set it, the append time. */
@@ -134,8 +137,8 @@ export class ProducerBatch {
   }
 
   /**
-   * Rejects every record with its error in `errorByIndex`, or with `error` if it has none. The index is the position
-   * in the batch.
+   * Rejects every record with its error in `errorByIndex`, or with `error` if it has none. The keys of `errorByIndex`
+   * are record indexes within the batch.
    */
   fail(error: Error, errorByIndex?: ReadonlyMap<number, Error>): void {
     for (const [index, record] of this.records.entries()) record.complete(errorByIndex?.get(index) ?? error)
@@ -151,7 +154,7 @@ export class ProducerBatch {
     for (const record of halves[1]) second.add(record)
     for (const batch of [first, second]) {
       batch.isSealed = true
-      batch.attempts = this.attempts
+      batch.attemptCount = this.attemptCount
     }
     if (this.#sequence !== null) {
       first.setSequence(this.#sequence)

@@ -6,7 +6,7 @@ import { errorOf, throwIfError } from '../failures.ts'
 import { backoffMs } from '../retry.ts'
 import type { ProducerIdentity } from './partition-queue.ts'
 
-/** The protocol requires this timeout, but it has no effect without transactions. */
+/** InitProducerId requires this timeout, but it has no effect without transactions. */
 const UNUSED_TRANSACTION_TIMEOUT_MS = 60_000
 
 /** Provides the producer id and epoch that the sender writes into batches. */
@@ -22,9 +22,12 @@ export interface ProducerIdSource {
    * caller must then check again.
    */
   canSendTo(partition: TopicPartition, onChange: () => void): boolean
-  /** Removes the producer id after a gap in its sequence numbers. */
+  /** Discards the current producer id. Called after a failed batch has left a gap in the sequence numbers. */
   reset(): void
-  /** Requests a new producer id if no request is pending. After a failure, returns the time of the next attempt. */
+  /**
+   * Requests a new producer id, unless a request is already pending. During the backoff after a failed request, returns
+   * the time of the next attempt; otherwise returns `Infinity`.
+   */
   requestProducerId(listener: {
     readonly onReady: () => void
     readonly onFatal: (error: Error) => void
@@ -37,9 +40,9 @@ export class ProducerId implements ProducerIdSource {
   readonly maxProduceVersion = undefined
   readonly #core: ClientCore
   #current: ProducerIdentity | null = null
-  #isPending = false
+  #isRequestPending = false
   #attempt = 0
-  #notBeforeMs = 0
+  #backoffEndMs = 0
 
   constructor(core: ClientCore) {
     this.#core = core
@@ -62,10 +65,10 @@ export class ProducerId implements ProducerIdSource {
     readonly onFatal: (error: Error) => void
   }): number {
     const { clock, random } = this.#core.runtime
-    if (this.#isPending) return Number.POSITIVE_INFINITY
-    if (clock.monotonicMs() < this.#notBeforeMs) return this.#notBeforeMs
-    this.#isPending = true
-    void this.#send()
+    if (this.#isRequestPending) return Number.POSITIVE_INFINITY
+    if (clock.monotonicMs() < this.#backoffEndMs) return this.#backoffEndMs
+    this.#isRequestPending = true
+    void this.#sendInitProducerId()
       .then(
         (identity) => {
           this.#current = identity
@@ -74,24 +77,25 @@ export class ProducerId implements ProducerIdSource {
         (error: unknown) => {
           const failure = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
           if (!isTemporary(failure)) listener.onFatal(failure)
-          this.#notBeforeMs = clock.monotonicMs() + backoffMs(this.#attempt, random)
+          this.#backoffEndMs = clock.monotonicMs() + backoffMs(this.#attempt, random)
           this.#attempt += 1
         },
       )
       .finally(() => {
-        this.#isPending = false
+        this.#isRequestPending = false
         listener.onReady()
       })
     return Number.POSITIVE_INFINITY
   }
 
-  async #send(): Promise<ProducerIdentity> {
+  async #sendInitProducerId(): Promise<ProducerIdentity> {
     const response = await this.#core.request(
       initProducerId,
       () => ({ transactionalId: null, transactionTimeoutMs: UNUSED_TRANSACTION_TIMEOUT_MS }),
       { broker: 'any', scope: this.#core.scope({}, this.#core.requestTimeoutMs) },
     )
-    // Write permission on any topic is enough to get a producer id (KIP-679), so the message names both permissions.
+    // Write permission on any topic is enough to get a producer id (KIP-679), so the error message names this
+    // permission as an alternative to IdempotentWrite.
     if (errorOf(response.errorCode)?.errorName === 'CLUSTER_AUTHORIZATION_FAILED')
       throw new KafkaError(
         'CLUSTER_AUTHORIZATION_FAILED',

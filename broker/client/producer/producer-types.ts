@@ -6,7 +6,10 @@ import type { CommittingMember } from '../consumer/commit-offsets.ts'
 
 /** Options of a producer. */
 export interface ProducerOptions {
-  /** Required acknowledgements: -1 all in-sync replicas (default), 1 the leader, 0 no response. */
+  /**
+   * Required acknowledgements: -1 waits for all in-sync replicas (default), 1 waits for the leader only, and 0 does not
+   * wait.
+   */
   readonly acks?: -1 | 0 | 1
   /**
    * If true, brokers detect duplicate batches, so retries keep the order and create no duplicates. Requires acks -1.
@@ -34,12 +37,13 @@ export interface ProducerRecord {
   readonly key: Buffer | null
   readonly value: Buffer | null
   readonly headers?: readonly { readonly key: string; readonly value: Buffer | null }[]
-  /** Default: the time of the call. */
+  /** Default: the time at which `send` is called. */
   readonly timestampMs?: Int64
 }
 
 /**
- * The position of a sent record. The offset is -1 with acks 0, and for a duplicate that the broker detected.
+ * The partition, offset and timestamp of a sent record. The offset is -1 with acks 0, and for a duplicate that the
+ * broker detected.
  */
 export interface SentRecord {
   readonly topic: string
@@ -61,9 +65,9 @@ export interface SendOptions extends CallOptions {
 export interface Producer {
   /**
    * Resolves when the record is acknowledged. Rejects with KafkaError REQUEST_TIMED_OUT if there is no buffer space
-   * or metadata within `timeoutMs` (default 60,000). Otherwise, rejects with the error of the last attempt. If the
-   * caller aborts, the call rejects immediately and the record is not sent again. The broker may still write a record
-   * that was already sent.
+   * or metadata within `timeoutMs` (default 60,000). If delivery fails, rejects with the error of the last attempt. If
+   * the caller aborts, the call rejects immediately and the record is not sent again. The broker may still write a
+   * record that was already sent.
    */
   send(record: ProducerRecord, options?: SendOptions): Promise<SentRecord>
   /** Sends all buffered records immediately. Resolves when all records are acknowledged or have failed. */
@@ -93,12 +97,12 @@ export interface TransactionalGroup {
  */
 export interface TransactionalProducer {
   /**
-   * Fences earlier producers of the transactional id and ends their open transactions. `begin` does this if
-   * necessary. In a consume-transform-produce job, call `init` before you read. Committed offsets are not available
-   * while an earlier transaction is open.
+   * Fences earlier producers of the transactional id and ends their open transactions. `begin` does this automatically
+   * if `init` has not been called. In a consume-transform-produce job, call `init` before you poll, because committed
+   * offsets cannot be fetched while an earlier transaction is open.
    */
   init(options?: CallOptions): Promise<void>
-  /** Opens a transaction. Rejects with KafkaError. */
+  /** Begins a transaction. Rejects with KafkaError. */
   begin(options?: CallOptions): Promise<void>
   /** Like `Producer.send`. Consumers with `read_committed` see the record after `commit` has resolved. */
   send(record: ProducerRecord, options?: CallOptions): Promise<SentRecord>
@@ -115,6 +119,6 @@ export interface TransactionalProducer {
   commit(options?: CallOptions): Promise<void>
   /** Aborts the transaction. Drops the records that were not sent yet. */
   abort(options?: CallOptions): Promise<void>
-  /** Aborts an open transaction, then closes the producer. */
+  /** Aborts the open transaction, if any, then closes the producer. */
   close(): Promise<void>
 }

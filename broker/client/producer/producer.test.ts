@@ -9,7 +9,7 @@ import { decodeRecords } from '../../wire/record-batch-records.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import { partitionOfKey } from '../partitioner.ts'
 import {
-  clientOn,
+  createTestClient,
   KAFKA_2_1,
   type Leaders,
   runPendingWork,
@@ -18,7 +18,7 @@ import {
 } from '../testing/client-fixture.ts'
 import type { ProducerOptions } from './producer-types.ts'
 
-interface SeenBatch {
+interface ReceivedBatch {
   readonly partition: number
   readonly producerId: Int64
   readonly baseSequence: number
@@ -26,7 +26,7 @@ interface SeenBatch {
 }
 
 /** Decodes and validates the batches of a request, like a broker. */
-function batchesOf(request: ProduceRequest): SeenBatch[] {
+function decodeBatches(request: ProduceRequest): ReceivedBatch[] {
   return request.topicData.flatMap(({ partitionData }) =>
     partitionData.map(({ index, records }) => {
       const bytes = records ?? Buffer.alloc(0)
@@ -44,39 +44,42 @@ function batchesOf(request: ProduceRequest): SeenBatch[] {
   )
 }
 
-/** A leader that appends batches to memory. `errorFor` returns the errors of batches. */
-function leader(
-  errorFor: (batch: SeenBatch, attempt: number) => ErrorName | symbol | null = () => null,
+/**
+ * Creates a fake partition leader with an in-memory log. For each batch, `errorFor` returns the error to inject (an
+ * error name, `CLOSE_CONNECTION` or `NO_RESPONSE`), or null to append the batch.
+ */
+function createFakeLeader(
+  errorFor: (batch: ReceivedBatch, attempt: number) => ErrorName | symbol | null = () => null,
   options: { leaders?: Leaders; broker?: FakeBroker } = {},
 ) {
   const broker = options.broker ?? new FakeBroker({ brokerId: 1 })
   const log = new Map<number, string[]>()
-  const receivedBatches: SeenBatch[] = []
-  let producers = 100
+  const receivedBatches: ReceivedBatch[] = []
+  let nextProducerId = 100
   serveMetadata([broker], options.leaders ?? { t: [1] })
-  broker.on(initProducerId, () => ({ errorCode: 0, producerId: producers++, producerEpoch: 0 }))
+  broker.on(initProducerId, () => ({ errorCode: 0, producerId: nextProducerId++, producerEpoch: 0 }))
   broker.on(produce, (request, version) => {
-    const rows = []
-    for (const batch of batchesOf(request)) {
+    const partitionResponses = []
+    for (const batch of decodeBatches(request)) {
       receivedBatches.push(batch)
       const failure = errorFor(batch, receivedBatches.length)
       if (typeof failure === 'symbol') return failure
       const records = log.get(batch.partition) ?? []
-      rows.push({
+      partitionResponses.push({
         index: batch.partition,
         errorCode: failure === null ? 0 : errorCode(failure),
         baseOffset: failure === null ? records.length : -1,
       })
       if (failure === null) log.set(batch.partition, [...records, ...batch.values])
     }
-    const name = version >= 13 ? { topicId: topicIdOf('t') } : { name: 't' }
-    return { responses: [{ ...name, partitionResponses: rows }] }
+    const topicIdentifier = version >= 13 ? { topicId: topicIdOf('t') } : { name: 't' }
+    return { responses: [{ ...topicIdentifier, partitionResponses }] }
   })
-  return { broker, log, seen: receivedBatches }
+  return { broker, log, receivedBatches }
 }
 
-const producerOn = (fake: { broker: FakeBroker }, options: ProducerOptions = {}) => {
-  const fixture = clientOn([fake.broker])
+const createProducerFixture = (leader: { broker: FakeBroker }, options: ProducerOptions = {}) => {
+  const fixture = createTestClient([leader.broker])
   return { ...fixture, producer: fixture.client.producer(options) }
 }
 
@@ -87,84 +90,86 @@ const record = (value: string, partition: number | null = 0) => ({
   value: Buffer.from(value),
 })
 
-const nameOf = (outcome: PromiseSettledResult<unknown>) => {
+const outcomeNameOf = (outcome: PromiseSettledResult<unknown>) => {
   if (outcome.status === 'fulfilled') return 'sent'
   return outcome.reason instanceof KafkaError ? outcome.reason.errorName : String(outcome.reason)
 }
 
 describe('a producer', () => {
   it('sends records of a partition in one batch, and returns the offset of each record', async () => {
-    const fake = leader()
-    const { producer, client, runWithClock } = producerOn(fake)
+    const leader = createFakeLeader()
+    const { producer, client, runWithClock } = createProducerFixture(leader)
     const results = await runWithClock(
       Promise.all(['a', 'b', 'c'].map((value) => producer.send(record(value)))),
     )
     expect(results.map(({ offset }) => offset)).toEqual([0, 1, 2])
-    expect(fake.seen).toEqual([{ partition: 0, producerId: 100, baseSequence: 0, values: ['a', 'b', 'c'] }])
+    expect(leader.receivedBatches).toEqual([
+      { partition: 0, producerId: 100, baseSequence: 0, values: ['a', 'b', 'c'] },
+    ])
     await client.close()
   })
 
-  it('waits for more records during the linger time, and sends immediately on flush', async () => {
-    const fake = leader()
-    const { producer, client, clock, runWithClock } = producerOn(fake, { lingerMs: 1_000 })
+  it('waits `lingerMs` for more records, but sends immediately on `flush`', async () => {
+    const leader = createFakeLeader()
+    const { producer, client, clock, runWithClock } = createProducerFixture(leader, { lingerMs: 1_000 })
     await runWithClock(producer.send(record('first')))
     const startMs = clock.monotonicMs()
-    const result = producer.send(record('a'))
+    const sendPromise = producer.send(record('a'))
     await runPendingWork()
-    expect(fake.seen).toHaveLength(1)
+    expect(leader.receivedBatches).toHaveLength(1)
     await producer.flush()
-    await result
+    await sendPromise
     expect(clock.monotonicMs()).toBe(startMs)
-    expect(fake.seen.at(-1)).toMatchObject({ baseSequence: 1, values: ['a'] })
+    expect(leader.receivedBatches.at(-1)).toMatchObject({ baseSequence: 1, values: ['a'] })
     await client.close()
   })
 
   it('selects the partition of a key like the Java client, and distributes records without a key', async () => {
-    const fake = leader(() => null, { leaders: { t: [1, 1, 1, 1] } })
-    const { producer, client, runWithClock } = producerOn(fake, { batchBytes: 200 })
-    const keyed = await runWithClock(
+    const leader = createFakeLeader(() => null, { leaders: { t: [1, 1, 1, 1] } })
+    const { producer, client, runWithClock } = createProducerFixture(leader, { batchBytes: 200 })
+    const keyedResults = await runWithClock(
       Promise.all(
         ['a', 'b', 'c', 'd'].map((key) => producer.send({ ...record('v', null), key: Buffer.from(key) })),
       ),
     )
-    expect(keyed.map(({ partition }) => partition)).toEqual(
+    expect(keyedResults.map(({ partition }) => partition)).toEqual(
       ['a', 'b', 'c', 'd'].map((key) => partitionOfKey(Buffer.from(key), 4)),
     )
-    const partitionsWithoutKey = await runWithClock(
+    const keylessResults = await runWithClock(
       Promise.all(Array.from({ length: 40 }, () => producer.send(record('x'.repeat(60), null)))),
     )
-    expect(new Set(partitionsWithoutKey.map(({ partition }) => partition)).size).toBeGreaterThan(2)
+    expect(new Set(keylessResults.map(({ partition }) => partition)).size).toBeGreaterThan(2)
     await client.close()
   })
 
-  it('keeps the order after retries with several batches in flight', async () => {
-    let failures = 0
-    const expected = new Map<Int64, number>()
+  it('preserves the record order after retries with several batches in flight', async () => {
+    let failureCount = 0
+    const nextSequenceByProducer = new Map<Int64, number>()
     // A leader that checks sequence numbers like a broker, and fails the third batch twice.
-    const fake = leader((batch, attempt) => {
+    const leader = createFakeLeader((batch, attempt) => {
       if (attempt === 3 || attempt === 8) {
-        failures += 1
+        failureCount += 1
         return 'NOT_ENOUGH_REPLICAS'
       }
-      const next = expected.get(batch.producerId) ?? batch.baseSequence
-      if (batch.baseSequence !== next) return 'OUT_OF_ORDER_SEQUENCE_NUMBER'
-      expected.set(batch.producerId, next + batch.values.length)
+      const expectedSequence = nextSequenceByProducer.get(batch.producerId) ?? batch.baseSequence
+      if (batch.baseSequence !== expectedSequence) return 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+      nextSequenceByProducer.set(batch.producerId, expectedSequence + batch.values.length)
       return null
     })
-    const { producer, client, runWithClock } = producerOn(fake, { batchBytes: 100 })
+    const { producer, client, runWithClock } = createProducerFixture(leader, { batchBytes: 100 })
     const values = Array.from({ length: 60 }, (_, index) => `value-${index}`)
     const results = await runWithClock(Promise.all(values.map((value) => producer.send(record(value)))))
-    expect(failures).toBe(2)
-    expect(fake.log.get(0)).toEqual(values)
+    expect(failureCount).toBe(2)
+    expect(leader.log.get(0)).toEqual(values)
     expect(results.map(({ offset }) => offset)).toEqual(values.map((_, index) => index))
     await client.close()
   })
 
   it('retries a batch with the same sequence number after a connection error', async () => {
-    const fake = leader((_batch, attempt) => (attempt === 1 ? CLOSE_CONNECTION : null))
-    const { producer, client, runWithClock } = producerOn(fake)
+    const leader = createFakeLeader((_batch, attempt) => (attempt === 1 ? CLOSE_CONNECTION : null))
+    const { producer, client, runWithClock } = createProducerFixture(leader)
     await runWithClock(producer.send(record('a')))
-    expect(fake.seen.map(({ producerId, baseSequence }) => [producerId, baseSequence])).toEqual([
+    expect(leader.receivedBatches.map(({ producerId, baseSequence }) => [producerId, baseSequence])).toEqual([
       [100, 0],
       [100, 0],
     ])
@@ -174,218 +179,225 @@ describe('a producer', () => {
   it('sends batches to the new leader after an election', async () => {
     const brokers = [new FakeBroker({ brokerId: 1 }), new FakeBroker({ brokerId: 2 })] as const
     const leaders = { t: [1] }
-    const oldLeader = leader(
+    const oldLeader = createFakeLeader(
       () => {
         leaders.t = [2]
         return 'NOT_LEADER_OR_FOLLOWER'
       },
       { broker: brokers[0] },
     )
-    const next = leader(() => null, { broker: brokers[1] })
+    const newLeader = createFakeLeader(() => null, { broker: brokers[1] })
     serveMetadata(brokers, leaders)
-    const { client, runWithClock } = clientOn(brokers)
+    const { client, runWithClock } = createTestClient(brokers)
     await runWithClock(client.producer().send(record('a')))
-    expect([oldLeader.log.size, next.log.get(0)]).toEqual([0, ['a']])
+    expect([oldLeader.log.size, newLeader.log.get(0)]).toEqual([0, ['a']])
     await client.close()
   })
 
-  it('requests a new producer id if the broker does not know the current producer id, and loses no records', async () => {
-    const fake = leader((batch) =>
+  it('requests a new producer id after UNKNOWN_PRODUCER_ID, and loses no records', async () => {
+    const leader = createFakeLeader((batch) =>
       batch.producerId === 100 && batch.baseSequence > 0 ? 'UNKNOWN_PRODUCER_ID' : null,
     )
-    const { producer, client, runWithClock } = producerOn(fake)
+    const { producer, client, runWithClock } = createProducerFixture(leader)
     await runWithClock(producer.send(record('a')))
     await runWithClock(producer.send(record('b')))
-    expect(fake.log.get(0)).toEqual(['a', 'b'])
-    expect(fake.seen.at(-1)).toMatchObject({ producerId: 101, baseSequence: 0 })
+    expect(leader.log.get(0)).toEqual(['a', 'b'])
+    expect(leader.receivedBatches.at(-1)).toMatchObject({ producerId: 101, baseSequence: 0 })
     await client.close()
   })
 
   it('does not resend a batch with an unknown outcome under a new producer id', async () => {
-    const fake = leader((_batch, attempt) => {
+    const leader = createFakeLeader((_batch, attempt) => {
       if (attempt === 2) return CLOSE_CONNECTION
       return attempt === 3 ? 'UNKNOWN_PRODUCER_ID' : null
     })
-    const { producer, client, runWithClock } = producerOn(fake)
+    const { producer, client, runWithClock } = createProducerFixture(leader)
     await runWithClock(producer.send(record('a')))
     const outcomes = await runWithClock(Promise.allSettled([producer.send(record('b'))]))
-    expect(outcomes.map(nameOf)).toEqual(['UNKNOWN_PRODUCER_ID'])
+    expect(outcomes.map(outcomeNameOf)).toEqual(['UNKNOWN_PRODUCER_ID'])
     await runWithClock(producer.send(record('c')))
-    expect(fake.log.get(0)).toEqual(['a', 'c'])
+    expect(leader.log.get(0)).toEqual(['a', 'c'])
     await client.close()
   })
 
   it('fails the records of a rejected batch and sends the next batches', async () => {
-    const fake = leader((batch) => (batch.values.includes('bad') ? 'INVALID_RECORD' : null))
-    const { producer, client, runWithClock } = producerOn(fake)
+    const leader = createFakeLeader((batch) => (batch.values.includes('bad') ? 'INVALID_RECORD' : null))
+    const { producer, client, runWithClock } = createProducerFixture(leader)
     await runWithClock(producer.send(record('a')))
     const outcomes = await runWithClock(
       Promise.allSettled([producer.send(record('bad')), producer.send(record('b'))]),
     )
-    expect(outcomes.map(nameOf)).toEqual(['INVALID_RECORD', 'INVALID_RECORD'])
+    expect(outcomes.map(outcomeNameOf)).toEqual(['INVALID_RECORD', 'INVALID_RECORD'])
     await runWithClock(producer.send(record('c')))
-    expect(fake.log.get(0)).toEqual(['a', 'c'])
+    expect(leader.log.get(0)).toEqual(['a', 'c'])
     await client.close()
   })
 
   it('splits a batch that is too large for the topic', async () => {
-    const fake = leader((batch) => (batch.values.length > 3 ? 'MESSAGE_TOO_LARGE' : null))
-    const { producer, client, runWithClock } = producerOn(fake)
+    const leader = createFakeLeader((batch) => (batch.values.length > 3 ? 'MESSAGE_TOO_LARGE' : null))
+    const { producer, client, runWithClock } = createProducerFixture(leader)
     const values = Array.from({ length: 11 }, (_, index) => `${index}`)
     await runWithClock(Promise.all(values.map((value) => producer.send(record(value)))))
-    expect(fake.log.get(0)).toEqual(values)
-    expect(fake.seen.every(({ producerId }) => producerId === 100)).toBe(true)
+    expect(leader.log.get(0)).toEqual(values)
+    expect(leader.receivedBatches.every(({ producerId }) => producerId === 100)).toBe(true)
     await client.close()
   })
 
-  it('rejects records after the delivery timeout with the last error', async () => {
-    const fake = leader(() => 'NOT_ENOUGH_REPLICAS')
-    const { producer, client, clock, runWithClock } = producerOn(fake, { deliveryTimeoutMs: 5_000 })
+  it('rejects records with the last error when the delivery timeout expires', async () => {
+    const leader = createFakeLeader(() => 'NOT_ENOUGH_REPLICAS')
+    const { producer, client, clock, runWithClock } = createProducerFixture(leader, {
+      deliveryTimeoutMs: 5_000,
+    })
     const startMs = clock.monotonicMs()
     const outcomes = await runWithClock(Promise.allSettled([producer.send(record('a'))]))
-    expect(outcomes.map(nameOf)).toEqual(['NOT_ENOUGH_REPLICAS'])
+    expect(outcomes.map(outcomeNameOf)).toEqual(['NOT_ENOUGH_REPLICAS'])
     expect(clock.monotonicMs() - startMs).toBeLessThan(7_000)
     await client.close()
   })
 
-  it('waits while the buffer is full, and rejects after the time limit', async () => {
-    const fake = leader(() => NO_RESPONSE)
-    const { producer, client, clock } = producerOn(fake, { maxBufferedBytes: 1_000 })
-    const first = producer.send(record('a'.repeat(900)))
-    first.catch(() => {})
+  it('blocks `send` while the buffer is full, and rejects after `timeoutMs`', async () => {
+    const leader = createFakeLeader(() => NO_RESPONSE)
+    const { producer, client, clock } = createProducerFixture(leader, { maxBufferedBytes: 1_000 })
+    const firstSend = producer.send(record('a'.repeat(900)))
+    firstSend.catch(() => {})
     await runPendingWork()
     const results = Promise.allSettled([producer.send(record('b'.repeat(200)), { timeoutMs: 300 })])
     await runPendingWork()
     clock.advance(300)
-    expect((await results).map(nameOf)).toEqual(['REQUEST_TIMED_OUT'])
+    expect((await results).map(outcomeNameOf)).toEqual(['REQUEST_TIMED_OUT'])
     await expect(producer.send(record('c'.repeat(2_000)))).rejects.toThrow('larger than the buffer')
     await client.close()
-    await expect(first).rejects.toThrow('closed')
+    await expect(firstSend).rejects.toThrow('closed')
   })
 
-  it('accepts waiting records in order when buffer space is available', async () => {
-    const fake = leader()
-    const { producer, client, runWithClock } = producerOn(fake, { maxBufferedBytes: 300 })
+  it('resumes blocked `send` calls in order when buffer space becomes available', async () => {
+    const leader = createFakeLeader()
+    const { producer, client, runWithClock } = createProducerFixture(leader, { maxBufferedBytes: 300 })
     const values = Array.from({ length: 50 }, (_, index) => `value-${index}`)
     await runWithClock(Promise.all(values.map((value) => producer.send(record(value)))))
-    expect(fake.log.get(0)).toEqual(values)
+    expect(leader.log.get(0)).toEqual(values)
     await client.close()
   })
 
-  it("rejects with the signal's reason when the caller aborts", async () => {
-    const fake = leader(() => NO_RESPONSE)
-    const { producer, client } = producerOn(fake)
-    const abort = new AbortController()
-    const result = producer.send(record('a'), { signal: abort.signal })
+  it('rejects with the abort reason when the caller aborts', async () => {
+    const leader = createFakeLeader(() => NO_RESPONSE)
+    const { producer, client } = createProducerFixture(leader)
+    const abortController = new AbortController()
+    const sendPromise = producer.send(record('a'), { signal: abortController.signal })
     await runPendingWork()
-    abort.abort(new Error('enough'))
-    await expect(result).rejects.toThrow('enough')
+    abortController.abort(new Error('enough'))
+    await expect(sendPromise).rejects.toThrow('enough')
     await client.close()
   })
 
   it('removes a cancelled record from its batch and sends the other records', async () => {
-    const fake = leader(() => null, { leaders: { t: [1, -1] } })
-    const { producer, client, clock, runWithClock } = producerOn(fake)
-    const abort = new AbortController()
-    const states: boolean[] = []
+    const leader = createFakeLeader(() => null, { leaders: { t: [1, -1] } })
+    const { producer, client, clock, runWithClock } = createProducerFixture(leader)
+    const abortController = new AbortController()
+    const writeStates: boolean[] = []
     const options = {
-      signal: abort.signal,
-      onWriteStateChange: (mayBeWritten: boolean) => states.push(mayBeWritten),
+      signal: abortController.signal,
+      onWriteStateChange: (mayBeWritten: boolean) => writeStates.push(mayBeWritten),
     }
-    const cancelled = producer.send(record('cancelled', 1), options)
-    const other = producer.send(record('kept', 1))
-    const otherCancelled = producer.send(record('alone', 1), { signal: abort.signal })
+    const cancelledSend = producer.send(record('cancelled', 1), options)
+    const uncancelledSend = producer.send(record('kept', 1))
+    const secondCancelledSend = producer.send(record('alone', 1), { signal: abortController.signal })
     await runPendingWork()
     clock.advance(3_000)
     await runPendingWork()
-    abort.abort(new Error('enough'))
-    await expect(cancelled).rejects.toThrow('enough')
-    await expect(otherCancelled).rejects.toThrow('enough')
-    serveMetadata([fake.broker], { t: [1, 1] })
-    await runWithClock(other)
-    expect(fake.log.get(1)).toEqual(['kept'])
-    expect(states).toEqual([])
+    abortController.abort(new Error('enough'))
+    await expect(cancelledSend).rejects.toThrow('enough')
+    await expect(secondCancelledSend).rejects.toThrow('enough')
+    serveMetadata([leader.broker], { t: [1, 1] })
+    await runWithClock(uncancelledSend)
+    expect(leader.log.get(1)).toEqual(['kept'])
+    expect(writeStates).toEqual([])
     await client.close()
   })
 
   it('does not retry a record that was cancelled during a failed attempt', async () => {
-    const abort = new AbortController()
-    const fake = leader((_batch, attempt) => (attempt === 1 ? 'NOT_ENOUGH_REPLICAS' : null))
-    const { producer, client, runWithClock } = producerOn(fake)
-    const states: boolean[] = []
-    const result = producer.send(record('cancelled'), {
-      signal: abort.signal,
+    const abortController = new AbortController()
+    const leader = createFakeLeader((_batch, attempt) => (attempt === 1 ? 'NOT_ENOUGH_REPLICAS' : null))
+    const { producer, client, runWithClock } = createProducerFixture(leader)
+    const writeStates: boolean[] = []
+    const sendPromise = producer.send(record('cancelled'), {
+      signal: abortController.signal,
       onWriteStateChange: (mayBeWritten) => {
-        states.push(mayBeWritten)
-        if (!mayBeWritten) abort.abort(new Error('enough'))
+        writeStates.push(mayBeWritten)
+        if (!mayBeWritten) abortController.abort(new Error('enough'))
       },
     })
-    expect((await runWithClock(Promise.allSettled([result]))).map(nameOf)).toEqual(['Error: enough'])
-    expect(states).toEqual([true, false])
+    expect((await runWithClock(Promise.allSettled([sendPromise]))).map(outcomeNameOf)).toEqual([
+      'Error: enough',
+    ])
+    expect(writeStates).toEqual([true, false])
     await runWithClock(producer.send(record('next')))
-    expect(fake.log.get(0)).toEqual(['next'])
+    expect(leader.log.get(0)).toEqual(['next'])
     await client.close()
   })
 
   it('reports that a record may have been written if the broker does not respond', async () => {
-    const fake = leader(() => NO_RESPONSE)
-    const { producer, client } = producerOn(fake, { lingerMs: 0 })
-    const states: boolean[] = []
-    const result = producer.send(record('a'), {
-      onWriteStateChange: (mayBeWritten) => states.push(mayBeWritten),
+    const leader = createFakeLeader(() => NO_RESPONSE)
+    const { producer, client } = createProducerFixture(leader, { lingerMs: 0 })
+    const writeStates: boolean[] = []
+    const sendPromise = producer.send(record('a'), {
+      onWriteStateChange: (mayBeWritten) => writeStates.push(mayBeWritten),
     })
-    result.catch(() => {})
+    sendPromise.catch(() => {})
     await runPendingWork()
-    expect(states).toEqual([true])
+    expect(writeStates).toEqual([true])
     await client.close()
   })
 
   it('rejects records for an unknown topic or partition', async () => {
-    const fake = leader()
-    const { producer, client, runWithClock } = producerOn(fake)
+    const leader = createFakeLeader()
+    const { producer, client, runWithClock } = createProducerFixture(leader)
     const outcomes = await runWithClock(
       Promise.allSettled([producer.send({ ...record('a'), topic: 'gone' }), producer.send(record('a', 7))]),
     )
-    expect(outcomes.map(nameOf)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', 'UNKNOWN_TOPIC_OR_PARTITION'])
+    expect(outcomes.map(outcomeNameOf)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', 'UNKNOWN_TOPIC_OR_PARTITION'])
     await client.close()
   })
 
-  it('rejects immediately if no broker can be reached for an unknown topic', async () => {
-    const fake = leader()
-    fake.broker.goDown()
-    const { producer, client, runWithClock, clock } = producerOn(fake)
+  it('rejects immediately if the topic’s metadata is not cached and no broker can be reached', async () => {
+    const leader = createFakeLeader()
+    leader.broker.goDown()
+    const { producer, client, runWithClock, clock } = createProducerFixture(leader)
     const startMs = clock.monotonicMs()
     const outcomes = await runWithClock(Promise.allSettled([producer.send(record('a'))]))
-    expect(outcomes.map(nameOf)).toEqual(['BROKER_NOT_AVAILABLE'])
+    expect(outcomes.map(outcomeNameOf)).toEqual(['BROKER_NOT_AVAILABLE'])
     expect(clock.monotonicMs()).toBe(startMs)
     await client.close()
   })
 
-  it('does not wait for a response with acks 0', async () => {
-    const fake = leader(() => NO_RESPONSE)
-    const { producer, client, runWithClock } = producerOn(fake, { acks: 0 })
+  it('does not wait for a response with acks=0', async () => {
+    const leader = createFakeLeader(() => NO_RESPONSE)
+    const { producer, client, runWithClock } = createProducerFixture(leader, { acks: 0 })
     expect(await runWithClock(producer.send(record('a')))).toMatchObject({ offset: -1 })
     await runPendingWork()
-    expect(fake.seen).toMatchObject([{ producerId: -1, baseSequence: -1 }])
+    expect(leader.receivedBatches).toMatchObject([{ producerId: -1, baseSequence: -1 }])
     expect(() => client.producer({ acks: 1, isIdempotent: true })).toThrow(KafkaError)
     await client.close()
   })
 
-  it.each(['none', 'gzip', 'snappy', 'lz4'] as const)('supports Kafka 2.1 with %s', async (compression) => {
-    const broker = new FakeBroker({ brokerId: 1, ranges: KAFKA_2_1 })
-    const fake = leader(() => null, { broker })
-    const { producer, client, runWithClock } = producerOn(fake, { compression })
-    await runWithClock(producer.send(record('a')))
-    expect(broker.requestsOf(produce)[0]?.version).toBe(7)
-    await client.close()
-  })
+  it.each(['none', 'gzip', 'snappy', 'lz4'] as const)(
+    'produces to Kafka 2.1 with compression type %s',
+    async (compression) => {
+      const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
+      const leader = createFakeLeader(() => null, { broker })
+      const { producer, client, runWithClock } = createProducerFixture(leader, { compression })
+      await runWithClock(producer.send(record('a')))
+      expect(broker.requestsOf(produce)[0]?.version).toBe(7)
+      await client.close()
+    },
+  )
 
-  it('delivers all records before it closes and rejects later records', async () => {
-    const fake = leader()
-    const { producer, client, clock, runWithClock } = producerOn(fake, { lingerMs: 60_000 })
-    const result = producer.send(record('a'))
+  it('delivers all buffered records on `close`, and rejects records that are sent afterwards', async () => {
+    const leader = createFakeLeader()
+    const { producer, client, clock, runWithClock } = createProducerFixture(leader, { lingerMs: 60_000 })
+    const sendPromise = producer.send(record('a'))
     await runWithClock(producer.close())
-    expect(await result).toMatchObject({ offset: 0 })
+    expect(await sendPromise).toMatchObject({ offset: 0 })
     await expect(producer.send(record('b'))).rejects.toThrow('closed')
     await client.close()
     await runPendingWork()

@@ -1,10 +1,10 @@
 /**
- * Sends the batches of a producer: up to five requests in flight per broker, and the batches of a partition
- * in sequence. `wake` starts a pass, which sends all due batches and sets the timer for the next pass. A
- * response completes, retries or fails a batch.
+ * Sends the batches of a producer, with up to five requests in flight per broker. The batches of a partition are sent
+ * in order. `wake` schedules `#runOnce`, which sends all batches that are ready and sets a timer for its next run.
+ * Depending on the response, each batch is completed, retried or failed.
  *
- * After a sequence gap (a batch failed after it had a sequence number, or a broker forgot the producer id),
- * the sender waits for all batches in flight and requests another producer id.
+ * If a batch fails after it was assigned a sequence number, or a broker loses the producer state, the sequence cannot
+ * continue. The sender then waits for all batches in flight and requests a new producer id.
  */
 import type { CancelTimer } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
@@ -19,23 +19,23 @@ import { backoffMs, MAX_BACKOFF_MS } from '../retry.ts'
 import { groupByTopic } from '../send-items.ts'
 import type { PartitionQueue } from './partition-queue.ts'
 import { decideNextStep } from './produce-outcome.ts'
-import { outcomesOf, type ProduceOutcome } from './produce-response.ts'
+import { outcomesByBatch, type ProduceOutcome } from './produce-response.ts'
 import type { ProducerBatch } from './producer-batch.ts'
 import type { ProducerIdSource } from './producer-id.ts'
 
 /**
- * Maximum pause before the next attempt if a partition has no leader or the leader does not respond. The pause is
+ * Maximum backoff before the next attempt if a partition has no leader or the leader does not respond. The backoff is
  * short, because a new leader can be elected at any time.
  */
-const MAX_LEADER_PAUSE_MS = 250
+const MAX_LEADER_BACKOFF_MS = 250
 /**
- * Maximum number of Produce requests in flight per broker. Brokers remember the same number of batches per
- * producer to detect duplicates (KIP-98).
+ * Maximum number of Produce requests in flight per broker. Brokers store the metadata of the same number of batches per
+ * producer and partition to detect duplicates (KIP-98).
  */
 const MAX_IN_FLIGHT_PER_BROKER = 5
-/** Maximum size of the batches in one request. A larger batch is sent in a separate request. */
+/** Maximum size of the batches in one request. A batch that exceeds this size is sent alone. */
 const MAX_REQUEST_BYTES = MIB
-/** Last Produce version with topic names. */
+/** Last Produce version that identifies topics by name. */
 const LAST_VERSION_BY_NAME = 12
 
 /** The settings and callbacks of a sender. */
@@ -47,7 +47,7 @@ export interface SenderOptions {
   readonly queues: ReadonlyMap<string, PartitionQueue>
   /** Null for a producer that is not idempotent. */
   readonly identity: ProducerIdSource | null
-  /** Returns true if batches do not wait for more records. */
+  /** Returns true during a `flush`. Batches are then sent without waiting for `lingerMs`. */
   readonly isFlushing: () => boolean
 }
 
@@ -61,14 +61,14 @@ export class Sender {
   readonly #core: ClientCore
   readonly #options: SenderOptions
   readonly #connectionName: string
-  readonly #inFlight = new Map<number, number>()
-  #isWoken = false
+  readonly #inFlightCountByBroker = new Map<number, number>()
+  #isRunScheduled = false
   #isStopped = false
-  #hasCancelled = false
+  #hasCancelledRecords = false
   #cancelTimer: CancelTimer = () => {}
-  #isRefreshing = false
+  #isRefreshingMetadata = false
   #refreshAttempt = 0
-  #nextRefreshMs: number
+  #nextMetadataRefreshMs: number
   /** Earliest time of the next metadata request for partitions without a leader. */
   #refreshNotBeforeMs = 0
   readonly #onPartitionReady = () => this.wake()
@@ -77,22 +77,22 @@ export class Sender {
     this.#core = core
     this.#options = options
     this.#connectionName = core.newConnectionName('produce')
-    this.#nextRefreshMs = core.runtime.clock.monotonicMs() + METADATA_MAX_AGE_MS
+    this.#nextMetadataRefreshMs = core.runtime.clock.monotonicMs() + METADATA_MAX_AGE_MS
   }
 
   /** Schedules a check for batches that are ready to send. */
   wake(): void {
-    if (this.#isWoken || this.#isStopped) return
-    this.#isWoken = true
+    if (this.#isRunScheduled || this.#isStopped) return
+    this.#isRunScheduled = true
     queueMicrotask(() => {
-      this.#isWoken = false
-      if (!this.#isStopped) this.#pass()
+      this.#isRunScheduled = false
+      if (!this.#isStopped) this.#runOnce()
     })
   }
 
   /** Drops cancelled records, including records that wait for a retry. */
-  dropAbandoned(): void {
-    this.#hasCancelled = true
+  dropCancelledRecords(): void {
+    this.#hasCancelledRecords = true
     this.wake()
   }
 
@@ -100,20 +100,20 @@ export class Sender {
   stop(): void {
     this.#isStopped = true
     this.#cancelTimer()
-    this.#core.pool.closeNamed(this.#connectionName)
+    this.#core.pool.closeByName(this.#connectionName)
   }
 
-  #pass(): void {
+  #runOnce(): void {
     this.#cancelTimer()
     const nowMs = this.#core.runtime.clock.monotonicMs()
-    if (this.#hasCancelled) this.#removeAbandoned()
-    this.#expire(nowMs)
+    if (this.#hasCancelledRecords) this.#removeCancelledRecords()
+    this.#failExpiredBatches(nowMs)
     let wakeAtMs = this.#options.identity === null ? Number.POSITIVE_INFINITY : this.#renewProducerId()
     const canSend = this.#options.identity === null || this.#options.identity.current !== null
     while (canSend) {
-      const plan = this.#plan(nowMs)
+      const plan = this.#selectBatches(nowMs)
       wakeAtMs = Math.min(wakeAtMs, plan.wakeAtMs)
-      for (const [leader, batchesByLeader] of plan.byLeader) this.#sendBatches(leader, batchesByLeader)
+      for (const [leader, batches] of plan.byLeader) this.#sendBatches(leader, batches)
       if (plan.byLeader.size === 0) break
     }
     wakeAtMs = Math.min(wakeAtMs, this.#nextExpiryMs())
@@ -121,8 +121,8 @@ export class Sender {
     this.#cancelTimer = this.#core.runtime.clock.after(Math.max(1, wakeAtMs - nowMs), () => this.wake())
   }
 
-  /** Selects the batches to send, and calculates the time of the next pass. */
-  #plan(nowMs: number): { byLeader: Map<number, BatchToSend[]>; wakeAtMs: number } {
+  /** Selects the batches to send, and calculates when the sender must run again. */
+  #selectBatches(nowMs: number): { byLeader: Map<number, BatchToSend[]>; wakeAtMs: number } {
     const byLeader = new Map<number, PartitionQueue[]>()
     let wakeAtMs = Number.POSITIVE_INFINITY
     let needsMetadata = false
@@ -139,62 +139,63 @@ export class Sender {
       else if (leaderQueues === undefined) byLeader.set(leader, [queue])
       else leaderQueues.push(queue)
     }
-    if (needsMetadata) this.#nextRefreshMs = Math.min(this.#nextRefreshMs, this.#refreshNotBeforeMs)
+    if (needsMetadata)
+      this.#nextMetadataRefreshMs = Math.min(this.#nextMetadataRefreshMs, this.#refreshNotBeforeMs)
     wakeAtMs = Math.min(wakeAtMs, this.#refreshMetadata(nowMs))
     const batchesByLeader = new Map<number, BatchToSend[]>()
     for (const [leader, queues] of byLeader) {
-      if ((this.#inFlight.get(leader) ?? 0) < MAX_IN_FLIGHT_PER_BROKER)
+      if ((this.#inFlightCountByBroker.get(leader) ?? 0) < MAX_IN_FLIGHT_PER_BROKER)
         batchesByLeader.set(leader, this.#takeBatches(queues))
     }
     return { byLeader: batchesByLeader, wakeAtMs }
   }
 
   #canSend(queue: PartitionQueue): boolean {
-    if (queue.waitingBatches.length === 0 || queue.isDraining) return false
+    if (queue.waitingBatches.length === 0 || queue.hasPendingRetries) return false
     const { identity } = this.#options
-    const isOrdered = identity !== null && queue.hasAcknowledged
-    if (queue.batchesInFlight.length >= (isOrdered ? MAX_IN_FLIGHT_PER_BROKER : 1)) return false
+    const allowsPipelining = identity !== null && queue.hasAcknowledgedBatch
+    if (queue.batchesInFlight.length >= (allowsPipelining ? MAX_IN_FLIGHT_PER_BROKER : 1)) return false
     return identity === null || identity.canSendTo(queue, this.#onPartitionReady)
   }
 
   #dueMs(queue: PartitionQueue): number {
-    const [first] = queue.waitingBatches
-    if (first === undefined) return Number.POSITIVE_INFINITY
-    const isFull = first.isSealed || queue.waitingBatches.length > 1 || this.#options.isFlushing()
-    return Math.max(queue.notBeforeMs, isFull ? 0 : first.createdAtMs + this.#options.lingerMs)
+    const [firstBatch] = queue.waitingBatches
+    if (firstBatch === undefined) return Number.POSITIVE_INFINITY
+    const skipsLinger = firstBatch.isSealed || queue.waitingBatches.length > 1 || this.#options.isFlushing()
+    return Math.max(queue.notBeforeMs, skipsLinger ? 0 : firstBatch.createdAtMs + this.#options.lingerMs)
   }
 
-  /** Takes one batch from each queue, up to the size of a request. */
+  /** Takes one batch from each queue until the request would exceed `MAX_REQUEST_BYTES`. */
   #takeBatches(queues: readonly PartitionQueue[]): BatchToSend[] {
     const identity = this.#options.identity?.current ?? null
-    const batchesByLeader: BatchToSend[] = []
+    const batches: BatchToSend[] = []
     let sizeBytes = 0
     for (const queue of queues) {
       sizeBytes += queue.waitingBatches[0]?.sizeBytes ?? 0
-      if (batchesByLeader.length > 0 && sizeBytes > MAX_REQUEST_BYTES) break
-      const batch = queue.take(identity)
+      if (batches.length > 0 && sizeBytes > MAX_REQUEST_BYTES) break
+      const batch = queue.takeNextBatch(identity)
       batch.notifyWriteState(true)
-      batchesByLeader.push({ queue, batch })
+      batches.push({ queue, batch })
     }
-    return batchesByLeader
+    return batches
   }
 
-  #sendBatches(leader: number, batchesByLeader: readonly BatchToSend[]): void {
-    this.#inFlight.set(leader, (this.#inFlight.get(leader) ?? 0) + 1)
-    void this.#send(leader, batchesByLeader)
+  #sendBatches(leader: number, batches: readonly BatchToSend[]): void {
+    this.#inFlightCountByBroker.set(leader, (this.#inFlightCountByBroker.get(leader) ?? 0) + 1)
+    void this.#send(leader, batches)
       .catch((error: unknown) => {
         const failure = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
-        return new Map(batchesByLeader.map(({ batch }) => [batch, failure]))
+        return new Map(batches.map(({ batch }) => [batch, failure]))
       })
       .then((outcomes: ReadonlyMap<ProducerBatch, ProduceOutcome | Error>) => {
-        this.#inFlight.set(leader, (this.#inFlight.get(leader) ?? 1) - 1)
+        this.#inFlightCountByBroker.set(leader, (this.#inFlightCountByBroker.get(leader) ?? 1) - 1)
         if (this.#isStopped) return
-        for (const { queue, batch } of batchesByLeader) {
-          const missingResult = new KafkaError(
+        for (const { queue, batch } of batches) {
+          const missingResultError = new KafkaError(
             'UNKNOWN_SERVER_ERROR',
             "The broker's response has no result for a partition",
           )
-          this.#settle(queue, batch, outcomes.get(batch) ?? missingResult)
+          this.#handleOutcome(queue, batch, outcomes.get(batch) ?? missingResultError)
         }
         this.wake()
       })
@@ -202,28 +203,28 @@ export class Sender {
 
   async #send(
     leader: number,
-    batchesByLeader: readonly BatchToSend[],
+    batches: readonly BatchToSend[],
   ): Promise<ReadonlyMap<ProducerBatch, ProduceOutcome | Error>> {
     const { acks, compression } = this.#options
     const scope = this.#core.scope({}, this.#core.requestTimeoutMs * 2)
-    const ids = new Map(
-      batchesByLeader.map(({ queue }) => [queue.topic, this.#core.peekTopic(queue.topic)?.topicId ?? null]),
+    const topicIdByName = new Map(
+      batches.map(({ queue }) => [queue.topic, this.#core.peekTopic(queue.topic)?.topicId ?? null]),
     )
-    const hasAllIds = [...ids.values()].every((id) => id !== null)
+    const hasAllIds = [...topicIdByName.values()].every((id) => id !== null)
     const maxVersion = Math.min(
       hasAllIds ? produce.maxVersion : LAST_VERSION_BY_NAME,
       this.#options.identity?.maxProduceVersion ?? produce.maxVersion,
     )
     const options = { broker: leader, scope, connectionName: this.#connectionName, maxVersion }
     const transactionalId = this.#options.identity?.transactionalId ?? null
-    const items = batchesByLeader.map(({ batch }) => ({ topic: batch.topic, batch }))
+    const items = batches.map(({ batch }) => ({ topic: batch.topic, batch }))
     const createRequest = (version: number) => ({
       transactionalId,
       acks,
       timeoutMs: Math.floor(this.#core.requestTimeoutMs * 0.9),
-      topicData: groupByTopic(items).map(([name, group]) => ({
-        ...(version <= LAST_VERSION_BY_NAME ? { name } : { topicId: ids.get(name) ?? undefined }),
-        partitionData: group.map(({ batch }) => ({
+      topicData: groupByTopic(items).map(([name, topicBatches]) => ({
+        ...(version <= LAST_VERSION_BY_NAME ? { name } : { topicId: topicIdByName.get(name) ?? undefined }),
+        partitionData: topicBatches.map(({ batch }) => ({
           index: batch.partition,
           records: batch.encode(compression),
         })),
@@ -233,27 +234,27 @@ export class Sender {
       const { connection, versions } = await this.#core.open(leader, this.#connectionName, scope)
       const version = versions.pick(produce, maxVersion)
       connection.sendOneWay(produce, createRequest(version), version)
-      return new Map(batchesByLeader.map(({ batch }) => [batch, { baseOffset: -1, logAppendTimeMs: -1 }]))
+      return new Map(batches.map(({ batch }) => [batch, { baseOffset: -1, logAppendTimeMs: -1 }]))
     }
     const response = await this.#core.request(produce, createRequest, options)
-    return outcomesOf(
+    return outcomesByBatch(
       response,
-      batchesByLeader.map(({ batch }) => batch),
-      ids,
+      batches.map(({ batch }) => batch),
+      topicIdByName,
     )
   }
 
-  #settle(queue: PartitionQueue, batch: ProducerBatch, outcome: ProduceOutcome | Error): void {
+  #handleOutcome(queue: PartitionQueue, batch: ProducerBatch, outcome: ProduceOutcome | Error): void {
     if (!(outcome instanceof Error)) {
-      queue.hasAcknowledged = true
-      queue.finish(batch)
+      queue.hasAcknowledgedBatch = true
+      queue.finishBatch(batch)
       batch.succeed(outcome.baseOffset, outcome.logAppendTimeMs)
       return
     }
     const { clock, random } = this.#core.runtime
     if (isKafkaError(outcome, LEADERSHIP_ERRORS)) {
       this.#core.invalidateMetadata()
-      this.#nextRefreshMs = clock.monotonicMs()
+      this.#nextMetadataRefreshMs = clock.monotonicMs()
     }
     const decision = decideNextStep(batch, outcome, {
       hasEarlierBatches: queue.hasEarlierBatches(batch),
@@ -265,7 +266,7 @@ export class Sender {
     if (decision.needsProducerId) this.#options.identity?.reset()
     if (!batch.isOutcomeUnknown) batch.notifyWriteState(false)
     if (decision.action === 'resend' && batch.isAbandoned) {
-      queue.finish(batch)
+      queue.finishBatch(batch)
       if (batch.sequence !== null) this.#options.identity?.reset()
       return
     }
@@ -274,22 +275,22 @@ export class Sender {
         queue.notBeforeMs =
           clock.monotonicMs() +
           Math.min(
-            backoffMs(batch.attempts, random),
-            isKafkaError(outcome, LEADERSHIP_ERRORS) ? MAX_LEADER_PAUSE_MS : Number.POSITIVE_INFINITY,
+            backoffMs(batch.attemptCount, random),
+            isKafkaError(outcome, LEADERSHIP_ERRORS) ? MAX_LEADER_BACKOFF_MS : Number.POSITIVE_INFINITY,
           )
-        batch.attempts += 1
+        batch.attemptCount += 1
         queue.requeueForRetry(batch)
         break
       case 'split':
         queue.requeueForRetry(batch, batch.split())
         break
       case 'fail':
-        queue.finish(batch)
+        queue.finishBatch(batch)
         batch.fail(decision.error, decision.errorByIndex)
         break
       case 'succeed':
-        queue.hasAcknowledged = true
-        queue.finish(batch)
+        queue.hasAcknowledgedBatch = true
+        queue.finishBatch(batch)
         batch.succeed(-1, -1)
         break
     }
@@ -299,27 +300,27 @@ export class Sender {
    * Removes batches whose records were all cancelled. If a batch has no sequence number yet, also removes its
    * individual cancelled records. In-flight batches are checked when their response arrives.
    */
-  #removeAbandoned(): void {
-    this.#hasCancelled = false
+  #removeCancelledRecords(): void {
+    this.#hasCancelledRecords = false
     for (const queue of this.#options.queues.values()) {
-      if (queue.isDraining) {
-        this.#hasCancelled = true
+      if (queue.hasPendingRetries) {
+        this.#hasCancelledRecords = true
         continue
       }
       for (const batch of queue.waitingBatches.slice()) {
         if (batch.isAbandoned) {
           queue.remove(batch)
           if (batch.sequence !== null) this.#options.identity?.reset()
-        } else if (batch.sequence === null) batch.dropSettled()
+        } else if (batch.sequence === null) batch.removeSettledRecords()
       }
     }
   }
 
-  /** Fails batches after the delivery timeout. */
-  #expire(nowMs: number): void {
+  /** Fails the waiting batches whose delivery timeout has expired. */
+  #failExpiredBatches(nowMs: number): void {
     const createdBeforeMs = nowMs - this.#options.deliveryTimeoutMs
     for (const queue of this.#options.queues.values()) {
-      if (queue.isDraining) continue
+      if (queue.hasPendingRetries) continue
       for (const batch of queue.waitingBatches.filter(({ createdAtMs }) => createdAtMs <= createdBeforeMs)) {
         queue.remove(batch)
         if (batch.sequence !== null) this.#options.identity?.reset()
@@ -335,31 +336,37 @@ export class Sender {
   }
 
   #nextExpiryMs(): number {
-    let nextMs = Number.POSITIVE_INFINITY
-    for (const { waitingBatches: queued } of this.#options.queues.values()) {
-      if (queued[0] !== undefined)
-        nextMs = Math.min(nextMs, queued[0].createdAtMs + this.#options.deliveryTimeoutMs)
+    let earliestExpiryMs = Number.POSITIVE_INFINITY
+    for (const { waitingBatches } of this.#options.queues.values()) {
+      if (waitingBatches[0] !== undefined)
+        earliestExpiryMs = Math.min(
+          earliestExpiryMs,
+          waitingBatches[0].createdAtMs + this.#options.deliveryTimeoutMs,
+        )
     }
-    return nextMs
+    return earliestExpiryMs
   }
 
-  /** Requests a producer id if necessary and no batch is in flight. Returns the time of the next attempt. */
+  /**
+   * Requests a producer id if the producer has none, batches are waiting, and no batch is in flight. Returns the time
+   * of the next attempt.
+   */
   #renewProducerId(): number {
     const { identity, queues } = this.#options
     if (identity === null || identity.current !== null) return Number.POSITIVE_INFINITY
-    const hasBatchesInFlight = [...queues.values()]
+    const allQueues = [...queues.values()]
     if (
-      hasBatchesInFlight.every(({ isEmpty }) => isEmpty) ||
-      hasBatchesInFlight.some(({ batchesInFlight: inFlight }) => inFlight.length > 0)
+      allQueues.every(({ isEmpty }) => isEmpty) ||
+      allQueues.some(({ batchesInFlight }) => batchesInFlight.length > 0)
     ) {
       return Number.POSITIVE_INFINITY
     }
-    for (const queue of hasBatchesInFlight) {
+    for (const queue of allQueues) {
       for (const batch of queue.restartSequence()) {
         batch.fail(
           new KafkaError(
             'OUT_OF_ORDER_SEQUENCE_NUMBER',
-            'The producer lost its producer id; it is unknown whether these records were written',
+            'The producer id had to be reset; it is unknown whether these records were written',
             { cause: batch.lastError ?? undefined },
           ),
         )
@@ -368,7 +375,7 @@ export class Sender {
     return identity.requestProducerId({
       onReady: () => this.wake(),
       onFatal: (error) => {
-        for (const queue of hasBatchesInFlight) {
+        for (const queue of allQueues) {
           for (const batch of queue.waitingBatches.slice()) {
             queue.remove(batch)
             batch.fail(error)
@@ -378,38 +385,38 @@ export class Sender {
     })
   }
 
-  /** Requests metadata if due. Returns the time of the next request. */
+  /** Requests metadata if a refresh is due. Returns the time of the next request. */
   #refreshMetadata(nowMs: number): number {
     const topics = [...this.#options.queues.values()]
       .filter(({ isEmpty }) => !isEmpty)
       .map(({ topic }) => topic)
     if (topics.length === 0) return Number.POSITIVE_INFINITY
-    if (this.#isRefreshing) return Number.POSITIVE_INFINITY
-    if (this.#nextRefreshMs > nowMs) return this.#nextRefreshMs
-    this.#isRefreshing = true
+    if (this.#isRefreshingMetadata) return Number.POSITIVE_INFINITY
+    if (this.#nextMetadataRefreshMs > nowMs) return this.#nextMetadataRefreshMs
+    this.#isRefreshingMetadata = true
     const scope = this.#core.scope({}, this.#core.requestTimeoutMs)
     const { clock, random } = this.#core.runtime
     this.#core
       .metadata({ topics: [...new Set(topics)], fresh: true }, scope)
       .then(
         (metadata) => {
-          const isComplete = [...metadata.topics.values()].every(
+          const allPartitionsHaveLeaders = [...metadata.topics.values()].every(
             ({ error, partitions }) => error === null && partitions.every(({ leaderId }) => leaderId >= 0),
           )
-          this.#refreshAttempt = isComplete ? 0 : this.#refreshAttempt + 1
-          const retryMs = Math.min(MAX_LEADER_PAUSE_MS, backoffMs(this.#refreshAttempt, random))
-          const pauseMs = isComplete ? METADATA_MAX_AGE_MS : retryMs
-          this.#nextRefreshMs = clock.monotonicMs() + pauseMs
-          this.#refreshNotBeforeMs = isComplete ? 0 : this.#nextRefreshMs
+          this.#refreshAttempt = allPartitionsHaveLeaders ? 0 : this.#refreshAttempt + 1
+          const retryDelayMs = Math.min(MAX_LEADER_BACKOFF_MS, backoffMs(this.#refreshAttempt, random))
+          const nextRefreshDelayMs = allPartitionsHaveLeaders ? METADATA_MAX_AGE_MS : retryDelayMs
+          this.#nextMetadataRefreshMs = clock.monotonicMs() + nextRefreshDelayMs
+          this.#refreshNotBeforeMs = allPartitionsHaveLeaders ? 0 : this.#nextMetadataRefreshMs
         },
         (error: unknown) => {
           this.#core.logger.warn('metadata is not available', { reason: describeError(error) })
-          this.#nextRefreshMs = clock.monotonicMs() + MAX_BACKOFF_MS
-          this.#refreshNotBeforeMs = this.#nextRefreshMs
+          this.#nextMetadataRefreshMs = clock.monotonicMs() + MAX_BACKOFF_MS
+          this.#refreshNotBeforeMs = this.#nextMetadataRefreshMs
         },
       )
       .finally(() => {
-        this.#isRefreshing = false
+        this.#isRefreshingMetadata = false
         this.wake()
       })
     return Number.POSITIVE_INFINITY

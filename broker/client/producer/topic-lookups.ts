@@ -7,45 +7,51 @@ import { attemptLimitOf, withRetries } from '../retry.ts'
 /** Maximum number of attempts if a topic does not exist. Brokers need a moment to create topics automatically. */
 const MAX_CREATION_ATTEMPTS = 8
 
-type Listener = (found: TopicMetadata | Error) => void
+type Listener = (topicOrError: TopicMetadata | Error) => void
 
-/** Finds the partitions of topics. The callbacks of one topic run in the order in which they were added. */
+/** Looks up topic metadata for a producer. The callbacks for one topic run in the order in which they were added. */
 export class TopicLookups {
   readonly #core: ClientCore
-  readonly #waiting = new Map<string, { readonly partition: number | null; readonly notify: Listener }[]>()
+  readonly #listenersByTopic = new Map<
+    string,
+    { readonly partition: number | null; readonly notify: Listener }[]
+  >()
 
   constructor(core: ClientCore) {
     this.#core = core
   }
 
   /**
-   * Returns the cached topic if it has the partition and no record waits for its metadata. Otherwise, returns null.
+   * Returns the cached metadata of the record's topic, if it contains the record's partition and no earlier record is
+   * still waiting for a lookup of this topic. Otherwise, returns null.
    */
   cachedTopic(record: { readonly topic: string; readonly partition: number | null }): TopicMetadata | null {
     const topic = this.#core.peekTopic(record.topic)
-    if (topic === undefined || topic.partitions.length === 0 || this.#waiting.has(record.topic)) return null
+    if (topic === undefined || topic.partitions.length === 0 || this.#listenersByTopic.has(record.topic))
+      return null
     return (record.partition ?? 0) < topic.partitions.length ? topic : null
   }
 
-  /** Calls `notify` with the topic or an error. */
-  wait(record: { readonly topic: string; readonly partition: number | null }, notify: Listener): void {
-    const entry = { partition: record.partition, notify }
-    const entries = this.#waiting.get(record.topic)
-    if (entries !== undefined) {
-      entries.push(entry)
+  /** Looks up the record's topic, then calls `notify` with the metadata or an error. */
+  lookUp(record: { readonly topic: string; readonly partition: number | null }, notify: Listener): void {
+    const newListener = { partition: record.partition, notify }
+    const existingListeners = this.#listenersByTopic.get(record.topic)
+    if (existingListeners !== undefined) {
+      existingListeners.push(newListener)
       return
     }
-    this.#waiting.set(record.topic, [entry])
-    void this.#find(record.topic)
+    this.#listenersByTopic.set(record.topic, [newListener])
+    void this.#fetchTopic(record.topic)
       .catch((error: unknown) => (error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')))
-      .then((result) => {
-        const listeners = this.#waiting.get(record.topic) ?? []
-        this.#waiting.delete(record.topic)
-        for (const listener of listeners) listener.notify(resultFor(listener.partition, result))
+      .then((topicOrError) => {
+        const listeners = this.#listenersByTopic.get(record.topic) ?? []
+        this.#listenersByTopic.delete(record.topic)
+        for (const listener of listeners)
+          listener.notify(checkPartitionExists(listener.partition, topicOrError))
       })
   }
 
-  #find(name: string): Promise<TopicMetadata> {
+  #fetchTopic(name: string): Promise<TopicMetadata> {
     const scope = this.#core.scope()
     return withRetries(this.#core.runtime, scope, {
       attempt: async () => {
@@ -65,7 +71,7 @@ export class TopicLookups {
   }
 }
 
-function resultFor(partition: number | null, topic: TopicMetadata | Error): TopicMetadata | Error {
+function checkPartitionExists(partition: number | null, topic: TopicMetadata | Error): TopicMetadata | Error {
   if (topic instanceof Error || partition === null) return topic
   if (partition >= 0 && partition < topic.partitions.length) return topic
   return new KafkaError('UNKNOWN_TOPIC_OR_PARTITION', `${topic.name} has no partition ${partition}`)

@@ -1,6 +1,6 @@
 /**
  * The transaction state of one producer: the producer id and epoch, and the partitions of the open
- * transaction. The sender of the producer sends the batches of a partition only after the partition was added
+ * transaction. The `Sender` sends the batches of a partition only after the partition was added
  * to the transaction.
  *
  * Invariants: at most one transaction is open; after a failure, nothing is sent until the transaction is
@@ -26,12 +26,17 @@ import type { ProducerIdSource } from './producer-id.ts'
 import type { TransactionalGroup } from './producer-types.ts'
 
 /**
- * With this level of the feature `transaction.version`, brokers add partitions to the transaction
- * automatically and increase the epoch after each transaction.
+ * From this level of the feature `transaction.version`, brokers add partitions to the transaction automatically and
+ * bump the producer epoch after each transaction.
  */
 const TRANSACTION_V2 = 2
 /** The highest API versions to use when `transaction.version` is below 2. */
-const LAST_PROTOCOL_1_VERSIONS = { produce: 11, addPartitions: 3, endTxn: 4, txnOffsetCommit: 4 } as const
+const MAX_VERSIONS_FOR_TRANSACTION_V1 = {
+  produce: 11,
+  addPartitions: 3,
+  endTxn: 4,
+  txnOffsetCommit: 4,
+} as const
 
 /** Errors after which this producer can no longer use the transactional id. */
 const FATAL_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
@@ -42,22 +47,22 @@ const FATAL_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'UNSUPPORTED_VERSION',
 ])
 
-/** The state of a transactional producer at its coordinator. */
+/** Tracks the transaction state of one producer, and sends its requests to the transaction coordinator. */
 export class TransactionSession implements ProducerIdSource {
   readonly transactionalId: string
   readonly #core: ClientCore
   readonly #timeoutMs: number
   #identity: ProducerIdentity | null = null
   #needsInit = true
-  #isV2 = false
+  #usesTransactionV2 = false
   #isOpen = false
-  #failure: KafkaError | null = null
+  #abortableError: KafkaError | null = null
   #fatalError: KafkaError | null = null
   /** Partitions that the coordinator has added to the transaction. */
   #addedPartitions = new Set<string>()
   #partitionsToAdd = new Map<string, TopicPartition>()
   #hasOffsets = false
-  #isAdding = false
+  #isAddingPartitions = false
 
   constructor(core: ClientCore, options: { readonly transactionalId: string; readonly timeoutMs: number }) {
     this.#core = core
@@ -66,11 +71,11 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   get current(): ProducerIdentity | null {
-    return this.#isOpen && this.#failure === null ? this.#identity : null
+    return this.#isOpen && this.#abortableError === null ? this.#identity : null
   }
 
   get maxProduceVersion(): number | undefined {
-    return this.#isV2 ? undefined : LAST_PROTOCOL_1_VERSIONS.produce
+    return this.#usesTransactionV2 ? undefined : MAX_VERSIONS_FOR_TRANSACTION_V1.produce
   }
 
   get isOpen(): boolean {
@@ -79,7 +84,7 @@ export class TransactionSession implements ProducerIdSource {
 
   /** An abortable error, or null. After such an error, the transaction can only be aborted. */
   get failure(): KafkaError | null {
-    return this.#failure
+    return this.#abortableError
   }
 
   /** A fatal error, or null. After such an error, the producer can only be closed. */
@@ -93,15 +98,15 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   canSendTo(partition: TopicPartition, onChange: () => void): boolean {
-    if (this.current === null) return true // not needed, because the sender sends no batches without a producer id
+    if (this.current === null) return true // the result is irrelevant: no batch is sent without a producer id
     const key = partitionKey(partition)
     if (this.#addedPartitions.has(key)) return true
-    if (this.#isV2) {
+    if (this.#usesTransactionV2) {
       this.#addedPartitions.add(key)
       return true
     }
     this.#partitionsToAdd.set(key, partition)
-    if (!this.#isAdding) this.#startAdding(onChange)
+    if (!this.#isAddingPartitions) this.#startAddingPartitions(onChange)
     return false
   }
 
@@ -113,53 +118,53 @@ export class TransactionSession implements ProducerIdSource {
     readonly onReady: () => void
     readonly onFatal: (error: Error) => void
   }): number {
-    listener.onFatal(this.#failure ?? new KafkaError('INVALID_TXN_STATE', 'No transaction is open'))
+    listener.onFatal(this.#abortableError ?? new KafkaError('INVALID_TXN_STATE', 'No transaction is open'))
     return Number.POSITIVE_INFINITY
   }
 
   /** Marks the open transaction as failed. Stores only the first reason. */
   fail(reason: KafkaError): void {
     if (!this.#isOpen) return
-    this.#failure ??= reason
+    this.#abortableError ??= reason
     if (reason.errorName === 'PRODUCER_FENCED') this.#fatalError ??= reason
   }
 
   /**
-   * Initializes the producer id if necessary. Returns true if sequence numbers restart. Rejects with
-   * KafkaError.
+   * Initializes the producer id if necessary. Returns true if the caller must restart the sequence numbers. Rejects
+   * with KafkaError.
    */
   async init(scope: CallScope): Promise<boolean> {
-    const isFresh = this.#needsInit
-    if (isFresh) await this.#init(scope)
-    return isFresh
+    const needsInit = this.#needsInit
+    if (needsInit) await this.#sendInitProducerId(scope)
+    return needsInit
   }
 
-  /** Opens a transaction after `init`. Rejects with KafkaError. */
+  /** Begins a transaction. `init` must have been called first. Rejects with KafkaError. */
   async begin(scope: CallScope): Promise<void> {
     assert(!this.#isOpen, 'one transaction is open at a time')
     assert(!this.#needsInit, 'the producer id is initialized')
-    this.#isV2 = await this.#sendToCoordinator(scope, async (broker) => {
+    this.#usesTransactionV2 = await this.#sendToCoordinator(scope, async (broker) => {
       const { versions } = await this.#core.open(broker, SHARED_CONNECTION, scope)
       return (versions.features.get('transaction.version') ?? 0) >= TRANSACTION_V2
     })
     this.#addedPartitions = new Set()
     this.#partitionsToAdd = new Map()
     this.#hasOffsets = false
-    this.#failure = null
+    this.#abortableError = null
     this.#isOpen = true
   }
 
-  /** Adds offsets of a group to the transaction. If it rejects (KafkaError), the transaction has failed. */
+  /** Adds offsets of a group to the transaction. If this call rejects, the transaction can only be aborted. */
   async sendOffsets(
     offsets: readonly OffsetToCommit[],
     group: TransactionalGroup,
     scope: CallScope,
   ): Promise<void> {
-    const { producerId, producerEpoch } = this.#sendingIdentity()
+    const { producerId, producerEpoch } = this.#requireIdentity()
     const { transactionalId } = this
     const { groupId, member } = group
     try {
-      if (!this.#isV2) {
+      if (!this.#usesTransactionV2) {
         await this.#sendToCoordinator(scope, async (broker) => {
           const request = { transactionalId, producerId, producerEpoch, groupId }
           const response = await this.#core.request(addOffsetsToTxn, () => request, { broker, scope })
@@ -167,18 +172,18 @@ export class TransactionSession implements ProducerIdSource {
         })
       }
       this.#hasOffsets = true
-      await this.#core.coordinators.run(groupId, scope, async (broker) => {
+      await this.#core.coordinators.withCoordinator(groupId, scope, async (broker) => {
         const options = {
           broker,
           scope,
-          ...(this.#isV2 ? {} : { maxVersion: LAST_PROTOCOL_1_VERSIONS.txnOffsetCommit }),
+          ...(this.#usesTransactionV2 ? {} : { maxVersion: MAX_VERSIONS_FOR_TRANSACTION_V1.txnOffsetCommit }),
         }
         const createRequest = (version: number) => ({
           transactionalId,
           groupId,
           producerId,
           producerEpoch,
-          ...(version >= FIRST_COMMIT_VERSION_WITH_MEMBER
+          ...(version >= FIRST_TXN_OFFSET_COMMIT_VERSION_WITH_MEMBER
             ? {
                 generationId: member?.generationId ?? -1,
                 memberId: member?.memberId ?? '',
@@ -200,36 +205,38 @@ export class TransactionSession implements ProducerIdSource {
           for (const { errorCode } of partitions) throwIfError(errorCode)
       })
     } catch (error) {
-      this.#recordFailure(error)
+      this.#handleError(error)
       throw error
     }
   }
 
   /**
-   * Ends the transaction. Call it only when no batch is in flight. Returns true if sequence numbers restart. Rejects
-   * with KafkaError; after a temporary error the call can be retried.
+   * Ends the transaction. Call it only when no batch is in flight. Returns true if the epoch has changed; the caller
+   * must then restart the sequence numbers. Rejects with KafkaError; after a temporary error the call can be retried.
    */
   async end(isCommit: boolean, scope: CallScope): Promise<boolean> {
     assert(this.#isOpen, 'a transaction is open')
-    assert(!isCommit || this.#failure === null, 'the transaction has not failed')
-    const hadFailed = this.#failure !== null
+    assert(!isCommit || this.#abortableError === null, 'the transaction has not failed')
+    const hadFailed = this.#abortableError !== null
     let hasNewEpoch = false
     if (!this.isEmpty) {
       try {
-        hasNewEpoch = await this.#sendToCoordinator(scope, (broker) => this.#end(isCommit, broker, scope))
+        hasNewEpoch = await this.#sendToCoordinator(scope, (broker) =>
+          this.#sendEndTxn(isCommit, broker, scope),
+        )
       } catch (error) {
-        this.#recordFatal(error)
+        this.#handleCoordinatorError(error)
         throw error
       }
     }
     this.#isOpen = false
-    this.#failure = null
+    this.#abortableError = null
     // A failed batch could still reach the broker, so bump the epoch before the next transaction.
     if (hadFailed && !hasNewEpoch) this.#needsInit = true
     return hasNewEpoch
   }
 
-  async #end(isCommit: boolean, broker: number, scope: CallScope): Promise<boolean> {
+  async #sendEndTxn(isCommit: boolean, broker: number, scope: CallScope): Promise<boolean> {
     const identity = this.#identity
     assert(identity !== null, 'the producer id is initialized')
     const { producerId, producerEpoch } = identity
@@ -241,16 +248,20 @@ export class TransactionSession implements ProducerIdSource {
         producerEpoch,
         committed: isCommit,
       }),
-      { broker, scope, ...(this.#isV2 ? {} : { maxVersion: LAST_PROTOCOL_1_VERSIONS.endTxn }) },
+      {
+        broker,
+        scope,
+        ...(this.#usesTransactionV2 ? {} : { maxVersion: MAX_VERSIONS_FOR_TRANSACTION_V1.endTxn }),
+      },
     )
     throwIfError(response.errorCode)
-    if (!this.#isV2 || response.producerId < 0) return false
-    const next = { producerId: response.producerId, producerEpoch: response.producerEpoch }
-    this.#identity = { ...next, isTransactional: true }
+    if (!this.#usesTransactionV2 || response.producerId < 0) return false
+    const nextIdentity = { producerId: response.producerId, producerEpoch: response.producerEpoch }
+    this.#identity = { ...nextIdentity, isTransactional: true }
     return true
   }
 
-  async #init(scope: CallScope): Promise<void> {
+  async #sendInitProducerId(scope: CallScope): Promise<void> {
     const identity = this.#identity
     try {
       await this.#sendToCoordinator(scope, async (broker) => {
@@ -270,18 +281,18 @@ export class TransactionSession implements ProducerIdSource {
         this.#identity = { producerId, producerEpoch, isTransactional: true }
       })
     } catch (error) {
-      this.#recordFatal(error)
+      this.#handleCoordinatorError(error)
       throw error
     }
     this.#needsInit = false
   }
 
-  #startAdding(onChange: () => void): void {
-    this.#isAdding = true
+  #startAddingPartitions(onChange: () => void): void {
+    this.#isAddingPartitions = true
     this.#addPartitions()
-      .catch((error: unknown) => this.#recordFailure(error))
+      .catch((error: unknown) => this.#handleError(error))
       .finally(() => {
-        this.#isAdding = false
+        this.#isAddingPartitions = false
         onChange()
       })
   }
@@ -294,7 +305,7 @@ export class TransactionSession implements ProducerIdSource {
     while (this.#partitionsToAdd.size > 0) {
       const partitions = this.#partitionsToAdd
       this.#partitionsToAdd = new Map()
-      const { producerId, producerEpoch } = this.#sendingIdentity()
+      const { producerId, producerEpoch } = this.#requireIdentity()
       await this.#sendToCoordinator(scope, async (broker) => {
         const response = await this.#core.request(
           addPartitionsToTxn,
@@ -307,7 +318,7 @@ export class TransactionSession implements ProducerIdSource {
               partitions: items.map(({ partition }) => partition),
             })),
           }),
-          { broker, scope, maxVersion: LAST_PROTOCOL_1_VERSIONS.addPartitions },
+          { broker, scope, maxVersion: MAX_VERSIONS_FOR_TRANSACTION_V1.addPartitions },
         )
         throwIfError(response.errorCode)
         for (const { resultsByPartition } of response.resultsByTopicV3AndBelow)
@@ -317,19 +328,19 @@ export class TransactionSession implements ProducerIdSource {
     }
   }
 
-  #sendingIdentity(): ProducerIdentity {
-    if (this.#failure !== null) throw this.#failure
+  #requireIdentity(): ProducerIdentity {
+    if (this.#abortableError !== null) throw this.#abortableError
     const { current } = this
     if (current === null) throw new KafkaError('INVALID_TXN_STATE', 'No transaction is open')
     return current
   }
 
   #sendToCoordinator<T>(scope: CallScope, attempt: (broker: number) => Promise<T>): Promise<T> {
-    return this.#core.transactionCoordinators.run(this.transactionalId, scope, attempt)
+    return this.#core.transactionCoordinators.withCoordinator(this.transactionalId, scope, attempt)
   }
 
-  #recordFailure(error: unknown): void {
-    this.#recordFatal(error)
+  #handleError(error: unknown): void {
+    this.#handleCoordinatorError(error)
     this.fail(
       error instanceof KafkaError
         ? error
@@ -337,10 +348,11 @@ export class TransactionSession implements ProducerIdSource {
     )
   }
 
-  #recordFatal(error: unknown): void {
+  #handleCoordinatorError(error: unknown): void {
     if (!(error instanceof KafkaError)) return
     if (FATAL_ERRORS.has(error.errorName)) this.#fatalError ??= error
-    // The coordinator no longer knows the transactional id. The next transaction uses another producer id.
+    // The coordinator no longer maps the transactional id to this producer id, so the next transaction must request a
+    // new producer id.
     if (error.errorName === 'INVALID_PRODUCER_ID_MAPPING') {
       this.#identity = null
       this.#needsInit = true
@@ -349,7 +361,7 @@ export class TransactionSession implements ProducerIdSource {
   }
 }
 
-/** First TxnOffsetCommit version with the group member (KIP-447). */
-const FIRST_COMMIT_VERSION_WITH_MEMBER = 3
+/** First TxnOffsetCommit version with the member id and generation (KIP-447). */
+const FIRST_TXN_OFFSET_COMMIT_VERSION_WITH_MEMBER = 3
 /** First InitProducerId version with the current producer id and epoch (KIP-360). */
 const FIRST_INIT_VERSION_WITH_PRODUCER_ID = 3

@@ -1,4 +1,4 @@
-/** Tests the transactional producer with a whole cluster in this thread. */
+/** Tests the transactional producer against a complete cluster that runs in the test's own thread. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { systemClock } from '../../node/system-clock.ts'
@@ -8,7 +8,7 @@ import { type ConsumerRecord, KafkaClient } from '../index.ts'
 
 let cluster: ClusterFixture
 let client: KafkaClient
-let nextName = 0
+let topicCount = 0
 
 beforeAll(async () => {
   cluster = await ClusterFixture.start({ brokers: 2 })
@@ -24,10 +24,10 @@ afterAll(async () => {
   await cluster.stop()
 })
 
-async function createTopic(partitions = 2): Promise<string> {
-  nextName += 1
-  const name = `transactions-${nextName}`
-  await cluster.topic(name, { partitions })
+async function createTopic(partitionCount = 2): Promise<string> {
+  topicCount += 1
+  const name = `transactions-${topicCount}`
+  await cluster.topic(name, { partitions: partitionCount })
   return name
 }
 
@@ -41,49 +41,56 @@ const record = (topic: string, value: string, partition = 0) => ({
 const createProducer = (transactionalId: string, producerClient = client) =>
   producerClient.transactionalProducer({ transactionalId, lingerMs: 0 })
 
-/** Returns the committed values of a topic. Sends a record to each partition to find the end. */
-async function readCommittedValues(topic: string, partitions = 2): Promise<string[]> {
+/**
+ * Returns the committed values of a topic. First appends an `end` record to each partition, so that the consumer knows
+ * when to stop reading.
+ */
+async function readCommittedValues(topic: string, partitionCount = 2): Promise<string[]> {
   const producer = client.producer()
-  for (let partition = 0; partition < partitions; partition += 1)
+  for (let partition = 0; partition < partitionCount; partition += 1)
     await producer.send(record(topic, 'end', partition))
   await producer.close()
   const consumer = client.consumer({ isolation: 'readCommitted' })
   consumer.assign(
-    Array.from({ length: partitions }, (_, partition) => ({ topic, partition, offset: 'earliest' as const })),
+    Array.from({ length: partitionCount }, (_, partition) => ({
+      topic,
+      partition,
+      offset: 'earliest' as const,
+    })),
   )
   const records: ConsumerRecord[] = []
-  while (records.filter(({ value }) => String(value) === 'end').length < partitions)
+  while (records.filter(({ value }) => String(value) === 'end').length < partitionCount)
     records.push(...(await consumer.poll({ maxWaitMs: 1_000 })))
   await consumer.close()
   return records.map(({ value }) => String(value)).filter((value) => value !== 'end')
 }
 
-const errorName = (task: Promise<unknown>) =>
+const rejectionNameOf = (task: Promise<unknown>) =>
   task.then(
     () => 'none',
     (error: unknown) => (error instanceof KafkaError ? error.errorName : String(error)),
   )
 
 describe('a transactional producer', () => {
-  it('ends the open transaction of an earlier producer before it starts a new transaction', async () => {
+  it('aborts the open transaction of an earlier producer with the same transactional id on `init`', async () => {
     const topic = await createTopic()
-    const first = createProducer(`${topic}-id`)
-    await first.begin()
-    await first.send(record(topic, 'left'))
+    const oldProducer = createProducer(`${topic}-id`)
+    await oldProducer.begin()
+    await oldProducer.send(record(topic, 'left'))
     const group = { groupId: `${topic}-group`, member: null }
-    await first.sendOffsets([{ topic, partition: 0, offset: 7 }], group)
-    const second = createProducer(`${topic}-id`)
-    await second.init()
-    await second.init()
+    await oldProducer.sendOffsets([{ topic, partition: 0, offset: 7 }], group)
+    const newProducer = createProducer(`${topic}-id`)
+    await newProducer.init()
+    await newProducer.init()
     expect(await readCommittedValues(topic)).toEqual([])
-    expect(await errorName(first.commit())).toBe('PRODUCER_FENCED')
-    await second.begin()
-    await second.send(record(topic, 'kept'))
-    expect(await errorName(second.init())).toBe('none')
-    await second.commit()
+    expect(await rejectionNameOf(oldProducer.commit())).toBe('PRODUCER_FENCED')
+    await newProducer.begin()
+    await newProducer.send(record(topic, 'kept'))
+    expect(await rejectionNameOf(newProducer.init())).toBe('none')
+    await newProducer.commit()
     expect(await readCommittedValues(topic)).toEqual(['kept'])
-    await first.close()
-    await second.close()
+    await oldProducer.close()
+    await newProducer.close()
   })
 
   it('makes committed records visible and hides aborted records', async () => {
@@ -116,49 +123,49 @@ describe('a transactional producer', () => {
   it('commits the offsets of a group atomically with the transaction', async () => {
     const topic = await createTopic()
     const producer = createProducer(`${topic}-id`)
-    const position = async () => {
+    const fetchCommittedOffset = async () => {
       const [group] = await client.admin.listGroupOffsets([topic])
       return group?.partitions.find(({ partition }) => partition === 0)?.offset ?? null
     }
-    const store = (offset: number) =>
+    const sendOffset = (offset: number) =>
       producer.sendOffsets([{ topic, partition: 0, offset }], { groupId: topic, member: null })
     await producer.begin()
     await producer.send(record(topic, 'a', 1))
-    await store(3)
+    await sendOffset(3)
     await producer.commit()
     await producer.begin()
-    await store(9)
+    await sendOffset(9)
     await producer.abort()
-    await producer.begin() // waits until the transaction is aborted in all partitions
+    await producer.begin() // waits until the previous transaction is aborted in all partitions
     await producer.send(record(topic, 'b', 1))
     await producer.commit()
-    expect(await position()).toBe(3)
+    expect(await fetchCommittedOffset()).toBe(3)
     await producer.close()
   })
 
   it('is fenced permanently by another producer with the same transactional id', async () => {
     const topic = await createTopic()
-    const [first, second] = [createProducer(`${topic}-id`), createProducer(`${topic}-id`)]
-    await first.begin()
-    await first.send(record(topic, 'of the first'))
-    await second.begin()
-    await second.send(record(topic, 'of the second'))
-    await second.commit()
-    expect(await errorName(first.commit())).toBe('PRODUCER_FENCED')
-    expect(await errorName(first.begin())).toBe('PRODUCER_FENCED')
-    await Promise.all([first.close(), second.close()])
+    const [oldProducer, newProducer] = [createProducer(`${topic}-id`), createProducer(`${topic}-id`)]
+    await oldProducer.begin()
+    await oldProducer.send(record(topic, 'of the first'))
+    await newProducer.begin()
+    await newProducer.send(record(topic, 'of the second'))
+    await newProducer.commit()
+    expect(await rejectionNameOf(oldProducer.commit())).toBe('PRODUCER_FENCED')
+    expect(await rejectionNameOf(oldProducer.begin())).toBe('PRODUCER_FENCED')
+    await Promise.all([oldProducer.close(), newProducer.close()])
     expect(await readCommittedValues(topic)).toEqual(['of the second'])
   })
 
-  it('rejects commit after a record has failed, and starts a new transaction after an abort', async () => {
+  it('rejects `commit` after a record has failed, and starts a new transaction after an abort', async () => {
     const topic = await createTopic()
     const producer = createProducer(`${topic}-id`)
     await producer.begin()
     await producer.send(record(topic, 'good'))
     const largeRecord = { ...record(topic, ''), value: Buffer.alloc(2_000_000) }
-    expect(await errorName(producer.send(largeRecord))).toBe('MESSAGE_TOO_LARGE')
-    expect(await errorName(producer.send(record(topic, 'late')))).not.toBe('none')
-    expect(await errorName(producer.commit())).not.toBe('none')
+    expect(await rejectionNameOf(producer.send(largeRecord))).toBe('MESSAGE_TOO_LARGE')
+    expect(await rejectionNameOf(producer.send(record(topic, 'late')))).not.toBe('none')
+    expect(await rejectionNameOf(producer.commit())).not.toBe('none')
     await producer.abort()
     await producer.begin()
     await producer.send(record(topic, 'after'))
@@ -171,11 +178,11 @@ describe('a transactional producer', () => {
     const topic = await createTopic()
     const producer = createProducer(`${topic}-id`)
     await producer.begin()
-    const control = new AbortController()
-    const sending = producer.send(record(topic, 'cancelled'), { signal: control.signal })
-    control.abort(new KafkaError('REQUEST_TIMED_OUT', 'enough'))
-    expect(await errorName(sending)).toBe('REQUEST_TIMED_OUT')
-    expect(await errorName(producer.commit())).toBe('TRANSACTION_ABORTABLE')
+    const abortController = new AbortController()
+    const sendPromise = producer.send(record(topic, 'cancelled'), { signal: abortController.signal })
+    abortController.abort(new KafkaError('REQUEST_TIMED_OUT', 'enough'))
+    expect(await rejectionNameOf(sendPromise)).toBe('REQUEST_TIMED_OUT')
+    expect(await rejectionNameOf(producer.commit())).toBe('TRANSACTION_ABORTABLE')
     await producer.abort()
     await producer.close()
     expect(await readCommittedValues(topic)).toEqual([])
@@ -193,11 +200,11 @@ describe('a transactional producer', () => {
   it('rejects calls that are not allowed in the current state', async () => {
     const topic = await createTopic()
     const producer = createProducer(`${topic}-id`)
-    expect(await errorName(producer.send(record(topic, 'x')))).toBe('INVALID_TXN_STATE')
-    expect(await errorName(producer.commit())).toBe('INVALID_TXN_STATE')
-    expect(await errorName(producer.abort())).toBe('INVALID_TXN_STATE')
+    expect(await rejectionNameOf(producer.send(record(topic, 'x')))).toBe('INVALID_TXN_STATE')
+    expect(await rejectionNameOf(producer.commit())).toBe('INVALID_TXN_STATE')
+    expect(await rejectionNameOf(producer.abort())).toBe('INVALID_TXN_STATE')
     await producer.begin()
-    expect(await errorName(producer.begin())).toBe('INVALID_TXN_STATE')
+    expect(await rejectionNameOf(producer.begin())).toBe('INVALID_TXN_STATE')
     await producer.close()
     expect(() => createProducer('')).toThrow(KafkaError)
   })

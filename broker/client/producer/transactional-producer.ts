@@ -1,6 +1,7 @@
 /**
  * A producer that writes records and commits consumer offsets atomically. It uses a `KafkaProducer` to send records,
- * and a `TransactionSession` to communicate with the coordinator. It rejects calls in the wrong order.
+ * and a `TransactionSession` to communicate with the coordinator. Calls that are not allowed in the current transaction
+ * state are rejected.
  */
 import { assert } from '../../base/assert.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -29,28 +30,32 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   readonly #core: ClientCore
   readonly #session: TransactionSession
   readonly #producer: KafkaProducer
-  /** The operation that ends the transaction, or null. It stays set while the result of a commit is unknown. */
+  /** The commit or abort that is in progress, or null. It stays set while the result of a commit is unknown. */
   #pendingEnd: 'commit' | 'abort' | null = null
-  #isBusy = false
+  #isCallInProgress = false
 
   /** @throws KafkaError INVALID_REQUEST for an empty transactional id. */
-  constructor(core: ClientCore, options: TransactionalProducerOptions, onEnd: () => void) {
-    const { transactionalId, transactionTimeoutMs, ...rest } = options
+  constructor(core: ClientCore, options: TransactionalProducerOptions, onClose: () => void) {
+    const { transactionalId, transactionTimeoutMs, ...producerOptions } = options
     if (transactionalId === '') throw new KafkaError('INVALID_REQUEST', 'The transactional id is empty')
     this.#core = core
     this.#session = new TransactionSession(core, {
       transactionalId,
       timeoutMs: transactionTimeoutMs ?? DEFAULT_TRANSACTION_TIMEOUT_MS,
     })
-    this.#producer = new KafkaProducer(core, { ...rest, acks: -1, identity: this.#session }, onEnd)
+    this.#producer = new KafkaProducer(
+      core,
+      { ...producerOptions, acks: -1, identity: this.#session },
+      onClose,
+    )
   }
 
   init(options: CallOptions = {}): Promise<void> {
-    return this.#exclusive(() => this.#init(this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)))
+    return this.#runExclusively(() => this.#init(this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)))
   }
 
   begin(options: CallOptions = {}): Promise<void> {
-    return this.#exclusive(async () => {
+    return this.#runExclusively(async () => {
       if (this.#session.isOpen) throw new KafkaError('INVALID_TXN_STATE', 'A transaction is already open')
       const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
       await this.#init(scope)
@@ -64,12 +69,12 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     const { signal, ...sendOptions } = options
     if (signal?.aborted) return Promise.reject(signal.reason)
     // An accepted record is part of the transaction. If the caller cancels it, the whole transaction fails.
-    const result = this.#producer.send(record, sendOptions).catch((error: unknown) => {
+    const sendPromise = this.#producer.send(record, sendOptions).catch((error: unknown) => {
       this.#session.fail(asKafkaError(error))
       this.#producer.sendDueBatches()
       throw error
     })
-    if (signal === undefined) return result
+    if (signal === undefined) return sendPromise
     return new Promise((resolve, reject) => {
       const onAbort = () => {
         this.#session.fail(new KafkaError('TRANSACTION_ABORTABLE', 'Sending a record was cancelled'))
@@ -77,7 +82,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
         reject(signal.reason)
       }
       signal.addEventListener('abort', onAbort, { once: true })
-      result.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort))
+      sendPromise.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort))
     })
   }
 
@@ -86,7 +91,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     group: TransactionalGroup,
     options: CallOptions = {},
   ): Promise<void> {
-    return this.#exclusive(async () => {
+    return this.#runExclusively(async () => {
       const stateError = this.#stateError()
       if (stateError !== null) throw stateError
       if (offsets.length > 0) await this.#session.sendOffsets(offsets, group, this.#core.scope(options))
@@ -94,18 +99,18 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   }
 
   commit(options: CallOptions = {}): Promise<void> {
-    return this.#exclusive(async () => {
+    return this.#runExclusively(async () => {
       const stateError = this.#stateError('commit')
       if (stateError !== null) throw stateError
       const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
       await scope.race(this.#producer.flush(), 'Sending the records of the transaction')
       if (this.#session.failure !== null) throw this.#session.failure
-      await this.#end('commit', options)
+      await this.#endTransaction('commit', options)
     })
   }
 
   abort(options: CallOptions = {}): Promise<void> {
-    return this.#exclusive(async () => {
+    return this.#runExclusively(async () => {
       if (this.#pendingEnd === 'commit' && this.#session.isOpen) {
         throw new KafkaError(
           'INVALID_TXN_STATE',
@@ -116,7 +121,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
       this.#session.fail(new KafkaError('TRANSACTION_ABORTABLE', 'The transaction was aborted'))
       this.#producer.sendDueBatches()
       await this.#producer.flush() // waiting records fail; records in flight complete, fail or time out
-      await this.#end('abort', options)
+      await this.#endTransaction('abort', options)
     })
   }
 
@@ -136,12 +141,12 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     this.#producer.abort(reason)
   }
 
-  async #end(kind: 'commit' | 'abort', options: CallOptions): Promise<void> {
+  async #endTransaction(kind: 'commit' | 'abort', options: CallOptions): Promise<void> {
     this.#pendingEnd = kind
     const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
-    const restartsSequences = await this.#session.end(kind === 'commit', scope)
+    const hasNewEpoch = await this.#session.end(kind === 'commit', scope)
     this.#pendingEnd = null
-    if (restartsSequences) this.#producer.restartSequences()
+    if (hasNewEpoch) this.#producer.restartSequences()
   }
 
   /** Returns the error if a call is not allowed in the current state, otherwise null. */
@@ -150,23 +155,25 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     if (this.#session.failure !== null) return this.#session.failure
     if (!this.#session.isOpen) return new KafkaError('INVALID_TXN_STATE', 'No transaction is open')
     const isEnding = this.#pendingEnd !== null && this.#pendingEnd !== call
-    return isEnding ? new KafkaError('INVALID_TXN_STATE', 'The transaction is ending') : null
+    return isEnding
+      ? new KafkaError('INVALID_TXN_STATE', 'The transaction is being committed or aborted')
+      : null
   }
 
   async #init(scope: CallScope): Promise<void> {
     if (await this.#session.init(scope)) this.#producer.restartSequences()
   }
 
-  async #exclusive<T>(task: () => Promise<T>): Promise<T> {
-    if (this.#isBusy) {
-      throw new KafkaError('CONCURRENT_TRANSACTIONS', 'Another call of this producer is running')
+  async #runExclusively<T>(task: () => Promise<T>): Promise<T> {
+    if (this.#isCallInProgress) {
+      throw new KafkaError('CONCURRENT_TRANSACTIONS', 'Another call to this producer is still in progress')
     }
     if (this.#session.fatalError !== null) throw this.#session.fatalError
-    this.#isBusy = true
+    this.#isCallInProgress = true
     try {
       return await task()
     } finally {
-      this.#isBusy = false
+      this.#isCallInProgress = false
     }
   }
 }

@@ -13,7 +13,7 @@ const batch = (baseOffset: number, values: readonly string[], options: Partial<B
     ...options,
   })
 
-/** A transaction marker. The key contains the version 0 and the type: 0 abort, 1 commit. */
+/** Encodes a transaction marker. Its key contains the version (0) and the marker type (0 for abort, 1 for commit). */
 const marker = (baseOffset: number, producerId: number, type: 0 | 1) =>
   encodeBatch({
     baseOffset,
@@ -60,7 +60,7 @@ describe('reading fetched batches', () => {
     expect(batches.nextOffset).toBe(4)
   })
 
-  it('ends before the given offset, even in the middle of a batch', () => {
+  it('stops before `endOffset`, even in the middle of a batch', () => {
     const batches = new FetchedBatches(fetchedPartition([batch(0, ['a', 'b', 'c'])]), startAt(0))
     expect(readAll(batches, 2)).toEqual(['0=a', '1=b'])
     expect(batches.nextOffset).toBe(2)
@@ -71,8 +71,8 @@ describe('reading fetched batches', () => {
     const batches = new FetchedBatches(fetchedPartition([batch(0, ['a']), truncatedBatch]), startAt(0))
     expect(readAll(batches)).toEqual(['0=a'])
     expect(batches.nextOffset).toBe(1)
-    const incompleteOnly = new FetchedBatches(fetchedPartition([truncatedBatch]), startAt(1))
-    expect([incompleteOnly.isIncomplete, readAll(incompleteOnly)]).toEqual([true, []])
+    const truncatedFetch = new FetchedBatches(fetchedPartition([truncatedBatch]), startAt(1))
+    expect([truncatedFetch.isIncomplete, readAll(truncatedFetch)]).toEqual([true, []])
   })
 
   it('stops when the visitor returns false, and resumes at the next record', () => {
@@ -97,35 +97,35 @@ describe('reading fetched batches', () => {
     expect(offsets).toEqual([0, 1, 2])
   })
 
-  it('passes a record again when the visitor asks for it', () => {
+  it('visits the same record again if the visitor returns `again`', () => {
     const batches = new FetchedBatches(
       fetchedPartition([batch(0, ['a', 'b', 'c'], { compression: 'gzip' })]),
       startAt(0),
     )
-    const seen: string[] = []
+    const visitedValues: string[] = []
     let isReady = false
-    const read = () =>
+    const readBatches = () =>
       batches.read(Number.POSITIVE_INFINITY, (view) => {
-        seen.push(String(view.value()))
+        visitedValues.push(String(view.value()))
         return view.offset === 2 && !isReady ? 'again' : true
       })
-    expect([read(), batches.nextOffset, read(), batches.nextOffset]).toEqual([true, 2, true, 2])
+    expect([readBatches(), batches.nextOffset, readBatches(), batches.nextOffset]).toEqual([true, 2, true, 2])
     isReady = true
-    expect([read(), batches.nextOffset]).toEqual([false, 3])
-    expect(seen).toEqual(['a', 'b', 'c', 'c', 'c'])
+    expect([readBatches(), batches.nextOffset]).toEqual([false, 3])
+    expect(visitedValues).toEqual(['a', 'b', 'c', 'c', 'c'])
   })
 
-  it('continues after records that compaction removed from the end of a batch', () => {
-    const compacted = batch(0, ['a'])
-    compacted.writeInt32BE(9, 23) // last offset delta
-    const batches = new FetchedBatches(fetchedPartition([withChecksum(compacted)]), startAt(0))
+  it('advances past the last offset of a batch whose last records were removed by compaction', () => {
+    const compactedBatch = batch(0, ['a'])
+    compactedBatch.writeInt32BE(9, 23) // last offset delta
+    const batches = new FetchedBatches(fetchedPartition([withChecksum(compactedBatch)]), startAt(0))
     batches.read(Number.POSITIVE_INFINITY, () => false)
     expect(batches.nextOffset).toBe(10)
   })
 
-  it('skips transaction markers and, with readCommitted, records of aborted transactions', () => {
+  it('skips transaction markers and, with `readCommitted`, records of aborted transactions', () => {
     const transaction = { isTransactional: true, producerEpoch: 0 }
-    const parts = [
+    const encodedBatches = [
       batch(0, ['plain']),
       batch(1, ['aborted'], { ...transaction, producerId: 7 }),
       batch(2, ['committed'], { ...transaction, producerId: 8 }),
@@ -136,19 +136,19 @@ describe('reading fetched batches', () => {
     ]
     const abortedTransactions = [{ producerId: 7, firstOffset: 1 }]
     const committedBatches = new FetchedBatches(
-      fetchedPartition(parts, abortedTransactions),
+      fetchedPartition(encodedBatches, abortedTransactions),
       startAt(0, 'readCommitted'),
     )
     expect(readAll(committedBatches)).toEqual(['0=plain', '2=committed', '4=later'])
     expect(committedBatches.nextOffset).toBe(7)
-    const all = new FetchedBatches(fetchedPartition(parts), startAt(0))
-    expect(readAll(all)).toEqual(['0=plain', '1=aborted', '2=committed', '4=later'])
+    const readUncommittedBatches = new FetchedBatches(fetchedPartition(encodedBatches), startAt(0))
+    expect(readAll(readUncommittedBatches)).toEqual(['0=plain', '1=aborted', '2=committed', '4=later'])
   })
 
   it('throws for a batch with a wrong checksum until the caller skips the batch', () => {
-    const corrupt = batch(0, ['a', 'b'])
-    corrupt[corrupt.length - 1] = (corrupt.at(-1) ?? 0) ^ 1
-    const batches = new FetchedBatches(fetchedPartition([corrupt, batch(2, ['c'])]), startAt(0))
+    const corruptBatch = batch(0, ['a', 'b'])
+    corruptBatch[corruptBatch.length - 1] = (corruptBatch.at(-1) ?? 0) ^ 1
+    const batches = new FetchedBatches(fetchedPartition([corruptBatch, batch(2, ['c'])]), startAt(0))
     expect(() => readAll(batches)).toThrow(KafkaError)
     expect(() => readAll(batches)).toThrow('checksum')
     expect(batches.skipBatch()).toEqual({ offset: 0, lastOffset: 1, isPartlyReadable: false })

@@ -34,9 +34,9 @@ interface OpenBatch {
   readonly batch: BatchHeader
   readonly records: BatchRecords
   readonly isAborted: boolean
-  /** Offset after the last decoded record. */
+  /** The offset that follows the last decoded record. */
   decodedEndOffset: number
-  /** True if the visitor wants to receive the current record again. */
+  /** True if the visitor returned `'again'`, so the next `read` passes the current record to it again. */
   repeatsRecord: boolean
 }
 
@@ -45,7 +45,7 @@ export class FetchedBatches {
   readonly sizeBytes: number
   readonly #records: Buffer
   readonly #batches: readonly BatchHeader[]
-  readonly #abortedTransactions: AbortedTransactionFilter | null
+  readonly #abortedTransactionFilter: AbortedTransactionFilter | null
   readonly #markAbortedRecords: boolean
   #nextBatchIndex = 0
   #openBatch: OpenBatch | null = null
@@ -63,14 +63,14 @@ export class FetchedBatches {
   ) {
     this.#records = partition.records
     this.#batches = splitBatches(partition.records, 'tolerant')
-    this.#abortedTransactions =
+    this.#abortedTransactionFilter =
       options.isolation === 'readCommitted'
         ? new AbortedTransactionFilter(partition.abortedTransactions)
         : null
     this.#markAbortedRecords = options.markAbortedRecords ?? false
     this.#nextOffset = options.offset
-    const last = this.#batches.at(-1)
-    this.sizeBytes = last === undefined ? 0 : last.position + last.sizeBytes
+    const lastBatch = this.#batches.at(-1)
+    this.sizeBytes = lastBatch === undefined ? 0 : lastBatch.position + lastBatch.sizeBytes
   }
 
   /** Offset of the next record to read. */
@@ -78,10 +78,10 @@ export class FetchedBatches {
     return this.#nextOffset
   }
 
-  /** Offset after the last complete batch, which is the next offset to fetch. */
+  /** The next offset to fetch: the offset that follows the last complete batch. */
   get endOffset(): number {
-    const last = this.#batches.at(-1)
-    return last === undefined ? this.#nextOffset : Math.max(this.#nextOffset, last.lastOffset + 1)
+    const lastBatch = this.#batches.at(-1)
+    return lastBatch === undefined ? this.#nextOffset : Math.max(this.#nextOffset, lastBatch.lastOffset + 1)
   }
 
   /** True if the response contained only an incomplete batch. */
@@ -90,9 +90,9 @@ export class FetchedBatches {
   }
 
   /**
-   * Passes records below `endOffset` to `visit` until it returns false. Skips complete batches that `filter`
-   * rejects. @returns false when all batches have been read. @throws KafkaError CORRUPT_MESSAGE for a batch
-   * that cannot be decoded. `nextOffset` is then the first unreadable offset; `skipBatch` continues after the
+   * Passes records below `endOffset` to `visit` until it returns false. If `filter` returns false for a batch, the
+   * whole batch is skipped. Returns false when all batches have been read. @throws KafkaError CORRUPT_MESSAGE for a
+   * batch that cannot be decoded. `nextOffset` is then the first unreadable offset; `skipBatch` continues after the
    * batch.
    */
   read(endOffset: number, visit: RecordVisitor, filter?: BatchFilter): boolean {
@@ -130,7 +130,7 @@ export class FetchedBatches {
           return true
         }
         if (visitResult) continue
-        if (records.remaining === 0) this.#finishBatch(batch)
+        if (records.remainingCount === 0) this.#finishBatch(batch)
         return true
       }
       this.#finishBatch(batch)
@@ -156,7 +156,7 @@ export class FetchedBatches {
       if (!isCrcValid(this.#records, batch)) {
         throw new KafkaError('CORRUPT_MESSAGE', 'the checksum of the batch does not match')
       }
-      const isAborted = this.#abortedTransactions?.isAborted(this.#records, batch) ?? false
+      const isAborted = this.#abortedTransactionFilter?.isAborted(this.#records, batch) ?? false
       if (
         (!isAborted || this.#markAbortedRecords) &&
         !batch.isControl &&
@@ -171,7 +171,10 @@ export class FetchedBatches {
     }
   }
 
-  /** Advances to `lastOffset + 1`. After compaction, this can be higher than the offset after the last record. */
+  /**
+   * Advances to `lastOffset + 1`. This skips the offsets of any records that compaction removed from the end of the
+   * batch.
+   */
   #finishBatch(batch: BatchHeader): void {
     this.#openBatch = null
     this.#nextOffset = Math.max(this.#nextOffset, batch.lastOffset + 1)

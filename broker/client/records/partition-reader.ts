@@ -21,15 +21,18 @@ export class PartitionReader implements TopicPartition {
   topicId: string | null = null
   /** While true, the partition is not fetched. Buffered records can still be read. */
   isPaused = false
-  /** The record reader sets this while it fetches the partition. */
+  /** True while a fetch for this partition is in flight. Set by `RecordReader`. */
   isFetching = false
-  /** Earliest time of the next fetch after a failure, in monotonic time. Set by the record reader. */
+  /** Earliest time of the next fetch after a failure, in monotonic time. Set by `RecordReader`. */
   notBeforeMs = 0
   /** Monotonic time when the fetches started to fail. Null if the last fetch succeeded. */
   failingSinceMs: number | null = null
-  /** True once the reader has reached the last stable offset and more records follow. Only set with `markAbortedRecords`. */
+  /**
+   * True once the reader has reached the last stable offset while the high watermark is higher. Only set if the
+   * `RecordReader` option `markAbortedRecords` is enabled.
+   */
   isBeyondStableOffset = false
-  /** Increases with every `seek`. Responses to earlier fetches are ignored. */
+  /** Increases with every `seek`, so that responses to fetches that were sent before the seek can be ignored. */
   seekCount = 0
   /** The latest high watermark, or last stable offset with `readCommitted`. Null before the first fetch. */
   logEndOffset: number | null = null
@@ -53,7 +56,7 @@ export class PartitionReader implements TopicPartition {
     return this.#endOffset
   }
 
-  /** True if the reader has reached the end of the range. */
+  /** True if the reader has reached `endOffset`. */
   get isAtEnd(): boolean {
     return this.#offset >= this.#endOffset
   }
@@ -71,7 +74,7 @@ export class PartitionReader implements TopicPartition {
     return offset < this.#endOffset ? offset : null
   }
 
-  /** Continues at another position. Drops the buffered batches. */
+  /** Moves the read position, and discards the buffered batches. */
   seek(position: ReadPosition): void {
     this.#offset = position.offset
     this.#endOffset = position.endOffset ?? Number.POSITIVE_INFINITY
@@ -81,34 +84,36 @@ export class PartitionReader implements TopicPartition {
     this.notBeforeMs = 0
   }
 
-  /** Like `seek`, but continues in a new topic with the same name. */
+  /**
+   * Like `seek`, but also clears the topic id. Use it after the topic was deleted and re-created with the same name.
+   */
   seekInRecreatedTopic(position: ReadPosition): void {
     this.topicId = null
     this.seek(position)
   }
 
   /** Adds the batches that were fetched at `fetchOffset`. */
-  add(batches: FetchedBatches): void {
+  addFetchedBatches(batches: FetchedBatches): void {
     this.#bufferedResponses.push(batches)
   }
 
   /**
    * Passes buffered records to `visit` until it returns false or no records are left. Also returns after each batch
    * that `filter` rejects, so that the caller can check its deadline. @throws KafkaError CORRUPT_MESSAGE for a batch
-   * that cannot be decoded. `skipBatch` continues after it.
+   * that cannot be decoded. Call `skipBatch` to continue after that batch.
    */
   read(visit: RecordVisitor, filter?: BatchFilter): void {
     for (;;) {
-      const [first] = this.#bufferedResponses
-      if (first === undefined || this.isAtEnd) break
+      const [oldestResponse] = this.#bufferedResponses
+      if (oldestResponse === undefined || this.isAtEnd) break
       const { seekCount } = this
       try {
-        const isStopped = first.read(this.#endOffset, visit, filter)
+        const hasStoppedEarly = oldestResponse.read(this.#endOffset, visit, filter)
         if (seekCount !== this.seekCount) return
-        if (isStopped) break
+        if (hasStoppedEarly) break
         this.#bufferedResponses.shift()
       } finally {
-        if (seekCount === this.seekCount) this.#offset = Math.min(first.nextOffset, this.#endOffset)
+        if (seekCount === this.seekCount) this.#offset = Math.min(oldestResponse.nextOffset, this.#endOffset)
       }
     }
     if (this.isAtEnd) this.#bufferedResponses = []
@@ -116,10 +121,10 @@ export class PartitionReader implements TopicPartition {
 
   /** Skips the batch that `read` could not decode. */
   skipBatch(): UnreadableBatch | null {
-    const [first] = this.#bufferedResponses
-    if (first === undefined) return null
-    const skippedBatch = first.skipBatch()
-    this.#offset = Math.min(first.nextOffset, this.#endOffset)
+    const [oldestResponse] = this.#bufferedResponses
+    if (oldestResponse === undefined) return null
+    const skippedBatch = oldestResponse.skipBatch()
+    this.#offset = Math.min(oldestResponse.nextOffset, this.#endOffset)
     return skippedBatch
   }
 }

@@ -31,8 +31,8 @@ export interface RangePlan {
 
 /**
  * Finds the offsets from `start` to `end` for each partition. An offset outside the log is replaced by the
- * nearest offset in the log. A timestamp after the last record selects the end. Partitions that fail are in
- * `unreadable`.
+ * nearest offset in the log. A timestamp after the last record resolves to the log end offset. Partitions whose offsets
+ * cannot be listed are returned in `unreadable`.
  */
 export async function planRanges(
   source: Pick<RecordSource, 'admin'>,
@@ -47,16 +47,16 @@ export async function planRanges(
 ): Promise<RangePlan> {
   const { topic, partitions, start, end, isolation } = query
   const partitionsWithLeader = partitions.filter(({ leaderId }) => leaderId >= 0)
-  const offsetsAt = (timestampMs: Int64) =>
+  const listOffsetsAt = (timestampMs: Int64) =>
     source.admin.listOffsets(
       partitionsWithLeader.map(({ partition }) => ({ topic, partition, timestampMs })),
       { ...options, isolation },
     )
   const lookUpTimestamp = (position: RangeStart) =>
-    position.type === 'timestamp' ? offsetsAt(position.timestampMs) : null
-  const [starts, ends, startsByTimestamp, endsByTimestamp] = await Promise.all([
-    offsetsAt(EARLIEST_TIMESTAMP),
-    offsetsAt(LATEST_TIMESTAMP),
+    position.type === 'timestamp' ? listOffsetsAt(position.timestampMs) : null
+  const [logStartResults, logEndResults, startsByTimestamp, endsByTimestamp] = await Promise.all([
+    listOffsetsAt(EARLIEST_TIMESTAMP),
+    listOffsetsAt(LATEST_TIMESTAMP),
     lookUpTimestamp(start),
     lookUpTimestamp(end),
   ])
@@ -66,40 +66,40 @@ export async function planRanges(
   const ranges: OffsetRange[] = []
   for (const [index, { partition }] of partitionsWithLeader.entries()) {
     const results = [
-      starts[index],
-      ends[index],
-      ...[startsByTimestamp, endsByTimestamp].flatMap((rows) => rows?.[index] ?? []),
+      logStartResults[index],
+      logEndResults[index],
+      ...[startsByTimestamp, endsByTimestamp].flatMap((timestampResults) => timestampResults?.[index] ?? []),
     ]
     const failure = results.find((result) => result === undefined || result.error !== null)
-    const log = { first: starts[index]?.offset ?? -1, end: ends[index]?.offset ?? -1 }
-    if (failure !== undefined || log.first < 0 || log.end < 0) {
+    const logBounds = { first: logStartResults[index]?.offset ?? -1, end: logEndResults[index]?.offset ?? -1 }
+    if (failure !== undefined || logBounds.first < 0 || logBounds.end < 0) {
       unreadablePartitions.push({
         partition,
         reason: failure?.error?.message ?? 'The leader did not respond.',
       })
       continue
     }
-    const from = offsetOf(start, log, startsByTimestamp?.[index]?.offset)
-    const to = offsetOf(end, log, endsByTimestamp?.[index]?.offset)
+    const from = resolveOffset(start, logBounds, startsByTimestamp?.[index]?.offset)
+    const to = resolveOffset(end, logBounds, endsByTimestamp?.[index]?.offset)
     ranges.push({ partition, from, to: Math.max(from, to) })
   }
   return { ranges, unreadable: unreadablePartitions }
 }
 
 /** @param foundOffset the offset found for a timestamp; -1 when all records are older. */
-function offsetOf(
+function resolveOffset(
   position: RangeStart,
-  log: { readonly first: number; readonly end: number },
+  logBounds: { readonly first: number; readonly end: number },
   foundOffset = -1,
 ): number {
   switch (position.type) {
     case 'earliest':
-      return log.first
+      return logBounds.first
     case 'latest':
-      return log.end
+      return logBounds.end
     case 'offset':
-      return Math.min(Math.max(position.offset, log.first), log.end)
+      return Math.min(Math.max(position.offset, logBounds.first), logBounds.end)
     case 'timestamp':
-      return foundOffset < 0 ? log.end : foundOffset
+      return foundOffset < 0 ? logBounds.end : foundOffset
   }
 }

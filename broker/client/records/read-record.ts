@@ -9,10 +9,10 @@ import { RecordReader, type RecordReaderOptions, type RecordSource } from './rec
 const DEFAULT_TIMEOUT_MS = 10_000
 const FETCH_WAIT_MS = 500
 /**
- * Maximum time to wait if the partition ends before the offset. The high watermark of a new leader can be too low for
- * a short time. If the partition still ends before the offset, the record does not exist.
+ * Maximum time to wait if the requested offset is beyond the end of the partition. Waiting is necessary because the
+ * high watermark of a new leader can lag for a short time. After this time, the record is considered not to exist.
  */
-const CATCH_UP_MS = 1_000
+const HIGH_WATERMARK_WAIT_MS = 1_000
 
 /** Topic, partition and offset of a record. */
 export interface RecordAddress extends TopicPartition {
@@ -30,7 +30,7 @@ export interface FoundRecord {
 
 /**
  * Reads the record at an offset, including records of open and aborted transactions. Returns null if the record was
- * removed by compaction, is a control record or does not exist yet. Continues with the new leader after an election.
+ * removed by compaction, is a control record or does not exist yet. If the leader changes, retries with the new leader.
  * Rejects with OFFSET_OUT_OF_RANGE, TopicReplacedError or the KafkaError of the last attempt.
  */
 export async function readRecord(
@@ -39,7 +39,7 @@ export async function readRecord(
   options: CallOptions & Pick<RecordReaderOptions, 'runtime'>,
 ): Promise<FoundRecord | null> {
   const { runtime, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = options
-  const changes = new ChangeNotifier()
+  const changeNotifier = new ChangeNotifier()
   let failure: KafkaError | null = null
   let isBeyondEnd = false
   const reader = new RecordReader(source, {
@@ -49,25 +49,25 @@ export async function readRecord(
     fetchTimeoutMs: timeoutMs,
     maxFailureMs: timeoutMs,
     outOfRange: 'report',
-    onChange: () => changes.notify(),
+    onChange: () => changeNotifier.notify(),
     onFailure: (_partition, { error, failingForMs, isPermanent }) => {
-      if (error.errorName === 'OFFSET_NOT_AVAILABLE') isBeyondEnd = failingForMs >= CATCH_UP_MS
+      if (error.errorName === 'OFFSET_NOT_AVAILABLE') isBeyondEnd = failingForMs >= HIGH_WATERMARK_WAIT_MS
       else if (isPermanent) failure = error
     },
   })
-  const partition = reader.open(address, { offset: address.offset, endOffset: address.offset + 1 })
-  partition.topicId = address.topicId
+  const partitionReader = reader.open(address, { offset: address.offset, endOffset: address.offset + 1 })
+  partitionReader.topicId = address.topicId
   let foundRecord: FoundRecord | null = null
   try {
-    while (foundRecord === null && !partition.isAtEnd) {
+    while (foundRecord === null && !partitionReader.isAtEnd) {
       reader.sendFetches()
-      partition.read((record, batch) => {
-        foundRecord = { record, batch, topicId: partition.topicId }
+      partitionReader.read((record, batch) => {
+        foundRecord = { record, batch, topicId: partitionReader.topicId }
         return false
       })
-      if (foundRecord !== null || partition.isAtEnd || isBeyondEnd) break
+      if (foundRecord !== null || partitionReader.isAtEnd || isBeyondEnd) break
       if (failure !== null) throw failure
-      await changes.wait(runtime.clock, timeoutMs, signal)
+      await changeNotifier.wait(runtime.clock, timeoutMs, signal)
     }
     return foundRecord
   } finally {

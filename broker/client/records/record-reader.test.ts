@@ -1,4 +1,7 @@
-/** Tests the record reader with a scripted cluster: new leaders, recreated topics, and slow readers. */
+/**
+ * Tests the record reader against a fake cluster. Covers leader changes, re-created topics, and callers that read
+ * slowly.
+ */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { delay, ManualClock } from '../../base/clock.ts'
@@ -19,15 +22,15 @@ import {
 class ScriptedCluster implements RecordSource {
   topicId = 'id-1'
   leaders = [1]
-  /** End of the log of each partition. Each batch has one record. */
+  /** The log end offset of each partition. Each batch has one record. */
   endOffsets = [10]
-  /** First offset of every partition. */
+  /** The log start offset, which is the same for all partitions. */
   logStartOffset = 0
   readonly clock = new ManualClock()
   readonly fetches: FetchQuery[] = []
   metadataRequestCount = 0
   /** Number of initial fetches that are throttled and get an empty response. */
-  throttledCount = 0
+  throttledFetchCount = 0
 
   readonly admin: RecordSource['admin'] = {
     listOffsets: async (queries) =>
@@ -58,7 +61,7 @@ class ScriptedCluster implements RecordSource {
 
   async fetchBatches(query: CallOptions & FetchQuery): Promise<FetchedPartition[]> {
     this.fetches.push(query)
-    if (this.fetches.length <= this.throttledCount) return []
+    if (this.fetches.length <= this.throttledFetchCount) return []
     const isAtEnd = query.partitions.every(
       ({ partition, fetchOffset }) => fetchOffset >= (this.endOffsets[partition] ?? 0),
     )
@@ -83,12 +86,12 @@ class ScriptedCluster implements RecordSource {
 
   #errorFor(
     broker: number,
-    requested: { partition: number; topicId: string | null | undefined; fetchOffset: number },
+    fetchPartition: { partition: number; topicId: string | null | undefined; fetchOffset: number },
   ): KafkaError | null {
-    if (typeof requested.topicId === 'string' && requested.topicId !== this.topicId)
+    if (typeof fetchPartition.topicId === 'string' && fetchPartition.topicId !== this.topicId)
       return new KafkaError('UNKNOWN_TOPIC_ID')
-    if (requested.fetchOffset < this.logStartOffset) return new KafkaError('OFFSET_OUT_OF_RANGE')
-    return this.leaders[requested.partition] === broker ? null : new KafkaError('NOT_LEADER_OR_FOLLOWER')
+    if (fetchPartition.fetchOffset < this.logStartOffset) return new KafkaError('OFFSET_OUT_OF_RANGE')
+    return this.leaders[fetchPartition.partition] === broker ? null : new KafkaError('NOT_LEADER_OR_FOLLOWER')
   }
 }
 
@@ -123,7 +126,7 @@ function createReader(cluster: ScriptedCluster, options: Partial<RecordReaderOpt
 }
 
 describe('a record reader', () => {
-  it('reads a range and sends no fetch after the end of the range', async () => {
+  it('reads an offset range and does not fetch beyond its end', async () => {
     const cluster = new ScriptedCluster()
     const { reader, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 3, endOffset: 6 })
@@ -134,13 +137,13 @@ describe('a record reader', () => {
 
   it('continues after throttled fetches', async () => {
     const cluster = new ScriptedCluster()
-    cluster.throttledCount = 2
+    cluster.throttledFetchCount = 2
     const { reader, readValues, failures } = createReader(cluster)
     expect(await readValues(reader.open({ topic: 't', partition: 0 }, { offset: 0 }), 1)).toEqual(['id-1:0'])
     expect(failures).toEqual([])
   })
 
-  it('buffers at most two responses per partition if the caller does not read', async () => {
+  it('buffers at most two fetch responses per partition if the caller does not read', async () => {
     const cluster = new ScriptedCluster()
     const { reader, clock } = createReader(cluster)
     reader.open({ topic: 't', partition: 0 }, { offset: 0 })
@@ -183,7 +186,7 @@ describe('a record reader', () => {
     expect(await readValues(partition, 9)).toEqual(['id-1:7', 'id-1:8'])
   })
 
-  it('reports an error if the log ends before the end of the range', async () => {
+  it('reports an error if the log end offset is below the requested end offset', async () => {
     const cluster = new ScriptedCluster()
     const { reader, failures, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 9, endOffset: 12 })
@@ -193,10 +196,10 @@ describe('a record reader', () => {
 
   it('reports new partitions after a periodic metadata request', async () => {
     const cluster = new ScriptedCluster()
-    const counts: number[] = []
+    const partitionCounts: number[] = []
     const { reader, clock } = createReader(cluster, {
       refreshIntervalMs: 1_000,
-      onTopicMetadata: ({ partitions }) => counts.push(partitions.length),
+      onTopicMetadata: ({ partitions }) => partitionCounts.push(partitions.length),
     })
     reader.open({ topic: 't', partition: 0 }, { offset: 10 })
     reader.sendFetches()
@@ -206,12 +209,12 @@ describe('a record reader', () => {
       clock.advance(100)
       await nextTurn()
     }
-    expect(counts[0]).toBe(1)
-    expect(counts.at(-1)).toBe(2)
-    expect(counts.length).toBeLessThan(5)
+    expect(partitionCounts[0]).toBe(1)
+    expect(partitionCounts.at(-1)).toBe(2)
+    expect(partitionCounts.length).toBeLessThan(5)
   })
 
-  it('pauses between failed attempts and reports the time since the first failure', async () => {
+  it('backs off between failed attempts and reports the time since the first failure', async () => {
     const cluster = new ScriptedCluster()
     cluster.leaders = [-1]
     const failingForMs: number[] = []

@@ -2,8 +2,9 @@
  * Reads records of partitions from their leaders. The consumer, the message browser and the inspector use this class.
  *
  * There is at most one fetch per leader in flight. After an election, the reader continues at the new leader. If a
- * topic is deleted and re-created, the reader does not continue in the new topic. It retries failed fetches. The caller
- * must call `sendFetches` after each `onChange`, to send the fetches that are due.
+ * topic is deleted and re-created, the reader reports `TopicReplacedError` instead of reading the new topic. Failed
+ * fetches are retried. The reader does not start fetches by itself: the caller must call `sendFetches` after each
+ * `onChange` callback.
  */
 import type { CancelTimer, Clock } from '../../base/clock.ts'
 import type { Random } from '../../base/random.ts'
@@ -26,9 +27,9 @@ import { partitionKey } from '../send-items.ts'
 import { FetchedBatches } from './fetched-batches.ts'
 import { PartitionReader, type ReadPosition } from './partition-reader.ts'
 
-/** Maximum size of a response. A single larger batch is returned completely. */
+/** Maximum size of a response. If the first batch is larger, the broker still returns the whole batch. */
 const MAX_FETCH_BYTES = 16 * MIB
-/** Minimum and maximum size of the records of one partition in a response. */
+/** Lower and upper bound for the `partitionMaxBytes` field of a Fetch request. */
 const MIN_PARTITION_BYTES = 64 * 1024
 const MAX_PARTITION_BYTES = MIB
 /**
@@ -46,7 +47,10 @@ const OUT_OF_RANGE_PAUSE_MS = 20
 /** Pause after a throttled fetch. The broker delays the next fetch for the rest of the throttle time. */
 const THROTTLED_PAUSE_MS = 50
 
-/** A missing topic counts as a permanent failure after `maxFailureMs / MISSING_TOPIC_DIVISOR`. */
+/**
+ * Shortens the retry period for a topic that does not exist: the failure becomes permanent after `maxFailureMs` divided
+ * by this value.
+ */
 const MISSING_TOPIC_DIVISOR = 4
 
 /** The functions of the Kafka client that a reader needs. */
@@ -71,8 +75,9 @@ export interface RecordReaderOptions {
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly isolation: Isolation
   /**
-   * With `readUncommitted`, flags the records of aborted transactions. Brokers list these transactions only for
-   * `readCommitted`, so the reader uses `readCommitted` up to the last stable offset.
+   * If true, and the isolation level is `readUncommitted`, records of aborted transactions are flagged with
+   * `isAborted`. Brokers list these transactions only for `readCommitted`, so the reader uses `readCommitted` up to the
+   * last stable offset.
    */
   readonly markAbortedRecords?: boolean
   /** Maximum time that the leader waits for records. */
@@ -82,19 +87,22 @@ export interface RecordReaderOptions {
   /** If all fetches of a partition fail for this time, the failure is permanent. Default: unlimited. */
   readonly maxFailureMs?: number
   /**
-   * The behaviour if the log does not contain the offset, for example because retention deleted the records:
-   * `continue` at the nearest offset, or `report` the failure OFFSET_OUT_OF_RANGE to the listener.
+   * What to do if the fetch offset is out of range, for example because retention deleted the records. With `continue`,
+   * the reader seeks to the nearest valid offset. With `report`, it passes OFFSET_OUT_OF_RANGE to `onFailure`.
    */
   readonly outOfRange: 'continue' | 'report'
-  /** Called when records have arrived or a fetch is due. The listener must call `sendFetches`, and then read. */
+  /**
+   * Called when records have arrived or a fetch is due. The callback must call `sendFetches`, and then read the
+   * buffered records.
+   */
   readonly onChange: () => void
   /**
-   * Called when a fetch has failed. The reader retries after a pause. The listener can seek, pause or remove the
-   * partition.
+   * Called when a fetch has failed. The reader retries after a pause. The callback can seek to another offset, pause
+   * the partition, or remove it.
    */
   readonly onFailure: (partition: PartitionReader, failure: ReadFailure) => void
   /**
-   * Interval of metadata requests that find new partitions and recreated topics. By default, the reader
+   * How often to refresh the metadata in order to detect new partitions and re-created topics. By default, the reader
    * requests metadata only after failures.
    */
   readonly refreshIntervalMs?: number
@@ -102,7 +110,10 @@ export interface RecordReaderOptions {
   readonly onTopicMetadata?: (topic: TopicMetadata) => void
 }
 
-/** The topic was deleted, and another topic with the same name exists. Seek to read the new topic. */
+/**
+ * The topic was deleted, and another topic with the same name exists. Call `seekInRecreatedTopic` to read the new
+ * topic.
+ */
 export class TopicReplacedError extends KafkaError {
   constructor(topic: string) {
     super('UNKNOWN_TOPIC_ID', `Topic ${topic} was deleted and created again`)
@@ -121,11 +132,11 @@ export class RecordReader {
   readonly #options: RecordReaderOptions
   readonly #partitions = new Set<PartitionReader>()
   readonly #topics = new Map<string, TopicMetadata>()
-  readonly #busyLeaders = new Set<number>()
+  readonly #leadersWithFetchInFlight = new Set<number>()
   readonly #maxBytesByPartition = new WeakMap<PartitionReader, number>()
   readonly #closeController = new AbortController()
-  #isRefreshing = false
-  #needsRefresh = false
+  #isRefreshingMetadata = false
+  #needsMetadataRefresh = false
   #refreshedAtMs = Number.POSITIVE_INFINITY
   #failedFetchCount = 0
   #rotationCount = 0
@@ -143,12 +154,15 @@ export class RecordReader {
     return reader
   }
 
-  /** Removes a partition. Ignores the response to a pending fetch. */
+  /** Removes a partition. If a fetch for the partition is in flight, its response is ignored. */
   remove(partition: PartitionReader): void {
     this.#partitions.delete(partition)
   }
 
-  /** Drops buffered batches that cannot be read. Fetches them again after a pause. */
+  /**
+   * Discards the partition's buffered batches, and fetches them again after a backoff. Call it if a batch cannot be
+   * decoded.
+   */
   refetch(partition: PartitionReader): void {
     const { clock, random } = this.#options.runtime
     partition.seek(partition)
@@ -167,7 +181,7 @@ export class RecordReader {
     if (this.#closeController.signal.aborted) return
     const { runtime, refreshIntervalMs } = this.#options
     const nowMs = runtime.clock.monotonicMs()
-    const byLeader = new Map<number, PartitionReader[]>()
+    const partitionsByLeader = new Map<number, PartitionReader[]>()
     let nextRetryAtMs = Number.POSITIVE_INFINITY
     for (const partition of this.#partitions) {
       if (partition.fetchOffset === null) continue
@@ -176,26 +190,27 @@ export class RecordReader {
         continue
       }
       const leader = this.#leaderOf(partition)
-      if (leader === null) this.#needsRefresh = true
-      else if (!this.#busyLeaders.has(leader)) {
-        const group = byLeader.get(leader)
-        if (group === undefined) byLeader.set(leader, [partition])
-        else group.push(partition)
+      if (leader === null) this.#needsMetadataRefresh = true
+      else if (!this.#leadersWithFetchInFlight.has(leader)) {
+        const leaderPartitions = partitionsByLeader.get(leader)
+        if (leaderPartitions === undefined) partitionsByLeader.set(leader, [partition])
+        else leaderPartitions.push(partition)
       }
     }
     if (nowMs >= this.#refreshedAtMs + (refreshIntervalMs ?? Number.POSITIVE_INFINITY))
-      this.#needsRefresh = true
-    if (this.#needsRefresh) this.#refreshMetadata()
+      this.#needsMetadataRefresh = true
+    if (this.#needsMetadataRefresh) this.#refreshMetadata()
     this.#scheduleWakeUp(nextRetryAtMs)
-    for (const [leader, partitions] of byLeader) void this.#fetch(leader, this.#rotate(partitions))
+    for (const [leader, partitions] of partitionsByLeader)
+      void this.#fetch(leader, this.#selectPartitionsForFetch(partitions))
     this.#rotationCount += 1
   }
 
   /**
-   * Starts with a different partition each time, because the broker omits the last partitions when a response reaches
-   * its size limit.
+   * Selects the partitions for one fetch. Rotates their order between fetches, because the broker omits the last
+   * partitions when a response reaches its size limit.
    */
-  #rotate(partitions: readonly PartitionReader[]): readonly PartitionReader[] {
+  #selectPartitionsForFetch(partitions: readonly PartitionReader[]): readonly PartitionReader[] {
     const start = (this.#rotationCount * MAX_PARTITIONS_PER_FETCH) % partitions.length
     const rotatedPartitions = [...partitions.slice(start), ...partitions.slice(0, start)]
     // A fetch has one isolation level for all partitions.
@@ -211,7 +226,7 @@ export class RecordReader {
     return markAbortedRecords === true && !isBeyondStableOffset ? 'readCommitted' : isolation
   }
 
-  /** Returns null if the leader is unknown. */
+  /** Returns the broker id of the partition's leader, or null if it is unknown. */
   #leaderOf({ topic, partition }: PartitionReader): number | null {
     const leaderId = this.#topics.get(topic)?.partitions[partition]?.leaderId ?? -1
     return leaderId < 0 ? null : leaderId
@@ -219,8 +234,9 @@ export class RecordReader {
 
   async #fetch(leader: number, partitions: readonly PartitionReader[]): Promise<void> {
     const { maxWaitMs, fetchTimeoutMs, runtime } = this.#options
-    const [first] = partitions
-    const isolation = first === undefined ? this.#options.isolation : this.#isolationOf(first)
+    const [firstPartition] = partitions
+    const isolation =
+      firstPartition === undefined ? this.#options.isolation : this.#isolationOf(firstPartition)
     const sentAtMs = runtime.clock.monotonicMs()
     const fetches = partitions.map(
       (partition): SentFetch => ({
@@ -230,8 +246,8 @@ export class RecordReader {
       }),
     )
     const equalShareBytes = Math.floor(MAX_FETCH_BYTES / partitions.length)
-    const partitionBytes = Math.min(MAX_PARTITION_BYTES, Math.max(MIN_PARTITION_BYTES, equalShareBytes))
-    this.#busyLeaders.add(leader)
+    const partitionMaxBytes = Math.min(MAX_PARTITION_BYTES, Math.max(MIN_PARTITION_BYTES, equalShareBytes))
+    this.#leadersWithFetchInFlight.add(leader)
     for (const partition of partitions) {
       partition.isFetching = true
       partition.topicId ??= this.#topics.get(partition.topic)?.topicId ?? null
@@ -248,7 +264,7 @@ export class RecordReader {
           topicId: partition.topicId,
           partition: partition.partition,
           fetchOffset: offset,
-          maxBytes: this.#maxBytesByPartition.get(partition) ?? partitionBytes,
+          maxBytes: this.#maxBytesByPartition.get(partition) ?? partitionMaxBytes,
           leaderEpoch: this.#topics.get(partition.topic)?.partitions[partition.partition]?.leaderEpoch ?? -1,
         })),
         signal: this.#closeController.signal,
@@ -260,10 +276,10 @@ export class RecordReader {
       if (this.#closeController.signal.aborted) return
       if (!(error instanceof KafkaError)) throw error
       this.#failedFetchCount += 1
-      this.#needsRefresh = true
+      this.#needsMetadataRefresh = true
       for (const fetch of fetches) this.#failFetch(fetch, { error, sentAtMs })
     } finally {
-      this.#busyLeaders.delete(leader)
+      this.#leadersWithFetchInFlight.delete(leader)
       for (const partition of partitions) partition.isFetching = false
       if (!this.#closeController.signal.aborted) this.#options.onChange()
     }
@@ -289,12 +305,12 @@ export class RecordReader {
         )
         this.#failFetch(fetch, { error, sentAtMs })
       } else if (response.error !== null) {
-        if (isKafkaError(response.error, LEADERSHIP_ERRORS)) this.#needsRefresh = true
+        if (isKafkaError(response.error, LEADERSHIP_ERRORS)) this.#needsMetadataRefresh = true
         const isOutOfRange = response.error.errorName === 'OFFSET_OUT_OF_RANGE'
         if (isOutOfRange && this.#options.outOfRange === 'continue')
           void this.#seekToNearestOffset(fetch, sentAtMs)
         else this.#failFetch(fetch, { error: response.error, sentAtMs })
-      } else if (fetch === fetches[0] && this.#endsTooEarly(fetch, response)) {
+      } else if (fetch === fetches[0] && this.#isLogShorterThanRange(fetch, response)) {
         const message = `The partition ends before offset ${fetch.offset}`
         this.#failFetch(fetch, { error: new KafkaError('OFFSET_NOT_AVAILABLE', message), sentAtMs })
       } else this.#bufferResponse(fetch, response, sentAtMs)
@@ -303,9 +319,10 @@ export class RecordReader {
 
   /**
    * True if the log ends before the requested end offset, because it was truncated or the new leader has not caught up.
-   * Call it only for the first partition of a fetch: the others can be empty because the response was full.
+   * Call it only for the first partition of a fetch: later partitions can be empty because the response reached its
+   * size limit.
    */
-  #endsTooEarly({ partition, offset }: SentFetch, response: FetchedPartition): boolean {
+  #isLogShorterThanRange({ partition, offset }: SentFetch, response: FetchedPartition): boolean {
     const isBounded = partition.endOffset !== Number.POSITIVE_INFINITY
     return isBounded && response.records.length === 0 && this.#readableEndOffset(response) <= offset
   }
@@ -361,7 +378,7 @@ export class RecordReader {
         return
       }
       if (!batches.isIncomplete) {
-        partition.add(batches)
+        partition.addFetchedBatches(batches)
         return
       }
       const maxBytes = 2 * (this.#maxBytesByPartition.get(partition) ?? MAX_PARTITION_BYTES)
@@ -396,16 +413,16 @@ export class RecordReader {
     if (error instanceof TopicReplacedError) return true
     if (!error.isRetriable && error.errorName !== 'BROKER_NOT_AVAILABLE') return true
     const { maxFailureMs = Number.POSITIVE_INFINITY } = this.#options
-    // A topic that does not exist was probably deleted.
-    const isMissing = isKafkaError(error, MISSING_TOPIC_ERRORS)
-    return failingForMs >= (isMissing ? maxFailureMs / MISSING_TOPIC_DIVISOR : maxFailureMs)
+    // A topic that does not exist was probably deleted, so stop retrying sooner.
+    const isTopicMissing = isKafkaError(error, MISSING_TOPIC_ERRORS)
+    return failingForMs >= (isTopicMissing ? maxFailureMs / MISSING_TOPIC_DIVISOR : maxFailureMs)
   }
 
   /** Looks up the partition leaders. At most one metadata request is in flight. */
   #refreshMetadata(): void {
-    if (this.#isRefreshing) return
-    this.#isRefreshing = true
-    this.#needsRefresh = false
+    if (this.#isRefreshingMetadata) return
+    this.#isRefreshingMetadata = true
+    this.#needsMetadataRefresh = false
     const topics = [...new Set([...this.#partitions].map(({ topic }) => topic))]
     const startedAtMs = this.#options.runtime.clock.monotonicMs()
     // The first request can use the cache. Later requests follow a failure, so the cached leader may be
@@ -432,7 +449,7 @@ export class RecordReader {
         },
       )
       .finally(() => {
-        this.#isRefreshing = false
+        this.#isRefreshingMetadata = false
         this.#refreshedAtMs = this.#options.runtime.clock.monotonicMs()
         if (!this.#closeController.signal.aborted) this.#options.onChange()
       })
@@ -466,9 +483,9 @@ export class RecordReader {
   #scheduleWakeUp(timeMs: number): void {
     const { runtime, refreshIntervalMs = Number.POSITIVE_INFINITY } = this.#options
     this.#cancelTimer()
-    const atMs = Math.min(timeMs, this.#refreshedAtMs + refreshIntervalMs)
-    if (atMs === Number.POSITIVE_INFINITY) return
-    const waitMs = Math.max(1, atMs - runtime.clock.monotonicMs())
+    const wakeUpAtMs = Math.min(timeMs, this.#refreshedAtMs + refreshIntervalMs)
+    if (wakeUpAtMs === Number.POSITIVE_INFINITY) return
+    const waitMs = Math.max(1, wakeUpAtMs - runtime.clock.monotonicMs())
     this.#cancelTimer = runtime.clock.after(waitMs, () => this.#options.onChange())
   }
 }

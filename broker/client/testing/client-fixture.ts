@@ -1,8 +1,11 @@
-/** A client with scripted brokers, and a clock that advances when no other work is pending. */
+/**
+ * Test fixture: a client that is connected to fake brokers. Its manual clock advances whenever no other work is
+ * pending.
+ */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ManualClock } from '../../base/clock.ts'
 import { SeededRandom } from '../../base/random.ts'
-import { type FakeBroker, FakeNetwork, type ServedRanges } from '../../testing/fake-broker.ts'
+import { type ApiVersionRanges, type FakeBroker, FakeNetwork } from '../../testing/fake-broker.ts'
 import { findCoordinator } from '../../wire/generated/find-coordinator.ts'
 import { metadata } from '../../wire/generated/metadata.ts'
 import { errorCode } from '../../wire/kafka-error.ts'
@@ -10,7 +13,7 @@ import type { KafkaClientOptions } from '../client-types.ts'
 import { KafkaClient } from '../kafka-client.ts'
 
 /** The API versions that Kafka 2.1 supports. */
-export const KAFKA_2_1: ServedRanges = {
+export const KAFKA_2_1: ApiVersionRanges = {
   Produce: [0, 7],
   Fetch: [0, 10],
   ListOffsets: [0, 4],
@@ -36,20 +39,20 @@ export const KAFKA_2_1: ServedRanges = {
   DeleteGroups: [0, 1],
 }
 
-/** Leader of each partition, by topic. */
+/** The leader id of each partition, by topic name. -1 means that the partition has no leader. */
 export type Leaders = Record<string, number[]>
 
-/** A client with its scripted environment. */
+/** A client together with its manual clock and fake network. */
 export interface ClientFixture {
   readonly client: KafkaClient
   readonly clock: ManualClock
   readonly network: FakeNetwork
-  /** Returns the result of `promise`. Advances the clock to the next timer when no other work is pending. */
+  /** Waits for `promise`. Whenever no other work is pending, advances the clock to the next timer. */
   readonly runWithClock: <T>(promise: Promise<T>) => Promise<T>
 }
 
-/** Creates a client whose bootstrap servers are all `brokers`. */
-export function clientOn(
+/** Creates a client that uses `brokers` as its bootstrap servers. */
+export function createTestClient(
   brokers: readonly FakeBroker[],
   options: Partial<KafkaClientOptions> = {},
   clock = new ManualClock(),
@@ -69,8 +72,8 @@ export async function runPendingWork(): Promise<void> {
   for (let index = 0; index < 5; index += 1) await nextTurn()
 }
 
-/** Maximum number of timers in one call of `runWithClock`. */
-const MAX_TIMERS = 2_000
+/** Maximum number of times that one `runWithClock` call advances the clock. */
+const MAX_CLOCK_ADVANCES = 2_000
 
 async function runWithClock<T>(clock: ManualClock, promise: Promise<T>): Promise<T> {
   let isSettled = false
@@ -78,7 +81,7 @@ async function runWithClock<T>(clock: ManualClock, promise: Promise<T>): Promise
     isSettled = true
   })
   result.catch(() => {})
-  for (let timerCount = 0; timerCount < MAX_TIMERS; timerCount += 1) {
+  for (let advanceCount = 0; advanceCount < MAX_CLOCK_ADVANCES; advanceCount += 1) {
     await runPendingWork()
     if (isSettled) break
     const dueMs = clock.nextDueMs
@@ -88,16 +91,16 @@ async function runWithClock<T>(clock: ManualClock, promise: Promise<T>): Promise
 }
 
 /**
- * Makes `brokers` respond to requests for metadata and coordinators. The first broker is the coordinator of all
+ * Makes `brokers` respond to Metadata and FindCoordinator requests. The first broker is the coordinator of all
  * groups.
  */
 export function serveMetadata(brokers: readonly FakeBroker[], leaders: Leaders): void {
-  const rows = brokers.map(({ brokerId, host, port }) => ({ nodeId: brokerId, host, port }))
+  const brokerNodes = brokers.map(({ brokerId, host, port }) => ({ nodeId: brokerId, host, port }))
   for (const broker of brokers) {
     broker.on(metadata, (request, version) => {
       const names = request.topics?.map(({ name }) => name ?? '') ?? Object.keys(leaders)
       return {
-        brokers: rows,
+        brokers: brokerNodes,
         controllerId: brokers[0]?.brokerId ?? -1,
         clusterId: 'fake',
         topics: names.map((name) => ({
@@ -115,14 +118,16 @@ export function serveMetadata(brokers: readonly FakeBroker[], leaders: Leaders):
       }
     })
     broker.on(findCoordinator, (request, version) => {
-      const [first] = rows
-      const row = {
-        nodeId: first?.nodeId ?? -1,
-        host: first?.host ?? '',
-        port: first?.port ?? -1,
+      const [firstBroker] = brokerNodes
+      const coordinator = {
+        nodeId: firstBroker?.nodeId ?? -1,
+        host: firstBroker?.host ?? '',
+        port: firstBroker?.port ?? -1,
         errorCode: 0,
       }
-      return version >= 4 ? { coordinators: request.coordinatorKeys.map((key) => ({ key, ...row })) } : row
+      return version >= 4
+        ? { coordinators: request.coordinatorKeys.map((key) => ({ key, ...coordinator })) }
+        : coordinator
     })
   }
 }

@@ -11,11 +11,11 @@ import { offsetCommit } from '../../wire/generated/offset-commit.ts'
 import { offsetFetch } from '../../wire/generated/offset-fetch.ts'
 import { syncGroup } from '../../wire/generated/sync-group.ts'
 import { errorCode } from '../../wire/kafka-error.ts'
-import { BATCH_OFFSETS, writeCrc } from '../../wire/record-batch.ts'
+import { BATCH_FIELD_POSITIONS, writeCrc } from '../../wire/record-batch.ts'
 import { encodeBatch } from '../../wire/record-batch-records.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 
-/** Offsets `start` to `end - 1` of a scripted log. */
+/** Describes a fake partition log that contains the offsets `start` to `end - 1`. */
 export interface ScriptedOffsets {
   start: number
   end: number
@@ -23,7 +23,10 @@ export interface ScriptedOffsets {
   readonly undecodableAt?: number
 }
 
-/** Responds to fetches with one record per batch, at offsets `start` to `end - 1`. A fetch at the end waits. */
+/**
+ * Makes the broker respond to ListOffsets and Fetch requests. Each batch has one record, and the offsets range from
+ * `start` to `end - 1`. A fetch at the log end offset waits for its `maxWaitMs`.
+ */
 export function serveLog(broker: FakeBroker, log: ScriptedOffsets, clock: ManualClock): void {
   broker.on(listOffsets, (request) => ({
     topics: request.topics.map(({ name, partitions }) => ({
@@ -37,21 +40,21 @@ export function serveLog(broker: FakeBroker, log: ScriptedOffsets, clock: Manual
   }))
   broker.on(fetch, async (request, version) => {
     const isAtEnd = request.topics.every(({ partitions }) =>
-      partitions.every((row) => row.fetchOffset === log.end),
+      partitions.every((fetchPartition) => fetchPartition.fetchOffset === log.end),
     )
     if (isAtEnd) await delay(clock, request.maxWaitMs)
     return {
       responses: request.topics.map(({ topic, topicId, partitions }) => ({
         ...(version >= 13 ? { topicId } : { topic }),
         partitions: partitions.map(({ partition, fetchOffset }) => {
-          const isInside = fetchOffset >= log.start && fetchOffset <= log.end
+          const isInRange = fetchOffset >= log.start && fetchOffset <= log.end
           const offsets = Array.from(
-            { length: isInside ? log.end - fetchOffset : 0 },
+            { length: isInRange ? log.end - fetchOffset : 0 },
             (_, index) => fetchOffset + index,
           )
           return {
             partitionIndex: partition,
-            errorCode: isInside ? 0 : errorCode('OFFSET_OUT_OF_RANGE'),
+            errorCode: isInRange ? 0 : errorCode('OFFSET_OUT_OF_RANGE'),
             highWatermark: log.end,
             records: Buffer.concat(
               offsets.map((offset) => {
@@ -70,25 +73,26 @@ export function serveLog(broker: FakeBroker, log: ScriptedOffsets, clock: Manual
 }
 
 /**
- * Adds a coordinator for a group with one member. Set `next` to make the next request of one API fail with an error.
+ * Makes the broker act as the coordinator of a group with one member. To fail the next request of an API, call
+ * `state.nextErrors.set(apiName, error)`.
  */
 export function serveGroup(broker: FakeBroker, partitions: readonly number[]) {
   const state = {
-    next: new Map<string, ErrorName>(),
+    nextErrors: new Map<string, ErrorName>(),
     committed: new Map<number, number>(),
     joins: 0,
     generation: 0,
   }
   const errorFor = (api: string) => {
-    const name = state.next.get(api)
-    state.next.delete(api)
+    const name = state.nextErrors.get(api)
+    state.nextErrors.delete(api)
     return name === undefined ? 0 : errorCode(name)
   }
   broker.on(joinGroup, (request, version) => {
     state.joins += 1
     const joinError = errorFor('JoinGroup')
-    const needsId = version >= 4 && request.memberId === ''
-    if (joinError !== 0 || needsId) {
+    const needsMemberId = version >= 4 && request.memberId === ''
+    if (joinError !== 0 || needsMemberId) {
       return {
         errorCode: joinError === 0 ? errorCode('MEMBER_ID_REQUIRED') : joinError,
         protocolName: '',
@@ -129,7 +133,7 @@ function serveOffsets(
   store: { readonly committed: Map<number, number>; readonly errorFor: (api: string) => number },
 ): void {
   broker.on(offsetFetch, (request, version) => {
-    const rows = {
+    const groupOffsets = {
       errorCode: 0,
       topics: [
         {
@@ -143,14 +147,16 @@ function serveOffsets(
         },
       ],
     }
-    return version >= 8 ? { groups: [{ groupId: request.groups[0]?.groupId ?? '', ...rows }] } : rows
+    return version >= 8
+      ? { groups: [{ groupId: request.groups[0]?.groupId ?? '', ...groupOffsets }] }
+      : groupOffsets
   })
   broker.on(offsetCommit, (request) => {
     const errorCode = store.errorFor('OffsetCommit')
     return {
-      topics: request.topics.map(({ name, partitions: rows }) => ({
+      topics: request.topics.map(({ name, partitions: requestedPartitions }) => ({
         name,
-        partitions: rows.map(({ partitionIndex, committedOffset }) => {
+        partitions: requestedPartitions.map(({ partitionIndex, committedOffset }) => {
           if (errorCode === 0) store.committed.set(partitionIndex, Number(committedOffset))
           return { partitionIndex, errorCode }
         }),
@@ -160,7 +166,7 @@ function serveOffsets(
 }
 
 function markAsGzip(batch: Buffer): Buffer {
-  batch.writeInt16BE(1, BATCH_OFFSETS.attributes)
+  batch.writeInt16BE(1, BATCH_FIELD_POSITIONS.attributes)
   writeCrc(batch, 0, batch.length)
   return batch
 }

@@ -2,7 +2,7 @@
  * The classic groups of one shard. As in Kafka, a group id that has only committed offsets counts as an empty classic
  * group (a simple group).
  *
- * Invariants: every stored group is in memory; a removed group is Dead.
+ * Invariants: every group that is stored in the log is also in memory; a removed group is in the state `Dead`.
  */
 import { assert } from '../../base/assert.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -13,7 +13,7 @@ import type { ExpiryRule } from '../offsets.ts'
 import type { CoordinatorRecord } from '../records.ts'
 import type { ShardState } from '../replay.ts'
 import type { ClassicContext } from './context.ts'
-import { JoinRequests } from './join.ts'
+import { JoinGroupHandler } from './join.ts'
 import { joinError, syncError } from './member.ts'
 import { Membership } from './membership.ts'
 import { Rebalancer } from './rebalance.ts'
@@ -23,26 +23,26 @@ import { ClassicGroup, CONSUMER_PROTOCOL_TYPE } from './state-machine.ts'
 export class ClassicGroups implements GroupsOfType {
   readonly type = 'classic'
   readonly context: ClassicContext
-  readonly joins: JoinRequests
+  readonly joins: JoinGroupHandler
   readonly membership: Membership
   readonly #rebalancer: Rebalancer
-  readonly #kind: GroupsContext
+  readonly #groupsContext: GroupsContext
   readonly #state: ShardState
   readonly #groupsInMemory = new Map<string, ClassicGroup>()
 
-  constructor(kind: GroupsContext, state: ShardState) {
-    this.#kind = kind
+  constructor(groupsContext: GroupsContext, state: ShardState) {
+    this.#groupsContext = groupsContext
     this.#state = state
     this.context = {
-      clock: kind.clock,
-      logger: kind.logger,
-      settings: kind.settings,
-      newMemberId: kind.newMemberId,
+      clock: groupsContext.clock,
+      logger: groupsContext.logger,
+      settings: groupsContext.settings,
+      newMemberId: groupsContext.newMemberId,
       store: (group, assignments) => this.#store(group, assignments),
       onUnused: (group) => this.removeIfUnused(group),
     }
     this.#rebalancer = new Rebalancer(this.context)
-    this.joins = new JoinRequests(this.context, this.#rebalancer)
+    this.joins = new JoinGroupHandler(this.context, this.#rebalancer)
     this.membership = new Membership(this.context, this.#rebalancer)
   }
 
@@ -67,14 +67,14 @@ export class ClassicGroups implements GroupsOfType {
   }
 
   /** True if the group is in memory. False for groups that have only committed offsets. */
-  isLive(groupId: string): boolean {
+  isInMemory(groupId: string): boolean {
     return this.#groupsInMemory.has(groupId)
   }
 
   /** Returns the group, and creates it if it does not exist. */
   findOrCreate(groupId: string): ClassicGroup {
-    const existing = this.#groupsInMemory.get(groupId)
-    if (existing !== undefined) return existing
+    const existingGroup = this.#groupsInMemory.get(groupId)
+    if (existingGroup !== undefined) return existingGroup
     const group = new ClassicGroup(groupId, this.#nowMs)
     this.#groupsInMemory.set(groupId, group)
     return group
@@ -100,8 +100,8 @@ export class ClassicGroups implements GroupsOfType {
   }
 
   /**
-   * Adds a group after its conversion from another group type was persisted. If `rebalanceReason` is set, the group
-   * rebalances.
+   * Adds a group that was converted from another group type. Call this after the conversion is persisted. If
+   * `rebalanceReason` is not null, the group rebalances.
    */
   addConverted(group: ClassicGroup, rebalanceReason: string | null): void {
     assert(!this.#groupsInMemory.has(group.groupId), 'a group has one type at a time')
@@ -120,7 +120,7 @@ export class ClassicGroups implements GroupsOfType {
       const group = ClassicGroup.fromStored(groupId, value, this.#nowMs)
       this.#groupsInMemory.set(groupId, group)
       for (const member of group.members.values()) this.#rebalancer.renewSession(group, member)
-      const maxSize = Math.min(this.#kind.settings().maxSize, MAX_GROUP_MEMBERS)
+      const maxSize = Math.min(this.#groupsContext.settings().maxSize, MAX_GROUP_MEMBERS)
       if (group.members.size > maxSize) this.#rebalancer.prepare(group, 'the group exceeds its maximum size')
     }
   }
@@ -158,10 +158,13 @@ export class ClassicGroups implements GroupsOfType {
     this.membership.checkCommit(this.#requireGroup(groupId), committer)
   }
 
-  /** OffsetFetch needs no membership in a classic group. */
-  checkFetch(): void {}
+  /** Does nothing, because a client can fetch the offsets of a classic group without being a member. */
+  checkOffsetFetch(): void {}
 
-  /** Source: KIP-211, ClassicGroup.offsetExpirationCondition. */
+  /**
+   * Returns the rule for when the group's committed offsets expire, or null if they cannot expire in the current state.
+   * Source: KIP-211, ClassicGroup.offsetExpirationCondition.
+   */
   expiryRule(groupId: string): ExpiryRule | null {
     const group = this.#requireGroup(groupId)
     const isSubscribed = (topic: string) => group.isSubscribedTo(topic)
@@ -181,7 +184,7 @@ export class ClassicGroups implements GroupsOfType {
     // If the tombstones could not be appended, the group still exists.
     const group = this.#groupsInMemory.get(groupId)
     if (group === undefined || this.#state.offsets.has(groupId) || this.#state.groups.has(groupId)) return
-    for (const memberId of group.pendingMembers.keys()) group.removePending(memberId)
+    for (const memberId of group.pendingMembers.keys()) group.removePendingMember(memberId)
     this.removeIfUnused(group)
   }
 
@@ -195,7 +198,7 @@ export class ClassicGroups implements GroupsOfType {
   }
 
   get #nowMs(): number {
-    return this.#kind.clock.nowMs()
+    return this.#groupsContext.clock.nowMs()
   }
 
   #requireGroup(groupId: string): ClassicGroup {
@@ -213,7 +216,9 @@ export class ClassicGroups implements GroupsOfType {
         `The assignments exceed ${MAX_GROUP_ASSIGNMENT_BYTES} bytes`,
       )
     }
-    await this.#kind.write([{ type: 'group', group: group.groupId, value: group.toStored(assignments) }])
+    await this.#groupsContext.write([
+      { type: 'group', group: group.groupId, value: group.toStored(assignments) },
+    ])
   }
 }
 
@@ -224,7 +229,7 @@ function closeGroup(group: ClassicGroup, error: ErrorName): void {
   group.cancelJoinTimer()
   group.cancelSyncTimer()
   for (const member of group.members.values()) {
-    member.cancelSession()
+    member.cancelSessionTimer()
     member.completeJoin(joinError(error, member.memberId))
     member.completeSync(syncError(error))
   }

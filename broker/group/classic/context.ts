@@ -8,7 +8,7 @@ export interface ClassicContext {
   readonly clock: Clock
   readonly logger: Logger
   readonly settings: () => BrokerGroupSettings
-  /** A new member id: the prefix, a dash and a random UUID. */
+  /** Returns a new member id, which consists of the prefix, a dash and a random UUID. */
   readonly newMemberId: (prefix: string) => string
   /**
    * Appends a group metadata record with these assignments, and replays the record. Resolves when it is committed.

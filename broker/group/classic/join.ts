@@ -17,7 +17,7 @@ import {
   joinError,
   type MemberConfig,
   metadataBytesOf,
-  UNKNOWN_MEMBER,
+  UNKNOWN_MEMBER_ID,
 } from './member.ts'
 import { PendingResponse } from './pending-response.ts'
 import { joinResponse, type Rebalancer } from './rebalance.ts'
@@ -28,7 +28,7 @@ export interface JoiningClient {
   readonly clientId: string
   readonly clientHost: string
   /** Aborts when the client disconnects. */
-  readonly closed: AbortSignal
+  readonly connectionClosed: AbortSignal
   /**
    * True if a new dynamic member gets MEMBER_ID_REQUIRED and must rejoin with the id from that response (v4 and later).
    */
@@ -46,8 +46,8 @@ interface JoinInProgress {
 }
 
 /**
- * Validates the fields of a request. Does not need the group. @throws KafkaError INVALID_SESSION_TIMEOUT,
- * INVALID_REQUEST.
+ * Validates the fields of a JoinGroup request that can be checked without looking up the group. @throws KafkaError
+ * INVALID_SESSION_TIMEOUT, INVALID_REQUEST.
  */
 export function checkJoin(request: JoinGroupRequest, context: ClassicContext): void {
   const { minSessionTimeoutMs, maxSessionTimeoutMs } = context.settings()
@@ -60,10 +60,13 @@ export function checkJoin(request: JoinGroupRequest, context: ClassicContext): v
     ...request.protocols.map(({ name }) => name),
   ]
   if (names.some((name) => name.length > MAX_NAME_LENGTH)) {
-    throw new KafkaError('INVALID_REQUEST', `A name exceeds ${MAX_NAME_LENGTH} characters`)
+    throw new KafkaError(
+      'INVALID_REQUEST',
+      `The group instance id, the protocol type or a protocol name exceeds ${MAX_NAME_LENGTH} characters`,
+    )
   }
   if (request.protocols.length > MAX_MEMBER_PROTOCOLS) {
-    throw new KafkaError('INVALID_REQUEST', `More than ${MAX_MEMBER_PROTOCOLS} protocols`)
+    throw new KafkaError('INVALID_REQUEST', `The request has more than ${MAX_MEMBER_PROTOCOLS} protocols`)
   }
   if (metadataBytesOf(request.protocols) > MAX_MEMBER_METADATA_BYTES) {
     throw new KafkaError('INVALID_REQUEST', `The member metadata exceeds ${MAX_MEMBER_METADATA_BYTES} bytes`)
@@ -71,7 +74,7 @@ export function checkJoin(request: JoinGroupRequest, context: ClassicContext): v
 }
 
 /** JoinGroup requests to the classic groups of one shard. */
-export class JoinRequests {
+export class JoinGroupHandler {
   readonly #context: ClassicContext
   readonly #rebalancer: Rebalancer
 
@@ -81,25 +84,28 @@ export class JoinRequests {
   }
 
   /**
-   * Resolves immediately, or when the rebalance is complete.
+   * Handles a JoinGroup request. If the member has to wait for a rebalance, resolves when the rebalance is complete.
+   * Otherwise resolves immediately.
    * @throws KafkaError GROUP_MAX_SIZE_REACHED, INCONSISTENT_GROUP_PROTOCOL, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.
    */
   async join(group: ClassicGroup, request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
-    const join: JoinInProgress = { group, request, client, config: configOf(request) }
-    if (!this.#hasRoom(join)) {
+    const join: JoinInProgress = { group, request, client, config: memberConfigFrom(request) }
+    if (!this.#hasCapacityFor(join)) {
       const member = group.members.get(request.memberId)
       if (member !== undefined) group.remove(member)
-      group.removePending(request.memberId)
+      group.removePendingMember(request.memberId)
       this.#rebalancer.completeIfAllJoined(group)
       return joinError('GROUP_MAX_SIZE_REACHED')
     }
-    if (!group.supports(request.protocolType, request.protocols)) {
+    if (!group.supportsProtocols(request.protocolType, request.protocols)) {
       return joinError('INCONSISTENT_GROUP_PROTOCOL', request.memberId)
     }
-    return request.memberId === UNKNOWN_MEMBER ? this.#joinUnknown(join) : this.#joinKnown(join)
+    return request.memberId === UNKNOWN_MEMBER_ID
+      ? this.#joinWithoutMemberId(join)
+      : this.#joinWithMemberId(join)
   }
 
-  #joinUnknown(join: JoinInProgress): JoinResponse | Promise<JoinResponse> {
+  #joinWithoutMemberId(join: JoinInProgress): JoinResponse | Promise<JoinResponse> {
     const { group, request, client } = join
     const { groupInstanceId } = request
     const memberId = this.#context.newMemberId(groupInstanceId ?? client.clientId)
@@ -109,14 +115,14 @@ export class JoinRequests {
       this.#rebalancer.addPendingMember(group, memberId, request.sessionTimeoutMs)
       return joinError('MEMBER_ID_REQUIRED', memberId)
     }
-    const oldId = group.staticMembers.get(groupInstanceId)
-    const oldMember = oldId === undefined ? undefined : group.members.get(oldId)
+    const oldMemberId = group.staticMembers.get(groupInstanceId)
+    const oldMember = oldMemberId === undefined ? undefined : group.members.get(oldMemberId)
     return oldMember === undefined
       ? this.#addMember(join, memberId)
-      : this.#replaceStatic(join, oldMember, memberId)
+      : this.#replaceStaticMember(join, oldMember, memberId)
   }
 
-  #joinKnown(join: JoinInProgress): JoinResponse | Promise<JoinResponse> {
+  #joinWithMemberId(join: JoinInProgress): JoinResponse | Promise<JoinResponse> {
     const { group, request, config } = join
     if (group.pendingMembers.has(request.memberId) && request.groupInstanceId === null) {
       return this.#addMember(join, request.memberId)
@@ -127,13 +133,14 @@ export class JoinRequests {
       case 'PreparingRebalance':
         return this.#rejoin(join, member, 'a member rejoins')
       case 'CompletingRebalance':
-        // The client did not receive the response to its first JoinGroup request.
-        if (member.matches(config.protocols)) return joinResponse(group, member)
+        // If the metadata is unchanged, the client probably missed its JoinGroup response, so send the response again.
+        if (member.hasSameProtocols(config.protocols)) return joinResponse(group, member)
         return this.#rejoin(join, member, 'a member rejoins with new metadata')
       case 'Stable':
-        // The leader rejoins to trigger a new assignment, for example after a change of topics.
+        // The leader rejoins to trigger a new assignment, for example after the metadata of the subscribed topics has
+        // changed.
         if (group.isLeader(member.memberId)) return this.#rejoin(join, member, 'the leader rejoins')
-        if (member.matches(config.protocols)) return joinResponse(group, member)
+        if (member.hasSameProtocols(config.protocols)) return joinResponse(group, member)
         return this.#rejoin(join, member, 'a member rejoins with new metadata')
       case 'Empty':
       case 'Dead':
@@ -153,7 +160,8 @@ export class JoinRequests {
       config,
     })
     member.isNew = true
-    if (group.state === 'PreparingRebalance' && group.previousState === 'Empty') group.hasGrown = true
+    if (group.state === 'PreparingRebalance' && group.previousState === 'Empty')
+      group.hasNewMemberJoined = true
     group.add(member, request.protocolType)
     const response = this.#awaitRebalance(group, member, client)
     this.#rebalancer.renewSession(group, member)
@@ -173,16 +181,16 @@ export class JoinRequests {
   }
 
   /**
-   * Replaces a static member after a restart, when it joins without a member id. The member receives a new
+   * Replaces a static member whose client has restarted and joins without a member id. The member receives a new
    * member id, and the old member id is fenced.
    */
-  #replaceStatic(
+  #replaceStaticMember(
     join: JoinInProgress,
     oldMember: ClassicMember,
     memberId: string,
   ): JoinResponse | Promise<JoinResponse> {
     const { group, client, config } = join
-    const formerLeader = group.leaderId ?? UNKNOWN_MEMBER
+    const formerLeaderId = group.leaderId ?? UNKNOWN_MEMBER_ID
     const member = new ClassicMember({
       memberId,
       groupInstanceId: oldMember.groupInstanceId,
@@ -191,11 +199,11 @@ export class JoinRequests {
       config: oldMember.config,
     })
     member.assignment = oldMember.assignment
-    group.replaceStatic(oldMember, member)
+    group.replaceStaticMember(oldMember, member)
     group.updateConfig(member, config)
     this.#rebalancer.renewSession(group, member, config.sessionTimeoutMs)
     if (group.state === 'Stable' && group.selectProtocol() === group.protocolName) {
-      return this.#resumeGeneration(join, member, formerLeader)
+      return this.#resumeGeneration(join, member, formerLeaderId)
     }
     const response = this.#awaitRebalance(group, member, client)
     this.#rebalancer.prepareOrComplete(group, 'a static member was replaced')
@@ -206,7 +214,7 @@ export class JoinRequests {
   async #resumeGeneration(
     join: JoinInProgress,
     member: ClassicMember,
-    formerLeader: string,
+    formerLeaderId: string,
   ): Promise<JoinResponse> {
     const { group, client } = join
     const { generation } = group
@@ -214,8 +222,9 @@ export class JoinRequests {
       await this.#context.store(group, group.currentAssignments())
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      // The new member id remains in the group until the member rejoins or the session expires.
-      return joinError(error.errorName, UNKNOWN_MEMBER)
+      // Storing the group failed. The new member id remains in the group until the member rejoins or the session
+      // expires.
+      return joinError(error.errorName, UNKNOWN_MEMBER_ID)
     }
     if (group.state === 'Dead') return joinError('NOT_COORDINATOR')
     if (group.members.get(member.memberId) !== member) return joinError('UNKNOWN_MEMBER_ID')
@@ -224,9 +233,9 @@ export class JoinRequests {
     }
     const response = joinResponse(group, member)
     if (!group.isLeader(member.memberId)) return response
-    // Without `skipAssignment`, the response names the old member id as the leader, so that this member does not
-    // compute a new assignment.
-    if (!client.canSkipAssignment) return { ...response, leader: formerLeader, members: [] }
+    // Old request versions do not support `skipAssignment`. For these clients, the response reports the old member id
+    // as the leader, so that this member does not compute a new assignment.
+    if (!client.canSkipAssignment) return { ...response, leader: formerLeaderId, members: [] }
     return { ...response, skipAssignment: true }
   }
 
@@ -234,7 +243,7 @@ export class JoinRequests {
     // If the client has retried JoinGroup, complete the earlier request, so that only the retry waits.
     member.completeJoin(joinError('REBALANCE_IN_PROGRESS', member.memberId))
     const pendingResponse = new PendingResponse<JoinResponse>({
-      closed: client.closed,
+      connectionClosed: client.connectionClosed,
       responseIfClosed: joinError('UNKNOWN_MEMBER_ID', member.memberId),
       onDisconnected: () => {
         if (member.waitingJoin === pendingResponse) this.#rebalancer.renewSession(group, member)
@@ -244,17 +253,18 @@ export class JoinRequests {
     return pendingResponse.promise
   }
 
-  #hasRoom({ group, request, config }: JoinInProgress): boolean {
+  #hasCapacityFor({ group, request, config }: JoinInProgress): boolean {
     const maxSize = Math.min(this.#context.settings().maxSize, MAX_GROUP_MEMBERS)
     const member = group.members.get(request.memberId)
-    if (!hasMetadataRoom(group, member, config)) return false
+    if (!fitsMetadataLimit(group, member, config)) return false
     const { state } = group
     switch (state) {
       case 'Empty':
       case 'Dead':
         return true
       case 'PreparingRebalance':
-        // Counts only members that have rejoined. The others might have crashed, and must not keep new members out.
+        // Counts only members that have rejoined. The other members might have crashed, and must not prevent new
+        // members from joining.
         return member?.isAwaitingJoin === true || group.awaitingJoinCount < maxSize
       case 'CompletingRebalance':
       case 'Stable':
@@ -265,7 +275,7 @@ export class JoinRequests {
   }
 }
 
-function hasMetadataRoom(
+function fitsMetadataLimit(
   group: ClassicGroup,
   member: ClassicMember | undefined,
   config: MemberConfig,
@@ -274,8 +284,11 @@ function hasMetadataRoom(
   return otherMembersBytes + metadataBytesOf(config.protocols) <= MAX_GROUP_METADATA_BYTES
 }
 
-/** Copies the metadata, because the connection reuses the request buffer. */
-function configOf(request: JoinGroupRequest): MemberConfig {
+/**
+ * Returns the member's config from a request. Copies the protocol metadata, because the connection reuses the request
+ * buffer.
+ */
+function memberConfigFrom(request: JoinGroupRequest): MemberConfig {
   return {
     sessionTimeoutMs: request.sessionTimeoutMs,
     rebalanceTimeoutMs:

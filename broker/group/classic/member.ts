@@ -7,9 +7,10 @@ import type { ErrorName } from '../../wire/schema/errors.ts'
 import type { PendingResponse } from './pending-response.ts'
 
 /**
- * The empty member id. New members send it in JoinGroup, and tools send it in LeaveGroup together with an instance id.
+ * The empty member id. New members send it in JoinGroup, and admin clients send it in LeaveGroup together with an
+ * instance id.
  */
-export const UNKNOWN_MEMBER = ''
+export const UNKNOWN_MEMBER_ID = ''
 
 /** The generation in error responses and in requests of clients that are not members. */
 export const NO_GENERATION = -1
@@ -46,13 +47,13 @@ export class ClassicMember {
   config: MemberConfig
   assignment: Buffer = NO_BYTES
   /**
-   * True until the first JoinGroup response. Until then, the client does not know its member id and cannot
-   * send heartbeats.
+   * True until the member receives its first JoinGroup response. Until then, the client does not know its member id and
+   * cannot send heartbeats.
    */
   isNew = false
   waitingJoin: PendingResponse<JoinResponse> | null = null
   waitingSync: PendingResponse<SyncResponse> | null = null
-  cancelSession: CancelTimer = () => {}
+  cancelSessionTimer: CancelTimer = () => {}
 
   constructor(options: {
     readonly memberId: string
@@ -78,10 +79,10 @@ export class ClassicMember {
   }
 
   /**
-   * True while the member waits for a response and is connected. Its session then does not expire. False for new
-   * members.
+   * True while the member is connected and waits for a JoinGroup or SyncGroup response. During this time, its session
+   * does not expire. Always false for new members (`isNew`).
    */
-  get isExcusedFromHeartbeat(): boolean {
+  get isExemptFromSessionTimeout(): boolean {
     const pendingResponse = this.waitingJoin ?? this.waitingSync
     return !this.isNew && pendingResponse !== null && !pendingResponse.isDisconnected
   }
@@ -97,7 +98,7 @@ export class ClassicMember {
   }
 
   /** True when `protocols` are the current protocols of the member, in the same order. */
-  matches(protocols: readonly MemberProtocol[]): boolean {
+  hasSameProtocols(protocols: readonly MemberProtocol[]): boolean {
     const currentProtocols = this.config.protocols
     return (
       currentProtocols.length === protocols.length &&
@@ -113,7 +114,7 @@ export class ClassicMember {
     this.waitingJoin = null
   }
 
-  /** @returns false when no SyncGroup request was waiting. */
+  /** Responds to the waiting SyncGroup request. Returns false if no request was waiting. */
   completeSync(response: SyncResponse): boolean {
     if (this.waitingSync === null) return false
     this.waitingSync.complete(response)
@@ -128,13 +129,13 @@ export function metadataBytesOf(protocols: readonly MemberProtocol[]): number {
 }
 
 /** A JoinGroup response with an error. */
-export function joinError(error: ErrorName, memberId: string = UNKNOWN_MEMBER): JoinResponse {
+export function joinError(error: ErrorName, memberId: string = UNKNOWN_MEMBER_ID): JoinResponse {
   return {
     errorCode: errorCode(error),
     generationId: NO_GENERATION,
     protocolType: null,
     protocolName: null,
-    leader: UNKNOWN_MEMBER,
+    leader: UNKNOWN_MEMBER_ID,
     memberId,
     members: [],
   }

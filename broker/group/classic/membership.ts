@@ -9,7 +9,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import type { Committer } from '../groups-of-type.ts'
 import type { ClassicContext } from './context.ts'
-import { type ClassicMember, type SyncResponse, syncError, UNKNOWN_MEMBER } from './member.ts'
+import { type ClassicMember, type SyncResponse, syncError, UNKNOWN_MEMBER_ID } from './member.ts'
 import { PendingResponse } from './pending-response.ts'
 import type { Rebalancer } from './rebalance.ts'
 import type { ClassicGroup } from './state-machine.ts'
@@ -32,20 +32,21 @@ export class Membership {
   }
 
   /**
-   * Returns the member's assignment: immediately, or when the leader has sent it.
+   * Handles a SyncGroup request. Returns the member's assignment immediately if the group is stable. Otherwise waits
+   * until the group leader has sent the assignments.
    * @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION,
    * INCONSISTENT_GROUP_PROTOCOL, REBALANCE_IN_PROGRESS.
    */
   sync(
     group: ClassicGroup,
     request: SyncGroupRequest,
-    closed: AbortSignal,
+    connectionClosed: AbortSignal,
   ): SyncResponse | Promise<SyncResponse> {
     const member = group.requireMember(request.memberId, request.groupInstanceId)
     if (request.generationId !== group.generation) throw new KafkaError('ILLEGAL_GENERATION')
     if (
-      hasOtherProtocol(request.protocolType, group.protocolType) ||
-      hasOtherProtocol(request.protocolName, group.protocolName)
+      isProtocolMismatch(request.protocolType, group.protocolType) ||
+      isProtocolMismatch(request.protocolName, group.protocolName)
     ) {
       throw new KafkaError('INCONSISTENT_GROUP_PROTOCOL')
     }
@@ -57,13 +58,13 @@ export class Membership {
       case 'PreparingRebalance':
         throw new KafkaError('REBALANCE_IN_PROGRESS')
       case 'CompletingRebalance': {
-        const response = this.#awaitAssignment(group, member, closed)
-        this.#rebalancer.recordSync(group, member)
+        const response = this.#awaitAssignment(group, member, connectionClosed)
+        this.#rebalancer.markSyncReceived(group, member)
         if (group.isLeader(member.memberId)) this.#storeAssignment(group, request)
         return response
       }
       case 'Stable': {
-        this.#rebalancer.recordSync(group, member)
+        this.#rebalancer.markSyncReceived(group, member)
         this.#rebalancer.renewSession(group, member)
         const { protocolType, protocolName } = group
         return { errorCode: 0, protocolType, protocolName, assignment: member.assignment }
@@ -82,11 +83,14 @@ export class Membership {
     if (group.state === 'PreparingRebalance') throw new KafkaError('REBALANCE_IN_PROGRESS')
   }
 
-  /** Removes members. Returns one result for each member in the request. The remaining members rebalance. */
+  /**
+   * Removes members. Returns one error name for each member in the request (`NONE` if the member was removed). The
+   * remaining members rebalance.
+   */
   leave(group: ClassicGroup, leavingMembers: readonly LeavingMember[]): ErrorName[] {
-    const outcomes = leavingMembers.map((member) => this.#leaveOne(group, member))
-    if (outcomes.includes('NONE')) this.#rebalancer.afterRemoval(group, 'members leave')
-    return outcomes
+    const errorNames = leavingMembers.map((member) => this.#removeLeavingMember(group, member))
+    if (errorNames.includes('NONE')) this.#rebalancer.onMembersRemoved(group, 'members left the group')
+    return errorNames
   }
 
   /**
@@ -96,7 +100,7 @@ export class Membership {
   checkCommit(group: ClassicGroup, committer: Committer): void {
     const { memberId, groupInstanceId, generationId } = committer
     if (generationId < 0 && group.state === 'Empty') return
-    if (generationId < 0 && memberId === UNKNOWN_MEMBER && groupInstanceId === null) {
+    if (generationId < 0 && memberId === UNKNOWN_MEMBER_ID && groupInstanceId === null) {
       throw new KafkaError(
         'UNKNOWN_MEMBER_ID',
         'Only members can commit offsets while the group is not empty',
@@ -117,7 +121,7 @@ export class Membership {
     const isStillCurrent = () => group.state === 'CompletingRebalance' && group.generation === generation
     this.#context.store(group, assignments).then(
       () => {
-        if (isStillCurrent()) this.#rebalancer.distribute(group, assignments)
+        if (isStillCurrent()) this.#rebalancer.distributeAssignments(group, assignments)
       },
       (error: unknown) => {
         if (!(error instanceof KafkaError)) throw error
@@ -128,17 +132,20 @@ export class Membership {
     )
   }
 
-  #leaveOne(group: ClassicGroup, { memberId, groupInstanceId }: LeavingMember): ErrorName {
-    if (memberId !== UNKNOWN_MEMBER && group.pendingMembers.has(memberId)) {
+  #removeLeavingMember(group: ClassicGroup, { memberId, groupInstanceId }: LeavingMember): ErrorName {
+    if (memberId !== UNKNOWN_MEMBER_ID && group.pendingMembers.has(memberId)) {
       if (groupInstanceId !== null) return 'UNKNOWN_MEMBER_ID'
-      group.removePending(memberId)
+      group.removePendingMember(memberId)
       return 'NONE'
     }
     try {
-      // Tools can remove a static member by its instance id, without a member id.
-      const staticId = groupInstanceId === null ? undefined : group.staticMembers.get(groupInstanceId)
+      // Admin clients can remove a static member by its instance id, without a member id.
+      const staticMemberId = groupInstanceId === null ? undefined : group.staticMembers.get(groupInstanceId)
       group.remove(
-        group.requireMember(memberId === UNKNOWN_MEMBER ? (staticId ?? memberId) : memberId, groupInstanceId),
+        group.requireMember(
+          memberId === UNKNOWN_MEMBER_ID ? (staticMemberId ?? memberId) : memberId,
+          groupInstanceId,
+        ),
       )
       return 'NONE'
     } catch (error) {
@@ -147,11 +154,15 @@ export class Membership {
     }
   }
 
-  #awaitAssignment(group: ClassicGroup, member: ClassicMember, closed: AbortSignal): Promise<SyncResponse> {
+  #awaitAssignment(
+    group: ClassicGroup,
+    member: ClassicMember,
+    connectionClosed: AbortSignal,
+  ): Promise<SyncResponse> {
     // If the client has retried SyncGroup, complete the earlier request, so that only the retry waits.
     member.completeSync(syncError('REBALANCE_IN_PROGRESS'))
     const pendingResponse = new PendingResponse<SyncResponse>({
-      closed,
+      connectionClosed,
       responseIfClosed: syncError('REBALANCE_IN_PROGRESS'),
       onDisconnected: () => {
         if (member.waitingSync === pendingResponse) this.#rebalancer.renewSession(group, member)
@@ -162,7 +173,7 @@ export class Membership {
   }
 }
 
-/** True if the request contains a protocol that differs from `actual`. */
-function hasOtherProtocol(requested: string | null, actual: string | null): boolean {
-  return requested !== null && requested !== actual
+/** True if the request specifies a protocol type or name, and it differs from the group's value. */
+function isProtocolMismatch(requestValue: string | null, groupValue: string | null): boolean {
+  return requestValue !== null && requestValue !== groupValue
 }

@@ -1,45 +1,46 @@
-/** The response to a request that waits for other members. */
+/** The delayed response to a JoinGroup or SyncGroup request, which must wait for the other members of the group. */
 import { deferred } from '../../base/deferred.ts'
 
 /**
- * A response that the coordinator completes later. If the client disconnects first, the promise resolves, so
- * that the memory of the request can be released. As in Kafka, the member still counts as waiting.
+ * A response that the coordinator completes later. If the client disconnects first, the promise resolves with
+ * `responseIfClosed`, so that the memory of the request can be released. As in Kafka, the member still counts as
+ * waiting.
  */
 export class PendingResponse<Response> {
   readonly promise: Promise<Response>
   readonly #resolve: (response: Response) => void
-  readonly #closed: AbortSignal
+  readonly #connectionClosed: AbortSignal
   readonly #onClosed: () => void
-  #isAbandoned = false
+  #isDisconnected = false
 
   /**
    * @param options.responseIfClosed The result of the promise when the client disconnects. This response is not sent.
    */
   constructor(options: {
-    readonly closed: AbortSignal
+    readonly connectionClosed: AbortSignal
     readonly responseIfClosed: Response
     readonly onDisconnected: () => void
   }) {
     const { promise, resolve } = deferred<Response>()
     this.promise = promise
     this.#resolve = resolve
-    this.#closed = options.closed
+    this.#connectionClosed = options.connectionClosed
     this.#onClosed = () => {
-      this.#isAbandoned = true
+      this.#isDisconnected = true
       resolve(options.responseIfClosed)
       options.onDisconnected()
     }
-    if (options.closed.aborted) queueMicrotask(this.#onClosed)
-    else options.closed.addEventListener('abort', this.#onClosed, { once: true })
+    if (options.connectionClosed.aborted) queueMicrotask(this.#onClosed)
+    else options.connectionClosed.addEventListener('abort', this.#onClosed, { once: true })
   }
 
   /** True when the client disconnected while it waited. */
   get isDisconnected(): boolean {
-    return this.#isAbandoned
+    return this.#isDisconnected
   }
 
   complete(response: Response): void {
-    this.#closed.removeEventListener('abort', this.#onClosed)
+    this.#connectionClosed.removeEventListener('abort', this.#onClosed)
     this.#resolve(response)
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Rebalances of classic groups, and all timers of classic groups. Only `prepare` starts a rebalance, and only
- * `#complete` ends its join phase. Source: Kafka's GroupMetadataManager, classic group part.
+ * `#completeJoinPhase` ends the join phase. Source: the classic group code in Kafka's GroupMetadataManager.
  */
 import { assert } from '../../base/assert.ts'
 import { describeError } from '../../base/logger.ts'
@@ -21,18 +21,21 @@ export class Rebalancer {
     this.#context = context
   }
 
-  /** After a membership change: starts a rebalance, or ends the join phase of the current rebalance. */
+  /**
+   * Call this after a member has joined. Starts a rebalance, unless a join phase is already in progress. In that case,
+   * ends the join phase if all members have joined.
+   */
   prepareOrComplete(group: ClassicGroup, reason: string): void {
     if (group.canRebalance) this.prepare(group, reason)
     else this.completeIfAllJoined(group)
   }
 
-  /** Starts a rebalance. It waits until all members have joined or the rebalance timeout expires. */
+  /** Starts a rebalance. The join phase lasts until all members have joined or the rebalance timeout expires. */
   prepare(group: ClassicGroup, reason: string): void {
     const { clock, logger, settings } = this.#context
     if (group.state === 'CompletingRebalance') this.failSyncs(group, 'REBALANCE_IN_PROGRESS')
     group.cancelSyncTimer()
-    const isInitial = group.state === 'Empty'
+    const isInitialRebalance = group.state === 'Empty'
     group.transitionTo('PreparingRebalance', clock.nowMs())
     logger.info('preparing to rebalance group', {
       group: group.groupId,
@@ -40,20 +43,20 @@ export class Rebalancer {
       members: group.members.size,
       reason,
     })
-    if (isInitial) {
+    if (isInitialRebalance) {
       const delayMs = settings().initialRebalanceDelayMs
-      group.hasGrown = false
-      this.#delayInitial(group, delayMs, Math.max(0, group.rebalanceTimeoutMs - delayMs))
+      group.hasNewMemberJoined = false
+      this.#delayInitialRebalance(group, delayMs, Math.max(0, group.rebalanceTimeoutMs - delayMs))
       return
     }
-    if (group.hasAllMembersJoined) this.#complete(group)
-    else this.#completeAfter(group, group.rebalanceTimeoutMs)
+    if (group.hasAllMembersJoined) this.#completeJoinPhase(group)
+    else this.#scheduleJoinTimeout(group, group.rebalanceTimeoutMs)
   }
 
   /** Ends the join phase if all members have joined. The initial rebalance delay is never shortened. */
   completeIfAllJoined(group: ClassicGroup): void {
     if (group.state !== 'PreparingRebalance' || group.previousState === 'Empty') return
-    if (group.hasAllMembersJoined) this.#complete(group)
+    if (group.hasAllMembersJoined) this.#completeJoinPhase(group)
   }
 
   /** Restarts the session timeout of a member. */
@@ -64,29 +67,29 @@ export class Rebalancer {
       ? NEW_MEMBER_JOIN_TIMEOUT_MS
       : member.config.sessionTimeoutMs,
   ): void {
-    member.cancelSession()
-    member.cancelSession = this.#context.clock.after(timeoutMs, () => this.#expireSession(group, member))
+    member.cancelSessionTimer()
+    member.cancelSessionTimer = this.#context.clock.after(timeoutMs, () => this.#expireSession(group, member))
   }
 
-  /** Stores the id of a new member until a client joins with this id or the timeout expires. */
+  /** Reserves the id of a new member until a client joins with this id or the timeout expires. */
   addPendingMember(group: ClassicGroup, memberId: string, timeoutMs: number): void {
     assert(!group.pendingMembers.has(memberId), 'a member id is assigned once')
     const cancel = this.#context.clock.after(timeoutMs, () => {
-      group.removePending(memberId)
+      group.removePendingMember(memberId)
       this.completeIfAllJoined(group)
       this.#notifyIfUnused(group)
     })
     group.pendingMembers.set(memberId, cancel)
   }
 
-  /** Records the SyncGroup request of a member. */
-  recordSync(group: ClassicGroup, member: ClassicMember): void {
+  /** Marks that a member has sent its SyncGroup request for this generation. */
+  markSyncReceived(group: ClassicGroup, member: ClassicMember): void {
     group.pendingSync.delete(member.memberId)
     if (group.pendingSync.size === 0) group.cancelSyncTimer()
   }
 
   /** Sets the assignment of each member and completes the waiting SyncGroup requests. */
-  distribute(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): void {
+  distributeAssignments(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): void {
     for (const member of group.members.values()) {
       member.assignment = assignments.get(member.memberId) ?? Buffer.alloc(0)
     }
@@ -108,34 +111,34 @@ export class Rebalancer {
   }
 
   /**
-   * Starts a rebalance after members were removed. If a rebalance is already running, checks whether all
-   * other members have joined.
+   * Starts a rebalance after members were removed. If a rebalance is already running, ends its join phase if all
+   * remaining members have joined.
    */
-  afterRemoval(group: ClassicGroup, reason: string): void {
+  onMembersRemoved(group: ClassicGroup, reason: string): void {
     if (group.state === 'Stable' || group.state === 'CompletingRebalance') this.prepare(group, reason)
     else this.completeIfAllJoined(group)
     this.#notifyIfUnused(group)
   }
 
-  #delayInitial(group: ClassicGroup, delayMs: number, remainingMs: number): void {
+  #delayInitialRebalance(group: ClassicGroup, delayMs: number, remainingMs: number): void {
     group.cancelJoinTimer()
     group.cancelJoinTimer = this.#context.clock.after(delayMs, () => {
-      if (!group.hasGrown || remainingMs === 0) {
-        this.#complete(group)
+      if (!group.hasNewMemberJoined || remainingMs === 0) {
+        this.#completeJoinPhase(group)
         return
       }
-      group.hasGrown = false
+      group.hasNewMemberJoined = false
       const nextDelayMs = Math.min(this.#context.settings().initialRebalanceDelayMs, remainingMs)
-      this.#delayInitial(group, nextDelayMs, Math.max(0, remainingMs - nextDelayMs))
+      this.#delayInitialRebalance(group, nextDelayMs, Math.max(0, remainingMs - nextDelayMs))
     })
   }
 
-  #completeAfter(group: ClassicGroup, timeoutMs: number): void {
+  #scheduleJoinTimeout(group: ClassicGroup, timeoutMs: number): void {
     group.cancelJoinTimer()
-    group.cancelJoinTimer = this.#context.clock.after(timeoutMs, () => this.#complete(group))
+    group.cancelJoinTimer = this.#context.clock.after(timeoutMs, () => this.#completeJoinPhase(group))
   }
 
-  #complete(group: ClassicGroup): void {
+  #completeJoinPhase(group: ClassicGroup): void {
     assert(group.state === 'PreparingRebalance', 'the join phase ends once')
     group.cancelJoinTimer()
     for (const member of group.members.values()) {
@@ -143,7 +146,7 @@ export class Rebalancer {
     }
     if (group.members.size > 0 && !group.electJoinedLeader()) {
       // The group has only static members, and no member has rejoined. Wait until their sessions expire.
-      this.#completeAfter(group, group.rebalanceTimeoutMs)
+      this.#scheduleJoinTimeout(group, group.rebalanceTimeoutMs)
       return
     }
     group.startGeneration(this.#context.clock.nowMs())
@@ -152,11 +155,11 @@ export class Rebalancer {
       this.#notifyIfUnused(group)
       return
     }
-    this.#completeJoins(group)
-    this.#awaitSyncs(group)
+    this.#sendJoinResponses(group)
+    this.#scheduleSyncTimeout(group)
   }
 
-  #completeJoins(group: ClassicGroup): void {
+  #sendJoinResponses(group: ClassicGroup): void {
     const { generation } = group
     this.#context.logger.info('starting a new generation of the group', {
       group: group.groupId,
@@ -172,7 +175,7 @@ export class Rebalancer {
     }
   }
 
-  #awaitSyncs(group: ClassicGroup): void {
+  #scheduleSyncTimeout(group: ClassicGroup): void {
     const { generation } = group
     group.cancelSyncTimer()
     group.cancelSyncTimer = this.#context.clock.after(group.rebalanceTimeoutMs, () => {
@@ -183,23 +186,23 @@ export class Rebalancer {
         assert(member !== undefined, 'every id in pendingSync belongs to a member')
         group.remove(member)
       }
-      this.afterRemoval(group, 'members did not sync in time')
+      this.onMembersRemoved(group, 'members did not send SyncGroup in time')
     })
   }
 
   #expireSession(group: ClassicGroup, member: ClassicMember): void {
-    if (group.members.get(member.memberId) !== member || member.isExcusedFromHeartbeat) return
+    if (group.members.get(member.memberId) !== member || member.isExemptFromSessionTimeout) return
     group.remove(member)
     this.#context.logger.info('the session of a member expired', {
       group: group.groupId,
       member: member.memberId,
     })
-    this.afterRemoval(group, 'the session of a member expired')
+    this.onMembersRemoved(group, 'the session of a member expired')
   }
 
   /**
-   * If the append fails, the group is empty in memory only. After a restart, the old members are loaded and their
-   * sessions expire again.
+   * Persists a group that has become empty, without waiting for the result. If the append fails, the log still contains
+   * the old members. After a restart, the old members are loaded and their sessions expire again.
    */
   #storeInBackground(group: ClassicGroup): void {
     this.#context.store(group, NO_ASSIGNMENTS).catch((error: unknown) => {
@@ -228,11 +231,11 @@ export function joinResponse(group: ClassicGroup, member: ClassicMember): JoinRe
     protocolName,
     leader: group.leaderId ?? '',
     memberId: member.memberId,
-    members: group.isLeader(member.memberId) ? membersOf(group, protocolName) : [],
+    members: group.isLeader(member.memberId) ? membersWithMetadata(group, protocolName) : [],
   }
 }
 
-function membersOf(group: ClassicGroup, protocolName: string) {
+function membersWithMetadata(group: ClassicGroup, protocolName: string) {
   return [...group.members.values()].map((member) => ({
     memberId: member.memberId,
     groupInstanceId: member.groupInstanceId,

@@ -2,9 +2,9 @@
  * The state machine of one classic group: members, state and allowed transitions. It has no timers;
  * `rebalance.ts` decides when the state changes.
  *
- * Invariants: the generation never decreases; the leader and the owner of each instance id are members;
- * JoinGroup and SyncGroup requests are pending only during the matching phase of a rebalance. Source: Kafka's
- * ClassicGroup.
+ * Invariants: the generation never decreases; `leaderId` and each member id in `staticMembers` refer to current
+ * members; JoinGroup requests are pending only in the join phase of a rebalance, and SyncGroup requests only in the
+ * sync phase. Source: Kafka's ClassicGroup.
  */
 import { assert } from '../../base/assert.ts'
 import type { CancelTimer } from '../../base/clock.ts'
@@ -19,7 +19,7 @@ export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' 
 /** The protocol type of consumers. The coordinator can read their subscriptions. */
 export const CONSUMER_PROTOCOL_TYPE = 'consumer'
 
-const PREVIOUS_STATES: Readonly<Record<GroupState, readonly GroupState[]>> = {
+const VALID_PREVIOUS_STATES: Readonly<Record<GroupState, readonly GroupState[]>> = {
   Empty: ['PreparingRebalance'],
   PreparingRebalance: ['Empty', 'CompletingRebalance', 'Stable'],
   CompletingRebalance: ['PreparingRebalance'],
@@ -33,11 +33,14 @@ export class ClassicGroup {
   readonly members = new Map<string, ClassicMember>()
   /** Member ids by instance id. */
   readonly staticMembers = new Map<string, string>()
-  /** Member ids that were returned with MEMBER_ID_REQUIRED and have not joined yet, with their timeouts. */
+  /**
+   * Member ids that were returned with MEMBER_ID_REQUIRED and have not joined yet. Each value cancels the timer that
+   * expires the id.
+   */
   readonly pendingMembers = new Map<string, CancelTimer>()
   /** Members of this generation that have not sent a SyncGroup request. */
   readonly pendingSync = new Set<string>()
-  readonly #protocolSupport = new Map<string, number>()
+  readonly #memberCountByProtocol = new Map<string, number>()
   #state: GroupState = 'Empty'
   #previousState: GroupState = 'Empty'
   #stateTimestampMs: number
@@ -46,8 +49,8 @@ export class ClassicGroup {
   protocolName: string | null = null
   leaderId: string | null = null
   subscribedTopics: ReadonlySet<string> | null = null
-  /** True if a member has joined during the initial rebalance delay. The delay then starts again. */
-  hasGrown = false
+  /** True if a member has joined during the initial rebalance delay. The delay is then extended. */
+  hasNewMemberJoined = false
   cancelJoinTimer: CancelTimer = () => {}
   cancelSyncTimer: CancelTimer = () => {}
 
@@ -56,7 +59,7 @@ export class ClassicGroup {
     this.#stateTimestampMs = nowMs
   }
 
-  /** Restores a stored group. Its state is Stable if it has members, and Empty otherwise. */
+  /** Restores a stored group. Its state is `Stable` if it has members, and `Empty` otherwise. */
   static fromStored(groupId: string, value: StoredGroup, nowMs: number): ClassicGroup {
     const { currentStateTimestamp } = value
     const group = new ClassicGroup(groupId, currentStateTimestamp >= 0 ? currentStateTimestamp : nowMs)
@@ -81,12 +84,12 @@ export class ClassicGroup {
     }
     if (value.leader !== null && group.members.has(value.leader)) group.leaderId = value.leader
     group.#state = value.members.length === 0 ? 'Empty' : 'Stable'
-    group.#readSubscriptions()
+    group.#updateSubscribedTopics()
     return group
   }
 
   /** Creates a stable group from a group of another type. The first member is the leader. */
-  static stable(options: {
+  static createStable(options: {
     readonly groupId: string
     readonly nowMs: number
     readonly generation: number
@@ -100,7 +103,7 @@ export class ClassicGroup {
     assert(group.members.size > 0, 'a stable group has members')
     group.protocolName = group.selectProtocol()
     group.#state = 'Stable'
-    group.#readSubscriptions()
+    group.#updateSubscribedTopics()
     return group
   }
 
@@ -118,7 +121,7 @@ export class ClassicGroup {
   }
 
   get canRebalance(): boolean {
-    return PREVIOUS_STATES.PreparingRebalance.includes(this.#state)
+    return VALID_PREVIOUS_STATES.PreparingRebalance.includes(this.#state)
   }
 
   get awaitingJoinCount(): number {
@@ -154,7 +157,7 @@ export class ClassicGroup {
   }
 
   transitionTo(state: GroupState, nowMs: number): void {
-    assert(PREVIOUS_STATES[state].includes(this.#state), 'the state transition is allowed', {
+    assert(VALID_PREVIOUS_STATES[state].includes(this.#state), 'the state transition is allowed', {
       from: this.#state,
       to: state,
     })
@@ -166,9 +169,9 @@ export class ClassicGroup {
   /** The member that sent a request. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID. */
   requireMember(memberId: string, groupInstanceId: string | null): ClassicMember {
     if (groupInstanceId !== null) {
-      const current = this.staticMembers.get(groupInstanceId)
-      if (current === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')
-      if (current !== memberId) throw new KafkaError('FENCED_INSTANCE_ID')
+      const currentMemberId = this.staticMembers.get(groupInstanceId)
+      if (currentMemberId === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')
+      if (currentMemberId !== memberId) throw new KafkaError('FENCED_INSTANCE_ID')
     }
     const member = this.members.get(memberId)
     if (member === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')
@@ -176,11 +179,11 @@ export class ClassicGroup {
   }
 
   /** True if the protocol type matches, and at least one of the protocols is supported by all members. */
-  supports(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
+  supportsProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (this.members.size === 0) return protocolType !== '' && protocols.length > 0
     return (
       protocolType === this.protocolType &&
-      protocols.some(({ name }) => this.#protocolSupport.get(name) === this.members.size)
+      protocols.some(({ name }) => this.#memberCountByProtocol.get(name) === this.members.size)
     )
   }
 
@@ -191,9 +194,9 @@ export class ClassicGroup {
     assert(this.protocolType === protocolType, 'members have one protocol type')
     this.members.set(member.memberId, member)
     if (member.groupInstanceId !== null) this.staticMembers.set(member.groupInstanceId, member.memberId)
-    this.#countProtocols(member, 1)
+    this.#adjustProtocolCounts(member, 1)
     this.leaderId ??= member.memberId
-    this.removePending(member.memberId)
+    this.removePendingMember(member.memberId)
   }
 
   /** Removes a member. The waiting requests of the member receive UNKNOWN_MEMBER_ID. */
@@ -202,21 +205,21 @@ export class ClassicGroup {
     this.members.delete(member.memberId)
     this.pendingSync.delete(member.memberId)
     if (member.groupInstanceId !== null) this.staticMembers.delete(member.groupInstanceId)
-    this.#countProtocols(member, -1)
+    this.#adjustProtocolCounts(member, -1)
     if (this.leaderId === member.memberId) this.leaderId = this.members.keys().next().value ?? null
-    member.cancelSession()
+    member.cancelSessionTimer()
     member.completeJoin(joinError('UNKNOWN_MEMBER_ID'))
     member.completeSync(syncError('UNKNOWN_MEMBER_ID'))
   }
 
   /** Removes a pending member id. */
-  removePending(memberId: string): void {
+  removePendingMember(memberId: string): void {
     this.pendingMembers.get(memberId)?.()
     this.pendingMembers.delete(memberId)
   }
 
   /** Replaces a static member. The old member is fenced. */
-  replaceStatic(oldMember: ClassicMember, replacement: ClassicMember): void {
+  replaceStaticMember(oldMember: ClassicMember, replacement: ClassicMember): void {
     assert(oldMember.groupInstanceId !== null, 'a replaced member is static')
     assert(
       oldMember.groupInstanceId === replacement.groupInstanceId,
@@ -224,21 +227,21 @@ export class ClassicGroup {
     )
     assert(this.members.get(oldMember.memberId) === oldMember, 'a replaced member is in the group')
     this.members.delete(oldMember.memberId)
-    oldMember.cancelSession()
+    oldMember.cancelSessionTimer()
     oldMember.completeJoin(joinError('FENCED_INSTANCE_ID', oldMember.memberId))
     oldMember.completeSync(syncError('FENCED_INSTANCE_ID'))
     this.pendingSync.delete(oldMember.memberId)
-    this.#countProtocols(oldMember, -1)
+    this.#adjustProtocolCounts(oldMember, -1)
     this.members.set(replacement.memberId, replacement)
-    this.#countProtocols(replacement, 1)
+    this.#adjustProtocolCounts(replacement, 1)
     this.staticMembers.set(oldMember.groupInstanceId, replacement.memberId)
     if (this.leaderId === oldMember.memberId) this.leaderId = replacement.memberId
   }
 
   updateConfig(member: ClassicMember, config: MemberConfig): void {
-    this.#countProtocols(member, -1)
+    this.#adjustProtocolCounts(member, -1)
     member.config = config
-    this.#countProtocols(member, 1)
+    this.#adjustProtocolCounts(member, 1)
   }
 
   /** Selects a leader from the members that have rejoined. @returns false if no member has rejoined. */
@@ -252,7 +255,10 @@ export class ClassicGroup {
     return false
   }
 
-  /** Ends the join phase: the group becomes CompletingRebalance, or Empty without members. */
+  /**
+   * Ends the join phase and starts the next generation. The state becomes `CompletingRebalance`, or `Empty` if the
+   * group has no members.
+   */
   startGeneration(nowMs: number): void {
     this.generation += 1
     this.pendingSync.clear()
@@ -263,18 +269,18 @@ export class ClassicGroup {
       this.protocolName = this.selectProtocol()
       this.transitionTo('CompletingRebalance', nowMs)
     }
-    this.#readSubscriptions()
+    this.#updateSubscribedTopics()
   }
 
   /**
-   * Selects a protocol that all members support. Each member votes for its most preferred candidate. The protocol with
-   * the most votes is selected.
+   * Selects a protocol that all members support. Each member votes for the common protocol that it prefers most. The
+   * protocol with the most votes is selected.
    */
   selectProtocol(): string {
     const votes = new Map<string, number>()
     for (const { config } of this.members.values()) {
       const choice = config.protocols.find(
-        ({ name }) => this.#protocolSupport.get(name) === this.members.size,
+        ({ name }) => this.#memberCountByProtocol.get(name) === this.members.size,
       )
       assert(choice !== undefined, 'members of a group share a protocol')
       votes.set(choice.name, (votes.get(choice.name) ?? 0) + 1)
@@ -284,7 +290,7 @@ export class ClassicGroup {
     return winner[0]
   }
 
-  /** Returns the record value of the group. */
+  /** Returns the value of the group's metadata record in `__consumer_offsets`. */
   toStored(assignments: ReadonlyMap<string, Buffer>): StoredGroup {
     const protocol = this.protocolName
     return {
@@ -311,20 +317,20 @@ export class ClassicGroup {
     return new Map([...this.members.values()].map(({ memberId, assignment }) => [memberId, assignment]))
   }
 
-  #countProtocols(member: ClassicMember, change: 1 | -1): void {
+  #adjustProtocolCounts(member: ClassicMember, change: 1 | -1): void {
     for (const name of new Set(member.config.protocols.map((protocol) => protocol.name))) {
-      const count = (this.#protocolSupport.get(name) ?? 0) + change
+      const count = (this.#memberCountByProtocol.get(name) ?? 0) + change
       assert(count >= 0, 'each protocol is counted once per member')
-      if (count === 0) this.#protocolSupport.delete(name)
-      else this.#protocolSupport.set(name, count)
+      if (count === 0) this.#memberCountByProtocol.delete(name)
+      else this.#memberCountByProtocol.set(name, count)
     }
   }
 
   /**
-   * Updates `subscribedTopics`. If the metadata is malformed, the field is null, and the group counts as subscribed
-   * to all topics.
+   * Updates `subscribedTopics`. If the metadata of a member is malformed, the field is null, and the group counts as
+   * subscribed to all topics.
    */
-  #readSubscriptions(): void {
+  #updateSubscribedTopics(): void {
     this.subscribedTopics = null
     if (this.protocolType !== CONSUMER_PROTOCOL_TYPE || this.protocolName === null) return
     try {

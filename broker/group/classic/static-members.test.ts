@@ -20,38 +20,38 @@ describe('static members', () => {
   it('rejoin with a new member id without a rebalance, and the old member id is fenced', async () => {
     const fixture = new GroupFixture()
     const { a, b } = await createStaticGroup(fixture)
-    const secondJoin = fixture.join({ groupInstanceId: 'till-2' })
+    const rejoin = fixture.join({ groupInstanceId: 'till-2' })
     await fixture.settle()
-    expect(secondJoin.value).toMatchObject({ errorCode: 0, generationId: 1, leader: a, members: [] })
-    expect(secondJoin.value?.memberId).not.toBe(b)
+    expect(rejoin.value).toMatchObject({ errorCode: 0, generationId: 1, leader: a, members: [] })
+    expect(rejoin.value?.memberId).not.toBe(b)
     expect(fixture.state()).toBe('Stable')
     expect(fixture.heartbeat(b, 1, 'till-2')).toBe('FENCED_INSTANCE_ID')
     expect(fixture.heartbeat(b, 1)).toBe('UNKNOWN_MEMBER_ID')
-    const leaderSync = fixture.sync({
-      memberId: secondJoin.value?.memberId ?? '',
+    const rejoinedMemberSync = fixture.sync({
+      memberId: rejoin.value?.memberId ?? '',
       generationId: 1,
       groupInstanceId: 'till-2',
     })
     await fixture.settle()
-    expect(leaderSync.value?.assignment).toEqual(Buffer.from('p1'))
+    expect(rejoinedMemberSync.value?.assignment).toEqual(Buffer.from('p1'))
   })
 
-  it('receive skipAssignment when they rejoin as the leader with version 9 or later', async () => {
+  it('receive `skipAssignment` when they rejoin as the group leader with JoinGroup v9 or later', async () => {
     const fixture = new GroupFixture()
     await createStaticGroup(fixture)
-    const secondJoin = fixture.join({ groupInstanceId: 'till-1' })
+    const rejoin = fixture.join({ groupInstanceId: 'till-1' })
     await fixture.settle()
-    expect(secondJoin.value).toMatchObject({ skipAssignment: true, leader: secondJoin.value?.memberId })
-    expect(secondJoin.value?.members).toHaveLength(2)
+    expect(rejoin.value).toMatchObject({ skipAssignment: true, leader: rejoin.value?.memberId })
+    expect(rejoin.value?.members).toHaveLength(2)
   })
 
-  it('receive the old leader id when they rejoin as the leader with an older version', async () => {
+  it('receive their old member id as the leader id when they rejoin as the group leader with JoinGroup v8 or earlier', async () => {
     const fixture = new GroupFixture()
     const { a } = await createStaticGroup(fixture)
-    const secondJoin = fixture.join({ groupInstanceId: 'till-1' }, { canSkipAssignment: false })
+    const rejoin = fixture.join({ groupInstanceId: 'till-1' }, { canSkipAssignment: false })
     await fixture.settle()
-    expect(secondJoin.value).toMatchObject({ leader: a, members: [] })
-    expect(secondJoin.value?.memberId).not.toBe(a)
+    expect(rejoin.value).toMatchObject({ leader: a, members: [] })
+    expect(rejoin.value?.memberId).not.toBe(a)
   })
 
   it('fence an older JoinGroup request with the same instance id', async () => {
@@ -64,7 +64,7 @@ describe('static members', () => {
     expect(second.value).toMatchObject({ errorCode: 0 })
   })
 
-  it('rebalance the group when they rejoin before the assignment is stored', async () => {
+  it('trigger a rebalance when they rejoin before the assignment is stored', async () => {
     const fixture = new GroupFixture()
     const first = fixture.join({ groupInstanceId: 'till-1' })
     const second = fixture.join({ groupInstanceId: 'till-2' })
@@ -77,13 +77,27 @@ describe('static members', () => {
     expect(fixture.heartbeat(second.value?.memberId ?? '', 1, 'till-2')).toBe('FENCED_INSTANCE_ID')
   })
 
-  it('remain in the group if they miss a rebalance, until LeaveGroup removes them by instance id', async () => {
+  it('remain in the group if they miss a rebalance', async () => {
     const fixture = new GroupFixture()
     const { a, b } = await createStaticGroup(fixture)
-    const secondJoin = fixture.join({ memberId: a, groupInstanceId: 'till-1', rebalanceTimeoutMs: 7_000 })
+    const leaderJoin = fixture.join({ memberId: a, groupInstanceId: 'till-1' })
+    await fixture.settle()
+    // The second member sends heartbeats, but it does not rejoin before the rebalance timeout.
+    for (let second = 0; second < 600 && leaderJoin.value === null; second += 1) {
+      expect(fixture.heartbeat(b, 1, 'till-2')).toBe('REBALANCE_IN_PROGRESS')
+      await fixture.advance(1_000)
+    }
+    expect(leaderJoin.value).toMatchObject({ errorCode: 0, generationId: 2 })
+    expect(leaderJoin.value?.members?.map(({ memberId }) => memberId)).toEqual([a, b])
+  })
+
+  it('can be removed by a LeaveGroup request that contains only their instance id', async () => {
+    const fixture = new GroupFixture()
+    const { a, b } = await createStaticGroup(fixture)
+    const rejoin = fixture.join({ memberId: a, groupInstanceId: 'till-1', rebalanceTimeoutMs: 7_000 })
     fixture.join({ memberId: b, groupInstanceId: 'till-2', rebalanceTimeoutMs: 7_000 })
     await fixture.settle()
-    expect(secondJoin.value?.generationId).toBe(2)
+    expect(rejoin.value?.generationId).toBe(2)
     expect(fixture.leave([{ memberId: '', groupInstanceId: 'till-2' }])).toEqual(['NONE'])
     expect(fixture.leave([{ memberId: '', groupInstanceId: 'till-2' }])).toEqual(['UNKNOWN_MEMBER_ID'])
     expect(fixture.leave([{ memberId: b, groupInstanceId: 'till-1' }])).toEqual(['FENCED_INSTANCE_ID'])

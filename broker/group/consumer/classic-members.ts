@@ -1,8 +1,8 @@
 /**
- * Members of consumer groups that use the classic protocol, during a migration between the protocols.
- * JoinGroup sends the subscription, SyncGroup returns the assignment, and Heartbeat returns
- * REBALANCE_IN_PROGRESS when the member must join again. There is no leader, and no request waits for other
- * members. Source: KIP-848, Kafka's classicGroupJoinToConsumerGroup and similar methods.
+ * Handles members that still use the classic protocol in a consumer group (KIP-848), which happens while a group
+ * migrates between the two protocols. A member sends its subscription with JoinGroup, SyncGroup returns the assignment,
+ * and Heartbeat returns REBALANCE_IN_PROGRESS when the member must join again. The group has no leader, and no request
+ * waits for other members. Source: KIP-848, Kafka's classicGroupJoinToConsumerGroup and similar methods.
  */
 import { decodeConsumerSubscription } from '../../wire/consumer-protocol.ts'
 import type { HeartbeatRequest } from '../../wire/generated/heartbeat.ts'
@@ -11,7 +11,7 @@ import type { SyncGroupRequest } from '../../wire/generated/sync-group.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import type { JoiningClient } from '../classic/join.ts'
-import { type JoinResponse, joinError, type SyncResponse, UNKNOWN_MEMBER } from '../classic/member.ts'
+import { type JoinResponse, joinError, type SyncResponse, UNKNOWN_MEMBER_ID } from '../classic/member.ts'
 import type { LeavingMember } from '../classic/membership.ts'
 import { CONSUMER_PROTOCOL_TYPE } from '../classic/state-machine.ts'
 import { type Assignment, hasPartition } from '../modern/assignment.ts'
@@ -20,7 +20,12 @@ import type { ConsumerGroup } from './consumer-group.ts'
 import type { ConsumerGroups } from './consumer-groups.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 import { decideChange, type MemberChange } from './group-change.ts'
-import { checkInstance, checkMetadataRoom, replaceStatic, unknownInstanceError } from './heartbeat.ts'
+import {
+  checkGroupMetadataSize,
+  checkInstanceOwner,
+  replaceStaticMember,
+  unknownInstanceError,
+} from './heartbeat.ts'
 import { requireLeavingMember } from './leave.ts'
 import {
   type ConsumerMember,
@@ -32,8 +37,8 @@ import {
 import { canDowngrade, toAssignment, toClassicAssignment } from './migration.ts'
 import { decideRegexChange } from './regex-change.ts'
 
-/** A JoinGroup request. The coordinator generates a member id if the request has none. */
-interface JoinRequest {
+/** A JoinGroup request with its client and member id. The coordinator generates a member id if the request has none. */
+interface JoinInProgress {
   readonly request: JoinGroupRequest
   readonly client: JoiningClient
   readonly memberId: string
@@ -59,16 +64,16 @@ export class ClassicMembers {
 
   async #join(group: ConsumerGroup, request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
     const { context } = this.#groups
-    const isUnknown = request.memberId === UNKNOWN_MEMBER
-    const memberId = isUnknown
+    const isNewMember = request.memberId === UNKNOWN_MEMBER_ID
+    const memberId = isNewMember
       ? context.newMemberId(request.groupInstanceId ?? client.clientId)
       : request.memberId
     const { maxSize } = context.settings().consumer
     checkGroupSize(group.members, memberId, { kind: 'consumer', maxSize })
-    if (!supports(group, request)) {
+    if (!supportsProtocols(group, request)) {
       throw new KafkaError('INCONSISTENT_GROUP_PROTOCOL', `Member ${memberId}'s protocols are not supported.`)
     }
-    if (isUnknown && request.groupInstanceId === null && client.requiresKnownMemberId) {
+    if (isNewMember && request.groupInstanceId === null && client.requiresKnownMemberId) {
       return joinError('MEMBER_ID_REQUIRED', memberId)
     }
     return this.#addOrUpdate(group, { request, client, memberId })
@@ -80,8 +85,8 @@ export class ClassicMembers {
     const member = this.#requireMember(group, request)
     const { protocolType, protocolName } = request
     const protocol = member.classic?.supportedProtocols[0]
-    const isOtherType = protocolType !== null && protocolType !== CONSUMER_PROTOCOL_TYPE
-    if (isOtherType || (protocolName !== null && protocolName !== protocol?.name)) {
+    const isProtocolTypeMismatch = protocolType !== null && protocolType !== CONSUMER_PROTOCOL_TYPE
+    if (isProtocolTypeMismatch || (protocolName !== null && protocolName !== protocol?.name)) {
       throw new KafkaError('INCONSISTENT_GROUP_PROTOCOL')
     }
     if (group.groupEpoch > member.memberEpoch && member.state !== 'unrevoked') {
@@ -102,73 +107,73 @@ export class ClassicMembers {
   heartbeat(group: ConsumerGroup, request: HeartbeatRequest): void {
     const member = this.#requireMember(group, request)
     this.#renewSession(group.groupId, member)
-    const mustJoin =
+    const mustRejoin =
       member.memberEpoch < group.groupEpoch ||
       member.state === 'unrevoked' ||
       (member.state === 'unreleased' && !hasUnreleasedPartitions(group, member))
-    if (!mustJoin) return
+    if (!mustRejoin) return
     this.#startJoinTimeout(group.groupId, member)
     throw new KafkaError('REBALANCE_IN_PROGRESS')
   }
 
   /**
-   * Removes members of both protocols. Returns one result for each member in the request. Rejects with
-   * KafkaError.
+   * Removes members, regardless of the protocol that they use. Returns one error name for each member in the request
+   * (`NONE` if the member was removed). Rejects with KafkaError.
    */
   async leave(group: ConsumerGroup, leavingMembers: readonly LeavingMember[]): Promise<ErrorName[]> {
-    const members = new Map<string, ConsumerMember>()
-    const outcomes = leavingMembers.map((leavingMember): ErrorName => {
+    const membersToRemove = new Map<string, ConsumerMember>()
+    const errorNames = leavingMembers.map((leavingMember): ErrorName => {
       try {
         const member = requireRequestedMember(group, leavingMember)
-        members.set(member.memberId, member)
+        membersToRemove.set(member.memberId, member)
         return 'NONE'
       } catch (error) {
         if (!(error instanceof KafkaError)) throw error
         return error.errorName
       }
     })
-    await this.#groups.fence(group, [...members.values()])
-    return outcomes
+    await this.#groups.fence(group, [...membersToRemove.values()])
+    return errorNames
   }
 
-  async #addOrUpdate(group: ConsumerGroup, join: JoinRequest): Promise<JoinResponse> {
+  async #addOrUpdate(group: ConsumerGroup, join: JoinInProgress): Promise<JoinResponse> {
     const { request, memberId } = join
     const { groupId } = group
     const { context, timers } = this.#groups
     const records: ConsumerRecord[] = []
     const previousMember = findOrCreateMember(group, join, records)
-    const updatedMember = withRequest(previousMember, join)
+    const updatedMember = applyJoinRequest(previousMember, join)
     if (!hasSameMetadata(previousMember, updatedMember)) {
-      checkMetadataRoom(group, updatedMember)
+      checkGroupMetadataSize(group, updatedMember)
       records.push(metadataRecord(groupId, updatedMember))
     }
-    const regex = decideRegexChange(group, previousMember, updatedMember)
-    records.push(...regex.records)
-    const hasChanged = !hasSameTopicNames(previousMember, updatedMember) || regex.hasChanged
-    const ownedPartitions = this.#ownedBy(request)
+    const regexChange = decideRegexChange(group, previousMember, updatedMember)
+    records.push(...regexChange.records)
+    const hasSubscriptionChanged = !hasSameTopicNames(previousMember, updatedMember) || regexChange.hasChanged
+    const ownedPartitions = this.#ownedPartitionsOf(request)
     const change: MemberChange = {
       changedMember: updatedMember,
-      increasesEpoch: hasChanged,
-      hasSubscriptionChanged: hasChanged,
+      increasesEpoch: hasSubscriptionChanged,
+      hasSubscriptionChanged,
       ownedPartitions,
     }
     const staticMember =
       request.groupInstanceId === null ? undefined : group.staticMember(request.groupInstanceId)
     if (staticMember !== undefined && this.#canDowngrade(group, staticMember)) {
-      return this.#downgrade(group, { staticMember, after: updatedMember, hasChanged })
+      return this.#downgrade(group, { staticMember, updatedMember, hasSubscriptionChanged })
     }
     const decision = decideChange(group, change, this.#groups.changeContext(groupId))
     const metadataOffset = context.image.lastOffset
-    const whenCommitted = context.write([...records, ...decision.records])
+    const pendingCommit = context.write([...records, ...decision.records])
     if (this.#groups.find(groupId)?.members.has(memberId) === true) {
       const owner = { groupId, memberId }
       timers.cancel(owner, 'join')
       this.#renewSession(groupId, updatedMember)
-      const task = () => this.#groups.fenceWithRetry(owner, 'the member did not sync in time')
+      const task = () => this.#groups.fenceWithRetry(owner, 'the member did not send SyncGroup in time')
       timers.set(owner, 'sync', { delayMs: updatedMember.rebalanceTimeoutMs, task })
     }
-    await whenCommitted
-    this.#groups.recordTopicCheck(groupId, metadataOffset)
+    await pendingCommit
+    this.#groups.markTopicsChecked(groupId, metadataOffset)
     return joinResponse(decision.member, decision.member.memberEpoch)
   }
 
@@ -178,30 +183,40 @@ export class ClassicMembers {
     return canDowngrade(group, new Set([staticMember.memberId]), { settings, joiningCount: 1 })
   }
 
-  /** Converts the group to a classic group when the last consumer protocol member rejoins with the classic protocol. */
+  /**
+   * Converts the group to a classic group when the last member that uses the consumer protocol rejoins with the classic
+   * protocol.
+   */
   async #downgrade(
     group: ConsumerGroup,
     {
       staticMember,
-      after,
-      hasChanged,
+      updatedMember,
+      hasSubscriptionChanged,
     }: {
       readonly staticMember: ConsumerMember
-      readonly after: ConsumerMember
-      readonly hasChanged: boolean
+      readonly updatedMember: ConsumerMember
+      readonly hasSubscriptionChanged: boolean
     },
   ): Promise<JoinResponse> {
     const remainingMembers = [...group.members.values()].filter(
       ({ memberId }) => memberId !== staticMember.memberId,
     )
-    const generation = group.groupEpoch + (hasChanged ? 1 : 0)
-    const replacedIds = new Map([[after.memberId, staticMember.memberId]])
-    const classic = this.#groups.toClassic(group, [...remainingMembers, after], { generation, replacedIds })
-    await this.#groups.downgrade(group, classic, hasChanged ? 'a static member was replaced' : null)
-    return joinResponse(after, generation)
+    const generation = group.groupEpoch + (hasSubscriptionChanged ? 1 : 0)
+    const replacedIds = new Map([[updatedMember.memberId, staticMember.memberId]])
+    const classicGroup = this.#groups.toClassic(group, [...remainingMembers, updatedMember], {
+      generation,
+      replacedIds,
+    })
+    await this.#groups.downgrade(
+      group,
+      classicGroup,
+      hasSubscriptionChanged ? 'a static member was replaced' : null,
+    )
+    return joinResponse(updatedMember, generation)
   }
 
-  #ownedBy(request: JoinGroupRequest): Assignment {
+  #ownedPartitionsOf(request: JoinGroupRequest): Assignment {
     return toAssignment(subscriptionOf(request).ownedPartitions, this.#groups.context.image)
   }
 
@@ -217,7 +232,7 @@ export class ClassicMembers {
     this.#groups.renewSession(groupId, memberId, classic?.sessionTimeoutMs)
   }
 
-  /** Starts the timeout of a member that must join again. */
+  /** Starts the timer that fences a member if it does not rejoin within its rebalance timeout. */
   #startJoinTimeout(groupId: string, { memberId, rebalanceTimeoutMs }: ConsumerMember): void {
     const owner = { groupId, memberId }
     if (this.#groups.timers.has(owner, 'join')) return
@@ -230,34 +245,34 @@ export class ClassicMembers {
  * Finds the member by its member id or, if that is empty, by its instance id. @throws KafkaError
  * UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.
  */
-function requireRequestedMember(group: ConsumerGroup, leavingMember: LeavingMember): ConsumerMember {
-  const { memberId, groupInstanceId: instanceId } = leavingMember
-  const hasOnlyInstanceId = memberId === UNKNOWN_MEMBER && instanceId !== null
+function requireRequestedMember(group: ConsumerGroup, memberIdentity: LeavingMember): ConsumerMember {
+  const { memberId, groupInstanceId: instanceId } = memberIdentity
+  const hasOnlyInstanceId = memberId === UNKNOWN_MEMBER_ID && instanceId !== null
   const staticMember = hasOnlyInstanceId ? group.staticMember(instanceId) : undefined
   return staticMember ?? requireLeavingMember(group, { memberId, instanceId })
 }
 
 function findOrCreateMember(
   group: ConsumerGroup,
-  join: JoinRequest,
+  join: JoinInProgress,
   records: ConsumerRecord[],
 ): ConsumerMember {
   const { request, memberId } = join
   const { groupInstanceId } = request
   if (groupInstanceId === null) return group.members.get(memberId) ?? emptyMember(memberId)
   const staticMember = group.staticMember(groupInstanceId)
-  if (request.memberId === UNKNOWN_MEMBER) {
+  if (request.memberId === UNKNOWN_MEMBER_ID) {
     return staticMember === undefined
       ? emptyMember(memberId)
-      : replaceStatic(group, { staticMember, memberId }, records)
+      : replaceStaticMember(group, { staticMember, memberId }, records)
   }
   if (staticMember === undefined) throw unknownInstanceError(groupInstanceId)
-  checkInstance(staticMember, memberId, groupInstanceId)
+  checkInstanceOwner(staticMember, memberId, groupInstanceId)
   return staticMember
 }
 
 /** Applies a JoinGroup request to a member. */
-function withRequest(member: ConsumerMember, { request, client }: JoinRequest): ConsumerMember {
+function applyJoinRequest(member: ConsumerMember, { request, client }: JoinInProgress): ConsumerMember {
   const { topics, rackId } = subscriptionOf(request)
   return {
     ...member,
@@ -281,15 +296,15 @@ function withRequest(member: ConsumerMember, { request, client }: JoinRequest): 
 }
 
 /**
- * Returns the subscription, which is the same for all protocols of the request. @throws KafkaError
- * INVALID_REQUEST.
+ * Decodes the subscription from the first protocol of the request. All protocols contain the same subscription. @throws
+ * KafkaError INVALID_REQUEST.
  */
 function subscriptionOf({ protocols }: JoinGroupRequest) {
   return decodeConsumerSubscription(protocols[0]?.metadata ?? Buffer.alloc(0))
 }
 
-/** True if all classic members support one of the protocols of the request. */
-function supports(group: ConsumerGroup, { protocolType, protocols }: JoinGroupRequest): boolean {
+/** True if at least one protocol of the request is supported by all classic members. */
+function supportsProtocols(group: ConsumerGroup, { protocolType, protocols }: JoinGroupRequest): boolean {
   if (protocolType !== CONSUMER_PROTOCOL_TYPE) return false
   return protocols.some(({ name }) =>
     [...group.members.values()].every(
@@ -301,7 +316,7 @@ function supports(group: ConsumerGroup, { protocolType, protocols }: JoinGroupRe
 
 /** True if another member still owns a partition from the member's target assignment. */
 function hasUnreleasedPartitions(group: ConsumerGroup, member: ConsumerMember): boolean {
-  for (const [topicId, partitions] of group.target(member.memberId)) {
+  for (const [topicId, partitions] of group.targetAssignmentOf(member.memberId)) {
     for (const partition of partitions) {
       if (hasPartition(member.assignedPartitions, topicId, partition)) continue
       if (group.ownerOf(topicId, partition) !== undefined) return true
@@ -317,7 +332,7 @@ function joinResponse(member: ConsumerMember, generationId: number): JoinRespons
     generationId,
     protocolType: CONSUMER_PROTOCOL_TYPE,
     protocolName: member.classic?.supportedProtocols[0]?.name ?? '',
-    leader: UNKNOWN_MEMBER,
+    leader: UNKNOWN_MEMBER_ID,
     memberId: member.memberId,
     members: [],
   }

@@ -1,9 +1,9 @@
 /**
  * The stored state of one consumer group (KIP-848): epochs, members, target and current assignments. Only `replay`
- * changes it.
+ * changes this state.
  *
- * Invariants: the owner of every instance id is a member; the group epoch never decreases while the group exists.
- * Source: Kafka's ConsumerGroup.
+ * Invariants: every member id in `staticMembers` belongs to a current member; the group epoch never decreases while the
+ * group exists. Source: Kafka's ConsumerGroup.
  */
 import { assert, assertNever } from '../../base/assert.ts'
 import type { Uuid } from '../../wire/reader.ts'
@@ -33,15 +33,15 @@ export class ConsumerGroup {
   readonly groupId: string
   readonly #members = new Map<string, ConsumerMember>()
   readonly #staticMembers = new Map<string, string>()
-  readonly #targets = new Map<string, Assignment>()
+  readonly #targetAssignments = new Map<string, Assignment>()
   readonly #regexes = new Map<string, ResolvedRegex>()
-  readonly #regexSubscribers = new Map<string, number>()
-  readonly #owners = new Map<Uuid, Map<number, string>>()
+  readonly #subscriberCountsByRegex = new Map<string, number>()
+  readonly #partitionOwners = new Map<Uuid, Map<number, string>>()
   #groupEpoch = 0
   #metadataHash = 0
   #targetEpoch = 0
-  #hasTopicsRecord = false
-  #subscribers: ReadonlyMap<string, number> | null = null
+  #hasPartitionMetadataRecord = false
+  #subscriberCountsByTopic: ReadonlyMap<string, number> | null = null
 
   constructor(groupId: string) {
     this.groupId = groupId
@@ -57,8 +57,8 @@ export class ConsumerGroup {
   }
 
   /** The target assignment by member id. */
-  get targets(): ReadonlyMap<string, Assignment> {
-    return this.#targets
+  get targetAssignments(): ReadonlyMap<string, Assignment> {
+    return this.#targetAssignments
   }
 
   /** The matching topics by regular expression. */
@@ -71,7 +71,7 @@ export class ConsumerGroup {
     return this.#groupEpoch
   }
 
-  /** Hash of the subscribed topics at the current group epoch. */
+  /** Hash of the metadata of the subscribed topics at the current group epoch. */
   get metadataHash(): number {
     return this.#metadataHash
   }
@@ -82,8 +82,8 @@ export class ConsumerGroup {
   }
 
   /** True if the log contains a ConsumerGroupPartitionMetadata record, which only Kafka versions before 4.1 write. */
-  get hasTopicsRecord(): boolean {
-    return this.#hasTopicsRecord
+  get hasPartitionMetadataRecord(): boolean {
+    return this.#hasPartitionMetadataRecord
   }
 
   get state(): ConsumerGroupState {
@@ -96,14 +96,14 @@ export class ConsumerGroup {
   }
 
   /** The number of subscribed members by topic. */
-  get subscribers(): ReadonlyMap<string, number> {
-    this.#subscribers ??= subscribersOf(this.#members.values(), this.#regexes)
-    return this.#subscribers
+  get subscriberCounts(): ReadonlyMap<string, number> {
+    this.#subscriberCountsByTopic ??= countSubscribersByTopic(this.#members.values(), this.#regexes)
+    return this.#subscriberCountsByTopic
   }
 
   /** The member that owns a partition. A member owns a partition until it has revoked it. */
   ownerOf(topicId: Uuid, partition: number): string | undefined {
-    return this.#owners.get(topicId)?.get(partition)
+    return this.#partitionOwners.get(topicId)?.get(partition)
   }
 
   staticMember(instanceId: string): ConsumerMember | undefined {
@@ -111,16 +111,18 @@ export class ConsumerGroup {
     return memberId === undefined ? undefined : this.#members.get(memberId)
   }
 
-  target(memberId: string): Assignment {
-    return this.#targets.get(memberId) ?? NO_PARTITIONS
+  targetAssignmentOf(memberId: string): Assignment {
+    return this.#targetAssignments.get(memberId) ?? NO_PARTITIONS
   }
 
   /** The number of subscribed members by regular expression. */
-  get regexSubscribers(): ReadonlyMap<string, number> {
-    return this.#regexSubscribers
+  get regexSubscriberCounts(): ReadonlyMap<string, number> {
+    return this.#subscriberCountsByRegex
   }
 
-  /** Applies one record. `ConsumerGroups` handles the tombstone of the group. */
+  /**
+   * Applies one record. When the group's own record is a tombstone, the caller (`ConsumerGroups`) removes the group.
+   */
   replay(record: ConsumerRecord): void {
     switch (record.type) {
       case 'consumerGroup':
@@ -128,7 +130,7 @@ export class ConsumerGroup {
         this.#metadataHash = record.value?.metadataHash ?? 0
         return
       case 'consumerTopics':
-        this.#hasTopicsRecord = record.value !== null
+        this.#hasPartitionMetadataRecord = record.value !== null
         return
       case 'consumerMember':
         if (record.value === null) this.#removeMember(record.key.memberId)
@@ -138,11 +140,11 @@ export class ConsumerGroup {
         this.#targetEpoch = record.value?.assignmentEpoch ?? 0
         return
       case 'consumerMemberTarget':
-        if (record.value === null) this.#targets.delete(record.key.memberId)
-        else this.#targets.set(record.key.memberId, assignmentOf(record.value.topicPartitions))
+        if (record.value === null) this.#targetAssignments.delete(record.key.memberId)
+        else this.#targetAssignments.set(record.key.memberId, assignmentOf(record.value.topicPartitions))
         return
       case 'consumerMemberCurrent':
-        this.#replayCurrent(record)
+        this.#replayCurrentAssignment(record)
         return
       case 'consumerRegex':
         this.#replayRegex(record)
@@ -152,9 +154,12 @@ export class ConsumerGroup {
     }
   }
 
-  #replayCurrent({ key, value }: Extract<ConsumerRecord, { readonly type: 'consumerMemberCurrent' }>): void {
+  #replayCurrentAssignment({
+    key,
+    value,
+  }: Extract<ConsumerRecord, { readonly type: 'consumerMemberCurrent' }>): void {
     const member = this.#members.get(key.memberId)
-    // The log has no other record of this member, for example after compaction.
+    // Ignore a tombstone for an unknown member. Compaction may have removed the member's earlier records.
     if (member === undefined && value === null) return
     this.#putMember(withCurrentAssignment(member ?? emptyMember(key.memberId), value))
   }
@@ -168,7 +173,7 @@ export class ConsumerGroup {
         timestampMs: value.timestamp,
       })
     }
-    this.#subscribers = null
+    this.#subscriberCountsByTopic = null
   }
 
   #memberOrEmpty(memberId: string): ConsumerMember {
@@ -179,54 +184,55 @@ export class ConsumerGroup {
     const { memberId, instanceId } = member
     const previousMember = this.#members.get(memberId)
     if (previousMember !== undefined) this.#releasePartitions(previousMember)
-    this.#countRegex(previousMember, -1)
-    this.#countRegex(member, 1)
+    this.#adjustRegexSubscriberCount(previousMember, -1)
+    this.#adjustRegexSubscriberCount(member, 1)
     this.#members.set(memberId, member)
     if (instanceId !== null) this.#staticMembers.set(instanceId, memberId)
     for (const [topicId, partitions] of ownedPartitions(member)) {
-      const owners = this.#owners.get(topicId) ?? new Map<number, string>()
+      const owners = this.#partitionOwners.get(topicId) ?? new Map<number, string>()
       for (const partition of partitions) owners.set(partition, memberId)
-      this.#owners.set(topicId, owners)
+      this.#partitionOwners.set(topicId, owners)
     }
-    if (previousMember === undefined || !isSameSubscription(previousMember, member)) this.#subscribers = null
+    if (previousMember === undefined || !isSameSubscription(previousMember, member))
+      this.#subscriberCountsByTopic = null
   }
 
   #removeMember(memberId: string): void {
     const removedMember = this.#members.get(memberId)
     if (removedMember === undefined) return
     this.#releasePartitions(removedMember)
-    this.#countRegex(removedMember, -1)
+    this.#adjustRegexSubscriberCount(removedMember, -1)
     this.#members.delete(memberId)
-    this.#subscribers = null
+    this.#subscriberCountsByTopic = null
     if (removedMember.instanceId !== null && this.#staticMembers.get(removedMember.instanceId) === memberId) {
       this.#staticMembers.delete(removedMember.instanceId)
     }
   }
 
-  #countRegex(member: ConsumerMember | undefined, change: 1 | -1): void {
+  #adjustRegexSubscriberCount(member: ConsumerMember | undefined, change: 1 | -1): void {
     const regex = member?.subscribedTopicRegex ?? null
     if (regex === null) return
-    const count = (this.#regexSubscribers.get(regex) ?? 0) + change
+    const count = (this.#subscriberCountsByRegex.get(regex) ?? 0) + change
     assert(count >= 0, 'the number of subscribers is not negative')
-    if (count > 0) this.#regexSubscribers.set(regex, count)
-    else this.#regexSubscribers.delete(regex)
+    if (count > 0) this.#subscriberCountsByRegex.set(regex, count)
+    else this.#subscriberCountsByRegex.delete(regex)
   }
 
   /** Removes the ownership of a member's partitions, except for partitions that already have a new owner. */
   #releasePartitions(member: ConsumerMember): void {
     for (const [topicId, partitions] of ownedPartitions(member)) {
-      const owners = this.#owners.get(topicId)
+      const owners = this.#partitionOwners.get(topicId)
       if (owners === undefined) continue
       for (const partition of partitions) {
         if (owners.get(partition) === member.memberId) owners.delete(partition)
       }
-      if (owners.size === 0) this.#owners.delete(topicId)
+      if (owners.size === 0) this.#partitionOwners.delete(topicId)
     }
   }
 }
 
 /** Topics of a member: the subscribed names, and the topics that match the regular expression. */
-export function topicsOf(
+export function subscribedTopicsOf(
   member: ConsumerMember,
   regexes: ReadonlyMap<string, ResolvedRegex>,
 ): ReadonlySet<string> {
@@ -236,14 +242,14 @@ export function topicsOf(
   return names
 }
 
-/** Topics with the number of members subscribed to them. */
-export function subscribersOf(
+/** Returns the number of subscribed members for each topic. */
+export function countSubscribersByTopic(
   members: Iterable<ConsumerMember>,
   regexes: ReadonlyMap<string, ResolvedRegex>,
 ): Map<string, number> {
   const counts = new Map<string, number>()
   for (const member of members) {
-    for (const topic of topicsOf(member, regexes)) counts.set(topic, (counts.get(topic) ?? 0) + 1)
+    for (const topic of subscribedTopicsOf(member, regexes)) counts.set(topic, (counts.get(topic) ?? 0) + 1)
   }
   return counts
 }

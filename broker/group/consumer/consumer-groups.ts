@@ -1,7 +1,7 @@
 /**
- * The consumer groups (KIP-848) of one shard. Handles changes that no request triggers: fenced members, new topics that
- * match a regular expression, and the downgrade to the classic protocol. `consumer-requests.ts` and
- * `classic-members.ts` handle requests.
+ * The consumer groups (KIP-848) of one shard. Handles the changes that no request triggers: it fences members after a
+ * timeout, finds new topics that match a regular expression, and downgrades a group to the classic protocol.
+ * `consumer-requests.ts` and `classic-members.ts` handle requests.
  *
  * Invariants: the stored state changes only by replay; every member has a session timer.
  */
@@ -10,15 +10,15 @@ import type { CancelTimer } from '../../base/clock.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ClassicGroups } from '../classic/classic-groups.ts'
 import type { ClassicGroup } from '../classic/state-machine.ts'
-import type { Committer, Fetcher, GroupsContext, GroupsOfType, ListedGroup } from '../groups-of-type.ts'
-import { FENCE_RETRY_MS, REGEX_MIN_REFRESH_MS } from '../limits.ts'
+import type { Committer, GroupsContext, GroupsOfType, ListedGroup, OffsetFetcher } from '../groups-of-type.ts'
+import { FENCE_RETRY_BACKOFF_MS, REGEX_MIN_REFRESH_INTERVAL_MS } from '../limits.ts'
 import { MemberTimers } from '../modern/member-timers.ts'
 import type { ExpiryRule } from '../offsets.ts'
 import type { ConsumerOrShareRecord, CoordinatorRecord } from '../records.ts'
 import { ConsumerGroup } from './consumer-group.ts'
 import { isConsumerRecord } from './consumer-records.ts'
 import type { ChangeContext } from './group-change.ts'
-import { removalRecords } from './group-records.ts'
+import { groupRemovalRecords } from './group-records.ts'
 import { decideFence } from './leave.ts'
 import type { ConsumerMember } from './member.ts'
 import { canDowngrade, toClassicGroup } from './migration.ts'
@@ -28,16 +28,19 @@ import { lookUpRegexes } from './regex-lookup.ts'
 /** The protocol type in a ListGroups response. */
 const PROTOCOL_TYPE = 'consumer'
 
-/** The assignor when none is configured. */
+/** The assignor to use if no assignor is configured. */
 const DEFAULT_ASSIGNOR = 'uniform'
 
 /** The transient, in-memory state of a group. */
-interface LiveState {
-  /** Metadata offset of the last check of the group's topics, or -1 before the first check. */
-  checkedOffset: number
-  /** Cancels the running resolution of regular expressions to topics. */
-  cancelLookup: CancelTimer | null
-  lastLookupMs: number
+interface TransientGroupState {
+  /**
+   * The metadata log offset at which the group's subscribed topics were last checked for changes, or -1 before the
+   * first check.
+   */
+  lastCheckedMetadataOffset: number
+  /** Cancels the running search for topics that match the group's regular expressions. Null if no search is running. */
+  cancelRegexLookup: CancelTimer | null
+  lastRegexLookupMs: number
 }
 
 /** The consumer groups of one shard. */
@@ -45,14 +48,14 @@ export class ConsumerGroups implements GroupsOfType {
   readonly type = 'consumer'
   readonly context: GroupsContext
   readonly timers: MemberTimers
-  readonly #classic: ClassicGroups
+  readonly #classicGroups: ClassicGroups
   readonly #groups = new Map<string, ConsumerGroup>()
-  readonly #liveStates = new Map<string, LiveState>()
+  readonly #transientStates = new Map<string, TransientGroupState>()
 
-  constructor(context: GroupsContext, classic: ClassicGroups) {
+  constructor(context: GroupsContext, classicGroups: ClassicGroups) {
     this.context = context
     this.timers = new MemberTimers(context.clock)
-    this.#classic = classic
+    this.#classicGroups = classicGroups
   }
 
   get count(): number {
@@ -78,27 +81,27 @@ export class ConsumerGroups implements GroupsOfType {
   /** Returns the metadata image and the settings that `decideChange` needs. */
   changeContext(groupId: string): ChangeContext {
     const { image } = this.context
-    const mustCheckTopics = this.#liveStates.get(groupId)?.checkedOffset !== image.lastOffset
+    const mustCheckTopics = this.#transientStates.get(groupId)?.lastCheckedMetadataOffset !== image.lastOffset
     return { image, mustCheckTopics, defaultAssignor: this.defaultAssignor }
   }
 
-  /** Stores the metadata offset up to which the topics of the group have been checked. */
-  recordTopicCheck(groupId: string, metadataOffset: number): void {
-    if (this.has(groupId)) this.#liveState(groupId).checkedOffset = metadataOffset
+  /** Stores the metadata log offset at which the group's subscribed topics were checked for changes. */
+  markTopicsChecked(groupId: string, metadataOffset: number): void {
+    if (this.has(groupId)) this.#transientStateOf(groupId).lastCheckedMetadataOffset = metadataOffset
   }
 
   replay(record: ConsumerOrShareRecord): boolean {
     if (!isConsumerRecord(record)) return false
     const { groupId } = record.key
-    const existing = this.#groups.get(groupId)
+    const existingGroup = this.#groups.get(groupId)
     if (record.type === 'consumerGroup' && record.value === null) {
       this.#remove(groupId)
       return true
     }
     // A tombstone does not create a group.
-    if (existing === undefined && record.value === null) return true
-    const group = existing ?? new ConsumerGroup(groupId)
-    if (existing === undefined) this.#groups.set(groupId, group)
+    if (existingGroup === undefined && record.value === null) return true
+    const group = existingGroup ?? new ConsumerGroup(groupId)
+    if (existingGroup === undefined) this.#groups.set(groupId, group)
     group.replay(record)
     if (record.type === 'consumerMember' && record.value === null) this.timers.cancelMember(record.key)
     return true
@@ -131,13 +134,13 @@ export class ConsumerGroups implements GroupsOfType {
   checkOffsetDelete(): void {}
 
   isSubscribedTo(groupId: string, topic: string): boolean {
-    return this.#requireGroup(groupId).subscribers.has(topic)
+    return this.#requireGroup(groupId).subscriberCounts.has(topic)
   }
 
   checkCommit(groupId: string, committer: Committer): void {
     const group = this.#requireGroup(groupId)
     const { memberId, groupInstanceId, generationId, isTransactional } = committer
-    // The client is an admin client, or a consumer with manually assigned partitions.
+    // A commit without a member epoch comes from an admin client, or from a consumer with manually assigned partitions.
     if (generationId < 0 && group.members.size === 0) return
     if (isTransactional && generationId === -1 && memberId === '' && groupInstanceId === null) return
     const member = group.members.get(memberId)
@@ -151,7 +154,7 @@ export class ConsumerGroups implements GroupsOfType {
     checkMemberEpoch(member, generationId)
   }
 
-  checkFetch(groupId: string, { memberId, memberEpoch }: Fetcher): void {
+  checkOffsetFetch(groupId: string, { memberId, memberEpoch }: OffsetFetcher): void {
     if (memberId === null && memberEpoch < 0) return
     const member = this.#requireGroup(groupId).members.get(memberId ?? '')
     if (member === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')
@@ -160,19 +163,19 @@ export class ConsumerGroups implements GroupsOfType {
 
   expiryRule(groupId: string): ExpiryRule | null {
     const group = this.#requireGroup(groupId)
-    return { emptySinceMs: null, isSubscribed: (topic) => group.subscribers.has(topic) }
+    return { emptySinceMs: null, isSubscribed: (topic) => group.subscriberCounts.has(topic) }
   }
 
   decideRemoval(groupId: string): readonly CoordinatorRecord[] {
-    return removalRecords(this.#requireGroup(groupId))
+    return groupRemovalRecords(this.#requireGroup(groupId))
   }
 
   onRemoved(): void {}
 
   close(): void {
     this.timers.cancelAll()
-    for (const { cancelLookup } of this.#liveStates.values()) cancelLookup?.()
-    this.#liveStates.clear()
+    for (const { cancelRegexLookup } of this.#transientStates.values()) cancelRegexLookup?.()
+    this.#transientStates.clear()
     this.#groups.clear()
   }
 
@@ -183,7 +186,8 @@ export class ConsumerGroups implements GroupsOfType {
   }
 
   /**
-   * Starts the rebalance timeout of a member that must revoke partitions. Classic protocol members have other timers.
+   * Starts the rebalance timeout of a member that must revoke partitions. Does nothing for members that use the classic
+   * protocol, because they have join and sync timers instead.
    */
   updateRebalanceTimer(groupId: string, member: ConsumerMember): void {
     const { memberId, memberEpoch, rebalanceTimeoutMs, classic, state } = member
@@ -209,7 +213,7 @@ export class ConsumerGroups implements GroupsOfType {
     this.context.inBackground(this.fence(group, [member]))
     if (this.find(owner.groupId) !== group || !group.members.has(owner.memberId)) return
     const task = () => this.fenceWithRetry(owner, reason)
-    this.timers.set(owner, 'session', { delayMs: FENCE_RETRY_MS, task })
+    this.timers.set(owner, 'session', { delayMs: FENCE_RETRY_BACKOFF_MS, task })
   }
 
   /**
@@ -222,14 +226,14 @@ export class ConsumerGroups implements GroupsOfType {
     if (canDowngrade(group, leavingIds, { settings: this.context.settings(), joiningCount: 0 })) {
       const remainingMembers = [...group.members.values()].filter(({ memberId }) => !leavingIds.has(memberId))
       const { groupEpoch: generation } = group
-      const classic = this.toClassic(group, remainingMembers, { generation, replacedIds: new Map() })
-      await this.downgrade(group, classic, 'the last member of the consumer protocol has left')
+      const classicGroup = this.toClassic(group, remainingMembers, { generation, replacedIds: new Map() })
+      await this.downgrade(group, classicGroup, 'the last member of the consumer protocol has left')
       return
     }
     await this.context.write(decideFence(group, leavingMembers, this.context.image))
   }
 
-  /** Converts the group to a classic group with these members. */
+  /** Builds a classic group with these members. Does not replace the consumer group; `downgrade` does that. */
   toClassic(
     group: ConsumerGroup,
     members: readonly ConsumerMember[],
@@ -239,53 +243,57 @@ export class ConsumerGroups implements GroupsOfType {
     return toClassicGroup(group, members, { image, nowMs: clock.nowMs(), ...options })
   }
 
-  /** Replaces a consumer group with a classic group. Rejects with KafkaError; a failed append changes nothing. */
+  /**
+   * Replaces a consumer group with a classic group. Rejects with KafkaError. If the append fails, the consumer group is
+   * unchanged.
+   */
   async downgrade(
     group: ConsumerGroup,
-    classic: ClassicGroup,
+    classicGroup: ClassicGroup,
     rebalanceReason: string | null,
   ): Promise<void> {
     const { groupId } = group
-    const value = classic.toStored(classic.currentAssignments())
-    const whenCommitted = this.context.write([
-      ...removalRecords(group),
+    const value = classicGroup.toStored(classicGroup.currentAssignments())
+    const pendingCommit = this.context.write([
+      ...groupRemovalRecords(group),
       { type: 'group', group: groupId, value },
     ])
     if (!this.has(groupId)) {
       this.context.logger.info('converted consumer group to classic group', { group: groupId })
-      this.#classic.addConverted(classic, rebalanceReason)
+      this.#classicGroups.addConverted(classicGroup, rebalanceReason)
     }
-    await whenCommitted
+    await pendingCommit
   }
 
   /**
-   * Finds the topics that match the group's regular expressions, if a refresh is due or `mustResolve` is
-   * true.
+   * Finds the topics that match the group's regular expressions, if a refresh is due or `mustResolve` is true. Does
+   * nothing during a running search, or shortly after the last refresh.
    */
   refreshRegexes(group: ConsumerGroup, mustResolve: boolean): void {
-    if (group.regexSubscribers.size === 0) return
-    const expressions = [...group.regexSubscribers.keys()]
-    const liveState = this.#liveState(group.groupId)
+    if (group.regexSubscriberCounts.size === 0) return
+    const expressions = [...group.regexSubscriberCounts.keys()]
+    const transientState = this.#transientStateOf(group.groupId)
     const { clock, image, logger, settings } = this.context
     const nowMs = clock.nowMs()
-    let storedMs = -Infinity
-    for (const { timestampMs } of group.regexes.values()) storedMs = Math.max(storedMs, timestampMs)
-    const lastMs = Math.max(storedMs, liveState.lastLookupMs)
-    const isRecent = group.regexes.size > 0 && nowMs <= lastMs + REGEX_MIN_REFRESH_MS
-    if (isRecent || liveState.cancelLookup !== null) return
-    const isUnresolved = expressions.some((regex) => !group.regexes.has(regex))
-    const mustStore = nowMs > storedMs + settings().consumer.regexRefreshIntervalMs
+    let lastStoredMs = -Infinity
+    for (const { timestampMs } of group.regexes.values()) lastStoredMs = Math.max(lastStoredMs, timestampMs)
+    const lastRefreshMs = Math.max(lastStoredMs, transientState.lastRegexLookupMs)
+    const wasRecentlyRefreshed =
+      group.regexes.size > 0 && nowMs <= lastRefreshMs + REGEX_MIN_REFRESH_INTERVAL_MS
+    if (wasRecentlyRefreshed || transientState.cancelRegexLookup !== null) return
+    const hasUnresolvedRegex = expressions.some((regex) => !group.regexes.has(regex))
+    const mustStore = nowMs > lastStoredMs + settings().consumer.regexRefreshIntervalMs
     const version = image.lastOffset
-    const isOutdated = [...group.regexes.values()].some((regex) => regex.version !== version)
-    if (!mustResolve && !isUnresolved && !mustStore && !isOutdated) return
-    liveState.lastLookupMs = nowMs
-    liveState.cancelLookup = lookUpRegexes({
+    const hasOutdatedRegex = [...group.regexes.values()].some((regex) => regex.version !== version)
+    if (!mustResolve && !hasUnresolvedRegex && !mustStore && !hasOutdatedRegex) return
+    transientState.lastRegexLookupMs = nowMs
+    transientState.cancelRegexLookup = lookUpRegexes({
       clock,
       logger,
       regexes: expressions,
       topics: [...image.topics.all()].map(({ name }) => name),
       onFound: (topicsByRegex) => {
-        liveState.cancelLookup = null
+        transientState.cancelRegexLookup = null
         if (this.find(group.groupId) !== group) return
         const records = decideRegexTopics(group, topicsByRegex, { image, version, nowMs, mustStore })
         if (records.length > 0) this.context.inBackground(this.context.write(records))
@@ -297,18 +305,22 @@ export class ConsumerGroups implements GroupsOfType {
     return this.context.groupSettings(groupId).consumerSessionTimeoutMs
   }
 
-  #liveState(groupId: string): LiveState {
-    const liveState = this.#liveStates.get(groupId)
-    if (liveState !== undefined) return liveState
-    const state: LiveState = { checkedOffset: -1, cancelLookup: null, lastLookupMs: -Infinity }
-    this.#liveStates.set(groupId, state)
+  #transientStateOf(groupId: string): TransientGroupState {
+    const transientState = this.#transientStates.get(groupId)
+    if (transientState !== undefined) return transientState
+    const state: TransientGroupState = {
+      lastCheckedMetadataOffset: -1,
+      cancelRegexLookup: null,
+      lastRegexLookupMs: -Infinity,
+    }
+    this.#transientStates.set(groupId, state)
     return state
   }
 
   #remove(groupId: string): void {
     this.#groups.delete(groupId)
-    this.#liveStates.get(groupId)?.cancelLookup?.()
-    this.#liveStates.delete(groupId)
+    this.#transientStates.get(groupId)?.cancelRegexLookup?.()
+    this.#transientStates.delete(groupId)
     this.timers.cancelGroup(groupId)
   }
 

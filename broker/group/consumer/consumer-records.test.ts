@@ -5,8 +5,8 @@ import { decodeRecords } from '../../wire/record-batch-records.ts'
 import { type CoordinatorRecord, decodeRecord, encodeRecords } from '../records.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 
-const TOPIC = 'AAECAwQFBgcICQoLDA0ODw'
-const PARTITIONS = [{ topicId: TOPIC, partitions: [0, 3] }]
+const TOPIC_ID = 'AAECAwQFBgcICQoLDA0ODw'
+const PARTITIONS = [{ topicId: TOPIC_ID, partitions: [0, 3] }]
 const MEMBER_KEY = { groupId: 'shop', memberId: 'm1' }
 
 const RECORDS: readonly ConsumerRecord[] = [
@@ -17,7 +17,7 @@ const RECORDS: readonly ConsumerRecord[] = [
     value: {
       topics: [
         {
-          topicId: TOPIC,
+          topicId: TOPIC_ID,
           topicName: 'orders',
           numPartitions: 1,
           partitionMetadata: [{ partition: 0, racks: ['a'] }],
@@ -70,7 +70,7 @@ function roundTrip(records: readonly CoordinatorRecord[]): (CoordinatorRecord | 
   )
 }
 
-function keysOf(records: readonly CoordinatorRecord[]): string[] {
+function encodeKeysAsHex(records: readonly CoordinatorRecord[]): string[] {
   const bytes = encodeRecords(records, 1)
   return splitBatches(bytes, 'strict').flatMap((header) =>
     decodeRecords(bytes, header).map(({ key }) => key?.toString('hex') ?? ''),
@@ -87,12 +87,14 @@ describe('records of consumer groups', () => {
     expect(roundTrip(tombstones)).toEqual(tombstones)
   })
 
-  it('use the key types of Kafka', () => {
-    expect(keysOf(RECORDS).map((hex) => Number.parseInt(hex.slice(0, 4), 16))).toEqual([3, 4, 5, 6, 7, 8, 16])
-    expect(keysOf(RECORDS.slice(2, 3))).toEqual(['0005000473686f7000026d31'])
+  it('use the same record type ids in their keys as Kafka', () => {
+    expect(encodeKeysAsHex(RECORDS).map((hex) => Number.parseInt(hex.slice(0, 4), 16))).toEqual([
+      3, 4, 5, 6, 7, 8, 16,
+    ])
+    expect(encodeKeysAsHex(RECORDS.slice(2, 3))).toEqual(['0005000473686f7000026d31'])
   })
 
-  it('contain an explicit null if the member does not use the classic protocol, because Kafka reads a missing field as an empty list', () => {
+  it('encode `classicMemberMetadata` as an explicit null if the member does not use the classic protocol, because Kafka reads a missing field as an empty list', () => {
     const value = {
       instanceId: null,
       rackId: null,
@@ -114,7 +116,7 @@ describe('records of consumer groups', () => {
     expect(roundTrip([record])).toEqual([record])
   })
 
-  it('omit the tagged metadataHash field if it has the default value', () => {
+  it('are the same after encoding and decoding if the tagged field `metadataHash` has its default value', () => {
     const record: ConsumerRecord = {
       type: 'consumerGroup',
       key: { groupId: 'shop' },

@@ -18,7 +18,10 @@ import { decideStaticLeave, requireLeavingMember } from './leave.ts'
 import { STATIC_LEAVE_EPOCH } from './member.ts'
 import { checkUpgrade, upgradeRecords } from './migration.ts'
 
-/** The group that a heartbeat is for. A new or converted group is not stored yet; `records` create it. */
+/**
+ * The group that a heartbeat is for. If the group is new or is being converted, it is not stored yet, and `records`
+ * contains the records that create it.
+ */
 interface GroupToJoin {
   readonly group: ConsumerGroup
   readonly records: readonly CoordinatorRecord[]
@@ -29,16 +32,16 @@ interface GroupToJoin {
 /** Requests to the consumer groups of one shard. */
 export class ConsumerRequests {
   readonly #groups: ConsumerGroups
-  readonly #classic: ClassicGroups
+  readonly #classicGroups: ClassicGroups
 
-  constructor(groups: ConsumerGroups, classic: ClassicGroups) {
+  constructor(groups: ConsumerGroups, classicGroups: ClassicGroups) {
     this.#groups = groups
-    this.#classic = classic
+    this.#classicGroups = classicGroups
   }
 
   /**
-   * Handles a heartbeat: a client joins the group, leaves it or remains a member. The caller has validated the
-   * request (`checkHeartbeat`). Rejects with the KafkaError for the response.
+   * Handles a heartbeat: a client joins the group, leaves it or remains a member. The caller must first validate the
+   * request with `checkHeartbeat`. Rejects with a KafkaError, whose error code the caller puts in the response.
    */
   heartbeat(
     request: ConsumerGroupHeartbeatRequest,
@@ -50,7 +53,7 @@ export class ConsumerRequests {
       : this.#joinOrHeartbeat(request, client)
   }
 
-  /** Rejects with KafkaError GROUP_ID_NOT_FOUND. */
+  /** Describes a consumer group. @throws KafkaError GROUP_ID_NOT_FOUND. */
   describe(groupId: string): ConsumerGroupDescribeResponseGroupInput {
     const group = this.#requireGroup(groupId, `Group ${groupId} not found.`)
     return describeConsumerGroup(group, this.#groups.context.image, this.#groups.defaultAssignor)
@@ -62,7 +65,7 @@ export class ConsumerRequests {
   ): Promise<ConsumerGroupHeartbeatResponseInput> {
     const { groupId } = request
     const { context, timers } = this.#groups
-    const { group, records, convertedGroup: upgraded } = this.#groupFor(request)
+    const { group, records, convertedGroup } = this.#findOrCreateGroup(request)
     const { maxSize } = context.settings().consumer
     checkGroupSize(group.members, request.memberId, { kind: 'consumer', maxSize })
     // In version 0, the coordinator generates the member id.
@@ -74,19 +77,19 @@ export class ConsumerRequests {
     )
     const { member } = decision
     const metadataOffset = context.image.lastOffset
-    const whenCommitted = context.write([...records, ...decision.records])
+    const pendingCommit = context.write([...records, ...decision.records])
     const storedGroup = this.#groups.find(groupId)
     if (storedGroup?.members.get(memberId) !== undefined) {
-      if (upgraded !== null) this.#finishUpgrade(upgraded)
+      if (convertedGroup !== null) this.#finishUpgrade(convertedGroup)
       this.#groups.renewSession(groupId, memberId)
       timers.cancel({ groupId, memberId }, 'join')
       timers.cancel({ groupId, memberId }, 'sync')
-      const hasMoved = decision.records.some(({ type }) => type === 'consumerMemberCurrent')
-      if (hasMoved) this.#groups.updateRebalanceTimer(groupId, member)
-      this.#groups.refreshRegexes(storedGroup, decision.mustResolve)
+      const hasAssignmentChanged = decision.records.some(({ type }) => type === 'consumerMemberCurrent')
+      if (hasAssignmentChanged) this.#groups.updateRebalanceTimer(groupId, member)
+      this.#groups.refreshRegexes(storedGroup, decision.mustResolveRegex)
     }
-    await whenCommitted
-    this.#groups.recordTopicCheck(groupId, metadataOffset)
+    await pendingCommit
+    this.#groups.markTopicsChecked(groupId, metadataOffset)
     return {
       errorCode: 0,
       memberId,
@@ -107,35 +110,38 @@ export class ConsumerRequests {
   }
 
   /**
-   * Returns the group of a heartbeat. If the member joins, creates the group or converts a classic group.
+   * Returns the consumer group that a heartbeat is for. If the group does not exist and the member is joining, creates
+   * it or converts the classic group with the same id.
    * @throws KafkaError GROUP_ID_NOT_FOUND.
    */
-  #groupFor({ groupId, memberEpoch }: ConsumerGroupHeartbeatRequest): GroupToJoin {
-    const existing = this.#groups.find(groupId)
-    if (existing !== undefined) return { group: existing, records: [], convertedGroup: null }
-    const kind = this.#groups.context.groupsContaining(groupId)
-    const canCreate = memberEpoch === JOIN_EPOCH && (kind === undefined || kind === this.#classic)
+  #findOrCreateGroup({ groupId, memberEpoch }: ConsumerGroupHeartbeatRequest): GroupToJoin {
+    const existingGroup = this.#groups.find(groupId)
+    if (existingGroup !== undefined) return { group: existingGroup, records: [], convertedGroup: null }
+    const owningGroups = this.#groups.context.groupsContaining(groupId)
+    const canCreate =
+      memberEpoch === JOIN_EPOCH && (owningGroups === undefined || owningGroups === this.#classicGroups)
     if (!canCreate) this.#requireGroup(groupId, `Consumer group ${groupId} not found.`)
-    const draft = new ConsumerGroup(groupId)
-    const classic = this.#classic.find(groupId)
-    if (classic === undefined) return { group: draft, records: [], convertedGroup: null }
-    const tombstones = this.#classic.decideRemoval(groupId)
-    if (classic.state === 'Empty') return { group: draft, records: tombstones, convertedGroup: classic }
+    const newGroup = new ConsumerGroup(groupId)
+    const classicGroup = this.#classicGroups.find(groupId)
+    if (classicGroup === undefined) return { group: newGroup, records: [], convertedGroup: null }
+    const tombstones = this.#classicGroups.decideRemoval(groupId)
+    if (classicGroup.state === 'Empty')
+      return { group: newGroup, records: tombstones, convertedGroup: classicGroup }
     const { settings, image } = this.#groups.context
-    checkUpgrade(classic, settings())
-    const records = upgradeRecords(classic, image)
-    for (const record of records) draft.replay(record)
-    return { group: draft, records: [...tombstones, ...records], convertedGroup: classic }
+    checkUpgrade(classicGroup, settings())
+    const records = upgradeRecords(classicGroup, image)
+    for (const record of records) newGroup.replay(record)
+    return { group: newGroup, records: [...tombstones, ...records], convertedGroup: classicGroup }
   }
 
   /** Removes the converted classic group from memory. Its members keep their sessions in the consumer group. */
-  #finishUpgrade(classic: ClassicGroup): void {
-    const { groupId, members } = classic
+  #finishUpgrade(classicGroup: ClassicGroup): void {
+    const { groupId, members } = classicGroup
     for (const { memberId, config } of members.values()) {
       const isStillMember = this.#groups.find(groupId)?.members.has(memberId) === true
       if (isStillMember) this.#groups.renewSession(groupId, memberId, config.sessionTimeoutMs)
     }
-    this.#classic.removeConverted(groupId)
+    this.#classicGroups.removeConverted(groupId)
     this.#groups.context.logger.info('converted classic group to consumer group', { group: groupId })
   }
 

@@ -1,7 +1,8 @@
 /**
- * Simulates clients with random membership changes, topics, expired sessions and coordinator restarts. No partition
- * ever has two owners. After the last change, every partition gets an owner. The test checks the properties of the
- * KIP-848 models: NoDoubleClientAssignment, ValidMemberEpoch, EventuallyConverges.
+ * Simulates a group with random membership changes, topic changes, expired sessions and coordinator restarts. Checks
+ * that no partition ever has two owners, and that every partition has an owner some time after the last change. These
+ * checks correspond to properties in the formal models of KIP-848: NoDoubleClientAssignment, ValidMemberEpoch,
+ * EventuallyConverges.
  */
 
 import assert from 'node:assert/strict'
@@ -23,14 +24,14 @@ class Simulation {
   fixture: GroupFixture
   readonly clients: SimulatedConsumer[] = []
   readonly #random: SeededRandom
-  readonly #mix: 'consumer' | 'mixed'
-  #count = 0
-  #groupEpoch = 0
+  readonly #protocolMix: 'consumer' | 'mixed'
+  #createdClientCount = 0
+  #lastSeenGroupEpoch = 0
 
-  constructor(seed: number, mix: 'consumer' | 'mixed') {
+  constructor(seed: number, protocolMix: 'consumer' | 'mixed') {
     this.fixture = new GroupFixture({ seed, settings: { initialRebalanceDelayMs: 10 } })
     this.#random = new SeededRandom(seed)
-    this.#mix = mix
+    this.#protocolMix = protocolMix
   }
 
   async step(): Promise<void> {
@@ -40,28 +41,28 @@ class Simulation {
     if (choice < 3 && clients.length < 7) clients.push(this.#newClient())
     else if (choice === 3) this.#removeClient()?.leave(this.fixture)
     else if (choice === 4)
-      this.#removeClient() // Simulates a crash: the session expires, or the client returns and is fenced.
+      this.#removeClient() // Simulates a crash: the client disappears without leaving the group.
     else if (choice < 8) this.#changeTopics()
     else if (choice === 8) this.fixture = await this.fixture.restart()
     else clients[random.below(Math.max(1, clients.length))]?.sendRequests(this.fixture)
     await this.settle()
     // All clients send heartbeats well within the session timeout.
-    if (random.below(4) === 0) await this.round(1 + random.below(8_000))
+    if (random.below(4) === 0) await this.runRound(1 + random.below(8_000))
   }
 
-  /** Runs one step of each client, then advances the clock. */
-  async round(passMs: number): Promise<void> {
+  /** Lets each client send its requests and handle the responses, then advances the clock. */
+  async runRound(elapsedMs: number): Promise<void> {
     for (const client of this.clients) {
       client.sendRequests(this.fixture)
       await this.settle()
     }
-    await this.fixture.advance(passMs)
+    await this.fixture.advance(elapsedMs)
     await this.settle()
   }
 
   async settle(): Promise<void> {
     await this.fixture.settle()
-    for (const client of this.clients) client.collect()
+    for (const client of this.clients) client.handleResponses()
     await this.fixture.settle()
     this.#checkSingleOwners()
     await this.#checkGroup()
@@ -69,8 +70,8 @@ class Simulation {
 
   #checkSingleOwners(): void {
     const owners = new Map<string, string>()
-    for (const { name, ownedPartitions: owned } of this.clients) {
-      for (const partition of owned) {
+    for (const { name, ownedPartitions } of this.clients) {
+      for (const partition of ownedPartitions) {
         assert.equal(owners.get(partition) ?? name, name, `${partition} has two owners`)
         owners.set(partition, name)
       }
@@ -80,13 +81,13 @@ class Simulation {
   async #checkGroup(): Promise<void> {
     const [listedGroup] = this.fixture.coordinator.listGroups()
     if (listedGroup?.groupType !== 'consumer') {
-      this.#groupEpoch = 0
+      this.#lastSeenGroupEpoch = 0
       return
     }
     const group = await this.fixture.coordinator.describeConsumerGroup('shop')
-    expect(group.groupEpoch).toBeGreaterThanOrEqual(this.#groupEpoch)
+    expect(group.groupEpoch).toBeGreaterThanOrEqual(this.#lastSeenGroupEpoch)
     expect(group.assignmentEpoch).toBeLessThanOrEqual(group.groupEpoch)
-    this.#groupEpoch = group.groupEpoch
+    this.#lastSeenGroupEpoch = group.groupEpoch
     const assignedPartitions = new Set<string>()
     for (const member of group.members ?? []) {
       assert.ok(member.memberEpoch <= group.groupEpoch, 'a member epoch is above the group epoch')
@@ -101,10 +102,10 @@ class Simulation {
 
   #newClient(): SimulatedConsumer {
     const random = this.#random
-    this.#count += 1
+    this.#createdClientCount += 1
     const topics = TOPICS.filter(() => random.below(2) === 0)
-    const name = `m${this.#count}`
-    if (this.#mix === 'mixed' && random.below(2) === 0) {
+    const name = `m${this.#createdClientCount}`
+    if (this.#protocolMix === 'mixed' && random.below(2) === 0) {
       return new ClassicProtocolClient(name, topics.length === 0 ? ['orders'] : topics)
     }
     const regex = random.below(4) === 0 ? '(v|l).*' : null
@@ -118,26 +119,33 @@ class Simulation {
   #changeTopics(): void {
     const random = this.#random
     const name = TOPICS[random.below(TOPICS.length)] ?? 'orders'
-    const count = this.fixture.image.topics.get(name)?.partitions.length ?? 0
-    if (count > 0 && random.below(4) === 0) this.fixture.removeTopic(name)
+    const partitionCount = this.fixture.image.topics.get(name)?.partitions.length ?? 0
+    if (partitionCount > 0 && random.below(4) === 0) this.fixture.removeTopic(name)
     else
-      this.fixture.putTopic(name, count + 1, count === 0 ? `${random.below(1_000)}` : this.#incarnation(name))
+      this.fixture.putTopic(
+        name,
+        partitionCount + 1,
+        partitionCount === 0 ? `${random.below(1_000)}` : this.#topicIdSuffix(name),
+      )
   }
 
-  /** Returns the id of the current topic with this name. A topic that is deleted and re-created has a new id. */
-  #incarnation(name: string): string {
+  /**
+   * Returns the suffix of a topic's id. The suffix distinguishes a re-created topic from a deleted topic with the same
+   * name.
+   */
+  #topicIdSuffix(name: string): string {
     const topicId = this.fixture.image.topics.get(name)?.topicId ?? ''
     return topicId.slice(name.length, -1)
   }
 
-  /** Adds a consumer protocol member. */
-  addConsumer(): void {
-    this.#count += 1
+  /** Adds a member that uses the consumer protocol. */
+  addConsumerProtocolClient(): void {
+    this.#createdClientCount += 1
     const subscription = { topics: TOPICS, regex: null }
-    this.clients.push(new ConsumerProtocolClient(`m${this.#count}`, subscription, this.#random))
+    this.clients.push(new ConsumerProtocolClient(`m${this.#createdClientCount}`, subscription, this.#random))
   }
 
-  /** Every subscribed partition has exactly one subscribed member. */
+  /** Asserts that every partition of the subscribed topics has exactly one owner. */
   expectConverged(): void {
     const { image } = this.fixture
     const ownedPartitions = this.clients.flatMap((client) => [...client.ownedPartitions])
@@ -145,8 +153,8 @@ class Simulation {
     for (const client of this.clients) {
       const { topics, regex } = client.subscription
       for (const topic of image.topics.all()) {
-        const isWanted = topics.includes(topic.name) || (regex !== null && /^(v|l).*$/.test(topic.name))
-        if (!isWanted) continue
+        const isSubscribed = topics.includes(topic.name) || (regex !== null && /^(v|l).*$/.test(topic.name))
+        if (!isSubscribed) continue
         for (const { partition } of topic.partitions)
           subscribedPartitions.add(`${topic.topicId}:${partition}`)
       }
@@ -155,13 +163,13 @@ class Simulation {
   }
 }
 
-async function run(seed: number, mix: 'consumer' | 'mixed'): Promise<void> {
-  const simulation = new Simulation(seed, mix)
+async function runSimulation(seed: number, protocolMix: 'consumer' | 'mixed'): Promise<void> {
+  const simulation = new Simulation(seed, protocolMix)
   for (let step = 0; step < STEP_COUNT; step += 1) await simulation.step()
-  // In a classic group, the group leader detects new topics. In a consumer group, the coordinator detects
-  // them.
-  simulation.addConsumer()
-  for (let round = 0; round < ROUND_COUNT; round += 1) await simulation.round(3_000)
+  // Add a consumer protocol member, so that the group is a consumer group and the coordinator detects topic changes. In
+  // a classic group, the group leader would have to detect them.
+  simulation.addConsumerProtocolClient()
+  for (let round = 0; round < ROUND_COUNT; round += 1) await simulation.runRound(3_000)
   simulation.expectConverged()
   await simulation.fixture.stop()
   expect(simulation.fixture.clock.pendingCount).toBe(0)
@@ -170,9 +178,13 @@ async function run(seed: number, mix: 'consumer' | 'mixed'): Promise<void> {
 const SEEDS = testSeeds(20)
 
 describe('a consumer group under random changes', () => {
-  it.each(SEEDS)('never assigns a partition twice, and converges (seed %i)', (seed) => run(seed, 'consumer'))
+  it.each(SEEDS)('never assigns a partition to two members, and converges (seed %i)', (seed) =>
+    runSimulation(seed, 'consumer'),
+  )
 })
 
 describe('a group with members of both protocols under random changes', () => {
-  it.each(SEEDS)('never assigns a partition twice, and converges (seed %i)', (seed) => run(seed, 'mixed'))
+  it.each(SEEDS)('never assigns a partition to two members, and converges (seed %i)', (seed) =>
+    runSimulation(seed, 'mixed'),
+  )
 })

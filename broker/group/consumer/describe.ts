@@ -1,6 +1,6 @@
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import type { ConsumerGroupDescribeResponseGroupInput } from '../../wire/generated/consumer-group-describe.ts'
-import { withNames } from '../modern/topics.ts'
+import { withTopicNames } from '../modern/topics.ts'
 import type { ConsumerGroup } from './consumer-group.ts'
 import type { ConsumerMember } from './member.ts'
 import { preferredAssignor } from './target.ts'
@@ -32,13 +32,13 @@ export function describeConsumerGroup(
       clientHost: member.clientHost,
       subscribedTopicNames: member.subscribedTopicNames,
       subscribedTopicRegex: member.subscribedTopicRegex ?? '',
-      assignment: { topicPartitions: withNames(member.assignedPartitions, image) },
-      targetAssignment: { topicPartitions: withNames(group.target(member.memberId), image) },
-      memberType: typeOf(member),
+      assignment: { topicPartitions: withTopicNames(member.assignedPartitions, image) },
+      targetAssignment: { topicPartitions: withTopicNames(group.targetAssignmentOf(member.memberId), image) },
+      memberType: memberTypeOf(member),
     })),
   }
 }
 
-function typeOf({ classic }: ConsumerMember): number {
+function memberTypeOf({ classic }: ConsumerMember): number {
   return classic === null ? CONSUMER_MEMBER : CLASSIC_MEMBER
 }

@@ -6,10 +6,10 @@
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import { type Assignment, NO_PARTITIONS } from '../modern/assignment.ts'
 import { hashOfTopics, topicIdsOf } from '../modern/topics.ts'
-import { type ConsumerGroup, subscribersOf, topicsOf } from './consumer-group.ts'
+import { type ConsumerGroup, countSubscribersByTopic, subscribedTopicsOf } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 import { memberRemovalRecords } from './group-records.ts'
-import { type ConsumerMember, currentRecord, hasSameAssignment, metadataRecord } from './member.ts'
+import { type ConsumerMember, currentAssignmentRecord, hasSameAssignment, metadataRecord } from './member.ts'
 import { isReconciledTo, reconcile } from './reconcile.ts'
 import { decideTarget, preferredAssignor, targetRecord } from './target.ts'
 
@@ -20,21 +20,21 @@ export interface MemberChange {
   /** Whether the group epoch must increase, because the subscribed topics have changed. */
   readonly increasesEpoch: boolean
   readonly hasSubscriptionChanged: boolean
-  /** The partitions that the member reports as owned, or null if it reports none. */
+  /** The partitions that the member reports as owned, or null if the request does not contain this field. */
   readonly ownedPartitions: Assignment | null
 }
 
 /** Cluster state and settings for a decision. */
 export interface ChangeContext {
   readonly image: ClusterImage
-  /** True if the topics may have changed since the last check. */
+  /** True if the metadata of the subscribed topics may have changed since it was last checked. */
   readonly mustCheckTopics: boolean
   /** The assignor that is used if no member selects one. */
   readonly defaultAssignor: string
 }
 
-/** The changed member, and the records for the group. */
-export interface DecidedChange {
+/** The result of `decideChange`: the updated member, and the records to append. */
+export interface ChangeDecision {
   readonly member: ConsumerMember
   readonly records: readonly ConsumerRecord[]
 }
@@ -47,45 +47,51 @@ export function decideChange(
   group: ConsumerGroup,
   change: MemberChange,
   context: ChangeContext,
-): DecidedChange {
-  const { changedMember: after } = change
+): ChangeDecision {
+  const { changedMember } = change
   const records: ConsumerRecord[] = []
-  const topics = () =>
+  const subscribedTopics = () =>
     // The cached subscriber counts are valid unless the subscription or the membership changes.
-    change.hasSubscriptionChanged || !group.members.has(after.memberId)
-      ? subscribersOf(membersAfter(group, after).values(), group.regexes).keys()
-      : group.subscribers.keys()
-  const epoch = decideEpoch(group, topics, { ...context, increasesEpoch: change.increasesEpoch })
-  records.push(...epoch.records)
+    change.hasSubscriptionChanged || !group.members.has(changedMember.memberId)
+      ? countSubscribersByTopic(membersAfterChange(group, changedMember).values(), group.regexes).keys()
+      : group.subscriberCounts.keys()
+  const epochDecision = decideEpoch(group, subscribedTopics, {
+    ...context,
+    increasesEpoch: change.increasesEpoch,
+  })
+  records.push(...epochDecision.records)
   let { targetEpoch } = group
-  let target = targetOf(group, after)
-  if (epoch.groupEpoch > group.targetEpoch) {
-    const members = membersAfter(group, after)
+  let target = existingTargetAssignment(group, changedMember)
+  if (epochDecision.groupEpoch > group.targetEpoch) {
+    const members = membersAfterChange(group, changedMember)
     const decision = decideTarget({
       groupId: group.groupId,
-      groupEpoch: epoch.groupEpoch,
+      groupEpoch: epochDecision.groupEpoch,
       members,
-      last:
-        replacedMemberId(group, after) === null
-          ? group.targets
-          : new Map(group.targets).set(after.memberId, target),
+      previousAssignments:
+        replacedMemberId(group, changedMember) === null
+          ? group.targetAssignments
+          : new Map(group.targetAssignments).set(changedMember.memberId, target),
       regexes: group.regexes,
       image: context.image,
       assignor: preferredAssignor(members.values()) ?? context.defaultAssignor,
     })
     records.push(...decision.records)
-    target = decision.assignments.get(after.memberId) ?? NO_PARTITIONS
-    targetEpoch = epoch.groupEpoch
+    target = decision.assignments.get(changedMember.memberId) ?? NO_PARTITIONS
+    targetEpoch = epochDecision.groupEpoch
   }
   const member = decideReconciliation(group, change, { target, targetEpoch, image: context.image })
-  if (!hasSameAssignment(member, after)) records.push(currentRecord(group.groupId, member))
+  if (!hasSameAssignment(member, changedMember)) records.push(currentAssignmentRecord(group.groupId, member))
   return { member, records }
 }
 
-/** Returns the group epoch. It increases if `increasesEpoch` is true or the topics have changed. */
+/**
+ * Returns the new group epoch and the records that store it. The epoch increases if `increasesEpoch` is true or the
+ * metadata of the subscribed topics has changed.
+ */
 export function decideEpoch(
   group: ConsumerGroup,
-  topics: () => Iterable<string>,
+  subscribedTopics: () => Iterable<string>,
   context: {
     readonly image: ClusterImage
     readonly mustCheckTopics: boolean
@@ -94,13 +100,14 @@ export function decideEpoch(
 ): { readonly groupEpoch: number; readonly records: readonly ConsumerRecord[] } {
   const { groupId, groupEpoch } = group
   if (!context.increasesEpoch && !context.mustCheckTopics) return { groupEpoch, records: [] }
-  const metadataHash = hashOfTopics(topics(), context.image)
+  const metadataHash = hashOfTopics(subscribedTopics(), context.image)
   if (!context.increasesEpoch && metadataHash === group.metadataHash) return { groupEpoch, records: [] }
   const records: ConsumerRecord[] = [
     { type: 'consumerGroup', key: { groupId }, value: { epoch: groupEpoch + 1, metadataHash } },
   ]
-  // Since Kafka 4.1, the group record contains a hash instead of a separate ConsumerGroupPartitionMetadata record.
-  if (group.hasTopicsRecord) records.push({ type: 'consumerTopics', key: { groupId }, value: null })
+  // Delete the obsolete ConsumerGroupPartitionMetadata record. Since Kafka 4.1, a hash in the group record replaces it.
+  if (group.hasPartitionMetadataRecord)
+    records.push({ type: 'consumerTopics', key: { groupId }, value: null })
   return { groupEpoch: groupEpoch + 1, records }
 }
 
@@ -111,33 +118,37 @@ export function replacementRecords(
   replacement: ConsumerMember,
 ): ConsumerRecord[] {
   const { groupId } = group
-  const target = targetRecord(groupId, replacement.memberId, group.target(oldMember.memberId))
+  const targetAssignmentRecord = targetRecord(
+    groupId,
+    replacement.memberId,
+    group.targetAssignmentOf(oldMember.memberId),
+  )
   return [
     ...memberRemovalRecords(groupId, oldMember.memberId),
     metadataRecord(groupId, replacement),
-    target,
-    currentRecord(groupId, replacement),
+    targetAssignmentRecord,
+    currentAssignmentRecord(groupId, replacement),
   ]
 }
 
 function decideReconciliation(
   group: ConsumerGroup,
-  { changedMember: after, hasSubscriptionChanged, ownedPartitions: owned }: MemberChange,
+  { changedMember, hasSubscriptionChanged, ownedPartitions }: MemberChange,
   newTarget: { readonly target: Assignment; readonly targetEpoch: number; readonly image: ClusterImage },
 ): ConsumerMember {
-  if (!hasSubscriptionChanged && isReconciledTo(after, newTarget.targetEpoch)) return after
-  return reconcile(after, {
+  if (!hasSubscriptionChanged && isReconciledTo(changedMember, newTarget.targetEpoch)) return changedMember
+  return reconcile(changedMember, {
     target: newTarget.target,
     targetEpoch: newTarget.targetEpoch,
     ownerOf: (topicId, partition) => group.ownerOf(topicId, partition),
-    topicIds: topicIdsOf(topicsOf(after, group.regexes), newTarget.image),
+    subscribedTopicIds: topicIdsOf(subscribedTopicsOf(changedMember, group.regexes), newTarget.image),
     hasSubscriptionChanged,
-    reportedPartitions: owned,
+    reportedPartitions: ownedPartitions,
   })
 }
 
 /** The members after the change. A replaced static member is not included. */
-function membersAfter(
+function membersAfterChange(
   group: ConsumerGroup,
   changedMember: ConsumerMember,
 ): ReadonlyMap<string, ConsumerMember> {
@@ -147,8 +158,8 @@ function membersAfter(
   return members.set(changedMember.memberId, changedMember)
 }
 
-function targetOf(group: ConsumerGroup, member: ConsumerMember): Assignment {
-  return group.target(replacedMemberId(group, member) ?? member.memberId)
+function existingTargetAssignment(group: ConsumerGroup, member: ConsumerMember): Assignment {
+  return group.targetAssignmentOf(replacedMemberId(group, member) ?? member.memberId)
 }
 
 function replacedMemberId(group: ConsumerGroup, { memberId, instanceId }: ConsumerMember): string | null {

@@ -13,7 +13,7 @@ export function memberRemovalRecords(groupId: string, memberId: string): Consume
 }
 
 /** The tombstones of a group and all its members. */
-export function removalRecords(group: ConsumerGroup): ConsumerRecord[] {
+export function groupRemovalRecords(group: ConsumerGroup): ConsumerRecord[] {
   const { groupId } = group
   const memberIds = [...group.members.keys()]
   const records: ConsumerRecord[] = memberIds.map((memberId) => ({
@@ -21,7 +21,7 @@ export function removalRecords(group: ConsumerGroup): ConsumerRecord[] {
     key: { groupId, memberId },
     value: null,
   }))
-  for (const memberId of new Set([...group.targets.keys(), ...memberIds])) {
+  for (const memberId of new Set([...group.targetAssignments.keys(), ...memberIds])) {
     records.push({ type: 'consumerMemberTarget', key: { groupId, memberId }, value: null })
   }
   records.push({ type: 'consumerTarget', key: { groupId }, value: null })
@@ -30,7 +30,8 @@ export function removalRecords(group: ConsumerGroup): ConsumerRecord[] {
   for (const regularExpression of group.regexes.keys()) {
     records.push({ type: 'consumerRegex', key: { groupId, regularExpression }, value: null })
   }
-  if (group.hasTopicsRecord) records.push({ type: 'consumerTopics', key: { groupId }, value: null })
+  if (group.hasPartitionMetadataRecord)
+    records.push({ type: 'consumerTopics', key: { groupId }, value: null })
   records.push({ type: 'consumerGroup', key: { groupId }, value: null })
   return records
 }

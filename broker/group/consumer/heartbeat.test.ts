@@ -9,14 +9,17 @@ import { checkHeartbeat } from './heartbeat.ts'
 
 type HeartbeatFields = Partial<ConsumerGroupHeartbeatRequest> & { readonly memberId: string }
 
-/** A heartbeat response: the member epoch, and the assigned partitions of `orders` or null. */
+/**
+ * A summary of a heartbeat response: the error name, the member epoch, and the assigned partitions of the topic
+ * `orders` (null if the response has no assignment).
+ */
 interface HeartbeatResult {
   readonly error: string | null
   readonly epoch: number | undefined
   readonly orders: readonly number[] | null
 }
 
-function responseOf(response: TrackedPromise<ConsumerGroupHeartbeatResponseInput>): HeartbeatResult {
+function toHeartbeatResult(response: TrackedPromise<ConsumerGroupHeartbeatResponseInput>): HeartbeatResult {
   const { assignment } = response.value ?? {}
   const orders = assignment?.topicPartitions?.find(({ topicId }) => topicId === topicIdOf('orders'))
   return {
@@ -29,10 +32,10 @@ function responseOf(response: TrackedPromise<ConsumerGroupHeartbeatResponseInput
 async function heartbeat(fixture: GroupFixture, request: HeartbeatFields): Promise<HeartbeatResult> {
   const response = fixture.consumerHeartbeat(request)
   await fixture.settle()
-  return responseOf(response)
+  return toHeartbeatResult(response)
 }
 
-/** The partitions of `orders` that a client reports as owned. */
+/** Returns the request field with which a client reports that it owns these partitions of `orders`. */
 function withOwnedPartitions(...partitions: readonly number[]) {
   return { topicPartitions: [{ topicId: topicIdOf('orders'), partitions }] }
 }
@@ -42,7 +45,7 @@ async function errorOfHeartbeat(fixture: GroupFixture, request: HeartbeatFields)
 }
 
 /** Creates two members that share the three partitions of `orders`. */
-async function createTwoMembers(fixture: GroupFixture): Promise<void> {
+async function createStableGroupOfTwo(fixture: GroupFixture): Promise<void> {
   await heartbeat(fixture, { memberId: 'a' })
   await heartbeat(fixture, { memberId: 'b' })
   await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
@@ -93,7 +96,7 @@ describe('a consumer group', () => {
 
   it('accepts the previous member epoch if the member owns only assigned partitions', async () => {
     const fixture = new GroupFixture()
-    await createTwoMembers(fixture)
+    await createStableGroupOfTwo(fixture)
     expect(
       await errorOfHeartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1) }),
     ).toBeNull()
@@ -115,7 +118,7 @@ describe('a consumer group', () => {
 
   it('reassigns the partitions of a member that leaves', async () => {
     const fixture = new GroupFixture()
-    await createTwoMembers(fixture)
+    await createStableGroupOfTwo(fixture)
     expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })).toMatchObject({
       error: null,
       epoch: -1,
@@ -131,7 +134,7 @@ describe('a consumer group', () => {
 
   it('removes a member whose session expires', async () => {
     const fixture = new GroupFixture()
-    await createTwoMembers(fixture)
+    await createStableGroupOfTwo(fixture)
     await fixture.advance(30_000)
     await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })
     await fixture.advance(20_000)
@@ -160,7 +163,7 @@ describe('a consumer group', () => {
     expect(await errorOfHeartbeat(fixture, { memberId: 'a' })).toBeNull()
   })
 
-  it('limits the size of the metadata of all members', async () => {
+  it('rejects a new member if the total size of the member metadata would exceed the limit', async () => {
     const fixture = new GroupFixture()
     const subscribedTopicNames = Array.from({ length: 125 }, (_, index) => `${index}`.padEnd(8_000, 't'))
     const errors = []
@@ -171,21 +174,21 @@ describe('a consumer group', () => {
     expect(errors.at(-1)).toBe('GROUP_MAX_SIZE_REACHED')
   })
 
-  it('generates the member id for old clients', async () => {
+  it('generates a member id if the client sends an empty member id', async () => {
     const fixture = new GroupFixture()
     const response = fixture.consumerHeartbeat({ memberId: '' })
     await fixture.settle()
     expect(response.value?.memberId).toMatch(/^app-[0-9a-f-]{36}$/)
   })
 
-  it('uses the assignor that most members select', async () => {
+  it('uses the server assignor that the members request', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a', serverAssignor: 'range' })
     const description = await fixture.coordinator.describeConsumerGroup('shop')
     expect(description.assignorName).toBe('range')
   })
 
-  it('returns the heartbeat interval of the group', async () => {
+  it('uses the heartbeat interval and the session timeout from the group configs', async () => {
     const fixture = new GroupFixture()
     fixture.groupSettings = {
       ...fixture.groupSettings,
@@ -224,7 +227,7 @@ describe('topics of a consumer group', () => {
     })
   })
 
-  it('change with the subscription, and partitions of other topics are revoked immediately', async () => {
+  it('are replaced when the subscription changes, and the partitions of unsubscribed topics are revoked immediately', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a' })
     const response = await heartbeat(fixture, {
@@ -233,17 +236,24 @@ describe('topics of a consumer group', () => {
       subscribedTopicNames: ['clicks'],
     })
     expect(response).toEqual({ error: null, epoch: 1, orders: [] })
-    const revocation = fixture.consumerHeartbeat({ memberId: 'a', memberEpoch: 1, topicPartitions: [] })
+    const revocationAckResponse = fixture.consumerHeartbeat({
+      memberId: 'a',
+      memberEpoch: 1,
+      topicPartitions: [],
+    })
     await fixture.settle()
-    expect(revocation.value?.assignment?.topicPartitions).toEqual([
+    expect(revocationAckResponse.value?.assignment?.topicPartitions).toEqual([
       { topicId: topicIdOf('clicks'), partitions: [0, 1] },
     ])
   })
 
-  it('can be selected by a regular expression, which is refreshed in the background', async () => {
+  it('can be selected by a regular expression, which the coordinator periodically resolves again in the background', async () => {
     const fixture = new GroupFixture()
-    const regex = { subscribedTopicNames: null, subscribedTopicRegex: 'or.*' }
-    expect(await heartbeat(fixture, { memberId: 'a', ...regex })).toMatchObject({ epoch: 1, orders: [] })
+    const regexSubscription = { subscribedTopicNames: null, subscribedTopicRegex: 'or.*' }
+    expect(await heartbeat(fixture, { memberId: 'a', ...regexSubscription })).toMatchObject({
+      epoch: 1,
+      orders: [],
+    })
     await fixture.advance(1)
     expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({
       epoch: 2,
@@ -256,19 +266,19 @@ describe('topics of a consumer group', () => {
     const response = fixture.consumerHeartbeat({ memberId: 'a', memberEpoch: 2 })
     await fixture.settle()
     expect(response.value?.assignment?.topicPartitions).toHaveLength(2)
-    expect(await errorOfHeartbeat(fixture, { memberId: 'b', ...regex, subscribedTopicRegex: '(' })).toBe(
-      'INVALID_REGULAR_EXPRESSION',
-    )
+    expect(
+      await errorOfHeartbeat(fixture, { memberId: 'b', ...regexSubscription, subscribedTopicRegex: '(' }),
+    ).toBe('INVALID_REGULAR_EXPRESSION')
   })
 
-  it('are not resolved for a regular expression whose last subscriber has left', async () => {
+  it('are no longer stored for a regular expression after its last subscriber has left', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a', subscribedTopicNames: null, subscribedTopicRegex: 'or.*' })
     await heartbeat(fixture, { memberId: 'b' })
     await fixture.advance(1)
     await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
-    const regexes = fixture.storedRecords().filter(({ type }) => type === 'consumerRegex')
-    expect(regexes.map(({ value }) => value !== null)).toEqual([true, false])
+    const regexRecords = fixture.storedRecords().filter(({ type }) => type === 'consumerRegex')
+    expect(regexRecords.map(({ value }) => value !== null)).toEqual([true, false])
   })
 })
 
@@ -351,8 +361,8 @@ describe('committed offsets of a consumer group', () => {
     await fixture.coordinator.deleteGroup('shop')
     expect(fixture.coordinator.listGroups()).toEqual([])
     expect(await fixture.committedOffset()).toBe(-1)
-    const next = await fixture.restart()
-    expect(next.coordinator.listGroups()).toEqual([])
+    const restartedFixture = await fixture.restart()
+    expect(restartedFixture.coordinator.listGroups()).toEqual([])
   })
 
   it('expire, and the empty group is deleted when its last offset expires', async () => {
@@ -368,33 +378,38 @@ describe('committed offsets of a consumer group', () => {
 describe('a new coordinator', () => {
   it('restores the group and starts new sessions for the members', async () => {
     const fixture = new GroupFixture()
-    await createTwoMembers(fixture)
+    await createStableGroupOfTwo(fixture)
     await heartbeat(fixture, { memberId: 'c', instanceId: 'till-1', subscribedTopicRegex: 'cl.*' })
     await fixture.advance(1)
     const previousDescription = await fixture.coordinator.describeConsumerGroup('shop')
-    const next = await fixture.restart()
-    expect(await next.coordinator.describeConsumerGroup('shop')).toEqual(previousDescription)
-    await next.advance(44_000)
+    const restartedFixture = await fixture.restart()
+    expect(await restartedFixture.coordinator.describeConsumerGroup('shop')).toEqual(previousDescription)
+    await restartedFixture.advance(44_000)
     expect(
-      (await heartbeat(next, { memberId: 'a', memberEpoch: 2, ...withOwnedPartitions(0, 1) })).error,
+      (await heartbeat(restartedFixture, { memberId: 'a', memberEpoch: 2, ...withOwnedPartitions(0, 1) }))
+        .error,
     ).toBeNull()
-    await next.advance(2_000)
-    const { members } = await next.coordinator.describeConsumerGroup('shop')
+    await restartedFixture.advance(2_000)
+    const { members } = await restartedFixture.coordinator.describeConsumerGroup('shop')
     expect(members?.map(({ memberId }) => memberId)).toEqual(['a'])
   })
 
-  it('continues a rebalance and starts the rebalance timeout again', async () => {
+  it('continues an ongoing rebalance and restarts the rebalance timeout', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a', rebalanceTimeoutMs: 10_000 })
     await heartbeat(fixture, { memberId: 'b' })
     await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })
-    const next = await fixture.restart()
-    expect(await heartbeat(next, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: null })
-    await next.advance(10_001)
-    expect(await heartbeat(next, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: [0, 1, 2] })
+    const restartedFixture = await fixture.restart()
+    expect(await heartbeat(restartedFixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
+      orders: null,
+    })
+    await restartedFixture.advance(10_001)
+    expect(await heartbeat(restartedFixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({
+      orders: [0, 1, 2],
+    })
   })
 
-  it('rejects heartbeats with NOT_COORDINATOR after the partition has moved to another broker', async () => {
+  it('rejects heartbeats with NOT_COORDINATOR after another broker has become the leader of the offsets partition', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a' })
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
@@ -421,7 +436,7 @@ describe('a heartbeat', () => {
     topicPartitions: [],
   }
 
-  function problem(request: Partial<ConsumerGroupHeartbeatRequest>, version = 1): string | null {
+  function validationErrorOf(request: Partial<ConsumerGroupHeartbeatRequest>, version = 1): string | null {
     try {
       checkHeartbeat({ ...joinRequest, ...request }, { version, assignors: ['uniform'] })
       return null
@@ -445,14 +460,14 @@ describe('a heartbeat', () => {
     [{ memberId: 'm'.repeat(8_001) }],
     [{ subscribedTopicNames: Array.from({ length: 200 }, () => 't'.repeat(8_000)) }],
   ])('is rejected if it contains %o', (request) => {
-    expect(problem(request)).toBe('INVALID_REQUEST')
+    expect(validationErrorOf(request)).toBe('INVALID_REQUEST')
   })
 
-  it('accepts known assignors, and an empty member id in version 0', () => {
-    expect(problem({ serverAssignor: 'none' })).toBe('UNSUPPORTED_ASSIGNOR')
-    expect(problem({ serverAssignor: 'uniform' })).toBeNull()
-    expect(problem({ memberId: '' })).toBe('INVALID_REQUEST')
-    expect(problem({ memberId: '' }, 0)).toBeNull()
-    expect(problem({ memberId: '', memberEpoch: -1 }, 0)).toBe('INVALID_REQUEST')
+  it('must name a known assignor, and can have an empty member id only in version 0', () => {
+    expect(validationErrorOf({ serverAssignor: 'none' })).toBe('UNSUPPORTED_ASSIGNOR')
+    expect(validationErrorOf({ serverAssignor: 'uniform' })).toBeNull()
+    expect(validationErrorOf({ memberId: '' })).toBe('INVALID_REQUEST')
+    expect(validationErrorOf({ memberId: '' }, 0)).toBeNull()
+    expect(validationErrorOf({ memberId: '', memberEpoch: -1 }, 0)).toBe('INVALID_REQUEST')
   })
 })

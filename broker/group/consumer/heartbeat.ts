@@ -25,23 +25,23 @@ import { decideRegexChange } from './regex-change.ts'
 export interface HeartbeatDecision {
   readonly records: readonly ConsumerRecord[]
   readonly member: ConsumerMember
-  /** The assignment for the response, or null if the member already knows it. */
+  /** The assignment for the response, or null if the assignment has not changed and does not need to be sent. */
   readonly assignment: Assignment | null
   /**
    * True if the member subscribes with a new regular expression. The matching topics must then be determined.
    */
-  readonly mustResolve: boolean
+  readonly mustResolveRegex: boolean
 }
 
 /** First version in which the client generates the member id (KIP-1082). */
-const FIRST_VERSION_WITH_CLIENT_IDS = 1
+const FIRST_VERSION_WITH_CLIENT_GENERATED_ID = 1
 
-/** The rebalance timeout in a request that does not change it. */
+/** The value of `rebalanceTimeoutMs` that means "unchanged since the last heartbeat". */
 const UNCHANGED = -1
 
 /**
- * Validates the fields of a request. Does not need the group. @throws KafkaError INVALID_REQUEST,
- * UNSUPPORTED_ASSIGNOR.
+ * Validates the fields of a heartbeat that can be checked without looking up the group. @throws KafkaError
+ * INVALID_REQUEST, UNSUPPORTED_ASSIGNOR.
  */
 export function checkHeartbeat(
   request: ConsumerGroupHeartbeatRequest,
@@ -49,7 +49,7 @@ export function checkHeartbeat(
 ): void {
   const { memberEpoch, memberId } = request
   const needsMemberId =
-    context.version >= FIRST_VERSION_WITH_CLIENT_IDS ||
+    context.version >= FIRST_VERSION_WITH_CLIENT_GENERATED_ID ||
     memberEpoch > JOIN_EPOCH ||
     memberEpoch === LEAVE_EPOCH
   if (needsMemberId) requireNotEmpty(memberId, 'MemberId')
@@ -70,25 +70,25 @@ export function checkHeartbeat(
   }
 }
 
-/** Limits the length of the ids and topic names in the request, because they are persisted. */
+/** Checks the length of the ids and topic names in the request, because they are persisted. */
 function checkSizes(request: ConsumerGroupHeartbeatRequest): void {
-  const names = request.subscribedTopicNames ?? []
-  for (const name of [request.memberId, request.instanceId ?? '', request.rackId ?? '', ...names]) {
+  const topicNames = request.subscribedTopicNames ?? []
+  for (const name of [request.memberId, request.instanceId ?? '', request.rackId ?? '', ...topicNames]) {
     if (name.length > MAX_NAME_LENGTH)
-      throw invalidRequestError(`A name exceeds ${MAX_NAME_LENGTH} characters`)
+      throw invalidRequestError(`An id or topic name exceeds ${MAX_NAME_LENGTH} characters`)
   }
-  const sum = names.reduce((bytes, name) => bytes + name.length, 0)
-  if (sum > MAX_MEMBER_METADATA_BYTES)
+  const totalBytes = topicNames.reduce((bytes, name) => bytes + name.length, 0)
+  if (totalBytes > MAX_MEMBER_METADATA_BYTES)
     throw invalidRequestError(`The topic names exceed ${MAX_MEMBER_METADATA_BYTES} bytes`)
 }
 
 /** @throws KafkaError GROUP_MAX_SIZE_REACHED when the metadata of all members would exceed the limit. */
-export function checkMetadataRoom(group: ConsumerGroup, changedMember: ConsumerMember): void {
-  let sum = metadataBytesOf(changedMember)
+export function checkGroupMetadataSize(group: ConsumerGroup, changedMember: ConsumerMember): void {
+  let totalBytes = metadataBytesOf(changedMember)
   for (const member of group.members.values()) {
-    if (member.memberId !== changedMember.memberId) sum += metadataBytesOf(member)
+    if (member.memberId !== changedMember.memberId) totalBytes += metadataBytesOf(member)
   }
-  if (sum <= MAX_GROUP_METADATA_BYTES) return
+  if (totalBytes <= MAX_GROUP_METADATA_BYTES) return
   throw new KafkaError(
     'GROUP_MAX_SIZE_REACHED',
     `The subscriptions of the group exceed ${MAX_GROUP_METADATA_BYTES} bytes.`,
@@ -123,32 +123,28 @@ export function decideHeartbeat(
   const previousMember =
     request.instanceId === null
       ? findOrCreateDynamicMember(group, request, ownedPartitions)
-      : findOrCreateStaticMember(
-          group,
-          { request, instanceId: request.instanceId, owned: ownedPartitions },
-          records,
-        )
+      : findOrCreateStaticMember(group, { request, instanceId: request.instanceId, ownedPartitions }, records)
   const updatedMember = applyHeartbeat(previousMember, request, context.client)
   if (!hasSameMetadata(previousMember, updatedMember)) {
-    checkMetadataRoom(group, updatedMember)
+    checkGroupMetadataSize(group, updatedMember)
     records.push(metadataRecord(group.groupId, updatedMember))
   }
-  const regex = decideRegexChange(group, previousMember, updatedMember)
-  records.push(...regex.records)
+  const regexChange = decideRegexChange(group, previousMember, updatedMember)
+  records.push(...regexChange.records)
   const haveTopicNamesChanged = !hasSameTopicNames(previousMember, updatedMember)
-  const change = decideChange(
+  const changeDecision = decideChange(
     group,
     {
       changedMember: updatedMember,
       // The epoch always increases for the first member, even if no topics exist.
-      increasesEpoch: group.groupEpoch === 0 || haveTopicNamesChanged || regex.increasesEpoch,
-      hasSubscriptionChanged: haveTopicNamesChanged || regex.hasChanged,
+      increasesEpoch: group.groupEpoch === 0 || haveTopicNamesChanged || regexChange.increasesEpoch,
+      hasSubscriptionChanged: haveTopicNamesChanged || regexChange.hasChanged,
       ownedPartitions,
     },
     context,
   )
-  records.push(...change.records)
-  const { member } = change
+  records.push(...changeDecision.records)
+  const { member } = changeDecision
   const mustSendAssignment =
     request.memberEpoch === JOIN_EPOCH ||
     isFullRequest(request) ||
@@ -157,7 +153,7 @@ export function decideHeartbeat(
     records,
     member,
     assignment: mustSendAssignment ? member.assignedPartitions : null,
-    mustResolve: regex.mustResolve,
+    mustResolveRegex: regexChange.mustResolveRegex,
   }
 }
 
@@ -180,11 +176,11 @@ function findOrCreateStaticMember(
   {
     request,
     instanceId,
-    owned,
+    ownedPartitions,
   }: {
     readonly request: ConsumerGroupHeartbeatRequest
     readonly instanceId: string
-    readonly owned: Assignment | null
+    readonly ownedPartitions: Assignment | null
   },
   records: ConsumerRecord[],
 ): ConsumerMember {
@@ -192,8 +188,8 @@ function findOrCreateStaticMember(
   const staticMember = group.staticMember(instanceId)
   if (memberEpoch !== JOIN_EPOCH) {
     if (staticMember === undefined) throw unknownInstanceError(instanceId)
-    checkInstance(staticMember, memberId, instanceId)
-    checkEpoch(staticMember, memberEpoch, owned)
+    checkInstanceOwner(staticMember, memberId, instanceId)
+    checkEpoch(staticMember, memberEpoch, ownedPartitions)
     return staticMember
   }
   if (staticMember === undefined) return group.members.get(memberId) ?? emptyMember(memberId)
@@ -203,11 +199,11 @@ function findOrCreateStaticMember(
       `Static member ${memberId} with instance id ${instanceId} cannot join the group because the instance id is owned by ${staticMember.memberId} member.`,
     )
   }
-  return replaceStatic(group, { staticMember, memberId }, records)
+  return replaceStaticMember(group, { staticMember, memberId }, records)
 }
 
-/** Gives a static member a new member id, and adds the records for this change. */
-export function replaceStatic(
+/** Returns the static member with its new member id, and appends the records for this change to `records`. */
+export function replaceStaticMember(
   group: ConsumerGroup,
   { staticMember, memberId }: { readonly staticMember: ConsumerMember; readonly memberId: string },
   records: ConsumerRecord[],
@@ -218,18 +214,18 @@ export function replaceStatic(
 }
 
 /**
- * The previous epoch is also valid, because the client might have missed the response with the new epoch.
- * Source: KIP-848.
+ * Checks the member epoch in a heartbeat. The previous epoch is also accepted if the member owns only partitions that
+ * are assigned to it, because the client might have missed the response with the new epoch. Source: KIP-848.
  */
 function checkEpoch(member: ConsumerMember, receivedEpoch: number, ownedPartitions: Assignment | null): void {
-  const { memberEpoch, previousMemberEpoch, assignedPartitions: assigned } = member
+  const { memberEpoch, previousMemberEpoch, assignedPartitions } = member
   if (receivedEpoch === JOIN_EPOCH || receivedEpoch === memberEpoch) return
   const isStale = receivedEpoch < memberEpoch
   if (
     isStale &&
     receivedEpoch === previousMemberEpoch &&
     ownedPartitions !== null &&
-    isSubset(ownedPartitions, assigned)
+    isSubset(ownedPartitions, assignedPartitions)
   )
     return
   throw new KafkaError(
@@ -239,7 +235,7 @@ function checkEpoch(member: ConsumerMember, receivedEpoch: number, ownedPartitio
 }
 
 /** @throws KafkaError FENCED_INSTANCE_ID when another member has the instance id. */
-export function checkInstance(staticMember: ConsumerMember, memberId: string, instanceId: string): void {
+export function checkInstanceOwner(staticMember: ConsumerMember, memberId: string, instanceId: string): void {
   if (staticMember.memberId === memberId) return
   throw new KafkaError(
     'FENCED_INSTANCE_ID',
@@ -252,7 +248,7 @@ export function unknownInstanceError(instanceId: string): KafkaError {
   return new KafkaError('UNKNOWN_MEMBER_ID', `Instance id ${instanceId} is unknown.`)
 }
 
-/** Applies the request. Omitted fields keep their values. */
+/** Returns the member with the fields from the request. Fields that the request omits keep their values. */
 function applyHeartbeat(
   member: ConsumerMember,
   request: ConsumerGroupHeartbeatRequest,

@@ -2,15 +2,17 @@
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import { NO_PARTITIONS } from '../modern/assignment.ts'
 import { unknownMemberError } from '../modern/membership.ts'
-import { type ConsumerGroup, subscribersOf } from './consumer-group.ts'
+import { type ConsumerGroup, countSubscribersByTopic } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 import { decideEpoch } from './group-change.ts'
 import { memberRemovalRecords } from './group-records.ts'
-import { checkInstance, unknownInstanceError } from './heartbeat.ts'
-import { type ConsumerMember, currentRecord, STATIC_LEAVE_EPOCH } from './member.ts'
+import { checkInstanceOwner, unknownInstanceError } from './heartbeat.ts'
+import { type ConsumerMember, currentAssignmentRecord, STATIC_LEAVE_EPOCH } from './member.ts'
 import { regexTombstone } from './regex-change.ts'
 
-/** Returns the member that asks to leave. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID. */
+/**
+ * Returns the member that sent a request to leave the group. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.
+ */
 export function requireLeavingMember(
   group: ConsumerGroup,
   { memberId, instanceId }: { readonly memberId: string; readonly instanceId: string | null },
@@ -22,17 +24,23 @@ export function requireLeavingMember(
   }
   const staticMember = group.staticMember(instanceId)
   if (staticMember === undefined) throw unknownInstanceError(instanceId)
-  checkInstance(staticMember, memberId, instanceId)
+  checkInstanceOwner(staticMember, memberId, instanceId)
   return staticMember
 }
 
-/** A static member leaves temporarily. It keeps the partitions until the session expires. */
+/**
+ * Returns the records for a static member that leaves temporarily. The member keeps its partitions until its session
+ * expires.
+ */
 export function decideStaticLeave(group: ConsumerGroup, member: ConsumerMember): ConsumerRecord[] {
   const absentMember = { ...member, memberEpoch: STATIC_LEAVE_EPOCH, pendingRevocation: NO_PARTITIONS }
-  return [currentRecord(group.groupId, absentMember)]
+  return [currentAssignmentRecord(group.groupId, absentMember)]
 }
 
-/** Removes at least one member. The next heartbeat of another member triggers a new target assignment. */
+/**
+ * Returns the records that remove `leavingMembers`, which must not be empty. The next heartbeat of another member
+ * triggers a new target assignment.
+ */
 export function decideFence(
   group: ConsumerGroup,
   leavingMembers: readonly ConsumerMember[],
@@ -40,20 +48,22 @@ export function decideFence(
 ): ConsumerRecord[] {
   const { groupId } = group
   const records: ConsumerRecord[] = []
-  const members = new Map(group.members)
+  const remainingMembers = new Map(group.members)
   for (const { memberId } of leavingMembers) {
     records.push(...memberRemovalRecords(groupId, memberId))
-    members.delete(memberId)
+    remainingMembers.delete(memberId)
   }
-  const usedRegexes = new Set([...members.values()].map(({ subscribedTopicRegex }) => subscribedTopicRegex))
+  const usedRegexes = new Set(
+    [...remainingMembers.values()].map(({ subscribedTopicRegex }) => subscribedTopicRegex),
+  )
   const regexes = new Map(group.regexes)
   for (const regex of group.regexes.keys()) {
     if (usedRegexes.has(regex)) continue
     records.push(regexTombstone(groupId, regex))
     regexes.delete(regex)
   }
-  const topics = () => subscribersOf(members.values(), regexes).keys()
+  const subscribedTopics = () => countSubscribersByTopic(remainingMembers.values(), regexes).keys()
   const context = { image, mustCheckTopics: true, increasesEpoch: true }
-  records.push(...decideEpoch(group, topics, context).records)
+  records.push(...decideEpoch(group, subscribedTopics, context).records)
   return records
 }

@@ -12,7 +12,7 @@ import {
 import { JOIN_EPOCH, LEAVE_EPOCH } from '../modern/membership.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 
-/** Epoch of a static member that leaves temporarily. */
+/** The member epoch that a static member sends to leave the group temporarily. */
 export const STATIC_LEAVE_EPOCH = -2
 
 /**
@@ -72,7 +72,7 @@ export function emptyMember(memberId: string): ConsumerMember {
   }
 }
 
-/** Applies a metadata record. */
+/** Returns a copy of the member with the values of a metadata record. */
 export function withMetadata(
   member: ConsumerMember,
   value: ConsumerGroupMemberMetadataValue,
@@ -92,7 +92,10 @@ export function withMetadata(
   }
 }
 
-/** Applies a current assignment record. If the record is a tombstone, the member has left and owns no partitions. */
+/**
+ * Returns a copy of the member with the values of a current assignment record. If the record is a tombstone, the member
+ * has left and owns no partitions.
+ */
 export function withCurrentAssignment(
   member: ConsumerMember,
   value: ConsumerGroupCurrentMemberAssignmentValue | null,
@@ -111,7 +114,7 @@ export function withCurrentAssignment(
     ...member,
     memberEpoch: value.memberEpoch,
     previousMemberEpoch: value.previousMemberEpoch,
-    state: stateOf(value.state),
+    state: memberStateFromId(value.state),
     assignedPartitions: assignmentOf(value.assignedPartitions),
     pendingRevocation: assignmentOf(value.partitionsPendingRevocation),
   }
@@ -137,7 +140,7 @@ export function metadataRecord(groupId: string, member: ConsumerMember): Consume
 }
 
 /** The current assignment record of a member. */
-export function currentRecord(groupId: string, member: ConsumerMember): ConsumerRecord {
+export function currentAssignmentRecord(groupId: string, member: ConsumerMember): ConsumerRecord {
   return {
     type: 'consumerMemberCurrent',
     key: { groupId, memberId: member.memberId },
@@ -159,21 +162,21 @@ export function ownedPartitions(member: ConsumerMember): Assignment {
   return union(member.assignedPartitions, member.pendingRevocation)
 }
 
-function stateOf(id: number): MemberState {
+function memberStateFromId(id: number): MemberState {
   if (id === STATE_IDS.unrevoked) return 'unrevoked'
   return id === STATE_IDS.unreleased ? 'unreleased' : 'stable'
 }
 
 /** Approximate size of the member's metadata, in bytes. */
 export function metadataBytesOf(member: ConsumerMember): number {
-  let sum = member.subscribedTopicRegex?.length ?? 0
-  for (const name of member.subscribedTopicNames) sum += name.length
+  let totalBytes = member.subscribedTopicRegex?.length ?? 0
+  for (const name of member.subscribedTopicNames) totalBytes += name.length
   for (const { name, metadata } of member.classic?.supportedProtocols ?? [])
-    sum += name.length + metadata.length
-  return sum
+    totalBytes += name.length + metadata.length
+  return totalBytes
 }
 
-/** True when epoch, state and partitions are equal. */
+/** True if two members have the same epochs, state and partitions. */
 export function hasSameAssignment(left: ConsumerMember, right: ConsumerMember): boolean {
   return (
     left === right ||
@@ -196,19 +199,22 @@ export function hasSameMetadata(left: ConsumerMember, right: ConsumerMember): bo
     left.rebalanceTimeoutMs === right.rebalanceTimeoutMs &&
     left.serverAssignor === right.serverAssignor &&
     hasSameTopicNames(left, right) &&
-    isSameClassic(left.classic, right.classic)
+    isSameClassicMetadata(left.classic, right.classic)
   )
 }
 
 /** True when the members subscribe to the same topic names, in any order. */
 export function hasSameTopicNames(left: ConsumerMember, right: ConsumerMember): boolean {
   if (left.subscribedTopicNames === right.subscribedTopicNames) return true
-  const names = new Set(left.subscribedTopicNames)
+  const leftNames = new Set(left.subscribedTopicNames)
   const rightNames = new Set(right.subscribedTopicNames)
-  return names.size === rightNames.size && [...names].every((name) => rightNames.has(name))
+  return leftNames.size === rightNames.size && [...leftNames].every((name) => rightNames.has(name))
 }
 
-function isSameClassic(left: ClassicMemberMetadata | null, right: ClassicMemberMetadata | null): boolean {
+function isSameClassicMetadata(
+  left: ClassicMemberMetadata | null,
+  right: ClassicMemberMetadata | null,
+): boolean {
   if (left === null || right === null) return left === right
   return (
     left.sessionTimeoutMs === right.sessionTimeoutMs &&

@@ -4,12 +4,15 @@ import { decodeConsumerAssignment, encodeConsumerAssignment } from '../../wire/c
 
 const ORDERS = { topic: 'orders', partitions: [0, 1, 2] }
 
-function assignmentOf(userData: Buffer | null = null): Buffer {
+function encodeOrdersAssignment(userData: Buffer | null = null): Buffer {
   return encodeConsumerAssignment({ assignedPartitions: [ORDERS], userData }, 1)
 }
 
-/** Creates a classic group with one member that reads `orders`. @returns the member id. */
-async function classicGroup(fixture: GroupFixture, assignment: Buffer = assignmentOf()): Promise<string> {
+/** Creates a classic group with one member that consumes `orders`, and returns the member id. */
+async function createClassicGroup(
+  fixture: GroupFixture,
+  assignment: Buffer = encodeOrdersAssignment(),
+): Promise<string> {
   const firstJoin = fixture.join()
   await fixture.advance(10_000)
   const memberId = firstJoin.value?.memberId ?? ''
@@ -19,16 +22,19 @@ async function classicGroup(fixture: GroupFixture, assignment: Buffer = assignme
   return memberId
 }
 
-function typeOf(fixture: GroupFixture): string | undefined {
+function groupTypeOf(fixture: GroupFixture): string | undefined {
   return fixture.coordinator.listGroups().find(({ groupId }) => groupId === 'shop')?.groupType
 }
 
-function policy(fixture: GroupFixture, migrationPolicy: 'upgrade' | 'downgrade' | 'disabled'): void {
+function setMigrationPolicy(
+  fixture: GroupFixture,
+  migrationPolicy: 'upgrade' | 'downgrade' | 'disabled',
+): void {
   const { settings } = fixture
   fixture.settings = { ...settings, consumer: { ...settings.consumer, migrationPolicy } }
 }
 
-async function heartbeatError(fixture: GroupFixture, memberId = 'n'): Promise<string | null> {
+async function consumerHeartbeatError(fixture: GroupFixture, memberId = 'n'): Promise<string | null> {
   const response = fixture.consumerHeartbeat({ memberId })
   await fixture.settle()
   return response.error
@@ -43,13 +49,13 @@ async function rejoin(fixture: GroupFixture, memberId: string) {
 describe('a classic group, when a consumer protocol member joins', () => {
   it('becomes a consumer group whose members keep their partitions until the next rebalance', async () => {
     const fixture = new GroupFixture()
-    const m = await classicGroup(fixture)
+    const classicMemberId = await createClassicGroup(fixture)
     const response = fixture.consumerHeartbeat({ memberId: 'n' })
     await fixture.settle()
     expect(response.value).toMatchObject({ memberEpoch: 2, assignment: { topicPartitions: [] } })
-    expect(typeOf(fixture)).toBe('consumer')
-    expect(fixture.heartbeat(m, 1)).toBe('REBALANCE_IN_PROGRESS')
-    const secondJoin = await rejoin(fixture, m)
+    expect(groupTypeOf(fixture)).toBe('consumer')
+    expect(fixture.heartbeat(classicMemberId, 1)).toBe('REBALANCE_IN_PROGRESS')
+    const secondJoin = await rejoin(fixture, classicMemberId)
     expect(secondJoin).toMatchObject({
       errorCode: 0,
       generationId: 2,
@@ -57,12 +63,12 @@ describe('a classic group, when a consumer protocol member joins', () => {
       members: [],
       protocolName: 'range',
     })
-    const syncResponse = fixture.sync({ memberId: m, generationId: 2 })
+    const syncResponse = fixture.sync({ memberId: classicMemberId, generationId: 2 })
     await fixture.settle()
     expect(
       decodeConsumerAssignment(Buffer.from(syncResponse.value?.assignment ?? [])).assignedPartitions,
     ).toEqual([{ topic: 'orders', partitions: [0, 1] }])
-    expect(fixture.heartbeat(m, 2)).toBe('NONE')
+    expect(fixture.heartbeat(classicMemberId, 2)).toBe('NONE')
     const heartbeatResponse = fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: 2 })
     await fixture.settle()
     expect(heartbeatResponse.value?.assignment?.topicPartitions).toEqual([
@@ -70,11 +76,11 @@ describe('a classic group, when a consumer protocol member joins', () => {
     ])
   })
 
-  it('completes waiting requests with REBALANCE_IN_PROGRESS', async () => {
+  it('completes pending JoinGroup requests with REBALANCE_IN_PROGRESS', async () => {
     const fixture = new GroupFixture()
     const pendingJoin = fixture.join()
     await fixture.settle()
-    expect(await heartbeatError(fixture)).toBeNull()
+    expect(await consumerHeartbeatError(fixture)).toBeNull()
     expect(errorOf(pendingJoin.value)).toBe('REBALANCE_IN_PROGRESS')
     const secondJoin = await rejoin(fixture, pendingJoin.value?.memberId ?? '')
     expect(secondJoin).toMatchObject({ errorCode: 0, generationId: 1 })
@@ -82,79 +88,85 @@ describe('a classic group, when a consumer protocol member joins', () => {
 
   it('keeps the committed offsets and remains a consumer group after a restart', async () => {
     const fixture = new GroupFixture()
-    const m = await classicGroup(fixture)
-    fixture.commit({ memberId: m, generationId: 1, offset: 7 })
+    const classicMemberId = await createClassicGroup(fixture)
+    fixture.commit({ memberId: classicMemberId, generationId: 1, offset: 7 })
     await fixture.settle()
-    expect(await heartbeatError(fixture)).toBeNull()
-    const next = await fixture.restart()
-    expect(typeOf(next)).toBe('consumer')
-    expect(await next.committedOffset()).toBe(7)
-    expect(await rejoin(next, m)).toMatchObject({ errorCode: 0 })
+    expect(await consumerHeartbeatError(fixture)).toBeNull()
+    const restartedFixture = await fixture.restart()
+    expect(groupTypeOf(restartedFixture)).toBe('consumer')
+    expect(await restartedFixture.committedOffset()).toBe(7)
+    expect(await rejoin(restartedFixture, classicMemberId)).toMatchObject({ errorCode: 0 })
   })
 
-  it('remains a classic group if the policy, protocol type, size or assignor prevents the upgrade', async () => {
-    for (const fixtureWithClassicMember of [
-      (fixture: GroupFixture) => policy(fixture, 'disabled'),
-      (fixture: GroupFixture) => policy(fixture, 'downgrade'),
+  it('remains a classic group if the migration policy, the protocol type, the group size or a custom assignor prevents the upgrade', async () => {
+    for (const preventUpgrade of [
+      (fixture: GroupFixture) => setMigrationPolicy(fixture, 'disabled'),
+      (fixture: GroupFixture) => setMigrationPolicy(fixture, 'downgrade'),
       (fixture: GroupFixture) => {
         fixture.settings = { ...fixture.settings, consumer: { ...fixture.settings.consumer, maxSize: 0 } }
       },
     ]) {
       const fixture = new GroupFixture()
-      await classicGroup(fixture)
-      fixtureWithClassicMember(fixture)
-      expect(await heartbeatError(fixture)).toBe('GROUP_ID_NOT_FOUND')
-      expect(typeOf(fixture)).toBe('classic')
+      await createClassicGroup(fixture)
+      preventUpgrade(fixture)
+      expect(await consumerHeartbeatError(fixture)).toBe('GROUP_ID_NOT_FOUND')
+      expect(groupTypeOf(fixture)).toBe('classic')
     }
-    for (const assignment of [assignmentOf(Buffer.from('mine')), Buffer.from([0])]) {
+    for (const assignment of [encodeOrdersAssignment(Buffer.from('mine')), Buffer.from([0])]) {
       const fixture = new GroupFixture()
-      await classicGroup(fixture, assignment)
-      expect(await heartbeatError(fixture)).toBe('GROUP_ID_NOT_FOUND')
+      await createClassicGroup(fixture, assignment)
+      expect(await consumerHeartbeatError(fixture)).toBe('GROUP_ID_NOT_FOUND')
     }
-    const connect = new GroupFixture()
-    connect.join({ protocolType: 'connect', protocols: [{ name: 'default', metadata: Buffer.alloc(0) }] })
-    await connect.advance(10_000)
-    expect(await heartbeatError(connect)).toBe('GROUP_ID_NOT_FOUND')
+    const connectFixture = new GroupFixture()
+    connectFixture.join({
+      protocolType: 'connect',
+      protocols: [{ name: 'default', metadata: Buffer.alloc(0) }],
+    })
+    await connectFixture.advance(10_000)
+    expect(await consumerHeartbeatError(connectFixture)).toBe('GROUP_ID_NOT_FOUND')
   })
 
   it('becomes a consumer group if it is empty, regardless of the migration policy', async () => {
     const fixture = new GroupFixture()
-    const m = await classicGroup(fixture)
-    fixture.leave([{ memberId: m }])
+    const classicMemberId = await createClassicGroup(fixture)
+    fixture.leave([{ memberId: classicMemberId }])
     await fixture.settle()
-    policy(fixture, 'disabled')
-    expect(await heartbeatError(fixture)).toBeNull()
-    expect(typeOf(fixture)).toBe('consumer')
-    expect(typeOf(await fixture.restart())).toBe('consumer')
+    setMigrationPolicy(fixture, 'disabled')
+    expect(await consumerHeartbeatError(fixture)).toBeNull()
+    expect(groupTypeOf(fixture)).toBe('consumer')
+    expect(groupTypeOf(await fixture.restart())).toBe('consumer')
   })
 })
 
 describe('a consumer group, when classic members join', () => {
-  async function createMixedGroup(): Promise<{ readonly fixture: GroupFixture; readonly m: string }> {
+  async function createMixedGroup(): Promise<{
+    readonly fixture: GroupFixture
+    readonly classicMemberId: string
+  }> {
     const fixture = new GroupFixture()
     fixture.consumerHeartbeat({ memberId: 'n' })
     await fixture.settle()
     const memberIdResponse = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
     expect(errorOf(memberIdResponse.value)).toBe('MEMBER_ID_REQUIRED')
-    const m = memberIdResponse.value?.memberId ?? ''
-    expect(await rejoin(fixture, m)).toMatchObject({ errorCode: 0, generationId: 2 })
-    return { fixture, m }
+    const classicMemberId = memberIdResponse.value?.memberId ?? ''
+    expect(await rejoin(fixture, classicMemberId)).toMatchObject({ errorCode: 0, generationId: 2 })
+    return { fixture, classicMemberId }
   }
 
-  it('accepts members with different generations', async () => {
-    const { fixture, m } = await createMixedGroup()
-    expect(fixture.heartbeat(m, 2)).toBe('NONE')
-    expect(fixture.heartbeat(m, 1)).toBe('ILLEGAL_GENERATION')
+  it('checks the generation and protocol of a classic member, and describes the type of each member', async () => {
+    const { fixture, classicMemberId } = await createMixedGroup()
+    expect(fixture.heartbeat(classicMemberId, 2)).toBe('NONE')
+    expect(fixture.heartbeat(classicMemberId, 1)).toBe('ILLEGAL_GENERATION')
     expect(fixture.heartbeat('n', 2)).toBe('UNKNOWN_MEMBER_ID')
-    const invalidJoin = fixture.sync({ memberId: m, generationId: 2, protocolName: 'sticky' })
+    const invalidSync = fixture.sync({ memberId: classicMemberId, generationId: 2, protocolName: 'sticky' })
     await fixture.settle()
-    expect(invalidJoin.error).toBe('INCONSISTENT_GROUP_PROTOCOL')
+    expect(invalidSync.error).toBe('INCONSISTENT_GROUP_PROTOCOL')
     const { members } = await fixture.coordinator.describeConsumerGroup('shop')
     expect(members?.map(({ memberType }) => memberType)).toEqual([1, 0])
   })
 
-  it('rejects members without a common protocol', async () => {
+  it('rejects a classic member whose protocols or protocol type are incompatible with the group', async () => {
     const { fixture } = await createMixedGroup()
     const metadata = subscriptionOf(['orders'])
     for (const request of [
@@ -168,53 +180,57 @@ describe('a consumer group, when classic members join', () => {
     }
   })
 
-  it('fences a member that does not sync or rejoin in time', async () => {
-    const { fixture, m } = await createMixedGroup()
+  it('removes a classic member that does not send SyncGroup or JoinGroup within the rebalance timeout', async () => {
+    const { fixture, classicMemberId } = await createMixedGroup()
     await fixture.advance(9_000)
-    fixture.heartbeat(m, 2)
+    fixture.heartbeat(classicMemberId, 2)
     await fixture.advance(1_500)
-    expect(fixture.heartbeat(m, 2)).toBe('NONE')
+    expect(fixture.heartbeat(classicMemberId, 2)).toBe('NONE')
     for (let second = 0; second < 60; second += 5) {
       fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: 1 })
-      fixture.heartbeat(m, 2)
+      fixture.heartbeat(classicMemberId, 2)
       await fixture.advance(5_000)
     }
-    expect(fixture.heartbeat(m, 2)).toBe('UNKNOWN_MEMBER_ID')
+    expect(fixture.heartbeat(classicMemberId, 2)).toBe('UNKNOWN_MEMBER_ID')
   })
 
   it('becomes a classic group and rebalances when the last consumer protocol member leaves', async () => {
-    const { fixture, m } = await createMixedGroup()
+    const { fixture, classicMemberId } = await createMixedGroup()
     fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: -1 })
     await fixture.settle()
     expect(fixture.coordinator.listGroups()).toMatchObject([
       { groupType: 'classic', groupState: 'PreparingRebalance' },
     ])
-    expect(await rejoin(fixture, m)).toMatchObject({ errorCode: 0, generationId: 3, leader: m })
-    const next = await fixture.restart()
-    expect(typeOf(next)).toBe('classic')
-    await expect(next.coordinator.describeConsumerGroup('shop')).rejects.toMatchObject({
+    expect(await rejoin(fixture, classicMemberId)).toMatchObject({
+      errorCode: 0,
+      generationId: 3,
+      leader: classicMemberId,
+    })
+    const restartedFixture = await fixture.restart()
+    expect(groupTypeOf(restartedFixture)).toBe('classic')
+    await expect(restartedFixture.coordinator.describeConsumerGroup('shop')).rejects.toMatchObject({
       errorName: 'GROUP_ID_NOT_FOUND',
       message: 'Group shop is not a consumer group.',
     })
   })
 
   it('becomes a classic group when the session of the last consumer protocol member expires', async () => {
-    const { fixture, m } = await createMixedGroup()
+    const { fixture, classicMemberId } = await createMixedGroup()
     for (let second = 0; second < 50; second += 5) {
-      const response = fixture.sync({ memberId: m, generationId: 2 })
+      const response = fixture.sync({ memberId: classicMemberId, generationId: 2 })
       await fixture.settle()
       void response
       await fixture.advance(5_000)
     }
-    expect(typeOf(fixture)).toBe('classic')
+    expect(groupTypeOf(fixture)).toBe('classic')
   })
 
-  it('remains a consumer group with classic members if the policy forbids the downgrade', async () => {
+  it('remains a consumer group with classic members if the migration policy forbids the downgrade', async () => {
     const { fixture } = await createMixedGroup()
-    policy(fixture, 'upgrade')
+    setMigrationPolicy(fixture, 'upgrade')
     fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: -1 })
     await fixture.settle()
-    expect(typeOf(fixture)).toBe('consumer')
+    expect(groupTypeOf(fixture)).toBe('consumer')
   })
 
   it('allows a static member to switch protocols in both directions', async () => {
@@ -239,9 +255,12 @@ describe('a consumer group, when classic members join', () => {
     expect(fixture.heartbeat(memberId, 1, 'till-1')).toBe('FENCED_INSTANCE_ID')
   })
 
-  it('removes members of both protocols by LeaveGroup', async () => {
-    const { fixture, m } = await createMixedGroup()
-    const leavingMembers = [m, 'n', 'x'].map((memberId) => ({ memberId, groupInstanceId: null }))
+  it('removes members of both protocols when it receives a LeaveGroup request', async () => {
+    const { fixture, classicMemberId } = await createMixedGroup()
+    const leavingMembers = [classicMemberId, 'n', 'x'].map((memberId) => ({
+      memberId,
+      groupInstanceId: null,
+    }))
     const outcomes = await fixture.coordinator.leaveGroup('shop', leavingMembers)
     expect(outcomes.map(errorOf)).toEqual(['NONE', 'NONE', 'UNKNOWN_MEMBER_ID'])
     expect(fixture.state()).toBe('Empty')
@@ -249,18 +268,18 @@ describe('a consumer group, when classic members join', () => {
 })
 
 describe('an empty consumer group', () => {
-  it('is replaced by a classic group, which keeps the committed offsets', async () => {
+  it('becomes a classic group when a classic member joins, and keeps its committed offsets', async () => {
     const fixture = new GroupFixture()
     fixture.consumerHeartbeat({ memberId: 'n' })
     fixture.commit({ memberId: 'n', generationId: 1, supportsGroupErrorCodes: true, offset: 4 })
     fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: -1 })
     await fixture.settle()
     expect(errorOf(await rejoin(fixture, 'k'))).toBe('UNKNOWN_MEMBER_ID')
-    expect(typeOf(fixture)).toBe('consumer')
-    await classicGroup(fixture)
-    expect(typeOf(fixture)).toBe('classic')
+    expect(groupTypeOf(fixture)).toBe('consumer')
+    await createClassicGroup(fixture)
+    expect(groupTypeOf(fixture)).toBe('classic')
     expect(await fixture.committedOffset()).toBe(4)
-    const next = await fixture.restart()
-    expect(typeOf(next)).toBe('classic')
+    const restartedFixture = await fixture.restart()
+    expect(groupTypeOf(restartedFixture)).toBe('classic')
   })
 })

@@ -14,14 +14,17 @@ import type { Uuid } from '../../wire/reader.ts'
 import { ClassicMember } from '../classic/member.ts'
 import { ClassicGroup, CONSUMER_PROTOCOL_TYPE } from '../classic/state-machine.ts'
 import type { Assignment } from '../modern/assignment.ts'
-import { hashOfTopics, withNames } from '../modern/topics.ts'
+import { hashOfTopics, withTopicNames } from '../modern/topics.ts'
 import type { ConsumerGroup } from './consumer-group.ts'
-import { subscribersOf } from './consumer-group.ts'
+import { countSubscribersByTopic } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
-import { type ConsumerMember, currentRecord, emptyMember, metadataRecord } from './member.ts'
+import { type ConsumerMember, currentAssignmentRecord, emptyMember, metadataRecord } from './member.ts'
 import { targetRecord } from './target.ts'
 
-/** Latest version of consumer protocol assignments. Clients that support a newer version can also read it. */
+/**
+ * The highest ConsumerProtocolAssignment version that the coordinator writes. Clients that support a newer version can
+ * also read this version.
+ */
 const MAX_ASSIGNMENT_VERSION = 3
 
 /** @throws KafkaError GROUP_ID_NOT_FOUND if the group cannot be converted to a consumer group. */
@@ -42,18 +45,21 @@ export function checkUpgrade(group: ClassicGroup, settings: BrokerGroupSettings)
 export function upgradeRecords(group: ClassicGroup, image: ClusterImage): ConsumerRecord[] {
   const { groupId, generation } = group
   const members = [...group.members.values()].map((member) => toConsumerMember(group, member, image))
-  const subscribers = subscribersOf(members, new Map())
-  const metadataHash = hashOfTopics(subscribers.keys(), image)
+  const subscriberCounts = countSubscribersByTopic(members, new Map())
+  const metadataHash = hashOfTopics(subscriberCounts.keys(), image)
   return [
     ...members.map((member) => metadataRecord(groupId, member)),
     { type: 'consumerGroup', key: { groupId }, value: { epoch: generation, metadataHash } },
-    ...members.map(({ memberId, assignedPartitions: assigned }) => targetRecord(groupId, memberId, assigned)),
+    ...members.map(({ memberId, assignedPartitions }) => targetRecord(groupId, memberId, assignedPartitions)),
     { type: 'consumerTarget', key: { groupId }, value: { assignmentEpoch: generation } },
-    ...members.map((member) => currentRecord(groupId, member)),
+    ...members.map((member) => currentAssignmentRecord(groupId, member)),
   ]
 }
 
-/** Members keep the assignments of the last generation. Members that are rebalancing must join again. */
+/**
+ * Converts a classic member to a consumer group member. The member keeps its assignment from the last generation. If a
+ * rebalance is in progress, the member must join again.
+ */
 function toConsumerMember(group: ClassicGroup, member: ClassicMember, image: ClusterImage): ConsumerMember {
   const { groupId, generation, protocolName } = group
   const metadata =
@@ -88,7 +94,7 @@ function readSubscription(groupId: string, metadata: Buffer | undefined) {
 
 function readAssignment(groupId: string, bytes: Buffer, image: ClusterImage): Assignment {
   if (bytes.length === 0) return new Map()
-  const { assignedPartitions, userData } = decodeOrThrow(groupId, bytes)
+  const { assignedPartitions, userData } = decodeAssignmentOrThrow(groupId, bytes)
   if (userData !== null && userData.length > 0) {
     throw upgradeError(
       groupId,
@@ -98,7 +104,7 @@ function readAssignment(groupId: string, bytes: Buffer, image: ClusterImage): As
   return toAssignment(assignedPartitions, image)
 }
 
-function decodeOrThrow(groupId: string, bytes: Buffer) {
+function decodeAssignmentOrThrow(groupId: string, bytes: Buffer) {
   try {
     return decodeConsumerAssignment(bytes)
   } catch (error) {
@@ -106,7 +112,7 @@ function decodeOrThrow(groupId: string, bytes: Buffer) {
   }
 }
 
-/** Converts topic names to topic ids; omits deleted topics. */
+/** Converts partitions that are listed by topic name to an assignment by topic id. Omits deleted topics. */
 export function toAssignment(
   topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
   image: ClusterImage,
@@ -119,14 +125,16 @@ export function toAssignment(
   return assignment
 }
 
-/** Encodes an assignment for a classic member, in the version of the member's subscription. */
+/**
+ * Encodes an assignment for a classic member, with the same version as the member's encoded subscription (`metadata`).
+ */
 export function toClassicAssignment(
   assignment: Assignment,
   metadata: Buffer | undefined,
   image: ClusterImage,
 ): Buffer {
   const version = metadata !== undefined && metadata.length >= 2 ? metadata.readInt16BE(0) : 0
-  const assignedPartitions = withNames(assignment, image).map(({ topicName, partitions }) => ({
+  const assignedPartitions = withTopicNames(assignment, image).map(({ topicName, partitions }) => ({
     topic: topicName,
     partitions,
   }))
@@ -137,8 +145,8 @@ export function toClassicAssignment(
 }
 
 /**
- * True if at least one member remains, all remaining members use the classic protocol, and the policy allows a
- * downgrade.
+ * True if the group can become a classic group after the members in `leavingIds` leave: at least one member remains,
+ * all remaining members use the classic protocol, and the migration policy and the maximum group size allow it.
  */
 export function canDowngrade(
   group: ConsumerGroup,
@@ -171,14 +179,14 @@ export function toClassicGroup(
     readonly replacedIds: ReadonlyMap<string, string>
   },
 ): ClassicGroup {
-  return ClassicGroup.stable({
+  return ClassicGroup.createStable({
     groupId: group.groupId,
     nowMs: context.nowMs,
     generation: context.generation,
     protocolType: CONSUMER_PROTOCOL_TYPE,
     members: members.map((member) => {
       const protocols = member.classic?.supportedProtocols ?? []
-      const classic = new ClassicMember({
+      const classicMember = new ClassicMember({
         memberId: member.memberId,
         groupInstanceId: member.instanceId,
         clientId: member.clientId,
@@ -189,9 +197,9 @@ export function toClassicGroup(
           protocols,
         },
       })
-      const target = group.target(context.replacedIds.get(member.memberId) ?? member.memberId)
-      classic.assignment = toClassicAssignment(target, protocols[0]?.metadata, context.image)
-      return classic
+      const target = group.targetAssignmentOf(context.replacedIds.get(member.memberId) ?? member.memberId)
+      classicMember.assignment = toClassicAssignment(target, protocols[0]?.metadata, context.image)
+      return classicMember
     }),
   })
 }

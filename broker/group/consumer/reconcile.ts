@@ -22,10 +22,10 @@ export interface ReconcileInput {
   readonly targetEpoch: number
   /** The member that owns a partition. A member owns a partition until it has revoked it. */
   readonly ownerOf: (topicId: Uuid, partition: number) => string | undefined
-  /** The existing topics that the member subscribes to. */
-  readonly topicIds: ReadonlySet<Uuid>
+  /** The ids of the topics that the member subscribes to. Topics that do not exist are not included. */
+  readonly subscribedTopicIds: ReadonlySet<Uuid>
   readonly hasSubscriptionChanged: boolean
-  /** The partitions that the member reports as owned, or null if it reports none. */
+  /** The partitions that the member reports as owned, or null if the request does not contain this field. */
   readonly reportedPartitions: Assignment | null
 }
 
@@ -39,29 +39,30 @@ export function reconcile(member: ConsumerMember, input: ReconcileInput): Consum
   const { state } = member
   switch (state) {
     case 'stable':
-      if (member.memberEpoch !== input.targetEpoch) return nextStep(member, input)
-      return input.hasSubscriptionChanged ? withoutUnsubscribed(member, input) : member
+      if (member.memberEpoch !== input.targetEpoch) return computeNextAssignment(member, input)
+      return input.hasSubscriptionChanged ? revokeUnsubscribedPartitions(member, input) : member
     case 'unrevoked':
-      if (!stillOwns(input.reportedPartitions, member.pendingRevocation)) return nextStep(member, input)
-      return input.hasSubscriptionChanged ? withoutUnsubscribed(member, input) : member
+      if (!stillOwnsAny(input.reportedPartitions, member.pendingRevocation))
+        return computeNextAssignment(member, input)
+      return input.hasSubscriptionChanged ? revokeUnsubscribedPartitions(member, input) : member
     case 'unreleased':
-      return nextStep(member, input)
+      return computeNextAssignment(member, input)
     default:
       return assertNever(state)
   }
 }
 
-function nextStep(member: ConsumerMember, input: ReconcileInput): ConsumerMember {
-  const { targetEpoch, topicIds, ownerOf } = input
-  const target = filterPartitions(input.target, (topicId) => topicIds.has(topicId))
+function computeNextAssignment(member: ConsumerMember, input: ReconcileInput): ConsumerMember {
+  const { targetEpoch, subscribedTopicIds, ownerOf } = input
+  const target = filterPartitions(input.target, (topicId) => subscribedTopicIds.has(topicId))
   const keptPartitions = intersection(member.assignedPartitions, target)
   const revokedPartitions = difference(member.assignedPartitions, keptPartitions)
-  if (stillOwns(input.reportedPartitions, revokedPartitions)) {
-    return advanceMember(member, {
+  if (stillOwnsAny(input.reportedPartitions, revokedPartitions)) {
+    return withNextState(member, {
       state: 'unrevoked',
       epoch: member.memberEpoch,
-      assigned: keptPartitions,
-      revoked: revokedPartitions,
+      assignedPartitions: keptPartitions,
+      pendingRevocation: revokedPartitions,
     })
   }
   const missingPartitions = difference(target, keptPartitions)
@@ -70,12 +71,12 @@ function nextStep(member: ConsumerMember, input: ReconcileInput): ConsumerMember
     const owner = ownerOf(topicId, partition)
     return owner === undefined || hasPartition(member.pendingRevocation, topicId, partition)
   })
-  const isComplete = difference(missingPartitions, freePartitions).size === 0
-  return advanceMember(member, {
-    state: isComplete ? 'stable' : 'unreleased',
+  const areAllMissingFree = difference(missingPartitions, freePartitions).size === 0
+  return withNextState(member, {
+    state: areAllMissingFree ? 'stable' : 'unreleased',
     epoch: targetEpoch,
-    assigned: union(keptPartitions, freePartitions),
-    revoked: NO_PARTITIONS,
+    assignedPartitions: union(keptPartitions, freePartitions),
+    pendingRevocation: NO_PARTITIONS,
   })
 }
 
@@ -83,33 +84,33 @@ function nextStep(member: ConsumerMember, input: ReconcileInput): ConsumerMember
  * Revokes partitions of topics that the member no longer subscribes to, without waiting for a new target
  * assignment.
  */
-function withoutUnsubscribed(member: ConsumerMember, input: ReconcileInput): ConsumerMember {
+function revokeUnsubscribedPartitions(member: ConsumerMember, input: ReconcileInput): ConsumerMember {
   const subscribedPartitions = filterPartitions(member.assignedPartitions, (topicId) =>
-    input.topicIds.has(topicId),
+    input.subscribedTopicIds.has(topicId),
   )
   const unsubscribedPartitions = difference(member.assignedPartitions, subscribedPartitions)
   if (unsubscribedPartitions.size === 0) return member
   const revokedPartitions = union(member.pendingRevocation, unsubscribedPartitions)
-  const isOwned = stillOwns(input.reportedPartitions, revokedPartitions)
-  return advanceMember(member, {
-    state: isOwned ? 'unrevoked' : member.state,
+  const stillOwnsRevoked = stillOwnsAny(input.reportedPartitions, revokedPartitions)
+  return withNextState(member, {
+    state: stillOwnsRevoked ? 'unrevoked' : member.state,
     epoch: member.memberEpoch,
-    assigned: subscribedPartitions,
-    revoked: isOwned ? revokedPartitions : member.pendingRevocation,
+    assignedPartitions: subscribedPartitions,
+    pendingRevocation: stillOwnsRevoked ? revokedPartitions : member.pendingRevocation,
   })
 }
 
-function advanceMember(
+function withNextState(
   member: ConsumerMember,
   nextState: {
     readonly state: MemberState
     readonly epoch: number
-    readonly assigned: Assignment
-    readonly revoked: Assignment
+    readonly assignedPartitions: Assignment
+    readonly pendingRevocation: Assignment
   },
 ): ConsumerMember {
   assert(
-    intersection(nextState.assigned, nextState.revoked).size === 0,
+    intersection(nextState.assignedPartitions, nextState.pendingRevocation).size === 0,
     'revoked partitions are not assigned',
   )
   return {
@@ -117,15 +118,16 @@ function advanceMember(
     state: nextState.state,
     memberEpoch: nextState.epoch,
     previousMemberEpoch: member.memberEpoch,
-    assignedPartitions: nextState.assigned,
-    pendingRevocation: nextState.revoked,
+    assignedPartitions: nextState.assignedPartitions,
+    pendingRevocation: nextState.pendingRevocation,
   }
 }
 
 /**
- * True if the member still owns revoked partitions. Also true if it does not report its partitions.
+ * True if the member still owns any of `revokedPartitions`. A member that has not reported its partitions is assumed to
+ * still own them.
  */
-function stillOwns(reportedPartitions: Assignment | null, revokedPartitions: Assignment): boolean {
+function stillOwnsAny(reportedPartitions: Assignment | null, revokedPartitions: Assignment): boolean {
   if (revokedPartitions.size === 0) return false
   return reportedPartitions === null || intersection(reportedPartitions, revokedPartitions).size > 0
 }

@@ -1,6 +1,6 @@
 /** Decides how a changed regular expression affects the group. The functions are pure. */
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
-import { type ConsumerGroup, subscribersOf } from './consumer-group.ts'
+import { type ConsumerGroup, countSubscribersByTopic } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 import { decideEpoch } from './group-change.ts'
 import type { ConsumerMember } from './member.ts'
@@ -11,12 +11,17 @@ export interface RegexChange {
   readonly hasChanged: boolean
   /** True if the group epoch must increase immediately, because the matching topics are already known. */
   readonly increasesEpoch: boolean
-  /** True if the regular expression is new to the group. The matching topics must then be determined. */
-  readonly mustResolve: boolean
+  /** True if the regular expression is new to the group. The coordinator must then search for the matching topics. */
+  readonly mustResolveRegex: boolean
   readonly records: readonly ConsumerRecord[]
 }
 
-const NO_CHANGE: RegexChange = { hasChanged: false, increasesEpoch: false, mustResolve: false, records: [] }
+const NO_CHANGE: RegexChange = {
+  hasChanged: false,
+  increasesEpoch: false,
+  mustResolveRegex: false,
+  records: [],
+}
 
 /** Compares the old and the new subscription of a member. @throws KafkaError INVALID_REGULAR_EXPRESSION. */
 export function decideRegexChange(
@@ -30,23 +35,26 @@ export function decideRegexChange(
   const records: ConsumerRecord[] = []
   if (
     previousRegex !== null &&
-    group.regexSubscribers.get(previousRegex) === 1 &&
+    group.regexSubscriberCounts.get(previousRegex) === 1 &&
     group.regexes.has(previousRegex)
   ) {
     records.push(regexTombstone(group.groupId, previousRegex))
   }
-  if (newRegex === null) return { hasChanged: true, increasesEpoch: true, mustResolve: false, records }
-  const isShared = group.regexSubscribers.has(newRegex)
-  if (!isShared) compileTopicRegex(newRegex)
+  if (newRegex === null) return { hasChanged: true, increasesEpoch: true, mustResolveRegex: false, records }
+  const hasOtherSubscribers = group.regexSubscriberCounts.has(newRegex)
+  if (!hasOtherSubscribers) compileTopicRegex(newRegex)
   return {
     hasChanged: true,
-    increasesEpoch: isShared && group.regexes.has(newRegex),
-    mustResolve: !isShared,
+    increasesEpoch: hasOtherSubscribers && group.regexes.has(newRegex),
+    mustResolveRegex: !hasOtherSubscribers,
     records,
   }
 }
 
-/** Stores the topics that match the regular expressions. If they have changed, the group epoch increases. */
+/**
+ * Returns the records that store the matching topics of each regular expression. If these topics have changed, the
+ * records also increase the group epoch.
+ */
 export function decideRegexTopics(
   group: ConsumerGroup,
   topicsByRegex: ReadonlyMap<string, ReadonlySet<string>>,
@@ -62,11 +70,11 @@ export function decideRegexTopics(
   const regexes = new Map(group.regexes)
   let increasesEpoch = false
   for (const [regularExpression, topics] of topicsByRegex) {
-    if (!group.regexSubscribers.has(regularExpression)) continue
-    const previousResult = group.regexes.get(regularExpression)
-    const isSame = previousResult !== undefined && isSameSet(previousResult.topics, topics)
-    if (isSame && !source.mustStore) continue
-    increasesEpoch ||= !isSame
+    if (!group.regexSubscriberCounts.has(regularExpression)) continue
+    const storedRegex = group.regexes.get(regularExpression)
+    const hasSameTopics = storedRegex !== undefined && isSameSet(storedRegex.topics, topics)
+    if (hasSameTopics && !source.mustStore) continue
+    increasesEpoch ||= !hasSameTopics
     regexes.set(regularExpression, { topics, version: source.version, timestampMs: source.nowMs })
     records.push({
       type: 'consumerRegex',
@@ -74,16 +82,16 @@ export function decideRegexTopics(
       value: { topics: [...topics].sort(), version: source.version, timestamp: source.nowMs },
     })
   }
-  const isUsed = () => subscribersOf(group.members.values(), regexes).keys()
+  const subscribedTopics = () => countSubscribersByTopic(group.members.values(), regexes).keys()
   const context = { image: source.image, mustCheckTopics: true, increasesEpoch }
-  return [...records, ...decideEpoch(group, isUsed, context).records]
+  return [...records, ...decideEpoch(group, subscribedTopics, context).records]
 }
 
 function isSameSet(left: ReadonlySet<string>, right: ReadonlySet<string>): boolean {
   return left.size === right.size && [...left].every((item) => right.has(item))
 }
 
-/** The tombstone of an expression. */
+/** Returns the tombstone that deletes the stored topics of a regular expression. */
 export function regexTombstone(groupId: string, regularExpression: string): ConsumerRecord {
   return { type: 'consumerRegex', key: { groupId, regularExpression }, value: null }
 }

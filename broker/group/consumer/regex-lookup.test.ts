@@ -1,29 +1,29 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
 import { createLogger, type LogRecord } from '../../base/logger.ts'
-import { MAX_REGEX_MS } from '../limits.ts'
+import { MAX_REGEX_MATCH_MS } from '../limits.ts'
 import { lookUpRegexes } from './regex-lookup.ts'
 
-/** A clock that advances by one millisecond with each of the first `slowReadings` calls of `monotonicMs`. */
+/** A clock that advances by one millisecond with each of the first `slowCallCount` calls of `monotonicMs`. */
 class SlowClock extends ManualClock {
-  #slowReadings: number
+  #remainingSlowCalls: number
 
-  constructor(slowReadings: number) {
+  constructor(slowCallCount: number) {
     super()
-    this.#slowReadings = slowReadings
+    this.#remainingSlowCalls = slowCallCount
   }
 
   override monotonicMs(): number {
-    if (this.#slowReadings > 0) {
-      this.#slowReadings -= 1
+    if (this.#remainingSlowCalls > 0) {
+      this.#remainingSlowCalls -= 1
       this.advance(1)
     }
     return super.monotonicMs()
   }
 }
 
-function lookUp(regexes: readonly string[], topics: readonly string[], slowReadings = 0) {
-  const clock = new SlowClock(slowReadings)
+function startLookup(regexes: readonly string[], topics: readonly string[], slowCallCount = 0) {
+  const clock = new SlowClock(slowCallCount)
   const logs: LogRecord[] = []
   const result: { topicsByRegex: ReadonlyMap<string, ReadonlySet<string>> | null } = { topicsByRegex: null }
   const cancel = lookUpRegexes({
@@ -43,11 +43,11 @@ function lookUp(regexes: readonly string[], topics: readonly string[], slowReadi
   return { clock, cancel, result, logs }
 }
 
-const manyNames = (count: number) => Array.from({ length: count }, (_, index) => `topic-${index}`)
+const createTopicNames = (count: number) => Array.from({ length: count }, (_, index) => `topic-${index}`)
 
 describe('the lookup of regular expressions', () => {
-  it('finds the topics of each expression asynchronously', () => {
-    const { clock, result } = lookUp(['or.*', 'nothing', '('], ['orders', 'clicks'])
+  it('asynchronously finds the topics that match each expression', () => {
+    const { clock, result } = startLookup(['or.*', 'nothing', '('], ['orders', 'clicks'])
     expect(result.topicsByRegex).toBeNull()
     clock.advance(0)
     expect([...(result.topicsByRegex ?? [])].map(([regex, topics]) => [regex, [...topics]])).toEqual([
@@ -57,8 +57,8 @@ describe('the lookup of regular expressions', () => {
     ])
   })
 
-  it('pauses between slices, and can be cancelled', () => {
-    const { clock, result, cancel } = lookUp(['.*'], manyNames(100), 200)
+  it('yields to the event loop between time slices, and can be cancelled', () => {
+    const { clock, result, cancel } = startLookup(['.*'], createTopicNames(100), 200)
     clock.advance(0)
     expect(result.topicsByRegex).toBeNull()
     expect(clock.pendingCount).toBe(1)
@@ -68,12 +68,18 @@ describe('the lookup of regular expressions', () => {
     expect(clock.pendingCount).toBe(0)
   })
 
-  it('cancels an expression that exceeds the time limit and continues with the next expression', () => {
-    const readingsPerTopic = 4 // The clock is read twice for each match and twice for each time slice.
-    const { clock, result, logs } = lookUp(['.*', '.*-7'], manyNames(4_000), readingsPerTopic * MAX_REGEX_MS)
+  it('returns no topics for an expression that exceeds the time limit, and continues with the next expression', () => {
+    const clockCallsPerTopic = 4 // The clock is read twice for each match and twice for each time slice.
+    const { clock, result, logs } = startLookup(
+      ['.*', '.*-7'],
+      createTopicNames(4_000),
+      clockCallsPerTopic * MAX_REGEX_MATCH_MS,
+    )
     clock.advance(60_000)
     expect([...(result.topicsByRegex?.get('.*') ?? ['missing'])]).toEqual([])
     expect([...(result.topicsByRegex?.get('.*-7') ?? [])]).toEqual(['topic-7'])
-    expect(logs.map(({ message }) => message)).toEqual(['a regular expression matches no topics'])
+    expect(logs.map(({ message }) => message)).toEqual([
+      'the topic search failed, so the regular expression is treated as matching no topics',
+    ])
   })
 })

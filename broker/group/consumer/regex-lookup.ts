@@ -1,12 +1,13 @@
 /**
- * Finds the topics that match the regular expressions of a group. It pauses regularly, so that the broker can
- * serve other requests. An expression that takes too long matches no topics.
+ * Finds the topics that match the regular expressions of a group. The lookup regularly yields to the event loop, so
+ * that the broker can serve other requests. If an expression exceeds the time limit, it is treated as matching no
+ * topics.
  */
 import { runInSlices } from '../../base/background-work.ts'
 import type { CancelTimer, Clock } from '../../base/clock.ts'
 import { describeError, type Logger } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { MAX_LOOKUP_MS, MAX_REGEX_MS } from '../limits.ts'
+import { MAX_REGEX_LOOKUP_MS, MAX_REGEX_MATCH_MS } from '../limits.ts'
 import { compileTopicRegex } from './topic-regex.ts'
 
 /** The expressions, the topics, and the callback for the result. */
@@ -23,13 +24,13 @@ export interface RegexLookup {
 export function lookUpRegexes(lookup: RegexLookup): CancelTimer {
   const { clock, onFound } = lookup
   const topicsByRegex = new Map<string, ReadonlySet<string>>()
-  const elapsed = { ms: 0 }
-  const steps = findTopics(lookup, topicsByRegex, elapsed)
+  const elapsedTime = { ms: 0 }
+  const steps = findTopics(lookup, topicsByRegex, elapsedTime)
   let cancel = clock.after(0, () => {
     cancel = runInSlices(clock, () => {
       const startMs = clock.monotonicMs()
       const isDone = steps.next().done === true
-      elapsed.ms += clock.monotonicMs() - startMs
+      elapsedTime.ms += clock.monotonicMs() - startMs
       if (isDone) onFound(topicsByRegex)
       return !isDone
     })
@@ -38,38 +39,42 @@ export function lookUpRegexes(lookup: RegexLookup): CancelTimer {
 }
 
 /**
- * Adds the matching topics of each expression to `topicsByRegex`. Each step checks one topic. `elapsed` is
- * the total time of all steps.
+ * Adds the matching topics of each expression to `topicsByRegex`. Each step checks one topic. `elapsedTime` is the
+ * total time that the steps have taken so far.
  */
 function* findTopics(
   { logger, regexes, topics }: RegexLookup,
   topicsByRegex: Map<string, ReadonlySet<string>>,
-  elapsed: { readonly ms: number },
+  elapsedTime: { readonly ms: number },
 ): Generator<void> {
   for (const regex of regexes) {
-    const matching = new Set<string>()
-    topicsByRegex.set(regex, matching)
-    const limitMs = Math.min(elapsed.ms + MAX_REGEX_MS, MAX_LOOKUP_MS)
+    const matchingTopics = new Set<string>()
+    topicsByRegex.set(regex, matchingTopics)
+    const elapsedLimitMs = Math.min(elapsedTime.ms + MAX_REGEX_MATCH_MS, MAX_REGEX_LOOKUP_MS)
     try {
-      requireTime(elapsed, limitMs)
+      checkTimeLimit(elapsedTime, elapsedLimitMs)
       const topicRegex = compileTopicRegex(regex)
       for (const topic of topics) {
         yield
-        requireTime(elapsed, limitMs)
-        if (topicRegex.matches(topic)) matching.add(topic)
+        checkTimeLimit(elapsedTime, elapsedLimitMs)
+        if (topicRegex.matches(topic)) matchingTopics.add(topic)
       }
     } catch (error) {
-      // An earlier coordinator might have accepted an expression that this broker cannot compile.
+      // Either the time limit was exceeded, or an earlier coordinator accepted an expression that this broker cannot
+      // compile.
       if (!(error instanceof KafkaError)) throw error
-      matching.clear()
-      logger.warn('a regular expression matches no topics', { regex, error: describeError(error) })
+      matchingTopics.clear()
+      logger.warn('the topic search failed, so the regular expression is treated as matching no topics', {
+        regex,
+        error: describeError(error),
+      })
     }
     yield
   }
 }
 
-function requireTime(elapsed: { readonly ms: number }, limitMs: number): void {
-  if (elapsed.ms >= limitMs) {
+function checkTimeLimit(elapsedTime: { readonly ms: number }, elapsedLimitMs: number): void {
+  if (elapsedTime.ms >= elapsedLimitMs) {
     throw new KafkaError('INVALID_REGULAR_EXPRESSION', 'The search for matching topics takes too long')
   }
 }

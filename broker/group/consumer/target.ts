@@ -1,11 +1,11 @@
 /** Calculates the target assignment of a consumer group. The functions are pure. */
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import { type Assignment, isSameAssignment, NO_PARTITIONS, toTopicPartitions } from '../modern/assignment.ts'
-import type { AssignedMember, Assignor } from '../modern/assignors/assignor.ts'
+import type { Assignor, AssignorMember } from '../modern/assignors/assignor.ts'
 import { assignRanges } from '../modern/assignors/range.ts'
 import { assignUniformly } from '../modern/assignors/uniform.ts'
 import { topicIdsOf } from '../modern/topics.ts'
-import { type ResolvedRegex, topicsOf } from './consumer-group.ts'
+import { type ResolvedRegex, subscribedTopicsOf } from './consumer-group.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
 import type { ConsumerMember } from './member.ts'
 
@@ -21,33 +21,33 @@ export interface TargetInput {
   readonly groupEpoch: number
   readonly members: ReadonlyMap<string, ConsumerMember>
   /** The previous target assignment, by member id. */
-  readonly last: ReadonlyMap<string, Assignment>
+  readonly previousAssignments: ReadonlyMap<string, Assignment>
   readonly regexes: ReadonlyMap<string, ResolvedRegex>
   readonly image: ClusterImage
   /** The name of an assignor in `ASSIGNORS`. */
   readonly assignor: string
 }
 
-/** A new target assignment. */
-export interface Target {
+/** A new target assignment by member id, and the records that store it. */
+export interface TargetDecision {
   readonly assignments: ReadonlyMap<string, Assignment>
   /** Records of the changed assignments and of the new assignment epoch. */
   readonly records: readonly ConsumerRecord[]
 }
 
 /** Calculates the target assignment for a group epoch. */
-export function decideTarget(input: TargetInput): Target {
-  const { groupId, last, image } = input
+export function decideTarget(input: TargetInput): TargetDecision {
+  const { groupId, previousAssignments, image } = input
   const assign = ASSIGNORS.get(input.assignor) ?? assignUniformly
   const assignments = assign({
     members: new Map(
-      [...input.members].map(([memberId, member]) => [memberId, toAssignedMember(member, input)]),
+      [...input.members].map(([memberId, member]) => [memberId, toAssignorMember(member, input)]),
     ),
     partitionCount: (topicId) => image.topics.getById(topicId)?.partitions.length ?? 0,
   })
   const records: ConsumerRecord[] = []
   for (const [memberId, assignment] of assignments) {
-    const previousAssignment = last.get(memberId)
+    const previousAssignment = previousAssignments.get(memberId)
     if (previousAssignment !== undefined && isSameAssignment(previousAssignment, assignment)) continue
     records.push(targetRecord(groupId, memberId, assignment))
   }
@@ -68,7 +68,7 @@ export function targetRecord(groupId: string, memberId: string, assignment: Assi
   }
 }
 
-/** The assignor that most members select, or null. */
+/** The assignor that the largest number of members select, or null if no member selects an assignor. */
 export function preferredAssignor(members: Iterable<ConsumerMember>): string | null {
   const votes = new Map<string, number>()
   for (const { serverAssignor } of members) {
@@ -81,10 +81,13 @@ export function preferredAssignor(members: Iterable<ConsumerMember>): string | n
   return selectedAssignor
 }
 
-function toAssignedMember(member: ConsumerMember, { regexes, last, image }: TargetInput): AssignedMember {
+function toAssignorMember(
+  member: ConsumerMember,
+  { regexes, previousAssignments, image }: TargetInput,
+): AssignorMember {
   return {
     instanceId: member.instanceId,
-    topicIds: topicIdsOf(topicsOf(member, regexes), image),
-    last: last.get(member.memberId) ?? NO_PARTITIONS,
+    topicIds: topicIdsOf(subscribedTopicsOf(member, regexes), image),
+    previousAssignment: previousAssignments.get(member.memberId) ?? NO_PARTITIONS,
   }
 }

@@ -55,7 +55,7 @@ describe('a regular expression', () => {
     ['a??b', 'ab', true],
     ['(a*)*b', 'aaab', true],
     ['(|a)+', 'aaa', true],
-  ])('compares the expression %s with the topic name %s: %s', (pattern, text, expected) => {
+  ])('%s applied to the topic name %s returns %s', (pattern, text, expected) => {
     expect(matches(pattern, text)).toBe(expected)
   })
 
@@ -75,17 +75,17 @@ describe('a regular expression', () => {
     '(?i',
     '\\p{Nope}',
     'a{3,2}',
-  ])('rejects %s', (pattern) => {
+  ])('is rejected if its syntax is invalid: %s', (pattern) => {
     expect(errorMessageFor(pattern)).not.toBeNull()
   })
 
-  it('returns the same error message as Kafka', () => {
+  it('is rejected with the same error message as in Kafka', () => {
     expect(errorMessageFor('(a')).toBe(
       'SubscribedTopicRegex `(a` is not a valid regular expression: missing closing ).',
     )
   })
 
-  it('rejects expressions that exceed a limit', () => {
+  it('is rejected if it exceeds the limit for repeat count, size, length or nesting depth', () => {
     expect(errorMessageFor('(a{500}){3}')).toContain('invalid repeat count')
     expect(errorMessageFor('(((){1000}){1000}){1000}')).toContain('expression too large')
     expect(errorMessageFor('(a?){900}'.repeat(3))).toContain('expression too large')
@@ -97,7 +97,7 @@ describe('a regular expression', () => {
 
   it('throws no unexpected error for any combination of operators', () => {
     const random = new SeededRandom(1)
-    const parts = [
+    const patternFragments = [
       'a',
       '(',
       ')',
@@ -119,10 +119,10 @@ describe('a regular expression', () => {
       '😀',
     ]
     let validCount = 0
-    for (let count = 0; count < 2_000; count += 1) {
+    for (let iteration = 0; iteration < 2_000; iteration += 1) {
       const pattern = Array.from(
         { length: 1 + random.below(6) },
-        () => parts[random.below(parts.length)],
+        () => patternFragments[random.below(patternFragments.length)],
       ).join('')
       if (errorMessageFor(pattern) === null) validCount += 1
     }
@@ -135,7 +135,7 @@ describe('a regular expression', () => {
       const random = new SeededRandom(seed)
       const pattern = randomPattern(random, 3)
       const javaScriptRegex = new RegExp(`^(?:${pattern})$`)
-      for (let count = 0; count < 40; count += 1) {
+      for (let iteration = 0; iteration < 40; iteration += 1) {
         const text = Array.from({ length: random.below(7) }, () => 'ab-'.charAt(random.below(3))).join('')
         expect([pattern, text, matches(pattern, text)]).toEqual([pattern, text, javaScriptRegex.test(text)])
       }

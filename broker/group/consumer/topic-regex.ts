@@ -1,10 +1,10 @@
 /**
  * Regular expressions for topic names. RE2's syntax has no look-arounds or back-references, so matching takes linear
- * time. Kafka compiles them with RE2/J 1.8; RE2JS is the JavaScript port of RE2/J.
+ * time. Kafka compiles these expressions with RE2/J 1.8; RE2JS is the JavaScript port of RE2/J.
  *
  * RE2JS rejects some expressions that Kafka accepts: nested repetitions with more than 1,000 copies in total, such as
- * `(a{500}){3}`, groups that are nested too deeply, and a backslash before a non-ASCII character. RE2JS also accepts
- * newer Unicode script names in `\p{…}`.
+ * `(a{500}){3}`, parentheses that are nested too deeply, and a backslash before a non-ASCII character. RE2JS also
+ * accepts newer Unicode script names in `\p{…}`.
  */
 import { RE2JS, RE2JSSyntaxException } from 're2js'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -12,7 +12,7 @@ import { MAX_REGEX_INSTRUCTIONS, MAX_REGEX_LENGTH } from '../limits.ts'
 
 /** A compiled expression. */
 export interface TopicRegex {
-  /** True when the expression matches the whole name. */
+  /** True when the expression matches the whole topic name. */
   matches(topic: string): boolean
 }
 

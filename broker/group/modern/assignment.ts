@@ -4,7 +4,7 @@ import type { Uuid } from '../../wire/reader.ts'
 /** Partitions by topic id. Every topic has at least one partition. Immutable. */
 export type Assignment = ReadonlyMap<Uuid, ReadonlySet<number>>
 
-/** Partitions of one topic in records and requests. */
+/** The partitions of one topic, in the form that stored records and requests use. */
 export interface TopicPartitionList {
   readonly topicId: Uuid
   readonly partitions: readonly number[]
@@ -20,9 +20,9 @@ export function assignmentOf(topics: readonly TopicPartitionList[]): Assignment 
   const assignment = new Map<Uuid, Set<number>>()
   for (const { topicId, partitions } of topics) {
     if (partitions.length === 0) continue
-    const existing = assignment.get(topicId) ?? new Set<number>()
-    for (const partition of partitions) existing.add(partition)
-    assignment.set(topicId, existing)
+    const topicPartitions = assignment.get(topicId) ?? new Set<number>()
+    for (const partition of partitions) topicPartitions.add(partition)
+    assignment.set(topicId, topicPartitions)
   }
   return assignment
 }
@@ -49,17 +49,17 @@ export function partitionCount(assignment: Assignment): number {
   return count
 }
 
-/** Returns the partitions for which `isWanted` returns true. */
+/** Returns the partitions for which `predicate` returns true. */
 export function filterPartitions(
   assignment: Assignment,
-  isWanted: (topicId: Uuid, partition: number) => boolean,
+  predicate: (topicId: Uuid, partition: number) => boolean,
 ): Assignment {
-  const result = new Map<Uuid, Set<number>>()
+  const filteredAssignment = new Map<Uuid, Set<number>>()
   for (const [topicId, partitions] of assignment) {
-    const matchingPartitions = [...partitions].filter((partition) => isWanted(topicId, partition))
-    if (matchingPartitions.length > 0) result.set(topicId, new Set(matchingPartitions))
+    const matchingPartitions = [...partitions].filter((partition) => predicate(topicId, partition))
+    if (matchingPartitions.length > 0) filteredAssignment.set(topicId, new Set(matchingPartitions))
   }
-  return result
+  return filteredAssignment
 }
 
 /** The partitions of `left` that are not in `right`. */
@@ -75,11 +75,11 @@ export function intersection(left: Assignment, right: Assignment): Assignment {
 /** The partitions that are in at least one of the assignments. */
 export function union(left: Assignment, right: Assignment): Assignment {
   if (right.size === 0) return left
-  const all = new Map<Uuid, ReadonlySet<number>>(left)
+  const mergedAssignment = new Map<Uuid, ReadonlySet<number>>(left)
   for (const [topicId, partitions] of right) {
-    all.set(topicId, new Set([...(left.get(topicId) ?? NO_PARTITION_IDS), ...partitions]))
+    mergedAssignment.set(topicId, new Set([...(left.get(topicId) ?? NO_PARTITION_IDS), ...partitions]))
   }
-  return all
+  return mergedAssignment
 }
 
 /** True when `right` contains all partitions of `left`. */

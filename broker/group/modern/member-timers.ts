@@ -1,6 +1,9 @@
 import type { CancelTimer, Clock } from '../../base/clock.ts'
 
-/** The event that a timer waits for: a heartbeat, revoked partitions, a JoinGroup or a SyncGroup request. */
+/**
+ * The event that a timer waits for: a heartbeat (`session`), the revocation of partitions (`rebalance`), a JoinGroup
+ * request (`join`) or a SyncGroup request (`sync`).
+ */
 export type TimerKind = 'session' | 'rebalance' | 'join' | 'sync'
 
 /** The member that a timer belongs to. */
@@ -14,7 +17,7 @@ type TimersByKind = Map<TimerKind, CancelTimer>
 /** Timers of consumer and share group members, at most one of each kind per member. */
 export class MemberTimers {
   readonly #clock: Clock
-  readonly #groups = new Map<string, Map<string, TimersByKind>>()
+  readonly #timersByGroup = new Map<string, Map<string, TimersByKind>>()
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -27,36 +30,36 @@ export class MemberTimers {
       this.cancel(owner, kind)
       task()
     })
-    const members = this.#groups.get(owner.groupId) ?? new Map<string, TimersByKind>()
-    const timers = members.get(owner.memberId) ?? new Map<TimerKind, CancelTimer>()
-    this.#groups.set(owner.groupId, members.set(owner.memberId, timers.set(kind, cancel)))
+    const timersByMember = this.#timersByGroup.get(owner.groupId) ?? new Map<string, TimersByKind>()
+    const timers = timersByMember.get(owner.memberId) ?? new Map<TimerKind, CancelTimer>()
+    this.#timersByGroup.set(owner.groupId, timersByMember.set(owner.memberId, timers.set(kind, cancel)))
   }
 
   has(owner: TimerOwner, kind: TimerKind): boolean {
-    return this.#groups.get(owner.groupId)?.get(owner.memberId)?.has(kind) ?? false
+    return this.#timersByGroup.get(owner.groupId)?.get(owner.memberId)?.has(kind) ?? false
   }
 
   cancel({ groupId, memberId }: TimerOwner, kind: TimerKind): void {
-    const members = this.#groups.get(groupId)
-    const timers = members?.get(memberId)
+    const timersByMember = this.#timersByGroup.get(groupId)
+    const timers = timersByMember?.get(memberId)
     timers?.get(kind)?.()
     timers?.delete(kind)
-    if (timers?.size === 0) members?.delete(memberId)
-    if (members?.size === 0) this.#groups.delete(groupId)
+    if (timers?.size === 0) timersByMember?.delete(memberId)
+    if (timersByMember?.size === 0) this.#timersByGroup.delete(groupId)
   }
 
   cancelMember(owner: TimerOwner): void {
-    const kinds = [...(this.#groups.get(owner.groupId)?.get(owner.memberId)?.keys() ?? [])]
+    const kinds = [...(this.#timersByGroup.get(owner.groupId)?.get(owner.memberId)?.keys() ?? [])]
     for (const kind of kinds) this.cancel(owner, kind)
   }
 
   cancelGroup(groupId: string): void {
-    const memberIds = [...(this.#groups.get(groupId)?.keys() ?? [])]
+    const memberIds = [...(this.#timersByGroup.get(groupId)?.keys() ?? [])]
     for (const memberId of memberIds) this.cancelMember({ groupId, memberId })
   }
 
   cancelAll(): void {
-    const groupIds = [...this.#groups.keys()]
+    const groupIds = [...this.#timersByGroup.keys()]
     for (const groupId of groupIds) this.cancelGroup(groupId)
   }
 }

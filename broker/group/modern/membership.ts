@@ -2,10 +2,10 @@
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { MAX_GROUP_MEMBERS } from '../limits.ts'
 
-/** Epoch of a member that joins. */
+/** The member epoch that a client sends in a heartbeat to join a group. */
 export const JOIN_EPOCH = 0
 
-/** Epoch of a member that leaves. */
+/** The member epoch that a client sends in a heartbeat to leave a group. */
 export const LEAVE_EPOCH = -1
 
 /** The client that sends a request. */
@@ -14,17 +14,17 @@ export interface GroupClient {
   readonly clientHost: string
 }
 
-/** @throws KafkaError GROUP_MAX_SIZE_REACHED if the group has its maximum size and the member is new. */
+/** @throws KafkaError GROUP_MAX_SIZE_REACHED if the group has reached its maximum size and the member is new. */
 export function checkGroupSize(
   members: ReadonlyMap<string, unknown>,
   memberId: string,
   group: { readonly kind: 'consumer' | 'share'; readonly maxSize: number },
 ): void {
-  const limit = Math.min(group.maxSize, MAX_GROUP_MEMBERS)
-  if (members.size < limit || members.has(memberId)) return
+  const maxMemberCount = Math.min(group.maxSize, MAX_GROUP_MEMBERS)
+  if (members.size < maxMemberCount || members.has(memberId)) return
   throw new KafkaError(
     'GROUP_MAX_SIZE_REACHED',
-    `The ${group.kind} group has reached its maximum capacity of ${limit} members.`,
+    `The ${group.kind} group has reached its maximum capacity of ${maxMemberCount} members.`,
   )
 }
 

@@ -7,7 +7,7 @@ import { type Assignment, toTopicPartitions } from './assignment.ts'
 /** The hash of an empty set of topics. */
 export const NO_TOPICS_HASH = 0
 
-/** The ids of the topics that exist. */
+/** Returns the ids of the topics in `names`. Skips topics that do not exist. */
 export function topicIdsOf(names: Iterable<string>, image: ClusterImage): Set<Uuid> {
   const topicIds = new Set<Uuid>()
   for (const name of names) {
@@ -25,7 +25,7 @@ export interface NamedPartitions {
 }
 
 /** Converts an assignment to a list with topic names; omits deleted topics. */
-export function withNames(assignment: Assignment, image: ClusterImage): NamedPartitions[] {
+export function withTopicNames(assignment: Assignment, image: ClusterImage): NamedPartitions[] {
   return toTopicPartitions(assignment).flatMap(({ topicId, partitions }) => {
     const topicName = image.topics.getById(topicId)?.name
     return topicName === undefined ? [] : [{ topicId, topicName, partitions }]
@@ -69,12 +69,12 @@ function addTopic(hash: Hash, topic: TopicImage, image: ClusterImage): void {
 
 /** Combines two 32-bit multiplicative hashes. */
 class Hash {
-  #left = 0x2545f491
-  #right = 0x4f6cdd1d
+  #highHash = 0x2545f491
+  #lowHash = 0x4f6cdd1d
 
   addNumber(value: number): void {
-    this.#left = Math.imul(this.#left ^ value, 0x01000193)
-    this.#right = Math.imul(this.#right ^ value ^ (this.#left >>> 15), 0x5bd1e995)
+    this.#highHash = Math.imul(this.#highHash ^ value, 0x01000193)
+    this.#lowHash = Math.imul(this.#lowHash ^ value ^ (this.#highHash >>> 15), 0x5bd1e995)
   }
 
   addText(text: string): void {
@@ -82,9 +82,9 @@ class Hash {
     for (let index = 0; index < text.length; index += 1) this.addNumber(text.charCodeAt(index))
   }
 
-  /** The hash with 53 bits. It is never equal to `NO_TOPICS_HASH`. */
+  /** The 53-bit hash value. It is never equal to `NO_TOPICS_HASH`. */
   get value(): number {
-    const high = (this.#left >>> 0) & 0x1fffff
-    return Math.max(1, high * 2 ** 32 + (this.#right >>> 0))
+    const high = (this.#highHash >>> 0) & 0x1fffff
+    return Math.max(1, high * 2 ** 32 + (this.#lowHash >>> 0))
   }
 }

@@ -22,14 +22,17 @@ import { assignSharePartitions } from './simple-assignor.ts'
 export interface ShareHeartbeatDecision {
   readonly records: readonly ShareRecord[]
   readonly memberEpoch: number
-  /** The assignment for the response, or null if the member already knows it. */
+  /** The assignment for the response, or null if the assignment has not changed and does not need to be sent. */
   readonly assignment: Assignment | null
 }
 
-/** The only state of share group members: MemberState.STABLE. */
+/** The id of Kafka's MemberState.STABLE. Share group members have no other state. */
 const STABLE = 0
 
-/** Validates the fields of a request. Does not need the group. @throws KafkaError INVALID_REQUEST. */
+/**
+ * Validates the fields of a heartbeat that can be checked without looking up the group. @throws KafkaError
+ * INVALID_REQUEST.
+ */
 export function checkShareHeartbeat(request: ShareGroupHeartbeatRequest): void {
   const { groupId, memberId, memberEpoch, rackId, subscribedTopicNames } = request
   if (memberId === '') throw new KafkaError('INVALID_REQUEST', "MemberId can't be empty.")
@@ -51,35 +54,36 @@ export function decideShareHeartbeat(
   request: ShareGroupHeartbeatRequest,
   { client, image }: { readonly client: GroupClient; readonly image: ClusterImage },
 ): ShareHeartbeatDecision {
-  const member = findMember(group, request)
-  const updatedMember = withRequest(member ?? emptyMember(request.memberId), request, client)
+  const member = findMemberAndCheckEpoch(group, request)
+  const updatedMember = applyHeartbeat(member ?? emptyMember(request.memberId), request, client)
   const records: ShareRecord[] = []
   // Most heartbeats do not change the group. Copy it only if there is a change.
-  let draft = group
+  let draftGroup = group
   const addRecord = (record: ShareRecord) => {
-    if (draft === group) draft = group.copy()
+    if (draftGroup === group) draftGroup = group.copy()
     records.push(record)
-    draft.replay(record)
+    draftGroup.replay(record)
   }
   if (member === undefined || !hasSameMetadata(member, updatedMember))
     addRecord(memberRecord(group.groupId, updatedMember))
-  const hash = hashOfTopics(draft.subscribedTopicNames, image)
-  const isChanged =
+  const metadataHash = hashOfTopics(draftGroup.subscribedTopicNames, image)
+  const increasesEpoch =
     member === undefined ||
     !isSameList(member.subscribedTopicNames, updatedMember.subscribedTopicNames) ||
-    hash !== group.metadataHash ||
-    hasUnassigned(draft, image)
-  if (isChanged) addRecord(groupRecord(group.groupId, { epoch: group.groupEpoch + 1, metadataHash: hash }))
-  if (draft.groupEpoch > draft.assignmentEpoch)
-    for (const record of decideTargets(draft, image)) addRecord(record)
-  const { memberEpoch, assignedPartitions: assigned } = updatedMember
-  const target = draft.target(updatedMember.memberId)
-  const hasNewAssignment = memberEpoch !== draft.assignmentEpoch || !isSameAssignment(assigned, target)
+    metadataHash !== group.metadataHash ||
+    hasUnassignedPartitions(draftGroup, image)
+  if (increasesEpoch) addRecord(groupRecord(group.groupId, { epoch: group.groupEpoch + 1, metadataHash }))
+  if (draftGroup.groupEpoch > draftGroup.assignmentEpoch)
+    for (const record of decideTargets(draftGroup, image)) addRecord(record)
+  const { memberEpoch, assignedPartitions } = updatedMember
+  const target = draftGroup.targetAssignmentOf(updatedMember.memberId)
+  const hasNewAssignment =
+    memberEpoch !== draftGroup.assignmentEpoch || !isSameAssignment(assignedPartitions, target)
   if (hasNewAssignment) {
     addRecord(
-      currentRecord(group.groupId, {
+      currentAssignmentRecord(group.groupId, {
         ...updatedMember,
-        memberEpoch: draft.assignmentEpoch,
+        memberEpoch: draftGroup.assignmentEpoch,
         previousMemberEpoch: memberEpoch,
         assignedPartitions: target,
       }),
@@ -88,28 +92,28 @@ export function decideShareHeartbeat(
   const mustSendAssignment =
     request.memberEpoch === JOIN_EPOCH ||
     request.subscribedTopicNames !== null ||
-    !isSameAssignment(assigned, target)
-  return { records, memberEpoch: draft.assignmentEpoch, assignment: mustSendAssignment ? target : null }
+    !isSameAssignment(assignedPartitions, target)
+  return { records, memberEpoch: draftGroup.assignmentEpoch, assignment: mustSendAssignment ? target : null }
 }
 
 /**
- * Removes a member that leaves or is fenced. The next heartbeat of another member triggers new target
- * assignments.
+ * Returns the records that remove a member that leaves or is fenced. The next heartbeat of another member triggers new
+ * target assignments.
  */
 export function decideShareLeave(group: ShareGroup, memberId: string, image: ClusterImage): ShareRecord[] {
   const { groupId } = group
-  const draft = group.copy()
+  const draftGroup = group.copy()
   const tombstones: ShareRecord[] = [
     { type: 'shareMemberCurrent', key: { groupId, memberId }, value: null },
     { type: 'shareMemberTarget', key: { groupId, memberId }, value: null },
     { type: 'shareMember', key: { groupId, memberId }, value: null },
   ]
-  for (const record of tombstones) draft.replay(record)
-  const metadataHash = hashOfTopics(draft.subscribedTopicNames, image)
+  for (const record of tombstones) draftGroup.replay(record)
+  const metadataHash = hashOfTopics(draftGroup.subscribedTopicNames, image)
   return [...tombstones, groupRecord(groupId, { epoch: group.groupEpoch + 1, metadataHash })]
 }
 
-/** The record of the group epoch. */
+/** Returns the record that stores the group epoch and the metadata hash. */
 export function groupRecord(
   groupId: string,
   value: { readonly epoch: number; readonly metadataHash: number },
@@ -120,7 +124,7 @@ export function groupRecord(
 /** The tombstones of a group. */
 export function shareRemovalRecords(group: ShareGroup): ShareRecord[] {
   const { groupId } = group
-  const memberTombstones = [...new Set([...group.members.keys(), ...group.targets.keys()])].flatMap(
+  const memberTombstones = [...new Set([...group.members.keys(), ...group.targetAssignments.keys()])].flatMap(
     (memberId): ShareRecord[] => [
       { type: 'shareMemberCurrent', key: { groupId, memberId }, value: null },
       { type: 'shareMemberTarget', key: { groupId, memberId }, value: null },
@@ -139,13 +143,16 @@ export function shareRemovalRecords(group: ShareGroup): ShareRecord[] {
 export function subscribedPartitions(group: ShareGroup, image: ClusterImage): Assignment {
   const partitions = new Map<Uuid, ReadonlySet<number>>()
   for (const topicId of topicIdsOf(group.subscribedTopicNames, image)) {
-    const count = image.topics.getById(topicId)?.partitions.length ?? 0
-    partitions.set(topicId, new Set(Array.from({ length: count }, (_, index) => index)))
+    const partitionCount = image.topics.getById(topicId)?.partitions.length ?? 0
+    partitions.set(topicId, new Set(Array.from({ length: partitionCount }, (_, index) => index)))
   }
   return partitions
 }
 
-function findMember(group: ShareGroup, request: ShareGroupHeartbeatRequest): ShareMember | undefined {
+function findMemberAndCheckEpoch(
+  group: ShareGroup,
+  request: ShareGroupHeartbeatRequest,
+): ShareMember | undefined {
   const { memberId, memberEpoch } = request
   const member = group.members.get(memberId)
   if (memberEpoch === JOIN_EPOCH) return member
@@ -165,7 +172,7 @@ function findMember(group: ShareGroup, request: ShareGroupHeartbeatRequest): Sha
   return member
 }
 
-function withRequest(
+function applyHeartbeat(
   member: ShareMember,
   request: ShareGroupHeartbeatRequest,
   client: GroupClient,
@@ -193,17 +200,17 @@ function isSameList(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((name, index) => name === b[index])
 }
 
-/** True if a partition whose share state is initialized is not assigned yet. */
-function hasUnassigned(group: ShareGroup, image: ClusterImage): boolean {
+/** True if the group has a subscribed partition that is initialized but is not in any target assignment. */
+function hasUnassignedPartitions(group: ShareGroup, image: ClusterImage): boolean {
   return !isSubset(assignablePartitions(group, image), group.targetPartitions)
 }
 
 /** The subscribed partitions whose share state is initialized. */
 function assignablePartitions(group: ShareGroup, image: ClusterImage): Assignment {
-  const subscribedTopics = subscribedPartitions(group, image)
+  const partitionsByTopicId = subscribedPartitions(group, image)
   return filterPartitions(
     group.initialized,
-    (topicId, partition) => subscribedTopics.get(topicId)?.has(partition) ?? false,
+    (topicId, partition) => partitionsByTopicId.get(topicId)?.has(partition) ?? false,
   )
 }
 
@@ -214,13 +221,14 @@ function decideTargets(group: ShareGroup, image: ClusterImage): ShareRecord[] {
     [...group.members.values()].map(({ memberId, subscribedTopicNames }) => ({
       memberId,
       topicIds: topicIdsOf(subscribedTopicNames, image),
-      previous: group.target(memberId),
+      previousAssignment: group.targetAssignmentOf(memberId),
     })),
     assignablePartitions(group, image),
   )
   const records: ShareRecord[] = []
   for (const [memberId, target] of targets) {
-    if (group.targets.has(memberId) && isSameAssignment(group.target(memberId), target)) continue
+    if (group.targetAssignments.has(memberId) && isSameAssignment(group.targetAssignmentOf(memberId), target))
+      continue
     records.push({
       type: 'shareMemberTarget',
       key: { groupId, memberId },
@@ -240,8 +248,8 @@ function memberRecord(groupId: string, member: ShareMember): ShareRecord {
   }
 }
 
-function currentRecord(groupId: string, member: ShareMember): ShareRecord {
-  const { memberId, memberEpoch, previousMemberEpoch, assignedPartitions: assigned } = member
+function currentAssignmentRecord(groupId: string, member: ShareMember): ShareRecord {
+  const { memberId, memberEpoch, previousMemberEpoch, assignedPartitions } = member
   return {
     type: 'shareMemberCurrent',
     key: { groupId, memberId },
@@ -249,7 +257,7 @@ function currentRecord(groupId: string, member: ShareMember): ShareRecord {
       memberEpoch,
       previousMemberEpoch,
       state: STABLE,
-      assignedPartitions: toTopicPartitions(assigned),
+      assignedPartitions: toTopicPartitions(assignedPartitions),
     },
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The stored state of one share group: members, target and current assignments, and the partitions whose share state is
- * initialized. Only `replay` changes it.
+ * initialized. Only `replay` changes this state.
  */
 import type { Uuid } from '../../wire/reader.ts'
 import { type Assignment, assignmentOf, NO_PARTITIONS } from '../modern/assignment.ts'
@@ -16,7 +16,7 @@ export interface ShareMember {
   readonly subscribedTopicNames: readonly string[]
   readonly memberEpoch: number
   /**
-   * The previous epoch is also valid, because the client might have missed the response with the current
+   * A heartbeat with this epoch is also accepted, because the client might have missed the response with the current
    * epoch.
    */
   readonly previousMemberEpoch: number
@@ -24,34 +24,34 @@ export interface ShareMember {
 }
 
 /** Partitions of one topic that have share state or are being initialized. */
-export interface StateTopic {
+export interface TopicWithShareState {
   readonly topicId: Uuid
   readonly topicName: string
   readonly partitions: readonly number[]
 }
 
-/** The partitions with state at the share coordinator. */
+/** The partitions for which the share coordinator stores state, grouped by the lifecycle phase of that state. */
 export interface StatePartitions {
-  readonly initializing: readonly StateTopic[]
-  readonly initialized: readonly StateTopic[]
+  readonly initializing: readonly TopicWithShareState[]
+  readonly initialized: readonly TopicWithShareState[]
   readonly deleting: readonly { readonly topicId: Uuid; readonly topicName: string }[]
 }
 
-const NO_STATES: StatePartitions = { initializing: [], initialized: [], deleting: [] }
+const NO_STATE_PARTITIONS: StatePartitions = { initializing: [], initialized: [], deleting: [] }
 
 /** One share group. */
 export class ShareGroup {
   readonly groupId: string
   readonly #members = new Map<string, ShareMember>()
-  readonly #targets = new Map<string, Assignment>()
+  readonly #targetAssignments = new Map<string, Assignment>()
   #groupEpoch = 0
   #metadataHash = 0
   #assignmentEpoch = 0
-  #states = NO_STATES
-  /** Cached values; null after a change. */
+  #statePartitions = NO_STATE_PARTITIONS
+  /** The following three fields cache derived values. Each is reset to null when its source changes. */
   #subscribedTopicNames: ReadonlySet<string> | null = null
   #targetPartitions: Assignment | null = null
-  #initialized: Assignment | null = null
+  #initializedPartitions: Assignment | null = null
 
   constructor(groupId: string) {
     this.groupId = groupId
@@ -74,39 +74,39 @@ export class ShareGroup {
     return this.#assignmentEpoch
   }
 
-  /** The state, as ShareGroupDescribe spells it. */
+  /** The group state, as it appears in a ShareGroupDescribe response. */
   get state(): 'Empty' | 'Stable' {
     return this.#members.size === 0 ? 'Empty' : 'Stable'
   }
 
-  get states(): StatePartitions {
-    return this.#states
+  get statePartitions(): StatePartitions {
+    return this.#statePartitions
   }
 
-  /** The partitions with share state, which can be assigned. */
+  /** The partitions whose share state is initialized. Only these partitions can be assigned. */
   get initialized(): Assignment {
-    this.#initialized ??= assignmentOf(this.#states.initialized)
-    return this.#initialized
+    this.#initializedPartitions ??= assignmentOf(this.#statePartitions.initialized)
+    return this.#initializedPartitions
   }
 
   /** The union of the target assignments of all members. */
   get targetPartitions(): Assignment {
-    this.#targetPartitions ??= unionOf(this.#targets.values())
+    this.#targetPartitions ??= unionOf(this.#targetAssignments.values())
     return this.#targetPartitions
   }
 
   /** The target assignment of a member. */
-  target(memberId: string): Assignment {
-    return this.#targets.get(memberId) ?? NO_PARTITIONS
+  targetAssignmentOf(memberId: string): Assignment {
+    return this.#targetAssignments.get(memberId) ?? NO_PARTITIONS
   }
 
-  get targets(): ReadonlyMap<string, Assignment> {
-    return this.#targets
+  get targetAssignments(): ReadonlyMap<string, Assignment> {
+    return this.#targetAssignments
   }
 
   /** The topics that members subscribe to. */
   get subscribedTopicNames(): ReadonlySet<string> {
-    this.#subscribedTopicNames ??= namesOf(this.#members.values())
+    this.#subscribedTopicNames ??= subscribedTopicNamesOf(this.#members.values())
     return this.#subscribedTopicNames
   }
 
@@ -114,18 +114,19 @@ export class ShareGroup {
   copy(): ShareGroup {
     const copy = new ShareGroup(this.groupId)
     for (const [memberId, member] of this.#members) copy.#members.set(memberId, member)
-    for (const [memberId, target] of this.#targets) copy.#targets.set(memberId, target)
+    for (const [memberId, assignment] of this.#targetAssignments)
+      copy.#targetAssignments.set(memberId, assignment)
     copy.#groupEpoch = this.#groupEpoch
     copy.#metadataHash = this.#metadataHash
     copy.#assignmentEpoch = this.#assignmentEpoch
-    copy.#states = this.#states
+    copy.#statePartitions = this.#statePartitions
     copy.#subscribedTopicNames = this.#subscribedTopicNames
     copy.#targetPartitions = this.#targetPartitions
-    copy.#initialized = this.#initialized
+    copy.#initializedPartitions = this.#initializedPartitions
     return copy
   }
 
-  /** Applies one record. `ShareGroups` handles the tombstone of the group. */
+  /** Applies one record. When the group's own record is a tombstone, the caller (`ShareGroups`) removes the group. */
   replay(record: ShareRecord): void {
     switch (record.type) {
       case 'shareGroup':
@@ -140,24 +141,24 @@ export class ShareGroup {
         return
       case 'shareMemberTarget': {
         const { memberId } = record.key
-        if (record.value === null) this.#targets.delete(memberId)
-        else this.#targets.set(memberId, assignmentOf(record.value.topicPartitions))
+        if (record.value === null) this.#targetAssignments.delete(memberId)
+        else this.#targetAssignments.set(memberId, assignmentOf(record.value.topicPartitions))
         this.#targetPartitions = null
         return
       }
       case 'shareMemberCurrent':
-        this.#replayCurrent(record)
+        this.#replayCurrentAssignment(record)
         return
       case 'shareStates':
-        this.#states =
+        this.#statePartitions =
           record.value === null
-            ? NO_STATES
+            ? NO_STATE_PARTITIONS
             : {
                 initializing: record.value.initializingTopics,
                 initialized: record.value.initializedTopics,
                 deleting: record.value.deletingTopics,
               }
-        this.#initialized = null
+        this.#initializedPartitions = null
     }
   }
 
@@ -167,11 +168,8 @@ export class ShareGroup {
       this.#members.delete(key.memberId)
       return
     }
-    const {
-      memberEpoch,
-      previousMemberEpoch,
-      assignedPartitions: assigned,
-    } = this.#members.get(key.memberId) ?? emptyMember(key.memberId)
+    const { memberEpoch, previousMemberEpoch, assignedPartitions } =
+      this.#members.get(key.memberId) ?? emptyMember(key.memberId)
     const { rackId, clientId, clientHost, subscribedTopicNames } = value
     this.#members.set(key.memberId, {
       memberId: key.memberId,
@@ -181,15 +179,15 @@ export class ShareGroup {
       subscribedTopicNames,
       memberEpoch,
       previousMemberEpoch,
-      assignedPartitions: assigned,
+      assignedPartitions,
     })
   }
 
-  #replayCurrent({ key, value }: Extract<ShareRecord, { type: 'shareMemberCurrent' }>): void {
-    const existing = this.#members.get(key.memberId)
-    // The tombstone of the member's metadata has already removed the member.
-    if (value === null && existing === undefined) return
-    const member = existing ?? emptyMember(key.memberId)
+  #replayCurrentAssignment({ key, value }: Extract<ShareRecord, { type: 'shareMemberCurrent' }>): void {
+    const existingMember = this.#members.get(key.memberId)
+    // Ignore a tombstone for an unknown member. Replaying it would create the member again.
+    if (value === null && existingMember === undefined) return
+    const member = existingMember ?? emptyMember(key.memberId)
     this.#members.set(key.memberId, {
       ...member,
       memberEpoch: value?.memberEpoch ?? JOIN_EPOCH,
@@ -213,20 +211,20 @@ export function emptyMember(memberId: string): ShareMember {
   }
 }
 
-function namesOf(members: Iterable<ShareMember>): Set<string> {
+function subscribedTopicNamesOf(members: Iterable<ShareMember>): Set<string> {
   const names = new Set<string>()
   for (const { subscribedTopicNames } of members) for (const name of subscribedTopicNames) names.add(name)
   return names
 }
 
 function unionOf(assignments: Iterable<Assignment>): Assignment {
-  const all = new Map<Uuid, Set<number>>()
+  const mergedAssignment = new Map<Uuid, Set<number>>()
   for (const assignment of assignments) {
     for (const [topicId, partitions] of assignment) {
-      const knownPartitions = all.get(topicId) ?? new Set<number>()
-      for (const partition of partitions) knownPartitions.add(partition)
-      all.set(topicId, knownPartitions)
+      const mergedPartitions = mergedAssignment.get(topicId) ?? new Set<number>()
+      for (const partition of partitions) mergedPartitions.add(partition)
+      mergedAssignment.set(topicId, mergedPartitions)
     }
   }
-  return all
+  return mergedAssignment
 }

@@ -35,37 +35,39 @@ const rejectionOf = async (task: Promise<unknown>): Promise<string> =>
     (error: unknown) => (error instanceof KafkaError ? error.errorName : 'a bug'),
   )
 
-const partitionsOf = (response: Awaited<ReturnType<typeof heartbeat>>) =>
+const assignedPartitionsOf = (response: Awaited<ReturnType<typeof heartbeat>>) =>
   response.assignment?.topicPartitions.flatMap(({ partitions }) => [...partitions]) ?? null
 
 describe('share groups', () => {
   it('assign partitions after their share state is initialized', async () => {
     const firstResponse = await heartbeat({})
-    expect([firstResponse.memberEpoch, partitionsOf(firstResponse)]).toEqual([1, []])
+    expect([firstResponse.memberEpoch, assignedPartitionsOf(firstResponse)]).toEqual([1, []])
     expect(fixture.shareStates.has({ groupId: GROUP, topicId: ORDERS, partition: 2 })).toBe(true)
-    const next = await heartbeat({ memberEpoch: 1 })
-    expect([next.memberEpoch, partitionsOf(next)]).toEqual([2, [0, 1, 2]])
-    expect(partitionsOf(await heartbeat({ memberEpoch: 2 }))).toBeNull()
+    const secondResponse = await heartbeat({ memberEpoch: 1 })
+    expect([secondResponse.memberEpoch, assignedPartitionsOf(secondResponse)]).toEqual([2, [0, 1, 2]])
+    expect(assignedPartitionsOf(await heartbeat({ memberEpoch: 2 }))).toBeNull()
   })
 
-  it('distribute partitions over all members at the next heartbeats', async () => {
+  it('redistribute partitions when a member joins, and return the new assignment in each member’s next heartbeat response', async () => {
     await heartbeat({})
     await heartbeat({ memberEpoch: 1 })
     const second = await heartbeat({ memberId: 'b' })
-    expect(partitionsOf(second)).toHaveLength(1)
+    expect(assignedPartitionsOf(second)).toHaveLength(1)
     const first = await heartbeat({ memberEpoch: 2 })
-    expect([first.memberEpoch, partitionsOf(first)?.length]).toEqual([3, 2])
+    expect([first.memberEpoch, assignedPartitionsOf(first)?.length]).toEqual([3, 2])
   })
 
-  it('retry a failed initialization after a pause', async () => {
+  it('retry a failed initialization of the share state after a backoff', async () => {
     fixture.shareStates.failure = new KafkaError('COORDINATOR_NOT_AVAILABLE')
     await heartbeat({})
     fixture.shareStates.failure = null
     await heartbeat({ memberEpoch: 1 })
-    expect(partitionsOf(await heartbeat({ memberEpoch: 1, subscribedTopicNames: ['orders'] }))).toEqual([])
+    expect(
+      assignedPartitionsOf(await heartbeat({ memberEpoch: 1, subscribedTopicNames: ['orders'] })),
+    ).toEqual([])
     await fixture.advance(30_000)
     await heartbeat({ memberEpoch: 1 })
-    expect(partitionsOf(await heartbeat({ memberEpoch: 1 }))).toEqual([0, 1, 2])
+    expect(assignedPartitionsOf(await heartbeat({ memberEpoch: 1 }))).toEqual([0, 1, 2])
   })
 
   it('initialize partitions that are added to a topic', async () => {
@@ -73,7 +75,7 @@ describe('share groups', () => {
     await heartbeat({ memberEpoch: 1 })
     fixture.putTopic('orders', 4)
     await heartbeat({ memberEpoch: 2 })
-    expect(partitionsOf(await heartbeat({ memberEpoch: 3 }))).toEqual([0, 1, 2, 3])
+    expect(assignedPartitionsOf(await heartbeat({ memberEpoch: 3 }))).toEqual([0, 1, 2, 3])
   })
 
   it('remove a member whose session expires', async () => {
@@ -85,7 +87,7 @@ describe('share groups', () => {
     expect(await rejectionOf(heartbeat({ memberEpoch: 1 }))).toBe('UNKNOWN_MEMBER_ID')
   })
 
-  it('accept the previous epoch after a lost response', async () => {
+  it('accept the previous member epoch after a lost response', async () => {
     await heartbeat({})
     await heartbeat({ memberEpoch: 1 })
     expect((await heartbeat({ memberEpoch: 1 })).memberEpoch).toBe(2)
@@ -103,7 +105,7 @@ describe('share groups', () => {
     expect((await fixture.coordinator.describeShareGroup(GROUP)).members).toEqual([])
   })
 
-  it('are deleted with all records and share states', async () => {
+  it('can be deleted only when empty, which removes their records and their share state', async () => {
     await heartbeat({})
     await heartbeat({ memberEpoch: 1 })
     expect(await rejectionOf(fixture.coordinator.deleteGroup(GROUP))).toBe('NON_EMPTY_GROUP')
@@ -129,7 +131,7 @@ describe('share groups', () => {
     expect(await rejectionOf(heartbeat({ memberId: 'b' }))).toBe('GROUP_MAX_SIZE_REACHED')
   })
 
-  it('reject committed offsets and members of other protocols', async () => {
+  it('reject offset commits and members that use another group protocol', async () => {
     await heartbeat({})
     const commit = {
       groupId: GROUP,
@@ -166,16 +168,16 @@ describe('share groups', () => {
 })
 
 describe('start offsets of share groups', () => {
-  const requests = () => fixture.coordinator.shareRequestsOf(GROUP)
-  const offsetsOf = (partition: number, startOffset: number) => [
+  const shareRequests = () => fixture.coordinator.shareRequestsOf(GROUP)
+  const startOffsetsFor = (partition: number, startOffset: number) => [
     { topicName: 'orders', partition, startOffset },
   ]
 
   it('can be set if the group is empty or does not exist yet', async () => {
-    expect((await requests().setStartOffsets(GROUP, offsetsOf(1, 7)))[0]?.error).toBeNull()
+    expect((await shareRequests().setStartOffsets(GROUP, startOffsetsFor(1, 7)))[0]?.error).toBeNull()
     const key = { groupId: GROUP, topicId: ORDERS, partition: 1 }
     expect(await fixture.shareStates.summarize(key)).toMatchObject({ startOffset: 7 })
-    expect(requests().partitionsToDescribe(GROUP, null)).toMatchObject([
+    expect(shareRequests().partitionsToDescribe(GROUP, null)).toMatchObject([
       { topicName: 'orders', partition: 1 },
     ])
     expect(fixture.coordinator.listGroups()).toMatchObject([{ groupId: GROUP, groupState: 'Empty' }])
@@ -183,29 +185,33 @@ describe('start offsets of share groups', () => {
 
   it('cannot be set while the group has members', async () => {
     await heartbeat({})
-    expect(await rejectionOf(requests().setStartOffsets(GROUP, offsetsOf(0, 1)))).toBe('NON_EMPTY_GROUP')
-    expect(await rejectionOf(requests().deleteStartOffsets(GROUP, ['orders']))).toBe('NON_EMPTY_GROUP')
+    expect(await rejectionOf(shareRequests().setStartOffsets(GROUP, startOffsetsFor(0, 1)))).toBe(
+      'NON_EMPTY_GROUP',
+    )
+    expect(await rejectionOf(shareRequests().deleteStartOffsets(GROUP, ['orders']))).toBe('NON_EMPTY_GROUP')
   })
 
   it('cannot be set for unknown partitions', async () => {
-    const [outcome] = await requests().setStartOffsets(GROUP, offsetsOf(3, 1))
+    const [outcome] = await shareRequests().setStartOffsets(GROUP, startOffsetsFor(3, 1))
     expect(outcome?.error?.errorName).toBe('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
-  it('are deleted with the share state', async () => {
+  it('are deleted together with the share state of their partitions', async () => {
     await heartbeat({})
     await heartbeat({ memberEpoch: -1 })
-    const [first] = await requests().deleteStartOffsets(GROUP, ['orders'])
+    const [first] = await shareRequests().deleteStartOffsets(GROUP, ['orders'])
     expect(first?.error).toBeNull()
     expect(fixture.shareStates.has({ groupId: GROUP, topicId: ORDERS, partition: 0 })).toBe(false)
-    const [result] = await requests().deleteStartOffsets(GROUP, ['orders'])
-    expect(result?.error?.errorName).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    const [repeatedDeletion] = await shareRequests().deleteStartOffsets(GROUP, ['orders'])
+    expect(repeatedDeletion?.error?.errorName).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     // A member that rejoins initializes the state again.
     await heartbeat({})
     expect(fixture.shareStates.has({ groupId: GROUP, topicId: ORDERS, partition: 0 })).toBe(true)
   })
 
   it('cannot be deleted from an unknown group', async () => {
-    expect(await rejectionOf(requests().deleteStartOffsets(GROUP, ['orders']))).toBe('GROUP_ID_NOT_FOUND')
+    expect(await rejectionOf(shareRequests().deleteStartOffsets(GROUP, ['orders']))).toBe(
+      'GROUP_ID_NOT_FOUND',
+    )
   })
 })

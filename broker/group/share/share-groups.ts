@@ -1,6 +1,6 @@
 /**
- * The share groups (KIP-932) of one shard. It initializes the share state of partitions before members read them.
- * `share-requests.ts` handles requests.
+ * The share groups (KIP-932) of one shard. This class initializes the share state of a partition before members read
+ * from the partition. `share-requests.ts` handles requests.
  *
  * Invariants: the stored state changes only by replay; every member has a session timer; only partitions with share
  * state are assigned.
@@ -10,7 +10,7 @@ import { describeError } from '../../base/logger.ts'
 import type { ShareStateStore } from '../../share/state-store.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { GroupsContext, GroupsOfType, ListedGroup } from '../groups-of-type.ts'
-import { FENCE_RETRY_MS } from '../limits.ts'
+import { FENCE_RETRY_BACKOFF_MS } from '../limits.ts'
 import { type Assignment, assignmentOf, difference, toTopicPartitions, union } from '../modern/assignment.ts'
 import { MemberTimers } from '../modern/member-timers.ts'
 import type { ConsumerOrShareRecord, CoordinatorRecord } from '../records.ts'
@@ -23,30 +23,33 @@ import { statesRecord } from './states-record.ts'
 const PROTOCOL_TYPE = 'share'
 
 /**
- * The start offset of a newly initialized share partition. `share.auto.offset.reset` then determines the first record.
+ * The placeholder start offset of a newly initialized share partition. It means that `share.auto.offset.reset`
+ * determines the real start offset.
  */
 const OFFSET_FROM_RESET_POLICY = -1
 
 /** The transient, in-memory state of a group. */
-interface LiveState {
-  /** True while share states are being initialized. Heartbeats do not start another initialization. */
+interface TransientGroupState {
+  /**
+   * True while share states are being initialized. During this time, heartbeats do not start another initialization.
+   */
   isInitializing: boolean
   /** Time of the last failed initialization, on the monotonic clock. */
-  failedMs: number
+  lastFailureMs: number
 }
 
 /** The share groups of one shard. */
 export class ShareGroups implements GroupsOfType {
   readonly type = 'share'
   readonly context: GroupsContext
-  readonly store: ShareStateStore
+  readonly stateStore: ShareStateStore
   readonly #timers: MemberTimers
   readonly #groups = new Map<string, ShareGroup>()
-  readonly #liveStates = new Map<string, LiveState>()
+  readonly #transientStates = new Map<string, TransientGroupState>()
 
-  constructor(context: GroupsContext, store: ShareStateStore) {
+  constructor(context: GroupsContext, stateStore: ShareStateStore) {
     this.context = context
-    this.store = store
+    this.stateStore = stateStore
     this.#timers = new MemberTimers(context.clock)
   }
 
@@ -69,15 +72,15 @@ export class ShareGroups implements GroupsOfType {
   replay(record: ConsumerOrShareRecord): boolean {
     if (!isShareRecord(record)) return false
     const { groupId } = record.key
-    const existing = this.#groups.get(groupId)
+    const existingGroup = this.#groups.get(groupId)
     if (record.type === 'shareGroup' && record.value === null) {
       this.#remove(groupId)
       return true
     }
     // A tombstone does not create a group.
-    if (existing === undefined && record.value === null) return true
-    const group = existing ?? new ShareGroup(groupId)
-    if (existing === undefined) this.#groups.set(groupId, group)
+    if (existingGroup === undefined && record.value === null) return true
+    const group = existingGroup ?? new ShareGroup(groupId)
+    if (existingGroup === undefined) this.#groups.set(groupId, group)
     group.replay(record)
     if (record.type === 'shareMember' && record.value === null) this.#timers.cancelMember(record.key)
     return true
@@ -98,7 +101,7 @@ export class ShareGroups implements GroupsOfType {
     return this.#requireGroup(groupId).members.size === 0
   }
 
-  /** A share group exists until a client deletes it. */
+  /** Always false, because a share group never expires. It exists until a client deletes it. */
   isUnused(): boolean {
     return false
   }
@@ -115,7 +118,7 @@ export class ShareGroups implements GroupsOfType {
     throw notConsumerGroupError(groupId)
   }
 
-  checkFetch(groupId: string): void {
+  checkOffsetFetch(groupId: string): void {
     throw notConsumerGroupError(groupId)
   }
 
@@ -131,7 +134,7 @@ export class ShareGroups implements GroupsOfType {
 
   close(): void {
     this.#timers.cancelAll()
-    this.#liveStates.clear()
+    this.#transientStates.clear()
     this.#groups.clear()
   }
 
@@ -143,47 +146,51 @@ export class ShareGroups implements GroupsOfType {
   }
 
   /** Initializes the share state of newly subscribed partitions in the background. */
-  initializeStates(groupId: string): void {
+  initializeShareStates(groupId: string): void {
     const group = this.find(groupId)
     if (group === undefined) return
     const { clock, image, settings } = this.context
-    const uninitialized = difference(subscribedPartitions(group, image), group.initialized)
-    if (uninitialized.size === 0) return
-    const liveState = this.#liveState(groupId)
-    const isTooSoon = clock.monotonicMs() - liveState.failedMs < settings().share.initializeRetryMs
-    if (liveState.isInitializing || isTooSoon) return
-    liveState.isInitializing = true
+    const uninitializedPartitions = difference(subscribedPartitions(group, image), group.initialized)
+    if (uninitializedPartitions.size === 0) return
+    const transientState = this.#transientStateOf(groupId)
+    const isBackingOff =
+      clock.monotonicMs() - transientState.lastFailureMs < settings().share.initializeRetryMs
+    if (transientState.isInitializing || isBackingOff) return
+    transientState.isInitializing = true
     this.context.inBackground(
-      this.#initialize(groupId, uninitialized).finally(() => {
-        liveState.isInitializing = false
+      this.#initialize(groupId, uninitializedPartitions).finally(() => {
+        transientState.isInitializing = false
       }),
     )
   }
 
   /** Deletes the share states of an empty group, before the group itself is deleted. Rejects with KafkaError. */
-  async removeStates(groupId: string): Promise<void> {
-    const { initialized, initializing } = this.#requireGroup(groupId).states
-    const all = union(assignmentOf(initialized), assignmentOf(initializing))
+  async removeShareStates(groupId: string): Promise<void> {
+    const { initialized, initializing } = this.#requireGroup(groupId).statePartitions
+    const partitionsWithState = union(assignmentOf(initialized), assignmentOf(initializing))
     await Promise.all(
-      toTopicPartitions(all).flatMap(({ topicId, partitions }) =>
-        partitions.map((partition) => this.store.remove({ groupId, topicId, partition })),
+      toTopicPartitions(partitionsWithState).flatMap(({ topicId, partitions }) =>
+        partitions.map((partition) => this.stateStore.remove({ groupId, topicId, partition })),
       ),
-    ) // the number of promises is limited by the number of partitions with share state
+    ) // There is at most one concurrent call for each partition with share state.
   }
 
-  async #initialize(groupId: string, uninitialized: Assignment): Promise<void> {
+  async #initialize(groupId: string, uninitializedPartitions: Assignment): Promise<void> {
     const { context } = this
     const previousGroup = this.#requireGroup(groupId)
-    const allInitializing = union(assignmentOf(previousGroup.states.initializing), uninitialized)
+    const allInitializing = union(
+      assignmentOf(previousGroup.statePartitions.initializing),
+      uninitializedPartitions,
+    )
     await context.write([statesRecord(previousGroup, context.image, { initializing: allInitializing })])
     const stateEpoch = previousGroup.groupEpoch
     const initializedTopics: { topicId: string; partitions: number[] }[] = []
     const failures: KafkaError[] = []
     await Promise.all(
-      toTopicPartitions(uninitialized).flatMap(({ topicId, partitions }) =>
+      toTopicPartitions(uninitializedPartitions).flatMap(({ topicId, partitions }) =>
         partitions.map(async (partition) => {
           try {
-            await this.store.initialize(
+            await this.stateStore.initialize(
               { groupId, topicId, partition },
               { stateEpoch, startOffset: OFFSET_FROM_RESET_POLICY },
             )
@@ -194,9 +201,9 @@ export class ShareGroups implements GroupsOfType {
           }
         }),
       ),
-    ) // the number of promises is limited by the subscribed partitions
+    ) // Concurrency is bounded by the number of subscribed partitions.
     if (failures[0] !== undefined) {
-      this.#liveState(groupId).failedMs = context.clock.monotonicMs()
+      this.#transientStateOf(groupId).lastFailureMs = context.clock.monotonicMs()
       context.logger.warn('cannot initialize share partitions', {
         group: groupId,
         count: failures.length,
@@ -206,9 +213,11 @@ export class ShareGroups implements GroupsOfType {
     const group = this.find(groupId)
     if (group === undefined || initializedTopics.length === 0) return
     const newlyInitialized = assignmentOf(initializedTopics)
-    const initializing = difference(assignmentOf(group.states.initializing), newlyInitialized)
+    const stillInitializing = difference(assignmentOf(group.statePartitions.initializing), newlyInitialized)
     const allInitialized = union(group.initialized, newlyInitialized)
-    await context.write([statesRecord(group, context.image, { initializing, initialized: allInitialized })])
+    await context.write([
+      statesRecord(group, context.image, { initializing: stillInitializing, initialized: allInitialized }),
+    ])
   }
 
   /** Fences a member whose session has expired. Retries when the append fails. */
@@ -218,20 +227,23 @@ export class ShareGroups implements GroupsOfType {
     this.context.logger.info('fencing member', { group: owner.groupId, member: owner.memberId })
     this.context.inBackground(this.context.write(decideShareLeave(group, owner.memberId, this.context.image)))
     if (this.find(owner.groupId)?.members.has(owner.memberId) !== true) return
-    this.#timers.set(owner, 'session', { delayMs: FENCE_RETRY_MS, task: () => this.#fenceWithRetry(owner) })
+    this.#timers.set(owner, 'session', {
+      delayMs: FENCE_RETRY_BACKOFF_MS,
+      task: () => this.#fenceWithRetry(owner),
+    })
   }
 
-  #liveState(groupId: string): LiveState {
-    const liveState = this.#liveStates.get(groupId)
-    if (liveState !== undefined) return liveState
-    const state: LiveState = { isInitializing: false, failedMs: Number.NEGATIVE_INFINITY }
-    this.#liveStates.set(groupId, state)
+  #transientStateOf(groupId: string): TransientGroupState {
+    const transientState = this.#transientStates.get(groupId)
+    if (transientState !== undefined) return transientState
+    const state: TransientGroupState = { isInitializing: false, lastFailureMs: Number.NEGATIVE_INFINITY }
+    this.#transientStates.set(groupId, state)
     return state
   }
 
   #remove(groupId: string): void {
     this.#groups.delete(groupId)
-    this.#liveStates.delete(groupId)
+    this.#transientStates.delete(groupId)
     this.#timers.cancelGroup(groupId)
   }
 

@@ -1,5 +1,5 @@
 /**
- * Handles the heartbeat, describe and start offset requests of share groups. Each promise resolves
+ * Handles the heartbeat, describe and start offset requests of share groups. A method that changes a group resolves
  * when the change is committed.
  */
 import type { ShareGroupDescribeResponseDescribedGroupInput } from '../../wire/generated/share-group-describe.ts'
@@ -17,13 +17,13 @@ import {
   LEAVE_EPOCH,
   unknownMemberError,
 } from '../modern/membership.ts'
-import { withNames } from '../modern/topics.ts'
+import { withTopicNames } from '../modern/topics.ts'
 import { decideShareHeartbeat, decideShareLeave, groupRecord } from './heartbeat.ts'
 import { ShareGroup } from './share-group.ts'
 import type { ShareGroups } from './share-groups.ts'
 import { statesRecord } from './states-record.ts'
 
-/** The only assignor. */
+/** The name of the only assignor for share groups. */
 const ASSIGNOR = 'simple'
 
 /** The new start offset of one partition. */
@@ -37,7 +37,7 @@ export interface StartOffset {
 export interface ShareOffsetOutcome {
   readonly topicName: string
   readonly topicId: Uuid
-  /** -1 for the whole topic. */
+  /** The partition index, or -1 if the result applies to the whole topic. */
   readonly partition: number
   readonly error: KafkaError | null
 }
@@ -60,8 +60,8 @@ export class ShareRequests {
   }
 
   /**
-   * Handles a heartbeat: a client joins the group, leaves it or remains a member. The caller has validated the
-   * request. Rejects with KafkaError.
+   * Handles a heartbeat: a client joins the group, leaves it or remains a member. The caller must validate the request
+   * first. Rejects with KafkaError.
    */
   async heartbeat(
     request: ShareGroupHeartbeatRequest,
@@ -70,17 +70,17 @@ export class ShareRequests {
     const { groupId, memberId, memberEpoch } = request
     const { context } = this.#groups
     if (memberEpoch === LEAVE_EPOCH) return this.#leave(request)
-    const existing = this.#groups.find(groupId)
-    if (existing === undefined) this.#requireNewGroup(request)
-    const group = existing ?? new ShareGroup(groupId)
+    const existingGroup = this.#groups.find(groupId)
+    if (existingGroup === undefined) this.#checkCanCreateGroup(request)
+    const group = existingGroup ?? new ShareGroup(groupId)
     checkGroupSize(group.members, memberId, { kind: 'share', maxSize: context.settings().share.maxSize })
     const decision = decideShareHeartbeat(group, request, { client, image: context.image })
-    const whenCommitted = context.write(decision.records)
+    const pendingCommit = context.write(decision.records)
     if (this.#groups.find(groupId)?.members.has(memberId) === true) {
       this.#groups.renewSession(groupId, memberId)
-      this.#groups.initializeStates(groupId)
+      this.#groups.initializeShareStates(groupId)
     }
-    await whenCommitted
+    await pendingCommit
     const { assignment } = decision
     return {
       errorCode: 0,
@@ -91,7 +91,7 @@ export class ShareRequests {
     }
   }
 
-  /** A group and its members. @throws KafkaError GROUP_ID_NOT_FOUND. */
+  /** Describes a share group and its members. @throws KafkaError GROUP_ID_NOT_FOUND. */
   describe(groupId: string): ShareGroupDescribeResponseDescribedGroupInput {
     const group = this.#requireGroup(groupId)
     const { image } = this.#groups.context
@@ -109,7 +109,7 @@ export class ShareRequests {
         clientId: member.clientId,
         clientHost: member.clientHost,
         subscribedTopicNames: [...member.subscribedTopicNames],
-        assignment: { topicPartitions: withNames(member.assignedPartitions, image) },
+        assignment: { topicPartitions: withTopicNames(member.assignedPartitions, image) },
       })),
     }
   }
@@ -119,7 +119,7 @@ export class ShareRequests {
    * NON_EMPTY_GROUP, or with GROUP_ID_NOT_FOUND if the id belongs to a group of another type.
    */
   async setStartOffsets(groupId: string, offsets: readonly StartOffset[]): Promise<ShareOffsetOutcome[]> {
-    const { context, store } = this.#groups
+    const { context, stateStore } = this.#groups
     const group = this.#groups.find(groupId) ?? this.#newGroup(groupId)
     if (group.members.size > 0) throw new KafkaError('NON_EMPTY_GROUP')
     const stateEpoch = group.groupEpoch
@@ -132,73 +132,89 @@ export class ShareRequests {
         }
         try {
           const key = { groupId, topicId: topic.topicId, partition }
-          await store.initialize(key, { stateEpoch, startOffset })
+          await stateStore.initialize(key, { stateEpoch, startOffset })
           return { ...namedPartition, error: null }
         } catch (error) {
           if (!(error instanceof KafkaError)) throw error
           return { ...namedPartition, error }
         }
       }),
-    ) // the number of promises is limited by the size of the request
+    ) // Concurrency is bounded by the size of the request.
     const newlyInitialized = assignmentOf(
       outcomes
         .filter(({ error }) => error === null)
         .map(({ topicId, partition }) => ({ topicId, partitions: [partition] })),
     )
-    const existing = this.#groups.find(groupId)
-    const latest = existing ?? group
-    const initializing = difference(assignmentOf(latest.states.initializing), newlyInitialized)
-    const allInitialized = union(latest.initialized, newlyInitialized)
+    const existingGroup = this.#groups.find(groupId)
+    const currentGroup = existingGroup ?? group
+    const stillInitializing = difference(
+      assignmentOf(currentGroup.statePartitions.initializing),
+      newlyInitialized,
+    )
+    const allInitialized = union(currentGroup.initialized, newlyInitialized)
     await context.write([
-      ...(existing === undefined ? [groupRecord(groupId, { epoch: 0, metadataHash: 0 })] : []),
-      statesRecord(latest, context.image, { initializing, initialized: allInitialized }),
+      ...(existingGroup === undefined ? [groupRecord(groupId, { epoch: 0, metadataHash: 0 })] : []),
+      statesRecord(currentGroup, context.image, {
+        initializing: stillInitializing,
+        initialized: allInitialized,
+      }),
     ])
     return outcomes
   }
 
-  /** Deletes the share states of topics. Rejects with KafkaError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP. */
+  /**
+   * Deletes the group's share state, including the start offsets, for these topics. Rejects with KafkaError
+   * GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP.
+   */
   async deleteStartOffsets(groupId: string, topicNames: readonly string[]): Promise<ShareOffsetOutcome[]> {
-    const { context, store } = this.#groups
+    const { context, stateStore } = this.#groups
     const group = this.#requireGroup(groupId)
     if (group.members.size > 0) throw new KafkaError('NON_EMPTY_GROUP')
     const outcomes = await Promise.all(
       topicNames.map(async (topicName): Promise<ShareOffsetOutcome> => {
         const topicId = context.image.topics.get(topicName)?.topicId
-        const unknownTopic = { topicName, topicId: ZERO_UUID, partition: WHOLE_TOPIC }
+        const unknownTopicFields = { topicName, topicId: ZERO_UUID, partition: WHOLE_TOPIC }
         if (topicId === undefined) {
-          return { ...unknownTopic, error: new KafkaError('UNKNOWN_TOPIC_OR_PARTITION') }
+          return { ...unknownTopicFields, error: new KafkaError('UNKNOWN_TOPIC_OR_PARTITION') }
         }
         const partitions = [...(group.initialized.get(topicId) ?? [])]
         if (partitions.length === 0) {
           const message = 'There is no offset information to delete.'
-          return { ...unknownTopic, error: new KafkaError('UNKNOWN_TOPIC_OR_PARTITION', message) }
+          return { ...unknownTopicFields, error: new KafkaError('UNKNOWN_TOPIC_OR_PARTITION', message) }
         }
-        const namedPartition = { topicName, topicId, partition: WHOLE_TOPIC }
+        const outcomeFields = { topicName, topicId, partition: WHOLE_TOPIC }
         try {
-          await Promise.all(partitions.map((partition) => store.remove({ groupId, topicId, partition })))
-          return { ...namedPartition, error: null }
+          await Promise.all(partitions.map((partition) => stateStore.remove({ groupId, topicId, partition })))
+          return { ...outcomeFields, error: null }
         } catch (error) {
           if (!(error instanceof KafkaError)) throw error
-          return { ...namedPartition, error }
+          return { ...outcomeFields, error }
         }
       }),
-    ) // the number of promises is limited by the size of the request
-    const latest = this.#groups.find(groupId)
-    const removedIds = new Set(outcomes.filter(({ error }) => error === null).map(({ topicId }) => topicId))
-    if (latest === undefined || removedIds.size === 0) return outcomes
-    const remainingPartitions = assignmentOf(
-      latest.states.initialized.filter(({ topicId }) => !removedIds.has(topicId)),
+    ) // Concurrency is bounded by the size of the request.
+    const currentGroup = this.#groups.find(groupId)
+    const removedTopicIds = new Set(
+      outcomes.filter(({ error }) => error === null).map(({ topicId }) => topicId),
     )
-    const initializing = assignmentOf(
-      latest.states.initializing.filter(({ topicId }) => !removedIds.has(topicId)),
+    if (currentGroup === undefined || removedTopicIds.size === 0) return outcomes
+    const remainingPartitions = assignmentOf(
+      currentGroup.statePartitions.initialized.filter(({ topicId }) => !removedTopicIds.has(topicId)),
+    )
+    const stillInitializing = assignmentOf(
+      currentGroup.statePartitions.initializing.filter(({ topicId }) => !removedTopicIds.has(topicId)),
     )
     await context.write([
-      statesRecord(latest, context.image, { initializing, initialized: remainingPartitions }),
+      statesRecord(currentGroup, context.image, {
+        initializing: stillInitializing,
+        initialized: remainingPartitions,
+      }),
     ])
     return outcomes
   }
 
-  /** The requested partitions, or all partitions with share state. */
+  /**
+   * Returns the requested partitions. If `topics` is null, returns all partitions of the group that have share state.
+   */
   partitionsToDescribe(
     groupId: string,
     topics: readonly { readonly topicName: string; readonly partitions: readonly number[] }[] | null,
@@ -214,7 +230,7 @@ export class ShareRequests {
       )
     }
     const partitionsWithState = this.#groups.find(groupId)?.initialized ?? NO_PARTITIONS
-    return withNames(partitionsWithState, image).flatMap(({ topicName, topicId, partitions }) =>
+    return withTopicNames(partitionsWithState, image).flatMap(({ topicName, topicId, partitions }) =>
       partitions.map((partition) => ({ topicName, topicId, partition })),
     )
   }
@@ -227,14 +243,17 @@ export class ShareRequests {
     return { errorCode: 0, memberId, memberEpoch: LEAVE_EPOCH, heartbeatIntervalMs: 0 }
   }
 
-  #requireNewGroup({ groupId, memberEpoch }: ShareGroupHeartbeatRequest): void {
+  #checkCanCreateGroup({ groupId, memberEpoch }: ShareGroupHeartbeatRequest): void {
     this.#newGroup(groupId)
     if (memberEpoch !== JOIN_EPOCH) {
       throw new KafkaError('GROUP_ID_NOT_FOUND', `Share group ${groupId} not found.`)
     }
   }
 
-  /** @throws KafkaError GROUP_ID_NOT_FOUND if the id belongs to a group of another type. */
+  /**
+   * Returns a new group, but does not store it. @throws KafkaError GROUP_ID_NOT_FOUND if the id belongs to a group of
+   * another type.
+   */
   #newGroup(groupId: string): ShareGroup {
     if (this.#groups.context.groupsContaining(groupId) !== undefined) throw notShareGroupError(groupId)
     return new ShareGroup(groupId)

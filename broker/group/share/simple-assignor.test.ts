@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { type Assignment, assignmentOf, NO_PARTITIONS, partitionCount, union } from '../modern/assignment.ts'
-import { type AssignedMember, assignSharePartitions } from './simple-assignor.ts'
+import { type AssignorMember, assignSharePartitions } from './simple-assignor.ts'
 
 const ORDERS = 'ordersAAAAAAAAAAAAAAAA'
 const CLICKS = 'clicksAAAAAAAAAAAAAAAA'
 
-const partitionsOf = (counts: Readonly<Record<string, number>>): Assignment =>
+const createAssignment = (counts: Readonly<Record<string, number>>): Assignment =>
   assignmentOf(
     Object.entries(counts).map(([topicId, count]) => ({
       topicId,
@@ -17,26 +17,28 @@ const partitionsOf = (counts: Readonly<Record<string, number>>): Assignment =>
 const member = (
   memberId: string,
   topics = [ORDERS],
-  previous: Assignment = NO_PARTITIONS,
-): AssignedMember => ({
+  previousAssignment: Assignment = NO_PARTITIONS,
+): AssignorMember => ({
   memberId,
   topicIds: new Set(topics),
-  previous,
+  previousAssignment,
 })
 
-const listPartitions = (targets: ReadonlyMap<string, Assignment>) =>
-  [...targets].map(([memberId, target]) => [memberId, partitionCount(target)])
+const partitionCountsByMember = (targetAssignments: ReadonlyMap<string, Assignment>) =>
+  [...targetAssignments].map(([memberId, target]) => [memberId, partitionCount(target)])
 
 describe('the simple assignor', () => {
   it('assigns all partitions to a single member', () => {
-    expect(assignSharePartitions([member('a')], partitionsOf({ [ORDERS]: 3 })).get('a')).toEqual(
-      partitionsOf({ [ORDERS]: 3 }),
+    expect(assignSharePartitions([member('a')], createAssignment({ [ORDERS]: 3 })).get('a')).toEqual(
+      createAssignment({ [ORDERS]: 3 }),
     )
   })
 
   it('distributes partitions evenly', () => {
     const members = ['a', 'b', 'c'].map((id) => member(id))
-    expect(listPartitions(assignSharePartitions(members, partitionsOf({ [ORDERS]: 7 })))).toEqual([
+    expect(
+      partitionCountsByMember(assignSharePartitions(members, createAssignment({ [ORDERS]: 7 }))),
+    ).toEqual([
       ['a', 3],
       ['b', 2],
       ['c', 2],
@@ -45,14 +47,16 @@ describe('the simple assignor', () => {
 
   it('assigns a partition to several members when there are more members than partitions', () => {
     const members = ['a', 'b', 'c', 'd', 'e'].map((id) => member(id))
-    const targets = assignSharePartitions(members, partitionsOf({ [ORDERS]: 2 }))
-    expect(listPartitions(targets).map(([, count]) => count)).toEqual([1, 1, 1, 1, 1])
-    const readers = [...targets.values()].filter((target) => target.get(ORDERS)?.has(0))
-    expect([2, 3]).toContain(readers.length)
+    const targetAssignments = assignSharePartitions(members, createAssignment({ [ORDERS]: 2 }))
+    expect(partitionCountsByMember(targetAssignments).map(([, count]) => count)).toEqual([1, 1, 1, 1, 1])
+    const partitionZeroAssignments = [...targetAssignments.values()].filter((target) =>
+      target.get(ORDERS)?.has(0),
+    )
+    expect([2, 3]).toContain(partitionZeroAssignments.length)
   })
 
-  it('keeps existing assignments when they are balanced', () => {
-    const partitions = partitionsOf({ [ORDERS]: 4 })
+  it('moves as few partitions as possible when a member joins', () => {
+    const partitions = createAssignment({ [ORDERS]: 4 })
     const previousTargets = assignSharePartitions([member('a'), member('b')], partitions)
     const members = ['a', 'b', 'c'].map((id) => member(id, [ORDERS], previousTargets.get(id)))
     const newTargets = assignSharePartitions(members, partitions)
@@ -66,27 +70,31 @@ describe('the simple assignor', () => {
 
   it('assigns only subscribed topics', () => {
     const members = [member('a', [ORDERS]), member('b', [CLICKS]), member('c', [])]
-    const targets = assignSharePartitions(members, partitionsOf({ [ORDERS]: 2, [CLICKS]: 1 }))
-    expect(targets.get('a')).toEqual(partitionsOf({ [ORDERS]: 2 }))
-    expect(targets.get('b')).toEqual(partitionsOf({ [CLICKS]: 1 }))
-    expect(targets.get('c')).toEqual(NO_PARTITIONS)
+    const targetAssignments = assignSharePartitions(members, createAssignment({ [ORDERS]: 2, [CLICKS]: 1 }))
+    expect(targetAssignments.get('a')).toEqual(createAssignment({ [ORDERS]: 2 }))
+    expect(targetAssignments.get('b')).toEqual(createAssignment({ [CLICKS]: 1 }))
+    expect(targetAssignments.get('c')).toEqual(NO_PARTITIONS)
   })
 
   it.each(Array.from({ length: 40 }, (_, index) => index + 1))(
-    'assigns every partition, and at least one to each member (seed %i)',
+    'assigns every partition, and gives each member at least one partition (seed %i)',
     (seed) => {
       const random = new SeededRandom(seed)
-      const partitions = partitionsOf({ [ORDERS]: 1 + random.below(8), [CLICKS]: random.below(5) })
-      const isUniform = random.below(2) === 0
+      const partitions = createAssignment({ [ORDERS]: 1 + random.below(8), [CLICKS]: random.below(5) })
+      const hasSameSubscriptions = random.below(2) === 0
       let previous = new Map<string, Assignment>()
       for (let round = 0; round < 5; round += 1) {
         const ids = Array.from({ length: 1 + random.below(12) }, (_, index) => `m${index}`)
         const members = ids.map((id) =>
-          member(id, isUniform || random.below(2) === 0 ? [ORDERS, CLICKS] : [ORDERS], previous.get(id)),
+          member(
+            id,
+            hasSameSubscriptions || random.below(2) === 0 ? [ORDERS, CLICKS] : [ORDERS],
+            previous.get(id),
+          ),
         )
-        const targets = assignSharePartitions(members, partitions)
+        const targetAssignments = assignSharePartitions(members, partitions)
         let allTargets: Assignment = NO_PARTITIONS
-        for (const target of targets.values()) allTargets = union(allTargets, target)
+        for (const target of targetAssignments.values()) allTargets = union(allTargets, target)
         const subscribedTopics = new Set(members.flatMap(({ topicIds }) => [...topicIds]))
         const subscribedPartitions = assignmentOf(
           [...partitions]
@@ -94,10 +102,10 @@ describe('the simple assignor', () => {
             .map(([topicId, indexes]) => ({ topicId, partitions: [...indexes] })),
         )
         expect(partitionCount(allTargets)).toBe(partitionCount(subscribedPartitions))
-        const counts = [...targets.values()].map(partitionCount)
+        const counts = [...targetAssignments.values()].map(partitionCount)
         expect(Math.min(...counts)).toBeGreaterThan(0)
-        if (isUniform) expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
-        previous = new Map(targets)
+        if (hasSameSubscriptions) expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
+        previous = new Map(targetAssignments)
       }
     },
   )

@@ -1,31 +1,38 @@
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import type { Assignment } from '../modern/assignment.ts'
-import { type NamedPartitions, withNames } from '../modern/topics.ts'
-import type { ShareGroup, StateTopic } from './share-group.ts'
+import { type NamedPartitions, withTopicNames } from '../modern/topics.ts'
+import type { ShareGroup, TopicWithShareState } from './share-group.ts'
 import type { ShareRecord } from './share-records.ts'
 
-/** Returns the ShareGroupStatePartitionMetadata record after these changes. Omits deleted topics. */
+/**
+ * Returns the group's ShareGroupStatePartitionMetadata record, in which `changes` replaces the lists of initializing
+ * and initialized partitions. Omits deleted topics.
+ */
 export function statesRecord(
   group: ShareGroup,
   image: ClusterImage,
   changes: { readonly initializing?: Assignment; readonly initialized?: Assignment },
 ): ShareRecord {
-  const { states, groupId } = group
+  const { statePartitions, groupId } = group
   const { initializing, initialized } = changes
   return {
     type: 'shareStates',
     key: { groupId },
     value: {
       initializingTopics:
-        initializing === undefined ? copyTopics(states.initializing) : withNames(initializing, image),
+        initializing === undefined
+          ? copyTopics(statePartitions.initializing)
+          : withTopicNames(initializing, image),
       initializedTopics:
-        initialized === undefined ? copyTopics(states.initialized) : withNames(initialized, image),
-      deletingTopics: states.deleting.map((topic) => ({ ...topic })),
+        initialized === undefined
+          ? copyTopics(statePartitions.initialized)
+          : withTopicNames(initialized, image),
+      deletingTopics: statePartitions.deleting.map((topic) => ({ ...topic })),
     },
   }
 }
 
-function copyTopics(topics: readonly StateTopic[]): NamedPartitions[] {
+function copyTopics(topics: readonly TopicWithShareState[]): NamedPartitions[] {
   return topics.map(({ topicId, topicName, partitions }) => ({
     topicId,
     topicName,

@@ -11,48 +11,55 @@ import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import { controllerHandler } from './services.ts'
 
-/** With this leader epoch, the epoch check is skipped. */
+/** A request sends this value as its leader epoch to skip the epoch check. */
 const ANY_EPOCH = -1
 
 /**
  * Fetch (key 1) on the controller's listener, v12-v18. It serves only the metadata partition. Voters read up to the end
- * of the leader's log. Brokers are observers and read only committed records. If this voter is not the leader, the
- * response contains the leader id.
+ * of the leader's log. Brokers are observers and read only committed records. If this controller is not the quorum
+ * leader, the response contains the leader id.
  */
 export const controllerFetchHandler = controllerHandler({
   api: fetch,
   versions: { min: 12, max: 18 },
   async handle(request, { services, session }) {
     const { quorum } = services.controller
-    const requested = request.topics[0]?.partitions[0]
-    if (requested === undefined || !isMetadata(request)) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
+    const requestedPartition = request.topics[0]?.partitions[0]
+    if (requestedPartition === undefined || !isMetadataFetch(request))
+      throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
     const replicaId = request.replicaState.replicaId >= 0 ? request.replicaState.replicaId : request.replicaId
     const isVoter = quorum.voters.includes(replicaId)
-    const immediate = errorResponse(quorum, requested) ?? divergence(quorum, requested)
-    if (immediate !== null) return responseOf(immediate)
+    const immediateResponse =
+      leadershipErrorResponse(quorum, requestedPartition) ??
+      invalidPositionResponse(quorum, requestedPartition)
+    if (immediateResponse !== null) return wrapInFetchResponse(immediateResponse)
     const { epoch } = quorum
-    quorum.onFetch(replicaId, requested.fetchOffset)
-    const endOf = () => (isVoter ? quorum.log.logEndOffset : quorum.highWatermark)
+    quorum.onFetch(replicaId, requestedPartition.fetchOffset)
+    const readableEndOffset = () => (isVoter ? quorum.log.logEndOffset : quorum.highWatermark)
     if (request.maxWaitMs > 0) {
       await quorum.waitUntil(
-        () => endOf() > requested.fetchOffset || quorum.epoch !== epoch || !quorum.isLeader,
+        () =>
+          readableEndOffset() > requestedPartition.fetchOffset || quorum.epoch !== epoch || !quorum.isLeader,
         {
           maxWaitMs: request.maxWaitMs,
           signal: session.closed,
         },
       )
     }
-    return responseOf(errorResponse(quorum, requested) ?? found(quorum, request, { requested, end: endOf() }))
+    return wrapInFetchResponse(
+      leadershipErrorResponse(quorum, requestedPartition) ??
+        readMetadataRecords(quorum, request, { requestedPartition, endOffset: readableEndOffset() }),
+    )
   },
   fail: (error) => ({ errorCode: error.code, sessionId: 0, responses: [] }),
 })
 
-function isMetadata(request: FetchRequest): boolean {
+function isMetadataFetch(request: FetchRequest): boolean {
   const topic = request.topics[0]
   return topic?.topic === METADATA_TOPIC || topic?.topicId === METADATA_TOPIC_ID
 }
 
-function responseOf(partition: FetchResponsePartitionInput): FetchResponseInput {
+function wrapInFetchResponse(partition: FetchResponsePartitionInput): FetchResponseInput {
   return {
     errorCode: 0,
     sessionId: 0,
@@ -79,29 +86,33 @@ function partitionResponse(
 
 const NO_RECORDS = Buffer.alloc(0)
 
-function errorResponse(
+function leadershipErrorResponse(
   quorum: QuorumDriver,
-  requested: FetchRequestPartition,
+  requestedPartition: FetchRequestPartition,
 ): FetchResponsePartitionInput | null {
-  const error = errorFor(quorum, requested)
+  const error = checkEpochAndLeadership(quorum, requestedPartition)
   return error === null ? null : partitionResponse(quorum, { errorCode: errorCode(error) })
 }
 
-function errorFor(quorum: QuorumDriver, { currentLeaderEpoch }: FetchRequestPartition): ErrorName | null {
+function checkEpochAndLeadership(
+  quorum: QuorumDriver,
+  { currentLeaderEpoch }: FetchRequestPartition,
+): ErrorName | null {
   if (currentLeaderEpoch !== ANY_EPOCH && currentLeaderEpoch < quorum.epoch) return 'FENCED_LEADER_EPOCH'
   if (currentLeaderEpoch > quorum.epoch) return 'UNKNOWN_LEADER_EPOCH'
   return quorum.isLeader ? null : 'NOT_LEADER_OR_FOLLOWER'
 }
 
 /**
- * Returns null if the replica can receive records. Otherwise, returns the offset where its log diverges from
- * the leader's log, or the snapshot that it must load.
+ * Returns null if the replica can receive records. Otherwise, returns a response that contains one of three things: the
+ * offset where the replica's log diverges from the leader's log, the id of the snapshot that the replica must load, or
+ * the error OFFSET_OUT_OF_RANGE.
  */
-function divergence(
+function invalidPositionResponse(
   quorum: QuorumDriver,
-  requested: FetchRequestPartition,
+  requestedPartition: FetchRequestPartition,
 ): FetchResponsePartitionInput | null {
-  const check = quorum.checkFetchPosition(requested)
+  const check = quorum.checkFetchPosition(requestedPartition)
   switch (check.type) {
     case 'valid':
       return null
@@ -116,19 +127,22 @@ function divergence(
   }
 }
 
-function found(
+function readMetadataRecords(
   quorum: QuorumDriver,
   request: FetchRequest,
-  { requested, end }: { readonly requested: FetchRequestPartition; readonly end: number },
+  {
+    requestedPartition,
+    endOffset,
+  }: { readonly requestedPartition: FetchRequestPartition; readonly endOffset: number },
 ): FetchResponsePartitionInput {
   const { log } = quorum
   // The leader may have truncated its log during the wait.
-  const diverged = divergence(quorum, requested)
-  if (diverged !== null) return diverged
+  const positionResponse = invalidPositionResponse(quorum, requestedPartition)
+  if (positionResponse !== null) return positionResponse
   const { records } = log.read({
-    fetchOffset: requested.fetchOffset,
-    maxBytes: Math.min(requested.partitionMaxBytes, request.maxBytes),
-    upperBoundOffset: end,
+    fetchOffset: requestedPartition.fetchOffset,
+    maxBytes: Math.min(requestedPartition.partitionMaxBytes, request.maxBytes),
+    upperBoundOffset: endOffset,
     minOneMessage: true,
   })
   return partitionResponse(quorum, { records })

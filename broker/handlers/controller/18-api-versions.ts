@@ -4,8 +4,8 @@ import { API_VERSIONS_RANGE, apiVersionsResponse } from '../18-api-versions.ts'
 import { controllerHandler } from './services.ts'
 
 /**
- * ApiVersions (key 18) on the controller's listener, v0-v4. It always advertises the newest release, because
- * only nodes of this cluster use this listener.
+ * ApiVersions (key 18) on the controller's listener, v0-v4. It always advertises the API versions of the newest Kafka
+ * release, because only nodes of this cluster use this listener.
  */
 export const controllerApiVersionsHandler = controllerHandler({
   api: apiVersions,

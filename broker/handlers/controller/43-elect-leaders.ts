@@ -8,7 +8,9 @@ export const controllerElectLeadersHandler = controllerHandler({
   api: electLeaders,
   versions: { min: 0, max: 2 },
   handle: async (request, { services: { controller } }) => ({
-    replicaElectionResults: await controller.submit((image) => decide(image, request, controller.policy())),
+    replicaElectionResults: await controller.submit((image) =>
+      decide(image, request, controller.electionPolicy()),
+    ),
   }),
   fail: failElectLeaders,
 })

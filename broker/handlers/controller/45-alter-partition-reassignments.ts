@@ -9,7 +9,9 @@ export const controllerAlterPartitionReassignmentsHandler = controllerHandler({
   versions: { min: 0, max: 1 },
   handle: async (request, { services: { controller } }) => ({
     errorCode: 0,
-    responses: await controller.submit((image) => alterReassignments(image, request, controller.policy())),
+    responses: await controller.submit((image) =>
+      alterReassignments(image, request, controller.electionPolicy()),
+    ),
   }),
   fail: failAlterReassignments,
 })

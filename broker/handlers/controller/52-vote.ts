@@ -1,7 +1,7 @@
 import { METADATA_TOPIC } from '../../metadata/metadata-batches.ts'
 import { vote } from '../../wire/generated/vote.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { checkQuorum } from './quorum-checks.ts'
+import { checkSenderIsVoter } from './quorum-checks.ts'
 import { controllerHandler } from './services.ts'
 
 /** Vote (key 52) on the controller's listener, v0-v2: a candidate requests this voter's vote. */
@@ -9,15 +9,15 @@ export const voteHandler = controllerHandler({
   api: vote,
   versions: { min: 0, max: 2 },
   handle(request, { services: { controller } }) {
-    const requested = request.topics[0]?.partitions[0]
-    if (requested === undefined)
+    const partition = request.topics[0]?.partitions[0]
+    if (partition === undefined)
       throw new KafkaError('INVALID_REQUEST', 'The request does not contain the metadata partition')
-    checkQuorum(controller, { clusterId: request.clusterId, voterId: requested.replicaId })
+    checkSenderIsVoter(controller, { clusterId: request.clusterId, voterId: partition.replicaId })
     const vote = controller.quorum.onVoteRequest({
-      epoch: requested.replicaEpoch,
-      candidateId: requested.replicaId,
-      log: { endOffset: requested.lastOffset, lastEpoch: requested.lastOffsetEpoch },
-      isPreVote: requested.preVote,
+      epoch: partition.replicaEpoch,
+      candidateId: partition.replicaId,
+      logEnd: { endOffset: partition.lastOffset, lastEpoch: partition.lastOffsetEpoch },
+      isPreVote: partition.preVote,
     })
     return {
       errorCode: 0,

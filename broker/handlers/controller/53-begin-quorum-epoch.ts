@@ -1,7 +1,7 @@
 import { METADATA_TOPIC } from '../../metadata/metadata-batches.ts'
 import { beginQuorumEpoch } from '../../wire/generated/begin-quorum-epoch.ts'
 import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
-import { checkQuorum } from './quorum-checks.ts'
+import { checkSenderIsVoter } from './quorum-checks.ts'
 import { controllerHandler } from './services.ts'
 
 /** BeginQuorumEpoch (key 53) on the controller's listener, v0-v1: a new leader announces itself. */
@@ -12,7 +12,7 @@ export const beginQuorumEpochHandler = controllerHandler({
     const partition = request.topics[0]?.partitions[0]
     if (partition === undefined)
       throw new KafkaError('INVALID_REQUEST', 'The request does not contain the metadata partition')
-    checkQuorum(controller, { clusterId: request.clusterId, voterId: partition.leaderId })
+    checkSenderIsVoter(controller, { clusterId: request.clusterId, voterId: partition.leaderId })
     const isAccepted = controller.quorum.onBeginQuorumEpoch({
       epoch: partition.leaderEpoch,
       leaderId: partition.leaderId,

@@ -1,7 +1,7 @@
 import { METADATA_TOPIC } from '../../metadata/metadata-batches.ts'
 import { endQuorumEpoch } from '../../wire/generated/end-quorum-epoch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
-import { checkQuorum } from './quorum-checks.ts'
+import { checkSenderIsVoter } from './quorum-checks.ts'
 import { controllerHandler } from './services.ts'
 
 /** EndQuorumEpoch (key 54) on the controller's listener, v0-v1: the leader of the quorum resigns. */
@@ -12,7 +12,7 @@ export const endQuorumEpochHandler = controllerHandler({
     const partition = request.topics[0]?.partitions[0]
     if (partition === undefined)
       throw new KafkaError('INVALID_REQUEST', 'The request does not contain the metadata partition')
-    checkQuorum(controller, { clusterId: request.clusterId, voterId: partition.leaderId })
+    checkSenderIsVoter(controller, { clusterId: request.clusterId, voterId: partition.leaderId })
     controller.quorum.onEndQuorumEpoch(partition.leaderEpoch)
     const error = 0
     const { leaderId, epoch } = controller.quorum

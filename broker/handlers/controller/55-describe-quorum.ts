@@ -19,7 +19,7 @@ export const controllerDescribeQuorumHandler = controllerHandler({
     if (!quorum.isLeader) throw new KafkaError('NOT_LEADER_OR_FOLLOWER')
     const nowMs = clock.nowMs()
     const monotonicNowMs = clock.monotonicMs()
-    const timeOf = (monotonicMs: number) =>
+    const toWallClockMs = (monotonicMs: number) =>
       Number.isFinite(monotonicMs) ? Math.round(nowMs - (monotonicNowMs - monotonicMs)) : UNKNOWN
     return {
       errorCode: 0,
@@ -42,18 +42,18 @@ export const controllerDescribeQuorumHandler = controllerHandler({
                   logEndOffset: isSelf ? quorum.log.logEndOffset : (progress?.endOffset ?? UNKNOWN),
                   lastFetchTimestamp: isSelf
                     ? nowMs
-                    : timeOf(progress?.fetchedMs ?? Number.NEGATIVE_INFINITY),
+                    : toWallClockMs(progress?.lastFetchMs ?? Number.NEGATIVE_INFINITY),
                   lastCaughtUpTimestamp: isSelf
                     ? nowMs
-                    : timeOf(progress?.lastCaughtUpMs ?? Number.NEGATIVE_INFINITY),
+                    : toWallClockMs(progress?.lastCaughtUpMs ?? Number.NEGATIVE_INFINITY),
                 }
               }),
               observers: [...quorum.observers()].map(([replicaId, progress]) => ({
                 replicaId,
                 replicaDirectoryId: ZERO_UUID,
                 logEndOffset: progress.endOffset,
-                lastFetchTimestamp: timeOf(progress.fetchedMs),
-                lastCaughtUpTimestamp: timeOf(progress.lastCaughtUpMs),
+                lastFetchTimestamp: toWallClockMs(progress.lastFetchMs),
+                lastCaughtUpTimestamp: toWallClockMs(progress.lastCaughtUpMs),
               })),
             },
           ],

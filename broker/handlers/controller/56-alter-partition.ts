@@ -2,13 +2,15 @@ import { alterPartitions } from '../../controller/isr-commands.ts'
 import { alterPartition } from '../../wire/generated/alter-partition.ts'
 import { controllerHandler } from './services.ts'
 
-/** AlterPartition (key 56) on the controller's listener, v2-v3: leaders change the in-sync replicas. */
+/**
+ * AlterPartition (key 56) on the controller's listener, v2-v3: partition leaders send this request to change the ISR.
+ */
 export const alterPartitionHandler = controllerHandler({
   api: alterPartition,
   versions: { min: 2, max: 3 },
   handle: async (request, { services: { controller } }) => ({
     errorCode: 0,
-    topics: await controller.submit((image) => alterPartitions(image, request, controller.policy())),
+    topics: await controller.submit((image) => alterPartitions(image, request, controller.electionPolicy())),
   }),
   fail: (error) => ({ errorCode: error.code, topics: [] }),
 })

@@ -3,7 +3,10 @@ import { envelope } from '../../wire/generated/envelope.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { controllerHandler } from './services.ts'
 
-/** Envelope (key 58), v0: processes a request on behalf of a client. Brokers have already checked its permissions. */
+/**
+ * Envelope (key 58), v0: processes a request on behalf of a client. The broker that forwards the request has already
+ * checked the client's permissions.
+ */
 export const envelopeHandler = controllerHandler({
   api: envelope,
   versions: { min: 0, max: 0 },
@@ -14,18 +17,22 @@ export const envelopeHandler = controllerHandler({
     const handler = services.handlers().get(header.apiKey)
     if (handler?.fail === undefined || handler.api.key === envelope.key)
       throw new KafkaError('UNSUPPORTED_VERSION')
-    const forwarded = handler.api.request.decode(body, header.apiVersion)
-    const respond = (response: unknown) => ({
+    const forwardedRequest = handler.api.request.decode(body, header.apiVersion)
+    const wrapResponse = (response: unknown) => ({
       errorCode: 0,
       responseData: encodeForwardedResponse(handler.api, header, response),
     })
     try {
-      return respond(
-        await handler.handle(forwarded, { ...context, version: header.apiVersion, forwardedFor: principal }),
+      return wrapResponse(
+        await handler.handle(forwardedRequest, {
+          ...context,
+          version: header.apiVersion,
+          forwardedFor: principal,
+        }),
       )
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      return respond(handler.fail(error, forwarded, header.apiVersion))
+      return wrapResponse(handler.fail(error, forwardedRequest, header.apiVersion))
     }
   },
   fail: (error) => ({ errorCode: error.code, responseData: null }),

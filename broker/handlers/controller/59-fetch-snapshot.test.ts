@@ -8,7 +8,7 @@ import { fetch } from '../../wire/generated/fetch.ts'
 import { fetchSnapshot } from '../../wire/generated/fetch-snapshot.ts'
 import { errorNameOf, KafkaError } from '../../wire/kafka-error.ts'
 
-const CONTROLLER = 101
+const CONTROLLER_ID = 101
 
 describe('FetchSnapshot on the controller’s listener', () => {
   let cluster: ClusterFixture
@@ -31,7 +31,7 @@ describe('FetchSnapshot on the controller’s listener', () => {
           },
         ],
       },
-      { version: 17, broker: CONTROLLER },
+      { version: 17, broker: CONTROLLER_ID },
     )
     const partition = responses[0]?.partitions[0]
     expect(partition).toMatchObject({ errorCode: 0, records: Buffer.alloc(0) })
@@ -39,7 +39,7 @@ describe('FetchSnapshot on the controller’s listener', () => {
   })
   afterAll(() => cluster.stop())
 
-  const send = async (change: object = {}, fields: object = {}) => {
+  const send = async (partitionOverrides: object = {}, requestOverrides: object = {}) => {
     const response = await cluster.call(
       fetchSnapshot,
       {
@@ -48,27 +48,29 @@ describe('FetchSnapshot on the controller’s listener', () => {
         topics: [
           {
             name: METADATA_TOPIC,
-            partitions: [{ partition: 0, currentLeaderEpoch: -1, snapshotId: id, position: 0, ...change }],
+            partitions: [
+              { partition: 0, currentLeaderEpoch: -1, snapshotId: id, position: 0, ...partitionOverrides },
+            ],
           },
         ],
-        ...fields,
+        ...requestOverrides,
       },
-      { version: 1, broker: CONTROLLER },
+      { version: 1, broker: CONTROLLER_ID },
     )
     const partition = response.topics[0]?.partitions[0]
     return { error: errorNameOf(partition?.errorCode ?? response.errorCode), partition }
   }
 
-  it('returns a snapshot in parts to nodes that are behind the log start offset', async () => {
+  it('returns a snapshot in chunks to nodes that are behind the log start offset', async () => {
     expect(id.endOffset).toBeGreaterThan(0)
-    let count = 0
+    let requestCount = 0
     const bytes = await downloadSnapshot(async (position) => {
-      count += 1
+      requestCount += 1
       const { partition } = await send({ position })
       if (partition === undefined) throw new KafkaError('INVALID_REQUEST')
       return { sizeBytes: partition.size, position: partition.position, bytes: partition.unalignedRecords }
     })
-    expect(count).toBe(Math.ceil(bytes.length / 100))
+    expect(requestCount).toBe(Math.ceil(bytes.length / 100))
     const names = decodeSnapshot(bytes).flatMap((record) =>
       record.type === 'TopicRecord' ? [record.name] : [],
     )
@@ -76,43 +78,43 @@ describe('FetchSnapshot on the controller’s listener', () => {
   })
 
   it.each<readonly [string, object, object, string]>([
-    ['another snapshot', { snapshotId: { endOffset: 1, epoch: 1 } }, {}, 'SNAPSHOT_NOT_FOUND'],
+    ['an unknown snapshot', { snapshotId: { endOffset: 1, epoch: 1 } }, {}, 'SNAPSHOT_NOT_FOUND'],
     ['a position after the end', { position: 1_000_000 }, {}, 'POSITION_OUT_OF_RANGE'],
     ['a negative position', { position: -1 }, {}, 'POSITION_OUT_OF_RANGE'],
     ['an older epoch', { currentLeaderEpoch: 0 }, {}, 'FENCED_LEADER_EPOCH'],
     ['a future epoch', { currentLeaderEpoch: 99 }, {}, 'UNKNOWN_LEADER_EPOCH'],
-    ['another partition', { partition: 1 }, {}, 'UNKNOWN_TOPIC_OR_PARTITION'],
-    ['another topic', {}, { topics: [] }, 'UNKNOWN_TOPIC_OR_PARTITION'],
-    ['another cluster', {}, { clusterId: 'another' }, 'INCONSISTENT_CLUSTER_ID'],
-  ])('rejects %s', async (_what, change, fields, error) => {
-    expect((await send(change, fields)).error).toBe(error)
+    ['a partition other than 0', { partition: 1 }, {}, 'UNKNOWN_TOPIC_OR_PARTITION'],
+    ['a request without the metadata topic', {}, { topics: [] }, 'UNKNOWN_TOPIC_OR_PARTITION'],
+    ['a different cluster id', {}, { clusterId: 'another' }, 'INCONSISTENT_CLUSTER_ID'],
+  ])('rejects %s', async (_what, partitionOverrides, requestOverrides, error) => {
+    expect((await send(partitionOverrides, requestOverrides)).error).toBe(error)
   })
 
   it.each([
     ['overlap', { sizeBytes: 10, position: 3, bytes: Buffer.alloc(5) }],
     ['are empty', { sizeBytes: 10, position: 0, bytes: Buffer.alloc(0) }],
     ['are larger than the whole snapshot', { sizeBytes: 10, position: 0, bytes: Buffer.alloc(11) }],
-    ['have an unlimited total size', { sizeBytes: 2 ** 40, position: 0, bytes: Buffer.alloc(1) }],
-  ])('fails if the parts %s', async (_what, chunk) => {
+    ['declare an excessive snapshot size', { sizeBytes: 2 ** 40, position: 0, bytes: Buffer.alloc(1) }],
+  ])('fails the download if the chunks %s', async (_what, chunk) => {
     await expect(downloadSnapshot(async () => chunk)).rejects.toThrow('unexpected chunk')
   })
 
-  it('returns the voters to clients that ask for controllers', async () => {
-    const described = await cluster.call(
+  it('returns the voters for DescribeCluster with the controller endpoint type', async () => {
+    const controllersResponse = await cluster.call(
       describeCluster,
       { endpointType: 2, includeClusterAuthorizedOperations: false },
-      { version: 1, broker: CONTROLLER },
+      { version: 1, broker: CONTROLLER_ID },
     )
-    expect(described).toMatchObject({
+    expect(controllersResponse).toMatchObject({
       errorCode: 0,
-      controllerId: CONTROLLER,
-      brokers: [{ brokerId: CONTROLLER, port: cluster.portOf(CONTROLLER) }],
+      controllerId: CONTROLLER_ID,
+      brokers: [{ brokerId: CONTROLLER_ID, port: cluster.portOf(CONTROLLER_ID) }],
     })
-    const asBroker = await cluster.call(
+    const brokersResponse = await cluster.call(
       describeCluster,
       { includeClusterAuthorizedOperations: false },
-      { version: 0, broker: CONTROLLER },
+      { version: 0, broker: CONTROLLER_ID },
     )
-    expect(errorNameOf(asBroker.errorCode)).toBe('MISMATCHED_ENDPOINT_TYPE')
+    expect(errorNameOf(brokersResponse.errorCode)).toBe('MISMATCHED_ENDPOINT_TYPE')
   })
 })

@@ -13,8 +13,8 @@ const ANY_EPOCH = -1
 const NO_BYTES = Buffer.alloc(0)
 
 /**
- * FetchSnapshot (key 59) on the controller's listener, v0-v1: returns a part of a snapshot. Voters and
- * brokers load a snapshot if they are behind the start of the metadata log.
+ * FetchSnapshot (key 59) on the controller's listener, v0-v1: returns one chunk of a snapshot. Voters and
+ * brokers load a snapshot if their fetch offset is below the start offset of the leader's metadata log.
  */
 export const fetchSnapshotHandler = controllerHandler({
   api: fetchSnapshot,
@@ -25,22 +25,22 @@ export const fetchSnapshotHandler = controllerHandler({
       throw new KafkaError('INCONSISTENT_CLUSTER_ID')
     }
     const topic = request.topics.find(({ name }) => name === METADATA_TOPIC)
-    const requested = topic?.partitions.find(({ partition }) => partition === 0)
-    if (requested === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
+    const requestedPartition = topic?.partitions.find(({ partition }) => partition === 0)
+    if (requestedPartition === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
     if (quorum.isLeader) quorum.onSnapshotFetch(request.replicaId)
-    const response = readPart(quorum, requested, request.maxBytes)
+    const response = readChunk(quorum, requestedPartition, request.maxBytes)
     return { errorCode: 0, topics: [{ name: METADATA_TOPIC, partitions: [response] }] }
   },
   fail: (error) => ({ errorCode: error.code, topics: [] }),
 })
 
-function readPart(
+function readChunk(
   quorum: QuorumDriver,
-  requested: FetchSnapshotRequestPartition,
+  requestedPartition: FetchSnapshotRequestPartition,
   maxBytes: number,
 ): FetchSnapshotResponsePartitionInput {
-  const { snapshotId, position } = requested
-  const response = (error: ErrorName, sizeBytes = 0, bytes: Buffer = NO_BYTES) => ({
+  const { snapshotId, position } = requestedPartition
+  const buildResponse = (error: ErrorName, sizeBytes = 0, bytes: Buffer = NO_BYTES) => ({
     index: 0,
     errorCode: errorCode(error),
     snapshotId,
@@ -49,18 +49,18 @@ function readPart(
     position,
     unalignedRecords: bytes,
   })
-  const epochError = errorFor(quorum, requested.currentLeaderEpoch)
-  if (epochError !== null) return response(epochError)
+  const epochError = checkEpochAndLeadership(quorum, requestedPartition.currentLeaderEpoch)
+  if (epochError !== null) return buildResponse(epochError)
   try {
-    const { sizeBytes, bytes } = quorum.store.read(snapshotId, { position, maxBytes })
-    return response('NONE', sizeBytes, bytes)
+    const { sizeBytes, bytes } = quorum.snapshotStore.read(snapshotId, { position, maxBytes })
+    return buildResponse('NONE', sizeBytes, bytes)
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
-    return response(error.errorName)
+    return buildResponse(error.errorName)
   }
 }
 
-function errorFor(quorum: QuorumDriver, epoch: number): ErrorName | null {
+function checkEpochAndLeadership(quorum: QuorumDriver, epoch: number): ErrorName | null {
   if (epoch !== ANY_EPOCH && epoch < quorum.epoch) return 'FENCED_LEADER_EPOCH'
   if (epoch > quorum.epoch) return 'UNKNOWN_LEADER_EPOCH'
   return quorum.isLeader ? null : 'NOT_LEADER_OR_FOLLOWER'

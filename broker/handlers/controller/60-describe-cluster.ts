@@ -17,9 +17,9 @@ export const controllerDescribeClusterHandler = controllerHandler({
     const { quorum, settings } = services.controller
     const { clusterId } = settings
     if (request.endpointType !== CONTROLLER_ENDPOINTS) {
-      const isKnown = request.endpointType === BROKER_ENDPOINTS
+      const isKnownType = request.endpointType === BROKER_ENDPOINTS
       return {
-        errorCode: errorCode(isKnown ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE'),
+        errorCode: errorCode(isKnownType ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE'),
         errorMessage: 'This is a controller: use endpoint type 2',
         clusterId,
         brokers: [],

@@ -11,8 +11,8 @@ export const brokerRegistrationHandler = controllerHandler({
     const { brokerEpoch } = await controller.submit((image) =>
       registerBroker(image, request, {
         clusterId: controller.settings.clusterId,
-        isPreviousAlive: controller.sessions.isAlive(request.brokerId),
-        policy: controller.policy(),
+        isPreviousIncarnationAlive: controller.sessions.isAlive(request.brokerId),
+        policy: controller.electionPolicy(),
       }),
     )
     controller.sessions.recordHeartbeat(request.brokerId, brokerEpoch, session.closed)

@@ -1,4 +1,4 @@
-import { heartbeat } from '../../controller/broker-commands.ts'
+import { handleBrokerHeartbeat } from '../../controller/broker-commands.ts'
 import { brokerHeartbeat } from '../../wire/generated/broker-heartbeat.ts'
 import { controllerHandler } from './services.ts'
 
@@ -8,7 +8,9 @@ export const brokerHeartbeatHandler = controllerHandler({
   versions: { min: 0, max: 2 },
   async handle(request, { services, session }) {
     const { controller } = services
-    const response = await controller.submit((image) => heartbeat(image, request, controller.policy()))
+    const response = await controller.submit((image) =>
+      handleBrokerHeartbeat(image, request, controller.electionPolicy()),
+    )
     controller.sessions.recordHeartbeat(request.brokerId, request.brokerEpoch, session.closed)
     return response
   },

@@ -11,7 +11,9 @@ export const assignReplicasToDirsHandler = controllerHandler({
   versions: { min: 0, max: 0 },
   handle: async (request, { services: { controller } }) => ({
     errorCode: 0,
-    directories: await controller.submit((image) => assignReplicas(image, request, controller.policy())),
+    directories: await controller.submit((image) =>
+      assignReplicas(image, request, controller.electionPolicy()),
+    ),
   }),
   fail: (error) => ({ errorCode: error.code, directories: [] }),
 })

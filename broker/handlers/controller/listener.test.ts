@@ -8,7 +8,7 @@ import { createTopics } from '../../wire/generated/create-topics.ts'
 import { fetch } from '../../wire/generated/fetch.ts'
 import { errorNameOf } from '../../wire/kafka-error.ts'
 
-const CONTROLLER = 101
+const CONTROLLER_ID = 101
 
 describe("the controller's listener", () => {
   let cluster: ClusterFixture
@@ -26,14 +26,14 @@ describe("the controller's listener", () => {
         sessionEpoch: -1,
         topics: [{ ...topic, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 100_000 }] }],
       },
-      { version: 17, broker: CONTROLLER },
+      { version: 17, broker: CONTROLLER_ID },
     )
 
-  it('supports only the requests that nodes send', async () => {
+  it('serves Fetch only for the metadata topic, and rejects an offset that is out of range', async () => {
     const { responses } = await metadataFetch(0, { topicId: METADATA_TOPIC_ID })
     expect(responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(61)
-    const other = await metadataFetch(0, { topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' })
-    expect(errorNameOf(other.errorCode)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    const unknownTopicResponse = await metadataFetch(0, { topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' })
+    expect(errorNameOf(unknownTopicResponse.errorCode)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     const outOfRangeResponse = await metadataFetch(1_000_000, {
       topic: METADATA_TOPIC,
       topicId: METADATA_TOPIC_ID,
@@ -57,7 +57,7 @@ describe("the controller's listener", () => {
       const response = await cluster.call(
         brokerRegistration,
         { ...registration, ...request },
-        { version: 4, broker: CONTROLLER },
+        { version: 4, broker: CONTROLLER_ID },
       )
       return errorNameOf(response.errorCode)
     }
@@ -65,28 +65,28 @@ describe("the controller's listener", () => {
     expect(await register({ brokerId: 1 })).toBe('DUPLICATE_BROKER_REGISTRATION')
   })
 
-  it('rejects heartbeats and producer id requests of unknown brokers and with old broker epochs', async () => {
+  it('rejects heartbeats and AllocateProducerIds from unknown brokers, and heartbeats with a stale broker epoch', async () => {
     const sendHeartbeat = async (brokerId: number, brokerEpoch: number) => {
       const response = await cluster.call(
         brokerHeartbeat,
         { brokerId, brokerEpoch, currentMetadataOffset: 0, wantFence: false, wantShutDown: false },
-        { version: 1, broker: CONTROLLER },
+        { version: 1, broker: CONTROLLER_ID },
       )
       return errorNameOf(response.errorCode)
     }
     expect(await sendHeartbeat(55, 1)).toBe('BROKER_ID_NOT_REGISTERED')
     expect(await sendHeartbeat(1, 0)).toBe('STALE_BROKER_EPOCH')
-    const ids = await cluster.call(
+    const producerIdsResponse = await cluster.call(
       allocateProducerIds,
       { brokerId: 55, brokerEpoch: 0 },
-      { version: 0, broker: CONTROLLER },
+      { version: 0, broker: CONTROLLER_ID },
     )
-    expect(errorNameOf(ids.errorCode)).toBe('BROKER_ID_NOT_REGISTERED')
+    expect(errorNameOf(producerIdsResponse.errorCode)).toBe('BROKER_ID_NOT_REGISTERED')
   })
 
-  it('returns a storage error while its disk is full, and accepts commands again afterwards', async () => {
-    const disk = cluster.disks.get(CONTROLLER)
-    if (disk === undefined) throw new TypeError('the controller has a disk')
+  it('returns a storage error while its disk is full, and creates topics again when space is available', async () => {
+    const disk = cluster.disks.get(CONTROLLER_ID)
+    if (disk === undefined) throw new TypeError('expected the controller to have a disk')
     const create = async (name: string) => {
       const { topics } = await cluster.call(
         createTopics,

@@ -2,10 +2,10 @@ import type { Controller } from '../../controller/controller.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 
 /**
- * Rejects requests from other clusters and requests for unknown voters. @throws KafkaError
+ * Rejects requests from other clusters and from nodes that are not voters. @throws KafkaError
  * INCONSISTENT_CLUSTER_ID, INCONSISTENT_VOTER_SET.
  */
-export function checkQuorum(
+export function checkSenderIsVoter(
   { settings, quorum }: Controller,
   sender: { readonly clusterId: string | null; readonly voterId: number },
 ): void {

@@ -2,7 +2,7 @@
 import type { Clock } from '../../base/clock.ts'
 import type { DelegationTokenSettings } from '../../config/security-settings.ts'
 import type { Controller } from '../../controller/controller.ts'
-import type { CreateSettings } from '../../controller/topic-commands.ts'
+import type { TopicCreationSettings } from '../../controller/topic-commands.ts'
 import { defineHandler, type HandlerTable } from '../handler.ts'
 
 /** The id and address of a voter. */
@@ -18,9 +18,9 @@ export interface ControllerServices {
   readonly clock: Clock
   /** Returns the addresses of the quorum's voters. */
   readonly voters: () => readonly VoterAddress[]
-  readonly createSettings: CreateSettings
+  readonly createSettings: TopicCreationSettings
   readonly tokenSettings: DelegationTokenSettings
-  /** delete.topic.enable */
+  /** The value of `delete.topic.enable`. */
   readonly isDeleteTopicEnabled: boolean
   /** Static configs; they are the same on every node. */
   readonly staticConfigs: ReadonlyMap<string, string>

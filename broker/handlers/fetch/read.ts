@@ -2,7 +2,7 @@
 import type { Allocate } from '../../base/buffer-pool.ts'
 import type { FollowerFetch } from '../../replication/followers.ts'
 import type { IsolationLevel, Partition } from '../../replication/partition.ts'
-import { CLUSTER_NAME } from '../../security/acl.ts'
+import { CLUSTER_RESOURCE_NAME } from '../../security/acl.ts'
 import type { FetchResponsePartitionInput, FetchResponseTopicInput } from '../../wire/generated/fetch.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { splitBatches } from '../../wire/record-batch.ts'
@@ -12,39 +12,45 @@ import type { Session } from '../session.ts'
 import type { FetchPlan, FetchTarget } from './sessions.ts'
 
 /** The limits of a fetch, and the client or follower that sent it. */
-export interface ReadLimits {
-  /** Maximum size of all records in bytes. The first batch is always returned completely. */
+export interface ReadOptions {
+  /** Maximum size of all records in bytes. The first batch is returned even if it exceeds this limit. */
   readonly maxBytes: number
   readonly isolation: IsolationLevel
-  /** The follower that sent the fetch; null for a consumer. */
+  /** The follower that sent the fetch, or null for a consumer. */
   readonly follower: Pick<FollowerFetch, 'brokerId' | 'brokerEpoch'> | null
-  /** The rack of a consumer that can read from a closer replica; otherwise null. */
+  /** A long poll reads several times. The leader records the fetch offset of a follower only in the first read. */
+  readonly isFirstRead: boolean
+  /** The consumer's rack, if the broker may redirect the consumer to a replica in that rack; otherwise null. */
   readonly rack: string | null
-  /** True if a follower can serve this request: for consumers from v11 onwards (KIP-392). */
-  readonly mayReadFollower: boolean
+  /** True if a follower replica can serve this request. This applies to consumers from v11 onwards (KIP-392). */
+  readonly allowsFetchFromFollower: boolean
   /** Allocates the memory for records. */
   readonly allocate: Allocate
-  /** The client that sends the fetch. */
+  /** The connection's session, for authorization. This is not the fetch session. */
   readonly session: Session
-  /** True if a follower sends the fetch. */
-  readonly isFromFollower: boolean
 }
 
 /** The result for one partition. */
-export interface TargetResult {
+export interface PartitionReadResult {
   readonly target: FetchTarget
   readonly partition: Partition | null
   readonly partitionResponse: FetchResponsePartitionInput
   readonly sizeBytes: number
 }
 
-/** Reads all partitions in order, until the limit is reached. */
-export function readTargets(plan: FetchPlan, limits: ReadLimits, services: BrokerServices): TargetResult[] {
-  let remainingBytes = limits.maxBytes
+/**
+ * Reads the partitions of the plan in order. After `maxBytes` is reached, the remaining partitions return no records.
+ */
+export function readPartitions(
+  plan: FetchPlan,
+  options: ReadOptions,
+  services: BrokerServices,
+): PartitionReadResult[] {
+  let remainingBytes = options.maxBytes
   let hasRecords = false
   return plan.targets.map((target) => {
-    const result = readTarget(target, services, {
-      ...limits,
+    const result = readPartition(target, services, {
+      ...options,
       maxBytes: Math.max(0, Math.min(remainingBytes, target.request.partitionMaxBytes)),
       minOneMessage: !hasRecords,
     })
@@ -54,39 +60,40 @@ export function readTargets(plan: FetchPlan, limits: ReadLimits, services: Broke
   })
 }
 
-function readTarget(
+function readPartition(
   target: FetchTarget,
   services: BrokerServices,
-  options: ReadLimits & { readonly minOneMessage: boolean },
-): TargetResult {
+  options: ReadOptions & { readonly minOneMessage: boolean },
+): PartitionReadResult {
   const { request } = target
   try {
-    const topic = nameOf(target, services)
+    const topic = resolveTopicName(target, services)
     requireReadable(topic, options)
     const partition = services.replicas.get(topic, request.partition)
-    if (options.mayReadFollower) partition.checkEpoch(request.currentLeaderEpoch)
+    if (options.allowsFetchFromFollower) partition.checkEpoch(request.currentLeaderEpoch)
     else partition.checkLeadership(request.currentLeaderEpoch)
-    const diverging = divergence(partition, target)
-    if (diverging !== null)
+    const divergingEpochFields = findDivergingEpoch(partition, target)
+    if (divergingEpochFields !== null)
       return {
         target,
         partition,
         sizeBytes: 0,
-        partitionResponse: { ...emptyResponse(partition), ...diverging },
+        partitionResponse: { ...emptyResponse(partition), ...divergingEpochFields },
       }
-    if (options.follower !== null) {
+    if (options.follower !== null && options.isFirstRead) {
       const { fetchOffset, logStartOffset } = request
-      services.replicas.recordFetch(partition, { ...options.follower, fetchOffset, logStartOffset })
+      services.replicas.handleFollowerFetch(partition, { ...options.follower, fetchOffset, logStartOffset })
     }
     if (options.rack !== null && partition.isLeader) {
-      const preferred = partition.preferredReplica(options.rack, request.fetchOffset)
-      if (preferred !== null) {
-        const partitionResponse = { ...emptyResponse(partition), preferredReadReplica: preferred }
+      const preferredReplicaId = partition.preferredReplica(options.rack, request.fetchOffset)
+      if (preferredReplicaId !== null) {
+        const partitionResponse = { ...emptyResponse(partition), preferredReadReplica: preferredReplicaId }
         return { target, partition, sizeBytes: 0, partitionResponse }
       }
     }
     const isThrottled =
       options.follower !== null &&
+      options.isFirstRead &&
       partition.isThrottledAsLeader &&
       !partition.isInSync(options.follower.brokerId) &&
       services.replicas.leaderQuota.isExceeded
@@ -122,25 +129,28 @@ const NO_RECORDS = Buffer.alloc(0)
 /** @throws KafkaError TOPIC_AUTHORIZATION_FAILED. */
 function requireReadable(
   topic: string,
-  { session, isFromFollower }: Pick<ReadLimits, 'session' | 'isFromFollower'>,
+  { session, follower }: Pick<ReadOptions, 'session' | 'follower'>,
 ): void {
-  if (!isFromFollower) return session.require('READ', 'TOPIC', topic)
-  if (session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_NAME)) return
+  if (follower === null) return session.require('READ', 'TOPIC', topic)
+  if (session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_RESOURCE_NAME)) return
   throw new KafkaError('TOPIC_AUTHORIZATION_FAILED')
 }
 
 /** The aborted transactions that `read_committed` consumers must skip in `records`. */
 function abortedTransactionsIn(partition: Partition, fetchOffset: number, records: Buffer) {
   if (!partition.log.hasAbortedTransactions) return []
-  const end = splitBatches(records, 'tolerant').at(-1)?.lastOffset
-  if (end === undefined) return []
+  const lastOffset = splitBatches(records, 'tolerant').at(-1)?.lastOffset
+  if (lastOffset === undefined) return []
   return partition.log
-    .abortedTransactions(fetchOffset, end + 1)
+    .abortedTransactions(fetchOffset, lastOffset + 1)
     .map(({ producerId, firstOffset }) => ({ producerId, firstOffset }))
 }
 
-/** The name of the topic; from v13 onwards, the request contains its id. @throws KafkaError UNKNOWN_TOPIC_ID. */
-function nameOf(target: FetchTarget, services: BrokerServices): string {
+/**
+ * Returns the topic name. From v13 onwards, the request contains only the topic id. @throws KafkaError
+ * UNKNOWN_TOPIC_ID.
+ */
+function resolveTopicName(target: FetchTarget, services: BrokerServices): string {
   if (target.topic !== '') return target.topic
   const name = services.replicas.topicName(target.topicId)
   if (name === undefined) throw new KafkaError('UNKNOWN_TOPIC_ID')
@@ -148,10 +158,10 @@ function nameOf(target: FetchTarget, services: BrokerServices): string {
 }
 
 /**
- * Returns the offset where the log of the replica diverges from the leader's log (KIP-595). Returns null if
- * the logs match, or if the request does not contain the last epoch of the replica.
+ * Returns the epoch and offset where the fetching replica's log diverges from the leader's log (KIP-595). Returns null
+ * if the logs match, or if the request does not contain `lastFetchedEpoch`.
  */
-function divergence(
+function findDivergingEpoch(
   partition: Partition,
   { request }: FetchTarget,
 ): Pick<FetchResponsePartitionInput, 'divergingEpoch'> | null {
@@ -165,9 +175,13 @@ function divergence(
 }
 
 /**
- * True if the client must first truncate its log or switch to another replica. The response is then sent immediately.
+ * Returns true if the sender of the fetch must truncate its log or switch to another replica before it can read
+ * records.
  */
-export function isRedirect({ divergingEpoch, preferredReadReplica }: FetchResponsePartitionInput): boolean {
+export function needsImmediateResponse({
+  divergingEpoch,
+  preferredReadReplica,
+}: FetchResponsePartitionInput): boolean {
   return divergingEpoch !== undefined || (preferredReadReplica ?? NO_REPLICA) !== NO_REPLICA
 }
 
@@ -190,7 +204,7 @@ function errorResponse(
   error: KafkaError,
   services: BrokerServices,
 ): FetchResponsePartitionInput {
-  const base: FetchResponsePartitionInput = {
+  const baseResponse: FetchResponsePartitionInput = {
     partitionIndex: target.request.partition,
     errorCode: error.code,
     highWatermark: -1,
@@ -199,18 +213,25 @@ function errorResponse(
     abortedTransactions: [],
     records: NO_RECORDS,
   }
-  if (error.errorName !== 'NOT_LEADER_OR_FOLLOWER' && error.errorName !== 'FENCED_LEADER_EPOCH') return base
+  if (error.errorName !== 'NOT_LEADER_OR_FOLLOWER' && error.errorName !== 'FENCED_LEADER_EPOCH')
+    return baseResponse
   const topic = services.image.topics.get(target.topic) ?? services.image.topics.getById(target.topicId)
-  const image = topic?.partitions[target.request.partition]
-  if (image === undefined) return base
-  return { ...base, currentLeader: { leaderId: image.leaderId, leaderEpoch: image.leaderEpoch } }
+  const partitionImage = topic?.partitions[target.request.partition]
+  if (partitionImage === undefined) return baseResponse
+  return {
+    ...baseResponse,
+    currentLeader: { leaderId: partitionImage.leaderId, leaderEpoch: partitionImage.leaderEpoch },
+  }
 }
 
 /**
- * Groups the results by topic in the order of reading. In a session, the response contains only changed
- * partitions.
+ * Groups the results by topic, in the order in which they were read, and stores the sent state in the fetch session. An
+ * incremental response contains only the partitions that have changed.
  */
-export function groupResponses(plan: FetchPlan, results: readonly TargetResult[]): FetchResponseTopicInput[] {
+export function buildTopicResponses(
+  plan: FetchPlan,
+  results: readonly PartitionReadResult[],
+): FetchResponseTopicInput[] {
   const topics = new Map<
     string,
     { topic: string; topicId: string; partitions: FetchResponsePartitionInput[] }
@@ -220,35 +241,35 @@ export function groupResponses(plan: FetchPlan, results: readonly TargetResult[]
     storeSentState(result)
     if (result.sizeBytes > 0) plan.moveToEnd(result.target)
     const key = `${result.target.topic}/${result.target.topicId}`
-    const entry = topics.get(key) ?? {
+    const topicResponse = topics.get(key) ?? {
       topic: result.target.topic,
       topicId: result.target.topicId,
       partitions: [],
     }
-    entry.partitions.push(result.partitionResponse)
-    topics.set(key, entry)
+    topicResponse.partitions.push(result.partitionResponse)
+    topics.set(key, topicResponse)
   }
   return [...topics.values()]
 }
 
-function hasChanged(plan: FetchPlan, { target, partitionResponse, sizeBytes }: TargetResult): boolean {
+function hasChanged(plan: FetchPlan, { target, partitionResponse, sizeBytes }: PartitionReadResult): boolean {
   if (!plan.isIncremental || sizeBytes > 0 || partitionResponse.errorCode !== 0) return true
-  if (isRedirect(partitionResponse) || target.lastErrorCode !== 0) return true
+  if (needsImmediateResponse(partitionResponse) || target.lastErrorCode !== 0) return true
   return (
     target.lastHighWatermark !== partitionResponse.highWatermark ||
     target.lastLogStartOffset !== partitionResponse.logStartOffset
   )
 }
 
-function storeSentState({ target, partitionResponse }: TargetResult): void {
+function storeSentState({ target, partitionResponse }: PartitionReadResult): void {
   target.lastHighWatermark = partitionResponse.highWatermark
   target.lastLogStartOffset = partitionResponse.logStartOffset ?? -1
   target.lastErrorCode = partitionResponse.errorCode
 }
 
-/** The addresses of the leaders in error responses (KIP-951). */
-export function endpointsOf(
-  results: readonly TargetResult[],
+/** Returns the endpoints of the current leaders that the partition errors refer to (KIP-951). */
+export function leaderEndpoints(
+  results: readonly PartitionReadResult[],
   services: BrokerServices,
   { listener }: Session,
 ) {

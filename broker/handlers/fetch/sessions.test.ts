@@ -8,7 +8,7 @@ import { FetchSessionCache, MAX_SESSION_PARTITIONS, NO_SESSION_ID } from './sess
 
 const VERSION = 12
 
-/** Creates a decoded request. */
+/** Returns a decoded Fetch request for `count` consecutive partitions, starting at partition `from`. */
 function request(
   options: Pick<FetchRequestInput, 'sessionId' | 'sessionEpoch'> & { from: number; count: number },
 ) {
@@ -34,23 +34,23 @@ describe('the fetch session cache', () => {
     expect(plan.targets).toHaveLength(MAX_SESSION_PARTITIONS + 1)
   })
 
-  it('ends a session when the client adds too many partitions', () => {
+  it('removes a session when the client adds too many partitions', () => {
     const cache = new FetchSessionCache({ clock: new ManualClock(), random: new SeededRandom(1) }, 10)
     const { sessionId } = cache.plan(request({ sessionEpoch: 0, from: 0, count: 1 }), VERSION)
     expect(cache.count).toBe(1)
-    const tooMany = request({ sessionId, sessionEpoch: 1, from: 1, count: MAX_SESSION_PARTITIONS })
-    expect(() => cache.plan(tooMany, VERSION)).toThrow(/too many partitions/)
+    const oversizedRequest = request({ sessionId, sessionEpoch: 1, from: 1, count: MAX_SESSION_PARTITIONS })
+    expect(() => cache.plan(oversizedRequest, VERSION)).toThrow(/too many partitions/)
     expect(cache.count).toBe(0)
   })
 
-  it('replaces an idle session if all slots are in use, and otherwise creates no session', () => {
+  it('creates a session in a full cache only if it can evict an idle session', () => {
     const clock = new ManualClock()
     const cache = new FetchSessionCache({ clock, random: new SeededRandom(1) }, 2)
-    const open = () => cache.plan(request({ sessionEpoch: 0, from: 0, count: 1 }), VERSION).sessionId
-    expect([open(), open()]).not.toContain(NO_SESSION_ID)
-    expect(open()).toBe(NO_SESSION_ID)
+    const openSession = () => cache.plan(request({ sessionEpoch: 0, from: 0, count: 1 }), VERSION).sessionId
+    expect([openSession(), openSession()]).not.toContain(NO_SESSION_ID)
+    expect(openSession()).toBe(NO_SESSION_ID)
     clock.advance(180_000)
-    expect(open()).not.toBe(NO_SESSION_ID)
+    expect(openSession()).not.toBe(NO_SESSION_ID)
     expect(cache.count).toBe(2)
   })
 

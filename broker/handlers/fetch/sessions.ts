@@ -1,7 +1,7 @@
 /**
- * Fetch sessions (KIP-227). The broker stores the partitions that a client fetches, so that requests and
- * responses contain only changes. The number of sessions is limited. A new session replaces the session that
- * was idle for the longest time.
+ * Fetch sessions (KIP-227). The broker remembers which partitions a client fetches, so that requests and
+ * responses contain only changes. The number of sessions is limited. If the cache is full, a new session can evict the
+ * least recently used session.
  */
 import { assert } from '../../base/assert.ts'
 import type { Clock } from '../../base/clock.ts'
@@ -11,13 +11,13 @@ import type { FetchRequest, FetchRequestPartition } from '../../wire/generated/f
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { Uuid } from '../../wire/reader.ts'
 
-/** Maximum number of partitions per session. Clients with more partitions get no session. */
+/** Maximum number of partitions per session. The broker creates no session for a request with more partitions. */
 export const MAX_SESSION_PARTITIONS = 100_000
 
 /** A session can be evicted only after it has been idle for this long. */
 const EVICTABLE_AFTER_MS = 2 * MINUTE_MS
 
-/** Session epochs in requests. */
+/** Special session epochs in requests: 0 creates a session, and -1 closes it. */
 const INITIAL_EPOCH = 0
 const FINAL_EPOCH = -1
 
@@ -27,7 +27,7 @@ export const NO_SESSION_ID = 0
 const FIRST_VERSION_WITH_SESSIONS = 7
 const FIRST_VERSION_WITH_TOPIC_IDS = 13
 
-/** One partition of a fetch, with the offsets that the last response reported for it. */
+/** One partition of a fetch, with the offsets and the error code that the last response reported for it. */
 export interface FetchTarget {
   /** The topic name in the request. It is empty from v13 onwards. */
   readonly topic: string
@@ -45,8 +45,8 @@ export interface FetchPlan {
   readonly isIncremental: boolean
   readonly targets: readonly FetchTarget[]
   /**
-   * Moves a partition to the end. If a response is too small for all partitions, the next response then
-   * starts with the other partitions.
+   * Moves a partition to the end of the session's read order. If a response is too small for all partitions, the next
+   * response then starts with the other partitions.
    */
   readonly moveToEnd: (target: FetchTarget) => void
 }
@@ -67,10 +67,10 @@ class FetchSession {
   /** Adds, changes and removes partitions as the request specifies. */
   update(request: FetchRequest): void {
     for (const topic of request.forgottenTopicsData) {
-      for (const partition of topic.partitions) this.targets.delete(keyOf(topic, partition))
+      for (const partition of topic.partitions) this.targets.delete(partitionKey(topic, partition))
     }
-    for (const target of targetsOf(request)) {
-      const key = keyOf(target, target.request.partition)
+    for (const target of requestedTargets(request)) {
+      const key = partitionKey(target, target.request.partition)
       const existingTarget = this.targets.get(key)
       if (existingTarget === undefined) this.targets.set(key, target)
       else existingTarget.request = target.request
@@ -78,7 +78,7 @@ class FetchSession {
   }
 
   moveToEnd(target: FetchTarget): void {
-    const key = keyOf(target, target.request.partition)
+    const key = partitionKey(target, target.request.partition)
     if (this.targets.delete(key)) this.targets.set(key, target)
   }
 }
@@ -90,7 +90,7 @@ export class FetchSessionCache {
   readonly #maxSessions: number
   readonly #sessions = new Map<number, FetchSession>()
 
-  /** @param maxSessions max.incremental.fetch.session.cache.slots; 0 disables sessions. */
+  /** @param maxSessions The value of `max.incremental.fetch.session.cache.slots`. 0 disables sessions. */
   constructor(runtime: { readonly clock: Clock; readonly random: Random }, maxSessions: number) {
     this.#maxSessions = maxSessions
     this.#clock = runtime.clock
@@ -109,25 +109,25 @@ export class FetchSessionCache {
     const { sessionId, sessionEpoch } = request
     if (version < FIRST_VERSION_WITH_SESSIONS || sessionEpoch === FINAL_EPOCH) {
       if (sessionId !== NO_SESSION_ID) this.#sessions.delete(sessionId)
-      return withoutSession(request)
+      return planWithoutSession(request)
     }
     if (sessionEpoch === INITIAL_EPOCH) {
       if (sessionId !== NO_SESSION_ID) this.#sessions.delete(sessionId)
-      return this.#open(request, version >= FIRST_VERSION_WITH_TOPIC_IDS)
+      return this.#createSession(request, version >= FIRST_VERSION_WITH_TOPIC_IDS)
     }
-    return this.#continue(request, version >= FIRST_VERSION_WITH_TOPIC_IDS)
+    return this.#continueSession(request, version >= FIRST_VERSION_WITH_TOPIC_IDS)
   }
 
-  #open(request: FetchRequest, usesTopicIds: boolean): FetchPlan {
-    if (request.topics.length === 0 || !this.#evictIdle()) return withoutSession(request)
+  #createSession(request: FetchRequest, usesTopicIds: boolean): FetchPlan {
+    if (request.topics.length === 0 || !this.#ensureFreeSlot()) return planWithoutSession(request)
     const session = new FetchSession(this.#newId(), usesTopicIds, this.#clock.monotonicMs())
     session.update(request)
-    if (session.targets.size > MAX_SESSION_PARTITIONS) return withoutSession(request)
+    if (session.targets.size > MAX_SESSION_PARTITIONS) return planWithoutSession(request)
     this.#sessions.set(session.id, session)
-    return planOf(session, false)
+    return planWithSession(session, false)
   }
 
-  #continue(request: FetchRequest, usesTopicIds: boolean): FetchPlan {
+  #continueSession(request: FetchRequest, usesTopicIds: boolean): FetchPlan {
     const session = this.#sessions.get(request.sessionId)
     if (session === undefined) throw new KafkaError('FETCH_SESSION_ID_NOT_FOUND')
     if (session.usesTopicIds !== usesTopicIds) throw new KafkaError('FETCH_SESSION_TOPIC_ID_ERROR')
@@ -141,16 +141,16 @@ export class FetchSessionCache {
       this.#sessions.delete(session.id)
       throw new KafkaError('FETCH_SESSION_ID_NOT_FOUND', 'The session has too many partitions')
     }
-    return planOf(session, true)
+    return planWithSession(session, true)
   }
 
-  #evictIdle(): boolean {
+  #ensureFreeSlot(): boolean {
     if (this.#sessions.size < this.#maxSessions) return true
     if (this.#maxSessions === 0) return false
-    const oldest = this.#sessions.values().next().value
-    assert(oldest !== undefined, 'a full cache has an oldest session')
-    if (this.#clock.monotonicMs() - oldest.lastUsedMs < EVICTABLE_AFTER_MS) return false
-    this.#sessions.delete(oldest.id)
+    const leastRecentlyUsed = this.#sessions.values().next().value
+    assert(leastRecentlyUsed !== undefined, 'a full cache must contain at least one session')
+    if (this.#clock.monotonicMs() - leastRecentlyUsed.lastUsedMs < EVICTABLE_AFTER_MS) return false
+    this.#sessions.delete(leastRecentlyUsed.id)
     return true
   }
 
@@ -164,11 +164,16 @@ export class FetchSessionCache {
 
 const MAX_EPOCH = 0x7fff_ffff
 
-function withoutSession(request: FetchRequest): FetchPlan {
-  return { sessionId: NO_SESSION_ID, isIncremental: false, targets: targetsOf(request), moveToEnd: () => {} }
+function planWithoutSession(request: FetchRequest): FetchPlan {
+  return {
+    sessionId: NO_SESSION_ID,
+    isIncremental: false,
+    targets: requestedTargets(request),
+    moveToEnd: () => {},
+  }
 }
 
-function planOf(session: FetchSession, isIncremental: boolean): FetchPlan {
+function planWithSession(session: FetchSession, isIncremental: boolean): FetchPlan {
   return {
     sessionId: session.id,
     isIncremental,
@@ -177,7 +182,7 @@ function planOf(session: FetchSession, isIncremental: boolean): FetchPlan {
   }
 }
 
-function targetsOf(request: FetchRequest): FetchTarget[] {
+function requestedTargets(request: FetchRequest): FetchTarget[] {
   return request.topics.flatMap((topic) =>
     topic.partitions.map((partition) => ({
       topic: topic.topic,
@@ -190,6 +195,6 @@ function targetsOf(request: FetchRequest): FetchTarget[] {
   )
 }
 
-function keyOf(topic: { readonly topic: string; readonly topicId: Uuid }, partition: number): string {
+function partitionKey(topic: { readonly topic: string; readonly topicId: Uuid }, partition: number): string {
   return `${topic.topic}/${topic.topicId}/${partition}`
 }

@@ -2,10 +2,10 @@ import type { TopicMeterName, TopicMetrics } from '../../metrics/topic-metrics.t
 import type { KafkaError } from '../../wire/kafka-error.ts'
 import { recordErrorsOf } from './record-errors.ts'
 
-/** Errors that Kafka expects. It does not count them as failed requests. */
+/** Errors that Kafka treats as expected, and does not count in `FailedProduceRequests`. */
 const EXPECTED_ERRORS = /^(NOT_LEADER|UNKNOWN_TOPIC|CORRUPT_MESSAGE|KAFKA_STORAGE)|TOO_LARGE|AUTHORIZATION/
 
-/** Meters for causes that share an error code, so only the error message can distinguish them. */
+/** Maps error messages to meters. These causes have the same error code, so only the message distinguishes them. */
 const METERS_BY_MESSAGE: readonly (readonly [RegExp, TopicMeterName])[] = [
   [/needs a key/, 'NoKeyCompactedTopicRecords'],
   [/magic|message format/, 'InvalidMagicNumberRecords'],
@@ -13,7 +13,7 @@ const METERS_BY_MESSAGE: readonly (readonly [RegExp, TopicMeterName])[] = [
   [/offset|sequence/i, 'InvalidOffsetOrSequenceRecords'],
 ]
 
-/** Counts a batch that was not appended. `topic` is null if the topic does not exist. */
+/** Updates the topic metrics for a rejected batch. `topic` is null if the topic does not exist. */
 export function countRejectedBatch(
   error: KafkaError,
   { topic, sizeBytes }: { readonly topic: string | null; readonly sizeBytes: number },

@@ -2,7 +2,7 @@ import { int64ToJson } from '../../base/int64.ts'
 import { describeError } from '../../base/logger.ts'
 import type { KafkaError } from '../../wire/kafka-error.ts'
 import type { BrokerServices } from '../services.ts'
-import { headerOf } from './verification.ts'
+import { tryReadBatchHeader } from './verification.ts'
 
 /** Logs the producer of a rejected batch and the reason. */
 export function logRejectedBatch(
@@ -10,7 +10,7 @@ export function logRejectedBatch(
   batch: { readonly topic: string | undefined; readonly index: number; readonly records: Buffer | null },
   { logger }: Pick<BrokerServices, 'logger'>,
 ): void {
-  const header = batch.records === null ? null : headerOf(batch.records)
+  const header = batch.records === null ? null : tryReadBatchHeader(batch.records)
   logger.info('rejected a batch', {
     partition: `${batch.topic ?? 'unknown topic'}-${batch.index}`,
     producerId: header === null ? null : int64ToJson(header.producerId),

@@ -2,7 +2,7 @@
 import { InvalidRecordsError } from '../../log/batch-preparation.ts'
 import type { KafkaError } from '../../wire/kafka-error.ts'
 
-/** The list is empty if the error affects the whole batch. */
+/** Returns the per-record errors, or an empty list if the error affects the whole batch. */
 export function recordErrorsOf(error: KafkaError): { batchIndex: number; batchIndexErrorMessage: string }[] {
   if (!(error instanceof InvalidRecordsError)) return []
   return error.recordErrors.map(({ batchIndex, message }) => ({

@@ -1,6 +1,6 @@
 import type { SchemaKey } from '../../serde/schema-frame.ts'
 
-/** The schemas of the registry. */
+/** Looks up schemas in the schema registry, for broker-side schema validation. */
 export interface SchemaLookup {
   /**
    * Resolves to true if the schema is registered under the expected subject. `subjectOf` derives this subject from the

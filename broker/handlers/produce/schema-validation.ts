@@ -12,10 +12,10 @@ import { forEachRecord } from '../../wire/record-batch-records.ts'
 import type { RequestContext } from '../handler.ts'
 import type { BrokerServices } from '../services.ts'
 import type { SchemaLookup } from './schema-lookup.ts'
-import { headerOf, topicNameOf } from './verification.ts'
+import { topicNameOf, tryReadBatchHeader } from './verification.ts'
 
 /** A topic in the request that has schema validation enabled. */
-export interface ValidatedTopic {
+export interface TopicToValidate {
   readonly name: string
   readonly settings: TopicSettings
   readonly data: ProduceRequest['topicData'][number]
@@ -24,29 +24,30 @@ export interface ValidatedTopic {
 /** The error for each rejected batch, keyed by the batch's buffer. */
 export type RejectedBatches = ReadonlyMap<Buffer, KafkaError>
 
-const NO_TOPICS: readonly ValidatedTopic[] = []
+const NO_TOPICS: readonly TopicToValidate[] = []
 
 /**
  * Returns the topics that have schema validation enabled. Avoids allocations if there are none, which is the usual
  * case.
  */
-export function topicsWithSchemas(
+export function topicsWithSchemaValidation(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
-): readonly ValidatedTopic[] {
-  let found = NO_TOPICS
+): readonly TopicToValidate[] {
+  let topicsToValidate = NO_TOPICS
   for (const data of request.topicData) {
     const name = topicNameOf(data, context)
     if (name === undefined) continue
     const settings = context.services.configs.topic(name)
     if (settings.keyValidationStrategy === null && settings.valueValidationStrategy === null) continue
-    if (context.session.authorize('WRITE', 'TOPIC', name)) found = [...found, { name, settings, data }]
+    if (context.session.authorize('WRITE', 'TOPIC', name))
+      topicsToValidate = [...topicsToValidate, { name, settings, data }]
   }
-  return found
+  return topicsToValidate
 }
 
 export async function findRejectedBatches(
-  topics: readonly ValidatedTopic[],
+  topics: readonly TopicToValidate[],
   { services }: RequestContext<BrokerServices>,
 ): Promise<RejectedBatches> {
   const errorByBatch = new Map<Buffer, KafkaError>()
@@ -69,17 +70,18 @@ async function findError(records: Buffer, options: CheckOptions): Promise<KafkaE
   const { keyValidationStrategy, valueValidationStrategy } = options.settings
   const errors: RecordError[] = []
   try {
-    if (keyValidationStrategy !== null) errors.push(...(await checkPart(records, 'key', options)))
-    if (valueValidationStrategy !== null) errors.push(...(await checkPart(records, 'value', options)))
+    if (keyValidationStrategy !== null) errors.push(...(await validateKeysOrValues(records, 'key', options)))
+    if (valueValidationStrategy !== null)
+      errors.push(...(await validateKeysOrValues(records, 'value', options)))
   } catch (error) {
     if (error instanceof KafkaError) return error
     throw error
   }
-  const [first] = errors
-  return first === undefined ? null : new InvalidRecordsError(first.message, errors)
+  const [firstError] = errors
+  return firstError === undefined ? null : new InvalidRecordsError(firstError.message, errors)
 }
 
-async function checkPart(
+async function validateKeysOrValues(
   records: Buffer,
   part: 'key' | 'value',
   { name, settings, schemas }: CheckOptions,
@@ -88,43 +90,44 @@ async function checkPart(
     (part === 'key' ? settings.keyValidationStrategy : settings.valueValidationStrategy) ?? 'topic'
   const subjectOf = (recordName: string) => subjectName(strategy, { topic: name, part, recordName })
   const errors: RecordError[] = []
-  for (const [key, batchIndexes] of schemaKeysOf(records, part)) {
-    if (key !== null && (await schemas.isRegistered(key, subjectOf))) continue
+  for (const [schemaKey, batchIndexes] of groupIndexesBySchema(records, part)) {
+    if (schemaKey !== null && (await schemas.isRegistered(schemaKey, subjectOf))) continue
     const message =
-      key === null
-        ? `The ${part} does not start with the id of a schema`
-        : `The schema ${key} of the ${part} is not registered for the topic ${name}`
+      schemaKey === null
+        ? `The ${part} does not start with a schema id`
+        : `The schema ${schemaKey} of the ${part} is not registered for the topic ${name}`
     errors.push(...batchIndexes.map((batchIndex) => ({ batchIndex, message })))
   }
   return errors
 }
 
-/** Groups record indexes by schema. Records without a key or value are not checked. */
-function schemaKeysOf(
+/** Groups record indexes by the schema of their key or value (`part`). Skips records in which that part is null. */
+function groupIndexesBySchema(
   records: Buffer,
   part: 'key' | 'value',
 ): ReadonlyMap<SchemaKey | null, readonly number[]> {
-  const found = new Map<SchemaKey | null, number[]>()
-  const header = headerOf(records)
-  if (header === null) return found // the append rejects the batch
+  const indexesBySchema = new Map<SchemaKey | null, number[]>()
+  const header = tryReadBatchHeader(records)
+  if (header === null) return indexesBySchema // the log append will reject this invalid batch
   let index = 0
   forEachRecord(records, header, (view) => {
     const payload = part === 'key' ? view.key() : view.value()
     if (payload !== null) {
       const key = schemaKeyOf(view, part, payload)
-      const indexes = found.get(key) ?? []
+      const indexes = indexesBySchema.get(key) ?? []
       indexes.push(index)
-      found.set(key, indexes)
+      indexesBySchema.set(key, indexes)
     }
     index += 1
   })
-  return found
+  return indexesBySchema
 }
 
 function schemaKeyOf(view: RecordView, part: 'key' | 'value', payload: Buffer): SchemaKey | null {
-  // A header comes first, because a payload without a frame can start like one.
-  const header = view.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value
-  return readSchemaFrame(header ?? payload)?.key ?? null
+  // A schema id in a record header takes precedence, because a payload without a schema id prefix can start with bytes
+  // that look like such a prefix.
+  const headerValue = view.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value
+  return readSchemaFrame(headerValue ?? payload)?.key ?? null
 }
 
 function subjectName(

@@ -6,8 +6,8 @@ import type { ProduceRequest } from '../../wire/generated/produce.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import {
   BATCH_ATTRIBUTES,
+  BATCH_FIELD_POSITIONS,
   BATCH_HEADER_BYTES,
-  BATCH_OFFSETS,
   type BatchHeader,
   readBatchHeader,
 } from '../../wire/record-batch.ts'
@@ -24,7 +24,7 @@ const FIRST_VERSION_THAT_ADDS_PARTITIONS = 12
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 11
 
 /** Verification errors after which the producer should retry the batch. */
-const RETRIABLE: ReadonlySet<ErrorName> = new Set([
+const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',
   'NOT_COORDINATOR',
@@ -38,14 +38,14 @@ interface TransactionalBatch {
   readonly header: BatchHeader
 }
 
-/** The results for the transactional batches of a request. Empty if the request needs no verification. */
-export type Verified = ReadonlyMap<
+/** The verification results for the transactional batches of a request. Empty if the request needs no verification. */
+export type VerificationResults = ReadonlyMap<
   Partition,
   { readonly header: BatchHeader; readonly result: VerificationResult }
 >
 
-/** The result for requests without a transaction. */
-export const NOTHING_VERIFIED: Verified = new Map()
+/** The result for requests that need no verification. */
+export const NOTHING_VERIFIED: VerificationResults = new Map()
 
 /** Returns the name of a topic in the request, or undefined for an unknown topic id. */
 export function topicNameOf(
@@ -56,13 +56,13 @@ export function topicNameOf(
 }
 
 /**
- * Asks the transaction coordinator to add or verify the partitions. Skips partitions that already have an
- * open transaction of the producer.
+ * Sends AddPartitionsToTxn to the transaction coordinator, to add the partitions to the transaction or to verify that
+ * they were added. Skips partitions in which the producer already has an open transaction.
  */
 export function verifyTransaction(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
-): Verified | Promise<Verified> {
+): VerificationResults | Promise<VerificationResults> {
   const { services, version } = context
   const { transactionalId } = request
   const isVerifyOnly = version < FIRST_VERSION_THAT_ADDS_PARTITIONS
@@ -70,32 +70,32 @@ export function verifyTransaction(
   if (!context.session.authorize('WRITE', 'TRANSACTIONAL_ID', transactionalId)) return NOTHING_VERIFIED
   if (isVerifyOnly && !services.configs.broker.isTransactionVerificationEnabled) return NOTHING_VERIFIED
   const batches = transactionalBatchesOf(request, context)
-  const first = batches[0]?.header
-  if (first === undefined) return NOTHING_VERIFIED
-  const resultsByPartition = (results: readonly VerificationResult[]): Verified =>
+  const firstHeader = batches[0]?.header
+  if (firstHeader === undefined) return NOTHING_VERIFIED
+  const resultsByPartition = (results: readonly VerificationResult[]): VerificationResults =>
     new Map(
       batches.map((batch, index) => [
         batch.partition,
         { header: batch.header, result: results[index] ?? null },
       ]),
     )
-  if (batches.some(({ header }) => !isSameProducer(header, first))) {
+  if (batches.some(({ header }) => !isSameProducer(header, firstHeader))) {
     const error = new KafkaError(
       'INVALID_PRODUCER_ID_MAPPING',
-      'All batches of a request have the same producer',
+      'All batches of a request must have the same producer',
     )
     return resultsByPartition(batches.map(() => error))
   }
   const results = services.verifier.verify({
     transactionalId,
-    producer: { producerId: clampInt64(first.producerId), producerEpoch: first.producerEpoch },
+    producer: { producerId: clampInt64(firstHeader.producerId), producerEpoch: firstHeader.producerEpoch },
     isVerifyOnly,
     candidates: batches.map(({ partition, header }) => ({
       topic: partition.topic,
       partition: partition.partition,
       begin: () =>
         partition.log.producers.beginVerification(header, {
-          increasesEpoch: !isVerifyOnly,
+          bumpsEpoch: !isVerifyOnly,
           nowMs: services.runtime.clock.nowMs(),
         }),
     })),
@@ -107,21 +107,26 @@ export function verifyTransaction(
  * Rejects a batch if its transaction is not verified. Call it immediately before the append. @throws
  * KafkaError.
  */
-export function requireVerified(verified: Verified, partition: Partition, version: number): void {
-  const found = verified.get(partition)
-  if (found === undefined) return
+export function requireVerified(
+  verificationResults: VerificationResults,
+  partition: Partition,
+  version: number,
+): void {
+  const verification = verificationResults.get(partition)
+  if (verification === undefined) return
   partition.checkLeadership()
-  if (found.result instanceof KafkaError) throw asProduceError(found.result, version)
-  partition.log.producers.checkVerified(found.header, found.result)
+  if (verification.result instanceof KafkaError) throw asProduceError(verification.result, version)
+  partition.log.producers.checkVerified(verification.header, verification.result)
 }
 
 /**
- * Rejects a transactional batch if the request has no transactional id, because the broker cannot verify it.
+ * Rejects a transactional batch if the request has no transactional id, because the broker cannot verify the
+ * transaction.
  * @throws KafkaError.
  */
 export function rejectTransactional(records: Buffer): void {
-  if (records.length < BATCH_HEADER_BYTES || records[BATCH_OFFSETS.magic] !== 2) return
-  if ((records.readInt16BE(BATCH_OFFSETS.attributes) & BATCH_ATTRIBUTES.transactional) === 0) return
+  if (records.length < BATCH_HEADER_BYTES || records[BATCH_FIELD_POSITIONS.magic] !== 2) return
+  if ((records.readInt16BE(BATCH_FIELD_POSITIONS.attributes) & BATCH_ATTRIBUTES.transactional) === 0) return
   throw new KafkaError(
     'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
     'A transactional batch requires a transactional id',
@@ -137,7 +142,7 @@ function transactionalBatchesOf(
     if (topic === undefined || !context.session.authorize('WRITE', 'TOPIC', topic)) return []
     return data.partitionData.flatMap(({ index, records }): TransactionalBatch[] => {
       const partition = context.services.replicas.find(topic, index)
-      const header = records === null ? null : headerOf(records)
+      const header = records === null ? null : tryReadBatchHeader(records)
       if (partition?.isLeader !== true || header?.isTransactional !== true) return []
       return [{ partition, header }]
     })
@@ -145,9 +150,10 @@ function transactionalBatchesOf(
 }
 
 /**
- * Returns the header of the first batch, or null if the header is invalid. The append then rejects the batch.
+ * Returns the header of the first batch, or null if the header is invalid. The log rejects an invalid batch later,
+ * during the append.
  */
-export function headerOf(records: Buffer): BatchHeader | null {
+export function tryReadBatchHeader(records: Buffer): BatchHeader | null {
   if (records.length < BATCH_HEADER_BYTES) return null
   try {
     return readBatchHeader(records, 0)
@@ -158,8 +164,8 @@ export function headerOf(records: Buffer): BatchHeader | null {
 }
 
 /**
- * Converts a verification error to an error that clients of this version know. Source: Kafka's ReplicaManager
- * and AddPartitionsToTxnManager.
+ * Converts a verification error to an error that clients of this request version support. Source: Kafka's
+ * ReplicaManager and AddPartitionsToTxnManager.
  */
 function asProduceError(error: KafkaError, version: number): KafkaError {
   const { errorName } = error
@@ -167,9 +173,10 @@ function asProduceError(error: KafkaError, version: number): KafkaError {
   if (errorName === 'TRANSACTION_ABORTABLE' && version < FIRST_VERSION_WITH_TRANSACTION_ABORTABLE) {
     return new KafkaError('INVALID_TXN_STATE', 'The partition was not added to the transaction')
   }
-  const isRetriable = errorName === 'CONCURRENT_TRANSACTIONS' && version < FIRST_VERSION_THAT_ADDS_PARTITIONS
-  if (!isRetriable && !RETRIABLE.has(errorName)) return error
-  // This is the only retriable error that all clients know.
+  const isConcurrentTransactionForOldClient =
+    errorName === 'CONCURRENT_TRANSACTIONS' && version < FIRST_VERSION_THAT_ADDS_PARTITIONS
+  if (!isConcurrentTransactionForOldClient && !RETRIABLE_ERRORS.has(errorName)) return error
+  // NOT_ENOUGH_REPLICAS is the only retriable error that all clients support.
   return new KafkaError('NOT_ENOUGH_REPLICAS', `The transaction could not be verified: ${errorName}`)
 }
 

@@ -1,4 +1,4 @@
-/** Checks whether a member of a share group may read the topics of its partitions. */
+/** Checks whether a share group member is authorized to read the topics of its partitions. */
 import type { AcknowledgeResult, PartitionAcknowledgements } from '../../share/share-service.ts'
 import type { SessionMember } from '../../share/share-sessions.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -7,11 +7,14 @@ import type { RequestContext } from '../handler.ts'
 import type { BrokerServices } from '../services.ts'
 import { splitBy } from '../split-by.ts'
 
-/** Splits the partitions into allowed and denied. Unknown topics count as allowed. */
-export function splitByReadAccess<Part extends { readonly topicId: Uuid }>(
-  partitions: readonly Part[],
+/**
+ * Splits the partitions by whether the client is authorized to read their topic. Partitions of unknown topics count as
+ * readable.
+ */
+export function splitByReadAccess<PartitionEntry extends { readonly topicId: Uuid }>(
+  partitions: readonly PartitionEntry[],
   { services, session }: RequestContext<BrokerServices>,
-): readonly [readable: Part[], denied: Part[]] {
+): readonly [readable: PartitionEntry[], denied: PartitionEntry[]] {
   return splitBy(partitions, ({ topicId }) => {
     const topic = services.image.topics.getById(topicId)
     return topic === undefined || session.check('READ', 'TOPIC', topic.name)
@@ -23,15 +26,15 @@ export async function acknowledgeReadable(
   context: RequestContext<BrokerServices>,
   request: {
     readonly member: SessionMember
-    readonly acknowledged: readonly PartitionAcknowledgements[]
-    readonly mayRenew: boolean
+    readonly partitionsWithAcks: readonly PartitionAcknowledgements[]
+    readonly allowsRenew: boolean
   },
 ): Promise<AcknowledgeResult[]> {
-  const [readable, denied] = splitByReadAccess(request.acknowledged, context)
-  const results = await context.services.share.acknowledge(request.member, readable, request)
+  const [readablePartitions, deniedPartitions] = splitByReadAccess(request.partitionsWithAcks, context)
+  const results = await context.services.share.acknowledge(request.member, readablePartitions, request)
   const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
   return [
     ...results,
-    ...denied.map(({ topicId, partition }) => ({ partition: { topicId, partition }, error })),
+    ...deniedPartitions.map(({ topicId, partition }) => ({ partition: { topicId, partition }, error })),
   ]
 }

@@ -1,4 +1,4 @@
-/** The member and the partitions of a ShareFetch or ShareAcknowledge request. */
+/** Extracts the member and the partitions from a ShareFetch or ShareAcknowledge request. */
 import type { PartitionAcknowledgements } from '../../share/share-service.ts'
 import type { SessionMember } from '../../share/share-sessions.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -7,7 +7,7 @@ import type { Uuid } from '../../wire/reader.ts'
 /** Maximum length of a member id: the length of a UUID with dashes. */
 const MAX_MEMBER_ID_LENGTH = 36
 
-interface NamedTopic {
+interface RequestTopic {
   readonly topicId: Uuid
   readonly partitions: readonly {
     readonly partitionIndex: number
@@ -20,7 +20,7 @@ interface NamedTopic {
 }
 
 /**
- * Returns the member that sent the request. @throws KafkaError INVALID_REQUEST if the group or the member is
+ * Returns the member that sent the request. @throws KafkaError INVALID_REQUEST if the group id or the member id is
  * missing.
  */
 export function memberOf(request: {
@@ -29,14 +29,14 @@ export function memberOf(request: {
 }): SessionMember {
   const { groupId, memberId } = request
   if (groupId === null || groupId === '' || memberId === null || memberId === '') {
-    throw new KafkaError('INVALID_REQUEST', 'A share session requires a group and a member')
+    throw new KafkaError('INVALID_REQUEST', 'A share session requires a group id and a member id')
   }
   if (memberId.length > MAX_MEMBER_ID_LENGTH) throw new KafkaError('INVALID_REQUEST')
   return { groupId, memberId }
 }
 
 /** Returns all partitions of a request with their acknowledgements. */
-export function partitionsOf(topics: readonly NamedTopic[]): PartitionAcknowledgements[] {
+export function partitionsOf(topics: readonly RequestTopic[]): PartitionAcknowledgements[] {
   return topics.flatMap(({ topicId, partitions }) =>
     partitions.map(({ partitionIndex, acknowledgementBatches }) => ({
       topicId,

@@ -1,4 +1,4 @@
-/** Creates the results for changed start offsets, grouped by topic. */
+/** Helpers that build the responses of the share group offset APIs. */
 import type { ShareOffsetOutcome } from '../../group/share/share-requests.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { Uuid } from '../../wire/reader.ts'
@@ -8,28 +8,32 @@ export function requireGroupId(groupId: string): void {
   if (groupId === '') throw new KafkaError('INVALID_GROUP_ID')
 }
 
-/** The error fields of a result. */
-export function fieldsOf(error: KafkaError | null): { errorCode: number; errorMessage: string | null } {
+/** Returns the `errorCode` and `errorMessage` fields for a response. */
+export function errorFields(error: KafkaError | null): { errorCode: number; errorMessage: string | null } {
   return { errorCode: error?.code ?? 0, errorMessage: error?.message ?? null }
 }
 
-/** Groups the results of partitions by topic. */
+/** Converts each outcome to a partition response with error fields, and groups these responses by topic. */
 export function partitionsByTopic(outcomes: readonly ShareOffsetOutcome[]) {
   return byTopicName(
     outcomes.map(({ topicName, topicId, partition, error }) => ({
       topicName,
       topicId,
-      partitionResponse: { partitionIndex: partition, ...fieldsOf(error) },
+      partitionResponse: { partitionIndex: partition, ...errorFields(error) },
     })),
   )
 }
 
-/** Groups results of partitions by topic name, in the order of first occurrence. */
-export function byTopicName<Part>(
-  parts: readonly { readonly topicName: string; readonly topicId: Uuid; readonly partitionResponse: Part }[],
-): { topicName: string; topicId: Uuid; partitions: Part[] }[] {
-  const topics = new Map<string, { topicName: string; topicId: Uuid; partitions: Part[] }>()
-  for (const { topicName, topicId, partitionResponse } of parts) {
+/** Groups partition responses by topic name, in the order of first occurrence. */
+export function byTopicName<PartitionResponse>(
+  entries: readonly {
+    readonly topicName: string
+    readonly topicId: Uuid
+    readonly partitionResponse: PartitionResponse
+  }[],
+): { topicName: string; topicId: Uuid; partitions: PartitionResponse[] }[] {
+  const topics = new Map<string, { topicName: string; topicId: Uuid; partitions: PartitionResponse[] }>()
+  for (const { topicName, topicId, partitionResponse } of entries) {
     const topic = topics.get(topicName) ?? { topicName, topicId, partitions: [] }
     topic.partitions.push(partitionResponse)
     topics.set(topicName, topic)

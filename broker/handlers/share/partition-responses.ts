@@ -1,4 +1,4 @@
-/** Shared parts of responses about share partitions: grouping by topic, and leader addresses. */
+/** Helpers for ShareFetch and ShareAcknowledge responses. They group results by topic and look up leader addresses. */
 import type { KafkaError } from '../../wire/kafka-error.ts'
 import type { Uuid } from '../../wire/reader.ts'
 import { endpointOf } from '../03-metadata.ts'
@@ -10,12 +10,12 @@ interface TopicPartitionId {
   readonly partition: number
 }
 
-/** Groups results of partitions by topic, in the order of first occurrence. */
-export function byTopic<Part>(
-  parts: readonly { readonly partition: TopicPartitionId; readonly partitionResponse: Part }[],
-): { topicId: Uuid; partitions: Part[] }[] {
-  const topics = new Map<Uuid, Part[]>()
-  for (const { partition, partitionResponse } of parts) {
+/** Groups partition responses by topic id, in the order of first occurrence. */
+export function byTopicId<PartitionResponse>(
+  entries: readonly { readonly partition: TopicPartitionId; readonly partitionResponse: PartitionResponse }[],
+): { topicId: Uuid; partitions: PartitionResponse[] }[] {
+  const topics = new Map<Uuid, PartitionResponse[]>()
+  for (const { partition, partitionResponse } of entries) {
     const topicPartitions = topics.get(partition.topicId) ?? []
     topicPartitions.push(partitionResponse)
     topics.set(partition.topicId, topicPartitions)
@@ -26,15 +26,17 @@ export function byTopic<Part>(
 /** The value of `currentLeader` if the leader has not changed. */
 export const NO_LEADER_HINT = { leaderId: 0, leaderEpoch: 0 }
 
-/** Returns the leader of a partition if another broker is the leader. */
+/** Returns the current leader of a partition if the error is NOT_LEADER_OR_FOLLOWER. Otherwise, returns null. */
 export function leaderHint(
   { topicId, partition }: TopicPartitionId,
   error: KafkaError | null,
   { image }: BrokerServices,
 ): { leaderId: number; leaderEpoch: number } | null {
   if (error?.errorName !== 'NOT_LEADER_OR_FOLLOWER') return null
-  const found = image.topics.getById(topicId)?.partitions[partition]
-  return found === undefined ? null : { leaderId: found.leaderId, leaderEpoch: found.leaderEpoch }
+  const partitionImage = image.topics.getById(topicId)?.partitions[partition]
+  return partitionImage === undefined
+    ? null
+    : { leaderId: partitionImage.leaderId, leaderEpoch: partitionImage.leaderEpoch }
 }
 
 /** Returns the addresses of the leaders in the response. */

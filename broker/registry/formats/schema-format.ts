@@ -1,17 +1,20 @@
-/** The interface of the schema formats of the registry: Avro, JSON Schema and Protobuf. */
+/** The interface that each schema format (Avro, JSON Schema, Protobuf) implements for the registry. */
 import type { ReferencedSchema, SchemaType } from '../../serde/schema-source.ts'
 
 /** A valid schema. */
 export interface ParsedSchema {
   /**
-   * The text that the registry stores and returns, without unnecessary white space. Numbers keep all their
-   * digits.
+   * The text that the registry stores and returns, without unnecessary white space. Large numbers do not lose
+   * precision.
    */
   readonly text: string
-  /** Equal for schemas that differ only in white space. Two schemas with the same identity have the same id. */
-  readonly identity: string
-  /** Like `identity`, but also ignores differences in ordering (`normalize=true`). */
-  readonly normalizedIdentity: string
+  /**
+   * A key that is equal for schemas that differ only in white space. The registry assigns the same schema id to schemas
+   * with the same key.
+   */
+  readonly canonicalKey: string
+  /** Like `canonicalKey`, but also ignores differences in ordering (`normalize=true`). */
+  readonly normalizedKey: string
   /** The text for clients that request `format=serialized`. Undefined if it equals `text`. */
   readonly serialized?: string
   /** The text for clients that request `format=resolved`. Undefined if it equals `text`. */
@@ -24,19 +27,18 @@ export interface Incompatibility {
   readonly type: string
   /** The location in the new schema, for example `/fields/2`. */
   readonly path: string
-  /** A sentence with the old and the new value. */
+  /** A human-readable description of the change, with the old and the new value. */
   readonly message: string
 }
 
-/** STRICT is the default. LENIENT accepts more changes of JSON Schemas with additional properties. */
+/** STRICT is the default. LENIENT also accepts some JSON Schema changes that affect additional properties. */
 export type CompatibilityPolicy = 'STRICT' | 'LENIENT'
 
-/** A format with its rules. `Schema` is its parsed form. */
+/** The parser and the compatibility rules of a schema format. `Schema` is the type of a parsed schema. */
 export interface SchemaFormat<Schema extends ParsedSchema = ParsedSchema> {
   readonly type: SchemaType
   /**
-   * Parses a schema. `references` contains all schemas that it uses directly or indirectly. They are in dependency
-   * order.
+   * Parses a schema. `references` contains all directly and indirectly referenced schemas, in dependency order.
    * @throws InvalidSchemaError.
    */
   parse(text: string, references: readonly ReferencedSchema[]): Schema

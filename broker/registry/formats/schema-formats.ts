@@ -1,4 +1,4 @@
-/** All formats of the registry by their names in the REST API. */
+/** The supported schema formats, keyed by their `schemaType` in the REST API. */
 
 import type { SchemaType } from '../../serde/schema-source.ts'
 import { avroFormat } from './avro/avro-format.ts'

@@ -3,7 +3,10 @@ import { type JsonNode, memberOf, parseJsonNode } from '../../serde/json-node.ts
 import { avroOutline } from '../formats/avro/avro-outline.ts'
 import { jsonTags, type TagTarget } from './tag-target.ts'
 
-/** Paths are full names, such as `shop.Order` and `shop.Order.total`. */
+/**
+ * Returns the tag targets of an Avro schema. Their entity paths are full names, such as `shop.Order` and
+ * `shop.Order.total`.
+ */
 export function avroTargets(text: string): readonly TagTarget[] {
   return [...avroOutline(parseJsonNode(text))].flatMap(({ role, fullName, node }): TagTarget[] =>
     node.kind === 'object' && (role === 'record' || role === 'field')
@@ -12,7 +15,10 @@ export function avroTargets(text: string): readonly TagTarget[] {
   )
 }
 
-/** Paths contain the types and the names of the properties, such as `object.items.array.object.price`. */
+/**
+ * Returns the tag targets of a JSON Schema. Their entity paths consist of types and property names, such as
+ * `object.items.array.object.price`.
+ */
 export function jsonSchemaTargets(text: string): readonly TagTarget[] {
   return [...targetsIn(parseJsonNode(text), '')]
 }
@@ -29,7 +35,8 @@ function* targetsIn(node: JsonNode, prefix: string): Generator<TagTarget> {
     }
   }
   for (const { key, value } of node.entries)
-    for (const [step, schema] of subschemas(key, value)) yield* targetsIn(schema, `${prefix}${step}.`)
+    for (const [pathSegment, schema] of subschemas(key, value))
+      yield* targetsIn(schema, `${prefix}${pathSegment}.`)
 }
 
 function subschemas(keyword: string, node: JsonNode): readonly (readonly [string, JsonNode])[] {

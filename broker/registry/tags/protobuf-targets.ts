@@ -1,4 +1,7 @@
-/** Finds the messages and fields of a valid `.proto` file. Their tags are in the options of `confluent/meta.proto`. */
+/**
+ * Finds the messages and fields of a valid `.proto` file. Their tags are stored in the options that
+ * `confluent/meta.proto` defines.
+ */
 import { type ProtoToken, protoTokens } from '../../serde/protobuf/proto-tokens.ts'
 import type { TagTarget } from './tag-target.ts'
 
@@ -8,20 +11,22 @@ const MESSAGE_META = 'confluent.message_meta'
 const FIELD_META = 'confluent.field_meta'
 const META_FILE = 'confluent/meta.proto'
 
-/** Paths do not contain the package, for example `Order.Address.city`. */
+/**
+ * Returns the tag targets of a Protobuf schema. Their entity paths omit the package, for example `Order.Address.city`.
+ */
 export function protobufTargets(text: string): readonly TagTarget[] {
   return [...targetsIn(text, protoTokens(text), [])]
 }
 
-/** Adds the import that defines the options, if the file needs it. */
+/** Adds an import of `confluent/meta.proto` if the file uses its options but does not import it. */
 export function withMetaImport(text: string): string {
   const tokens = protoTokens(text)
-  const hasOptions = tokens.some((token) => token.text === MESSAGE_META || token.text === FIELD_META)
-  if (!hasOptions || tokens.some((token) => token.text.slice(1, -1) === META_FILE)) return text
-  const first = statementsOf(tokens).find(
+  const usesMetaOptions = tokens.some((token) => token.text === MESSAGE_META || token.text === FIELD_META)
+  if (!usesMetaOptions || tokens.some((token) => token.text.slice(1, -1) === META_FILE)) return text
+  const firstStatementAfterHeader = statementsOf(tokens).find(
     ([keyword]) => !['syntax', 'edition', 'package'].includes(keyword?.text ?? ''),
   )
-  const { start } = rangeOf(first ?? [])
+  const { start } = rangeOf(firstStatementAfterHeader ?? [])
   return `${text.slice(0, start)}import "${META_FILE}";\n${text.slice(start)}`
 }
 
@@ -54,7 +59,7 @@ function messageTarget(text: string, message: Tokens, path: readonly string[]): 
     tags: meta.tags,
     setTags: (tags) => [
       ...options.map((option) => ({ ...rangeOf(option), text: '' })),
-      ...writeMeta(MESSAGE_META, { ...meta, tags }).map((option) => ({
+      ...formatMetaOption(MESSAGE_META, { ...meta, tags }).map((option) => ({
         start: end,
         end,
         text: `\n${'  '.repeat(path.length)}option ${option};`,
@@ -64,28 +69,28 @@ function messageTarget(text: string, message: Tokens, path: readonly string[]): 
 }
 
 function fieldTarget(text: string, field: Tokens, path: readonly string[]): TagTarget {
-  const afterNumber = field.findIndex((token) => token.text === '=') + 2
-  const options = split(field.slice(afterNumber + 1, -2), (last) => last === ',').map((option) =>
+  const indexAfterFieldNumber = field.findIndex((token) => token.text === '=') + 2
+  const options = split(field.slice(indexAfterFieldNumber + 1, -2), (token) => token === ',').map((option) =>
     option.at(-1)?.text === ',' ? option.slice(0, -1) : option,
   )
   const meta = readMeta(
     text,
     options.filter((option) => option[1]?.text === FIELD_META),
   )
-  const others = options
+  const otherOptions = options
     .filter((option) => option[1]?.text !== FIELD_META)
-    .map((option) => sourceOf(text, option))
+    .map((option) => sourceText(text, option))
   return {
     entityPath: path.join('.'),
     entityType: 'sr_field',
     tags: meta.tags,
     setTags: (tags) => {
-      const list = [...others, ...writeMeta(FIELD_META, { ...meta, tags })].join(', ')
+      const optionsText = [...otherOptions, ...formatMetaOption(FIELD_META, { ...meta, tags })].join(', ')
       return [
         {
-          start: rangeOf(field.slice(0, afterNumber)).end,
+          start: rangeOf(field.slice(0, indexAfterFieldNumber)).end,
           end: rangeOf(field).end,
-          text: list === '' ? ';' : ` [${list}];`,
+          text: optionsText === '' ? ';' : ` [${optionsText}];`,
         },
       ]
     },
@@ -94,19 +99,21 @@ function fieldTarget(text: string, field: Tokens, path: readonly string[]): TagT
 
 interface Meta {
   readonly tags: readonly string[]
-  /** The other entries, such as `doc: "…"`. */
-  readonly others: readonly string[]
+  /** The entries of the option other than `tags`, such as `doc: "…"`. */
+  readonly otherEntries: readonly string[]
 }
 
 /** Reads options of the forms `(name).tags = "a"` and `(name) = { tags: ["a"] }`. */
 function readMeta(text: string, options: readonly Tokens[]): Meta {
   const entries = options.flatMap((option) =>
     option[3]?.text === '='
-      ? split(option.slice(5, -1), (last) => /^["',;\]}]/.test(last)).filter((entry) => entry.length > 1)
+      ? split(option.slice(5, -1), (lastToken) => /^["',;\]}]/.test(lastToken)).filter(
+          (entry) => entry.length > 1,
+        )
       : [option.slice(3)],
   )
   const tags: string[] = []
-  const others: string[] = []
+  const otherEntries: string[] = []
   for (const [key, ...rest] of entries) {
     const name = key?.text.replace(/^\./, '')
     const value = rest[0]?.text === '{' ? rest : rest.slice(1)
@@ -116,25 +123,30 @@ function readMeta(text: string, options: readonly Tokens[]): Meta {
           .filter((token) => /^["']/.test(token.text))
           .map((token) => token.text.slice(1, -1).replace(/\\(.)/g, '$1')),
       )
-    else others.push(`${name}: ${sourceOf(text, value)}`)
+    else otherEntries.push(`${name}: ${sourceText(text, value)}`)
   }
-  return { tags, others }
+  return { tags, otherEntries }
 }
 
-/** Returns the text of the option in a list, or an empty list if there are no entries. */
-function writeMeta(name: string, { tags, others }: Meta): readonly string[] {
-  const entries = tags.length === 0 ? others : [...others, `tags: ${JSON.stringify(tags)}`]
+/**
+ * Returns a one-element list with the source text of the option. Returns an empty list if the option has no entries.
+ */
+function formatMetaOption(name: string, { tags, otherEntries }: Meta): readonly string[] {
+  const entries = tags.length === 0 ? otherEntries : [...otherEntries, `tags: ${JSON.stringify(tags)}`]
   return entries.length === 0 ? [] : [`(${name}) = { ${entries.join(', ')} }`]
 }
 
 function statementsOf(block: Tokens): readonly Tokens[] {
-  return split(block, (last, first) => last === ';' || (last === '}' && first !== 'option'))
+  return split(
+    block,
+    (lastToken, firstToken) => lastToken === ';' || (lastToken === '}' && firstToken !== 'option'),
+  )
 }
 
-/** Splits after each token outside brackets for which `isEnd` is true. */
+/** Splits the list after each token for which `isEnd` returns true. Does not split inside brackets. */
 function split(
   tokens: Tokens,
-  isEnd: (last: string, first: string | undefined) => boolean,
+  isEnd: (lastToken: string, firstToken: string | undefined) => boolean,
 ): readonly Tokens[] {
   const parts: Tokens[] = []
   let depth = 0
@@ -150,11 +162,14 @@ function split(
 }
 
 function rangeOf(tokens: Tokens): { readonly start: number; readonly end: number } {
-  const last = tokens.at(-1)
-  return { start: tokens[0]?.offset ?? 0, end: last === undefined ? 0 : last.offset + last.text.length }
+  const lastToken = tokens.at(-1)
+  return {
+    start: tokens[0]?.offset ?? 0,
+    end: lastToken === undefined ? 0 : lastToken.offset + lastToken.text.length,
+  }
 }
 
-function sourceOf(text: string, tokens: Tokens): string {
+function sourceText(text: string, tokens: Tokens): string {
   const { start, end } = rangeOf(tokens)
   return text.slice(start, end)
 }

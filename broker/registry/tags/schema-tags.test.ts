@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { schemaFormats } from '../formats/schema-formats.ts'
 import { changeTags, findTags } from './schema-tags.ts'
 
-const tagged = (entityType: string, entityPath: string, ...tags: string[]) => ({
+const entityTags = (entityType: string, entityPath: string, ...tags: string[]) => ({
   schemaEntity: { entityPath, entityType },
   tags,
 })
@@ -23,26 +23,29 @@ describe.each([
     'syntax = "proto3"; package shop; message Order { message Line { oneof key { /* } */ int64 id = 1 [deprecated = true]; } } }',
     'Order.Line',
   ],
-] as const)('tags in %s', (schemaType, original, record) => {
-  const tags = [tagged('sr_record', record, 'PRIVATE'), tagged('sr_field', `${record}.id`, 'PII', 'a "b"')]
-  const add = () => changeTags({ schemaType, schema: original }, { tagsToAdd: tags })
+] as const)('tags in %s', (schemaType, originalSchema, recordPath) => {
+  const tags = [
+    entityTags('sr_record', recordPath, 'PRIVATE'),
+    entityTags('sr_field', `${recordPath}.id`, 'PII', 'a "b"'),
+  ]
+  const addTags = () => changeTags({ schemaType, schema: originalSchema }, { tagsToAdd: tags })
 
   it('are added and found, and the schema stays valid', () => {
-    const schema = schemaFormats[schemaType].parse(add(), []).text
+    const schema = schemaFormats[schemaType].parse(addTags(), []).text
     expect(findTags({ schemaType, schema }, ['*'])).toEqual(tags)
     expect(findTags({ schemaType, schema }, ['PII'])).toEqual([tags[1]])
   })
 
-  it('are removed without other changes', () => {
-    const schema = changeTags({ schemaType, schema: add() }, { tagsToRemove: tags })
-    expect(schemaFormats[schemaType].parse(schema, []).identity).toBe(
-      schemaFormats[schemaType].parse(original, []).identity,
+  it('can be removed again, which restores the original schema', () => {
+    const schema = changeTags({ schemaType, schema: addTags() }, { tagsToRemove: tags })
+    expect(schemaFormats[schemaType].parse(schema, []).canonicalKey).toBe(
+      schemaFormats[schemaType].parse(originalSchema, []).canonicalKey,
     )
   })
 
   it('are rejected for an unknown field', () => {
     expect(() =>
-      changeTags({ schemaType, schema: original }, { tagsToAdd: [tagged('sr_field', 'x', 'PII')] }),
+      changeTags({ schemaType, schema: originalSchema }, { tagsToAdd: [entityTags('sr_field', 'x', 'PII')] }),
     ).toThrow('no sr_field with the path x')
   })
 })
@@ -50,10 +53,10 @@ describe.each([
 it.each([
   '(confluent.field_meta).tags = "A", (confluent.field_meta).doc = "a, b"',
   '(confluent.field_meta) = { tags: ["A"], doc: "a, b" }',
-])('keeps the other entries of %s', (options) => {
+])('keeps the other option entries when a tag is added to %s', (options) => {
   const schema = `message M { optional string id = 1 [${options}]; }`
   expect(
-    changeTags({ schemaType: 'PROTOBUF', schema }, { tagsToAdd: [tagged('sr_field', 'M.id', 'B')] }),
+    changeTags({ schemaType: 'PROTOBUF', schema }, { tagsToAdd: [entityTags('sr_field', 'M.id', 'B')] }),
   ).toBe(
     'import "confluent/meta.proto";\nmessage M { optional string id = 1 [(confluent.field_meta) = { doc: "a, b", tags: ["A","B"] }]; }',
   )

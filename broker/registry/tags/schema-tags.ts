@@ -1,4 +1,6 @@
-/** Reads and changes the tags in the text of a schema: `findTags` and `POST …/tags` of Confluent's REST API. */
+/**
+ * Reads and changes the tags in the text of a schema. Implements `findTags` and `POST …/tags` of Confluent's REST API.
+ */
 import { z } from 'zod'
 import { compactJson } from '../../serde/exact-json.ts'
 import { RegistryError } from '../registry-error.ts'
@@ -7,7 +9,9 @@ import { applyEdits } from '../text-edit.ts'
 import { avroTargets, jsonSchemaTargets } from './json-targets.ts'
 import { protobufTargets, withMetaImport } from './protobuf-targets.ts'
 
-/** Maximum number of records and fields per list in a request. The schema is parsed again for each one. */
+/**
+ * Maximum length of `tagsToAdd` and `tagsToRemove`. The limit exists because the schema is parsed again for each entry.
+ */
 const MAX_TAGGED_ENTITIES = 200
 
 const EntityTags = z.object({
@@ -30,14 +34,14 @@ export type TagRequest = z.infer<typeof TagRequest>
 
 type Source = Pick<StoredSchema, 'schema' | 'schemaType'>
 
-const TARGETS = { AVRO: avroTargets, JSON: jsonSchemaTargets, PROTOBUF: protobufTargets }
+const TARGET_FINDERS = { AVRO: avroTargets, JSON: jsonSchemaTargets, PROTOBUF: protobufTargets }
 
-/** Returns the records and fields with one of these tags. `*` matches all tags. */
+/** Returns the schema's record types and fields that have one of `requestedTags`. `*` matches all tags. */
 export function findTags(
   { schema, schemaType }: Source,
   requestedTags: readonly string[],
 ): readonly EntityTags[] {
-  return TARGETS[schemaType](schema)
+  return TARGET_FINDERS[schemaType](schema)
     .filter(({ tags }) => tags.some((tag) => requestedTags.includes('*') || requestedTags.includes(tag)))
     .map(({ entityPath, entityType, tags }) => ({
       schemaEntity: { entityPath, entityType },
@@ -45,19 +49,22 @@ export function findTags(
     }))
 }
 
-/** Returns the text with the changed tags. @throws RegistryError 42201 for an unknown path. */
+/**
+ * Adds and removes the requested tags, and returns the new schema text. @throws RegistryError 42201 for an unknown
+ * path.
+ */
 export function changeTags(
   { schema, schemaType }: Source,
   request: Pick<TagRequest, 'tagsToAdd' | 'tagsToRemove'>,
 ): string {
   let text = schemaType === 'PROTOBUF' ? schema : compactJson(schema)
-  const change = (
+  const updateTags = (
     { entityPath, entityType }: EntityTags['schemaEntity'],
     update: (tags: readonly string[]) => readonly string[],
   ) => {
     const path = entityPath.replace(/^\./, '')
-    const target = TARGETS[schemaType](text).find(
-      (one) => one.entityPath === path && one.entityType === entityType,
+    const target = TARGET_FINDERS[schemaType](text).find(
+      (candidate) => candidate.entityPath === path && candidate.entityType === entityType,
     )
     if (target === undefined)
       throw new RegistryError(42201, `The schema has no ${entityType} with the path ${entityPath}.`)
@@ -65,8 +72,8 @@ export function changeTags(
     if (tags.length > 0 || target.tags.length > 0) text = applyEdits(text, target.setTags(tags))
   }
   for (const { schemaEntity, tags } of request.tagsToAdd ?? [])
-    change(schemaEntity, (old) => [...new Set([...old, ...tags])])
+    updateTags(schemaEntity, (oldTags) => [...new Set([...oldTags, ...tags])])
   for (const { schemaEntity, tags } of request.tagsToRemove ?? [])
-    change(schemaEntity, (old) => old.filter((tag) => !tags.includes(tag)))
+    updateTags(schemaEntity, (oldTags) => oldTags.filter((tag) => !tags.includes(tag)))
   return schemaType === 'PROTOBUF' ? withMetaImport(text) : text
 }

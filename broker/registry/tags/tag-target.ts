@@ -1,8 +1,8 @@
-/** The records and fields of a schema that can have tags, such as `PII`. */
+/** A tag target is a part of a schema that can have tags, such as `PII`. */
 import { type JsonNode, memberOf } from '../../serde/json-node.ts'
 import type { TextEdit } from '../text-edit.ts'
 
-/** A record or field. The property names follow Confluent's REST API. */
+/** A record type or a field in a schema. The property names follow Confluent's REST API. */
 export interface TagTarget {
   readonly entityPath: string
   readonly entityType: 'sr_record' | 'sr_field'
@@ -11,26 +11,31 @@ export interface TagTarget {
   readonly setTags: (tags: readonly string[]) => readonly TextEdit[]
 }
 
-const TAGS = 'confluent:tags'
+const TAGS_KEY = 'confluent:tags'
 
-/** Reads and writes the tags of an object in an Avro or JSON schema. The text must not have white space between tokens. */
+/**
+ * Reads and writes the tags of an object in an Avro or JSON schema. The schema text must not contain white space
+ * between tokens.
+ */
 export function jsonTags(node: JsonNode & { readonly kind: 'object' }): Pick<TagTarget, 'tags' | 'setTags'> {
   const { entries, end } = node
-  const list = memberOf(node, TAGS)
+  const tagList = memberOf(node, TAGS_KEY)
   return {
     tags:
-      list?.kind === 'array'
-        ? list.items.flatMap((item) => (item.kind === 'string' ? [item.value] : []))
+      tagList?.kind === 'array'
+        ? tagList.items.flatMap((item) => (item.kind === 'string' ? [item.value] : []))
         : [],
     setTags: (tags) => {
       const text = JSON.stringify(tags)
-      if (list === undefined)
-        return [{ start: end - 1, end: end - 1, text: `${entries.length > 0 ? ',' : ''}"${TAGS}":${text}` }]
-      if (tags.length > 0) return [{ start: list.start, end: list.end, text }]
-      // Removes the entry and one comma.
-      const previous = entries[entries.findIndex(({ value }) => value === list) - 1]
-      if (previous !== undefined) return [{ start: previous.value.end, end: list.end, text: '' }]
-      return [{ start: node.start + 1, end: Math.min(list.end + 1, end - 1), text: '' }]
+      if (tagList === undefined)
+        return [
+          { start: end - 1, end: end - 1, text: `${entries.length > 0 ? ',' : ''}"${TAGS_KEY}":${text}` },
+        ]
+      if (tags.length > 0) return [{ start: tagList.start, end: tagList.end, text }]
+      // No tags remain, so remove the `confluent:tags` entry and one adjacent comma.
+      const previousEntry = entries[entries.findIndex(({ value }) => value === tagList) - 1]
+      if (previousEntry !== undefined) return [{ start: previousEntry.value.end, end: tagList.end, text: '' }]
+      return [{ start: node.start + 1, end: Math.min(tagList.end + 1, end - 1), text: '' }]
     },
   }
 }

@@ -1,16 +1,19 @@
-/** Checks a pair of schemas from a compatibility table against all seven levels. */
+/** Checks the old and the new schema of a test case against all seven compatibility levels. */
 import { expect } from 'vitest'
 import { checkCompatibility } from '../check-compatibility.ts'
 import type { ParsedSchema, SchemaFormat } from '../formats/schema-format.ts'
-import { type CompatibilityLevel, LEVELS } from '../registry-types.ts'
+import { COMPATIBILITY_LEVELS, type CompatibilityLevel } from '../registry-types.ts'
 
-/** Minimum number of pairs in the tables of a schema type. */
+/** The minimum number of compatibility test cases for each schema type. */
 export const MIN_PAIR_COUNT = 300
 
-export interface CheckedPair<Schema> {
+export interface SchemaPair<Schema> {
   readonly previous: Schema
   readonly next: Schema
-  /** The expected verdicts: `next` reads data of `previous`, and `previous` reads data of `next`. */
+  /**
+   * The expected results. `isBackward` is true if `next` can read data that was written with `previous`. `isForward` is
+   * true if `previous` can read data that was written with `next`.
+   */
   readonly isBackward: boolean
   readonly isForward: boolean
 }
@@ -19,12 +22,12 @@ export interface CheckedPair<Schema> {
  * Checks `next` against two version histories. In the first, `previous` is the latest version. In the second,
  * `previous` is an older version, which only the transitive levels check.
  */
-export function expectLevels<Schema extends ParsedSchema>(
+export function expectCompatibilityLevels<Schema extends ParsedSchema>(
   format: SchemaFormat<Schema>,
-  pair: CheckedPair<Schema>,
+  pair: SchemaPair<Schema>,
 ): void {
   const { previous, next, isBackward, isForward } = pair
-  const verdictsAfter = (...schemas: readonly Schema[]) => {
+  const resultsForHistory = (...schemas: readonly Schema[]) => {
     const versions = schemas.map((schema, index) => ({ schema, version: index + 1 }))
     const accepts = (level: CompatibilityLevel) =>
       checkCompatibility<{ readonly schema: Schema }>(
@@ -32,23 +35,23 @@ export function expectLevels<Schema extends ParsedSchema>(
         { schema: next },
         { level, versions },
       ).length === 0
-    return Object.fromEntries(LEVELS.map((level) => [level, accepts(level)]))
+    return Object.fromEntries(COMPATIBILITY_LEVELS.map((level) => [level, accepts(level)]))
   }
   const isFull = isBackward && isForward
-  const sameForBothHistories = {
+  const expectedForBothHistories = {
     NONE: true,
     BACKWARD_TRANSITIVE: isBackward,
     FORWARD_TRANSITIVE: isForward,
     FULL_TRANSITIVE: isFull,
   }
-  expect(verdictsAfter(previous)).toEqual({
-    ...sameForBothHistories,
+  expect(resultsForHistory(previous)).toEqual({
+    ...expectedForBothHistories,
     BACKWARD: isBackward,
     FORWARD: isForward,
     FULL: isFull,
   })
-  expect(verdictsAfter(previous, next)).toEqual({
-    ...sameForBothHistories,
+  expect(resultsForHistory(previous, next)).toEqual({
+    ...expectedForBothHistories,
     BACKWARD: true,
     FORWARD: true,
     FULL: true,

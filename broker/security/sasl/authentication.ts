@@ -1,13 +1,13 @@
 /**
- * The SASL state of one connection. The client selects a mechanism (SaslHandshake) and exchanges its messages
- * (SaslAuthenticate). If the session has a limited lifetime, the client re-authenticates before it expires (KIP-368).
- * Source: SaslServerAuthenticator.
+ * The SASL state of one connection. The client selects a mechanism (SaslHandshake) and then exchanges that mechanism's
+ * messages with the broker (SaslAuthenticate). If the session has a limited lifetime, the client re-authenticates
+ * before the session expires (KIP-368). Source: SaslServerAuthenticator.
  */
 import { type Clock, delay } from '../../base/clock.ts'
 import type { Logger } from '../../base/logger.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import {
-  authenticationFailed,
+  authenticationError,
   type SaslExchange,
   type SaslIdentity,
   type SaslMechanisms,
@@ -39,7 +39,7 @@ export class SaslAuthentication {
   #identity: SaslIdentity | null = null
   #mechanism: string | null = null
   #exchange: SaslExchange | null = null
-  #sessionEndsAtMs = Number.POSITIVE_INFINITY
+  #sessionExpiresAtMs = Number.POSITIVE_INFINITY
 
   constructor(settings: SaslSettings, clientAddress: string) {
     this.#settings = settings
@@ -52,16 +52,18 @@ export class SaslAuthentication {
   }
 
   /** The names of the enabled mechanisms. */
-  get mechanisms(): string[] {
+  get mechanismNames(): string[] {
     return [...this.#settings.mechanisms.keys()]
   }
 
-  /** Throws unless the client is authenticated. @throws KafkaError ILLEGAL_SASL_STATE. */
-  requireComplete(): void {
+  /**
+   * Throws if the client is not authenticated, or if its session has expired. @throws KafkaError ILLEGAL_SASL_STATE.
+   */
+  requireAuthenticated(): void {
     if (this.#identity === null) {
       throw new KafkaError('ILLEGAL_SASL_STATE', 'The client sent a request before it was authenticated')
     }
-    if (this.#settings.clock.nowMs() < this.#sessionEndsAtMs) return
+    if (this.#settings.clock.nowMs() < this.#sessionExpiresAtMs) return
     throw new KafkaError('ILLEGAL_SASL_STATE', 'The session has expired: the client must authenticate again')
   }
 
@@ -70,14 +72,14 @@ export class SaslAuthentication {
     const isFirstAuthentication = this.#identity === null
     if (
       this.#exchange !== null ||
-      (!isFirstAuthentication && this.#sessionEndsAtMs === Number.POSITIVE_INFINITY)
+      (!isFirstAuthentication && this.#sessionExpiresAtMs === Number.POSITIVE_INFINITY)
     ) {
       throw new KafkaError('ILLEGAL_SASL_STATE', 'The client has already selected a SASL mechanism')
     }
     const mechanism = this.#settings.mechanisms.get(name)
     if (mechanism === undefined || (!isFirstAuthentication && name !== this.#mechanism)) {
-      const enabled = isFirstAuthentication ? this.mechanisms.join(', ') : this.#mechanism
-      const message = `The client requested the SASL mechanism ${name}, but it can use only ${enabled}`
+      const allowedMechanisms = isFirstAuthentication ? this.mechanismNames.join(', ') : this.#mechanism
+      const message = `The client requested the SASL mechanism ${name}, but it can use only ${allowedMechanisms}`
       this.#settings.logger.warn('authentication failed', { client: this.#clientAddress, error: message })
       throw new KafkaError('UNSUPPORTED_SASL_MECHANISM', message)
     }
@@ -86,8 +88,8 @@ export class SaslAuthentication {
   }
 
   /**
-   * Processes a message. Rejects with KafkaError SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE. The delay after a
-   * failure slows down password guessing.
+   * Processes a SASL message from the client. Rejects with KafkaError SASL_AUTHENTICATION_FAILED or ILLEGAL_SASL_STATE.
+   * It waits `failureDelayMs` before it rejects, to slow down password guessing.
    */
   async authenticate(message: Buffer): Promise<SaslReply> {
     try {
@@ -109,26 +111,26 @@ export class SaslAuthentication {
     const { reply, identity } = await this.#exchange.next(message)
     if (identity === null) return { authBytes: reply, sessionLifetimeMs: 0 }
     this.#exchange = null
-    const previous = this.#identity
-    if (previous !== null && previous.username !== identity.username) {
-      throw authenticationFailed(
-        `Cannot change principals during re-authentication from ${previous.username} to ${identity.username}`,
+    const previousIdentity = this.#identity
+    if (previousIdentity !== null && previousIdentity.username !== identity.username) {
+      throw authenticationError(
+        `Cannot change principals during re-authentication from ${previousIdentity.username} to ${identity.username}`,
       )
     }
     this.#identity = identity
     return { authBytes: reply, sessionLifetimeMs: this.#startSession(identity) }
   }
 
-  /** Returns the lifetime of the session, or 0 if it is not limited. */
+  /** Starts the session and returns its lifetime, or 0 if it is not limited. */
   #startSession({ username, expiresAtMs }: SaslIdentity): number {
     const nowMs = this.#settings.clock.nowMs()
     const maxReauthMs = this.#settings.maxReauthMs(username)
-    const limits = [
+    const lifetimeLimitsMs = [
       ...(maxReauthMs > 0 ? [maxReauthMs] : []),
       ...(expiresAtMs === null ? [] : [Math.max(0, expiresAtMs - nowMs)]),
     ]
-    const lifetimeMs = Math.min(...limits)
-    this.#sessionEndsAtMs = nowMs + lifetimeMs
-    return limits.length === 0 ? 0 : lifetimeMs
+    const lifetimeMs = Math.min(...lifetimeLimitsMs)
+    this.#sessionExpiresAtMs = nowMs + lifetimeMs
+    return lifetimeLimitsMs.length === 0 ? 0 : lifetimeMs
   }
 }

@@ -1,4 +1,4 @@
-/** The interface of SASL mechanisms on the server. */
+/** The types that every server-side SASL mechanism implements. */
 import { KafkaError } from '../../wire/kafka-error.ts'
 
 /** The result of a successful authentication. */
@@ -7,7 +7,7 @@ export interface SaslIdentity {
   /** Time at which the credentials expire, in milliseconds since 1970. Null if they do not expire. */
   readonly expiresAtMs: number | null
   /** True if the client has used a delegation token. */
-  readonly isToken: boolean
+  readonly isDelegationToken: boolean
 }
 
 /** The response to one message from the client. `identity` is null until the authentication is complete. */
@@ -22,16 +22,16 @@ export interface SaslExchange {
   next(message: Buffer): Promise<SaslStep>
 }
 
-/** Starts an authentication. */
+/** A SASL mechanism: a factory that creates a new exchange for each authentication. */
 export type SaslMechanism = () => SaslExchange
 
 /** The mechanisms of a listener by name, for example `SCRAM-SHA-256`. */
 export type SaslMechanisms = ReadonlyMap<string, SaslMechanism>
 
 /** Creates the error of a failed authentication. */
-export function authenticationFailed(message: string): KafkaError {
+export function authenticationError(message: string): KafkaError {
   return new KafkaError('SASL_AUTHENTICATION_FAILED', message)
 }
 
 /** An empty reply. */
-export const NO_REPLY = Buffer.alloc(0)
+export const EMPTY_REPLY = Buffer.alloc(0)

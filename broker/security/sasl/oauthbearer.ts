@@ -1,13 +1,14 @@
 /**
- * The SASL mechanism OAUTHBEARER (RFC 7628). The client sends a JSON Web Token. The broker checks its signature
- * with the public keys of the identity provider. Without keys, it accepts unsecured tokens, for development.
+ * The SASL mechanism OAUTHBEARER (RFC 7628). The client sends a JSON Web Token. The broker verifies the token's
+ * signature with the public keys of the identity provider. If no keys are configured, the broker accepts unsigned
+ * tokens. Use that mode only for development.
  */
 import type { JSONWebKeySet, JWTPayload, JWTVerifyGetKey } from 'jose'
 import { describeError } from '../../base/logger.ts'
 import { SECOND_MS } from '../../base/units.ts'
 import {
-  authenticationFailed,
-  NO_REPLY,
+  authenticationError,
+  EMPTY_REPLY,
   type SaslExchange,
   type SaslMechanism,
   type SaslStep,
@@ -19,7 +20,7 @@ const CLOCK_SKEW_SECONDS = 30
 /** Separates the fields of a message. */
 const SEPARATOR = '\u0001'
 
-const TOKEN_FIELD = 'auth=Bearer '
+const TOKEN_FIELD_PREFIX = 'auth=Bearer '
 
 /**
  * The public keys: the URL of a JWKS endpoint, or the content of a JWKS file. If null, the broker accepts unsigned
@@ -38,44 +39,46 @@ export interface TokenSettings {
   readonly subjectClaim: string
 }
 
-/** Creates the mechanism. */
+/** Creates the OAUTHBEARER mechanism. */
 export function oauthBearerMechanism(settings: TokenSettings): SaslMechanism {
   const verify = createVerifier(settings)
-  return () => new OAuthBearerExchange(async (token) => identityOf(await verify(token), settings))
+  return () => new OAuthBearerExchange(async (token) => identityFromClaims(await verify(token), settings))
 }
 
 class OAuthBearerExchange implements SaslExchange {
-  readonly #check: (token: string) => Promise<NonNullable<SaslStep['identity']>>
+  readonly #verifyToken: (token: string) => Promise<NonNullable<SaslStep['identity']>>
   /** The reason why the token was rejected. */
-  #failure: string | null = null
+  #failureReason: string | null = null
 
-  constructor(check: (token: string) => Promise<NonNullable<SaslStep['identity']>>) {
-    this.#check = check
+  constructor(verifyToken: (token: string) => Promise<NonNullable<SaslStep['identity']>>) {
+    this.#verifyToken = verifyToken
   }
 
   /**
-   * After an invalid token, the server sends a JSON error. The client acknowledges it with a one-byte message, and then
-   * the authentication fails.
+   * If the token is invalid, the broker first replies with a JSON error. The client acknowledges the error with a
+   * one-byte message, and then the authentication fails.
    */
   async next(message: Buffer): Promise<SaslStep> {
-    if (this.#failure !== null) throw authenticationFailed(this.#failure)
+    if (this.#failureReason !== null) throw authenticationError(this.#failureReason)
     const [, ...fields] = message.toString('utf8').split(SEPARATOR)
-    const token = fields.find((field) => field.startsWith(TOKEN_FIELD))?.slice(TOKEN_FIELD.length)
-    if (token === undefined) throw authenticationFailed('Invalid OAUTHBEARER client first message')
+    const token = fields
+      .find((field) => field.startsWith(TOKEN_FIELD_PREFIX))
+      ?.slice(TOKEN_FIELD_PREFIX.length)
+    if (token === undefined) throw authenticationError('Invalid OAUTHBEARER client first message')
     try {
-      return { reply: NO_REPLY, identity: await this.#check(token) }
+      return { reply: EMPTY_REPLY, identity: await this.#verifyToken(token) }
     } catch (error) {
       const { errors } = await jose()
       const isInvalid =
         error instanceof InvalidClaimError || error instanceof errors.JOSEError || error instanceof TypeError
       if (!isInvalid && !(error instanceof JwksLoadError)) throw error
-      this.#failure = isInvalid ? `The OAuth token is invalid: ${error.message}` : describeError(error)
+      this.#failureReason = isInvalid ? `The OAuth token is invalid: ${error.message}` : describeError(error)
       return { reply: Buffer.from('{"status":"invalid_token"}'), identity: null }
     }
   }
 }
 
-/** Loads jose on first use, so that nodes without OAUTHBEARER do not pay for the import. */
+/** Loads jose on first use, so that nodes without OAUTHBEARER avoid the cost of importing it. */
 const jose = () => import('jose')
 
 /** A required claim of the token is missing. */
@@ -97,8 +100,8 @@ function createVerifier({ keys, audiences, issuer }: TokenSettings): (token: str
 }
 
 /**
- * Returns a key resolver. It rejects with JwksLoadError if the JWKS cannot be loaded, and with a JOSEError if no single
- * key matches the token.
+ * Returns a key resolver. It rejects with JwksLoadError if the JWKS cannot be loaded, and with a JOSEError if no key or
+ * more than one key matches the token.
  */
 function createKeyResolver(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
   let keySet: JWTVerifyGetKey | null = null
@@ -119,13 +122,13 @@ function createKeyResolver(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
 }
 
 /** @throws InvalidClaimError if a claim is missing. */
-function identityOf(payload: JWTPayload, { subjectClaim }: TokenSettings) {
+function identityFromClaims(payload: JWTPayload, { subjectClaim }: TokenSettings) {
   const username = payload[subjectClaim]
   if (typeof username !== 'string' || username === '') {
-    throw new InvalidClaimError(`the claim ${subjectClaim} with the user name is missing`)
+    throw new InvalidClaimError(`the user name claim (${subjectClaim}) is missing`)
   }
   if (payload.exp === undefined) throw new InvalidClaimError('the claim exp is missing')
   // `exp` can be fractional or huge, but the session lifetime in the SaslAuthenticate response is an integer.
   const expiresAtMs = Math.min(Math.floor(payload.exp * SECOND_MS), Number.MAX_SAFE_INTEGER)
-  return { username, expiresAtMs, isToken: false }
+  return { username, expiresAtMs, isDelegationToken: false }
 }

@@ -1,27 +1,27 @@
 /** The SASL mechanism PLAIN (RFC 4616). The client sends its user name and password in one message. */
 import { createHash, timingSafeEqual } from 'node:crypto'
-import { authenticationFailed, NO_REPLY, type SaslMechanism } from './mechanism.ts'
+import { authenticationError, EMPTY_REPLY, type SaslMechanism } from './mechanism.ts'
 
-/** Creates the mechanism. `users` maps user names to passwords. */
+/** Creates the PLAIN mechanism. `users` maps user names to passwords. */
 export function plainMechanism(users: ReadonlyMap<string, string>): SaslMechanism {
   return () => ({
     async next(message) {
       const [authorizationId, username, password, ...rest] = message.toString('utf8').split('\0')
       if (username === undefined || password === undefined || rest.length > 0) {
-        throw authenticationFailed('Invalid SASL/PLAIN message: expected 3 parts')
+        throw authenticationError('Invalid SASL/PLAIN message: expected 3 parts')
       }
-      if (username === '') throw authenticationFailed('Authentication failed: the user name is empty')
-      if (password === '') throw authenticationFailed('Authentication failed: the password is empty')
+      if (username === '') throw authenticationError('Authentication failed: the user name is empty')
+      if (password === '') throw authenticationError('Authentication failed: the password is empty')
       const expected = users.get(username)
       if (expected === undefined || !isSamePassword(expected, password)) {
-        throw authenticationFailed('Authentication failed: Invalid username or password')
+        throw authenticationError('Authentication failed: Invalid username or password')
       }
       if (authorizationId !== '' && authorizationId !== username) {
-        throw authenticationFailed(
+        throw authenticationError(
           'Authentication failed: Client requested an authorization id that is different from username',
         )
       }
-      return { reply: NO_REPLY, identity: { username, expiresAtMs: null, isToken: false } }
+      return { reply: EMPTY_REPLY, identity: { username, expiresAtMs: null, isDelegationToken: false } }
     },
   })
 }

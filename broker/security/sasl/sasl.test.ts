@@ -12,7 +12,7 @@ import { createScramCredential, type ScramName, scramMechanism } from './scram.t
 
 const PLAIN = plainMechanism(new Map([['alice', 'secret']]))
 
-function start(mechanisms: SaslMechanisms, maxReauthMs = 0) {
+function createAuthentication(mechanisms: SaslMechanisms, maxReauthMs = 0) {
   const clock = new ManualClock()
   const settings = {
     mechanisms,
@@ -28,11 +28,11 @@ function start(mechanisms: SaslMechanisms, maxReauthMs = 0) {
 async function loginWithScram(
   mechanism: ScramName,
   password: string,
-  tamperWithFinalMessage?: (final: string) => string,
+  tamperWithFinalMessage?: (finalMessage: string) => string,
 ): Promise<boolean> {
   const username = 'a,b=c'
   const credential = await createScramCredential(mechanism, 'secret')
-  const identity = { username, expiresAtMs: null, isToken: false }
+  const identity = { username, expiresAtMs: null, isDelegationToken: false }
   const exchange = scramMechanism(mechanism, async (_name, user) =>
     user.username === username ? { credential, identity } : null,
   )()
@@ -47,10 +47,10 @@ describe('SCRAM', () => {
   })
 
   it.each([
-    ['another nonce', (final: string) => final.replace('r=', 'r=x')],
-    ['another channel binding', (final: string) => final.replace('biws', 'eSws')],
-    ['a short proof', (final: string) => final.replace(/p=.*/, 'p=AAAA')],
-    ['no proof', (final: string) => final.replace(/,p=.*/, '')],
+    ['a wrong nonce', (finalMessage: string) => finalMessage.replace('r=', 'r=x')],
+    ['a wrong channel binding', (finalMessage: string) => finalMessage.replace('biws', 'eSws')],
+    ['a short proof', (finalMessage: string) => finalMessage.replace(/p=.*/, 'p=AAAA')],
+    ['no proof', (finalMessage: string) => finalMessage.replace(/,p=.*/, '')],
   ])('rejects a final message with %s', async (_title, tamperWithFinalMessage) => {
     await expect(loginWithScram('SCRAM-SHA-256', 'secret', tamperWithFinalMessage)).rejects.toThrow()
   })
@@ -71,10 +71,10 @@ describe('PLAIN', () => {
     ['bob\0alice\0secret', 'authorization id'],
     ['\0alice\0', 'the password is empty'],
     ['alice', 'expected 3 parts'],
-  ])('checks the message %j', async (message, error) => {
-    const result = PLAIN().next(Buffer.from(message))
-    if (error === null) await expect(result).resolves.toMatchObject({ identity: { username: 'alice' } })
-    else await expect(result).rejects.toThrow(error)
+  ])('accepts or rejects the message %j as expected', async (message, error) => {
+    const stepPromise = PLAIN().next(Buffer.from(message))
+    if (error === null) await expect(stepPromise).resolves.toMatchObject({ identity: { username: 'alice' } })
+    else await expect(stepPromise).rejects.toThrow(error)
   })
 })
 
@@ -82,7 +82,7 @@ describe('OAUTHBEARER', () => {
   const mechanism = oauthBearerMechanism({ keys: null, audiences: [], issuer: null, subjectClaim: 'sub' })
   const message = (token: string) => Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`)
 
-  it('accepts an unsecured token until it expires', async () => {
+  it('accepts an unsecured token and uses its expiry time', async () => {
     const token = new UnsecuredJWT().setSubject('alice').setExpirationTime('1h').encode()
     const { identity } = await mechanism().next(message(token))
     expect(identity?.username).toBe('alice')
@@ -103,13 +103,13 @@ describe('OAUTHBEARER', () => {
 })
 
 describe('OAUTHBEARER with the keys of an identity provider', async () => {
-  const provider = await generateKeyPair('ES256')
+  const providerKeyPair = await generateKeyPair('ES256')
   const untrustedKeyPair = await generateKeyPair('ES256')
-  const publicKey = await exportJWK(provider.publicKey)
+  const publicKey = await exportJWK(providerKeyPair.publicKey)
   const jwks = { keys: [publicKey] }
   const claims = { user: 'alice', aud: 'kafka', iss: 'shop', exp: Math.floor(Date.now() / 1_000) + 600 }
-  const sign = (change = {}, { privateKey } = provider) =>
-    new SignJWT({ ...claims, ...change }).setProtectedHeader({ alg: 'ES256' }).sign(privateKey)
+  const sign = (claimOverrides = {}, { privateKey } = providerKeyPair) =>
+    new SignJWT({ ...claims, ...claimOverrides }).setProtectedHeader({ alg: 'ES256' }).sign(privateKey)
 
   /** Logs in with the token. Rejects with the broker's error if the token is invalid. */
   async function logIn(keys: TokenKeys, token: string) {
@@ -127,22 +127,25 @@ describe('OAUTHBEARER with the keys of an identity provider', async () => {
     expect(await logIn({ jwks }, await sign())).toMatchObject({ username: 'alice' })
   })
 
-  it.each([claims.exp + 0.123_456, 1e300])('converts the expiry %d to a valid time', async (exp) => {
-    expect(await logIn({ jwks }, await sign({ exp }))).toMatchObject({
-      expiresAtMs: expect.toSatisfy(Number.isSafeInteger),
-    })
-  })
+  it.each([claims.exp + 0.123_456, 1e300])(
+    'converts the `exp` claim %d to an integer timestamp',
+    async (exp) => {
+      expect(await logIn({ jwks }, await sign({ exp }))).toMatchObject({
+        expiresAtMs: expect.toSatisfy(Number.isSafeInteger),
+      })
+    },
+  )
 
   it.each([
-    ['another key', () => sign({}, untrustedKeyPair), 'signature verification failed'],
+    ['a signature from an untrusted key', () => sign({}, untrustedKeyPair), 'signature verification failed'],
     ['no signature', async () => new UnsecuredJWT(claims).encode(), 'alg'],
-    ['another audience', () => sign({ aud: 'mail' }), '"aud"'],
-    ['another issuer', () => sign({ iss: 'other' }), '"iss"'],
+    ['a wrong audience', () => sign({ aud: 'mail' }), '"aud"'],
+    ['a wrong issuer', () => sign({ iss: 'other' }), '"iss"'],
   ])('rejects a token with %s', async (_title, token, reason) => {
     await expect(logIn({ jwks }, await token())).rejects.toThrow(new RegExp(`token is invalid.*${reason}`))
   })
 
-  it('reads the keys from a URL, and names the config if the URL does not respond', async () => {
+  it('reads the keys from a URL, and mentions `sasl.oauthbearer.jwks.endpoint.url` in the error if loading fails', async () => {
     const server = await openHttpServer({
       port: 0,
       origins: 'none',
@@ -157,7 +160,7 @@ describe('OAUTHBEARER with the keys of an identity provider', async () => {
     await expect(logIn({ url }, await sign())).rejects.toThrow('jwks.endpoint.url')
   })
 
-  it('rejects the client if a key is damaged, and does not stop the broker', async () => {
+  it('rejects the client if a JWKS key is invalid, and does not stop the broker', async () => {
     await expect(
       logIn({ jwks: { keys: [{ ...publicKey, x: 'AAAA' }] } }, await sign()),
     ).rejects.toMatchObject({
@@ -168,29 +171,29 @@ describe('OAUTHBEARER with the keys of an identity provider', async () => {
 })
 
 describe('SaslAuthentication', () => {
-  it('rejects other requests until the client is authenticated', async () => {
-    const { sasl } = start(new Map([['PLAIN', PLAIN]]))
-    expect(() => sasl.requireComplete()).toThrow('before it was authenticated')
+  it('rejects non-SASL requests until the client is authenticated', async () => {
+    const { sasl } = createAuthentication(new Map([['PLAIN', PLAIN]]))
+    expect(() => sasl.requireAuthenticated()).toThrow('before it was authenticated')
     await expect(sasl.authenticate(Buffer.from('\0alice\0secret'))).rejects.toThrow('select a SASL mechanism')
     sasl.selectMechanism('PLAIN')
     expect(await sasl.authenticate(Buffer.from('\0alice\0secret'))).toMatchObject({ sessionLifetimeMs: 0 })
-    sasl.requireComplete()
+    sasl.requireAuthenticated()
     expect(() => sasl.selectMechanism('PLAIN')).toThrow('already')
   })
 
-  it('names the enabled mechanisms if the client requests another one', () => {
-    const { sasl } = start(new Map([['PLAIN', PLAIN]]))
+  it('lists the enabled mechanisms if the client requests one that is not enabled', () => {
+    const { sasl } = createAuthentication(new Map([['PLAIN', PLAIN]]))
     expect(() => sasl.selectMechanism('GSSAPI')).toThrow('GSSAPI, but it can use only PLAIN')
   })
 
-  it('ends the session after connections.max.reauth.ms unless the same user authenticates again', async () => {
-    const users = plainMechanism(
+  it('expires the session after `connections.max.reauth.ms` unless the same user authenticates again', async () => {
+    const twoUserMechanism = plainMechanism(
       new Map([
         ['alice', 'secret'],
         ['bob', 'other'],
       ]),
     )
-    const { sasl, clock } = start(new Map([['PLAIN', users]]), 1_000)
+    const { sasl, clock } = createAuthentication(new Map([['PLAIN', twoUserMechanism]]), 1_000)
     const login = async (message: string) => {
       sasl.selectMechanism('PLAIN')
       return sasl.authenticate(Buffer.from(message))
@@ -199,9 +202,9 @@ describe('SaslAuthentication', () => {
     clock.advance(900)
     await login('\0alice\0secret')
     clock.advance(900)
-    sasl.requireComplete()
+    sasl.requireAuthenticated()
     clock.advance(100)
-    expect(() => sasl.requireComplete()).toThrow('expired')
+    expect(() => sasl.requireAuthenticated()).toThrow('expired')
     await expect(login('\0bob\0other')).rejects.toThrow('Cannot change principals')
   })
 })

@@ -1,15 +1,10 @@
 /**
  * The SASL mechanisms SCRAM-SHA-256 and SCRAM-SHA-512 (RFC 5802, RFC 7677). The broker stores keys that are derived
- * from the password. With them, it can verify the client, but cannot impersonate it.
+ * from the password. These keys let the broker verify a client, but not impersonate the client.
  */
 import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
-import {
-  authenticationFailed,
-  type SaslExchange,
-  type SaslIdentity,
-  type SaslMechanism,
-} from './mechanism.ts'
+import { authenticationError, type SaslExchange, type SaslIdentity, type SaslMechanism } from './mechanism.ts'
 
 /** The hash function of each mechanism, and the mechanism id in Kafka's protocol. */
 export const SCRAM_MECHANISMS = {
@@ -41,12 +36,12 @@ export interface StoredScramUser {
 }
 
 /**
- * Finds the credential of a user, or of a delegation token if `isToken` is true. Returns null if there is no
+ * Finds the credential of a user, or of a delegation token if `isDelegationToken` is true. Returns null if there is no
  * credential.
  */
 export type FindScramUser = (
-  name: ScramName,
-  user: { readonly username: string; readonly isToken: boolean },
+  mechanismName: ScramName,
+  user: { readonly username: string; readonly isDelegationToken: boolean },
 ) => Promise<StoredScramUser | null>
 
 /** Returns the name of the mechanism with this id, or null. */
@@ -56,8 +51,11 @@ export function scramNameOf(id: number): ScramName | null {
 }
 
 /** Derives the stored keys from a salted password. */
-export function scramKeys(name: ScramName, saltedPassword: Buffer): { storedKey: Buffer; serverKey: Buffer } {
-  const { hash } = SCRAM_MECHANISMS[name]
+export function deriveScramKeys(
+  mechanismName: ScramName,
+  saltedPassword: Buffer,
+): { storedKey: Buffer; serverKey: Buffer } {
+  const { hash } = SCRAM_MECHANISMS[mechanismName]
   const clientKey = hmac(hash, saltedPassword, 'Client Key')
   return {
     storedKey: createHash(hash).update(clientKey).digest(),
@@ -65,36 +63,38 @@ export function scramKeys(name: ScramName, saltedPassword: Buffer): { storedKey:
   }
 }
 
-/** Creates a credential with a random salt. */
+/** Creates a credential. The salt is random unless `salt` is given. */
 export async function createScramCredential(
-  name: ScramName,
+  mechanismName: ScramName,
   password: string,
   salt?: Buffer,
 ): Promise<ScramCredential> {
-  const { saltedPassword, ...rest } = await saltPassword(name, password, salt)
-  return { ...rest, ...scramKeys(name, saltedPassword) }
+  const { saltedPassword, ...rest } = await saltPassword(mechanismName, password, salt)
+  return { ...rest, ...deriveScramKeys(mechanismName, saltedPassword) }
 }
 
 /** Hashes a password with a salt, as a client does before it sends a new password to the broker. */
 export async function saltPassword(
-  name: ScramName,
+  mechanismName: ScramName,
   password: string,
   salt: Buffer = randomBytes(SALT_BYTES),
 ) {
-  const { hash, keyBytes } = SCRAM_MECHANISMS[name]
+  const { hash, keyBytes } = SCRAM_MECHANISMS[mechanismName]
   const iterations = SCRAM_ITERATIONS.min
   const saltedPassword = await promisify(pbkdf2)(password.normalize('NFKC'), salt, iterations, keyBytes, hash)
   return { salt, iterations, saltedPassword }
 }
 
-/** Creates the mechanism. */
-export function scramMechanism(name: ScramName, find: FindScramUser): SaslMechanism {
-  return () => new ScramExchange(name, find)
+/** Creates a SCRAM mechanism. `findUser` looks up the stored credentials. */
+export function scramMechanism(mechanismName: ScramName, findUser: FindScramUser): SaslMechanism {
+  return () => new ScramExchange(mechanismName, findUser)
 }
 
-/** The client-first and server-first messages. */
+/**
+ * The state after the client-first and server-first messages. The broker needs it to verify the client-final message.
+ */
 interface FirstMessages {
-  readonly login: StoredScramUser
+  readonly storedUser: StoredScramUser
   /** The base64-encoded GS2 header (`n,,` or `n,a=<authzid>,`). */
   readonly channelBinding: string
   readonly nonce: string
@@ -103,13 +103,13 @@ interface FirstMessages {
 }
 
 class ScramExchange implements SaslExchange {
-  readonly #name: ScramName
-  readonly #find: FindScramUser
+  readonly #mechanismName: ScramName
+  readonly #findUser: FindScramUser
   #firstMessages: FirstMessages | null = null
 
-  constructor(name: ScramName, find: FindScramUser) {
-    this.#name = name
-    this.#find = find
+  constructor(mechanismName: ScramName, findUser: FindScramUser) {
+    this.#mechanismName = mechanismName
+    this.#findUser = findUser
   }
 
   async next(message: Buffer) {
@@ -119,12 +119,12 @@ class ScramExchange implements SaslExchange {
       return { reply: Buffer.from(this.#firstMessages.serverFirst), identity: null }
     }
     const reply = this.#handleClientFinal(this.#firstMessages, text)
-    return { reply, identity: this.#firstMessages.login.identity }
+    return { reply, identity: this.#firstMessages.storedUser.identity }
   }
 
   async #handleClientFirst(text: string): Promise<FirstMessages> {
     const match = /^(n,(?:a=([^,]*))?,)(n=([^,]+),r=([^,]+)(?:,(.*))?)$/s.exec(text)
-    if (match === null) throw authenticationFailed('Invalid SCRAM client first message format')
+    if (match === null) throw authenticationError('Invalid SCRAM client first message format')
     const [
       ,
       header = '',
@@ -135,18 +135,20 @@ class ScramExchange implements SaslExchange {
       extensions = '',
     ] = match
     const username = saslName.replaceAll('=2C', ',').replaceAll('=3D', '=')
-    const isToken = extensions.split(',').some((extension) => extension.toLowerCase() === 'tokenauth=true')
-    const login = await this.#find(this.#name, { username, isToken })
-    if (login === null) throw invalidCredentials(this.#name)
+    const isDelegationToken = extensions
+      .split(',')
+      .some((extension) => extension.toLowerCase() === 'tokenauth=true')
+    const storedUser = await this.#findUser(this.#mechanismName, { username, isDelegationToken })
+    if (storedUser === null) throw invalidCredentialsError(this.#mechanismName)
     if (authorizationId !== undefined && authorizationId !== '' && authorizationId !== saslName) {
-      throw authenticationFailed(
+      throw authenticationError(
         'Authentication failed: Client requested an authorization id that is different from username',
       )
     }
     const nonce = clientNonce + randomBytes(NONCE_BYTES).toString('base64url')
-    const { salt, iterations } = login.credential
+    const { salt, iterations } = storedUser.credential
     return {
-      login,
+      storedUser,
       channelBinding: Buffer.from(header).toString('base64'),
       nonce,
       clientFirst,
@@ -155,24 +157,25 @@ class ScramExchange implements SaslExchange {
   }
 
   #handleClientFinal(
-    { login, nonce, clientFirst, serverFirst, channelBinding }: FirstMessages,
+    { storedUser, nonce, clientFirst, serverFirst, channelBinding }: FirstMessages,
     text: string,
   ): Buffer {
     const match = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s.exec(text)
-    if (match === null) throw authenticationFailed('Invalid SCRAM client final message format')
+    if (match === null) throw authenticationError('Invalid SCRAM client final message format')
     const [, withoutProof = '', binding, finalNonce, proofText = ''] = match
-    // librdkafka before 2.6 writes its own nonce twice. Kafka also compares only the end of the nonce.
-    const hasNonce = finalNonce?.endsWith(nonce) === true
-    if (!hasNonce || binding !== channelBinding) throw invalidCredentials(this.#name)
-    const { hash } = SCRAM_MECHANISMS[this.#name]
-    const { storedKey, serverKey } = login.credential
+    // Compare only the end of the nonce, as Kafka does, because librdkafka before 2.6 repeats the client nonce at the
+    // start.
+    const isNonceValid = finalNonce?.endsWith(nonce) === true
+    if (!isNonceValid || binding !== channelBinding) throw invalidCredentialsError(this.#mechanismName)
+    const { hash } = SCRAM_MECHANISMS[this.#mechanismName]
+    const { storedKey, serverKey } = storedUser.credential
     const authMessage = `${clientFirst},${serverFirst},${withoutProof}`
     const signature = hmac(hash, storedKey, authMessage)
     const proof = Buffer.from(proofText, 'base64')
-    if (proof.length !== signature.length) throw invalidCredentials(this.#name)
+    if (proof.length !== signature.length) throw invalidCredentialsError(this.#mechanismName)
     const clientKey = proof.map((byte, index) => byte ^ (signature[index] ?? 0))
     if (!timingSafeEqual(createHash(hash).update(clientKey).digest(), storedKey)) {
-      throw invalidCredentials(this.#name)
+      throw invalidCredentialsError(this.#mechanismName)
     }
     return Buffer.from(`v=${hmac(hash, serverKey, authMessage).toString('base64')}`)
   }
@@ -182,9 +185,9 @@ function hmac(hash: string, key: Buffer, text: string): Buffer {
   return createHmac(hash, key).update(text).digest()
 }
 
-/** The same error for an unknown user and a wrong password, with Kafka's text. */
-function invalidCredentials(name: ScramName) {
-  return authenticationFailed(
-    `Authentication failed during authentication due to invalid credentials with SASL mechanism ${name}`,
+/** Creates the error for both an unknown user and a wrong password. The message is the same as in Kafka. */
+function invalidCredentialsError(mechanismName: ScramName) {
+  return authenticationError(
+    `Authentication failed during authentication due to invalid credentials with SASL mechanism ${mechanismName}`,
   )
 }

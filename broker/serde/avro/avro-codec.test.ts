@@ -13,8 +13,8 @@ const record = (...types: readonly unknown[]) => ({
 
 describe('values survive decoding and encoding', () => {
   it.each<readonly [string, unknown, string, string]>([
-    ['a long above 2^53', 'long', '82 80 80 80 80 80 80 20', '9007199254740993'],
-    ['the smallest long', 'long', 'ff ff ff ff ff ff ff ff ff 01', '-9223372036854775808'],
+    ['a `long` above 2^53', 'long', '82 80 80 80 80 80 80 20', '9007199254740993'],
+    ['the smallest `long`', 'long', 'ff ff ff ff ff ff ff ff ff 01', '-9223372036854775808'],
     ['NaN', 'double', '00 00 00 00 00 00 f8 7f', '"NaN"'],
     ['negative infinity', 'float', '00 00 80 ff', '"-Infinity"'],
     ['negative zero', 'double', '00 00 00 00 00 00 00 80', '-0.0'],
@@ -72,10 +72,10 @@ describe('values survive decoding and encoding', () => {
       'local-timestamp-nanos',
     ]) {
       const codec = codecFor({ type: 'long', logicalType })
-      const plain = codecFor('long')
+      const plainLongCodec = codecFor('long')
       fc.assert(
         fc.property(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), (value) => {
-          const bytes = plain.encode(String(value))
+          const bytes = plainLongCodec.encode(String(value))
           expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
         }),
       )
@@ -130,25 +130,25 @@ describe('avsc, an independent implementation,', () => {
 
 describe('invalid payloads', () => {
   const codec = codecFor(record('string', { type: 'array', items: 'null' }, ['null', 'long']))
-  const valid = codec.encode('{"f0":"abc","f1":[null],"f2":5}')
+  const validPayload = codec.encode('{"f0":"abc","f1":[null],"f2":5}')
 
   it('fails for every incomplete payload', () => {
-    for (let length = 0; length < valid.length; length += 1)
-      expect(() => codec.decode(valid.subarray(0, length))).toThrow(
-        /^The payload (?:ends before|does not match)/,
+    for (let length = 0; length < validPayload.length; length += 1)
+      expect(() => codec.decode(validPayload.subarray(0, length))).toThrow(
+        /^The payload (?:is too short|does not match)/,
       )
   })
 
   it.each([
-    ['trailing bytes', Buffer.concat([valid, valid]), /more bytes follow/],
+    ['trailing bytes', Buffer.concat([validPayload, validPayload]), /more bytes follow/],
     ['a negative length', bytesOf('01'), /a length is negative/],
     ['an array with 2^40 items', bytesOf('00 80 80 80 80 80 80 01'), /more items than bytes/],
     ['an unknown union branch', bytesOf('00 00 08'), /has the index 4, but the last index is 1/],
-  ])('fails at once for %s', (_name, bytes, message) => {
+  ])('fails immediately for %s', (_name, bytes, message) => {
     expect(() => codec.decode(bytes)).toThrow(message)
   })
 
-  it('throws only payload errors for random bytes', () => {
+  it('throws only `PayloadError` for random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
@@ -160,9 +160,13 @@ describe('invalid payloads', () => {
     )
   })
 
-  it('limits the depth', () => {
-    const list = codecFor({ type: 'record', name: 'L', fields: [{ name: 'next', type: ['null', 'L'] }] })
-    expect(() => list.decode(Buffer.alloc(100_000, 2))).toThrow(/more than 500 levels/)
+  it('fails if records are nested more than 500 levels deep', () => {
+    const linkedListCodec = codecFor({
+      type: 'record',
+      name: 'L',
+      fields: [{ name: 'next', type: ['null', 'L'] }],
+    })
+    expect(() => linkedListCodec.decode(Buffer.alloc(100_000, 2))).toThrow(/more than 500 levels/)
   })
 })
 
@@ -181,17 +185,20 @@ describe('invalid JSON text', () => {
     ['{"f0":1,"f1":[],"f2":null,"g":2}', '2', /R has no field g/],
     ['{"f0":1,"f1":[]}', '{"f0":1,"f1":[]}', /R needs the field f2/],
     ['{"f0":1,}', '}', /key in double quotes/],
-  ])('%s: the error includes the location', (text, part, message) => {
+  ])('%s: the error includes the location', (text, invalidPart, message) => {
     expect(() => codec.encode(text)).toThrow(
       expect.objectContaining({
         message: expect.stringMatching(message),
-        range: { start: text.lastIndexOf(part), end: text.lastIndexOf(part) + part.length },
+        range: {
+          start: text.lastIndexOf(invalidPart),
+          end: text.lastIndexOf(invalidPart) + invalidPart.length,
+        },
       }),
     )
   })
 })
 
-it('accepts the JSON encoding of Avro for unions, and adds defaults with all digits', () => {
+it('accepts the JSON encoding of Avro for unions, and uses the default of a `long` field without losing precision', () => {
   const text = `{"type":"record","name":"R","fields":[
     {"name":"a","type":["null","string"],"default":null},
     {"name":"b","type":"long","default":9007199254740993}]}`
@@ -221,7 +228,7 @@ describe('reading one field', () => {
     ],
   })
   const payload = codec.encode('{"id":1,"next":{"id":2,"next":null,"tags":{}},"tags":{"a":"x","b":"y"}}')
-  const read = (...path: readonly string[]) => codec.compileField?.(path)
+  const compileFieldReader = (...path: readonly string[]) => codec.compileField?.(path)
 
   it.each([
     [['id'], '1'],
@@ -232,39 +239,45 @@ describe('reading one field', () => {
     [['tags', 'c'], null],
     [['tags'], '{"a":"x","b":"y"}'],
   ])('returns the JSON text at %j', (path, text) => {
-    expect(read(...path)?.(payload)).toBe(text)
+    expect(compileFieldReader(...path)?.(payload)).toBe(text)
   })
 
   it('fails for payloads that cannot be decoded, even if the error is after the field', () => {
     for (let length = 0; length < payload.length; length += 1)
-      expect(() => read('id')?.(payload.subarray(0, length))).toThrow(/^The payload ends before/)
-    expect(() => read('id')?.(Buffer.concat([payload, payload]))).toThrow(/more bytes follow/)
-    expect(() => read('none')?.(Buffer.alloc(100_000, 2))).toThrow(/more than 500 levels/)
+      expect(() => compileFieldReader('id')?.(payload.subarray(0, length))).toThrow(
+        /^The payload is too short/,
+      )
+    expect(() => compileFieldReader('id')?.(Buffer.concat([payload, payload]))).toThrow(/more bytes follow/)
+    expect(() => compileFieldReader('none')?.(Buffer.alloc(100_000, 2))).toThrow(/more than 500 levels/)
   })
 })
 
-describe('decoding with another schema', () => {
-  const field = (name: string, type: unknown, more: object = {}) => ({ name, type, ...more })
+describe('decoding with a reader schema that differs from the writer schema', () => {
+  const field = (name: string, type: unknown, extraProperties: object = {}) => ({
+    name,
+    type,
+    ...extraProperties,
+  })
   const recordOf = (...fields: readonly unknown[]) => ({ type: 'record', name: 'R', fields })
   const decodeAs = (writer: unknown, reader: unknown, text: string) => {
-    const [written, read] = [writer, reader].map((schema) => ({
+    const [writerSchema, readerSchema] = [writer, reader].map((schema) => ({
       text: JSON.stringify(schema),
       references: [],
     }))
-    if (written === undefined || read === undefined) throw new TypeError('two schemas')
-    return openAvroCodec(written, read).decode(openAvroCodec(written).encode(text))
+    if (writerSchema === undefined || readerSchema === undefined) throw new TypeError('expected two schemas')
+    return openAvroCodec(writerSchema, readerSchema).decode(openAvroCodec(writerSchema).encode(text))
   }
 
   it.each<readonly [string, unknown, unknown, string, string]>([
     [
-      'removes a field',
+      'skips a field that the reader schema does not have',
       recordOf(field('a', 'int'), field('b', 'int')),
       recordOf(field('b', 'int')),
       '{"a":1,"b":2}',
       '{"b":2}',
     ],
     [
-      'adds a default',
+      'uses the default of a field that the writer schema does not have',
       recordOf(field('a', 'int')),
       recordOf(field('a', 'int'), field('b', 'string', { default: 'x' })),
       '{"a":1}',
@@ -277,8 +290,8 @@ describe('decoding with another schema', () => {
       '{"a":1}',
       '{"b":1}',
     ],
-    ['converts numbers', 'int', ['null', 'double'], '5', '5'],
-    ['converts bytes', 'bytes', 'string', '"a"', '"a"'],
+    ['promotes `int` to `double`', 'int', ['null', 'double'], '5', '5'],
+    ['promotes `bytes` to `string`', 'bytes', 'string', '"a"', '"a"'],
     [
       'uses the default of an enum',
       { type: 'enum', name: 'E', symbols: ['A', 'B'] },
@@ -290,7 +303,7 @@ describe('decoding with another schema', () => {
     expect(decodeAs(writer, reader, text)).toBe(expected)
   })
 
-  it('names the field that has no default', () => {
+  it('fails with the field name if a new field has no default', () => {
     const writer = recordOf(field('a', 'int'))
     const reader = recordOf(field('a', 'int'), field('b', 'int'))
     expect(() => decodeAs(writer, reader, '{"a":1}')).toThrow(
@@ -300,6 +313,8 @@ describe('decoding with another schema', () => {
 
   it('fails on an incompatible union branch only if the payload uses it', () => {
     expect(decodeAs(['null', 'string'], 'null', 'null')).toBe('null')
-    expect(() => decodeAs(['null', 'string'], 'null', '"a"')).toThrow(/type string, which null cannot read/)
+    expect(() => decodeAs(['null', 'string'], 'null', '"a"')).toThrow(
+      /type string, which cannot be read as null/,
+    )
   })
 })

@@ -14,19 +14,22 @@ import { type NamedTypes, parseAvroType } from './parse-avro.ts'
 
 type AvroText = Pick<SchemaText, 'text' | 'references'>
 
-/** `reader` is the reader schema. It defaults to the writer schema, `schema`. @throws InvalidSchemaError. */
+/**
+ * Creates a codec for the writer schema `schema`. Payloads are decoded with the reader schema `reader`, which defaults
+ * to the writer schema. @throws InvalidSchemaError.
+ */
 export function openAvroCodec(schema: AvroText, reader: AvroText = schema): SchemaCodec {
   const type = parseAvroSchema(schema)
-  const read = compileReader(type, reader === schema ? type : parseAvroSchema(reader))
+  const readValue = compileReader(type, reader === schema ? type : parseAvroSchema(reader))
   const compileFieldReader = (path: readonly string[]) => {
     const readField = compileField(type, path)
     return (bytes: Buffer) => readPayload(readField, bytes)
   }
   return {
-    decode: (bytes) => readPayload(read, bytes),
+    decode: (bytes) => readPayload(readValue, bytes),
     encode: (text) => encodeAvro(type, parseJsonNode(text)),
     describeText: () => avroTextSchema(type),
-    names: () => (reader === schema ? avroNames(type) : null), // a reader schema can add defaults
+    names: () => (reader === schema ? avroNames(type) : null), // with a reader schema, the names are unknown because its default values can add any text
     messages: [],
     ...(reader === schema ? { compileField: compileFieldReader } : {}),
   }
@@ -36,20 +39,20 @@ export function openAvroCodec(schema: AvroText, reader: AvroText = schema): Sche
 export function parseAvroSchema({ text, references }: AvroText): AvroType {
   const namedTypes: NamedTypes = new Map()
   for (const reference of references) parseAvroType(parseExactJson(reference.text), namedTypes)
-  // The name of a primitive type is valid without quotes.
+  // A schema that consists of a primitive type name may omit the quotes, so add them to get valid JSON.
   const json = /^[a-z]+$/.test(text.trim()) ? JSON.stringify(text.trim()) : text
   return parseAvroType(parseExactJson(json), namedTypes)
 }
 
 /** Reads a whole payload. @throws PayloadError. */
-function readPayload<Result>(read: (cursor: AvroCursor) => Result, bytes: Buffer): Result {
+function readPayload<Result>(readValue: (cursor: AvroCursor) => Result, bytes: Buffer): Result {
   const cursor = new AvroCursor(bytes, 0, bytes.length)
   let result: Result
   try {
-    result = read(cursor)
+    result = readValue(cursor)
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
-    throw new PayloadError('The payload ends before all fields of the schema.')
+    throw new PayloadError('The payload is too short: it does not contain all fields of the schema.')
   }
   const remainingBytes = bytes.length - cursor.position
   if (remainingBytes === 0) return result

@@ -5,7 +5,10 @@ import { PayloadError } from '../payload-error.ts'
 /** Maximum nesting depth of records. */
 const MAX_RECORD_DEPTH = 500
 
-/** Maximum number of zero-length items, such as nulls. Other items have at least one byte. */
+/**
+ * Maximum number of array items that use no bytes, such as nulls. The payload size already limits the number of all
+ * other items.
+ */
 const MAX_EMPTY_ITEMS = 10_000
 
 /**
@@ -36,8 +39,8 @@ export class AvroCursor extends RecordCursor {
     return this.bytes[this.skip(1)] !== 0
   }
 
-  /** Skips a length-prefixed value, and returns the position of its first byte. */
-  readLength(): number {
+  /** Skips a length-prefixed value, and returns the position of the first byte after the length prefix. */
+  skipLengthPrefixed(): number {
     const length = this.readVarlong()
     if (length < 0) throw new PayloadError('The payload does not match the schema: a length is negative.')
     return this.skip(Number(length))
@@ -52,23 +55,23 @@ export class AvroCursor extends RecordCursor {
     )
   }
 
-  /** Reads the number of items in the next block of an array or map. Returns 0 at the end. */
+  /** Reads the number of items in the next block of an array or map. Returns 0 at the end of the array or map. */
   readBlockCount(): number {
     const count = Number(this.readVarlong())
-    if (count < 0) this.readVarlong() // the size of the block in bytes
+    if (count < 0) this.readVarlong() // a negative count is followed by the size of the block in bytes
     this.#itemCount += Math.abs(count)
     if (this.#itemCount > this.limit + MAX_EMPTY_ITEMS)
       throw new PayloadError('The payload does not match the schema: an array has more items than bytes.')
     return Math.abs(count)
   }
 
-  enter(): void {
+  enterRecord(): void {
     this.#depth += 1
     if (this.#depth > MAX_RECORD_DEPTH)
       throw new PayloadError(`The payload has more than ${MAX_RECORD_DEPTH} levels of nested records.`)
   }
 
-  leave(): void {
+  leaveRecord(): void {
     this.#depth -= 1
   }
 }

@@ -1,14 +1,15 @@
 import { type AvroType, nameOfType } from './avro-type.ts'
 
 /**
- * Returns the names that the decoded text can contain: field names, enum symbols, and the type names in union wrappers.
+ * Returns the names that can appear in the JSON text of a decoded value: field names, enum symbols, and the type names
+ * that wrap union values, as in `{"int": 1}`.
  */
 export function avroNames(type: AvroType): readonly string[] {
   const names = new Set<string>()
-  const visited = new Set<AvroType>()
+  const visitedTypes = new Set<AvroType>()
   const visit = (currentType: AvroType) => {
-    if (visited.has(currentType)) return
-    visited.add(currentType)
+    if (visitedTypes.has(currentType)) return
+    visitedTypes.add(currentType)
     names.add(nameOfType(currentType))
     if (currentType.kind === 'union') currentType.branches.forEach(visit)
     else if (currentType.kind === 'array') visit(currentType.items)

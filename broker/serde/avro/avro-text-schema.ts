@@ -15,11 +15,11 @@ import { hasWrappers } from './union-text.ts'
 /** Converts an Avro type to a JSON schema that describes its decoded values. */
 export function avroTextSchema(type: AvroType): TextSchema {
   const definitions: Record<string, TextSchema> = {}
-  const schema = describe(type, definitions)
+  const schema = describeType(type, definitions)
   return { ...schema, definitions }
 }
 
-function describe(type: AvroType, definitions: Record<string, TextSchema>): TextSchema {
+function describeType(type: AvroType, definitions: Record<string, TextSchema>): TextSchema {
   switch (type.kind) {
     case 'null':
     case 'boolean':
@@ -42,13 +42,13 @@ function describe(type: AvroType, definitions: Record<string, TextSchema>): Text
     case 'enum':
       return { enum: type.symbols, description: `enum ${type.fullName}` }
     case 'array':
-      return { type: 'array', items: describe(type.items, definitions) }
+      return { type: 'array', items: describeType(type.items, definitions) }
     case 'map':
-      return { type: 'object', additionalProperties: describe(type.values, definitions) }
+      return { type: 'object', additionalProperties: describeType(type.values, definitions) }
     case 'union':
       return {
         anyOf: type.branches.map((branch) => {
-          const schema = describe(branch, definitions)
+          const schema = describeType(branch, definitions)
           if (branch.kind === 'null' || !hasWrappers(type)) return schema
           const name = nameOfType(branch)
           return { type: 'object', properties: { [name]: schema }, required: [name] }
@@ -68,7 +68,7 @@ function describeRecord({ fields }: RecordType, definitions: Record<string, Text
     type: 'object',
     properties: Object.fromEntries(
       fields.map((field) => {
-        const schema = describe(field.type, definitions)
+        const schema = describeType(field.type, definitions)
         const description = [field.doc, schema.description].filter((text) => text !== undefined).join(' ')
         return [
           field.name,
@@ -83,13 +83,13 @@ function describeRecord({ fields }: RecordType, definitions: Record<string, Text
 
 function describeDefault(field: RecordField): Pick<TextSchema, 'default'> {
   if (field.defaultValue === undefined) return {}
-  return { default: JSON.parse(defaultText(field)) as JsonValue } // the text is JSON
+  return { default: JSON.parse(defaultText(field)) as JsonValue } // `defaultText` always returns valid JSON
 }
 
 const EXAMPLE_UUID = '00000000-0000-4000-8000-000000000000'
-const EXAMPLE_SECONDS = 1_767_225_600
+const EXAMPLE_EPOCH_SECONDS = 1_767_225_600
 
-const TIME_NAMES = {
+const TIME_DESCRIPTIONS = {
   date: 'date',
   time: 'time of day',
   timestamp: 'timestamp',
@@ -104,12 +104,13 @@ const TIME_FORMATS = {
 } as const
 
 function describeTime(time: TimeType): TextSchema {
-  const value = time.kind === 'date' ? EXAMPLE_SECONDS / 86_400 : time.kind === 'time' ? 0 : EXAMPLE_SECONDS
+  const value =
+    time.kind === 'date' ? EXAMPLE_EPOCH_SECONDS / 86_400 : time.kind === 'time' ? 0 : EXAMPLE_EPOCH_SECONDS
   const example = formatTime(value * (time.kind === 'date' ? 1 : 10 ** time.digits), time)
   return {
     type: ['string', 'integer'],
     format: TIME_FORMATS[time.kind],
-    description: TIME_NAMES[time.kind],
+    description: TIME_DESCRIPTIONS[time.kind],
     examples: [example],
   }
 }

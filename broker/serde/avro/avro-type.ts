@@ -1,4 +1,7 @@
-/** The types of an Avro schema, with resolved names. Recursive schemas are cyclic objects. */
+/**
+ * The type model of a parsed Avro schema. References to named types are resolved, so a recursive schema is a cyclic
+ * object graph.
+ */
 import type { JsonValue } from '../exact-json.ts'
 import type { DecimalType } from './decimal.ts'
 import type { TimeType } from './logical-time.ts'
@@ -38,7 +41,7 @@ interface NamedType {
   /** The name without its namespace. */
   readonly name: string
   readonly fullName: string
-  /** Full names. */
+  /** Alternative names of the type, including their namespace. */
   readonly aliases: readonly string[]
 }
 
@@ -51,7 +54,7 @@ export interface FixedType extends NamedType {
 export interface EnumType extends NamedType {
   readonly kind: 'enum'
   readonly symbols: readonly string[]
-  /** Replaces unknown symbols. Null if the enum has no default. */
+  /** The symbol that a reader uses in place of an unknown symbol. Null if the enum has no default. */
   readonly defaultSymbol: string | null
 }
 
@@ -59,14 +62,17 @@ export interface RecordField {
   readonly name: string
   readonly aliases: readonly string[]
   readonly type: AvroType
-  /** Undefined if the field has no default. Null is a possible default. */
+  /** Undefined if the field has no default. `null` is a valid default value. */
   readonly defaultValue: JsonValue | undefined
   readonly doc?: string
 }
 
 export interface RecordType extends NamedType {
   readonly kind: 'record'
-  /** Filled after the object is created, because fields can refer to their record. */
+  /**
+   * The parser adds the fields after it has created the record type, because a field can refer to the record type
+   * itself.
+   */
   readonly fields: readonly RecordField[]
 }
 

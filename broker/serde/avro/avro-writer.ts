@@ -9,7 +9,7 @@ export class AvroWriter {
   #length = 0
 
   /** The bytes written so far. */
-  get written(): Buffer {
+  get writtenBytes(): Buffer {
     return this.#bytes.subarray(0, this.#length)
   }
 
@@ -43,14 +43,14 @@ export class AvroWriter {
     this.writeFixed(value)
   }
 
-  /** Returns the position of the new bytes. */
+  /** Reserves space at the end, and grows the buffer if necessary. Returns the start position of the reserved space. */
   #reserve(sizeBytes: number): number {
     const start = this.#length
     this.#length += sizeBytes
     if (this.#length > this.#bytes.length) {
-      const larger = Buffer.allocUnsafe(Math.max(this.#length, this.#bytes.length * 2))
-      this.#bytes.copy(larger, 0, 0, start)
-      this.#bytes = larger
+      const largerBuffer = Buffer.allocUnsafe(Math.max(this.#length, this.#bytes.length * 2))
+      this.#bytes.copy(largerBuffer, 0, 0, start)
+      this.#bytes = largerBuffer
     }
     return start
   }

@@ -1,59 +1,68 @@
-/** Checks default values, which are JSON. Bytes are strings with one character per byte. */
+/**
+ * Validates the default values in an Avro schema. Defaults are JSON values, in which bytes are written as a string with
+ * one character per byte.
+ */
 import { isExactNumber, type JsonValue } from '../exact-json.ts'
 import type { AvroType } from './avro-type.ts'
 
 const MAX_INT = 2_147_483_647
 
 /**
- * Returns null if the default is valid. Otherwise, returns the end of an error message that starts with "The
- * default". The default of a union can have the type of any branch.
+ * Returns null if the default is valid. Otherwise, returns a description of the problem, which the caller appends to
+ * the words "The default". The default of a union can have the type of any branch.
  */
 export function findDefaultProblem(type: AvroType, value: JsonValue): string | null {
-  const problem = (expected: string) => `is ${textOf(value)}, but the type is ${expected}`
+  const describeMismatch = (expected: string) => `is ${formatValue(value)}, but the type is ${expected}`
   switch (type.kind) {
     case 'null':
-      return value === null ? null : problem('null')
+      return value === null ? null : describeMismatch('null')
     case 'boolean':
-      return typeof value === 'boolean' ? null : problem('boolean')
+      return typeof value === 'boolean' ? null : describeMismatch('boolean')
     case 'int':
-      return Number.isInteger(value) && Math.abs(Number(value)) <= MAX_INT + 1 ? null : problem('int')
+      return Number.isInteger(value) && Math.abs(Number(value)) <= MAX_INT + 1
+        ? null
+        : describeMismatch('int')
     case 'long':
-      return Number.isInteger(value) || isExactNumber(value) ? null : problem('long')
+      return Number.isInteger(value) || isExactNumber(value) ? null : describeMismatch('long')
     case 'float':
     case 'double':
-      return isNumber(value) ? null : problem(type.kind)
+      return isNumber(value) ? null : describeMismatch(type.kind)
     case 'bytes':
     case 'string':
-      return typeof value === 'string' && !isExactNumber(value) ? null : problem(type.kind)
+      return typeof value === 'string' && !isExactNumber(value) ? null : describeMismatch(type.kind)
     case 'fixed':
       return typeof value === 'string' && value.length === type.sizeBytes
         ? null
-        : problem(`${type.fullName} with ${type.sizeBytes} bytes`)
+        : describeMismatch(`${type.fullName} with ${type.sizeBytes} bytes`)
     case 'enum':
       return typeof value === 'string' && type.symbols.includes(value)
         ? null
-        : problem(`enum ${type.fullName}`)
+        : describeMismatch(`enum ${type.fullName}`)
     case 'union':
       return type.branches.some((branch) => findDefaultProblem(branch, value) === null)
         ? null
-        : problem('a union without this type')
+        : describeMismatch('a union that has no matching branch')
     case 'array':
-      if (!Array.isArray(value)) return problem('array')
-      return value.map((item) => findDefaultProblem(type.items, item)).find((found) => found !== null) ?? null
+      if (!Array.isArray(value)) return describeMismatch('array')
+      return (
+        value
+          .map((item) => findDefaultProblem(type.items, item))
+          .find((nestedProblem) => nestedProblem !== null) ?? null
+      )
     case 'map':
-      if (!isObject(value)) return problem('map')
+      if (!isObject(value)) return describeMismatch('map')
       return (
         Object.values(value)
           .map((item) => findDefaultProblem(type.values, item))
-          .find((found) => found !== null) ?? null
+          .find((nestedProblem) => nestedProblem !== null) ?? null
       )
     case 'record':
-      if (!isObject(value)) return problem(`record ${type.fullName}`)
+      if (!isObject(value)) return describeMismatch(`record ${type.fullName}`)
       for (const field of type.fields) {
         const item = value[field.name] ?? field.defaultValue
         if (item === undefined) return `has no value for the field ${field.name}`
-        const found = findDefaultProblem(field.type, item)
-        if (found !== null) return found
+        const nestedProblem = findDefaultProblem(field.type, item)
+        if (nestedProblem !== null) return nestedProblem
       }
       return null
   }
@@ -72,6 +81,6 @@ function isObject(value: JsonValue): value is { readonly [key: string]: JsonValu
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function textOf(value: JsonValue): string {
+function formatValue(value: JsonValue): string {
   return typeof value === 'string' && isExactNumber(value) ? value.slice(1) : JSON.stringify(value)
 }

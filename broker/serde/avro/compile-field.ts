@@ -1,7 +1,7 @@
 /**
- * Compiles a path, such as `['customer', 'name']`, to a function that reads only this value of a payload. The other
- * values are skipped without converting them to text, which is much faster. They are still checked: the function
- * accepts exactly the payloads that the full decoder accepts.
+ * Compiles a function that reads a single value from a payload. A path such as `['customer', 'name']` selects the
+ * value. The function skips all other values, which is much faster than converting them to text. Skipped values are
+ * still validated: the function accepts exactly the payloads that the full decoder accepts.
  */
 import type { AvroCursor } from './avro-cursor.ts'
 import {
@@ -17,12 +17,15 @@ import {
   type UnionType,
 } from './avro-type.ts'
 import { compileReader } from './compile-reader.ts'
-import { wrapperOf } from './union-text.ts'
+import { wrapperPrefixOf } from './union-text.ts'
 
 /** Consumes a whole value. Returns the JSON text at the path, or null if the value does not have this path. */
 export type AvroFieldReader = (cursor: AvroCursor) => string | null
 
-/** The path contains the keys and indexes of the decoded text. */
+/**
+ * Compiles a reader for the value at `path`. The path consists of the object keys and array indexes in the payload's
+ * decoded JSON.
+ */
 export function compileField(type: AvroType, path: readonly string[]): AvroFieldReader {
   return new FieldCompiler().compile(type, path)
 }
@@ -32,7 +35,7 @@ type Path = readonly string[] | null
 
 class FieldCompiler {
   /** Caches the skip function of each record type, because records can be recursive. */
-  readonly #skippedRecords = new Map<RecordType, AvroFieldReader>()
+  readonly #recordSkippers = new Map<RecordType, AvroFieldReader>()
 
   compile(type: AvroType, path: Path): AvroFieldReader {
     if (path?.length === 0) return compileReader(type)
@@ -51,68 +54,72 @@ class FieldCompiler {
   }
 
   #compileUnion(union: UnionType, path: Path): AvroFieldReader {
-    const branches = union.branches.map((branch) =>
-      this.compile(branch, wrapperOf(union, branch) === null ? path : pathIn(path, nameOfType(branch))),
+    const branchReaders = union.branches.map((branch) =>
+      this.compile(
+        branch,
+        wrapperPrefixOf(union, branch) === null ? path : remainingPath(path, nameOfType(branch)),
+      ),
     )
     return (cursor) => {
-      const read = branches[cursor.readIndex(branches.length)] as AvroFieldReader // the index was checked
-      return read(cursor)
+      const readValue = branchReaders[cursor.readIndex(branchReaders.length)] as AvroFieldReader // `readIndex` checks the bounds
+      return readValue(cursor)
     }
   }
 
   #compileRecord(record: RecordType, path: Path): AvroFieldReader {
-    const cachedSkipper = path === null ? this.#skippedRecords.get(record) : undefined
+    const cachedSkipper = path === null ? this.#recordSkippers.get(record) : undefined
     if (cachedSkipper !== undefined) return cachedSkipper
-    const fields: AvroFieldReader[] = []
-    const read: AvroFieldReader = (cursor) => {
-      cursor.enter()
-      let found: string | null = null
-      for (const field of fields) found = field(cursor) ?? found // only one field has the path
-      cursor.leave()
-      return found
+    const fieldReaders: AvroFieldReader[] = []
+    const readValue: AvroFieldReader = (cursor) => {
+      cursor.enterRecord()
+      let fieldJson: string | null = null
+      for (const readField of fieldReaders) fieldJson = readField(cursor) ?? fieldJson // at most one field matches the path
+      cursor.leaveRecord()
+      return fieldJson
     }
-    if (path === null) this.#skippedRecords.set(record, read)
-    for (const { name, type } of record.fields) fields.push(this.compile(type, pathIn(path, name)))
-    return read
+    if (path === null) this.#recordSkippers.set(record, readValue)
+    for (const { name, type } of record.fields)
+      fieldReaders.push(this.compile(type, remainingPath(path, name)))
+    return readValue
   }
 
   #compileArray({ items }: ArrayType, path: Path): AvroFieldReader {
     const [name = '', ...rest] = path ?? []
     const itemIndex = /^(?:0|[1-9]\d*)$/.test(name) ? Number(name) : -1
     const skip = this.compile(items, null)
-    const read = itemIndex < 0 ? skip : this.compile(items, rest)
+    const readValue = itemIndex < 0 ? skip : this.compile(items, rest)
     return (cursor) => {
-      let found: string | null = null
+      let fieldJson: string | null = null
       let index = 0
       for (let count = cursor.readBlockCount(); count > 0; count = cursor.readBlockCount())
         for (const end = index + count; index < end; index += 1)
-          if (index === itemIndex) found = read(cursor)
+          if (index === itemIndex) fieldJson = readValue(cursor)
           else skip(cursor)
-      return found
+      return fieldJson
     }
   }
 
-  /** If a key is repeated, its last value is used, as in `JSON.parse`. */
+  /** If the map contains a key more than once, the reader returns the last value, as in `JSON.parse`. */
   #compileMap({ values }: MapType, path: Path): AvroFieldReader {
     const [name = null, ...rest] = path ?? []
     const skip = this.compile(values, null)
-    const read = name === null ? skip : this.compile(values, rest)
+    const readValue = name === null ? skip : this.compile(values, rest)
     return (cursor) => {
-      let found: string | null = null
+      let fieldJson: string | null = null
       for (let count = cursor.readBlockCount(); count > 0; count = cursor.readBlockCount())
         for (let index = 0; index < count; index += 1) {
-          const start = cursor.readLength()
+          const start = cursor.skipLengthPrefixed()
           if (name !== null && cursor.bytes.toString('utf8', start, cursor.position) === name)
-            found = read(cursor)
+            fieldJson = readValue(cursor)
           else skip(cursor)
         }
-      return found
+      return fieldJson
     }
   }
 }
 
 /** Returns the rest of the path if its first step is `name`, and null otherwise. */
-function pathIn(path: Path, name: string): Path {
+function remainingPath(path: Path, name: string): Path {
   return path !== null && path[0] === name ? path.slice(1) : null
 }
 
@@ -133,8 +140,8 @@ function skipBytes(count: number): AvroFieldReader {
   }
 }
 
-const skipText: AvroFieldReader = (cursor) => {
-  cursor.readLength()
+const skipLengthPrefixed: AvroFieldReader = (cursor) => {
+  cursor.skipLengthPrefixed()
   return null
 }
 
@@ -151,6 +158,6 @@ const PRIMITIVE_SKIPPERS: Readonly<Record<Primitive, AvroFieldReader>> = {
   },
   float: skipBytes(4),
   double: skipBytes(8),
-  bytes: skipText,
-  string: skipText,
+  bytes: skipLengthPrefixed,
+  string: skipLengthPrefixed,
 }

@@ -1,6 +1,6 @@
 /**
- * Compiles an Avro schema to a function that converts payloads to JSON text. Numbers keep all digits, and map entries
- * keep their order. An optional reader schema is applied as described under "Schema Resolution" in the Avro
+ * Compiles an Avro schema to a function that converts payloads to JSON text. Numbers do not lose precision, and map
+ * entries keep their order. An optional reader schema is applied as described under "Schema Resolution" in the Avro
  * specification.
  */
 
@@ -19,12 +19,15 @@ import {
 } from './avro-type.ts'
 import { encodeDefault } from './encode-avro.ts'
 import { bytesJson, floatJson, integerJson } from './scalar-text.ts'
-import { wrapperOf } from './union-text.ts'
+import { wrapperPrefixOf } from './union-text.ts'
 
-/** Reads one value and returns its JSON text. @throws PayloadError; KafkaError for an incomplete payload. */
+/**
+ * Reads one value and returns its JSON text. @throws PayloadError if the payload is invalid, or KafkaError if it is
+ * truncated.
+ */
 export type AvroReader = (cursor: AvroCursor) => string
 
-/** `reader` is the reader schema. It defaults to the writer schema. */
+/** Compiles a decoder for payloads of the `writer` schema. The `reader` schema defaults to the writer schema. */
 export function compileReader(writer: AvroType, reader: AvroType = writer): AvroReader {
   return new Compiler().compile(writer, reader)
 }
@@ -33,74 +36,75 @@ const NUMERIC_PROMOTION_ORDER = ['int', 'long', 'float', 'double']
 
 class Compiler {
   /** Caches the read function for each pair of writer and reader types, because records can be recursive. */
-  readonly #records = new Map<RecordType, Map<RecordType, AvroReader>>()
+  readonly #recordReaders = new Map<RecordType, Map<RecordType, AvroReader>>()
 
   compile(writer: AvroType, reader: AvroType): AvroReader {
     if (writer.kind === 'union') {
       const branches = writer.branches.map((branch) => this.compile(branch, reader))
       return (cursor) => {
-        const read = branches[cursor.readIndex(branches.length)] as AvroReader // the index was checked
-        return read(cursor)
+        const readValue = branches[cursor.readIndex(branches.length)] as AvroReader // `readIndex` checks the bounds
+        return readValue(cursor)
       }
     }
     if (reader.kind === 'union') return this.#compileForUnion(writer, reader)
-    if (!canRead(reader, writer)) return mismatch(writer, reader)
+    if (!canRead(reader, writer)) return mismatchReader(writer, reader)
     switch (writer.kind) {
       case 'record':
-        return reader.kind === 'record' ? this.#compileRecord(writer, reader) : mismatch(writer, reader)
+        return reader.kind === 'record' ? this.#compileRecord(writer, reader) : mismatchReader(writer, reader)
       case 'array':
-        return readItems(this.compile(writer.items, reader.kind === 'array' ? reader.items : writer.items))
+        return arrayReader(this.compile(writer.items, reader.kind === 'array' ? reader.items : writer.items))
       case 'map':
-        return readEntries(this.compile(writer.values, reader.kind === 'map' ? reader.values : writer.values))
+        return mapReader(this.compile(writer.values, reader.kind === 'map' ? reader.values : writer.values))
       case 'enum':
-        return readSymbol(writer, reader.kind === 'enum' ? reader : writer)
+        return enumReader(writer, reader.kind === 'enum' ? reader : writer)
       default:
-        return readScalar(writer, reader as PrimitiveType | FixedType) // `canRead` allows only these types
+        return scalarReader(writer, reader as PrimitiveType | FixedType) // `canRead` allows only these types
     }
   }
 
   #compileForUnion(writer: AvroType, reader: UnionType): AvroReader {
     // Types in different namespaces can have the same short name, so prefer an exact match.
     const branch =
-      reader.branches.find((one) => one === writer) ??
-      reader.branches.find((one) => one.kind === writer.kind && canRead(one, writer)) ??
-      reader.branches.find((one) => canRead(one, writer))
-    if (branch === undefined) return mismatch(writer, reader)
-    const read = this.compile(writer, branch)
-    const wrapper = wrapperOf(reader, branch)
-    return wrapper === null ? read : (cursor) => `${wrapper}${read(cursor)}}`
+      reader.branches.find((candidate) => candidate === writer) ??
+      reader.branches.find((candidate) => candidate.kind === writer.kind && canRead(candidate, writer)) ??
+      reader.branches.find((candidate) => canRead(candidate, writer))
+    if (branch === undefined) return mismatchReader(writer, reader)
+    const readValue = this.compile(writer, branch)
+    const wrapperPrefix = wrapperPrefixOf(reader, branch)
+    return wrapperPrefix === null ? readValue : (cursor) => `${wrapperPrefix}${readValue(cursor)}}`
   }
 
   #compileRecord(writer: RecordType, reader: RecordType): AvroReader {
-    const byReader = this.#records.get(writer) ?? new Map<RecordType, AvroReader>()
-    this.#records.set(writer, byReader)
-    const cachedReader = byReader.get(reader)
+    const cacheByReaderType = this.#recordReaders.get(writer) ?? new Map<RecordType, AvroReader>()
+    this.#recordReaders.set(writer, cacheByReaderType)
+    const cachedReader = cacheByReaderType.get(reader)
     if (cachedReader !== undefined) return cachedReader
-    const fields: { readonly prefix: string | null; readonly read: AvroReader }[] = []
-    const read: AvroReader = (cursor) => {
-      cursor.enter()
+    const fields: { readonly prefix: string | null; readonly readValue: AvroReader }[] = []
+    const readValue: AvroReader = (cursor) => {
+      cursor.enterRecord()
       let text = '{'
       for (const field of fields) {
-        const value = field.read(cursor)
+        const value = field.readValue(cursor)
         if (field.prefix !== null) text += (text === '{' ? '' : ',') + field.prefix + value
       }
-      cursor.leave()
+      cursor.leaveRecord()
       return `${text}}`
     }
-    byReader.set(reader, read)
-    const missing = new Set(reader.fields)
+    cacheByReaderType.set(reader, readValue)
+    const fieldsMissingInWriter = new Set(reader.fields)
     for (const { name, type } of writer.fields) {
-      const target = findReaderField(reader, name)
-      if (target !== undefined) missing.delete(target)
-      const prefix = target === undefined ? null : prefixOf(target)
-      fields.push({ prefix, read: this.compile(type, target?.type ?? type) })
+      const readerField = findReaderField(reader, name)
+      if (readerField !== undefined) fieldsMissingInWriter.delete(readerField)
+      const prefix = readerField === undefined ? null : jsonKeyPrefix(readerField)
+      fields.push({ prefix, readValue: this.compile(type, readerField?.type ?? type) })
     }
-    for (const field of missing) fields.push({ prefix: prefixOf(field), read: readDefault(field) })
-    return read
+    for (const field of fieldsMissingInWriter)
+      fields.push({ prefix: jsonKeyPrefix(field), readValue: defaultValueReader(field) })
+    return readValue
   }
 }
 
-function prefixOf({ name }: RecordField): string {
+function jsonKeyPrefix({ name }: RecordField): string {
   return `${JSON.stringify(name)}:`
 }
 
@@ -108,8 +112,8 @@ function findReaderField({ fields }: RecordType, name: string): RecordField | un
   return fields.find((field) => field.name === name) ?? fields.find(({ aliases }) => aliases.includes(name))
 }
 
-/** The field is not in the payload, so the text contains its default. */
-function readDefault(field: RecordField): AvroReader {
+/** Returns a reader for a field that the writer schema lacks. It consumes no bytes and returns the field's default. */
+function defaultValueReader(field: RecordField): AvroReader {
   let text: string | null = null
   return () => {
     text ??= defaultText(field)
@@ -124,7 +128,10 @@ export function defaultText({ name, type, defaultValue }: RecordField): string {
   return compileReader(type)(encodeDefault(type, defaultValue))
 }
 
-/** A shallow check: compares kinds, names and sizes, but not fields or items. */
+/**
+ * Returns true if the `reader` type can read values of the `writer` type. Compares only kinds, names and sizes, not
+ * fields or items.
+ */
 function canRead(reader: AvroType, writer: AvroType): boolean {
   if (reader === writer) return true
   if ('fullName' in reader && 'fullName' in writer) {
@@ -136,67 +143,67 @@ function canRead(reader: AvroType, writer: AvroType): boolean {
   if (reader.kind === writer.kind) return true
   const isText = (kind: string) => kind === 'string' || kind === 'bytes'
   if (isText(reader.kind) && isText(writer.kind)) return true
-  const from = NUMERIC_PROMOTION_ORDER.indexOf(writer.kind)
-  return from >= 0 && from < NUMERIC_PROMOTION_ORDER.indexOf(reader.kind)
+  const writerRank = NUMERIC_PROMOTION_ORDER.indexOf(writer.kind)
+  return writerRank >= 0 && writerRank < NUMERIC_PROMOTION_ORDER.indexOf(reader.kind)
 }
 
-function mismatch(writer: AvroType, reader: AvroType): AvroReader {
+function mismatchReader(writer: AvroType, reader: AvroType): AvroReader {
   return () => {
     throw new PayloadError(
-      `The payload has a value of the type ${nameOfType(writer)}, which ${nameOfType(reader)} cannot read.`,
+      `The payload has a value of type ${nameOfType(writer)}, which cannot be read as ${nameOfType(reader)}.`,
     )
   }
 }
 
-function readSymbol(writer: EnumType, reader: EnumType): AvroReader {
-  const texts = writer.symbols.map((symbol) => {
+function enumReader(writer: EnumType, reader: EnumType): AvroReader {
+  const symbolJsonByIndex = writer.symbols.map((symbol) => {
     const readerSymbol = reader.symbols.includes(symbol) ? symbol : reader.defaultSymbol
     return readerSymbol === null ? null : JSON.stringify(readerSymbol)
   })
   return (cursor) => {
-    const index = cursor.readIndex(texts.length)
-    const text = texts[index]
+    const index = cursor.readIndex(symbolJsonByIndex.length)
+    const text = symbolJsonByIndex[index]
     if (typeof text === 'string') return text
     throw new PayloadError(`${reader.fullName} has no symbol ${writer.symbols[index]} and no default.`)
   }
 }
 
-function readItems(read: AvroReader): AvroReader {
+function arrayReader(readValue: AvroReader): AvroReader {
   return (cursor) => {
     let text = '['
     for (let count = cursor.readBlockCount(); count > 0; count = cursor.readBlockCount())
-      for (let index = 0; index < count; index += 1) text += (text === '[' ? '' : ',') + read(cursor)
+      for (let index = 0; index < count; index += 1) text += (text === '[' ? '' : ',') + readValue(cursor)
     return `${text}]`
   }
 }
 
-function readEntries(read: AvroReader): AvroReader {
+function mapReader(readValue: AvroReader): AvroReader {
   return (cursor) => {
     let text = '{'
     for (let count = cursor.readBlockCount(); count > 0; count = cursor.readBlockCount())
       for (let index = 0; index < count; index += 1)
-        text += `${text === '{' ? '' : ','}${readString(cursor)}:${read(cursor)}`
+        text += `${text === '{' ? '' : ','}${readString(cursor)}:${readValue(cursor)}`
     return `${text}}`
   }
 }
 
-/** ASCII characters that need no escaping in a JSON string. */
+/** A lookup table by byte value: 1 for ASCII characters that need no escaping in a JSON string, and 0 otherwise. */
 const UNESCAPED_ASCII = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= 0x20 && byte < 0x80 && byte !== 0x22 && byte !== 0x5c ? 1 : 0,
 )
 
 function readString(cursor: AvroCursor): string {
   const { bytes } = cursor
-  const start = cursor.readLength()
+  const start = cursor.skipLengthPrefixed()
   const end = cursor.position
-  let at = start
-  while (at < end && UNESCAPED_ASCII[bytes[at] as number] === 1) at += 1 // `end` is within the buffer
-  return at === end
+  let position = start
+  while (position < end && UNESCAPED_ASCII[bytes[position] as number] === 1) position += 1 // `end` is within the buffer
+  return position === end
     ? `"${bytes.toString('latin1', start, end)}"`
     : JSON.stringify(bytes.toString('utf8', start, end))
 }
 
-function readScalar(writer: PrimitiveType | FixedType, reader: PrimitiveType | FixedType): AvroReader {
+function scalarReader(writer: PrimitiveType | FixedType, reader: PrimitiveType | FixedType): AvroReader {
   switch (writer.kind) {
     case 'null':
       return () => 'null'
@@ -204,14 +211,14 @@ function readScalar(writer: PrimitiveType | FixedType, reader: PrimitiveType | F
       return (cursor) => String(cursor.readBoolean())
     case 'int':
     case 'long': {
-      const read: (cursor: AvroCursor) => Int64 =
+      const readValue: (cursor: AvroCursor) => Int64 =
         writer.kind === 'int' ? (cursor) => cursor.readInt() : (cursor) => cursor.readLong()
       if (reader.kind === 'float' || reader.kind === 'double')
-        return (cursor) => floatJson(Number(read(cursor)), reader.kind === 'double')
-      const integer = reader as PrimitiveType // `canRead` allows only int and long here
-      return integer.logical === undefined
-        ? (cursor) => String(read(cursor))
-        : (cursor) => integerJson(read(cursor), integer)
+        return (cursor) => floatJson(Number(readValue(cursor)), reader.kind === 'double')
+      const integerType = reader as PrimitiveType // `canRead` allows only int and long here
+      return integerType.logical === undefined
+        ? (cursor) => String(readValue(cursor))
+        : (cursor) => integerJson(readValue(cursor), integerType)
     }
     case 'float':
       return (cursor) => floatJson(cursor.readFloat(), false)
@@ -220,7 +227,8 @@ function readScalar(writer: PrimitiveType | FixedType, reader: PrimitiveType | F
     case 'string':
     case 'bytes':
       if (reader.kind === 'string') return readString
-      return (cursor) => bytesJson(cursor.bytes.subarray(cursor.readLength(), cursor.position), reader)
+      return (cursor) =>
+        bytesJson(cursor.bytes.subarray(cursor.skipLengthPrefixed(), cursor.position), reader)
     case 'fixed':
       return (cursor) => {
         const start = cursor.skip(writer.sizeBytes)

@@ -18,10 +18,13 @@ export function formatDecimal(bytes: Buffer, { scale }: DecimalType): string {
 
 const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
 
-/** Limits the exponent, so that a short text cannot become a very long number. */
+/** Limits the exponent, so that a short input such as `1e999999999` cannot expand to a huge number of digits. */
 const MAX_EXPONENT = 1_000
 
-/** Returns the shortest encoding of a JSON number, or the reason why the value does not fit the type. */
+/**
+ * Encodes the text of a JSON number with as few bytes as possible. Returns an error message if the number does not fit
+ * the decimal type.
+ */
 export function encodeDecimal(text: string, { precision, scale }: DecimalType): Buffer | string {
   const [, sign = '', whole = '', fraction = '', exponentText = '0'] = NUMBER.exec(text) ?? []
   const exponent = Number(exponentText)

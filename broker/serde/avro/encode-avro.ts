@@ -1,6 +1,6 @@
 /**
- * Encodes JSON text as an Avro payload. Accepts the text that `compileReader` returns, and Avro's JSON encoding. A missing
- * field gets its default.
+ * Encodes JSON text as an Avro payload. Accepts both the output of Loupe's Avro decoder and Avro's standard JSON
+ * encoding. A missing field is filled with its default.
  */
 import { type Int64, toInt64 } from '../../base/int64.ts'
 import { isExactNumber, type JsonValue } from '../exact-json.ts'
@@ -19,32 +19,35 @@ import {
 import { AvroWriter } from './avro-writer.ts'
 import { encodeDecimal } from './decimal.ts'
 import { parseTime } from './logical-time.ts'
-import { hasWrappers, shapesOf } from './union-text.ts'
+import { hasWrappers, jsonTypesOf } from './union-text.ts'
 
 const MAX_INT = 2_147_483_647n
 const MAX_LONG = 2n ** 63n - 1n
 
-/** @throws PayloadError with the location of the invalid value. */
+/** Encodes parsed JSON as Avro binary data. @throws PayloadError with the location of an invalid value. */
 export function encodeAvro(type: AvroType, node: JsonNode): Buffer {
   const encoder = new Encoder(true)
   encoder.write(type, node)
-  return encoder.written
+  return encoder.writtenBytes
 }
 
-/** Encodes a default value, and returns a cursor at its start. In default values, logical types have no effect. */
+/**
+ * Encodes a default value, and returns a cursor at its start. Logical types are ignored, because a default is written
+ * as the underlying type.
+ */
 export function encodeDefault(type: AvroType, value: JsonValue): AvroCursor {
   const encoder = new Encoder(false)
-  encoder.write(type, parseJsonNode(exactText(value)))
-  return new AvroCursor(encoder.written, 0, encoder.written.length)
+  encoder.write(type, parseJsonNode(toExactJson(value)))
+  return new AvroCursor(encoder.writtenBytes, 0, encoder.writtenBytes.length)
 }
 
-/** The JSON text of a value in a schema, with all digits of its numbers. */
-function exactText(value: JsonValue): string {
+/** Serializes a value from a schema to JSON without rounding its numbers. */
+function toExactJson(value: JsonValue): string {
   if (typeof value === 'string' && isExactNumber(value)) return value.slice(1)
-  if (Array.isArray(value)) return `[${value.map(exactText).join(',')}]`
+  if (Array.isArray(value)) return `[${value.map(toExactJson).join(',')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   return `{${Object.entries(value)
-    .map(([key, item]) => `${JSON.stringify(key)}:${exactText(item)}`)
+    .map(([key, item]) => `${JSON.stringify(key)}:${toExactJson(item)}`)
     .join(',')}}`
 }
 
@@ -63,10 +66,10 @@ class Encoder extends AvroWriter {
       case 'record':
         return this.#writeRecord(type, node)
       case 'array':
-        if (node.kind !== 'array') return fail(type, node)
+        if (node.kind !== 'array') return throwTypeMismatch(type, node)
         return this.#writeBlock(node.items, (item) => this.write(type.items, item))
       case 'map':
-        if (node.kind !== 'object') return fail(type, node)
+        if (node.kind !== 'object') return throwTypeMismatch(type, node)
         return this.#writeBlock(node.entries, ({ key, value }) => {
           this.writeBytes(Buffer.from(key))
           this.write(type.values, value)
@@ -85,7 +88,7 @@ class Encoder extends AvroWriter {
   }
 
   #writeRecord(type: RecordType, node: JsonNode): void {
-    if (node.kind !== 'object') return fail(type, node)
+    if (node.kind !== 'object') return throwTypeMismatch(type, node)
     const unknownField = node.entries.find(({ key }) => !type.fields.some(({ name }) => name === key))
     if (unknownField !== undefined)
       throw new PayloadError(`${type.fullName} has no field ${unknownField.key}.`, unknownField.value)
@@ -101,39 +104,41 @@ class Encoder extends AvroWriter {
 
   #writeUnion(type: UnionType, node: JsonNode): void {
     const unwrappedBranch = findBranch(type, node)
-    const wrapped = branchOfWrapper(type, node)
+    const wrapperContent = unwrapUnionValue(type, node)
     const isWrapper =
-      wrapped !== undefined &&
+      wrapperContent !== undefined &&
       (hasWrappers(type) || unwrappedBranch === undefined || !mayFitType(unwrappedBranch, node))
-    const branch = isWrapper ? wrapped.branch : unwrappedBranch
-    if (branch === undefined) return fail(type, node)
+    const branch = isWrapper ? wrapperContent.branch : unwrappedBranch
+    if (branch === undefined) return throwTypeMismatch(type, node)
     this.writeLong(type.branches.indexOf(branch))
-    this.write(branch, isWrapper ? wrapped.node : node)
+    this.write(branch, isWrapper ? wrapperContent.node : node)
   }
 
   #writeScalar(type: PrimitiveType | FixedType, node: JsonNode): void {
     switch (type.kind) {
       case 'null':
-        return node.kind === 'null' ? undefined : fail(type, node)
+        return node.kind === 'null' ? undefined : throwTypeMismatch(type, node)
       case 'boolean':
-        return node.kind === 'boolean' ? this.writeBoolean(node.value) : fail(type, node)
+        return node.kind === 'boolean' ? this.writeBoolean(node.value) : throwTypeMismatch(type, node)
       case 'int':
       case 'long':
-        return this.writeLong(integerOf(type, node))
+        return this.writeLong(parseInteger(type, node))
       case 'float':
-        return this.writeFloat(floatOf(type, node))
+        return this.writeFloat(parseFloatingPoint(type, node))
       case 'double':
-        return this.writeDouble(floatOf(type, node))
+        return this.writeDouble(parseFloatingPoint(type, node))
       case 'string':
-        return node.kind === 'string' ? this.writeBytes(Buffer.from(node.value)) : fail(type, node)
+        return node.kind === 'string'
+          ? this.writeBytes(Buffer.from(node.value))
+          : throwTypeMismatch(type, node)
       case 'bytes':
-        return this.writeBytes(this.#bytesOf(type, node))
+        return this.writeBytes(this.#parseBytes(type, node))
       case 'fixed':
-        return this.writeFixed(this.#bytesOf(type, node))
+        return this.writeFixed(this.#parseBytes(type, node))
     }
   }
 
-  #bytesOf(type: PrimitiveType | FixedType, node: JsonNode): Uint8Array {
+  #parseBytes(type: PrimitiveType | FixedType, node: JsonNode): Uint8Array {
     const logical = this.#usesLogicalTypes ? type.logical : undefined
     const sizeBytes = type.kind === 'fixed' ? type.sizeBytes : null
     if (logical?.name === 'decimal' && (node.kind === 'number' || node.kind === 'string')) {
@@ -141,7 +146,7 @@ class Encoder extends AvroWriter {
       if (typeof bytes === 'string') throw new PayloadError(bytes, node)
       return sizeBytes === null ? bytes : padDecimal(bytes, sizeBytes, node)
     }
-    if (node.kind !== 'string') return fail(type, node)
+    if (node.kind !== 'string') return throwTypeMismatch(type, node)
     const bytes =
       (logical?.name === 'uuid' && uuidBytes(node.value)) ||
       (logical?.name === 'duration' && durationBytes(node.value)) ||
@@ -149,7 +154,7 @@ class Encoder extends AvroWriter {
     // oxlint-disable-next-line no-control-regex -- bytes include control characters
     const isValid = logical?.name === 'uuid' || /^[\u0000-\u00ff]*$/.test(node.value)
     if (isValid && (sizeBytes === null || bytes.length === sizeBytes)) return bytes
-    return fail(type, node)
+    return throwTypeMismatch(type, node)
   }
 }
 
@@ -157,8 +162,8 @@ class Encoder extends AvroWriter {
 function padDecimal(bytes: Buffer, sizeBytes: number, node: JsonNode): Buffer {
   if (bytes.length > sizeBytes)
     throw new PayloadError(`The number does not fit into ${sizeBytes} bytes.`, node)
-  const sign = (bytes[0] ?? 0) >= 0x80 ? 0xff : 0
-  return Buffer.concat([Buffer.alloc(sizeBytes - bytes.length, sign), bytes])
+  const signByte = (bytes[0] ?? 0) >= 0x80 ? 0xff : 0
+  return Buffer.concat([Buffer.alloc(sizeBytes - bytes.length, signByte), bytes])
 }
 
 function uuidBytes(text: string): Buffer | null {
@@ -168,9 +173,13 @@ function uuidBytes(text: string): Buffer | null {
 }
 
 function durationBytes(text: string): Buffer | null {
-  const parts = /^P(\d+)M(\d+)DT(\d+(?:\.\d{1,3})?)S$/.exec(text)
-  if (parts === null) return null
-  const values = [Number(parts[1]), Number(parts[2]), Math.round(Number(parts[3]) * 1_000)]
+  const durationMatch = /^P(\d+)M(\d+)DT(\d+(?:\.\d{1,3})?)S$/.exec(text)
+  if (durationMatch === null) return null
+  const values = [
+    Number(durationMatch[1]),
+    Number(durationMatch[2]),
+    Math.round(Number(durationMatch[3]) * 1_000),
+  ]
   if (values.some((value) => value > 0xffff_ffff)) return null
   const bytes = Buffer.alloc(12)
   for (const [index, value] of values.entries()) bytes.writeUInt32LE(value, index * 4)
@@ -183,10 +192,10 @@ function symbolIndex(type: EnumType, node: JsonNode): number {
   throw new PayloadError(`${type.fullName} must be one of ${type.symbols.join(', ')}.`, node)
 }
 
-function integerOf(type: PrimitiveType, node: JsonNode): Int64 {
+function parseInteger(type: PrimitiveType, node: JsonNode): Int64 {
   if (node.kind === 'string' && type.logical?.name === 'time')
-    return parseTime(node.value, type.logical) ?? fail(type, node)
-  if (node.kind !== 'number' || !/^-?\d+$/.test(node.text)) return fail(type, node)
+    return parseTime(node.value, type.logical) ?? throwTypeMismatch(type, node)
+  if (node.kind !== 'number' || !/^-?\d+$/.test(node.text)) return throwTypeMismatch(type, node)
   const value = BigInt(node.text)
   const max = type.kind === 'int' ? MAX_INT : MAX_LONG
   if (value > max || value < -max - 1n)
@@ -194,26 +203,26 @@ function integerOf(type: PrimitiveType, node: JsonNode): Int64 {
   return toInt64(value)
 }
 
-function floatOf(type: PrimitiveType, node: JsonNode): number {
+function parseFloatingPoint(type: PrimitiveType, node: JsonNode): number {
   if (node.kind === 'number') return Number(node.text)
   if (node.kind === 'string' && ['NaN', 'Infinity', '-Infinity'].includes(node.value))
     return Number(node.value)
-  return fail(type, node)
+  return throwTypeMismatch(type, node)
 }
 
 /** Returns the branch and the inner value of a union wrapper such as `{"long": 5}`. */
-function branchOfWrapper(
+function unwrapUnionValue(
   { branches }: UnionType,
   node: JsonNode,
 ): { readonly branch: AvroType; readonly node: JsonNode } | undefined {
   const entry = node.kind === 'object' && node.entries.length === 1 ? node.entries[0] : undefined
-  const branch = branches.find((one) => entry !== undefined && nameOfType(one) === entry.key)
+  const branch = branches.find((candidate) => entry !== undefined && nameOfType(candidate) === entry.key)
   return entry === undefined || branch === undefined ? undefined : { branch, node: entry.value }
 }
 
 /** Selects the union branch for a JSON value. If there are several candidates, returns the first that fits. */
 function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
-  const candidates = union.branches.filter((branch) => (shapesOf(branch) as string[]).includes(node.kind))
+  const candidates = union.branches.filter((branch) => (jsonTypesOf(branch) as string[]).includes(node.kind))
   return candidates.length === 1
     ? candidates[0]
     : (candidates.find((branch) => mayFitType(branch, node)) ?? candidates[0])
@@ -225,7 +234,7 @@ function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
  */
 function mayFitType(type: AvroType, node: JsonNode): boolean {
   if (type.kind === 'array' || type.kind === 'map' || type.kind === 'union')
-    return (shapesOf(type) as string[]).includes(node.kind)
+    return (jsonTypesOf(type) as string[]).includes(node.kind)
   if (type.kind === 'record') {
     if (node.kind !== 'object') return false
     const keys = new Set(node.entries.map(({ key }) => key))
@@ -247,15 +256,15 @@ const EXPECTED_FORMATS: Readonly<Record<string, string>> = {
   date: 'a date such as "2026-12-24"',
   time: 'a time such as "18:30:00"',
   timestamp: 'a timestamp such as "2026-12-24T18:30:00Z"',
-  local: 'a time without a time zone, such as "2026-12-24T18:30:00"',
+  local: 'a timestamp without a time zone, such as "2026-12-24T18:30:00"',
 }
 
-function fail(type: AvroType, node: JsonNode): never {
-  throw new PayloadError(`The schema expects ${describe(type)} here.`, node)
+function throwTypeMismatch(type: AvroType, node: JsonNode): never {
+  throw new PayloadError(`The schema expects ${describeType(type)} here.`, node)
 }
 
-function describe(type: AvroType): string {
-  if (type.kind === 'union') return type.branches.map(describe).join(' or ')
+function describeType(type: AvroType): string {
+  if (type.kind === 'union') return type.branches.map(describeType).join(' or ')
   const logical = 'logical' in type ? type.logical : undefined
   if (logical?.name === 'time') return EXPECTED_FORMATS[logical.kind] ?? type.kind
   if (logical !== undefined) return `a ${logical.name}`

@@ -12,29 +12,32 @@ export interface TimeType {
   readonly digits: number
 }
 
-/** Returns null if the value is out of range. */
+/** Formats a date, time or timestamp as ISO 8601 text. Returns null if the value is out of range. */
 export function formatTime(value: Int64, { kind, digits }: TimeType): string | null {
-  if (kind === 'date') return formatSeconds(Number(value) * DAY_SECONDS)?.slice(0, 10) ?? null
-  const { seconds, fraction } = split(value, digits)
-  const text = formatSeconds(seconds)
+  if (kind === 'date') return formatEpochSeconds(Number(value) * DAY_SECONDS)?.slice(0, 10) ?? null
+  const { seconds, fraction } = splitIntoSecondsAndFraction(value, digits)
+  const text = formatEpochSeconds(seconds)
   if (text === null || (kind === 'time' && (seconds < 0 || seconds >= DAY_SECONDS))) return null
   const time = `${text}.${String(fraction).padStart(digits, '0')}`
   return kind === 'time' ? time.slice(11) : kind === 'timestamp' ? `${time}Z` : time
 }
 
-function split(value: Int64, digits: number): { readonly seconds: number; readonly fraction: number } {
-  const unit = 10 ** digits
+function splitIntoSecondsAndFraction(
+  value: Int64,
+  digits: number,
+): { readonly seconds: number; readonly fraction: number } {
+  const unitsPerSecond = 10 ** digits
   if (typeof value === 'number') {
-    const seconds = Math.floor(value / unit)
-    return { seconds, fraction: value - seconds * unit }
+    const seconds = Math.floor(value / unitsPerSecond)
+    return { seconds, fraction: value - seconds * unitsPerSecond }
   }
-  const rest = value % BigInt(unit)
-  const fraction = rest < 0n ? rest + BigInt(unit) : rest
-  return { seconds: Number((value - fraction) / BigInt(unit)), fraction: Number(fraction) }
+  const remainder = value % BigInt(unitsPerSecond)
+  const fraction = remainder < 0n ? remainder + BigInt(unitsPerSecond) : remainder
+  return { seconds: Number((value - fraction) / BigInt(unitsPerSecond)), fraction: Number(fraction) }
 }
 
-/** Returns for example `2026-12-24T18:30:00`, or null outside of the years 0 to 9999. */
-function formatSeconds(seconds: number): string | null {
+/** Formats epoch seconds, for example as `2026-12-24T18:30:00`. Returns null outside the years 0 to 9999. */
+function formatEpochSeconds(seconds: number): string | null {
   const date = new Date(seconds * 1_000)
   const year = date.getUTCFullYear()
   return year >= 0 && year <= 9_999 ? date.toISOString().slice(0, 19) : null
@@ -44,32 +47,35 @@ const DATE = /^\d{4}-\d\d-\d\d$/
 const TIME = /^(\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/
 const TIMESTAMP = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?(Z|[+-]\d\d:\d\d)?$/
 
-/** Returns null if the text is not a date or time of this type, or if it has too many fractional second digits. */
+/**
+ * Parses ISO 8601 text. Returns null if the text is not a date or time of this type, or if it has too many fractional
+ * second digits.
+ */
 export function parseTime(text: string, { kind, digits }: TimeType): Int64 | null {
   if (kind === 'date') {
-    const seconds = DATE.test(text) ? parseSeconds(`${text}T00:00:00`) : null
+    const seconds = DATE.test(text) ? parseEpochSeconds(`${text}T00:00:00`) : null
     return seconds === null ? null : seconds / DAY_SECONDS
   }
-  const [date, minute, second = '00', fraction = '', zone = 'Z'] =
+  const [date, hourAndMinute, second = '00', fraction = '', zone = 'Z'] =
     kind === 'time'
       ? ['1970-01-01', ...(TIME.exec(text)?.slice(1) ?? [])]
       : (TIMESTAMP.exec(text)?.slice(1) ?? [])
-  if (minute === undefined || (kind === 'local' && zone !== 'Z')) return null
-  const seconds = parseSeconds(`${date}T${minute}:${second}`)
-  const extra = fraction.slice(digits)
-  if (seconds === null || /[1-9]/.test(extra)) return null
-  const units = BigInt(fraction.slice(0, digits).padEnd(digits, '0'))
-  return toInt64(BigInt(seconds - offsetSeconds(zone)) * 10n ** BigInt(digits) + units)
+  if (hourAndMinute === undefined || (kind === 'local' && zone !== 'Z')) return null
+  const seconds = parseEpochSeconds(`${date}T${hourAndMinute}:${second}`)
+  const excessDigits = fraction.slice(digits)
+  if (seconds === null || /[1-9]/.test(excessDigits)) return null
+  const fractionUnits = BigInt(fraction.slice(0, digits).padEnd(digits, '0'))
+  return toInt64(BigInt(seconds - zoneOffsetSeconds(zone)) * 10n ** BigInt(digits) + fractionUnits)
 }
 
-/** Returns null for a date that does not exist, such as February 30. */
-function parseSeconds(text: string): number | null {
+/** Parses a UTC date and time to epoch seconds. Returns null for a date that does not exist, such as February 30. */
+function parseEpochSeconds(text: string): number | null {
   const milliseconds = Date.parse(`${text}Z`)
   if (Number.isNaN(milliseconds)) return null
   return new Date(milliseconds).toISOString().startsWith(text) ? milliseconds / 1_000 : null
 }
 
-function offsetSeconds(zone: string): number {
+function zoneOffsetSeconds(zone: string): number {
   if (zone === 'Z') return 0
   const [hours = 0, minutes = 0] = zone.slice(1).split(':').map(Number)
   return (zone.startsWith('-') ? -1 : 1) * (hours * 3_600 + minutes * 60)

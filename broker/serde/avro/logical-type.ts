@@ -31,8 +31,8 @@ const MAX_PRECISION = 1_000
 type JsonObject = { readonly [key: string]: JsonValue }
 
 /**
- * Adds the logical type of a schema to its type. Like Avro, ignores a logical type that is unknown or does not match the
- * type.
+ * Returns `type` with the logical type that `schema` declares. As the Avro specification requires, a logical type is
+ * ignored if it is unknown or invalid for the underlying type.
  */
 export function withLogicalType(type: AvroType, schema: JsonObject): AvroType {
   if (!isScalar(type)) return type

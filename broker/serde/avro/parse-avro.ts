@@ -1,6 +1,6 @@
 /**
- * Parses Avro schemas according to the Avro 1.12 specification. Where the Java library is stricter, follows the
- * library.
+ * Parses Avro schemas according to the Avro 1.12 specification. Where Avro's Java library is stricter than the
+ * specification, this parser follows the library.
  */
 import { isExactNumber, type JsonValue } from '../exact-json.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
@@ -8,7 +8,7 @@ import { type AvroType, PRIMITIVES, type Primitive, type RecordField } from './a
 import { findDefaultProblem } from './check-default.ts'
 import { withLogicalType } from './logical-type.ts'
 
-const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/
+const NAME_PATTERN = /^[A-Za-z_][A-Za-z0-9_]*$/
 
 /** Maximum nesting depth of types. */
 const MAX_DEPTH = 200
@@ -18,7 +18,7 @@ type JsonObject = { readonly [key: string]: JsonValue }
 /** The location of a type in the schema. */
 interface Scope {
   readonly path: string
-  /** The namespace for names that do not contain a namespace. Empty if there is none. */
+  /** The enclosing namespace, which applies to unqualified names. Empty if there is none. */
   readonly namespace: string
   readonly depth: number
 }
@@ -32,7 +32,7 @@ interface PendingDefault {
 /** The named types that a schema can use. The parser adds the types that the schema defines. */
 export type NamedTypes = Map<string, AvroType>
 
-/** @throws InvalidSchemaError. */
+/** Parses a schema, and adds the types that it defines to `namedTypes`. @throws InvalidSchemaError. */
 export function parseAvroType(schema: JsonValue, namedTypes: NamedTypes): AvroType {
   const parser = new Parser(namedTypes)
   const type = parser.parse(schema, { path: '', namespace: '', depth: 0 })
@@ -42,15 +42,15 @@ export function parseAvroType(schema: JsonValue, namedTypes: NamedTypes): AvroTy
 
 class Parser {
   readonly #namedTypes: NamedTypes
-  /** Default values. They are checked after all types are complete. */
-  readonly #defaults: PendingDefault[] = []
+  /** Default values to validate later, after all types have been parsed. */
+  readonly #pendingDefaults: PendingDefault[] = []
 
   constructor(namedTypes: NamedTypes) {
     this.#namedTypes = namedTypes
   }
 
   checkDefaults(): void {
-    for (const { type, value, path } of this.#defaults) {
+    for (const { type, value, path } of this.#pendingDefaults) {
       const problem = findDefaultProblem(type, value)
       if (problem !== null) fail(path, `The default ${problem}.`)
     }
@@ -114,7 +114,7 @@ class Parser {
       const fieldScope = childScope(childScope(recordScope, 'fields'), String(index))
       fields.push(this.#parseField(field, fieldScope))
       const { name } = fields[index] ?? { name: '' }
-      if (fields.some((other, at) => at < index && other.name === name))
+      if (fields.some((otherField, otherIndex) => otherIndex < index && otherField.name === name))
         fail(fieldScope.path, `Record ${names.fullName} has the field ${name} twice.`)
     }
     return type
@@ -123,13 +123,13 @@ class Parser {
   #parseField(field: JsonValue, scope: Scope): RecordField {
     if (!isObject(field)) fail(scope.path, 'A field must be an object.')
     const name = field['name']
-    if (typeof name !== 'string' || !NAME.test(name))
+    if (typeof name !== 'string' || !NAME_PATTERN.test(name))
       fail(scope.path, `${JSON.stringify(name)} is not a valid field name.`)
     if (field['type'] === undefined) fail(scope.path, `Field ${name} needs a type.`)
     const type = this.parse(field['type'], childScope(scope, 'type'))
     const defaultValue = field['default']
     if (defaultValue !== undefined)
-      this.#defaults.push({ type, value: defaultValue, path: `${scope.path}/default` })
+      this.#pendingDefaults.push({ type, value: defaultValue, path: `${scope.path}/default` })
     const { doc } = field
     return {
       name,
@@ -143,8 +143,8 @@ class Parser {
   #parseEnum(schema: JsonObject, scope: Scope): AvroType {
     const names = this.#readNames(schema, scope)
     const symbols = readStrings(schema['symbols'], scope, 'symbols')
-    const invalid = symbols.find((symbol) => !NAME.test(symbol))
-    if (invalid !== undefined) fail(scope.path, `${JSON.stringify(invalid)} is not a valid symbol.`)
+    const invalidName = symbols.find((symbol) => !NAME_PATTERN.test(symbol))
+    if (invalidName !== undefined) fail(scope.path, `${JSON.stringify(invalidName)} is not a valid symbol.`)
     if (new Set(symbols).size !== symbols.length)
       fail(scope.path, `Enum ${names.fullName} has a symbol twice.`)
     const defaultSymbol = schema['default'] ?? null
@@ -180,8 +180,8 @@ class Parser {
     if (typeof name !== 'string' || name === '')
       fail(scope.path, `A type of kind ${JSON.stringify(schema['type'])} needs a name.`)
     const fullName = toFullName(name, typeof namespace === 'string' ? namespace : scope.namespace)
-    const invalid = fullName.split('.').find((part) => !NAME.test(part))
-    if (invalid !== undefined) fail(scope.path, `${fullName} is not a valid name.`)
+    const invalidName = fullName.split('.').find((part) => !NAME_PATTERN.test(part))
+    if (invalidName !== undefined) fail(scope.path, `${fullName} is not a valid name.`)
     if (isPrimitive(fullName)) fail(scope.path, `${fullName} is the name of a primitive type.`)
     const ownNamespace = namespaceOf(fullName)
     const aliases = readStrings(schema['aliases'], scope, 'aliases')

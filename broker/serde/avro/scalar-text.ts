@@ -1,11 +1,11 @@
-/** JSON text of scalar values. Numbers keep all digits. */
+/** Converts scalar Avro values to JSON text without losing precision. */
 import type { Int64 } from '../../base/int64.ts'
 import { shortestFloat } from '../shortest-float.ts'
 import type { FixedType, PrimitiveType } from './avro-type.ts'
 import { formatDecimal } from './decimal.ts'
 import { formatTime } from './logical-time.ts'
 
-/** NaN and the infinities are strings, as in Avro's JSON encoding. */
+/** Formats a float or double. NaN and the infinities are written as strings, as in Avro's JSON encoding. */
 export function floatJson(value: number, isDouble: boolean): string {
   if (!Number.isFinite(value)) return `"${value}"`
   if (Object.is(value, -0)) return '-0.0'
@@ -17,7 +17,10 @@ export function integerJson(value: Int64, { logical }: PrimitiveType): string {
   return time === null ? String(value) : `"${time}"`
 }
 
-/** Bytes are strings with one character per byte, as in Avro's JSON encoding. */
+/**
+ * Formats bytes according to their logical type. Plain bytes are written as a string with one character per byte, as in
+ * Avro's JSON encoding.
+ */
 export function bytesJson(bytes: Buffer, { logical }: PrimitiveType | FixedType): string {
   switch (logical?.name) {
     case 'decimal':
@@ -33,6 +36,6 @@ export function bytesJson(bytes: Buffer, { logical }: PrimitiveType | FixedType)
 
 /** An ISO 8601 duration, for example `P1M2DT3.004S`. */
 function formatDuration(bytes: Buffer): string {
-  const [months, days, milliseconds] = [0, 4, 8].map((at) => bytes.readUInt32LE(at))
+  const [months, days, milliseconds] = [0, 4, 8].map((position) => bytes.readUInt32LE(position))
   return `P${months}M${days}DT${Number(milliseconds) / 1_000}S`
 }

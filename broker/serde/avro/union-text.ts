@@ -1,14 +1,14 @@
 /**
- * Decides how a value of a union is written as JSON. If the JSON type identifies its branch, there is no wrapper: `"a"`
- * for `["null", "string"]`. Otherwise, the value has the wrapper of Avro's JSON encoding: `{"long": 5}` for
- * `["int", "long"]`.
+ * Decides how a value of a union is written as JSON. If all branches have different JSON types, the value is written
+ * directly: `"a"` for `["null", "string"]`. Otherwise, it is wrapped in an object that names the branch, as in Avro's
+ * JSON encoding: `{"long": 5}` for `["int", "long"]`.
  */
 import { type AvroType, nameOfType, type UnionType } from './avro-type.ts'
 
-type Shape = 'null' | 'boolean' | 'number' | 'string' | 'array' | 'object'
+type JsonType = 'null' | 'boolean' | 'number' | 'string' | 'array' | 'object'
 
-/** The kinds of JSON values that a type can have. */
-export function shapesOf(type: AvroType): readonly Shape[] {
+/** Returns the JSON types that values of an Avro type can be written as. */
+export function jsonTypesOf(type: AvroType): readonly JsonType[] {
   switch (type.kind) {
     case 'null':
     case 'boolean':
@@ -31,22 +31,22 @@ export function shapesOf(type: AvroType): readonly Shape[] {
     case 'record':
       return ['object']
     case 'union':
-      return type.branches.flatMap(shapesOf)
+      return type.branches.flatMap(jsonTypesOf)
   }
 }
 
-const wrappedUnions = new WeakMap<UnionType, boolean>()
+const hasWrappersCache = new WeakMap<UnionType, boolean>()
 
 export function hasWrappers(union: UnionType): boolean {
-  const cachedResult = wrappedUnions.get(union)
+  const cachedResult = hasWrappersCache.get(union)
   if (cachedResult !== undefined) return cachedResult
-  const shapes = union.branches.flatMap(shapesOf)
-  const isWrapped = new Set(shapes).size !== shapes.length
-  wrappedUnions.set(union, isWrapped)
+  const jsonTypes = union.branches.flatMap(jsonTypesOf)
+  const isWrapped = new Set(jsonTypes).size !== jsonTypes.length
+  hasWrappersCache.set(union, isWrapped)
   return isWrapped
 }
 
 /** Returns the opening part of the wrapper, such as `{"long":`, or null if the value needs no wrapper. */
-export function wrapperOf(union: UnionType, branch: AvroType): string | null {
+export function wrapperPrefixOf(union: UnionType, branch: AvroType): string | null {
   return branch.kind === 'null' || !hasWrappers(union) ? null : `{${JSON.stringify(nameOfType(branch))}:`
 }

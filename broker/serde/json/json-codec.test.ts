@@ -26,11 +26,11 @@ describe('the JSON Schema codec', () => {
   })
 
   it('keeps all digits and characters of any valid value', () => {
-    const items = fc.array(
+    const itemsArbitrary = fc.array(
       fc.record({ sku: fc.string({ unit: fc.constantFrom('a', 'ü', '😀', '"', '\\', '\n', '\0') }) }),
     )
     fc.assert(
-      fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), items, (id, list) => {
+      fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), itemsArbitrary, (id, list) => {
         const text = `{"id":${id},"items":${JSON.stringify(list)}}`
         expect(codec.decode(codec.encode(text))).toBe(text)
       }),
@@ -41,14 +41,14 @@ describe('the JSON Schema codec', () => {
     ['{"id":1,"items":[{"sku":"a"},{"sku":5}]}', '5', 'The value must be string.'],
     ['{"id":1,"extra":true}', 'true', 'The schema has no property extra.'],
     ['{"items":[]}', '{"items":[]}', "The value must have required property 'id'."],
-  ])('%s: the error includes the location', (text, part, message) => {
-    const start = text.lastIndexOf(part)
+  ])('rejects %s and reports the location of the error', (text, invalidPart, message) => {
+    const start = text.lastIndexOf(invalidPart)
     expect(() => codec.encode(text)).toThrow(
-      expect.objectContaining({ message, range: { start, end: start + part.length } }),
+      expect.objectContaining({ message, range: { start, end: start + invalidPart.length } }),
     )
   })
 
-  it('returns the reason for payloads that are not JSON', () => {
+  it('throws a descriptive error if the payload is not JSON', () => {
     expect(() => codec.decode(Buffer.from([0xff]))).toThrow('The bytes are not valid UTF-8.')
     expect(() => codec.decode(Buffer.from('{'))).toThrow('The payload is not valid JSON.')
   })

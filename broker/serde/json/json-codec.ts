@@ -1,11 +1,14 @@
-/** Payloads with a JSON schema are JSON text. The encoder checks the text against the schema and does not change it. */
+/**
+ * The codec for JSON Schema. Payloads are plain JSON text. The encoder validates the text against the schema and writes
+ * it unchanged.
+ */
 import { nodeAt, parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { SchemaCodec, SchemaText } from '../schema-codec.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 import { isJson, readText } from '../text-decoder.ts'
 import type { TextSchema } from '../text-schema.ts'
-import { createValidator, draftOf, problemOf } from './schema-draft.ts'
+import { createValidator, describeValidationError, draftOf } from './schema-draft.ts'
 
 /** Returns the validation error and its location, or null for a valid value. */
 type Validate = (value: unknown) => { readonly reason: string; readonly path: readonly string[] } | null
@@ -21,41 +24,47 @@ export function openJsonCodec(schema: SchemaText): SchemaCodec {
     },
     encode: (text) => {
       const node = parseJsonNode(text)
-      validate ??= compile(schema)
+      validate ??= compileValidator(schema)
       const problem = validate(JSON.parse(text))
       if (problem !== null) throw new PayloadError(problem.reason, nodeAt(node, problem.path))
       return Buffer.from(text)
     },
-    describeText: () => JSON.parse(schema.text) as TextSchema, // a JSON schema
-    names: () => null, // a string can have escapes for any character
+    describeText: () => JSON.parse(schema.text) as TextSchema, // the schema already is a JSON Schema
+    names: () => null, // JSON can escape any character, so a string may not appear literally in the payload
     messages: [],
   }
 }
 
 /** @throws InvalidSchemaError for an unresolved reference. */
-function compile({ text, references }: SchemaText): Validate {
+function compileValidator({ text, references }: SchemaText): Validate {
   const schema: unknown = JSON.parse(text)
   if (typeof schema === 'boolean')
     return () => (schema ? null : { reason: 'The schema allows no value.', path: [] })
   const validator = createValidator(draftOf(JSON.parse(text)))
-  // A `$ref` is relative to the identifier of the schema.
+  // A `$ref` is resolved against the schema's `$id`.
   const id: unknown = Reflect.get(Object(schema), '$id')
-  const base = typeof id === 'string' ? id : undefined
+  const baseUrl = typeof id === 'string' ? id : undefined
   try {
-    for (const { name, text: used } of references)
-      validator.addSchema(JSON.parse(used), URL.canParse(name, base) ? new URL(name, base).href : name)
+    for (const { name, text: referencedText } of references)
+      validator.addSchema(
+        JSON.parse(referencedText),
+        URL.canParse(name, baseUrl) ? new URL(name, baseUrl).href : name,
+      )
     const isValid = validator.compile(JSON.parse(text))
     return (value) => {
       if (isValid(value)) return null
       const error = isValid.errors?.[0]
       if (error === undefined) return { reason: 'The value does not match the schema.', path: [] }
-      const extra: unknown = error.params['additionalProperty']
+      const unknownProperty: unknown = error.params['additionalProperty']
       return {
         reason:
-          typeof extra === 'string'
-            ? `The schema has no property ${extra}.`
-            : `The value ${problemOf(error)}.`,
-        path: [...stepsOf(error.instancePath), ...(typeof extra === 'string' ? [extra] : [])],
+          typeof unknownProperty === 'string'
+            ? `The schema has no property ${unknownProperty}.`
+            : `The value ${describeValidationError(error)}.`,
+        path: [
+          ...splitJsonPointer(error.instancePath),
+          ...(typeof unknownProperty === 'string' ? [unknownProperty] : []),
+        ],
       }
     }
   } catch (error) {
@@ -63,7 +72,7 @@ function compile({ text, references }: SchemaText): Validate {
   }
 }
 
-function stepsOf(pointer: string): readonly string[] {
+function splitJsonPointer(pointer: string): readonly string[] {
   return pointer
     .split('/')
     .slice(1)

@@ -1,4 +1,7 @@
-/** The drafts of JSON Schema, and the check of a schema against the meta-schema of its draft. */
+/**
+ * Detects which JSON Schema draft (specification version) a schema uses, and validates the schema against that draft's
+ * meta-schema.
+ */
 import { Ajv, type AnySchemaObject, type ErrorObject, type ValidateFunction } from 'ajv'
 import { Ajv2019 } from 'ajv/dist/2019.js'
 import { Ajv2020 } from 'ajv/dist/2020.js'
@@ -8,13 +11,13 @@ import { InvalidSchemaError } from '../schema-source.ts'
 
 export type SchemaDraft = 'draft-04' | 'draft-06' | 'draft-07' | '2019-09' | '2020-12'
 
-/** The draft of a schema without a known `$schema`, as in Confluent's registry. */
+/** The draft to assume if `$schema` is missing or unknown, as in Confluent's registry. */
 const DEFAULT_DRAFT = 'draft-07'
 
 const DRAFT_04_URL = 'http://json-schema.org/draft-04/schema'
 const DRAFT_07_URL = 'http://json-schema.org/draft-07/schema'
 
-/** Ajv has no meta-schema of draft 6. The meta-schema of draft 7 is suitable: it only has more keywords. */
+/** Ajv has no meta-schema for draft 6, so draft 7 is used instead. Draft 7 only adds keywords. */
 const META_SCHEMA_URLS: Readonly<Record<SchemaDraft, string>> = {
   'draft-04': DRAFT_04_URL,
   'draft-06': DRAFT_07_URL,
@@ -23,11 +26,17 @@ const META_SCHEMA_URLS: Readonly<Record<SchemaDraft, string>> = {
   '2020-12': 'https://json-schema.org/draft/2020-12/schema',
 }
 
-/** The meta-schemas since draft 2019-09 consist of several documents, for example `meta/core`. */
+/**
+ * Matches the URL of a meta-schema. Since draft 2019-09, meta-schemas consist of several documents, for example
+ * `meta/core`.
+ */
 const META_SCHEMA_URL =
   /^https?:\/\/json-schema\.org\/(?:draft\/)?(draft-0[467]|2019-09|2020-12)\/(?:schema|meta\/[a-z-]+)#?$/
 
-/** `format` is not checked: patterns in the regex syntax of other languages must be accepted. */
+/**
+ * Ajv does not check the `format` keyword, because a schema can contain regular expressions that are valid in other
+ * languages but not in JavaScript.
+ */
 const AJV_OPTIONS = { strict: false, validateFormats: false, logger: false } as const
 
 /** Caches one Ajv instance per draft, because compiling a meta-schema takes tens of milliseconds. */
@@ -50,64 +59,67 @@ export function assertMatchesMetaSchema(schema: unknown, draft: SchemaDraft): vo
   const validate = compiledMetaSchema(draft)
   if (validate(schema)) return
   const error = validate.errors?.[0]
-  const problem = error === undefined ? 'is invalid' : problemOf(error)
+  const problem = error === undefined ? 'is invalid' : describeValidationError(error)
   throw new InvalidSchemaError(`${error?.instancePath || 'The schema'} ${problem}.`)
 }
 
-/** Returns the meta-schema with this URL, because schemas can refer to it. */
+/** Returns the meta-schema with this URL, or undefined. Used to resolve a `$ref` to a meta-schema. */
 export function metaSchemaOf(url: string): AnySchemaObject | undefined {
   const draft = draftOfUrl(url)
   if (draft === undefined) return undefined
-  const { schema } = ajvOf(draft).getSchema(url) ?? compiledMetaSchema(draft)
+  const { schema } = getMetaSchemaAjv(draft).getSchema(url) ?? compiledMetaSchema(draft)
   return typeof schema === 'object' ? schema : undefined
 }
 
-/** Returns the end of a sentence, for example `must be string or null`. */
-export function problemOf({ message = 'is invalid', params }: ErrorObject): string {
+/** Describes a validation error as a phrase without a subject, for example `must be string or null`. */
+export function describeValidationError({ message = 'is invalid', params }: ErrorObject): string {
   const { type, allowedValues } = params
   if (Array.isArray(type)) return `must be ${type.join(' or ')}`
   return Array.isArray(allowedValues) ? `must be one of ${allowedValues.join(', ')}` : message
 }
 
 function draftOfUrl(url: string): SchemaDraft | undefined {
-  // The pattern matches only the names of drafts.
+  // The cast is safe, because the capture group matches only draft names.
   return META_SCHEMA_URL.exec(url)?.[1] as SchemaDraft | undefined
 }
 
 function compiledMetaSchema(draft: SchemaDraft): ValidateFunction {
-  const validate = ajvOf(draft).getSchema(META_SCHEMA_URLS[draft])
+  const validate = getMetaSchemaAjv(draft).getSchema(META_SCHEMA_URLS[draft])
   assert(validate !== undefined, 'Ajv has the meta-schema of each draft', { draft })
   return validate
 }
 
-function ajvOf(draft: SchemaDraft): Ajv {
+function getMetaSchemaAjv(draft: SchemaDraft): Ajv {
   const cachedAjv = ajvByDraft.get(draft)
   if (cachedAjv !== undefined) return cachedAjv
-  const ajv = createAjv(draft)
+  const ajv = createMetaSchemaAjv(draft)
   ajvByDraft.set(draft, ajv)
   return ajv
 }
 
-/** Creates a validator for values. The schemas are not checked again. */
+/** Creates an Ajv instance that validates payloads. The instance does not check schemas against a meta-schema. */
 export function createValidator(draft: SchemaDraft): Ajv {
-  const AjvOfDraft = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
-  return new AjvOfDraft({ ...AJV_OPTIONS, validateSchema: false, meta: false })
+  const AjvClass = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
+  return new AjvClass({ ...AJV_OPTIONS, validateSchema: false, meta: false })
 }
 
-function createAjv(draft: SchemaDraft): Ajv {
-  const AjvOfDraft = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
-  const ajv = new AjvOfDraft(AJV_OPTIONS)
+function createMetaSchemaAjv(draft: SchemaDraft): Ajv {
+  const AjvClass = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
+  const ajv = new AjvClass(AJV_OPTIONS)
   // Duplicates in a schema's lists are harmless, and `uniqueItems` takes quadratic time to find them.
   ajv.removeKeyword('uniqueItems')
   if (draft === 'draft-04') ajv.addSchema(draft04MetaSchema(ajv))
   return ajv
 }
 
-/** Ajv has no meta-schema for draft 4. Derives one from draft 7 by making the exclusive limits booleans. */
+/**
+ * Ajv has no meta-schema for draft 4. This function derives it from draft 7: in draft 4, `exclusiveMaximum` and
+ * `exclusiveMinimum` are booleans.
+ */
 function draft04MetaSchema(ajv: Ajv): AnySchemaObject {
   const schema = ajv.getSchema(DRAFT_07_URL)?.schema
   assert(typeof schema === 'object', 'Ajv has the meta-schema of draft 7')
-  const isExclusive = { type: 'boolean' }
-  const limits = { exclusiveMaximum: isExclusive, exclusiveMinimum: isExclusive }
+  const booleanSchema = { type: 'boolean' }
+  const limits = { exclusiveMaximum: booleanSchema, exclusiveMinimum: booleanSchema }
   return { ...schema, $id: DRAFT_04_URL, properties: { ...schema.properties, ...limits } }
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { BUILT_IN_IMPORTS } from './built-in-imports.ts'
 import { openProtobufCodec } from './protobuf-codec.ts'
 
-it('decodes a schema with the imports of Kafka Connect, without references', () => {
+it('resolves the files that Kafka Connect schemas import, even if the schema has no references', () => {
   const text = `syntax = "proto3"; ${[...BUILT_IN_IMPORTS.keys()].map((path) => `import "${path}";`).join(' ')}
     extend google.protobuf.FieldOptions { string unit = 50000; }
     message Row {

@@ -8,27 +8,31 @@ import { shortestFloat } from '../shortest-float.ts'
 export function completeMessage(type: protobuf.Type, json: unknown): unknown {
   const fields = fieldsOf(type)
   if (fields === null || !isObject(json)) return json
-  const complete: Record<string, unknown> = {}
+  const completedMessage: Record<string, unknown> = {}
   for (const { name, field, isAlwaysShown } of fields) {
-    if (Object.hasOwn(json, name)) complete[name] = completeField(field, json[name])
-    else if (isAlwaysShown) complete[name] = defaultOf(field)
+    if (Object.hasOwn(json, name)) completedMessage[name] = completeField(field, json[name])
+    else if (isAlwaysShown) completedMessage[name] = defaultOf(field)
   }
-  // Extension fields use different names in JSON.
-  for (const name of Object.keys(json)) if (!Object.hasOwn(complete, name)) complete[name] = json[name]
-  return complete
+  // Copy the remaining keys too: extension fields have different names in JSON, so the loop above misses them.
+  for (const name of Object.keys(json))
+    if (!Object.hasOwn(completedMessage, name)) completedMessage[name] = json[name]
+  return completedMessage
 }
 
-interface ShownField {
+interface FieldInfo {
   readonly name: string
   readonly field: protobuf.Field
   readonly isAlwaysShown: boolean
 }
 
-/** A cache, because protobufjs recalculates these properties on each access, which would dominate the decoding time. */
-const fieldsByType = new WeakMap<protobuf.Type, readonly ShownField[] | null>()
+/**
+ * Caches the field properties of each message type. protobufjs recalculates these properties on each access, which
+ * would dominate the decoding time.
+ */
+const fieldsByType = new WeakMap<protobuf.Type, readonly FieldInfo[] | null>()
 
-/** Returns null for a well-known type, which has a special JSON format. */
-function fieldsOf(type: protobuf.Type): readonly ShownField[] | null {
+/** Returns the fields of a message type, or null for a well-known type, which has a special JSON format. */
+function fieldsOf(type: protobuf.Type): readonly FieldInfo[] | null {
   const cachedFields = fieldsByType.get(type)
   if (cachedFields !== undefined) return cachedFields
   const fields = isWellKnown(type)
@@ -36,7 +40,7 @@ function fieldsOf(type: protobuf.Type): readonly ShownField[] | null {
     : type.fieldsArray.map((field) => ({
         name: field.jsonName,
         field,
-        isAlwaysShown: hasDefault(field),
+        isAlwaysShown: showsDefaultIfMissing(field),
       }))
   fieldsByType.set(type, fields)
   return fields
@@ -46,17 +50,17 @@ function completeField(field: protobuf.Field, value: unknown): unknown {
   const { resolvedType } = field
   const isFloat = field.type === 'float'
   if (!isFloat && !(resolvedType instanceof protobuf.Type)) return value
-  const complete = (item: unknown) => {
+  const completeValue = (item: unknown) => {
     if (resolvedType instanceof protobuf.Type) return completeMessage(resolvedType, item)
     return typeof item === 'number' ? Number(shortestFloat(item)) : item
   }
-  if (Array.isArray(value) && field.repeated) return value.map(complete)
+  if (Array.isArray(value) && field.repeated) return value.map(completeValue)
   if (field instanceof protobuf.MapField && isObject(value))
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, complete(item)]))
-  return complete(value)
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, completeValue(item)]))
+  return completeValue(value)
 }
 
-function hasDefault(field: protobuf.Field): boolean {
+function showsDefaultIfMissing(field: protobuf.Field): boolean {
   if (field.repeated || field instanceof protobuf.MapField) return true
   return !(field.hasPresence || field.resolvedType instanceof protobuf.Type)
 }

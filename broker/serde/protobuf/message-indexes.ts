@@ -11,8 +11,8 @@ import type { ProtoFile } from './parse-protobuf.ts'
 const MAX_DEPTH = 100
 
 /**
- * Returns the message type and the byte position after the indexes. @throws PayloadError; KafkaError for an incomplete
- * payload.
+ * Returns the message type and the byte position after the indexes. @throws PayloadError if the indexes are invalid, or
+ * KafkaError if the payload is truncated.
  */
 export function readMessageType(
   file: ProtoFile,
@@ -35,14 +35,17 @@ export function readMessageType(
   return { type, end: cursor.position }
 }
 
-/** Encodes the message indexes. The first message in the file is encoded as a single byte. */
-export function messageIndexBytes(file: ProtoFile, type: protobuf.Type): Buffer {
+/**
+ * Encodes the message indexes. As a special case, `[0]` (the first message in the file) is encoded as a single zero
+ * byte.
+ */
+export function encodeMessageIndexes(file: ProtoFile, type: protobuf.Type): Buffer {
   const indexes: number[] = []
   for (let child: protobuf.Type | null = type; child !== null; ) {
     const parent: protobuf.NamespaceBase | null = child.parent
-    const outer: protobuf.Type | null = parent instanceof protobuf.Type ? parent : null
-    indexes.unshift(messagesIn(outer?.nestedArray ?? file.types).indexOf(child))
-    child = outer
+    const outerMessage: protobuf.Type | null = parent instanceof protobuf.Type ? parent : null
+    indexes.unshift(messagesIn(outerMessage?.nestedArray ?? file.types).indexOf(child))
+    child = outerMessage
   }
   const values = indexes.length === 1 && indexes[0] === 0 ? [0] : [indexes.length, ...indexes]
   const bytes = Buffer.alloc(values.reduce((size, value) => size + varintSize(value), 0))

@@ -1,4 +1,4 @@
-/** Comments, strings, names, numbers and single characters. */
+/** Matches one token of a `.proto` file: a comment, a string, a name, a number or any other single character. */
 const TOKENS = /\/\/[^\n]*|\/\*[\s\S]*?\*\/|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[\w.]+|[^\s]/g
 
 /** A token and the position of its first character. */

@@ -3,7 +3,7 @@ import protobuf from 'protobufjs'
 import { describe, expect, it } from 'vitest'
 import { openProtobufCodec } from './protobuf-codec.ts'
 
-const TEXT = `syntax = "proto3";
+const PARCEL_PROTO = `syntax = "proto3";
 package shop;
 import "google/protobuf/timestamp.proto";
 import "google/protobuf/wrappers.proto";
@@ -28,11 +28,11 @@ message Event {
   message Inner { int32 n = 1; }
 }
 `
-const ADDRESS = 'syntax = "proto3"; package shop; message Address { string city = 1; }'
+const ADDRESS_PROTO = 'syntax = "proto3"; package shop; message Address { string city = 1; }'
 const SCHEMA = {
   type: 'PROTOBUF',
-  text: TEXT,
-  references: [{ name: 'shop/address.proto', text: ADDRESS }],
+  text: PARCEL_PROTO,
+  references: [{ name: 'shop/address.proto', text: ADDRESS_PROTO }],
 } as const
 const EMPTY_PARCEL = {
   id: '0',
@@ -52,21 +52,21 @@ describe('the Protobuf codec', () => {
     expect(decode('00')).toEqual(EMPTY_PARCEL)
     expect(decode('02 00'.replaceAll(' ', ''))).toEqual(EMPTY_PARCEL)
     expect(decode('0402000805')).toEqual({ n: 5 })
-    expect(codec.messageOf?.(Buffer.from('0402000805', 'hex'))).toBe('shop.Event.Inner')
-    const inner = openProtobufCodec(SCHEMA, { message: 'shop.Event.Inner' })
-    expect(inner.encode('{"n":5}').toString('hex')).toBe('0402000805')
+    expect(codec.messageNameOf?.(Buffer.from('0402000805', 'hex'))).toBe('shop.Event.Inner')
+    const innerCodec = openProtobufCodec(SCHEMA, { message: 'shop.Event.Inner' })
+    expect(innerCodec.encode('{"n":5}').toString('hex')).toBe('0402000805')
   })
 
-  it('decodes the first message without indexes, as kafkajs writes it', () => {
+  it('uses the first message type if the payload has no message indexes, like the payloads of kafkajs', () => {
     expect(decode('0805')).toEqual({ ...EMPTY_PARCEL, id: '5' })
   })
 
-  it('keeps all digits, and shows well-known types in readable form', () => {
+  it('preserves all digits of 64-bit integers, and shows well-known types in readable form', () => {
     const text = `{"id":9007199254740993,"ratio":0.1,"weight":"NaN","sentAt":"2026-12-24T18:30:00.123456789Z",
       "count":"-9223372036854775808","totals":{"a":"18446744073709551615"},"address":{"city":"Bern"},"label":"AP8="}`
     const bytes = codec.encode(text)
-    const shown = codec.decode(bytes)
-    expect(JSON.parse(shown)).toEqual({
+    const decodedText = codec.decode(bytes)
+    expect(JSON.parse(decodedText)).toEqual({
       ...EMPTY_PARCEL,
       id: '9007199254740993',
       ratio: 0.1,
@@ -77,7 +77,7 @@ describe('the Protobuf codec', () => {
       address: { city: 'Bern' },
       totals: { a: '18446744073709551615' },
     })
-    expect(codec.encode(shown)).toEqual(bytes)
+    expect(codec.encode(decodedText)).toEqual(bytes)
   })
 
   it('decodes and re-encodes the largest float', () => {
@@ -85,12 +85,12 @@ describe('the Protobuf codec', () => {
     expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
   })
 
-  it('writes the bytes that protobufjs writes for the same message', () => {
+  it('encodes a message to the same bytes as protobufjs', () => {
     const { root } = protobuf.parse(
-      TEXT.replaceAll(/import .*/g, '').replaceAll(/google\.protobuf\.\w+|Address/g, 'Part'),
+      PARCEL_PROTO.replaceAll(/import .*/g, '').replaceAll(/google\.protobuf\.\w+|Address/g, 'Part'),
     )
     const type = root.lookupType('shop.Parcel')
-    const parcel = fc.record({
+    const parcelArbitrary = fc.record({
       id: fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n).map(String),
       ratio: fc.float().filter((value) => !Object.is(value, -0)),
       weight: fc.double().filter((value) => !Object.is(value, -0)),
@@ -99,7 +99,7 @@ describe('the Protobuf codec', () => {
       parts: fc.array(fc.record({ sku: fc.string() })),
     })
     fc.assert(
-      fc.property(parcel, (value) => {
+      fc.property(parcelArbitrary, (value) => {
         const bytes = Buffer.concat([Buffer.of(0), type.encode(type.fromObject(value)).finish()])
         expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
       }),
@@ -111,7 +111,7 @@ describe('the Protobuf codec', () => {
     ['a large number of indexes', 'feffffff0f', /does not start with message indexes/],
     ['an incomplete field', '000a', /ends before the message is complete/],
     ['no bytes', '', /ends before the message is complete/],
-  ])('returns the reason for %s', (_name, hex, message) => {
+  ])('throws a descriptive error for %s', (_name, hex, message) => {
     expect(() => decode(hex)).toThrow(message)
   })
 
@@ -121,12 +121,12 @@ describe('the Protobuf codec', () => {
     ['{"totals":{"a":1,"b":-1}}', '-1', /totals/],
     ['{"unknown":1}', '1', /unknown/],
     ['{"state":"LOST"}', '"LOST"', /LOST/],
-  ])('%s: the error includes the location', (text, part, message) => {
-    const start = text.lastIndexOf(part)
+  ])('reports the location of the invalid value in %s', (text, invalidValue, message) => {
+    const start = text.lastIndexOf(invalidValue)
     expect(() => codec.encode(text)).toThrow(
       expect.objectContaining({
         message: expect.stringMatching(message),
-        range: { start, end: start + part.length },
+        range: { start, end: start + invalidValue.length },
       }),
     )
   })
@@ -144,18 +144,18 @@ describe('the Protobuf codec', () => {
   })
 
   it('fails to read a field if another field is invalid', () => {
-    const farFuture = Buffer.from('0008052a0a08808080808080808010', 'hex') // a timestamp of 2^60 seconds
-    expect(() => codec.decode(farFuture)).toThrow(/Timestamp/)
-    expect(() => codec.compileField?.(['id'])(farFuture)).toThrow(/Timestamp/)
+    const invalidTimestampPayload = Buffer.from('0008052a0a08808080808080808010', 'hex') // a timestamp of 2^60 seconds
+    expect(() => codec.decode(invalidTimestampPayload)).toThrow(/Timestamp/)
+    expect(() => codec.compileField?.(['id'])(invalidTimestampPayload)).toThrow(/Timestamp/)
   })
 
   it('decodes a message with a different reader schema', () => {
-    const reader = {
+    const readerSchema = {
       type: 'PROTOBUF',
       text: 'package shop; message Parcel { optional int64 id = 1; }',
       references: [],
     } as const
     const bytes = codec.encode('{"id":5,"weight":2}')
-    expect(openProtobufCodec(SCHEMA, { reader }).decode(bytes)).toBe('{"id":"5"}')
+    expect(openProtobufCodec(SCHEMA, { reader: readerSchema }).decode(bytes)).toBe('{"id":"5"}')
   })
 })

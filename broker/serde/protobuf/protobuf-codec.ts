@@ -8,7 +8,7 @@ import { PayloadError } from '../payload-error.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
 import type { ReferencedSchema } from '../schema-source.ts'
 import { completeMessage, isWellKnown } from './complete-message.ts'
-import { allMessages, messageIndexBytes, readMessageType } from './message-indexes.ts'
+import { allMessages, encodeMessageIndexes, readMessageType } from './message-indexes.ts'
 import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
 import { isExtension, messagesUsedBy, protobufNames } from './protobuf-names.ts'
 import { protobufTextSchema } from './protobuf-text-schema.ts'
@@ -19,55 +19,56 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
   const { reader } = options
   const readerFile = reader && parseProtoFile(reader.text, reader.references)
   const compileFieldReader = (path: readonly string[]) => {
-    const read = compileMessageField(path)
+    const readField = compileMessageField(path)
     return (bytes: Buffer) =>
-      asPayloadErrors(() => {
+      withPayloadErrors(() => {
         const { type, end } = findPayloadType(file, bytes)
-        return read(type, bytes.subarray(end))
+        return readField(type, bytes.subarray(end))
       })
   }
   return {
     decode: (bytes) =>
-      asPayloadErrors(() => {
+      withPayloadErrors(() => {
         const { type, end } = findPayloadType(file, bytes)
-        const readerType = readerFile === undefined ? type : findMessage(readerFile, nameOf(type))
-        return messageText(readerType, bytes.subarray(end))
+        const readerType = readerFile === undefined ? type : findMessage(readerFile, fullNameOf(type))
+        return decodeToJsonText(readerType, bytes.subarray(end))
       }),
     ...(readerFile === undefined ? { compileField: compileFieldReader } : {}),
     encode: (json) => {
       const type = findMessage(file, options.message)
-      return Buffer.concat([messageIndexBytes(file, type), encodeMessage(type, parseJsonNode(json))])
+      return Buffer.concat([encodeMessageIndexes(file, type), encodeMessage(type, parseJsonNode(json))])
     },
     describeText: () => protobufTextSchema(findMessage(file, options.message)),
     names: () => (readerFile === undefined ? protobufNames(allMessages(file.types)) : null),
-    messages: allMessages(file.types).map(nameOf),
-    messageOf: (bytes) => asPayloadErrors(() => nameOf(findPayloadType(file, bytes).type)),
+    messages: allMessages(file.types).map(fullNameOf),
+    messageNameOf: (bytes) => withPayloadErrors(() => fullNameOf(findPayloadType(file, bytes).type)),
   }
 }
 
 /**
- * Returns the codec for payloads without a registry. They contain one message, without a schema id and message indexes.
- * If `message` is null, uses the first message. @throws InvalidSchemaError; PayloadError for an unknown message.
+ * Returns a codec for payloads that were written without a schema registry. Such a payload is a plain message, with no
+ * schema id and no message indexes. If `messageName` is null, the codec uses the first message type. @throws
+ * InvalidSchemaError; PayloadError for an unknown message.
  */
 export function openPlainProtobufCodec(
   files: readonly ReferencedSchema[],
-  message: string | null,
+  messageName: string | null,
 ): SchemaCodec {
   const types = parseProtoFiles(files)
-  const type = findMessage({ types }, message ?? undefined)
+  const type = findMessage({ types }, messageName ?? undefined)
   return {
-    decode: (bytes) => asPayloadErrors(() => messageText(type, bytes)),
+    decode: (bytes) => withPayloadErrors(() => decodeToJsonText(type, bytes)),
     encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json))),
     describeText: () => protobufTextSchema(type),
     names: () => protobufNames([type]),
-    messages: allMessages(types).map(nameOf),
+    messages: allMessages(types).map(fullNameOf),
   }
 }
 
 /**
  * Returns the message type, and the position at which the message starts in the payload. Some JavaScript clients, such
- * as kafkajs, write the first message without indexes. Such a payload is accepted if its start is not a valid index,
- * and if it matches the first message.
+ * as kafkajs, omit the message indexes. For that reason, a payload without valid indexes is decoded as the first
+ * message type of the schema.
  */
 function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof readMessageType> {
   try {
@@ -85,37 +86,38 @@ function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof read
 }
 
 /** The full name without the leading dot that protobufjs adds. */
-function nameOf({ fullName }: protobuf.Type): string {
+function fullNameOf({ fullName }: protobuf.Type): string {
   return fullName.replace(/^\./, '')
 }
 
 /** @throws PayloadError. */
 function findMessage(file: Pick<ProtoFile, 'types'>, name: string | undefined): protobuf.Type {
   const messages = allMessages(file.types)
-  const type = name === undefined ? messages[0] : messages.find((message) => nameOf(message) === name)
+  const type = name === undefined ? messages[0] : messages.find((message) => fullNameOf(message) === name)
   if (type !== undefined) return type
   throw new PayloadError(
     name === undefined ? 'The schema has no message.' : `The schema has no message ${name}.`,
   )
 }
 
-function messageText(type: protobuf.Type, bytes: Buffer): string {
+function decodeToJsonText(type: protobuf.Type, bytes: Buffer): string {
   return JSON.stringify(completeMessage(type, protojson.toJson(type, type.decode(bytes))))
 }
 
 /**
- * Converts only the fields that the path needs, because the conversion takes most of the time. Also converts fields
- * that can have invalid values, such as timestamps, so that it rejects the same payloads as `decode`.
+ * Returns a function that reads the value at `path`. Conversion to JSON is the slowest step, so the function converts
+ * only the fields that the path needs. The function also converts fields whose conversion can fail, such as timestamps,
+ * so that it rejects the same payloads as `decode`.
  */
 function compileMessageField(path: readonly string[]): (type: protobuf.Type, bytes: Buffer) => string | null {
-  const convertedFields = new WeakMap<protobuf.Type, readonly string[]>()
+  const fieldNamesByType = new WeakMap<protobuf.Type, readonly string[]>()
   return (type, bytes) => {
     const names =
-      convertedFields.get(type) ??
+      fieldNamesByType.get(type) ??
       type.fieldsArray
-        .filter((field) => field.jsonName === path[0] || isExtension(field) || canBeInvalid(field))
+        .filter((field) => field.jsonName === path[0] || isExtension(field) || usesWellKnownType(field))
         .map(({ name }) => name)
-    convertedFields.set(type, names)
+    fieldNamesByType.set(type, names)
     const message: Readonly<Record<string, unknown>> = type.decode(bytes)
     const selectedFields = Object.fromEntries(
       names.filter((name) => Object.hasOwn(message, name)).map((name) => [name, message[name]]),
@@ -130,12 +132,15 @@ function compileMessageField(path: readonly string[]): (type: protobuf.Type, byt
   }
 }
 
-function canBeInvalid({ resolvedType }: protobuf.Field): boolean {
+function usesWellKnownType({ resolvedType }: protobuf.Field): boolean {
   return resolvedType instanceof protobuf.Type && [...messagesUsedBy([resolvedType])].some(isWellKnown)
 }
 
-/** protobufjs reports invalid bytes and values with plain errors. */
-function asPayloadErrors<Result>(run: () => Result): Result {
+/**
+ * Calls `run` and converts its errors to `PayloadError`, because protobufjs throws plain errors for invalid bytes and
+ * values.
+ */
+function withPayloadErrors<Result>(run: () => Result): Result {
   try {
     return run()
   } catch (error) {
@@ -148,54 +153,66 @@ function asPayloadErrors<Result>(run: () => Result): Result {
 }
 
 function encodeMessage(type: protobuf.Type, node: JsonNode): Uint8Array {
-  const result = tryEncode(type, node)
-  if (typeof result === 'string') throw new PayloadError(result, findInvalidNode(type, node))
-  return result
+  const bytesOrReason = tryEncode(type, node)
+  if (typeof bytesOrReason === 'string') throw new PayloadError(bytesOrReason, findInvalidNode(type, node))
+  return bytesOrReason
 }
 
 /** Returns the bytes, or the reason why the value does not fit the message type. */
 function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
   try {
-    return type.encode(protojson.fromJson(type, valueOf(node))).finish()
+    return type.encode(protojson.fromJson(type, toJsValue(node))).finish()
   } catch (error) {
-    // protobufjs starts the message with the full name of the field or message.
+    // The error message from protobufjs starts with the full name of the field or message.
     const reason = error instanceof Error ? error.message : String(error)
     return `${reason.replace(/^\./, '')}.`
   }
 }
 
-/** protobufjs does not report the location of an invalid value. So the fields are tested one by one. */
+/**
+ * Returns the JSON node that cannot be encoded. protobufjs does not report the location of an error, so this function
+ * tries to encode the fields one by one.
+ */
 function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
   if (node.kind !== 'object' || isWellKnown(type)) return node
   const withSingleField = (key: string, value: JsonNode): JsonNode => ({ ...node, entries: [{ key, value }] })
   const isInvalid = (key: string, value: JsonNode) =>
     typeof tryEncode(type, withSingleField(key, value)) === 'string'
-  const invalid = node.entries.find(({ key, value }) => isInvalid(key, value))
-  if (invalid === undefined) return node
-  const { key, value } = invalid
-  const field = type.fieldsArray.find((one) => one.name === key || one.jsonName === key)
+  const invalidEntry = node.entries.find(({ key, value }) => isInvalid(key, value))
+  if (invalidEntry === undefined) return node
+  const { key, value } = invalidEntry
+  const field = type.fieldsArray.find((candidate) => candidate.name === key || candidate.jsonName === key)
   if (field === undefined) return value
-  const item = itemsOf(field, value).find(({ alone }) => isInvalid(key, alone))
+  const item = splitIntoItems(field, value).find(({ singleItemValue }) => isInvalid(key, singleItemValue))
   if (item === undefined) return value
   return field.resolvedType instanceof protobuf.Type
     ? findInvalidNode(field.resolvedType, item.node)
     : item.node
 }
 
-/** Splits a map or repeated field into its items. `alone` is the field's value with only that item. */
-function itemsOf(
+/**
+ * Splits a map or repeated field into its items. `singleItemValue` is a copy of the field's value that contains only
+ * that item.
+ */
+function splitIntoItems(
   field: protobuf.Field,
   value: JsonNode,
-): readonly { readonly node: JsonNode; readonly alone: JsonNode }[] {
+): readonly { readonly node: JsonNode; readonly singleItemValue: JsonNode }[] {
   if (field instanceof protobuf.MapField && value.kind === 'object')
-    return value.entries.map((entry) => ({ node: entry.value, alone: { ...value, entries: [entry] } }))
+    return value.entries.map((entry) => ({
+      node: entry.value,
+      singleItemValue: { ...value, entries: [entry] },
+    }))
   if (field.repeated && value.kind === 'array')
-    return value.items.map((node) => ({ node, alone: { ...value, items: [node] } }))
-  return [{ node: value, alone: value }]
+    return value.items.map((node) => ({ node, singleItemValue: { ...value, items: [node] } }))
+  return [{ node: value, singleItemValue: value }]
 }
 
-/** Numbers that JavaScript would round become strings. ProtoJSON allows both forms. */
-function valueOf(node: JsonNode): unknown {
+/**
+ * Converts a JSON node to a JavaScript value. Integers that would lose precision become strings, which ProtoJSON also
+ * accepts.
+ */
+function toJsValue(node: JsonNode): unknown {
   switch (node.kind) {
     case 'null':
       return null
@@ -204,9 +221,9 @@ function valueOf(node: JsonNode): unknown {
         ? node.text
         : Number(node.text)
     case 'array':
-      return node.items.map(valueOf)
+      return node.items.map(toJsValue)
     case 'object':
-      return Object.fromEntries(node.entries.map(({ key, value }) => [key, valueOf(value)]))
+      return Object.fromEntries(node.entries.map(({ key, value }) => [key, toJsValue(value)]))
     default:
       return node.value
   }

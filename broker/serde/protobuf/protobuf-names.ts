@@ -1,9 +1,9 @@
 import protobuf from 'protobufjs'
 
 /**
- * Returns the names that the ProtoJSON text of the messages can contain: fields and enum values. Returns null if the
- * text can contain strings that do not appear literally in the payload: base64, and the names of a field mask or an
- * extension.
+ * Returns the field names and enum value names that can appear when the given message types are decoded to ProtoJSON.
+ * Returns null if the ProtoJSON can contain other strings that do not appear literally in the payload: base64 text,
+ * field mask paths or extension names.
  */
 export function protobufNames(messages: readonly protobuf.Type[]): readonly string[] | null {
   const names = new Set<string>()
@@ -21,12 +21,12 @@ export function protobufNames(messages: readonly protobuf.Type[]): readonly stri
   return [...names]
 }
 
-/** Returns the messages, and the messages in their fields at any depth. */
+/** Returns the given message types and all message types that their fields use, directly or indirectly. */
 export function messagesUsedBy(messages: readonly protobuf.Type[]): ReadonlySet<protobuf.Type> {
   const usedMessages = new Set(messages)
   for (const message of usedMessages)
     for (const { resolvedType } of message.fieldsArray)
-      if (resolvedType instanceof protobuf.Type) usedMessages.add(resolvedType) // the outer loop also visits it
+      if (resolvedType instanceof protobuf.Type) usedMessages.add(resolvedType) // the outer loop will visit the added type
   return usedMessages
 }
 

@@ -1,7 +1,7 @@
 import protobuf from 'protobufjs'
 import { definitionRef, type TextSchema } from '../text-schema.ts'
 
-/** Describes the ProtoJSON text of a message. */
+/** Returns a JSON Schema that describes the ProtoJSON form of a message type. */
 export function protobufTextSchema(type: protobuf.Type): TextSchema {
   const definitions: Record<string, TextSchema> = {}
   return { ...describeMessage(type, definitions), definitions }
@@ -10,7 +10,7 @@ export function protobufTextSchema(type: protobuf.Type): TextSchema {
 const INT64_SCHEMA: TextSchema = { type: ['string', 'integer'], examples: ['0'] }
 
 /** The well-known types, which have special JSON formats. */
-const WELL_KNOWN: Readonly<Record<string, TextSchema>> = {
+const WELL_KNOWN_TYPE_SCHEMAS: Readonly<Record<string, TextSchema>> = {
   Timestamp: {
     type: 'string',
     format: 'date-time',
@@ -37,7 +37,8 @@ const WELL_KNOWN: Readonly<Record<string, TextSchema>> = {
 
 function describeMessage(type: protobuf.Type, definitions: Record<string, TextSchema>): TextSchema {
   const { fullName } = type
-  if (fullName.startsWith('.google.protobuf.')) return WELL_KNOWN[type.name] ?? { type: 'object' }
+  if (fullName.startsWith('.google.protobuf.'))
+    return WELL_KNOWN_TYPE_SCHEMAS[type.name] ?? { type: 'object' }
   if (!Object.hasOwn(definitions, fullName)) {
     definitions[fullName] = {} // a placeholder that stops the recursion if the message contains itself
     definitions[fullName] = {
@@ -53,21 +54,21 @@ function describeMessage(type: protobuf.Type, definitions: Record<string, TextSc
 
 function describeField(field: protobuf.Field, definitions: Record<string, TextSchema>): TextSchema {
   const { comment, partOf } = field
-  const value = describeType(field, definitions)
-  const oneof = partOf === null || partOf.name.startsWith('_') ? null : `One of ${partOf.name}.`
-  const description = [comment, oneof, value.description].filter((text) => text).join(' ')
-  // Only one field of a `oneof` can have a value, so the sample contains only the first.
-  const isLeftOut = oneof !== null && partOf?.fieldsArray[0] !== field
+  const valueSchema = describeType(field, definitions)
+  const oneofDescription = partOf === null || partOf.name.startsWith('_') ? null : `One of ${partOf.name}.`
+  const description = [comment, oneofDescription, valueSchema.description].filter((text) => text).join(' ')
+  // Only one field of a `oneofDescription` can have a value, so a generated sample message includes only the first field.
+  const isOmittedFromSample = oneofDescription !== null && partOf?.fieldsArray[0] !== field
   const schema =
     field instanceof protobuf.MapField
-      ? { type: 'object', additionalProperties: value }
+      ? { type: 'object', additionalProperties: valueSchema }
       : field.repeated
-        ? { type: 'array', items: value }
-        : value
+        ? { type: 'array', items: valueSchema }
+        : valueSchema
   return {
     ...schema,
     ...(description === '' ? {} : { description }),
-    ...(isLeftOut ? { isInSample: false } : {}),
+    ...(isOmittedFromSample ? { isInSample: false } : {}),
   }
 }
 

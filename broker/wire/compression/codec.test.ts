@@ -5,8 +5,8 @@ import { SeededRandom } from '../../base/random.ts'
 import { KafkaError } from '../kafka-error.ts'
 import { COMPRESSION_NAMES, compress, compressionIdOf, compressionNameOf, decompress } from './codec.ts'
 
-const LIMIT = 8 * 1024 * 1024
-const COMPRESSED = ['gzip', 'snappy', 'lz4', 'zstd'] as const
+const MAX_OUTPUT_BYTES = 8 * 1024 * 1024
+const CODECS = ['gzip', 'snappy', 'lz4', 'zstd'] as const
 
 function errorNameFrom(action: () => unknown): string {
   try {
@@ -18,13 +18,13 @@ function errorNameFrom(action: () => unknown): string {
   return 'nothing thrown'
 }
 
-/** Input that produces literals, short copies and overlapping copies. */
-function randomText(random: SeededRandom, length: number): Buffer {
+/** Generates input that a compressor encodes as a mix of literals, short copies and overlapping copies. */
+function randomCompressibleBytes(random: SeededRandom, length: number): Buffer {
   const bytes = Buffer.alloc(length)
   let position = 0
   while (position < length) {
-    const run = 1 + random.below(400)
-    const end = Math.min(length, position + run)
+    const runLength = 1 + random.below(400)
+    const end = Math.min(length, position + runLength)
     const kind = random.below(3)
     const distance = 1 + random.below(Math.max(1, Math.min(position, 70_000)))
     for (; position < end; position += 1) {
@@ -43,13 +43,13 @@ describe('compression codecs', () => {
     expect(compressionNameOf(5)).toBeNull()
   })
 
-  for (const codec of COMPRESSED) {
+  for (const codec of CODECS) {
     describe(codec, () => {
-      it('restores compressed data of every size', () => {
+      it('returns the original data after compressing and decompressing, for various sizes', () => {
         const random = new SeededRandom(42)
         for (const length of [0, 1, 2, 15, 60, 61, 300, 4096, 32_768, 32_769, 100_000, 300_000]) {
-          const input = randomText(random, length)
-          const output = decompress(codec, compress(codec, input), LIMIT)
+          const input = randomCompressibleBytes(random, length)
+          const output = decompress(codec, compress(codec, input), MAX_OUTPUT_BYTES)
           expect(output.equals(input), `length ${length}`).toBe(true)
         }
       })
@@ -60,9 +60,9 @@ describe('compression codecs', () => {
         expect(decompress(codec, oversizedBlock, 5_000_000).length).toBe(5_000_000)
       })
 
-      it('throws an error or returns at most the allowed size for corrupt input', () => {
+      it('handles corrupt input by throwing a KafkaError or by returning output within the size limit', () => {
         const random = new SeededRandom(7)
-        const compressedData = compress(codec, randomText(random, 3_000))
+        const compressedData = compress(codec, randomCompressibleBytes(random, 3_000))
         for (let round = 0; round < 2_000; round += 1) {
           const corruptData = Buffer.from(compressedData.subarray(0, 1 + random.below(compressedData.length)))
           for (let index = random.below(4); index >= 0; index -= 1)
@@ -76,20 +76,22 @@ describe('compression codecs', () => {
       })
 
       it('rejects incomplete input', () => {
-        const compressedData = compress(codec, randomText(new SeededRandom(3), 5_000))
+        const compressedData = compress(codec, randomCompressibleBytes(new SeededRandom(3), 5_000))
         const incompleteData = compressedData.subarray(0, compressedData.length - 5)
-        expect(errorNameFrom(() => decompress(codec, incompleteData, LIMIT))).toBe('CORRUPT_MESSAGE')
+        expect(errorNameFrom(() => decompress(codec, incompleteData, MAX_OUTPUT_BYTES))).toBe(
+          'CORRUPT_MESSAGE',
+        )
       })
     })
   }
 
-  it('returns uncompressed bytes unchanged, and rejects them above the limit', () => {
+  it('returns uncompressed bytes unchanged, and rejects them if they exceed the size limit', () => {
     expect(decompress('none', Buffer.from('abc'), 3).toString()).toBe('abc')
     expect(errorNameFrom(() => decompress('none', Buffer.from('abcd'), 3))).toBe('CORRUPT_MESSAGE')
   })
 
   it('compresses with the requested gzip level', () => {
-    const input = randomText(new SeededRandom(5), 50_000)
+    const input = randomCompressibleBytes(new SeededRandom(5), 50_000)
     expect(compress('gzip', input, 1)).toEqual(gzipSync(input, { level: 1 }))
     expect(compress('gzip', input, -1)).toEqual(gzipSync(input))
   })
@@ -97,13 +99,13 @@ describe('compression codecs', () => {
 
 describe('snappy', () => {
   it('decompresses a raw block that librdkafka has written', () => {
-    const input = randomText(new SeededRandom(9), 70_000)
-    expect(decompress('snappy', rawSnappy(input), LIMIT).equals(input)).toBe(true)
+    const input = randomCompressibleBytes(new SeededRandom(9), 70_000)
+    expect(decompress('snappy', rawSnappy(input), MAX_OUTPUT_BYTES).equals(input)).toBe(true)
   })
 
   it('decompresses a xerial stream with two blocks', () => {
-    // Header: magic, version 1, compatible with 1; then two blocks: "hello" as a literal, "ababab" as a
-    // literal "ab" and a one-byte-offset copy of length 4 from distance 2.
+    // The header contains the magic bytes, version 1 and the compatible version 1. The first block is the literal
+    // "hello". The second block is "ababab": the literal "ab", followed by a copy of 4 bytes from distance 2.
     const stream = Buffer.from(
       '82534e4150505900' +
         '00000001' +
@@ -123,14 +125,14 @@ describe('snappy', () => {
     )
   })
 
-  it('rejects a short block that declares gigabytes, without allocating memory for them', () => {
-    const declaredLength = Buffer.from('ffffffff0f00', 'hex')
-    expect(errorNameFrom(() => decompress('snappy', declaredLength, Number.MAX_SAFE_INTEGER))).toBe(
+  it('rejects a short block that declares an uncompressed length of several gigabytes, without allocating that memory', () => {
+    const blockWithHugeLength = Buffer.from('ffffffff0f00', 'hex')
+    expect(errorNameFrom(() => decompress('snappy', blockWithHugeLength, Number.MAX_SAFE_INTEGER))).toBe(
       'CORRUPT_MESSAGE',
     )
   })
 
-  it('rejects a copy that begins before the start of the block', () => {
+  it('rejects a copy element that refers to bytes before the start of the block', () => {
     expect(errorNameFrom(() => decompress('snappy', Buffer.from('060461620103', 'hex'), 100))).toBe(
       'CORRUPT_MESSAGE',
     )
@@ -138,10 +140,10 @@ describe('snappy', () => {
 })
 
 describe('lz4', () => {
-  const expected = Array.from({ length: 12 }, (_, row) => `row ${row % 7} of the lz4 sample\n`).join('')
+  const sampleText = Array.from({ length: 12 }, (_, row) => `row ${row % 7} of the lz4 sample\n`).join('')
 
   it('writes independent blocks, which Java clients require', () => {
-    const frame = compress('lz4', Buffer.from(expected))
+    const frame = compress('lz4', Buffer.from(sampleText))
     expect(frame.readUInt32LE(0)).toBe(0x184d2204)
     expect(frame.readUInt8(4) & 0x20).toBe(0x20)
   })
@@ -151,7 +153,7 @@ describe('lz4', () => {
       '04224d187c4020010000000000007644000000f009726f772030206f6620746865206c7a342073616d706c650a18001f311800041f321800041f331800041f341800041f351800041f361800040fa8005c506d706c650aea8e2fe900000000d6568c47',
       'hex',
     )
-    expect(decompress('lz4', frame, 1000).toString()).toBe(expected)
+    expect(decompress('lz4', frame, 1000).toString()).toBe(sampleText)
   })
 
   it('decompresses a frame with dependent blocks (lz4 1.9 -BD -B4 --no-frame-crc)', () => {
@@ -159,7 +161,7 @@ describe('lz4', () => {
       '04224d1860408244000000f009726f772030206f6620746865206c7a342073616d706c650a18001f311800041f321800041f331800041f341800041f351800041f361800040fa8005c506d706c650a00000000',
       'hex',
     )
-    expect(decompress('lz4', frame, 1000).toString()).toBe(expected)
+    expect(decompress('lz4', frame, 1000).toString()).toBe(sampleText)
   })
 
   it('rejects data that is not an lz4 frame', () => {

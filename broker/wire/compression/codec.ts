@@ -6,8 +6,8 @@ import { snappyCompress, snappyDecompress } from './snappy.ts'
 import { zstdCompress, zstdDecompress } from './zstd.ts'
 
 /**
- * Compresses and decompresses record batches. The caller limits the decompressed size. A size that is
- * declared in the data is checked before memory is allocated.
+ * Compresses and decompresses record batches. The caller limits the decompressed size. If the compressed data declares
+ * its output size, the decoder checks that size before it allocates memory.
  */
 
 /** Compression types by id. The id is stored in bits 0-2 of the batch attributes. */
@@ -30,8 +30,8 @@ export function compressionIdOf(name: CompressionName): number {
 }
 
 /**
- * Compresses `bytes`. `level` is 1 to 9 for gzip and -131072 to 22 for zstd. -1 or undefined selects the
- * default. Snappy and lz4 have no levels.
+ * Compresses `bytes`. For gzip, `level` is 1 to 9, or -1 for the default. For zstd, it is -131072 to 22. If `level` is
+ * undefined, the codec uses its default level. Snappy and lz4 have no levels.
  * @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE when the runtime does not support zstd.
  */
 export function compress(codec: CompressionName, bytes: Buffer, level?: number): Buffer {

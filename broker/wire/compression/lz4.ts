@@ -1,6 +1,6 @@
 import { lz4Compress as wasmCompress } from '@platformatic/wasm-utils/bundled'
 import { KIB } from '../../base/units.ts'
-import { copyLiteral, copyMatch, littleEndian } from './byte-copy.ts'
+import { copyLiteral, copyMatch, readLittleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
 import { MIN_NATIVE_INPUT_BYTES, nativeLz4 } from './native-blocks.ts'
 
@@ -20,10 +20,10 @@ const FLAG_BLOCK_CHECKSUM = 0x10
 const FLAG_CONTENT_SIZE = 0x08
 const FLAG_CONTENT_CHECKSUM = 0x04
 const FLAG_DICTIONARY_ID = 0x01
-const STORED_BIT = 0x8000_0000
+const UNCOMPRESSED_BIT = 0x8000_0000
 const MIN_MATCH = 4
-/** Block sizes for the ids 4 to 7. */
-const MAX_BLOCK_BYTES: Readonly<Record<number, number>> = {
+/** The maximum block size for each block size id (4 to 7) of the frame descriptor. */
+const MAX_BLOCK_BYTES_BY_ID: Readonly<Record<number, number>> = {
   4: 64 * KIB,
   5: 256 * KIB,
   6: 1024 * KIB,
@@ -31,8 +31,8 @@ const MAX_BLOCK_BYTES: Readonly<Record<number, number>> = {
 }
 
 /**
- * Blocks up to this size are decompressed without measuring the output first. Most clients write 64 KiB
- * blocks.
+ * The native decoding path computes the output size of each block only if the frame's maximum block size exceeds this
+ * value. Most clients write 64 KiB blocks.
  */
 const MAX_UNMEASURED_BYTES = 64 * KIB
 
@@ -53,7 +53,7 @@ export function lz4Decompress(bytes: Buffer, maxOutputBytes: number): Buffer {
 interface Block {
   readonly start: number
   readonly end: number
-  readonly isStored: boolean
+  readonly isUncompressed: boolean
 }
 
 interface Frame {
@@ -70,7 +70,7 @@ function readFrame(bytes: Buffer): Frame {
     throw malformedDataError('lz4', 'the frame version is unknown')
   if ((flags & FLAG_DICTIONARY_ID) !== 0)
     throw malformedDataError('lz4', 'frames with a dictionary are not supported')
-  const maxBlockBytes = MAX_BLOCK_BYTES[(bytes.readUInt8(5) >> 4) & 7]
+  const maxBlockBytes = MAX_BLOCK_BYTES_BY_ID[(bytes.readUInt8(5) >> 4) & 7]
   if (maxBlockBytes === undefined) throw malformedDataError('lz4', 'the block size id is unknown')
   const checksumBytes = (flags & FLAG_BLOCK_CHECKSUM) === 0 ? 0 : 4
   const blocks: Block[] = []
@@ -79,13 +79,13 @@ function readFrame(bytes: Buffer): Frame {
   let position = 4 + 2 + ((flags & FLAG_CONTENT_SIZE) === 0 ? 0 : 8) + 1
   for (;;) {
     if (position + 4 > bytes.length) throw malformedDataError('lz4', 'the frame has no end mark')
-    const word = bytes.readUInt32LE(position)
+    const blockHeader = bytes.readUInt32LE(position)
     position += 4
-    if (word === 0) break
-    const isStored = word >= STORED_BIT
-    const end = position + (isStored ? word - STORED_BIT : word)
+    if (blockHeader === 0) break
+    const isUncompressed = blockHeader >= UNCOMPRESSED_BIT
+    const end = position + (isUncompressed ? blockHeader - UNCOMPRESSED_BIT : blockHeader)
     if (end + checksumBytes > bytes.length) throw malformedDataError('lz4', 'a block is incomplete')
-    blocks.push({ start: position, end, isStored })
+    blocks.push({ start: position, end, isUncompressed })
     position = end + checksumBytes
   }
   const trailerBytes = (flags & FLAG_CONTENT_CHECKSUM) === 0 ? 0 : 4
@@ -93,7 +93,10 @@ function readFrame(bytes: Buffer): Frame {
   return { blocks, maxBlockBytes, hasIndependentBlocks: (flags & FLAG_INDEPENDENT_BLOCKS) !== 0 }
 }
 
-/** Returns null for frames that the native decoder cannot decompress, and for frames that may exceed the limit. */
+/**
+ * Decompresses a frame with the native decoder. Returns null if that decoder cannot handle the frame, or if the output
+ * might exceed `maxOutputBytes`.
+ */
 function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Buffer | null {
   const { blocks, maxBlockBytes, hasIndependentBlocks } = frame
   if (bytes.length < MIN_NATIVE_INPUT_BYTES || !hasIndependentBlocks) return null
@@ -101,38 +104,44 @@ function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Bu
   const decode = nativeLz4()
   if (decode === null) return null
   try {
-    const parts = blocks.map(({ start, end, isStored }) => {
+    const decodedBlocks = blocks.map(({ start, end, isUncompressed }) => {
       const block = bytes.subarray(start, end)
-      if (isStored) return block
-      // The native decoder allocates the given size, so large blocks are measured first.
-      const isMeasured = maxBlockBytes > MAX_UNMEASURED_BYTES
+      if (isUncompressed) return block
+      // The native decoder allocates a buffer of the size that it is given, so compute the exact output size if the
+      // maximum block size is large.
+      const mustMeasure = maxBlockBytes > MAX_UNMEASURED_BYTES
       return decode(
         block,
-        isMeasured ? Math.min(maxBlockBytes, measureBlock(bytes, start, end)) : maxBlockBytes,
+        mustMeasure ? Math.min(maxBlockBytes, measureBlock(bytes, start, end)) : maxBlockBytes,
       )
     })
-    const [first] = parts
-    return parts.length === 1 && first !== undefined && !blocks[0]?.isStored ? first : Buffer.concat(parts)
+    const [firstBlock] = decodedBlocks
+    return decodedBlocks.length === 1 && firstBlock !== undefined && !blocks[0]?.isUncompressed
+      ? firstBlock
+      : Buffer.concat(decodedBlocks)
   } catch {
     return null // `decodeInJavaScript` reports the reason why the data is invalid
   }
 }
 
-/** Calculates the size of the output first, to check the limit and allocate the output only once. */
+/**
+ * Decompresses a frame without native code. It computes the output size first, so that it can check `maxOutputBytes`
+ * and allocate only one buffer.
+ */
 function decodeInJavaScript(bytes: Buffer, { blocks, maxBlockBytes }: Frame, maxOutputBytes: number): Buffer {
   let totalBytes = 0
-  for (const { start, end, isStored } of blocks) {
-    const outputBytes = isStored ? end - start : measureBlock(bytes, start, end)
+  for (const { start, end, isUncompressed } of blocks) {
+    const outputBytes = isUncompressed ? end - start : measureBlock(bytes, start, end)
     if (outputBytes > maxBlockBytes)
       throw malformedDataError('lz4', 'a block is larger than the frame allows')
     totalBytes += outputBytes
     if (totalBytes > maxOutputBytes) throw outputTooLargeError('lz4', maxOutputBytes)
   }
   const output = Buffer.allocUnsafe(totalBytes)
-  let written = 0
+  let writtenBytes = 0
   for (const block of blocks) {
-    if (block.isStored) written += bytes.copy(output, written, block.start, block.end)
-    else written = decodeBlock(bytes, block, output, written)
+    if (block.isUncompressed) writtenBytes += bytes.copy(output, writtenBytes, block.start, block.end)
+    else writtenBytes = decodeBlock(bytes, block, output, writtenBytes)
   }
   return output
 }
@@ -176,8 +185,8 @@ function measureBlock(input: Uint8Array, start: number, end: number): number {
 }
 
 /**
- * Decompresses a block that `measureBlock` has validated. Checks only the match distances. Returns the position
- * after the output.
+ * Decompresses a block that `measureBlock` has validated. Checks only the match distances. Returns the position in
+ * `output` after the last decoded byte.
  */
 function decodeBlock(input: Uint8Array, block: Block, output: Uint8Array, outputStart: number): number {
   let position = block.start
@@ -194,14 +203,14 @@ function decodeBlock(input: Uint8Array, block: Block, output: Uint8Array, output
         literalBytes += extraLength
       }
     }
-    copyLiteral(input, { at: position, length: literalBytes }, output, outputPosition)
+    copyLiteral(input, { start: position, length: literalBytes }, output, outputPosition)
     position += literalBytes
     outputPosition += literalBytes
     if (position >= block.end) return outputPosition
-    const distance = littleEndian(input, position, 2)
+    const distance = readLittleEndian(input, position, 2)
     position += 2
     if (distance === 0 || distance > outputPosition)
-      throw malformedDataError('lz4', 'a match begins before the data')
+      throw malformedDataError('lz4', 'a match refers to a position before the start of the output')
     let matchBytes = (token & 15) + MIN_MATCH
     if ((token & 15) === 15) {
       let extraLength = 255

@@ -5,7 +5,7 @@ export function malformedDataError(codec: string, problem: string, cause?: unkno
   return new KafkaError('CORRUPT_MESSAGE', `Malformed ${codec} data: ${problem}`, { cause })
 }
 
-/** The error for compressed data whose output exceeds the limit of the caller. */
+/** The error for compressed data whose output exceeds `maxOutputBytes`. */
 export function outputTooLargeError(codec: string, maxOutputBytes: number): KafkaError {
   return new KafkaError('CORRUPT_MESSAGE', `${codec} data decompresses to more than ${maxOutputBytes} bytes`)
 }

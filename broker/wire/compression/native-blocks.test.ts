@@ -4,7 +4,7 @@ import { KafkaError } from '../kafka-error.ts'
 import { compress, decompress } from './codec.ts'
 import { nativeLz4, nativeSnappy } from './native-blocks.ts'
 
-const LIMIT = 8 * 1024 * 1024
+const MAX_OUTPUT_BYTES = 8 * 1024 * 1024
 
 describe('the native decoders', () => {
   it('are available after npm install', () => {
@@ -12,7 +12,7 @@ describe('the native decoders', () => {
     expect(nativeSnappy()).not.toBeNull()
   })
 
-  it('decompress an lz4 block from lz4 1.9, and reject output above the given size', () => {
+  it('decompress a block that lz4 1.9 wrote, and throw if the output exceeds the given size', () => {
     const block = Buffer.from('266162020060616261626162', 'hex')
     expect(nativeLz4()?.(block, 18).toString()).toBe('ababababababababab')
     expect(() => nativeLz4()?.(block, 17)).toThrow()
@@ -30,7 +30,7 @@ describe.each(['lz4', 'snappy'] as const)('%s data that the native decoder rejec
       for (let count = 0; count < 20; count += 1)
         corruptData[random.below(corruptData.length)] = random.below(256)
       try {
-        expect(decompress(codec, corruptData, LIMIT).length).toBeLessThanOrEqual(LIMIT)
+        expect(decompress(codec, corruptData, MAX_OUTPUT_BYTES).length).toBeLessThanOrEqual(MAX_OUTPUT_BYTES)
       } catch (error) {
         expect(error, `round ${round}`).toBeInstanceOf(KafkaError)
         expect(String(error)).toMatch(/Malformed|more than/)

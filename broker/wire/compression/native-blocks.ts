@@ -4,8 +4,8 @@ import { KIB } from '../../base/units.ts'
 /**
  * Native decoders for single lz4 and snappy blocks, from optional packages. With records of 1 KiB, they are 2.8 times
  * (lz4) and 1.4 times (snappy) as fast as the decoders in `lz4.ts` and `snappy.ts`. The TypeScript decoders are the
- * fallback if a package is missing. They also report the reason for a malformed block, which the native decoders do not
- * do.
+ * fallback if a package is missing. They are also used to report why a block is malformed, because the native decoders
+ * give no reason.
  */
 
 /** For shorter input, the call into native code takes longer than the decoding. */
@@ -20,7 +20,10 @@ export function nativeLz4(): BlockDecoder | null {
   return lz4.decoder
 }
 
-/** The native decoder for snappy blocks, which begin with their size; null when the package is not available. */
+/**
+ * Returns the native decoder for snappy blocks, or null if the package is not available. A snappy block begins with its
+ * uncompressed size.
+ */
 export function nativeSnappy(): BlockDecoder | null {
   snappy ??= { decoder: loadSnappy() }
   return snappy.decoder
@@ -30,11 +33,11 @@ let lz4: { readonly decoder: BlockDecoder | null } | null = null
 let snappy: { readonly decoder: BlockDecoder | null } | null = null
 
 function loadLz4(): BlockDecoder | null {
-  const uncompress = loadFunction('lz4-napi')
+  const uncompress = loadUncompressSync('lz4-napi')
   if (uncompress === null) return null
   let input = Buffer.alloc(64 * KIB)
   const decoder: BlockDecoder = (bytes, maxOutputBytes) => {
-    // The package expects the size of the output before the block.
+    // `lz4-napi` expects the block to be prefixed with the output size.
     const length = SIZE_BYTES + bytes.length
     if (input.length < length) input = Buffer.allocUnsafeSlow(2 * length)
     input.writeUInt32LE(maxOutputBytes)
@@ -45,7 +48,7 @@ function loadLz4(): BlockDecoder | null {
 }
 
 function loadSnappy(): BlockDecoder | null {
-  const uncompress = loadFunction('snappy')
+  const uncompress = loadUncompressSync('snappy')
   if (uncompress === null) return null
   const decoder: BlockDecoder = (bytes) => uncompress(bytes, { copyOutputData: true })
   return isWorking(decoder, SNAPPY_SAMPLE) ? decoder : null
@@ -54,7 +57,9 @@ function loadSnappy(): BlockDecoder | null {
 /** Size of the length prefix that `lz4-napi` expects. */
 const SIZE_BYTES = 4
 
-/** The same text in both formats: a literal "ab" that a match repeats. */
+/**
+ * A sample for checking that a decoder works. Both formats encode it as the literal "ab" and a match that repeats it.
+ */
 const SAMPLE_TEXT = 'ababababababababab'
 const LZ4_SAMPLE = Buffer.from('266162020060616261626162', 'hex')
 const SNAPPY_SAMPLE = Buffer.from('120461623e0200', 'hex')
@@ -69,8 +74,8 @@ function isWorking(decoder: BlockDecoder, sample: Buffer): boolean {
 
 type Uncompress = (bytes: Uint8Array, options?: { readonly copyOutputData: boolean }) => Buffer
 
-/** The function `uncompressSync` of a package. */
-function loadFunction(name: string): Uncompress | null {
+/** Loads an optional package and returns its `uncompressSync` function, or null if the package cannot be loaded. */
+function loadUncompressSync(name: string): Uncompress | null {
   try {
     const loadedModule: unknown = createRequire(import.meta.url)(name)
     return hasUncompress(loadedModule) ? loadedModule.uncompressSync : null

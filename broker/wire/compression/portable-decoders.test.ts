@@ -9,29 +9,29 @@ vi.mock('./native-blocks.ts', () => ({
   nativeSnappy: () => null,
 }))
 
-/** Text that compresses well, with some bytes that do not. */
-function textOf(random: SeededRandom, length: number): Buffer {
+/** Generates compressible text: a repeated word with random numbers. */
+function compressibleText(random: SeededRandom, length: number): Buffer {
   const words = Array.from({ length: Math.ceil(length / 4) }, () => `order-${random.below(500)};`)
   return Buffer.from(words.join('').slice(0, length))
 }
 
 describe.each(['lz4', 'snappy'] as const)('the %s decoder without the native package', (codec) => {
-  it('decompresses blocks of every size', () => {
+  it('decompresses blocks of various sizes', () => {
     const random = new SeededRandom(1)
     for (const length of [1, 1_000, 32_769, 300_000]) {
-      const input = textOf(random, length)
+      const input = compressibleText(random, length)
       expect(decompress(codec, compress(codec, input), length).equals(input), `length ${length}`).toBe(true)
     }
   })
 
   it('rejects output above the limit', () => {
-    const compressedData = compress(codec, textOf(new SeededRandom(2), 100_000))
+    const compressedData = compress(codec, compressibleText(new SeededRandom(2), 100_000))
     expect(() => decompress(codec, compressedData, 99_999)).toThrow('more than 99999 bytes')
   })
 
-  it('rejects damaged data with a KafkaError, or returns limited output', () => {
+  it('handles corrupt data by throwing a KafkaError or by returning output within the size limit', () => {
     const random = new SeededRandom(3)
-    const compressedData = compress(codec, textOf(random, 20_000))
+    const compressedData = compress(codec, compressibleText(random, 20_000))
     for (let round = 0; round < 100; round += 1) {
       const corruptData = Buffer.from(compressedData)
       corruptData[random.below(corruptData.length)] = random.below(256)

@@ -1,17 +1,17 @@
 import { snappyCompress as wasmCompress } from '@platformatic/wasm-utils/bundled'
 import { KIB } from '../../base/units.ts'
-import { copyLiteral, copyMatch, littleEndian } from './byte-copy.ts'
+import { copyLiteral, copyMatch, readLittleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
 import { MIN_NATIVE_INPUT_BYTES, nativeSnappy } from './native-blocks.ts'
 
 /**
- * Snappy in the two formats that Kafka clients use. The Java library xerial writes a 16-byte header and
+ * Snappy in the two formats that Kafka clients use. The xerial snappy-java library writes a 16-byte header and
  * blocks with a length prefix. Other clients write one raw block. Compression always writes the xerial
  * format, because Java clients require it.
  *
  * Compression uses WebAssembly. Decompression uses the native decoder of `native-blocks.ts` if it is
- * available, and the decoder in this file otherwise. It does not use WebAssembly: the WebAssembly decoder
- * crashes and leaks memory if a client sends malformed data.
+ * available, and the decoder in this file otherwise. Decompression does not use WebAssembly, because the WebAssembly
+ * decoder crashes and leaks memory if a client sends malformed data.
  */
 
 const XERIAL_MAGIC = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00])
@@ -19,7 +19,10 @@ const XERIAL_HEADER_BYTES = 16
 const XERIAL_VERSION = 1
 /** Default block size of the Java library. */
 const BLOCK_BYTES = 32 * KIB
-/** In valid data, three bytes decompress to at most 64 bytes. A larger declared length is invalid. */
+/**
+ * An upper bound for the ratio of output size to input size; a block that declares a larger output is invalid. In valid
+ * data, a three-byte copy produces at most 64 bytes.
+ */
 const MAX_EXPANSION = 64
 
 /** Compresses to the xerial format. */
@@ -28,46 +31,49 @@ export function snappyCompress(bytes: Buffer): Buffer {
   XERIAL_MAGIC.copy(header)
   header.writeInt32BE(XERIAL_VERSION, 8)
   header.writeInt32BE(XERIAL_VERSION, 12)
-  const parts: Buffer[] = [header]
+  const chunks: Buffer[] = [header]
   for (let start = 0; start < bytes.length; start += BLOCK_BYTES) {
     const block = wasmCompress(bytes.subarray(start, start + BLOCK_BYTES))
     const length = Buffer.allocUnsafe(4)
     length.writeInt32BE(block.length)
-    parts.push(length, block)
+    chunks.push(length, block)
   }
-  return Buffer.concat(parts)
+  return Buffer.concat(chunks)
 }
 
 /**
- * Decompresses both formats.
+ * Decompresses the xerial format or a raw block.
  * @throws KafkaError CORRUPT_MESSAGE for malformed input or more than `maxOutputBytes`.
  */
 export function snappyDecompress(bytes: Buffer, maxOutputBytes: number): Buffer {
   const isFramed =
     bytes.length >= XERIAL_HEADER_BYTES && bytes.compare(XERIAL_MAGIC, 0, 8, 0, XERIAL_MAGIC.length) === 0
-  const blocks = isFramed ? framedBlocks(bytes) : [rawBlock(bytes, 0, bytes.length)]
+  const blocks = isFramed ? readFramedBlocks(bytes) : [readRawBlock(bytes, 0, bytes.length)]
   let totalBytes = 0
   for (const block of blocks) {
     totalBytes += block.outputBytes
     if (totalBytes > maxOutputBytes) throw outputTooLargeError('snappy', maxOutputBytes)
   }
   const output = Buffer.allocUnsafe(totalBytes)
-  let outputBytes = 0
+  let writtenBytes = 0
   for (const block of blocks) {
-    const target = output.subarray(outputBytes, outputBytes + block.outputBytes)
-    if (!decodeNatively(bytes, block, target)) decodeBlock(bytes, block, target)
-    outputBytes += block.outputBytes
+    const blockOutput = output.subarray(writtenBytes, writtenBytes + block.outputBytes)
+    if (!decodeNatively(bytes, block, blockOutput)) decodeBlock(bytes, block, blockOutput)
+    writtenBytes += block.outputBytes
   }
   return output
 }
 
-/** Returns false if the native decoder is missing or rejects the block. `decodeBlock` then reports the reason. */
-function decodeNatively(bytes: Buffer, block: Block, target: Uint8Array): boolean {
+/**
+ * Decompresses a block with the native decoder. Returns false if the block is small, or if that decoder is missing or
+ * rejects the block. The caller then uses `decodeBlock`.
+ */
+function decodeNatively(bytes: Buffer, block: Block, blockOutput: Uint8Array): boolean {
   if (block.end - block.start < MIN_NATIVE_INPUT_BYTES) return false
   const decode = nativeSnappy()
   if (decode === null) return false
   try {
-    target.set(decode(bytes.subarray(block.lengthStart, block.end), block.outputBytes))
+    blockOutput.set(decode(bytes.subarray(block.lengthStart, block.end), block.outputBytes))
     return true
   } catch {
     return false
@@ -83,7 +89,7 @@ interface Block {
   readonly outputBytes: number
 }
 
-function framedBlocks(bytes: Buffer): Block[] {
+function readFramedBlocks(bytes: Buffer): Block[] {
   const blocks: Block[] = []
   let position = XERIAL_HEADER_BYTES
   while (position < bytes.length) {
@@ -92,18 +98,18 @@ function framedBlocks(bytes: Buffer): Block[] {
     position += 4
     if (length < 0 || position + length > bytes.length)
       throw malformedDataError('snappy', `the block length ${length} is not valid`)
-    // Concatenated streams repeat the header. The first four bytes of the header are a negative number, so the
-    // check above rejects them as a length.
-    blocks.push(rawBlock(bytes, position, position + length))
+    // Concatenated xerial streams are not supported. The first four bytes of a second header would be read as a
+    // negative block length, which the check above rejects.
+    blocks.push(readRawBlock(bytes, position, position + length))
     position += length
   }
   return blocks
 }
 
-function rawBlock(bytes: Buffer, start: number, end: number): Block {
+function readRawBlock(bytes: Buffer, start: number, end: number): Block {
   let outputBytes = 0
   for (let index = 0; index < 5 && start + index < end; index += 1) {
-    const byte = bytes[start + index] as number // `index` is less than `end`
+    const byte = bytes[start + index] as number // `start + index` is less than `end`
     outputBytes += (byte & 0x7f) * 2 ** (7 * index)
     if (byte < 0x80) {
       const bodyBytes = end - start - index - 1
@@ -131,13 +137,13 @@ function decodeBlock(input: Uint8Array, block: Block, output: Uint8Array): void 
           const extraBytes = length - 60
           if (position + extraBytes > block.end)
             throw malformedDataError('snappy', 'a literal length is incomplete')
-          length = littleEndian(input, position, extraBytes) + 1
+          length = readLittleEndian(input, position, extraBytes) + 1
           position += extraBytes
         }
         if (position + length > block.end) throw malformedDataError('snappy', 'a literal is incomplete')
         if (outputPosition + length > output.length)
           throw malformedDataError('snappy', 'a block is larger than its declared size')
-        copyLiteral(input, { at: position, length }, output, outputPosition)
+        copyLiteral(input, { start: position, length }, output, outputPosition)
         position += length
         outputPosition += length
         continue
@@ -145,19 +151,19 @@ function decodeBlock(input: Uint8Array, block: Block, output: Uint8Array): void 
       case 1:
         length = ((tag >> 2) & 7) + 4
         if (position + 1 > block.end) throw malformedDataError('snappy', 'a copy is incomplete')
-        distance = ((tag >> 5) << 8) | littleEndian(input, position, 1)
+        distance = ((tag >> 5) << 8) | readLittleEndian(input, position, 1)
         position += 1
         break
       case 2:
         length = (tag >> 2) + 1
         if (position + 2 > block.end) throw malformedDataError('snappy', 'a copy is incomplete')
-        distance = littleEndian(input, position, 2)
+        distance = readLittleEndian(input, position, 2)
         position += 2
         break
       default:
         length = (tag >> 2) + 1
         if (position + 4 > block.end) throw malformedDataError('snappy', 'a copy is incomplete')
-        distance = littleEndian(input, position, 4)
+        distance = readLittleEndian(input, position, 4)
         position += 4
     }
     if (distance === 0 || distance > outputPosition)

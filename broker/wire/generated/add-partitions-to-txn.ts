@@ -64,7 +64,7 @@ export interface AddPartitionsToTxnRequestTransaction {
   readonly producerId: number
   /** The producer epoch. (v4+) */
   readonly producerEpoch: number
-  /** Whether to validate the request without making changes. (v4+) */
+  /** Whether to only verify that the partitions belong to the transaction, instead of adding them. (v4+) */
   readonly verifyOnly: boolean
   /** The partitions of each topic. (v4+) */
   readonly topics: readonly AddPartitionsToTxnRequestTransactionTopic[]

@@ -35,7 +35,7 @@ export const addRaftVoter: ApiCodec<AddRaftVoterRequest, AddRaftVoterRequestInpu
 
 /** Adds a voter to the metadata quorum (KIP-853). */
 export interface AddRaftVoterRequest {
-  /** The cluster id, or null to skip the check. (v0+) */
+  /** The cluster id, or null if the controller should not verify it. (v0+) */
   readonly clusterId: string | null
   /** Maximum time to wait for the result, in ms. (v0+) */
   readonly timeoutMs: number
@@ -45,7 +45,7 @@ export interface AddRaftVoterRequest {
   readonly voterDirectoryId: Uuid
   /** Listeners of the voter. (v0+) */
   readonly listeners: readonly AddRaftVoterRequestListener[]
-  /** Whether to send the response only after the new voters are committed. (v1+) */
+  /** Whether to send the response only after the new voter set has been committed. (v1+) */
   readonly ackWhenCommitted: boolean
 }
 

@@ -81,7 +81,7 @@ export interface AlterClientQuotasRequestOp {
   readonly key: string
   /** The new quota value. Its unit depends on the quota. (v0+) */
   readonly value: number
-  /** Whether to remove the quota. The value is ignored. (v0+) */
+  /** Whether to remove the quota. If true, the value is ignored. (v0+) */
   readonly remove: boolean
 }
 

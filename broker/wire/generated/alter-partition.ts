@@ -76,7 +76,7 @@ export interface AlterPartitionRequestPartition {
   readonly newIsrWithEpochs: readonly AlterPartitionRequestBrokerState[]
   /** Whether the leader is recovering from an unclean election: 0 no, 1 yes. (v1+) */
   readonly leaderRecoveryState: number
-  /** The partition epoch that the leader knows. (v0+) */
+  /** The partition epoch on which the leader bases this change. (v0+) */
   readonly partitionEpoch: number
 }
 
@@ -254,7 +254,7 @@ export interface AlterPartitionResponsePartition {
   readonly leaderEpoch: number
   /** Broker ids of the in-sync replicas. (v0+) */
   readonly isr: readonly number[]
-  /** Adds the leader recovery state. (v1+) */
+  /** 1 if the leader is recovering from an unclean election, otherwise 0. (v1+) */
   readonly leaderRecoveryState: number
   /** The partition epoch. (v0+) */
   readonly partitionEpoch: number

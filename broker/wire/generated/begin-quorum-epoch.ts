@@ -35,7 +35,7 @@ export const beginQuorumEpoch: ApiCodec<BeginQuorumEpochRequest, BeginQuorumEpoc
 
 /** Announces the leader of an epoch to the voters. */
 export interface BeginQuorumEpochRequest {
-  /** The cluster id that the leader knows, or null. (v0+) */
+  /** The cluster id of the leader, or null. (v0+) */
   readonly clusterId: string | null
   /** Node id of the voter that receives the request, or -1 if it is unknown. (v1+) */
   readonly voterId: number

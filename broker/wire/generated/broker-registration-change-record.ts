@@ -4,7 +4,7 @@ import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Changes the registration of a broker. A field with the default value means no change. */
+/** Changes the registration of a broker. Fields that have their default value leave the registration unchanged. */
 export const brokerRegistrationChangeRecord: RecordCodec<BrokerRegistrationChangeRecord, BrokerRegistrationChangeRecordInput> = {
   recordType: 17,
   name: 'BrokerRegistrationChangeRecord',
@@ -21,7 +21,7 @@ export const brokerRegistrationChangeRecord: RecordCodec<BrokerRegistrationChang
   },
 }
 
-/** Changes the registration of a broker. A field with the default value means no change. */
+/** Changes the registration of a broker. Fields that have their default value leave the registration unchanged. */
 export interface BrokerRegistrationChangeRecord {
   /** The broker id. (v0+) */
   readonly brokerId: number

@@ -37,7 +37,7 @@ export const brokerRegistration: ApiCodec<BrokerRegistrationRequest, BrokerRegis
 export interface BrokerRegistrationRequest {
   /** The broker id. (v0+) */
   readonly brokerId: number
-  /** The cluster id that the broker knows. (v0+) */
+  /** The cluster id of the broker. (v0+) */
   readonly clusterId: string
   /** Random id that the broker generates at each start. (v0+) */
   readonly incarnationId: Uuid

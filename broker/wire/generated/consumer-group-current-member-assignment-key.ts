@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the current assignment of a member (consumer protocol). */
+/** Key of the record that stores a member’s current assignment (KIP-848). */
 export const consumerGroupCurrentMemberAssignmentKey: RecordCodec<ConsumerGroupCurrentMemberAssignmentKey, ConsumerGroupCurrentMemberAssignmentKeyInput> = {
   recordType: null,
   name: 'ConsumerGroupCurrentMemberAssignmentKey',
@@ -21,7 +21,7 @@ export const consumerGroupCurrentMemberAssignmentKey: RecordCodec<ConsumerGroupC
   },
 }
 
-/** Key of the current assignment of a member (consumer protocol). */
+/** Key of the record that stores a member’s current assignment (KIP-848). */
 export interface ConsumerGroupCurrentMemberAssignmentKey {
   /** The group id. (v8) */
   readonly groupId: string

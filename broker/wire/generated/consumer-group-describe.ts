@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Describes groups of the consumer protocol. */
+/** Describes groups that use the consumer rebalance protocol (KIP-848). */
 export const consumerGroupDescribe: ApiCodec<ConsumerGroupDescribeRequest, ConsumerGroupDescribeRequestInput, ConsumerGroupDescribeResponse, ConsumerGroupDescribeResponseInput> = {
   key: 69,
   name: 'ConsumerGroupDescribe',
@@ -33,7 +33,7 @@ export const consumerGroupDescribe: ApiCodec<ConsumerGroupDescribeRequest, Consu
   },
 }
 
-/** Describes groups of the consumer protocol. */
+/** Describes groups that use the consumer rebalance protocol (KIP-848). */
 export interface ConsumerGroupDescribeRequest {
   /** The groups. (v0+) */
   readonly groupIds: readonly string[]

@@ -4,7 +4,7 @@ import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Joins or leaves a group of the consumer protocol, and keeps the member in the group. */
+/** Joins, stays in or leaves a group that uses the consumer rebalance protocol (KIP-848). */
 export const consumerGroupHeartbeat: ApiCodec<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatRequestInput, ConsumerGroupHeartbeatResponse, ConsumerGroupHeartbeatResponseInput> = {
   key: 68,
   name: 'ConsumerGroupHeartbeat',
@@ -33,7 +33,7 @@ export const consumerGroupHeartbeat: ApiCodec<ConsumerGroupHeartbeatRequest, Con
   },
 }
 
-/** Joins or leaves a group of the consumer protocol, and keeps the member in the group. */
+/** Joins, stays in or leaves a group that uses the consumer rebalance protocol (KIP-848). */
 export interface ConsumerGroupHeartbeatRequest {
   /** The group id. (v0+) */
   readonly groupId: string

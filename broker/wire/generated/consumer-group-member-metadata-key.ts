@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a member (consumer protocol). */
+/** Key of the record that stores the metadata of a group member (KIP-848). */
 export const consumerGroupMemberMetadataKey: RecordCodec<ConsumerGroupMemberMetadataKey, ConsumerGroupMemberMetadataKeyInput> = {
   recordType: null,
   name: 'ConsumerGroupMemberMetadataKey',
@@ -21,7 +21,7 @@ export const consumerGroupMemberMetadataKey: RecordCodec<ConsumerGroupMemberMeta
   },
 }
 
-/** Key of a member (consumer protocol). */
+/** Key of the record that stores the metadata of a group member (KIP-848). */
 export interface ConsumerGroupMemberMetadataKey {
   /** The group id. (v5) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** A member (consumer protocol). */
+/** The metadata of a group member (KIP-848). */
 export const consumerGroupMemberMetadataValue: RecordCodec<ConsumerGroupMemberMetadataValue, ConsumerGroupMemberMetadataValueInput> = {
   recordType: null,
   name: 'ConsumerGroupMemberMetadataValue',
@@ -21,7 +21,7 @@ export const consumerGroupMemberMetadataValue: RecordCodec<ConsumerGroupMemberMe
   },
 }
 
-/** A member (consumer protocol). */
+/** The metadata of a group member (KIP-848). */
 export interface ConsumerGroupMemberMetadataValue {
   /** The static member id (group.instance.id), or null. (v0+) */
   readonly instanceId: string | null

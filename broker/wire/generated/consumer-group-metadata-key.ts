@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a group of the consumer protocol. */
+/** Key of the record that stores the metadata of a consumer group (KIP-848). */
 export const consumerGroupMetadataKey: RecordCodec<ConsumerGroupMetadataKey, ConsumerGroupMetadataKeyInput> = {
   recordType: null,
   name: 'ConsumerGroupMetadataKey',
@@ -21,7 +21,7 @@ export const consumerGroupMetadataKey: RecordCodec<ConsumerGroupMetadataKey, Con
   },
 }
 
-/** Key of a group of the consumer protocol. */
+/** Key of the record that stores the metadata of a consumer group (KIP-848). */
 export interface ConsumerGroupMetadataKey {
   /** The group id. (v3) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** A group of the consumer protocol. */
+/** The metadata of a consumer group (KIP-848). */
 export const consumerGroupMetadataValue: RecordCodec<ConsumerGroupMetadataValue, ConsumerGroupMetadataValueInput> = {
   recordType: null,
   name: 'ConsumerGroupMetadataValue',
@@ -21,7 +21,7 @@ export const consumerGroupMetadataValue: RecordCodec<ConsumerGroupMetadataValue,
   },
 }
 
-/** A group of the consumer protocol. */
+/** The metadata of a consumer group (KIP-848). */
 export interface ConsumerGroupMetadataValue {
   /** The group epoch, which increases when the members, their subscriptions or the subscribed topics change. (v0+) */
   readonly epoch: number

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a resolved regular expression (consumer protocol). */
+/** Key of the record that stores the topics matching a regex subscription (KIP-848). */
 export const consumerGroupRegularExpressionKey: RecordCodec<ConsumerGroupRegularExpressionKey, ConsumerGroupRegularExpressionKeyInput> = {
   recordType: null,
   name: 'ConsumerGroupRegularExpressionKey',
@@ -21,7 +21,7 @@ export const consumerGroupRegularExpressionKey: RecordCodec<ConsumerGroupRegular
   },
 }
 
-/** Key of a resolved regular expression (consumer protocol). */
+/** Key of the record that stores the topics matching a regex subscription (KIP-848). */
 export interface ConsumerGroupRegularExpressionKey {
   /** The group id. (v16) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the target assignment of a member (consumer protocol). */
+/** Key of the record that stores a member’s target assignment (KIP-848). */
 export const consumerGroupTargetAssignmentMemberKey: RecordCodec<ConsumerGroupTargetAssignmentMemberKey, ConsumerGroupTargetAssignmentMemberKeyInput> = {
   recordType: null,
   name: 'ConsumerGroupTargetAssignmentMemberKey',
@@ -21,7 +21,7 @@ export const consumerGroupTargetAssignmentMemberKey: RecordCodec<ConsumerGroupTa
   },
 }
 
-/** Key of the target assignment of a member (consumer protocol). */
+/** Key of the record that stores a member’s target assignment (KIP-848). */
 export interface ConsumerGroupTargetAssignmentMemberKey {
   /** The group id. (v7) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the epoch of a target assignment (consumer protocol). */
+/** Key of the record that stores a group’s target assignment epoch (KIP-848). */
 export const consumerGroupTargetAssignmentMetadataKey: RecordCodec<ConsumerGroupTargetAssignmentMetadataKey, ConsumerGroupTargetAssignmentMetadataKeyInput> = {
   recordType: null,
   name: 'ConsumerGroupTargetAssignmentMetadataKey',
@@ -21,7 +21,7 @@ export const consumerGroupTargetAssignmentMetadataKey: RecordCodec<ConsumerGroup
   },
 }
 
-/** Key of the epoch of a target assignment (consumer protocol). */
+/** Key of the record that stores a group’s target assignment epoch (KIP-848). */
 export interface ConsumerGroupTargetAssignmentMetadataKey {
   /** The group id. (v6) */
   readonly groupId: string

@@ -35,7 +35,7 @@ export const createPartitions: ApiCodec<CreatePartitionsRequest, CreatePartition
 
 /** Adds partitions to topics. */
 export interface CreatePartitionsRequest {
-  /** The topics that get new partitions. (v0+) */
+  /** The topics to add partitions to. (v0+) */
   readonly topics: readonly CreatePartitionsRequestTopic[]
   /** Maximum time to wait for the creation, in ms. (v0+) */
   readonly timeoutMs: number
@@ -50,7 +50,7 @@ export interface CreatePartitionsRequestInput {
   readonly validateOnly: boolean
 }
 
-/** The topics that get new partitions. */
+/** The topics to add partitions to. */
 export interface CreatePartitionsRequestTopic {
   /** The topic name. (v0+) */
   readonly name: string

@@ -238,7 +238,7 @@ export interface CreateTopicsResponseTopic {
   readonly replicationFactor: number
   /** All configs of the topic. (v5+) */
   readonly configs: readonly CreateTopicsResponseConfig[] | null
-  /** Error code for the configs, or 0 if the response contains the configs. (v5+) */
+  /** Error code that explains why the configs are missing, or 0 if the response contains the configs. (v5+) */
   readonly topicConfigErrorCode: number
 }
 

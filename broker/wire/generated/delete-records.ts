@@ -37,7 +37,7 @@ export const deleteRecords: ApiCodec<DeleteRecordsRequest, DeleteRecordsRequestI
 export interface DeleteRecordsRequest {
   /** The topics. (v0+) */
   readonly topics: readonly DeleteRecordsRequestTopic[]
-  /** Maximum time to wait for the acknowledgements, in ms. (v0+) */
+  /** Maximum time to wait until all replicas have deleted the records, in ms. (v0+) */
   readonly timeoutMs: number
 }
 

@@ -53,7 +53,7 @@ export interface DescribeClientQuotasRequestComponent {
   readonly entityType: string
   /** Match type: 0 exact name, 1 default entity, 2 any name. (v0+) */
   readonly matchType: number
-  /** The entity name, or null for the other match types. (v0+) */
+  /** The entity name if the match type is 0, otherwise null. (v0+) */
   readonly match: string | null
 }
 

@@ -37,7 +37,7 @@ export const describeCluster: ApiCodec<DescribeClusterRequest, DescribeClusterRe
 export interface DescribeClusterRequest {
   /** Whether to return the authorized operations of the cluster. (v0+) */
   readonly includeClusterAuthorizedOperations: boolean
-  /** The requested endpoint type: 1 brokers, 2 controllers. (v1+) */
+  /** The requested endpoint type: 1 for brokers, 2 for controllers. (v1+) */
   readonly endpointType: number
   /** Whether to include fenced brokers. (v2+) */
   readonly includeFencedBrokers: boolean
@@ -80,7 +80,7 @@ export interface DescribeClusterResponse {
   readonly errorCode: number
   /** The error message, or null. (v0+) */
   readonly errorMessage: string | null
-  /** The endpoint type: 1 brokers, 2 controllers. (v1+) */
+  /** The endpoint type: 1 for brokers, 2 for controllers. (v1+) */
   readonly endpointType: number
   /** The cluster id. (v0+) */
   readonly clusterId: string

@@ -54,7 +54,7 @@ export interface DescribeConfigsRequestInput {
 export interface DescribeConfigsRequestResource {
   /** Resource type: 2 topic, 4 broker, 8 broker logger, 16 client metrics, 32 group. (v0+) */
   readonly resourceType: number
-  /** The resource name: a topic, a broker id or a group. An empty broker id means the default for all brokers. (v0+) */
+  /** The resource name: a topic name, a broker id or a group id. An empty broker id selects the defaults for all brokers. (v0+) */
   readonly resourceName: string
   /** The requested configs, or null for all configs. (v0+) */
   readonly configurationKeys: readonly string[] | null
@@ -197,7 +197,7 @@ export interface DescribeConfigsResponseSynonym {
   readonly name: string
   /** The config value. (v1+) */
   readonly value: string | null
-  /** Source of the value, with the numbers of configSource. (v1+) */
+  /** Source of the value. Uses the same codes as configSource. (v1+) */
   readonly source: number
 }
 

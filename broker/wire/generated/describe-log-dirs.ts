@@ -165,7 +165,7 @@ export interface DescribeLogDirsResponsePartition {
   readonly partitionIndex: number
   /** Size of all log segments of the replica, in bytes. (v0+) */
   readonly partitionSize: number
-  /** Lag of the replica, in records. A future replica is compared with the current replica. (v0+) */
+  /** Lag of the replica, in records. For a future replica, this is how far it is behind the current replica. (v0+) */
   readonly offsetLag: number
   /** Whether this is a future replica: a copy that replaces the current replica when it has caught up. (v0+) */
   readonly isFutureKey: boolean

@@ -198,7 +198,7 @@ export interface DescribeQuorumResponseReplicaState {
   readonly logEndOffset: number
   /** Time of the replica's last fetch, in ms since 1970, or -1 if it is unknown. (v1+) */
   readonly lastFetchTimestamp: number
-  /** Time at which the replica had last caught up with the leader, in ms since 1970, or -1 if it is unknown. (v1+) */
+  /** Last time at which the replica was caught up with the leader, in ms since 1970, or -1 if it is unknown. (v1+) */
   readonly lastCaughtUpTimestamp: number
 }
 

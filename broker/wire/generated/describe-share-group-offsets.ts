@@ -35,7 +35,7 @@ export const describeShareGroupOffsets: ApiCodec<DescribeShareGroupOffsetsReques
 
 /** Returns the start offsets of share groups. */
 export interface DescribeShareGroupOffsetsRequest {
-  /** The result for each group. (v0+) */
+  /** The requested groups. (v0+) */
   readonly groups: readonly DescribeShareGroupOffsetsRequestGroup[]
 }
 
@@ -44,7 +44,7 @@ export interface DescribeShareGroupOffsetsRequestInput {
   readonly groups: readonly DescribeShareGroupOffsetsRequestGroupInput[]
 }
 
-/** The result for each group. */
+/** The requested groups. */
 export interface DescribeShareGroupOffsetsRequestGroup {
   /** The group id. (v0+) */
   readonly groupId: string
@@ -194,7 +194,7 @@ export interface DescribeShareGroupOffsetsResponsePartition {
   readonly startOffset: number
   /** Leader epoch of the partition. (v0+) */
   readonly leaderEpoch: number
-  /** Number of records that have not been delivered yet, or -1 if it is unknown. (v1+) */
+  /** Number of records whose delivery is not complete yet, or -1 if it is unknown. (v1+) */
   readonly lag: number
   /** Error code for this item; 0 means success. (v0+) */
   readonly errorCode: number

@@ -35,7 +35,7 @@ export const endQuorumEpoch: ApiCodec<EndQuorumEpochRequest, EndQuorumEpochReque
 
 /** Announces to the voters that the leader resigns. */
 export interface EndQuorumEpochRequest {
-  /** The cluster id that the leader knows, or null. (v0+) */
+  /** The cluster id of the leader, or null. (v0+) */
   readonly clusterId: string | null
   /** The partitions of each topic. (v0+) */
   readonly topics: readonly EndQuorumEpochRequestTopic[]

@@ -41,7 +41,7 @@ export interface FetchSnapshotRequest {
   readonly maxBytes: number
   /** The partitions of each topic. (v0+) */
   readonly topics: readonly FetchSnapshotRequestTopic[]
-  /** The cluster id that the replica knows, or null. (v0+) */
+  /** The cluster id of the fetching replica, or null. (v0+) */
   readonly clusterId: string | null
 }
 

@@ -42,7 +42,7 @@ export interface FetchRequest {
   readonly maxWaitMs: number
   /** Minimum size of the response, in bytes. (v0+) */
   readonly minBytes: number
-  /** Maximum size of the response, in bytes. The first batch is always returned completely. (v3+) */
+  /** Maximum size of the response, in bytes. The first batch is returned in full even if it exceeds this limit. (v3+) */
   readonly maxBytes: number
   /** Isolation level: 0 for read_uncommitted, 1 for read_committed. (v4+) */
   readonly isolationLevel: number
@@ -56,7 +56,7 @@ export interface FetchRequest {
   readonly forgottenTopicsData: readonly FetchRequestForgottenTopic[]
   /** Rack of the consumer, or an empty string. (v11+) */
   readonly rackId: string
-  /** The cluster id that the quorum voter knows, or null. (v12+) */
+  /** The cluster id of the fetching quorum voter, or null. (v12+) */
   readonly clusterId: string | null
   /** The follower that sends the request. (v15+) */
   readonly replicaState: FetchRequestReplicaState
@@ -111,7 +111,7 @@ export interface FetchRequestPartition {
   readonly partitionMaxBytes: number
   /** Log directory id of the fetching replica. (v17+) */
   readonly replicaDirectoryId: Uuid
-  /** The high watermark that the follower knows: -1 if unknown, the maximum int64 if the follower does not send it. (v18+) */
+  /** The high watermark of the follower, or -1 if it is unknown. The default, the maximum int64, means that the follower did not send this field. (v18+) */
   readonly highWatermark: number
 }
 
@@ -456,7 +456,7 @@ export interface FetchResponsePartition {
   readonly lastStableOffset: number
   /** The log start offset of the partition. (v5+) */
   readonly logStartOffset: number
-  /** Aborted transactions in the fetched range. Only for the isolation level read_committed. (v4+) */
+  /** Aborted transactions in the fetched range. Returned only for the isolation level read_committed. (v4+) */
   readonly abortedTransactions: readonly FetchResponseAbortedTransaction[] | null
   /** Broker id of the preferred read replica, or -1 if there is none. (v11+) */
   readonly preferredReadReplica: number
@@ -485,7 +485,7 @@ export interface FetchResponsePartitionInput {
   readonly snapshotId?: FetchResponseSnapshotIdInput | undefined
 }
 
-/** Aborted transactions in the fetched range. Only for the isolation level read_committed. */
+/** Aborted transactions in the fetched range. Returned only for the isolation level read_committed. */
 export interface FetchResponseAbortedTransaction {
   /** The producer id. (v4+) */
   readonly producerId: Int64

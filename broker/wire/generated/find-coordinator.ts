@@ -37,7 +37,7 @@ export const findCoordinator: ApiCodec<FindCoordinatorRequest, FindCoordinatorRe
 export interface FindCoordinatorRequest {
   /** The group id or transactional id. (v0-3) */
   readonly key: string
-  /** Type of the key: 0 group, 1 transactional id, 2 share partition. (v1+) */
+  /** Type of the key: 0 for a group, 1 for a transactional id, 2 for a share partition. (v1+) */
   readonly keyType: number
   /** The requested keys. (v4+) */
   readonly coordinatorKeys: readonly string[]

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a classic group. */
+/** Key of the record that stores the metadata of a classic group. */
 export const groupMetadataKey: RecordCodec<GroupMetadataKey, GroupMetadataKeyInput> = {
   recordType: null,
   name: 'GroupMetadataKey',
@@ -21,7 +21,7 @@ export const groupMetadataKey: RecordCodec<GroupMetadataKey, GroupMetadataKeyInp
   },
 }
 
-/** Key of a classic group. */
+/** Key of the record that stores the metadata of a classic group. */
 export interface GroupMetadataKey {
   /** The group id. (v0+) */
   readonly group: string

@@ -37,7 +37,7 @@ export const heartbeat: ApiCodec<HeartbeatRequest, HeartbeatRequestInput, Heartb
 export interface HeartbeatRequest {
   /** The group id. (v0+) */
   readonly groupId: string
-  /** The generation that the member knows. (v0+) */
+  /** The group generation that the member belongs to. (v0+) */
   readonly generationId: number
   /** The member id. (v0+) */
   readonly memberId: string

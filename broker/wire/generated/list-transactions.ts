@@ -40,7 +40,7 @@ export interface ListTransactionsRequest {
   readonly stateFilters: readonly string[]
   /** The requested producer ids, or an empty list for all producers. (v0+) */
   readonly producerIdFilters: readonly number[]
-  /** Returns only transactions that are open for longer than this time, in ms. -1 disables the filter. (v1+) */
+  /** Selects only transactions that have been open for longer than this time, in ms. A value of -1 disables the filter. (v1+) */
   readonly durationFilter: number
   /** Regular expression for transactional ids, or null for all transactional ids. (v2+) */
   readonly transactionalIdPattern: string | null
@@ -99,7 +99,7 @@ export interface ListTransactionsResponse {
   readonly throttleTimeMs: number
   /** Error code for the request; 0 means success. (v0+) */
   readonly errorCode: number
-  /** States in the filter that the broker does not know. (v0+) */
+  /** States in the filter that the broker does not recognize. (v0+) */
   readonly unknownStateFilters: readonly string[]
   /** The transactions. (v0+) */
   readonly transactionStates: readonly ListTransactionsResponseTransactionState[]

@@ -4,7 +4,7 @@ import { unsupportedField, checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Changes a partition. A field with the default value means no change. */
+/** Changes a partition. Fields that have their default value leave the partition unchanged. */
 export const partitionChangeRecord: RecordCodec<PartitionChangeRecord, PartitionChangeRecordInput> = {
   recordType: 5,
   name: 'PartitionChangeRecord',
@@ -21,7 +21,7 @@ export const partitionChangeRecord: RecordCodec<PartitionChangeRecord, Partition
   },
 }
 
-/** Changes a partition. A field with the default value means no change. */
+/** Changes a partition. Fields that have their default value leave the partition unchanged. */
 export interface PartitionChangeRecord {
   /** The partition index. (v0+) */
   readonly partitionId: number

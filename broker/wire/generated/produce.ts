@@ -38,7 +38,7 @@ export const produce: ApiCodec<ProduceRequest, ProduceRequestInput, ProduceRespo
 export interface ProduceRequest {
   /** The transactional id, or null if the producer is not transactional. (v3+) */
   readonly transactionalId: string | null
-  /** Number of acknowledgements that the producer requires: 0 none, 1 the leader, -1 all in-sync replicas. (v0+) */
+  /** Number of acknowledgements that the producer requires: 0 for none, 1 for the leader only, -1 for all in-sync replicas. (v0+) */
   readonly acks: number
   /** Maximum time to wait for the acknowledgements, in ms. (v0+) */
   readonly timeoutMs: number

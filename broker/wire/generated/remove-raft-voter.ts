@@ -35,7 +35,7 @@ export const removeRaftVoter: ApiCodec<RemoveRaftVoterRequest, RemoveRaftVoterRe
 
 /** Removes a voter from the metadata quorum (KIP-853). */
 export interface RemoveRaftVoterRequest {
-  /** The cluster id, or null to skip the check. (v0+) */
+  /** The cluster id, or null if the controller should not verify it. (v0+) */
   readonly clusterId: string | null
   /** Node id of the voter. (v0+) */
   readonly voterId: number

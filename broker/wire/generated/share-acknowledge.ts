@@ -39,7 +39,7 @@ export interface ShareAcknowledgeRequest {
   readonly groupId: string | null
   /** The member id. (v1+) */
   readonly memberId: string | null
-  /** The share session epoch, which counts the requests in the session. 0 opens a session; -1 closes it. (v1+) */
+  /** The share session epoch, which counts the requests in the session. Epoch 0 opens a session, and epoch -1 closes it. (v1+) */
   readonly shareSessionEpoch: number
   /** Whether the request contains acknowledgements of type 4 (renew). (v2+) */
   readonly isRenewAck: boolean
@@ -285,7 +285,7 @@ export interface ShareAcknowledgeResponseNodeEndpoint {
   readonly host: string
   /** The port. (v1+) */
   readonly port: number
-  /** Rack of the member, or null. (v1+) */
+  /** Rack of the broker, or null. (v1+) */
   readonly rack: string | null
 }
 

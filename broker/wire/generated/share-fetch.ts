@@ -39,7 +39,7 @@ export interface ShareFetchRequest {
   readonly groupId: string | null
   /** The member id. (v1+) */
   readonly memberId: string | null
-  /** The share session epoch, which counts the requests in the session. 0 opens a session; -1 closes it. (v1+) */
+  /** The share session epoch, which counts the requests in the session. Epoch 0 opens a session, and epoch -1 closes it. (v1+) */
   readonly shareSessionEpoch: number
   /** Maximum time to wait for records, in ms. (v1+) */
   readonly maxWaitMs: number
@@ -47,17 +47,17 @@ export interface ShareFetchRequest {
   readonly minBytes: number
   /** Maximum size of the records, in bytes. (v1+) */
   readonly maxBytes: number
-  /** Maximum number of records to acquire. The last batch can exceed this number. (v1+) */
+  /** Maximum number of records to acquire. The broker may acquire more records, so that the last batch is complete. (v1+) */
   readonly maxRecords: number
   /** Preferred number of records in an acquired batch. (v1+) */
   readonly batchSize: number
-  /** Acquire mode: 0 acquires complete batches, 1 never exceeds the maximum number of records. (v2+) */
+  /** Acquire mode: with 0 (batch_optimized), the broker acquires whole batches; with 1 (record_limit), it acquires at most maxRecords records. (v2+) */
   readonly shareAcquireMode: number
   /** Whether the request contains acknowledgements of type 4 (renew). (v2+) */
   readonly isRenewAck: boolean
   /** The topics. (v1+) */
   readonly topics: readonly ShareFetchRequestFetchTopic[]
-  /** The topics to remove from the fetch session. (v1+) */
+  /** The topics to remove from the share session. (v1+) */
   readonly forgottenTopicsData: readonly ShareFetchRequestForgottenTopic[]
 }
 
@@ -122,7 +122,7 @@ export interface ShareFetchRequestAcknowledgementBatchInput {
   readonly acknowledgeTypes: readonly number[]
 }
 
-/** The topics to remove from the fetch session. */
+/** The topics to remove from the share session. */
 export interface ShareFetchRequestForgottenTopic {
   /** The topic id. (v1+) */
   readonly topicId: Uuid
@@ -401,7 +401,7 @@ export interface ShareFetchResponseNodeEndpoint {
   readonly host: string
   /** The port. (v1+) */
   readonly port: number
-  /** Rack of the member, or null. (v1+) */
+  /** Rack of the broker, or null. (v1+) */
   readonly rack: string | null
 }
 

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the current assignment of a member (share groups). */
+/** Key of the record that stores the current assignment of a share group member. */
 export const shareGroupCurrentMemberAssignmentKey: RecordCodec<ShareGroupCurrentMemberAssignmentKey, ShareGroupCurrentMemberAssignmentKeyInput> = {
   recordType: null,
   name: 'ShareGroupCurrentMemberAssignmentKey',
@@ -21,7 +21,7 @@ export const shareGroupCurrentMemberAssignmentKey: RecordCodec<ShareGroupCurrent
   },
 }
 
-/** Key of the current assignment of a member (share groups). */
+/** Key of the record that stores the current assignment of a share group member. */
 export interface ShareGroupCurrentMemberAssignmentKey {
   /** The group id. (v0+) */
   readonly groupId: string

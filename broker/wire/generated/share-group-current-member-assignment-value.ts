@@ -27,7 +27,7 @@ export interface ShareGroupCurrentMemberAssignmentValue {
   readonly memberEpoch: number
   /** The previous member epoch. Requests with this epoch are still valid. (v0+) */
   readonly previousMemberEpoch: number
-  /** State of the member: 0 stable. (v0+) */
+  /** State of the member. The only value is 0 (stable). (v0+) */
   readonly state: number
   /** The assigned partitions. (v0+) */
   readonly assignedPartitions: readonly ShareGroupCurrentMemberAssignmentValueTopicPartitions[]

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a member (share groups). */
+/** Key of the record that stores the metadata of a share group member. */
 export const shareGroupMemberMetadataKey: RecordCodec<ShareGroupMemberMetadataKey, ShareGroupMemberMetadataKeyInput> = {
   recordType: null,
   name: 'ShareGroupMemberMetadataKey',
@@ -21,7 +21,7 @@ export const shareGroupMemberMetadataKey: RecordCodec<ShareGroupMemberMetadataKe
   },
 }
 
-/** Key of a member (share groups). */
+/** Key of the record that stores the metadata of a share group member. */
 export interface ShareGroupMemberMetadataKey {
   /** The group id. (v0+) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a share group. */
+/** Key of the record that stores the metadata of a share group. */
 export const shareGroupMetadataKey: RecordCodec<ShareGroupMetadataKey, ShareGroupMetadataKeyInput> = {
   recordType: null,
   name: 'ShareGroupMetadataKey',
@@ -21,7 +21,7 @@ export const shareGroupMetadataKey: RecordCodec<ShareGroupMetadataKey, ShareGrou
   },
 }
 
-/** Key of a share group. */
+/** Key of the record that stores the metadata of a share group. */
 export interface ShareGroupMetadataKey {
   /** The group id. (v0+) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the list of share partitions that have a stored state. */
+/** Key of the record that lists which share partitions have a stored state. */
 export const shareGroupStatePartitionMetadataKey: RecordCodec<ShareGroupStatePartitionMetadataKey, ShareGroupStatePartitionMetadataKeyInput> = {
   recordType: null,
   name: 'ShareGroupStatePartitionMetadataKey',
@@ -21,7 +21,7 @@ export const shareGroupStatePartitionMetadataKey: RecordCodec<ShareGroupStatePar
   },
 }
 
-/** Key of the list of share partitions that have a stored state. */
+/** Key of the record that lists which share partitions have a stored state. */
 export interface ShareGroupStatePartitionMetadataKey {
   /** The group id. (v0+) */
   readonly groupId: string

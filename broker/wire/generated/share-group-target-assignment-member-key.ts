@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the target assignment of a member (share groups). */
+/** Key of the record that stores the target assignment of a share group member. */
 export const shareGroupTargetAssignmentMemberKey: RecordCodec<ShareGroupTargetAssignmentMemberKey, ShareGroupTargetAssignmentMemberKeyInput> = {
   recordType: null,
   name: 'ShareGroupTargetAssignmentMemberKey',
@@ -21,7 +21,7 @@ export const shareGroupTargetAssignmentMemberKey: RecordCodec<ShareGroupTargetAs
   },
 }
 
-/** Key of the target assignment of a member (share groups). */
+/** Key of the record that stores the target assignment of a share group member. */
 export interface ShareGroupTargetAssignmentMemberKey {
   /** The group id. (v0+) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of the epoch of a target assignment (share groups). */
+/** Key of the record that stores the target assignment epoch of a share group. */
 export const shareGroupTargetAssignmentMetadataKey: RecordCodec<ShareGroupTargetAssignmentMetadataKey, ShareGroupTargetAssignmentMetadataKeyInput> = {
   recordType: null,
   name: 'ShareGroupTargetAssignmentMetadataKey',
@@ -21,7 +21,7 @@ export const shareGroupTargetAssignmentMetadataKey: RecordCodec<ShareGroupTarget
   },
 }
 
-/** Key of the epoch of a target assignment (share groups). */
+/** Key of the record that stores the target assignment epoch of a share group. */
 export interface ShareGroupTargetAssignmentMetadataKey {
   /** The group id. (v0+) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a snapshot of a share partition. */
+/** Key of the record that stores the complete state of a share partition. */
 export const shareSnapshotKey: RecordCodec<ShareSnapshotKey, ShareSnapshotKeyInput> = {
   recordType: null,
   name: 'ShareSnapshotKey',
@@ -21,7 +21,7 @@ export const shareSnapshotKey: RecordCodec<ShareSnapshotKey, ShareSnapshotKeyInp
   },
 }
 
-/** Key of a snapshot of a share partition. */
+/** Key of the record that stores the complete state of a share partition. */
 export interface ShareSnapshotKey {
   /** The group id. (v0+) */
   readonly groupId: string

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader, Uuid } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a state change of a share partition. */
+/** Key of the record that stores a state change of a share partition. */
 export const shareUpdateKey: RecordCodec<ShareUpdateKey, ShareUpdateKeyInput> = {
   recordType: null,
   name: 'ShareUpdateKey',
@@ -21,7 +21,7 @@ export const shareUpdateKey: RecordCodec<ShareUpdateKey, ShareUpdateKeyInput> = 
   },
 }
 
-/** Key of a state change of a share partition. */
+/** Key of the record that stores a state change of a share partition. */
 export interface ShareUpdateKey {
   /** The group id. (v0+) */
   readonly groupId: string

@@ -42,7 +42,7 @@ export interface StreamsGroupHeartbeatRequest {
   readonly memberId: string
   /** The member epoch: 0 to join, -1 to leave, -2 if a static member leaves temporarily. (v0+) */
   readonly memberEpoch: number
-  /** The endpoint epoch that the member knows. (v0+) */
+  /** The last endpoint information epoch that the member has received. (v0+) */
   readonly endpointInformationEpoch: number
   /** The static member id, or null if it has not changed. (v0+) */
   readonly instanceId: string | null
@@ -585,7 +585,7 @@ export interface StreamsGroupHeartbeatResponse {
   readonly acceptableRecoveryLag: number
   /** Interval between reports of task offsets, in ms. (v0+) */
   readonly taskOffsetIntervalMs: number
-  /** Problems of the group, or null if they have not changed. (v0+) */
+  /** Conditions that affect the group, such as missing source topics, or null if they have not changed. (v0+) */
   readonly status: readonly StreamsGroupHeartbeatResponseStatus[] | null
   /** The active tasks that the member must run, or null if they have not changed. (v0+) */
   readonly activeTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null
@@ -593,7 +593,7 @@ export interface StreamsGroupHeartbeatResponse {
   readonly standbyTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null
   /** The warm-up tasks that the member must run, or null if they have not changed. (v0+) */
   readonly warmupTasks: readonly StreamsGroupHeartbeatResponseTaskIds[] | null
-  /** The endpoint epoch, which increases when the endpoints change. (v0+) */
+  /** The endpoint information epoch, which increases when the endpoints change. (v0+) */
   readonly endpointInformationEpoch: number
   /** The partitions that can be queried at each endpoint, or null if they have not changed. (v0+) */
   readonly partitionsByUserEndpoint: readonly StreamsGroupHeartbeatResponseEndpointToPartitions[] | null
@@ -617,7 +617,7 @@ export interface StreamsGroupHeartbeatResponseInput {
   readonly partitionsByUserEndpoint?: readonly StreamsGroupHeartbeatResponseEndpointToPartitionsInput[] | null | undefined
 }
 
-/** Problems of the group, or null if they have not changed. */
+/** Conditions that affect the group, such as missing source topics, or null if they have not changed. */
 export interface StreamsGroupHeartbeatResponseStatus {
   /** The status code. (v0+) */
   readonly statusCode: number

@@ -4,7 +4,7 @@ import { checkVersion } from '../codec-support.ts'
 import type { Reader } from '../reader.ts'
 import type { Writer } from '../writer.ts'
 
-/** Key of a transactional id. */
+/** Key of the record that stores the state of a transactional id. */
 export const transactionLogKey: RecordCodec<TransactionLogKey, TransactionLogKeyInput> = {
   recordType: null,
   name: 'TransactionLogKey',
@@ -21,7 +21,7 @@ export const transactionLogKey: RecordCodec<TransactionLogKey, TransactionLogKey
   },
 }
 
-/** Key of a transactional id. */
+/** Key of the record that stores the state of a transactional id. */
 export interface TransactionLogKey {
   /** The transactional id. (v0+) */
   readonly transactionalId: string

@@ -37,7 +37,7 @@ export interface TransactionLogValue {
   readonly transactionLastUpdateTimestampMs: number
   /** Start time of the transaction, in ms since 1970, or -1 if no transaction is open. (v0+) */
   readonly transactionStartTimestampMs: number
-  /** The previous producer id, or -1. The coordinator assigns a new id when all epochs of the old one are used. (v1+) */
+  /** The previous producer id, or -1. The coordinator assigns a new id when the producer epoch would overflow. (v1+) */
   readonly previousProducerId: number
   /** The next producer id, or -1 if there is none. (v1+) */
   readonly nextProducerId: number

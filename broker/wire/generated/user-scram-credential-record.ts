@@ -29,9 +29,9 @@ export interface UserScramCredentialRecord {
   readonly mechanism: number
   /** The salt. (v0+) */
   readonly salt: Buffer
-  /** The key with which the broker checks the client. (v0+) */
+  /** The SCRAM StoredKey, with which the broker verifies the proof of the client. (v0+) */
   readonly storedKey: Buffer
-  /** The key with which the client checks the broker. (v0+) */
+  /** The SCRAM ServerKey, with which the broker proves its identity to the client. (v0+) */
   readonly serverKey: Buffer
   /** Number of iterations. (v0+) */
   readonly iterations: number

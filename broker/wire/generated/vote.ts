@@ -35,7 +35,7 @@ export const vote: ApiCodec<VoteRequest, VoteRequestInput, VoteResponse, VoteRes
 
 /** Requests a vote in an election of the metadata quorum. */
 export interface VoteRequest {
-  /** The cluster id that the candidate knows, or null. (v0+) */
+  /** The cluster id of the candidate, or null. (v0+) */
   readonly clusterId: string | null
   /** Node id of the voter that receives the request, or -1 if it is unknown. (v1+) */
   readonly voterId: number
@@ -72,7 +72,7 @@ export interface VoteRequestPartition {
   readonly replicaEpoch: number
   /** Node id of the candidate. (v0+) */
   readonly replicaId: number
-  /** Log directory id of the replica. (v1+) */
+  /** Log directory id of the candidate. (v1+) */
   readonly replicaDirectoryId: Uuid
   /** Log directory id of the voter that receives the request. (v1+) */
   readonly voterDirectoryId: Uuid
@@ -188,7 +188,7 @@ function decodeVoteRequest(reader: Reader, version: number): VoteRequest {
 export interface VoteResponse {
   /** Error code for the request; 0 means success. (v0+) */
   readonly errorCode: number
-  /** The vote requests and responses. (v0+) */
+  /** The result for each topic. (v0+) */
   readonly topics: readonly VoteResponseTopic[]
   /** Addresses of the leaders in this response. (v1+) */
   readonly nodeEndpoints: readonly VoteResponseNodeEndpoint[]
@@ -201,7 +201,7 @@ export interface VoteResponseInput {
   readonly nodeEndpoints?: readonly VoteResponseNodeEndpointInput[] | undefined
 }
 
-/** The vote requests and responses. */
+/** The result for each topic. */
 export interface VoteResponseTopic {
   /** The topic name. (v0+) */
   readonly topicName: string

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int16, int32, int64, records, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int16, int32, int64, records, string, struct, uuid } from './vocabulary.ts'
 
 /** Appends record batches to partitions. */
 export const produce = api({
@@ -15,8 +15,8 @@ export const produce = api({
     3: 'Uses record batches (format v2) and adds the transactional id.',
     5: 'Adds the log start offset.',
     7: 'Allows zstd (KIP-110).',
-    8: 'Adds the invalid records and error messages (KIP-467).',
-    10: 'Adds the current leader and its address to errors (KIP-951).',
+    8: 'Adds per-record errors and an error message to the response (KIP-467).',
+    10: 'Adds the current leader and its address to error responses (KIP-951).',
     11: 'Adds the error TRANSACTION_ABORTABLE (KIP-890).',
     12: 'The broker adds partitions to the transaction automatically (KIP-890).',
     13: 'Uses topic ids instead of names (KIP-516).',
@@ -50,7 +50,7 @@ export const produce = api({
     }),
     acks: int16(
       '0+',
-      'Number of acknowledgements that the producer requires: 0 none, 1 the leader, -1 all in-sync replicas.',
+      'Number of acknowledgements that the producer requires: 0 for none, 1 for the leader only, -1 for all in-sync replicas.',
     ),
     timeoutMs: int32('0+', 'Maximum time to wait for the acknowledgements, in ms.'),
     topicData: array(

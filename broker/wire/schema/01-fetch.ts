@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int8, int32, int64, records, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int8, int32, int64, records, string, struct, uuid } from './vocabulary.ts'
 
 /** Reads record batches from partitions. */
 export const fetch = api({
@@ -48,7 +48,7 @@ export const fetch = api({
     minBytes: int32('0+', 'Minimum size of the response, in bytes.'),
     maxBytes: int32(
       '3+',
-      'Maximum size of the response, in bytes. The first batch is always returned completely.',
+      'Maximum size of the response, in bytes. The first batch is returned in full even if it exceeds this limit.',
       {
         default: 0x7fffffff,
       },
@@ -98,7 +98,7 @@ export const fetch = api({
             }),
             highWatermark: clampedInt64(
               '18+',
-              'The high watermark that the follower knows: -1 if unknown, the maximum int64 if the follower does not send it.',
+              'The high watermark of the follower, or -1 if it is unknown. The default, the maximum int64, means that the follower did not send this field.',
               { tag: 1, default: 9007199254740991, ignorable: true },
             ),
           }),
@@ -120,7 +120,7 @@ export const fetch = api({
       { name: 'ForgottenTopic' },
     ),
     rackId: string('11+', 'Rack of the consumer, or an empty string.', { default: '', ignorable: true }),
-    clusterId: string('12+', 'The cluster id that the quorum voter knows, or null.', {
+    clusterId: string('12+', 'The cluster id of the fetching quorum voter, or null.', {
       tag: 0,
       nullable: '12+',
       default: null,
@@ -169,7 +169,7 @@ export const fetch = api({
                 firstOffset: clampedInt64('4+', 'First offset of the aborted transaction.'),
               }),
               '4+',
-              'Aborted transactions in the fetched range. Only for the isolation level read_committed.',
+              'Aborted transactions in the fetched range. Returned only for the isolation level read_committed.',
               { nullable: '4+', default: null, ignorable: true },
             ),
             preferredReadReplica: int32(

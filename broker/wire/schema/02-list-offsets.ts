@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int8, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int8, int32, int64, string, struct } from './vocabulary.ts'
 
 /** Returns offsets for timestamps, or the start or end offset of a partition. */
 export const listOffsets = api({
@@ -13,11 +13,11 @@ export const listOffsets = api({
     2: 'Adds the isolation level.',
     4: 'Adds the leader epoch (KIP-320).',
     5: 'Adds the error OFFSET_NOT_AVAILABLE.',
-    7: 'Adds the timestamp -3, which finds the record with the largest timestamp (KIP-734).',
-    8: 'Adds the timestamp -4, which finds the first offset on the local disk (KIP-405).',
-    9: 'Adds the timestamp -5, which finds the last offset in remote storage (KIP-1005).',
+    7: 'Adds the special timestamp -3, which finds the record with the largest timestamp (KIP-734).',
+    8: 'Adds the special timestamp -4, which finds the first offset on the local disk (KIP-405).',
+    9: 'Adds the special timestamp -5, which finds the last offset in remote storage (KIP-1005).',
     10: 'Adds the timeout for lookups in remote storage (KIP-1075).',
-    11: 'Adds the timestamp -6, which finds the first offset that is not in remote storage yet (KIP-1023).',
+    11: 'Adds the special timestamp -6, which finds the first offset that is not in remote storage yet (KIP-1023).',
   },
   errors: [
     'UNKNOWN_TOPIC_OR_PARTITION',

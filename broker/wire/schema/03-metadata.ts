@@ -1,5 +1,5 @@
+import { api, array, bool, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Returns the brokers, the topics and the leader of each partition. */
 export const metadata = api({
@@ -10,7 +10,7 @@ export const metadata = api({
   flexible: '9+',
   notes: {
     0: 'An empty list of topics requests all topics.',
-    1: 'A null list of topics requests all topics. Adds racks, the controller and internal topics.',
+    1: 'A null list of topics requests all topics. Adds broker racks, the controller id and the flag for internal topics.',
     2: 'Adds the cluster id.',
     3: 'Adds the throttle time.',
     4: 'The client can disable the automatic creation of topics.',

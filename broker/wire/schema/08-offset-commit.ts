@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, int64, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, int64, string, struct, uuid } from './vocabulary.ts'
 
 /** Commits offsets of a group. */
 export const offsetCommit = api({
@@ -14,7 +14,7 @@ export const offsetCommit = api({
     5: 'Removes the retention time.',
     6: 'Adds the leader epoch (KIP-320).',
     7: 'Adds static members (KIP-345).',
-    9: 'Supports groups of the consumer protocol (KIP-848).',
+    9: 'Supports groups that use the consumer rebalance protocol (KIP-848).',
     10: 'Uses topic ids instead of names (KIP-848).',
   },
   errors: [

@@ -1,5 +1,5 @@
+import { api, array, bool, int32, int64, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, int64, string, struct, uuid } from './vocabulary.ts'
 
 /** Returns the committed offsets of groups. */
 export const offsetFetch = api({
@@ -10,13 +10,13 @@ export const offsetFetch = api({
   flexible: '6+',
   notes: {
     1: 'Offsets are stored in __consumer_offsets instead of ZooKeeper.',
-    2: 'Null topics request all topics. Adds an error code for the whole request.',
+    2: 'A null topic list requests all topics. Adds an error code for the whole request.',
     3: 'Adds the throttle time.',
     4: 'The response is sent before the client is throttled (KIP-219).',
     5: 'Adds the leader epoch (KIP-320).',
-    7: 'The client can wait for pending transactions (KIP-447).',
+    7: 'The client can require stable offsets, which are not part of an open transaction (KIP-447).',
     8: 'Supports several groups in one request (KIP-709).',
-    9: 'Supports groups of the consumer protocol (KIP-848).',
+    9: 'Supports groups that use the consumer rebalance protocol (KIP-848).',
     10: 'Uses topic ids instead of names (KIP-848).',
   },
   errors: [

@@ -1,5 +1,5 @@
+import { api, array, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int8, int32, string, struct } from './vocabulary.ts'
 
 /** Returns the coordinator of a group or a transactional id. */
 export const findCoordinator = api({
@@ -24,9 +24,13 @@ export const findCoordinator = api({
   ],
   request: {
     key: string('0-3', 'The group id or transactional id.'),
-    keyType: int8('1+', 'Type of the key: 0 group, 1 transactional id, 2 share partition.', {
-      default: 0,
-    }),
+    keyType: int8(
+      '1+',
+      'Type of the key: 0 for a group, 1 for a transactional id, 2 for a share partition.',
+      {
+        default: 0,
+      },
+    ),
     coordinatorKeys: array(string(), '4+', 'The requested keys.'),
   },
   response: {

@@ -1,5 +1,5 @@
+import { api, array, bool, bytes, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, bytes, int32, string, struct } from './vocabulary.ts'
 
 /** Joins a classic group and waits for the end of the rebalance. */
 export const joinGroup = api({
@@ -15,7 +15,7 @@ export const joinGroup = api({
     4: 'The first request of a member returns MEMBER_ID_REQUIRED and a member id (KIP-394).',
     5: 'Adds static members (KIP-345).',
     7: 'Adds the protocol type to the response (KIP-559).',
-    8: 'Adds the reason (KIP-800).',
+    8: 'Adds the reason for joining (KIP-800).',
     9: 'The coordinator can ask the group leader to skip the assignment (KIP-814).',
   },
   errors: [

@@ -1,5 +1,5 @@
+import { api, int32, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, int32, string } from './vocabulary.ts'
 
 /** Keeps a member of a classic group alive. */
 export const heartbeat = api({
@@ -24,7 +24,7 @@ export const heartbeat = api({
   ],
   request: {
     groupId: string('0+', 'The group id.'),
-    generationId: int32('0+', 'The generation that the member knows.'),
+    generationId: int32('0+', 'The group generation that the member belongs to.'),
     memberId: string('0+', 'The member id.'),
     groupInstanceId: string('3+', 'The static member id (group.instance.id), or null.', {
       nullable: '3+',

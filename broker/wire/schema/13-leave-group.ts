@@ -1,5 +1,5 @@
+import { api, array, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, string, struct } from './vocabulary.ts'
 
 /** Removes members from a classic group. */
 export const leaveGroup = api({
@@ -11,8 +11,8 @@ export const leaveGroup = api({
   notes: {
     1: 'Adds the throttle time.',
     2: 'The response is sent before the client is throttled (KIP-219).',
-    3: 'Supports several members and static members (KIP-345).',
-    5: 'Adds the reason (KIP-800).',
+    3: 'Supports several members in one request, and static members (KIP-345).',
+    5: 'Adds the reason for leaving (KIP-800).',
   },
   errors: [
     'COORDINATOR_NOT_AVAILABLE',

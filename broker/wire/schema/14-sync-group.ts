@@ -1,5 +1,5 @@
+import { api, array, bytes, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bytes, int32, string, struct } from './vocabulary.ts'
 
 /**
  * The group leader sends the assignments of a classic group. Every member receives one assignment.
@@ -28,7 +28,7 @@ export const syncGroup = api({
   ],
   request: {
     groupId: string('0+', 'The group id.'),
-    generationId: int32('0+', 'The generation that the member knows.'),
+    generationId: int32('0+', 'The group generation that the member belongs to.'),
     memberId: string('0+', 'The member id.'),
     groupInstanceId: string('3+', 'The static member id (group.instance.id), or null.', {
       nullable: '3+',

@@ -1,5 +1,5 @@
+import { api, array, bool, bytes, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, bytes, int32, string, struct } from './vocabulary.ts'
 
 /** Describes classic groups and their members. */
 export const describeGroups = api({
@@ -13,7 +13,7 @@ export const describeGroups = api({
     2: 'The response is sent before the client is throttled (KIP-219).',
     3: 'Adds authorized operations (KIP-430).',
     4: 'Adds static members (KIP-345).',
-    6: 'Adds error messages. Unknown groups return an error (KIP-1043).',
+    6: 'Adds error messages. An unknown group is reported as GROUP_ID_NOT_FOUND (KIP-1043).',
   },
   errors: [
     'COORDINATOR_LOAD_IN_PROGRESS',

@@ -1,5 +1,5 @@
+import { api, array, string } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
-import { api, array, string } from './vocabulary.ts'
 
 /** Selects the SASL mechanism. */
 export const saslHandshake = api({

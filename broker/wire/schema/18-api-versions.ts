@@ -1,5 +1,5 @@
+import { api, array, bool, clampedInt64, int16, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, clampedInt64, int16, string, struct } from './vocabulary.ts'
 
 /** Returns the supported versions of each API, and the feature levels of the cluster. */
 export const apiVersions = api({

@@ -1,5 +1,5 @@
+import { api, array, bool, int8, int16, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int8, int16, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Creates topics. */
 export const createTopics = api({
@@ -103,7 +103,7 @@ export const createTopics = api({
         ),
         topicConfigErrorCode: int16(
           '5+',
-          'Error code for the configs, or 0 if the response contains the configs.',
+          'Error code that explains why the configs are missing, or 0 if the response contains the configs.',
           {
             tag: 0,
             ignorable: true,

@@ -1,5 +1,5 @@
+import { api, array, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Deletes topics by name or id. */
 export const deleteTopics = api({

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, string, struct } from './vocabulary.ts'
 
 /** Deletes all records before an offset. */
 export const deleteRecords = api({
@@ -36,7 +36,7 @@ export const deleteRecords = api({
       '0+',
       'The topics.',
     ),
-    timeoutMs: int32('0+', 'Maximum time to wait for the acknowledgements, in ms.'),
+    timeoutMs: int32('0+', 'Maximum time to wait until all replicas have deleted the records, in ms.'),
   },
   response: {
     throttleTimeMs: throttleTimeMs('0+'),

@@ -1,5 +1,5 @@
+import { api, clampedInt64, int16, int32, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, clampedInt64, int16, int32, string } from './vocabulary.ts'
 
 /** Assigns a producer id and a producer epoch. */
 export const initProducerId = api({

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, string, struct } from './vocabulary.ts'
 
 /** Returns the end offset of a leader epoch. */
 export const offsetForLeaderEpoch = api({

@@ -1,5 +1,5 @@
+import { api, array, bool, clampedInt64, int16, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, clampedInt64, int16, int32, string, struct } from './vocabulary.ts'
 
 /** Adds partitions to a transaction, or verifies that they belong to it. */
 export const addPartitionsToTxn = api({
@@ -11,7 +11,7 @@ export const addPartitionsToTxn = api({
   notes: {
     1: 'The response is sent before the client is throttled (KIP-219).',
     2: 'Adds the error PRODUCER_FENCED.',
-    4: 'Supports several transactions. Brokers use it to verify partitions (KIP-890).',
+    4: 'Supports several transactions in one request. Brokers use this version to verify that a partition belongs to a transaction (KIP-890).',
     5: 'Adds the error TRANSACTION_ABORTABLE (KIP-890).',
   },
   errors: [
@@ -35,7 +35,11 @@ export const addPartitionsToTxn = api({
         transactionalId: string('4+', 'The transactional id.'),
         producerId: clampedInt64('4+', 'The producer id.'),
         producerEpoch: int16('4+', 'The producer epoch.'),
-        verifyOnly: bool('4+', 'Whether to validate the request without making changes.', { default: false }),
+        verifyOnly: bool(
+          '4+',
+          'Whether to only verify that the partitions belong to the transaction, instead of adding them.',
+          { default: false },
+        ),
         topics: array(
           struct({
             name: string('4+', 'The topic name.'),

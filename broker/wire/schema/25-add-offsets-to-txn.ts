@@ -1,5 +1,5 @@
+import { api, clampedInt64, int16, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, clampedInt64, int16, string } from './vocabulary.ts'
 
 /** Adds the committed offsets of a group to a transaction. */
 export const addOffsetsToTxn = api({

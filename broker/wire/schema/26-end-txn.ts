@@ -1,5 +1,5 @@
+import { api, bool, clampedInt64, int16, string } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, bool, clampedInt64, int16, string } from './vocabulary.ts'
 
 /** Commits or aborts a transaction. */
 export const endTxn = api({

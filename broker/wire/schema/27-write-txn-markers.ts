@@ -1,5 +1,5 @@
+import { api, array, bool, int8, int16, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
-import { api, array, bool, int8, int16, int32, int64, string, struct } from './vocabulary.ts'
 
 /** Writes transaction markers to partitions. */
 export const writeTxnMarkers = api({

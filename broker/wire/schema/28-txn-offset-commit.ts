@@ -1,5 +1,5 @@
+import { api, array, int16, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int16, int32, int64, string, struct } from './vocabulary.ts'
 
 /** Commits offsets of a group in a transaction. */
 export const txnOffsetCommit = api({
@@ -11,7 +11,7 @@ export const txnOffsetCommit = api({
   notes: {
     1: 'The response is sent before the client is throttled (KIP-219).',
     2: 'Adds the leader epoch (KIP-320).',
-    3: 'Adds the member and the generation (KIP-447).',
+    3: 'Adds the member id and the generation id of the consumer (KIP-447).',
     4: 'Adds the error TRANSACTION_ABORTABLE (KIP-890).',
     5: 'The coordinator adds the offsets to the transaction automatically (KIP-890).',
   },

@@ -1,5 +1,5 @@
+import { api, array, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int8, string, struct } from './vocabulary.ts'
 
 /** Creates ACLs. */
 export const createAcls = api({

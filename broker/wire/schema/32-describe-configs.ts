@@ -1,5 +1,5 @@
+import { api, array, bool, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int8, string, struct } from './vocabulary.ts'
 
 /** Returns the configs of topics, brokers, groups and other resources. */
 export const describeConfigs = api({
@@ -29,7 +29,7 @@ export const describeConfigs = api({
         ),
         resourceName: string(
           '0+',
-          'The resource name: a topic, a broker id or a group. An empty broker id means the default for all brokers.',
+          'The resource name: a topic name, a broker id or a group id. An empty broker id selects the defaults for all brokers.',
         ),
         configurationKeys: array(string(), '0+', 'The requested configs, or null for all configs.', {
           nullable: '0+',
@@ -70,7 +70,7 @@ export const describeConfigs = api({
               struct({
                 name: string('1+', 'The config name.'),
                 value: string('1+', 'The config value.', { nullable: '1+' }),
-                source: int8('1+', 'Source of the value, with the numbers of configSource.'),
+                source: int8('1+', 'Source of the value. Uses the same codes as configSource.'),
               }),
               '1+',
               'All values that are set for this config, in order of precedence.',

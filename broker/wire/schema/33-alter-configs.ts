@@ -1,5 +1,5 @@
+import { api, array, bool, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int8, string, struct } from './vocabulary.ts'
 
 /** Replaces all configs of a resource. */
 export const alterConfigs = api({

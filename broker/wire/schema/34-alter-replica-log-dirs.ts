@@ -1,5 +1,5 @@
+import { api, array, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int32, string, struct } from './vocabulary.ts'
 
 /** Moves replicas between the log directories of a broker. */
 export const alterReplicaLogDirs = api({

@@ -1,5 +1,5 @@
+import { api, array, bool, clampedInt64, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, clampedInt64, int32, string, struct } from './vocabulary.ts'
 
 /** Returns the sizes of the log directories and replicas of a broker. */
 export const describeLogDirs = api({
@@ -42,7 +42,7 @@ export const describeLogDirs = api({
                 partitionSize: clampedInt64('0+', 'Size of all log segments of the replica, in bytes.'),
                 offsetLag: clampedInt64(
                   '0+',
-                  'Lag of the replica, in records. A future replica is compared with the current replica.',
+                  'Lag of the replica, in records. For a future replica, this is how far it is behind the current replica.',
                 ),
                 isFutureKey: bool(
                   '0+',

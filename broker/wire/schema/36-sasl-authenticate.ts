@@ -1,5 +1,5 @@
+import { api, bytes, clampedInt64 } from './schema-dsl.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
-import { api, bytes, clampedInt64 } from './vocabulary.ts'
 
 /** Sends one message of the SASL authentication. */
 export const saslAuthenticate = api({

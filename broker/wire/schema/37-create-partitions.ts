@@ -1,5 +1,5 @@
+import { api, array, bool, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, string, struct } from './vocabulary.ts'
 
 /** Adds partitions to topics. */
 export const createPartitions = api({
@@ -40,7 +40,7 @@ export const createPartitions = api({
         ),
       }),
       '0+',
-      'The topics that get new partitions.',
+      'The topics to add partitions to.',
     ),
     timeoutMs: int32('0+', 'Maximum time to wait for the creation, in ms.'),
     validateOnly: bool('0+', 'Whether to validate the request without making changes.'),

@@ -1,5 +1,5 @@
+import { api, bytes, int64 } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, bytes, int64 } from './vocabulary.ts'
 
 /** Renews a delegation token. */
 export const renewDelegationToken = api({

@@ -1,5 +1,5 @@
+import { api, bytes, int64 } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, bytes, int64 } from './vocabulary.ts'
 
 /** Changes the expiry time of a delegation token, or expires it immediately. */
 export const expireDelegationToken = api({

@@ -1,5 +1,5 @@
+import { api, array, bytes, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bytes, int64, string, struct } from './vocabulary.ts'
 
 /** Lists delegation tokens. */
 export const describeDelegationToken = api({

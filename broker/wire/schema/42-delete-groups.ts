@@ -1,5 +1,5 @@
+import { api, array, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, string, struct } from './vocabulary.ts'
 
 /** Deletes groups without members. */
 export const deleteGroups = api({

@@ -1,5 +1,5 @@
+import { api, array, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int8, int32, string, struct } from './vocabulary.ts'
 
 /** Starts leader elections. */
 export const electLeaders = api({

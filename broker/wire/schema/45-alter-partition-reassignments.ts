@@ -1,5 +1,5 @@
+import { api, array, bool, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, string, struct } from './vocabulary.ts'
 
 /** Starts or cancels partition reassignments. */
 export const alterPartitionReassignments = api({

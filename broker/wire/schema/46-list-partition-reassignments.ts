@@ -1,5 +1,5 @@
+import { api, array, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int32, string, struct } from './vocabulary.ts'
 
 /** Returns the active partition reassignments. */
 export const listPartitionReassignments = api({

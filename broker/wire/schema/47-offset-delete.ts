@@ -1,5 +1,5 @@
+import { api, array, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int32, string, struct } from './vocabulary.ts'
 
 /** Deletes committed offsets of a group. */
 export const offsetDelete = api({

@@ -1,5 +1,5 @@
+import { api, array, bool, float64, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, float64, int8, string, struct } from './vocabulary.ts'
 
 /** Returns the quotas that match a filter. */
 export const describeClientQuotas = api({
@@ -14,7 +14,7 @@ export const describeClientQuotas = api({
       struct({
         entityType: string('0+', 'Entity type: user, client-id or ip.'),
         matchType: int8('0+', 'Match type: 0 exact name, 1 default entity, 2 any name.'),
-        match: string('0+', 'The entity name, or null for the other match types.', { nullable: '0+' }),
+        match: string('0+', 'The entity name if the match type is 0, otherwise null.', { nullable: '0+' }),
       }),
       '0+',
       'The filter: one condition per entity type.',

@@ -1,5 +1,5 @@
+import { api, array, bool, float64, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, float64, string, struct } from './vocabulary.ts'
 
 /** Sets and removes client quotas. */
 export const alterClientQuotas = api({
@@ -24,7 +24,7 @@ export const alterClientQuotas = api({
           struct({
             key: string('0+', 'The quota name, for example producer_byte_rate.'),
             value: float64('0+', 'The new quota value. Its unit depends on the quota.'),
-            remove: bool('0+', 'Whether to remove the quota. The value is ignored.'),
+            remove: bool('0+', 'Whether to remove the quota. If true, the value is ignored.'),
           }),
           '0+',
           'The quota changes.',

@@ -1,5 +1,5 @@
+import { api, array, bytes, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bytes, int8, int32, string, struct } from './vocabulary.ts'
 
 /** Sets and removes SCRAM credentials. */
 export const alterUserScramCredentials = api({

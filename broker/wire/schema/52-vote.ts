@@ -1,5 +1,5 @@
+import { api, array, bool, clampedInt64, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
-import { api, array, bool, clampedInt64, int32, string, struct, uint16, uuid } from './vocabulary.ts'
 
 /** Requests a vote in an election of the metadata quorum. */
 export const vote = api({
@@ -20,7 +20,7 @@ export const vote = api({
     'CLUSTER_AUTHORIZATION_FAILED',
   ],
   request: {
-    clusterId: string('0+', 'The cluster id that the candidate knows, or null.', {
+    clusterId: string('0+', 'The cluster id of the candidate, or null.', {
       nullable: '0+',
       default: null,
     }),
@@ -36,7 +36,7 @@ export const vote = api({
             partitionIndex: int32('0+', 'The partition index, always 0.'),
             replicaEpoch: int32('0+', 'Epoch of the candidate.'),
             replicaId: int32('0+', 'Node id of the candidate.'),
-            replicaDirectoryId: uuid('1+', 'Log directory id of the replica.', { ignorable: true }),
+            replicaDirectoryId: uuid('1+', 'Log directory id of the candidate.', { ignorable: true }),
             voterDirectoryId: uuid('1+', 'Log directory id of the voter that receives the request.', {
               ignorable: true,
             }),
@@ -73,7 +73,7 @@ export const vote = api({
         ),
       }),
       '0+',
-      'The vote requests and responses.',
+      'The result for each topic.',
     ),
     nodeEndpoints: array(
       struct({

@@ -1,5 +1,5 @@
+import { api, array, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
-import { api, array, int32, string, struct, uint16, uuid } from './vocabulary.ts'
 
 /** Announces to the voters that the leader resigns. */
 export const endQuorumEpoch = api({
@@ -19,7 +19,7 @@ export const endQuorumEpoch = api({
     'CLUSTER_AUTHORIZATION_FAILED',
   ],
   request: {
-    clusterId: string('0+', 'The cluster id that the leader knows, or null.', {
+    clusterId: string('0+', 'The cluster id of the leader, or null.', {
       nullable: '0+',
       default: null,
     }),

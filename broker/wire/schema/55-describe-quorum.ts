@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, string, struct, uint16, uuid } from './vocabulary.ts'
 
 const replicaState = struct({
   replicaId: int32('0+', 'The node id.'),
@@ -15,7 +15,7 @@ const replicaState = struct({
   ),
   lastCaughtUpTimestamp: clampedInt64(
     '1+',
-    'Time at which the replica had last caught up with the leader, in ms since 1970, or -1 if it is unknown.',
+    'Last time at which the replica was caught up with the leader, in ms since 1970, or -1 if it is unknown.',
     {
       default: -1,
       ignorable: true,

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int8, int32, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int8, int32, struct, uuid } from './vocabulary.ts'
 
 /** Changes the in-sync replicas of partitions. The leader of the partitions sends this request. */
 export const alterPartition = api({
@@ -52,7 +52,7 @@ export const alterPartition = api({
                 default: 0,
               },
             ),
-            partitionEpoch: int32('0+', 'The partition epoch that the leader knows.'),
+            partitionEpoch: int32('0+', 'The partition epoch on which the leader bases this change.'),
           }),
           '0+',
           'The partitions.',
@@ -75,10 +75,14 @@ export const alterPartition = api({
             leaderId: int32('0+', 'Node id of the leader.'),
             leaderEpoch: int32('0+', 'The leader epoch.'),
             isr: array(int32(), '0+', 'Broker ids of the in-sync replicas.'),
-            leaderRecoveryState: int8('1+', 'Adds the leader recovery state.', {
-              default: 0,
-              ignorable: true,
-            }),
+            leaderRecoveryState: int8(
+              '1+',
+              '1 if the leader is recovering from an unclean election, otherwise 0.',
+              {
+                default: 0,
+                ignorable: true,
+              },
+            ),
             partitionEpoch: int32('0+', 'The partition epoch.'),
           }),
           '0+',

@@ -1,5 +1,5 @@
+import { api, array, bool, int8, int16, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int8, int16, int32, string, struct } from './vocabulary.ts'
 
 /** Changes the finalized levels of features. */
 export const updateFeatures = api({

@@ -1,5 +1,5 @@
+import { api, bytes } from './schema-dsl.ts'
 import { errorCode } from './shared-fields.ts'
-import { api, bytes } from './vocabulary.ts'
 
 /** Forwards a request of a client to the controller, together with the client's principal (KIP-590). */
 export const envelope = api({

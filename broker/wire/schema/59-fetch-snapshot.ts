@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, records, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, records, string, struct, uint16, uuid } from './vocabulary.ts'
 
 const snapshotId = struct(
   {
@@ -52,7 +52,7 @@ export const fetchSnapshot = api({
       '0+',
       'The partitions of each topic.',
     ),
-    clusterId: string('0+', 'The cluster id that the replica knows, or null.', {
+    clusterId: string('0+', 'The cluster id of the fetching replica, or null.', {
       tag: 0,
       nullable: '0+',
       default: null,

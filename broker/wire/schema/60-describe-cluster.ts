@@ -1,5 +1,5 @@
+import { api, array, bool, int8, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int8, int32, string, struct } from './vocabulary.ts'
 
 /** Returns the brokers or the controllers of the cluster. */
 export const describeCluster = api({
@@ -18,14 +18,19 @@ export const describeCluster = api({
       '0+',
       'Whether to return the authorized operations of the cluster.',
     ),
-    endpointType: int8('1+', 'The requested endpoint type: 1 brokers, 2 controllers.', { default: 1 }),
+    endpointType: int8('1+', 'The requested endpoint type: 1 for brokers, 2 for controllers.', {
+      default: 1,
+    }),
     includeFencedBrokers: bool('2+', 'Whether to include fenced brokers.', { default: false }),
   },
   response: {
     throttleTimeMs: throttleTimeMs('0+'),
     errorCode: errorCode('0+', 'the request'),
     errorMessage: errorMessage('0+'),
-    endpointType: int8('1+', 'The endpoint type: 1 brokers, 2 controllers.', { default: 1, ignorable: true }),
+    endpointType: int8('1+', 'The endpoint type: 1 for brokers, 2 for controllers.', {
+      default: 1,
+      ignorable: true,
+    }),
     clusterId: string('0+', 'The cluster id.'),
     controllerId: int32(
       '0+',

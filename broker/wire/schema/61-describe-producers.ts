@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, int64, string, struct } from './vocabulary.ts'
 
 /** Returns the active producers of partitions. */
 export const describeProducers = api({

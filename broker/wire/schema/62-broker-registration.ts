@@ -1,5 +1,5 @@
+import { api, array, bool, clampedInt64, int16, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, clampedInt64, int16, int32, string, struct, uint16, uuid } from './vocabulary.ts'
 
 /** Registers a broker with the controller. */
 export const brokerRegistration = api({
@@ -25,7 +25,7 @@ export const brokerRegistration = api({
   ],
   request: {
     brokerId: int32('0+', 'The broker id.'),
-    clusterId: string('0+', 'The cluster id that the broker knows.'),
+    clusterId: string('0+', 'The cluster id of the broker.'),
     incarnationId: uuid('0+', 'Random id that the broker generates at each start.'),
     listeners: array(
       struct({

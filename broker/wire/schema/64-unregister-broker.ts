@@ -1,5 +1,5 @@
+import { api, int32 } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, int32 } from './vocabulary.ts'
 
 /** Removes the registration of a broker. */
 export const unregisterBroker = api({

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int16, int32, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int16, int32, int64, string, struct } from './vocabulary.ts'
 
 /** Describes transactions. */
 export const describeTransactions = api({

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int64, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int64, string, struct } from './vocabulary.ts'
 
 /** Lists the transactions that this broker coordinates. */
 export const listTransactions = api({
@@ -22,7 +22,7 @@ export const listTransactions = api({
     ),
     durationFilter: clampedInt64(
       '1+',
-      'Returns only transactions that are open for longer than this time, in ms. -1 disables the filter.',
+      'Selects only transactions that have been open for longer than this time, in ms. A value of -1 disables the filter.',
       { default: -1 },
     ),
     transactionalIdPattern: string(
@@ -37,7 +37,7 @@ export const listTransactions = api({
   response: {
     throttleTimeMs: throttleTimeMs('0+'),
     errorCode: errorCode('0+', 'the request'),
-    unknownStateFilters: array(string(), '0+', 'States in the filter that the broker does not know.'),
+    unknownStateFilters: array(string(), '0+', 'States in the filter that the broker does not recognize.'),
     transactionStates: array(
       struct({
         transactionalId: string('0+', 'The transactional id.'),

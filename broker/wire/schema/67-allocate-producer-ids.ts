@@ -1,5 +1,5 @@
+import { api, clampedInt64, int32 } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, clampedInt64, int32 } from './vocabulary.ts'
 
 /** Allocates a block of producer ids to a broker. */
 export const allocateProducerIds = api({

@@ -1,16 +1,16 @@
+import { api, array, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int32, string, struct, uuid } from './vocabulary.ts'
 
-/** Joins or leaves a group using the consumer protocol, and keeps the member in the group. */
+/** Joins, stays in or leaves a group that uses the consumer rebalance protocol (KIP-848). */
 export const consumerGroupHeartbeat = api({
   key: 68,
   name: 'ConsumerGroupHeartbeat',
-  doc: 'Joins or leaves a group of the consumer protocol, and keeps the member in the group.',
+  doc: 'Joins, stays in or leaves a group that uses the consumer rebalance protocol (KIP-848).',
   versions: '0-1',
   flexible: '0+',
   notes: {
     0: 'Adds the consumer protocol (KIP-848).',
-    1: 'Adds regular expressions. The client generates the member id (KIP-1082).',
+    1: 'Adds subscriptions by regular expression. The client generates the member id (KIP-1082).',
   },
   errors: [
     'COORDINATOR_LOAD_IN_PROGRESS',

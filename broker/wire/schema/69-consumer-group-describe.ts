@@ -1,5 +1,5 @@
+import { api, array, bool, int8, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int8, int32, string, struct, uuid } from './vocabulary.ts'
 
 const assignmentFields = {
   topicPartitions: array(
@@ -13,11 +13,11 @@ const assignmentFields = {
   ),
 }
 
-/** Describes groups using the consumer protocol. */
+/** Describes groups that use the consumer rebalance protocol (KIP-848). */
 export const consumerGroupDescribe = api({
   key: 69,
   name: 'ConsumerGroupDescribe',
-  doc: 'Describes groups of the consumer protocol.',
+  doc: 'Describes groups that use the consumer rebalance protocol (KIP-848).',
   versions: '0-1',
   flexible: '0+',
   notes: { 0: 'Adds the consumer protocol (KIP-848).', 1: 'Adds the member type (KIP-1099).' },

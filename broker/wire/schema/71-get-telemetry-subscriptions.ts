@@ -1,5 +1,5 @@
+import { api, array, bool, int8, int32, string, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int8, int32, string, uuid } from './vocabulary.ts'
 
 /** Returns the metrics that a client should push to the broker. */
 export const getTelemetrySubscriptions = api({

@@ -1,5 +1,5 @@
+import { api, bool, bytes, int8, int32, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, bool, bytes, int8, int32, uuid } from './vocabulary.ts'
 
 /** Sends the metrics of a client to the broker. */
 export const pushTelemetry = api({

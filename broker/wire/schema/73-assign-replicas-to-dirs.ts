@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, struct, uuid } from './vocabulary.ts'
 
 /** Reports to the controller which log directories contain the replicas of a broker. */
 export const assignReplicasToDirs = api({

@@ -1,5 +1,5 @@
+import { api, array, int8, string, struct } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int8, string, struct } from './vocabulary.ts'
 
 /** Lists the resources that have configs. */
 export const listConfigResources = api({

@@ -1,5 +1,5 @@
+import { api, array, bool, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Returns topics and partitions, one page at a time. */
 export const describeTopicPartitions = api({

@@ -1,5 +1,5 @@
+import { api, array, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Joins or leaves a share group, and keeps the member in the group. */
 export const shareGroupHeartbeat = api({

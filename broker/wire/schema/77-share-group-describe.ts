@@ -1,5 +1,5 @@
+import { api, array, bool, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Describes share groups and their members. */
 export const shareGroupDescribe = api({

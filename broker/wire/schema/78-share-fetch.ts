@@ -1,5 +1,3 @@
-import { acknowledgementBatches, currentLeader, nodeEndpoints, shareSession } from './share-fields.ts'
-import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 import {
   api,
   array,
@@ -12,7 +10,9 @@ import {
   string,
   struct,
   uuid,
-} from './vocabulary.ts'
+} from './schema-dsl.ts'
+import { acknowledgementBatches, currentLeader, nodeEndpoints, shareSession } from './share-fields.ts'
+import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 
 /** Acquires records for a member of a share group. The request can also acknowledge records. */
 export const shareFetch = api({
@@ -44,11 +44,14 @@ export const shareFetch = api({
     maxWaitMs: int32('1+', 'Maximum time to wait for records, in ms.'),
     minBytes: int32('1+', 'Minimum size of the response, in bytes.'),
     maxBytes: int32('1+', 'Maximum size of the records, in bytes.', { default: 2147483647 }),
-    maxRecords: int32('1+', 'Maximum number of records to acquire. The last batch can exceed this number.'),
+    maxRecords: int32(
+      '1+',
+      'Maximum number of records to acquire. The broker may acquire more records, so that the last batch is complete.',
+    ),
     batchSize: int32('1+', 'Preferred number of records in an acquired batch.'),
     shareAcquireMode: int8(
       '2+',
-      'Acquire mode: 0 acquires complete batches, 1 never exceeds the maximum number of records.',
+      'Acquire mode: with 0 (batch_optimized), the broker acquires whole batches; with 1 (record_limit), it acquires at most maxRecords records.',
       { ignorable: true },
     ),
     isRenewAck: bool('2+', 'Whether the request contains acknowledgements of type 4 (renew).', {
@@ -77,7 +80,7 @@ export const shareFetch = api({
         partitions: array(int32(), '1+', 'The partitions.'),
       }),
       '1+',
-      'The topics to remove from the fetch session.',
+      'The topics to remove from the share session.',
       { name: 'ForgottenTopic' },
     ),
   },

@@ -1,6 +1,6 @@
+import { api, array, bool, int32, struct, uuid } from './schema-dsl.ts'
 import { acknowledgementBatches, currentLeader, nodeEndpoints, shareSession } from './share-fields.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, struct, uuid } from './vocabulary.ts'
 
 /** Acknowledges records of a share group. */
 export const shareAcknowledge = api({

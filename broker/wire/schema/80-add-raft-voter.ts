@@ -1,5 +1,5 @@
+import { api, array, bool, int32, string, struct, uint16, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, bool, int32, string, struct, uint16, uuid } from './vocabulary.ts'
 
 /** Adds a voter to the metadata quorum (KIP-853). */
 export const addRaftVoter = api({
@@ -11,7 +11,9 @@ export const addRaftVoter = api({
   notes: { 1: 'The client can receive the response before the change is committed.' },
   errors: ['UNSUPPORTED_VERSION', 'DUPLICATE_VOTER', 'NOT_LEADER_OR_FOLLOWER', 'REQUEST_TIMED_OUT'],
   request: {
-    clusterId: string('0+', 'The cluster id, or null to skip the check.', { nullable: '0+' }),
+    clusterId: string('0+', 'The cluster id, or null if the controller should not verify it.', {
+      nullable: '0+',
+    }),
     timeoutMs: int32('0+', 'Maximum time to wait for the result, in ms.'),
     voterId: int32('0+', 'Node id of the voter.'),
     voterDirectoryId: uuid('0+', 'Log directory id of the voter.'),
@@ -24,10 +26,14 @@ export const addRaftVoter = api({
       '0+',
       'Listeners of the voter.',
     ),
-    ackWhenCommitted: bool('1+', 'Whether to send the response only after the new voters are committed.', {
-      default: true,
-      ignorable: true,
-    }),
+    ackWhenCommitted: bool(
+      '1+',
+      'Whether to send the response only after the new voter set has been committed.',
+      {
+        default: true,
+        ignorable: true,
+      },
+    ),
   },
   response: {
     throttleTimeMs: throttleTimeMs('0+'),

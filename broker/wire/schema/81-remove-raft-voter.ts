@@ -1,5 +1,5 @@
+import { api, int32, string, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, int32, string, uuid } from './vocabulary.ts'
 
 /** Removes a voter from the metadata quorum (KIP-853). */
 export const removeRaftVoter = api({
@@ -10,7 +10,9 @@ export const removeRaftVoter = api({
   flexible: '0+',
   errors: ['UNSUPPORTED_VERSION', 'VOTER_NOT_FOUND', 'NOT_LEADER_OR_FOLLOWER', 'REQUEST_TIMED_OUT'],
   request: {
-    clusterId: string('0+', 'The cluster id, or null to skip the check.', { nullable: '0+' }),
+    clusterId: string('0+', 'The cluster id, or null if the controller should not verify it.', {
+      nullable: '0+',
+    }),
     voterId: int32('0+', 'Node id of the voter.'),
     voterDirectoryId: uuid('0+', 'Log directory id of the voter.'),
   },

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Initializes the state of share partitions. */
 export const initializeShareGroupState = api({

@@ -1,6 +1,6 @@
+import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-dsl.ts'
 import { stateBatches, topicsToRead } from './share-fields.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Reads the state of share partitions. */
 export const readShareGroupState = api({

@@ -1,5 +1,5 @@
+import { api, array, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage } from './shared-fields.ts'
-import { api, array, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Deletes the state of share partitions. */
 export const deleteShareGroupState = api({

@@ -1,3 +1,4 @@
+import { api, array, bool, int8, int16, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 import {
   clientTags,
@@ -7,7 +8,6 @@ import {
   taskOffsets,
   topicInfos,
 } from './streams-fields.ts'
-import { api, array, bool, int8, int16, int32, string, struct } from './vocabulary.ts'
 
 const topicPartitions = array(
   struct({
@@ -48,7 +48,10 @@ export const streamsGroupHeartbeat = api({
       '0+',
       'The member epoch: 0 to join, -1 to leave, -2 if a static member leaves temporarily.',
     ),
-    endpointInformationEpoch: int32('0+', 'The endpoint epoch that the member knows.'),
+    endpointInformationEpoch: int32(
+      '0+',
+      'The last endpoint information epoch that the member has received.',
+    ),
     instanceId: string('0+', 'The static member id, or null if it has not changed.', NULL_BY_DEFAULT),
     rackId: string('0+', 'Rack of the member, or null if it has not changed.', NULL_BY_DEFAULT),
     rebalanceTimeoutMs: int32(
@@ -139,7 +142,7 @@ export const streamsGroupHeartbeat = api({
         statusDetail: string('0+', 'Description of the status.'),
       }),
       '0+',
-      'Problems of the group, or null if they have not changed.',
+      'Conditions that affect the group, such as missing source topics, or null if they have not changed.',
       { ...NULL_BY_DEFAULT, name: 'Status' },
     ),
     activeTasks: taskIds(
@@ -154,7 +157,10 @@ export const streamsGroupHeartbeat = api({
       'The warm-up tasks that the member must run, or null if they have not changed.',
       NULL_BY_DEFAULT,
     ),
-    endpointInformationEpoch: int32('0+', 'The endpoint epoch, which increases when the endpoints change.'),
+    endpointInformationEpoch: int32(
+      '0+',
+      'The endpoint information epoch, which increases when the endpoints change.',
+    ),
     partitionsByUserEndpoint: array(
       struct({
         userEndpoint: struct(endpointFields, '0+', 'Address of the member.'),

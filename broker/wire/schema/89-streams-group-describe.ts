@@ -1,3 +1,4 @@
+import { api, array, bool, int32, string, struct } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 import {
   clientTags,
@@ -7,7 +8,6 @@ import {
   taskOffsets,
   topicInfos,
 } from './streams-fields.ts'
-import { api, array, bool, int32, string, struct } from './vocabulary.ts'
 
 const assignmentFields = {
   activeTasks: taskIds('Active tasks.'),

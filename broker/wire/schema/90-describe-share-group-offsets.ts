@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Returns the start offsets of share groups. */
 export const describeShareGroupOffsets = api({
@@ -33,7 +33,7 @@ export const describeShareGroupOffsets = api({
         ),
       }),
       '0+',
-      'The result for each group.',
+      'The requested groups.',
       { name: 'Group' },
     ),
   },
@@ -56,7 +56,7 @@ export const describeShareGroupOffsets = api({
                 leaderEpoch: int32('0+', 'Leader epoch of the partition.'),
                 lag: clampedInt64(
                   '1+',
-                  'Number of records that have not been delivered yet, or -1 if it is unknown.',
+                  'Number of records whose delivery is not complete yet, or -1 if it is unknown.',
                   {
                     default: -1,
                     ignorable: true,

@@ -1,5 +1,5 @@
+import { api, array, clampedInt64, int32, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, clampedInt64, int32, string, struct, uuid } from './vocabulary.ts'
 
 /** Sets the start offsets of an empty share group. */
 export const alterShareGroupOffsets = api({

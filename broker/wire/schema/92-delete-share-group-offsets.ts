@@ -1,5 +1,5 @@
+import { api, array, string, struct, uuid } from './schema-dsl.ts'
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
-import { api, array, string, struct, uuid } from './vocabulary.ts'
 
 /** Deletes the offsets of an empty share group for the given topics. */
 export const deleteShareGroupOffsets = api({

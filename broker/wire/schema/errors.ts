@@ -1,6 +1,6 @@
 /**
- * The error codes of the protocol, with their meaning and whether a client can retry. Source of
- * `docs/reference/errors.md`.
+ * The error codes of the protocol, with their meaning and whether a client can retry. `docs/reference/errors.md` is
+ * generated from this table.
  */
 
 /** One row of the error table. */
@@ -10,7 +10,7 @@ export interface ErrorDefinition {
   /** Whether the same request can succeed later. */
   readonly retriable: boolean
   /** One sentence that describes the error. */
-  readonly meaning: string
+  readonly description: string
 }
 
 /** Every error by its name, in the order of the codes. */
@@ -38,7 +38,7 @@ export const errors = {
   NOT_ENOUGH_REPLICAS: retriable(19, 'Fewer replicas are in sync than the topic requires.'),
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: retriable(
     20,
-    'The batch was appended, but then there were too few in-sync replicas.',
+    'The batch was appended, but to fewer in-sync replicas than the topic requires.',
   ),
   INVALID_REQUIRED_ACKS: notRetriable(21, 'The acks value is not -1, 0 or 1.'),
   ILLEGAL_GENERATION: notRetriable(22, 'The generation is not the current generation of the group.'),
@@ -62,7 +62,7 @@ export const errors = {
   INVALID_PARTITIONS: notRetriable(37, 'The number of partitions is not valid.'),
   INVALID_REPLICATION_FACTOR: notRetriable(
     38,
-    'The replication factor is not positive or exceeds the usable brokers.',
+    'The replication factor is not positive, or exceeds the number of available brokers.',
   ),
   INVALID_REPLICA_ASSIGNMENT: notRetriable(39, 'The replica assignment is not valid.'),
   INVALID_CONFIG: notRetriable(40, 'A config name or value is not valid.'),
@@ -117,8 +117,14 @@ export const errors = {
   INVALID_FETCH_SESSION_EPOCH: retriable(71, 'The epoch of the fetch session is not the expected epoch.'),
   LISTENER_NOT_FOUND: retriable(72, 'The leader has no listener with the name that the client used.'),
   TOPIC_DELETION_DISABLED: notRetriable(73, 'Topic deletion is disabled on this cluster.'),
-  FENCED_LEADER_EPOCH: retriable(74, 'The leader epoch is older than the leader epoch of the broker.'),
-  UNKNOWN_LEADER_EPOCH: retriable(75, 'The leader epoch is newer than the leader epoch of the broker.'),
+  FENCED_LEADER_EPOCH: retriable(
+    74,
+    'The leader epoch in the request is older than the epoch on the broker.',
+  ),
+  UNKNOWN_LEADER_EPOCH: retriable(
+    75,
+    'The leader epoch in the request is newer than the epoch on the broker.',
+  ),
   UNSUPPORTED_COMPRESSION_TYPE: notRetriable(76, 'The compression type is not supported.'),
   STALE_BROKER_EPOCH: notRetriable(77, 'The broker epoch is older than the registered epoch.'),
   OFFSET_NOT_AVAILABLE: retriable(78, 'The new leader does not know the high watermark yet.'),
@@ -138,7 +144,7 @@ export const errors = {
   DUPLICATE_RESOURCE: notRetriable(92, 'The request contains the same resource twice.'),
   UNACCEPTABLE_CREDENTIAL: notRetriable(93, 'The credential does not meet the requirements.'),
   INCONSISTENT_VOTER_SET: notRetriable(94, 'The sender and the receiver have different voter sets.'),
-  INVALID_UPDATE_VERSION: notRetriable(95, 'The version of the update is out of date.'),
+  INVALID_UPDATE_VERSION: notRetriable(95, 'The update is based on an outdated version.'),
   FEATURE_UPDATE_FAILED: notRetriable(96, 'The feature level could not be changed.'),
   PRINCIPAL_DESERIALIZATION_FAILURE: notRetriable(
     97,
@@ -154,7 +160,10 @@ export const errors = {
   TRANSACTIONAL_ID_NOT_FOUND: notRetriable(105, 'The transactional id does not exist.'),
   FETCH_SESSION_TOPIC_ID_ERROR: retriable(106, 'The fetch session mixes topic names and topic ids.'),
   INELIGIBLE_REPLICA: notRetriable(107, 'A replica in the request is not eligible for the ISR.'),
-  NEW_LEADER_ELECTED: notRetriable(108, 'After the change, another broker is the leader.'),
+  NEW_LEADER_ELECTED: notRetriable(
+    108,
+    'The partition was updated, and another broker has become its leader as a result.',
+  ),
   OFFSET_MOVED_TO_TIERED_STORAGE: notRetriable(109, 'The offset has moved to remote storage.'),
   FENCED_MEMBER_EPOCH: notRetriable(110, 'The coordinator fenced the member; it must rejoin.'),
   UNRELEASED_INSTANCE_ID: notRetriable(111, 'Another live member still uses the instance id.'),
@@ -188,10 +197,10 @@ export const errors = {
 /** The name of an error, as Kafka spells it. */
 export type ErrorName = keyof typeof errors
 
-function notRetriable(code: number, meaning: string): ErrorDefinition {
-  return { code, retriable: false, meaning }
+function notRetriable(code: number, description: string): ErrorDefinition {
+  return { code, retriable: false, description }
 }
 
-function retriable(code: number, meaning: string): ErrorDefinition {
-  return { code, retriable: true, meaning }
+function retriable(code: number, description: string): ErrorDefinition {
+  return { code, retriable: true, description }
 }

@@ -1,4 +1,4 @@
-import { array, clampedInt64, int8, int16, int32, string, struct, uuid } from './vocabulary.ts'
+import { array, clampedInt64, int8, int16, int32, string, struct, uuid } from './schema-dsl.ts'
 
 /** Fields that requests and records about share groups (KIP-932) have in common. */
 
@@ -8,7 +8,7 @@ export const shareSession = {
   memberId: string('1+', 'The member id.', { nullable: '1+' }),
   shareSessionEpoch: int32(
     '1+',
-    'The share session epoch, which counts the requests in the session. 0 opens a session; -1 closes it.',
+    'The share session epoch, which counts the requests in the session. Epoch 0 opens a session, and epoch -1 closes it.',
   ),
 }
 
@@ -45,14 +45,14 @@ export const nodeEndpoints = array(
     nodeId: int32('1+', 'The broker id.'),
     host: string('1+', 'The host name.'),
     port: int32('1+', 'The port.'),
-    rack: string('1+', 'Rack of the member, or null.', { nullable: '1+', default: null }),
+    rack: string('1+', 'Rack of the broker, or null.', { nullable: '1+', default: null }),
   }),
   '1+',
   'Addresses of the leaders in this response.',
   { name: 'NodeEndpoint' },
 )
 
-/** Stored states of ranges of offsets. */
+/** The persisted delivery state of each offset range. */
 export const stateBatches = array(
   struct({
     firstOffset: clampedInt64('0+', 'First offset of the range.'),
@@ -65,7 +65,10 @@ export const stateBatches = array(
   { name: 'StateBatch' },
 )
 
-/** Topics whose states are read by the leaders of their partitions. @param name of the struct of a topic. */
+/**
+ * Declares the `topics` field of a request that reads share partition state. `name` is the name of the generated topic
+ * type.
+ */
 export function topicsToRead(name: string) {
   return array(
     struct({

@@ -1,4 +1,4 @@
-import { int16, int32, type ScalarField, string } from './vocabulary.ts'
+import { int16, int32, type ScalarField, string } from './schema-dsl.ts'
 
 /** Fields that most responses have, with the same meaning everywhere. */
 
@@ -10,9 +10,9 @@ export function throttleTimeMs(versions: string): ScalarField {
   })
 }
 
-/** The result as an error code. */
-export function errorCode(versions: string, of = 'this item'): ScalarField {
-  return int16(versions, `Error code for ${of}; 0 means success.`, { ignorable: true })
+/** Declares an error code field. `subject` is used in the description, for example `'the partition'`. */
+export function errorCode(versions: string, subject = 'this item'): ScalarField {
+  return int16(versions, `Error code for ${subject}; 0 means success.`, { ignorable: true })
 }
 
 /** The error message. */

@@ -1,4 +1,4 @@
-import { array, int16, int32, int64, string, struct, uint16 } from './vocabulary.ts'
+import { array, int16, int32, int64, string, struct, uint16 } from './schema-dsl.ts'
 
 /** Fields that requests about Streams groups (KIP-1071) have in common. */
 
@@ -22,7 +22,7 @@ const topicInfoFields = {
   topicConfigs: array(struct(keyValueFields), '0+', 'Configs of the topic.', { name: 'KeyValue' }),
 }
 
-/** The address of a client for interactive queries. */
+/** The address at which a client serves interactive queries. */
 export const endpointFields = { host: string('0+', 'The host.'), port: uint16('0+', 'The port.') }
 
 /** Options of fields that are null when unchanged or unknown. */
@@ -30,7 +30,7 @@ export const NULL_BY_DEFAULT = { nullable: '0+', default: null } as const
 
 type Nullability = typeof NULL_BY_DEFAULT | Record<string, never>
 
-/** Tasks of one type. */
+/** Declares a list of task ids, for example the active tasks or the standby tasks. */
 export function taskIds(doc: string, options: Nullability = {}) {
   return array(struct(taskIdsFields), '0+', doc, { name: 'TaskIds', ...options })
 }
@@ -45,7 +45,7 @@ export function clientTags(doc: string, options: Nullability = {}) {
   return array(struct(keyValueFields), '0+', doc, { name: 'KeyValue', ...options })
 }
 
-/** Topics that Streams creates. */
+/** Declares a list of internal Streams topics (changelog or repartition topics). */
 export function topicInfos(doc: string) {
   return array(struct(topicInfoFields), '0+', doc, { name: 'TopicInfo' })
 }

@@ -3,15 +3,15 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { AnyApiCodec, RecordCodec } from '../codec.ts'
 import { apis } from '../generated/table.ts'
-import type { ApiSchema, MessageSchema } from '../schema/vocabulary.ts'
+import type { ApiSchema, MessageSchema } from '../schema/schema-dsl.ts'
 
-/** Loads the schemas and their generated codecs. */
+/** Loads the message schemas of the Kafka protocol and their generated codecs. */
 
 const WIRE_FOLDER = join(import.meta.dirname, '..')
 
-/** Schema and codec of every API, ordered by key. */
+/** Returns the schema and the codec of every API, ordered by API key. */
 export async function loadApis(): Promise<{ schema: ApiSchema; codec: AnyApiCodec }[]> {
-  const schemas = (await exportsOf('schema')).filter((value) => isKind<ApiSchema>(value, 'api'))
+  const schemas = (await importAllExports('schema')).filter((value) => isKind<ApiSchema>(value, 'api'))
   return apis.map((codec) => {
     const schema = schemas.find((candidate) => candidate.key === codec.key)
     if (schema === undefined) throw new TypeError(`no schema for key ${codec.key}`)
@@ -19,14 +19,16 @@ export async function loadApis(): Promise<{ schema: ApiSchema; codec: AnyApiCode
   })
 }
 
-/** Schema and codec of all other messages. */
+/**
+ * Returns the schema and the codec of every message in `schema/records`. These messages are not requests or responses.
+ */
 export async function loadMessages(): Promise<
   { schema: MessageSchema; codec: RecordCodec<unknown, unknown> }[]
 > {
-  const schemas = (await exportsOf('schema/records')).filter((value) =>
+  const schemas = (await importAllExports('schema/records')).filter((value) =>
     isKind<MessageSchema>(value, 'message'),
   )
-  const codecs = (await exportsOf('generated')).filter((value) => isRecordCodec(value))
+  const codecs = (await importAllExports('generated')).filter((value) => isRecordCodec(value))
   return schemas.map((schema) => {
     const codec = codecs.find((candidate) => candidate.name === schema.name)
     if (codec === undefined) throw new TypeError(`no codec for ${schema.name}`)
@@ -34,10 +36,10 @@ export async function loadMessages(): Promise<
   })
 }
 
-async function exportsOf(folder: string): Promise<unknown[]> {
+async function importAllExports(folder: string): Promise<unknown[]> {
   const values: unknown[] = []
-  const names = readdirSync(join(WIRE_FOLDER, folder)).filter((name) => name.endsWith('.ts'))
-  for (const name of names.sort()) {
+  const fileNames = readdirSync(join(WIRE_FOLDER, folder)).filter((name) => name.endsWith('.ts'))
+  for (const name of fileNames.sort()) {
     const module: Record<string, unknown> = await import(pathToFileURL(join(WIRE_FOLDER, folder, name)).href)
     values.push(...Object.values(module))
   }

@@ -1,46 +1,51 @@
 import fc from 'fast-check'
 import { toInt64 } from '../../base/int64.ts'
 import { ZERO_UUID } from '../reader.ts'
-import { type Field, type Fields, type ScalarKind, versionRange } from '../schema/vocabulary.ts'
+import { type Field, type Fields, parseVersionRange, type ScalarKind } from '../schema/schema-dsl.ts'
 
 /**
- * Creates random messages of a version from the schema. Does not use the code generator, so that tests can find
- * errors in the generated codecs.
+ * Generates random messages from a schema, for a given message version. This file is independent of the codec
+ * generator, so tests that use it can find bugs in the generated codecs.
  */
 
-const MAX_ITEMS = 3
+const MAX_ARRAY_LENGTH = 3
 
-/** Returns random valid values of a message. Fields that `version` does not have keep their default value. */
+/**
+ * Returns a fast-check arbitrary that generates valid messages. A field that does not exist in `version` gets its
+ * default value.
+ */
 export function messageArbitrary(fields: Fields, version: number): fc.Arbitrary<Record<string, unknown>> {
-  const parts: Record<string, fc.Arbitrary<unknown>> = {}
+  const fieldArbitraries: Record<string, fc.Arbitrary<unknown>> = {}
   for (const [name, field] of Object.entries(fields)) {
-    parts[name] = includes(field.versions, version)
+    fieldArbitraries[name] = includesVersion(field.versions, version)
       ? fieldArbitrary(field, version)
       : fc.constant(defaultOf(field))
   }
-  return fc.record(parts, { noNullPrototype: true })
+  return fc.record(fieldArbitraries, { noNullPrototype: true })
 }
 
-/** Returns the value of a field in versions that do not have it. */
+/** Returns the default value of a field. Decoding yields this value in versions that lack the field. */
 export function defaultOf(field: Field): unknown {
   const defaultValue = field.options.default
   if (defaultValue === null) return null
   if (field.kind === 'array') return []
   if (field.kind === 'struct') {
     return Object.fromEntries(
-      Object.entries(field.fields).map(([name, element]) => [name, defaultOf(element)]),
+      Object.entries(field.fields).map(([name, nestedField]) => [name, defaultOf(nestedField)]),
     )
   }
   return defaultValue ?? SCALAR_DEFAULTS[field.kind]
 }
 
-/** Returns a random value that is not the default value. */
+/** Returns a value that differs from the default value of the field. */
 export function nonDefaultValue(field: Field): unknown {
   if (field.kind === 'array')
-    return [field.of.kind === 'struct' ? defaultOf(field.of) : nonDefaultValue(field.of)]
+    return [
+      field.elementType.kind === 'struct' ? defaultOf(field.elementType) : nonDefaultValue(field.elementType),
+    ]
   if (field.kind === 'struct') {
     return Object.fromEntries(
-      Object.entries(field.fields).map(([name, element]) => [name, nonDefaultValue(element)]),
+      Object.entries(field.fields).map(([name, nestedField]) => [name, nonDefaultValue(nestedField)]),
     )
   }
   switch (field.kind) {
@@ -58,9 +63,9 @@ export function nonDefaultValue(field: Field): unknown {
   }
 }
 
-/** Returns true if the range contains `version`. */
-export function includes(range: string, version: number): boolean {
-  const parsedRange = versionRange(range)
+/** Returns true if a version range, such as `3-7` or `2+`, contains `version`. */
+export function includesVersion(range: string, version: number): boolean {
+  const parsedRange = parseVersionRange(range)
   return parsedRange !== null && version >= parsedRange.min && version <= parsedRange.max
 }
 
@@ -80,15 +85,16 @@ const SCALAR_DEFAULTS: Record<ScalarKind, unknown> = {
 }
 
 function fieldArbitrary(field: Field, version: number): fc.Arbitrary<unknown> {
-  const presentValues = presentArbitrary(field, version)
-  const nullable = field.options.nullable
-  return nullable !== undefined && includes(nullable, version)
-    ? fc.option(presentValues, { freq: 4 })
-    : presentValues
+  const nonNullValues = nonNullArbitrary(field, version)
+  const nullableVersions = field.options.nullable
+  return nullableVersions !== undefined && includesVersion(nullableVersions, version)
+    ? fc.option(nonNullValues, { freq: 4 })
+    : nonNullValues
 }
 
-function presentArbitrary(field: Field, version: number): fc.Arbitrary<unknown> {
-  if (field.kind === 'array') return fc.array(presentArbitrary(field.of, version), { maxLength: MAX_ITEMS })
+function nonNullArbitrary(field: Field, version: number): fc.Arbitrary<unknown> {
+  if (field.kind === 'array')
+    return fc.array(nonNullArbitrary(field.elementType, version), { maxLength: MAX_ARRAY_LENGTH })
   if (field.kind === 'struct') return messageArbitrary(field.fields, version)
   return scalarArbitrary(field.kind)
 }

@@ -1,11 +1,11 @@
 import java.util.Objects;
 import java.util.Properties;
 
-/** Functions of all Java programs: they compare results and create client configs. */
+/** Helpers for the Java test programs. They compare results and create client configs. */
 final class Check {
   private Check() {}
 
-  /** Prints the reason of the failure and ends the program. `npm run interop` shows this reason. */
+  /** Prints the reason for the failure and exits. `npm run interop` shows this reason. */
   static void fail(String reason) {
     System.out.println("FAILED: " + reason);
     Runtime.getRuntime().halt(1);
@@ -22,7 +22,7 @@ final class Check {
     return cause;
   }
 
-  /** Returns client configs. `entries` contains names and values in turn. */
+  /** Returns client configs. `entries` contains alternating names and values. */
   static Properties config(String bootstrap, String... entries) {
     Properties config = new Properties();
     config.put("bootstrap.servers", bootstrap);

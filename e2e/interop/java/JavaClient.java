@@ -15,7 +15,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** JavaClient BOOTSTRAP: codecs, headers, null keys and values, both group protocols, and transactions. */
+/** Usage: JavaClient BOOTSTRAP. Tests codecs, headers, null keys and values, both group protocols, and transactions. */
 public class JavaClient {
   private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
   private static final long LIMIT_MS = 30_000;
@@ -74,8 +74,8 @@ public class JavaClient {
   }
 
   /**
-   * Copies the records of each poll in a transaction, together with the offsets. Aborts the first attempt, and commits the
-   * second.
+   * Copies the records of each poll and commits their offsets in one transaction. Each transaction runs twice: the
+   * first attempt is aborted, and the second is committed.
    */
   private static void copy(String bootstrap, int count) {
     var readerConfig = Check.config(bootstrap, "group.id", "copy", "enable.auto.commit", "false", "max.poll.records", "7",
@@ -91,12 +91,12 @@ public class JavaClient {
         if (records.isEmpty()) continue;
         for (boolean isAborted : new boolean[] {true, false}) {
           producer.beginTransaction();
-          long next = 0;
+          long nextOffset = 0;
           for (ConsumerRecord<String, String> record : records) {
             producer.send(new ProducerRecord<>(TARGET.topic(), 0, record.key(), record.value(), record.headers()));
-            next = record.offset() + 1;
+            nextOffset = record.offset() + 1;
           }
-          producer.sendOffsetsToTransaction(Map.of(SOURCE, new OffsetAndMetadata(next)), consumer.groupMetadata());
+          producer.sendOffsetsToTransaction(Map.of(SOURCE, new OffsetAndMetadata(nextOffset)), consumer.groupMetadata());
           if (isAborted) producer.abortTransaction();
           else producer.commitTransaction();
         }

@@ -6,7 +6,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** ManyTransactions BOOTSTRAP: transactions with small batches, which grow from one partition to six. */
+/**
+ * Usage: ManyTransactions BOOTSTRAP. Runs transactions with small batches. Each transaction starts with one partition
+ * and gradually adds five more.
+ */
 public class ManyTransactions {
   private static final String TOPIC = "storm";
   private static final int PRODUCERS = 10;

@@ -10,8 +10,9 @@ import org.apache.kafka.common.quota.*;
 import org.apache.kafka.common.serialization.*;
 
 /**
- * Uses a cluster, so that it creates its MBeans. The second argument is the JMX port of Apache Kafka, whose attributes
- * are then printed, or the metrics endpoints of Loupe, where the telemetry of the producer must appear.
+ * Generates load, so that the brokers register their MBeans. For Apache Kafka, the second argument is the JMX port, and
+ * the program prints all MBean attributes. For Loupe, the second argument lists the metrics endpoints, and the program
+ * waits until one of them reports the producer's telemetry.
  */
 public class MetricsLoad {
   public static void main(String[] args) throws Exception {
@@ -49,7 +50,7 @@ public class MetricsLoad {
       }
       Thread.sleep(500);
     }
-    throw new AssertionError("no broker has the telemetry of the producer");
+    throw new AssertionError("no broker reports the telemetry of the producer");
   }
 
   static void printAttributes(String port) throws Exception {

@@ -9,7 +9,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** PatternSubscription BOOTSTRAP: a consumer of the KIP-848 protocol subscribes with a pattern and receives a record. */
+/**
+ * Checks that a KIP-848 consumer can subscribe to a pattern and receive a record. Usage: PatternSubscription BOOTSTRAP
+ */
 public class PatternSubscription {
   private static final long LIMIT_MS = 20_000;
 

@@ -5,14 +5,15 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Produced;
 
 /**
- * WordCount BOOTSTRAP STATE_FOLDER: counts the words in the topic `lines` exactly once, and writes the counts to the topic
- * `counts`. Runs until it is stopped.
+ * Counts the words in the topic `lines` with exactly-once semantics, and writes the counts to the topic `counts`. Runs
+ * until it is stopped. Usage: WordCount BOOTSTRAP STATE_FOLDER
  */
 public class WordCount {
   public static void main(String[] args) {
     var config = Check.config(args[0], "application.id", "word-count", "processing.guarantee", "exactly_once_v2",
         "state.dir", args[1], "num.stream.threads", "2", "commit.interval.ms", "100",
-        // Without a cache, every word creates a record. The counts then show words that were counted twice or not at all.
+        // Disable the cache, so that every word produces an output record. This lets the test detect duplicated or lost
+        // words.
         "statestore.cache.max.bytes", "0",
         "consumer.auto.offset.reset", "earliest", "consumer.session.timeout.ms", "6000",
         "replication.factor", "-1",

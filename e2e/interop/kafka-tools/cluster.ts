@@ -1,4 +1,4 @@
-/** Tools for groups, transactions and the cluster itself. */
+/** Tests of Kafka's command-line tools for groups, transactions and cluster administration. */
 import { expectEqual, expectText } from '../checks.ts'
 import type { Program } from '../program.ts'
 import { createTopicWithValues, numbers, toolProgram, withLoupeClient } from './tool.ts'
@@ -94,7 +94,7 @@ export const clusterTools: readonly Program[] = [
     expectText(await tool('kafka-metadata-quorum', 'describe --status'), /LeaderId:\s+101/)
     const replication = await tool('kafka-metadata-quorum', 'describe --replication')
     expectText(replication, /^101\s.*Leader/m)
-    expectEqual('observers', replication.match(/Observer/g)?.length, run.brokers)
+    expectEqual('observers', replication.match(/Observer/g)?.length, run.brokerCount)
   }),
   toolProgram(
     'kafka-broker-api-versions',
@@ -104,7 +104,7 @@ export const clusterTools: readonly Program[] = [
       expectEqual(
         'brokers',
         output.match(/^127\.0\.0\.1:\d+ \(id: \d+ rack: .*\) -> \($/gm)?.length,
-        run.brokers,
+        run.brokerCount,
       )
       expectEqual('errors', /ERROR/.test(output), false)
       expectText(output, /Produce\(0\): 0 to \d+ \[usable: \d+\]/)
@@ -113,7 +113,7 @@ export const clusterTools: readonly Program[] = [
   toolProgram('kafka-cluster', 'returns the cluster id and the endpoints', async (run, tool) => {
     expectText(await tool('kafka-cluster', 'cluster-id'), run.cluster.clusterId)
     const endpoints = await tool('kafka-cluster', 'list-endpoints')
-    expectEqual('brokers', endpoints.match(/127\.0\.0\.1/g)?.length, run.brokers)
+    expectEqual('brokers', endpoints.match(/127\.0\.0\.1/g)?.length, run.brokerCount)
   }),
   toolProgram('kafka-client-metrics', 'creates, describes and deletes subscriptions', async (_run, tool) => {
     await tool('kafka-client-metrics', '--alter --name all --metrics org.apache.kafka. --interval 60000')

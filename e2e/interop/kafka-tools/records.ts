@@ -1,69 +1,76 @@
-/** Tools that write and read records. */
+/** Tests of Kafka's command-line tools that produce and consume records. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { expectEqual, expectText } from '../checks.ts'
-import type { Program, Run } from '../program.ts'
+import type { Program, RunContext } from '../program.ts'
 import { createTopicWithValues, numbers, sendValues, toolCommand, toolProgram } from './tool.ts'
 
-const PRINT_ALL = 'print.key=true print.headers=true print.partition=true print.offset=true'
+const PRINT_ALL_FIELDS_ARGS = 'print.key=true print.headers=true print.partition=true print.offset=true'
   .split(' ')
   .map((property) => `--formatter-property ${property}`)
   .join(' ')
 
 export const recordTools: readonly Program[] = [
-  toolProgram('kafka-console-producer', 'every codec, keys, headers, null values', async (run, tool) => {
-    await createTopicWithValues(run, { topic: 'orders', values: [] })
-    const properties = [
-      'parse.key=true',
-      'parse.headers=true',
-      'null.marker=NULL',
-      'key.separator=,',
-      'headers.delimiter=;',
-    ]
-    const reader = properties.map((property) => `--reader-property ${property}`).join(' ')
-    const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd']
-    for (const codec of codecs) {
-      const input = `codec:${codec};${codec},value\na:1,b:2;NULL,no key\nNULL;gone,NULL\n`
-      await tool('kafka-console-producer', `--topic orders --compression-codec ${codec} ${reader}`, { input })
-    }
-    const output = await tool(
-      'kafka-console-consumer',
-      `--topic orders --from-beginning --max-messages 15 ${PRINT_ALL}`,
-    )
-    const expected = codecs.flatMap((codec, index) => [
-      `Partition:0\tOffset:${index * 3}\tcodec:${codec}\t${codec}\tvalue`,
-      `Partition:0\tOffset:${index * 3 + 1}\ta:1,b:2\tnull\tno key`,
-      `Partition:0\tOffset:${index * 3 + 2}\tNO_HEADERS\tgone\tnull`,
-    ])
-    expectEqual('records', output.trim().split('\n'), expected)
-  }),
+  toolProgram(
+    'kafka-console-producer',
+    'produces keys, headers and null values with every codec',
+    async (run, tool) => {
+      await createTopicWithValues(run, { topic: 'orders', values: [] })
+      const properties = [
+        'parse.key=true',
+        'parse.headers=true',
+        'null.marker=NULL',
+        'key.separator=,',
+        'headers.delimiter=;',
+      ]
+      const readerArgs = properties.map((property) => `--reader-property ${property}`).join(' ')
+      const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd']
+      for (const codec of codecs) {
+        const input = `codec:${codec};${codec},value\na:1,b:2;NULL,no key\nNULL;gone,NULL\n`
+        await tool('kafka-console-producer', `--topic orders --compression-codec ${codec} ${readerArgs}`, {
+          input,
+        })
+      }
+      const output = await tool(
+        'kafka-console-consumer',
+        `--topic orders --from-beginning --max-messages 15 ${PRINT_ALL_FIELDS_ARGS}`,
+      )
+      const expected = codecs.flatMap((codec, index) => [
+        `Partition:0\tOffset:${index * 3}\tcodec:${codec}\t${codec}\tvalue`,
+        `Partition:0\tOffset:${index * 3 + 1}\ta:1,b:2\tnull\tno key`,
+        `Partition:0\tOffset:${index * 3 + 2}\tNO_HEADERS\tgone\tnull`,
+      ])
+      expectEqual('records', output.trim().split('\n'), expected)
+    },
+  ),
   toolProgram(
     'kafka-console-consumer',
-    'reads from an offset, in groups of both protocols, and topics that match a pattern',
+    'consumes from a given offset, with both group protocols, and by topic pattern',
     async (run, tool) => {
       await createTopicWithValues(run, { topic: 'orders-1', values: numbers(10) })
-      const lines = async (text: string) => (await tool('kafka-console-consumer', text)).trim().split('\n')
+      const consumeLines = async (text: string) =>
+        (await tool('kafka-console-consumer', text)).trim().split('\n')
       expectEqual(
         'from offset 7',
-        await lines('--topic orders-1 --partition 0 --offset 7 --max-messages 3'),
+        await consumeLines('--topic orders-1 --partition 0 --offset 7 --max-messages 3'),
         ['7', '8', '9'],
       )
       for (const protocol of ['classic', 'consumer']) {
         const group = `--group ${protocol} --command-property group.protocol=${protocol} --from-beginning`
         expectEqual(
           `first half, ${protocol}`,
-          await lines(`--topic orders-1 ${group} --max-messages 5`),
+          await consumeLines(`--topic orders-1 ${group} --max-messages 5`),
           numbers(5),
         )
         expectEqual(
           `second half, ${protocol}`,
-          await lines(`--topic orders-1 ${group} --max-messages 5`),
+          await consumeLines(`--topic orders-1 ${group} --max-messages 5`),
           numbers(10).slice(5),
         )
       }
       expectEqual(
         'by pattern',
-        await lines('--include orders-.* --from-beginning --max-messages 10'),
+        await consumeLines('--include orders-.* --from-beginning --max-messages 10'),
         numbers(10),
       )
     },
@@ -84,7 +91,7 @@ export const recordTools: readonly Program[] = [
     )
     expectEqual('records', count(), 1_000)
     for (const member of members) member.signal('SIGTERM')
-    await Promise.all(members.map(({ whenEnded: ended }) => ended))
+    await Promise.all(members.map(({ whenExited }) => whenExited))
     for (const { stdout } of members) expectText(stdout(), 'shutdown_complete')
   }),
   toolProgram(
@@ -92,10 +99,10 @@ export const recordTools: readonly Program[] = [
     'sends 50,000 records without and with transactions',
     async (run, tool) => {
       await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: [] })
-      const load = '--topic orders --num-records 50000 --record-size 100 --throughput -1'
-      expectText(await tool('kafka-producer-perf-test', load), /^50000 records sent, /m)
-      const transactions = `${load} --transactional-id load --transaction-duration-ms 100`
-      expectText(await tool('kafka-producer-perf-test', transactions), /^50000 records sent, /m)
+      const loadArgs = '--topic orders --num-records 50000 --record-size 100 --throughput -1'
+      expectText(await tool('kafka-producer-perf-test', loadArgs), /^50000 records sent, /m)
+      const transactionalArgs = `${loadArgs} --transactional-id load --transaction-duration-ms 100`
+      expectText(await tool('kafka-producer-perf-test', transactionalArgs), /^50000 records sent, /m)
     },
   ),
   toolProgram('kafka-consumer-perf-test', 'reads 50,000 records', async (run, tool) => {
@@ -115,7 +122,7 @@ export const recordTools: readonly Program[] = [
         '--topic orders --group readers --from-beginning --max-messages 2000',
       )
       await run.cluster.supervisor.stop()
-      const files = filesOf(run, 'orders-0')
+      const files = firstSegmentFiles(run, 'orders-0')
       const dump = await tool('kafka-dump-log', `--print-data-log --files ${files.log}`)
       expectText(dump, /offset: 1999 .*payload: 999/)
       expectEqual('invalid batches', /isvalid: false|invalid bytes/i.test(dump), false)
@@ -129,14 +136,14 @@ export const recordTools: readonly Program[] = [
         tool('kafka-dump-log', `--offsets-decoder --files ${file}`),
       )
       expectText(offsets, /"group":"readers","topic":"orders","partition":0/)
-      const metadata = filesOf(run, '__cluster_metadata-0', 101)
+      const metadata = firstSegmentFiles(run, '__cluster_metadata-0', 101)
       const records = await tool('kafka-dump-log', `--cluster-metadata-decoder --files ${metadata.log}`)
       expectText(records, '"type":"TOPIC_RECORD"')
     },
   ),
 ]
 
-/** The events with this name that a verifiable producer or consumer has printed. */
+/** Parses the output of a verifiable producer or consumer, and returns the events with the given name. */
 function eventsIn(output: string, name: string): Record<string, unknown>[] {
   return output
     .slice(0, output.lastIndexOf('\n') + 1)
@@ -146,8 +153,8 @@ function eventsIn(output: string, name: string): Record<string, unknown>[] {
 }
 
 /** The files of the first segment of a partition. */
-function filesOf(
-  { cluster }: Run,
+function firstSegmentFiles(
+  { cluster }: RunContext,
   partition: string,
   nodeId = 1,
 ): Record<'log' | 'index' | 'timeindex', string> {
@@ -157,13 +164,15 @@ function filesOf(
 }
 
 /**
- * Returns the output of the tool for the partitions of `__consumer_offsets` that have records. Other partitions have no
- * segment yet.
+ * Calls `dump` with the log files of `__consumer_offsets`, and returns its output. Empty partitions are skipped,
+ * because they have no segment yet.
  */
-async function dumpOffsets(run: Run, dump: (file: string) => Promise<string>): Promise<string> {
+async function dumpOffsets(run: RunContext, dump: (file: string) => Promise<string>): Promise<string> {
   const partitions = fs
     .readdirSync(run.cluster.supervisor.directory.nodeDirectory(1))
     .filter((name) => name.startsWith('__consumer_offsets-'))
-  const logs = partitions.map((name) => filesOf(run, name).log).filter((file) => fs.existsSync(file))
+  const logs = partitions
+    .map((name) => firstSegmentFiles(run, name).log)
+    .filter((file) => fs.existsSync(file))
   return dump(logs.join(','))
 }

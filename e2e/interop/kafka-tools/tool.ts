@@ -1,7 +1,7 @@
 /** Runs Kafka's command-line tools from the published jars. */
 import { KafkaClient, systemRuntime } from '../../../broker/index.ts'
 import type { Command } from '../commands.ts'
-import type { Program, Run } from '../program.ts'
+import type { Program, RunContext } from '../program.ts'
 import { javaCommand } from '../toolchains.ts'
 
 const CLASSES = {
@@ -43,18 +43,25 @@ const TOOL_TIMEOUT_MS = 300_000
 /** Runs a tool. `text` contains the arguments, separated by spaces. `options` can add more arguments. */
 export type RunTool = (name: ToolName, text: string, options?: Partial<Command>) => Promise<string>
 
-/** Creates the test program of a tool. */
+/** Creates the interop test for one tool. */
 export function toolProgram(
   name: ToolName,
-  checks: string,
-  check: (run: Run, tool: RunTool) => Promise<void>,
+  description: string,
+  check: (run: RunContext, tool: RunTool) => Promise<void>,
 ): Program {
-  const run = (context: Run) => check(context, (...args) => runTool(context, ...args))
-  return { name, toolchain: 'java', package: 'kafka', checks, limitMs: TOOL_TIMEOUT_MS, run }
+  const run = (context: RunContext) => check(context, (...args) => runTool(context, ...args))
+  return {
+    name,
+    toolchain: 'java',
+    package: 'kafka',
+    checksDescription: description,
+    timeoutMs: TOOL_TIMEOUT_MS,
+    run,
+  }
 }
 
-/** The command of a tool, with the address of the cluster. */
-export function toolCommand({ bootstrap }: Run, name: ToolName, text: string): Command {
+/** Builds the command line for a tool, including `--bootstrap-server`. */
+export function toolCommand({ bootstrap }: RunContext, name: ToolName, text: string): Command {
   const args = text.split(' ').filter((arg) => arg !== '')
   const address = ['--bootstrap-server', bootstrap]
   // kafka-dump-log reads only files. For kafka-cluster, the action must be the first argument.
@@ -62,9 +69,9 @@ export function toolCommand({ bootstrap }: Run, name: ToolName, text: string): C
   return javaCommand(CLASSES[name], name === 'kafka-cluster' ? [...args, ...address] : [...address, ...args])
 }
 
-/** Runs a tool until it ends, and returns its output. */
+/** Runs a tool, waits for it to exit, and returns its output. */
 export function runTool(
-  run: Run,
+  run: RunContext,
   name: ToolName,
   text: string,
   options: Partial<Command> = {},
@@ -74,7 +81,7 @@ export function runTool(
 
 /** Calls `use` with Loupe's Kafka client, for example to create topics for a tool. */
 export async function withLoupeClient(
-  { bootstrap }: Run,
+  { bootstrap }: RunContext,
   use: (client: KafkaClient) => Promise<void>,
 ): Promise<void> {
   const client = new KafkaClient({
@@ -93,21 +100,21 @@ export interface TopicValues {
   readonly topic: string
   /** Default: 1. */
   readonly partitions?: number
-  /** Values of records without keys, distributed over the partitions round-robin. */
+  /** The record values. The records have no keys and are distributed round-robin over the partitions. */
   readonly values: readonly string[]
 }
 
 /** Creates a topic with one replica per broker, and sends records to it. */
-export async function createTopicWithValues(run: Run, fill: TopicValues): Promise<void> {
+export async function createTopicWithValues(run: RunContext, topicValues: TopicValues): Promise<void> {
   await withLoupeClient(run, async ({ admin }) => {
-    const { topic: name, partitions: partitionCount = 1 } = fill
-    await admin.createTopics([{ name, partitionCount, replicationFactor: run.brokers }])
+    const { topic: name, partitions: partitionCount = 1 } = topicValues
+    await admin.createTopics([{ name, partitionCount, replicationFactor: run.brokerCount }])
   })
-  await sendValues(run, fill)
+  await sendValues(run, topicValues)
 }
 
 /** Sends records to an existing topic. */
-export function sendValues(run: Run, { topic, partitions = 1, values }: TopicValues): Promise<void> {
+export function sendValues(run: RunContext, { topic, partitions = 1, values }: TopicValues): Promise<void> {
   return withLoupeClient(run, async (client) => {
     const producer = client.producer()
     const sends = values.map((value, index) =>

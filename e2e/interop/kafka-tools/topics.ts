@@ -1,8 +1,8 @@
-/** Tools for topics, their configs and their replicas. */
+/** Tests of Kafka's command-line tools for topics, configs and replicas. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { expectEqual, expectText } from '../checks.ts'
-import type { Program, Run } from '../program.ts'
+import type { Program, RunContext } from '../program.ts'
 import { createTopicWithValues, numbers, toolProgram } from './tool.ts'
 
 export const topicTools: readonly Program[] = [
@@ -22,7 +22,7 @@ export const topicTools: readonly Program[] = [
       expectText(errorOutput, "Topic 'orders' already exists.")
       await tool('kafka-topics', '--delete --topic orders')
       expectEqual('topics at the end', (await tool('kafka-topics', '--list')).trim(), '')
-      const invalidArgs = `--create --topic wide --replication-factor ${run.brokers + 1}`
+      const invalidArgs = `--create --topic wide --replication-factor ${run.brokerCount + 1}`
       expectText(await tool('kafka-topics', invalidArgs, { exitCodes: [1] }), /replication factor/i)
     },
   ),
@@ -90,16 +90,18 @@ export const topicTools: readonly Program[] = [
     async (run, tool) => {
       await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: numbers(30) })
       const topics = writeJson(run, { topics: [{ topic: 'orders' }], version: 1 })
-      const brokers = run.brokers === 1 ? '1' : '2,3'
-      const generate = `--generate --topics-to-move-json-file ${topics} --broker-list ${brokers}`
-      // With two brokers, Kafka cannot generate a plan for three replicas, so this test writes the plan.
-      if (run.brokers === 1) expectText(await tool('kafka-reassign-partitions', generate), '"replicas":[1]')
-      const replicas = run.brokers === 1 ? [1] : [3, 2]
+      const brokers = run.brokerCount === 1 ? '1' : '2,3'
+      const generateArgs = `--generate --topics-to-move-json-file ${topics} --broker-list ${brokers}`
+      // `--generate` cannot place three replicas on two brokers. So it is checked only on a single broker, and the plan
+      // to execute is written by hand.
+      if (run.brokerCount === 1)
+        expectText(await tool('kafka-reassign-partitions', generateArgs), '"replicas":[1]')
+      const replicas = run.brokerCount === 1 ? [1] : [3, 2]
       const partitions = [0, 1, 2].map((partition) => ({ topic: 'orders', partition, replicas }))
       const plan = writeJson(run, { partitions, version: 1 })
-      const execute = `--execute --reassignment-json-file ${plan} --throttle 50000000`
+      const executeArgs = `--execute --reassignment-json-file ${plan} --throttle 50000000`
       expectText(
-        await tool('kafka-reassign-partitions', execute),
+        await tool('kafka-reassign-partitions', executeArgs),
         'Successfully started partition reassignments',
       )
       let verification = ''
@@ -117,13 +119,13 @@ export const topicTools: readonly Program[] = [
     'elects preferred leaders after a broker was restarted',
     async (run, tool) => {
       await createTopicWithValues(run, { topic: 'orders', partitions: 3, values: numbers(3) })
-      if (run.brokers > 1) {
+      if (run.brokerCount > 1) {
         await run.cluster.supervisor.act(2, 'stop')
         await run.cluster.supervisor.act(2, 'start')
       }
       const election = '--election-type PREFERRED --all-topic-partitions'
       const electionOutput = await tool('kafka-leader-election', election)
-      if (run.brokers > 1)
+      if (run.brokerCount > 1)
         expectText(electionOutput, /Successfully completed leader election \(PREFERRED\).*orders-/)
       const invalidElection = '--election-type UNCLEAN --topic orders --partition 9'
       expectText(await tool('kafka-leader-election', invalidElection, { exitCodes: [1] }), /orders-9/)
@@ -140,13 +142,13 @@ export const topicTools: readonly Program[] = [
     expectEqual(
       'replicas',
       sizes.map(({ partition, size }) => [partition, size > 0]),
-      Array(run.brokers).fill(['orders-0', true]),
+      Array(run.brokerCount).fill(['orders-0', true]),
     )
   }),
 ]
 
 /** Writes a JSON file for a tool, and returns its path. */
-function writeJson(run: Run, value: unknown): string {
+function writeJson(run: RunContext, value: unknown): string {
   const file = path.join(run.folder, `${fs.readdirSync(run.folder).length}.json`)
   fs.writeFileSync(file, JSON.stringify(value))
   return file

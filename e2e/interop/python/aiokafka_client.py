@@ -1,4 +1,4 @@
-"""aiokafka_client.py BOOTSTRAP: codecs, headers, nulls, a consumer group, admin calls and transactions with aiokafka."""
+"""Tests codecs, headers, nulls, groups, admin calls and transactions. Usage: aiokafka_client.py BOOTSTRAP"""
 
 import asyncio
 import sys

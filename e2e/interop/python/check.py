@@ -1,4 +1,4 @@
-"""Functions that compare results, and the test records of all Python programs."""
+"""Assertions and test records that all Python programs share."""
 
 import sys
 
@@ -6,7 +6,7 @@ CODECS = ("none", "gzip", "snappy", "lz4", "zstd")
 
 
 def same(what, actual, expected):
-    """If the values differ, prints the reason for `npm run interop` and ends the program."""
+    """If the values differ, prints the reason for `npm run interop` and exits."""
     if actual != expected:
         print(f"FAILED: {what}: expected {expected!r}, got {actual!r}"[:1000])
         sys.exit(1)

@@ -1,5 +1,4 @@
-"""confluent_client.py BOOTSTRAP: codecs, headers, nulls, both group protocols, admin calls and transactions with
-confluent-kafka, which uses librdkafka."""
+"""Tests confluent-kafka (librdkafka), including both group protocols. Usage: confluent_client.py BOOTSTRAP"""
 
 import sys
 import time

@@ -3,13 +3,13 @@
  * with all of them. Compares every response field.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, runtimeWith, type SaslLogin, systemRuntime } from '#broker'
+import { createClientRuntime, KafkaClient, type SaslLogin, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { brokerTable } from '#broker/handlers/table'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
-import { aclOf, ROWS, type Row, TOPIC } from '#broker/testing/access-table'
-import { PATIENCE_MS } from '#broker/testing/time-limits'
+import { ACCESS_CASES, type AccessCase, TOPIC, toAllowAcl } from '#broker/testing/access-table'
+import { WAIT_TIMEOUT_MS } from '#broker/testing/time-limits'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { errorCode } from '#broker/wire/kafka-error'
 import { ZERO_UUID } from '#broker/wire/reader'
@@ -18,25 +18,29 @@ import { KNOWN_DIFFERENCES } from './known-differences.ts'
 
 export const USER = { username: 'billing', password: 'billing-secret' } as const
 
-/** The addresses for a super user, and for `USER`. */
+/** The listener addresses of a cluster. PLAINTEXT clients are super users; `USER` logs in on the SASL listener. */
 interface Listeners {
   readonly plaintextBootstrap: string
   readonly sasl: string
 }
 
-/** The CA of both clusters, and the password of their user `admin`. */
-interface Admin {
+/** The CA certificate and the password of the user `admin`. Both clusters use the same values. */
+interface AdminCredentials {
   readonly authority: string
   readonly password: string
 }
 
-type Request = Omit<Row, 'denied'>
+type ApiCase = Omit<AccessCase, 'deniedError'>
 
 const UNKNOWN_TOKEN = { hmac: Buffer.from('unknown'), renewPeriodMs: 1, expiryTimePeriodMs: 1 }
 
-/** These APIs filter their response, or need no permission. */
-const OTHER_REQUESTS: readonly Request[] = [
-  { key: 16, request: () => ({ statesFilter: [], typesFilter: [] }), needs: [['DESCRIBE', 'GROUP', 'shop']] },
+/** Requests in addition to `ACCESS_CASES`, for APIs that filter their response by permission or need no permission. */
+const OTHER_REQUESTS: readonly ApiCase[] = [
+  {
+    key: 16,
+    request: () => ({ statesFilter: [], typesFilter: [] }),
+    requiredPermissions: [['DESCRIBE', 'GROUP', 'shop']],
+  },
   {
     key: 38,
     request: () => ({
@@ -45,23 +49,31 @@ const OTHER_REQUESTS: readonly Request[] = [
       renewers: [],
       maxLifetimeMs: -1,
     }),
-    needs: [['CREATE_TOKENS', 'USER', 'User:other']],
+    requiredPermissions: [['CREATE_TOKENS', 'USER', 'User:other']],
   },
-  { key: 39, request: () => UNKNOWN_TOKEN, needs: [] },
-  { key: 40, request: () => UNKNOWN_TOKEN, needs: [] },
-  { key: 41, request: () => ({ owners: null }), needs: [['DESCRIBE_TOKENS', 'USER', 'User:other']] },
+  { key: 39, request: () => UNKNOWN_TOKEN, requiredPermissions: [] },
+  { key: 40, request: () => UNKNOWN_TOKEN, requiredPermissions: [] },
+  {
+    key: 41,
+    request: () => ({ owners: null }),
+    requiredPermissions: [['DESCRIBE_TOKENS', 'USER', 'User:other']],
+  },
   {
     key: 60,
     request: () => ({ includeClusterAuthorizedOperations: true }),
-    needs: [['ALTER', 'CLUSTER', 'kafka-cluster']],
+    requiredPermissions: [['ALTER', 'CLUSTER', 'kafka-cluster']],
   },
   {
     key: 66,
     request: () => ({ stateFilters: [], producerIdFilters: [] }),
-    needs: [['DESCRIBE', 'TRANSACTIONAL_ID', 'tx']],
+    requiredPermissions: [['DESCRIBE', 'TRANSACTIONAL_ID', 'tx']],
   },
-  { key: 18, request: () => ({ clientSoftwareName: 'interop', clientSoftwareVersion: '1' }), needs: [] },
-  { key: 71, request: () => ({ clientInstanceId: ZERO_UUID }), needs: [] },
+  {
+    key: 18,
+    request: () => ({ clientSoftwareName: 'interop', clientSoftwareVersion: '1' }),
+    requiredPermissions: [],
+  },
+  { key: 71, request: () => ({ clientInstanceId: ZERO_UUID }), requiredPermissions: [] },
   {
     key: 72,
     request: (clientInstanceId) => ({
@@ -71,37 +83,41 @@ const OTHER_REQUESTS: readonly Request[] = [
       compressionType: 0,
       metrics: Buffer.alloc(0),
     }),
-    needs: [],
+    requiredPermissions: [],
   },
   {
     key: 88,
     request: () => ({ groupId: 'shop', memberId: 'm', memberEpoch: 1, endpointInformationEpoch: 0 }),
-    needs: [['READ', 'GROUP', 'shop']],
+    requiredPermissions: [['READ', 'GROUP', 'shop']],
   },
   {
     key: 89,
     request: () => ({ groupIds: ['shop'], includeAuthorizedOperations: true }),
-    needs: [['DESCRIBE', 'GROUP', 'shop']],
+    requiredPermissions: [['DESCRIBE', 'GROUP', 'shop']],
   },
 ]
 
-const handshake = (mechanism: string): Request => ({ key: 17, request: () => ({ mechanism }), needs: [] })
-const authenticate = (text: string): Request => ({
+const handshake = (mechanism: string): ApiCase => ({
+  key: 17,
+  request: () => ({ mechanism }),
+  requiredPermissions: [],
+})
+const authenticate = (text: string): ApiCase => ({
   key: 36,
   request: () => ({ authBytes: Buffer.from(text) }),
-  needs: [],
+  requiredPermissions: [],
 })
 
-/** Requests on a connection that is not authenticated. */
-const loginsWith = (password: string) => ({
+/** Login scenarios. Each is a sequence of requests to send on a new, unauthenticated connection. */
+const loginScenarios = (password: string) => ({
   'right password': [handshake('PLAIN'), authenticate(`\0admin\0${password}`)],
   'wrong password': [handshake('PLAIN'), authenticate('\0admin\0wrong')],
   'unknown user': [handshake('SCRAM-SHA-512'), authenticate('n,,n=unknown,r=nonce')],
   'unknown mechanism': [handshake('UNKNOWN')],
 })
 
-/** While a coordinator loads, or a transaction ends, Kafka returns these retriable errors. */
-const TEMPORARY_ERRORS: ReadonlySet<string> = new Set(
+/** Retriable errors that Kafka returns while a coordinator is loading or a transaction is completing. */
+const RETRIABLE_ERRORS: ReadonlySet<string> = new Set(
   (
     [
       'COORDINATOR_LOAD_IN_PROGRESS',
@@ -114,29 +130,32 @@ const TEMPORARY_ERRORS: ReadonlySet<string> = new Set(
 const MAX_ATTEMPTS = 100
 
 /** DeleteTopics and DeleteGroups come last, because the other requests need the topic and the group. */
-const deletionOrder = ({ key }: Request) => Number(key === 20 || key === 42)
-const REQUESTS = [...ROWS, ...OTHER_REQUESTS, handshake('SCRAM-SHA-512'), authenticate('')].toSorted(
+const deletionOrder = ({ key }: ApiCase) => Number(key === 20 || key === 42)
+const REQUESTS = [...ACCESS_CASES, ...OTHER_REQUESTS, handshake('SCRAM-SHA-512'), authenticate('')].toSorted(
   (a, b) => deletionOrder(a) - deletionOrder(b),
 )
 
 const RESPONSE_TIMEOUT_MS = 15_000
 const POLL_INTERVAL_MS = 20
 
-/** Returns one line for each difference. */
+/** Compares the responses of both clusters, and returns one line for each unexpected difference. */
 export async function compareAccess(
   loupe: Listeners,
   kafka: Listeners,
-  admin: Admin,
+  admin: AdminCredentials,
 ): Promise<readonly string[]> {
-  const [ours, theirs] = await Promise.all([responsesOf(loupe, admin), responsesOf(kafka, admin)])
-  const coveredKeys = new Set(REQUESTS.map(({ key }) => key))
+  const [loupeFields, kafkaFields] = await Promise.all([
+    collectResponseFields(loupe, admin),
+    collectResponseFields(kafka, admin),
+  ])
+  const coveredApiKeys = new Set(REQUESTS.map(({ key }) => key))
   expectEqual(
     'APIs without a request',
-    [...brokerTable.keys()].filter((key) => !coveredKeys.has(key)),
+    [...brokerTable.keys()].filter((key) => !coveredApiKeys.has(key)),
     [],
   )
-  const fields = [...new Set([...ours.keys(), ...theirs.keys()])]
-  const differentFields = fields.filter((field) => ours.get(field) !== theirs.get(field))
+  const fields = [...new Set([...loupeFields.keys(), ...kafkaFields.keys()])]
+  const differentFields = fields.filter((field) => loupeFields.get(field) !== kafkaFields.get(field))
   process.stdout.write(
     `${REQUESTS.length} requests, ${fields.length} fields, ${differentFields.length} different\n`,
   )
@@ -144,7 +163,7 @@ export async function compareAccess(
     process.stdout.write(`  ${differentFields.filter((field) => pattern.test(field)).length}: ${reason}\n`)
   return differentFields
     .filter((field) => !KNOWN_DIFFERENCES.some(([pattern]) => pattern.test(field)))
-    .map((field) => `${field}: Loupe ${ours.get(field)}, Kafka ${theirs.get(field)}`)
+    .map((field) => `${field}: Loupe ${loupeFields.get(field)}, Kafka ${kafkaFields.get(field)}`)
 }
 
 /** Creates `USER` with both SCRAM mechanisms. */
@@ -153,9 +172,9 @@ export async function addUser({ admin }: KafkaClient): Promise<void> {
     await admin.setScramPassword({ user: USER.username, password: USER.password, mechanism })
 }
 
-async function responsesOf(
+async function collectResponseFields(
   { plaintextBootstrap, sasl }: Listeners,
-  { authority: trusted, password }: Admin,
+  { authority: trustedCertificates, password }: AdminCredentials,
 ): Promise<ReadonlyMap<string, string>> {
   const client = new KafkaClient({
     bootstrapServers: [plaintextBootstrap],
@@ -163,10 +182,10 @@ async function responsesOf(
     runtime: systemRuntime,
   })
   const { admin } = client
-  const allow = async (permissions: Row['needs']) => {
+  const replaceAcls = async (permissions: AccessCase['requiredPermissions']) => {
     await admin.deleteAcls(await admin.describeAcls())
-    while ((await admin.describeAcls()).length > 0) await sleep(POLL_INTERVAL_MS) // the program has a time limit
-    await admin.createAcls(permissions.map((permission) => aclOf(`User:${USER.username}`, permission)))
+    while ((await admin.describeAcls()).length > 0) await sleep(POLL_INTERVAL_MS) // the test's timeout ends this loop
+    await admin.createAcls(permissions.map((permission) => toAllowAcl(`User:${USER.username}`, permission)))
     while ((await admin.describeAcls()).length < permissions.length) await sleep(POLL_INTERVAL_MS)
   }
   try {
@@ -176,31 +195,36 @@ async function responsesOf(
     ])
     await admin.alterGroupOffsets('shop', [{ topic: TOPIC, partition: 0, offset: 0 }]) // waits for the coordinator
     const topicId = (await client.metadata({ fresh: true })).topics.get(TOPIC)?.topicId ?? ''
-    // These requests create the topics of the transaction coordinator and the share coordinator.
+    // FindCoordinator creates the internal topics of the transaction coordinator and the share coordinator.
     for (const [keyType, key] of [
       [1, 'tx'],
       [2, `shop:${topicId}:0`],
     ] as const)
       await client.send(findCoordinator, { keyType, coordinatorKeys: [key] }, { broker: 'any' })
     const connect = (login: SaslLogin | null) =>
-      ClientConnection.open(runtimeWith({ sasl: login, tls: { trusted } }), {
+      ClientConnection.open(createClientRuntime({ sasl: login, tls: { trustedCertificates } }), {
         ...parseAddress(sasl),
         clientId: 'interop',
-        connectTimeoutMs: PATIENCE_MS,
+        connectTimeoutMs: WAIT_TIMEOUT_MS,
       })
     const fields = new Map<string, string>()
-    for (const [login, rows] of Object.entries(loginsWith(password))) {
+    for (const [scenario, steps] of Object.entries(loginScenarios(password))) {
       const connection = await connect(null)
-      for (const { name, send } of rows.map((row) => callOf(row, connection, topicId)))
-        for (const [field, value] of fieldsOf(await send(), `${name}, ${login}: `)) fields.set(field, value)
+      for (const { name, send } of steps.map((apiCase) => createCall(apiCase, connection, topicId)))
+        for (const [field, value] of flattenResponse(await send(), `${name}, ${scenario}: `))
+          fields.set(field, value)
       connection.close()
     }
-    for (const row of REQUESTS) {
+    for (const apiCase of REQUESTS) {
       const connection = await connect({ mechanism: 'SCRAM-SHA-512', ...USER })
-      const { name, send } = callOf(row, connection, topicId)
-      for (const count of new Set([0, Math.min(1, row.needs.length), row.needs.length])) {
-        await allow(row.needs.slice(0, count))
-        for (const [field, value] of await finalFieldsOf(send, `${name}, ${count} ACLs: `))
+      const { name, send } = createCall(apiCase, connection, topicId)
+      for (const aclCount of new Set([
+        0,
+        Math.min(1, apiCase.requiredPermissions.length),
+        apiCase.requiredPermissions.length,
+      ])) {
+        await replaceAcls(apiCase.requiredPermissions.slice(0, aclCount))
+        for (const [field, value] of await fetchFieldsWithRetries(send, `${name}, ${aclCount} ACLs: `))
           fields.set(field, value === topicId ? 'the topic id' : value)
       }
       connection.close()
@@ -211,15 +235,15 @@ async function responsesOf(
   }
 }
 
-function callOf(row: Request, connection: ClientConnection, topicId: string) {
-  const handler = brokerTable.get(row.key)
-  const version = row.version ?? handler?.versions.max ?? -1
+function createCall(apiCase: ApiCase, connection: ClientConnection, topicId: string) {
+  const handler = brokerTable.get(apiCase.key)
+  const version = apiCase.version ?? handler?.versions.max ?? -1
   return {
     name: `${handler?.api.name} v${version}`,
-    // The casts are safe, because each row pairs an API with a request of that API.
+    // The casts are safe, because each case pairs an API key with a request for that API.
     send: () =>
       connection
-        .send(handler?.api as never, row.request(topicId) as never, {
+        .send(handler?.api as never, apiCase.request(topicId) as never, {
           version,
           timeoutMs: RESPONSE_TIMEOUT_MS,
         })
@@ -227,30 +251,30 @@ function callOf(row: Request, connection: ClientConnection, topicId: string) {
   }
 }
 
-async function finalFieldsOf(send: () => Promise<unknown>, name: string) {
+async function fetchFieldsWithRetries(send: () => Promise<unknown>, fieldPrefix: string) {
   for (let attempt = 1; ; attempt += 1) {
-    const fields = fieldsOf(await send(), name)
-    const isTemporary = fields.some(
-      ([field, value]) => /errorCode$/i.test(field) && TEMPORARY_ERRORS.has(value),
+    const fields = flattenResponse(await send(), fieldPrefix)
+    const isRetriable = fields.some(
+      ([field, value]) => /errorCode$/i.test(field) && RETRIABLE_ERRORS.has(value),
     )
-    if (!isTemporary || attempt === MAX_ATTEMPTS) return fields
+    if (!isRetriable || attempt === MAX_ATTEMPTS) return fields
     await sleep(POLL_INTERVAL_MS)
   }
 }
 
 /**
- * Flattens a response. List items are keyed by name instead of position, because the protocol does not define their
- * order.
+ * Flattens a response into pairs of field path and value. List items are keyed by name instead of position, because the
+ * protocol does not define their order.
  */
-function fieldsOf(value: unknown, name: string): readonly (readonly [string, string])[] {
-  if (typeof value !== 'object' || value === null) return [[name, String(value)]]
-  if (Buffer.isBuffer(value)) return [[name, value.toString('hex')]]
-  if (Array.isArray(value) && value.length === 0) return [[name, 'empty']]
+function flattenResponse(value: unknown, fieldPath: string): readonly (readonly [string, string])[] {
+  if (typeof value !== 'object' || value === null) return [[fieldPath, String(value)]]
+  if (Buffer.isBuffer(value)) return [[fieldPath, value.toString('hex')]]
+  if (Array.isArray(value) && value.length === 0) return [[fieldPath, 'empty']]
   // Ignore GSSAPI in the list of mechanisms, because Loupe's brokers do not support Kerberos.
   if (Array.isArray(value) && typeof value[0] === 'string')
     return [
       [
-        name,
+        fieldPath,
         value
           .map(String)
           .filter((item) => item !== 'GSSAPI')
@@ -262,9 +286,9 @@ function fieldsOf(value: unknown, name: string): readonly (readonly [string, str
     const itemName = Array.isArray(value)
       ? (child?.name ?? child?.user ?? child?.resourceName ?? child?.mechanism ?? child?.apiKey?.toString())
       : null
-    return fieldsOf(
+    return flattenResponse(
       child,
-      `${name}.${itemName || key}${child?.resourceType === undefined ? '' : `:${child.resourceType}`}`,
+      `${fieldPath}.${itemName || key}${child?.resourceType === undefined ? '' : `:${child.resourceType}`}`,
     )
   })
 }

@@ -20,20 +20,23 @@ export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: strin
   [/configs\.max\.decompressed\.message\.bytes\./, 'Loupe does not have this topic config.'],
   [
     /min\.insync\.replicas\.configSource$/,
-    'Kafka stores the default value as a config of the cluster. The value is the same.',
+    'Kafka stores the default value as a cluster-wide dynamic config. The value is the same.',
   ],
   [
     /^(Add|Remove)RaftVoter v\d, 1 ACLs: \.errorCode$/,
-    'The voters of Loupe cannot change, so it rejects the request before it checks the voter.',
+    'Loupe has a static controller quorum, so it rejects the request without validating the voter.',
   ],
   [
     /^CreateDelegationToken v\d, 0 ACLs.*[pP]rincipal|^(Renew|Expire)DelegationToken.*expiryTimestampMs$/,
-    'After an error, Loupe returns no principal and no time. Clients read only the error code.',
+    'After an error, Loupe returns no principal and no expiry time. Clients read only the error code.',
   ],
-  [/^ApiVersions.*apiKeys\.7[12]\./, 'Kafka advertises the telemetry APIs only with a plugin.'],
+  [
+    /^ApiVersions.*apiKeys\.7[12]\./,
+    'Kafka advertises the telemetry APIs only if a telemetry plugin is configured.',
+  ],
   [/^ApiVersions.*Features\.(kraft|streams)\.version/, 'Loupe has no dynamic quorum and no Streams groups.'],
   [
     /^ApiVersions.*Features\.metadata\.version\.(maxVersion|minVersionLevel)/,
-    'Loupe has the metadata version of Kafka 4.2, because it cannot cordon log directories.',
+    'Loupe reports the metadata version of Kafka 4.2, because later versions require support for cordoning log directories.',
   ],
 ]

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Each argument is the text of a properties file. Writes a record with these settings, reads it in a group, and prints it. */
+/** For each argument (the text of a client properties file), produces a record, consumes it and prints its value. */
 public class SecuredClient {
   public static void main(String[] args) throws Exception {
     for (int index = 0; index < args.length; index++) {

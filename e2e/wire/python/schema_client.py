@@ -1,7 +1,6 @@
-"""The serializers of confluent-kafka. Arguments: bootstrap servers, URL of the schema registry, topic.
+"""Tests confluent-kafka's serializers. Arguments: bootstrap servers, URL of the schema registry, topic.
 
-Produces one record each with Avro, JSON Schema and Protobuf, then Avro and Protobuf with a GUID in a header. With three
-payloads as hex digits, decodes them instead and prints their ids.
+Produces one record each with Avro, JSON Schema and Protobuf, then Avro and Protobuf with a GUID in a header. If three hex payloads follow the topic, decodes them instead and prints their `id` fields.
 """
 
 import sys
@@ -22,7 +21,7 @@ JSON = """{"title": "Payment", "type": "object",
 
 
 def payment_class():
-    """Returns the class of a Protobuf message without the compiler protoc."""
+    """Builds the Protobuf message class at run time, so that protoc is not needed."""
     file = descriptor_pb2.FileDescriptorProto(name="payment.proto", package="shop", syntax="proto3")
     other = file.message_type.add(name="Other")
     other.field.add(name="n", number=1, type=5, label=1)

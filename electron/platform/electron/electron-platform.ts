@@ -1,4 +1,4 @@
-/** Implements the desktop functions with Electron. */
+/** Implements `Platform` (notifications, secret encryption and external links) with Electron. */
 import { Notification, shell } from 'electron'
 import type { Platform } from '../platform.ts'
 import { readVersion } from '../version.ts'

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createKeychainCipher } from './keychain-cipher.ts'
 
-/** The module `electron` exists only inside Electron. */
+/** A fake `safeStorage`, because the `electron` module is available only inside Electron. */
 const safeStorage = vi.hoisted(() => ({
   isAsyncEncryptionAvailable: vi.fn(async () => false),
   getSelectedStorageBackend: () => 'gnome_libsecret',
@@ -13,13 +13,19 @@ const safeStorage = vi.hoisted(() => ({
 }))
 vi.mock('electron', () => ({ safeStorage }))
 
-it('uses the keychain when it is available, and still reads the secrets from the time without it', async () => {
+it('uses the keychain when it is available, and still decrypts secrets that were encrypted while it was unavailable', async () => {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-keychain-'))
   onTestFinished(() => fs.rmSync(directory, { recursive: true, force: true }))
   const cipher = createKeychainCipher(directory)
-  const withFile = await cipher.encrypt('first')
+  const fileCiphertext = await cipher.encrypt('first')
   safeStorage.isAsyncEncryptionAvailable.mockResolvedValue(true)
-  const withKeychain = await cipher.encrypt('second')
-  expect([withFile, withKeychain].map((text) => text.startsWith('keychain:'))).toEqual([false, true])
-  expect([await cipher.decrypt(withFile), await cipher.decrypt(withKeychain)]).toEqual(['first', 'second'])
+  const keychainCiphertext = await cipher.encrypt('second')
+  expect([fileCiphertext, keychainCiphertext].map((text) => text.startsWith('keychain:'))).toEqual([
+    false,
+    true,
+  ])
+  expect([await cipher.decrypt(fileCiphertext), await cipher.decrypt(keychainCiphertext)]).toEqual([
+    'first',
+    'second',
+  ])
 })

@@ -1,29 +1,35 @@
-/** Encrypts secrets with the keychain of the operating system. Without one, it uses a key in a file. */
+/**
+ * Encrypts secrets with the keychain of the operating system. If no keychain is available, a key that is stored in a
+ * file is used instead.
+ */
 import { safeStorage } from 'electron'
 import { createFileCipher } from '../headless/file-cipher.ts'
 import type { SecretCipher } from '../platform.ts'
 
 /** Marks text that the keychain has encrypted. */
-const PREFIX = 'keychain:'
+const KEYCHAIN_PREFIX = 'keychain:'
 
 export function createKeychainCipher(dataDirectory: string): SecretCipher {
   const fileCipher = createFileCipher(dataDirectory)
   return {
     async encrypt(secret) {
       if (!(await hasKeychain())) return fileCipher.encrypt(secret)
-      return PREFIX + (await safeStorage.encryptStringAsync(secret)).toString('base64')
+      return KEYCHAIN_PREFIX + (await safeStorage.encryptStringAsync(secret)).toString('base64')
     },
     async decrypt(text) {
-      if (!text.startsWith(PREFIX)) return fileCipher.decrypt(text)
+      if (!text.startsWith(KEYCHAIN_PREFIX)) return fileCipher.decrypt(text)
       const { result } = await safeStorage.decryptStringAsync(
-        Buffer.from(text.slice(PREFIX.length), 'base64'),
+        Buffer.from(text.slice(KEYCHAIN_PREFIX.length), 'base64'),
       )
       return result
     },
   }
 }
 
-/** On Linux without a keyring, Electron would use a fixed password that every program knows. */
+/**
+ * Returns whether a secure keychain is available. Returns false on Linux without a keyring, because Electron would then
+ * encrypt with a publicly known password.
+ */
 async function hasKeychain(): Promise<boolean> {
   // ELECTRON_OVERRIDE_DIST_PATH can select an older runtime without the asynchronous API.
   if (typeof safeStorage.isAsyncEncryptionAvailable !== 'function') return false

@@ -1,4 +1,4 @@
-/** Implements the desktop functions without Electron. */
+/** Implements `Platform` for a plain Node process, without Electron. */
 import { spawn } from 'node:child_process'
 import type { Platform } from '../platform.ts'
 import { readVersion } from '../version.ts'
@@ -20,14 +20,14 @@ export function createHeadlessPlatform(options: {
   }
 }
 
-const OPENERS: Readonly<Partial<Record<NodeJS.Platform, readonly [string, readonly string[]]>>> = {
+const OPEN_URL_COMMANDS: Readonly<Partial<Record<NodeJS.Platform, readonly [string, readonly string[]]>>> = {
   darwin: ['open', []],
   win32: ['cmd', ['/c', 'start', '']],
 }
 
-/** Opens a page in the default browser. Returns false if there is no default browser. */
+/** Opens a page in the default browser. Returns false if the command that opens URLs cannot be started. */
 export function openInBrowser(url: string): Promise<boolean> {
-  const [command, args] = OPENERS[process.platform] ?? ['xdg-open', []]
+  const [command, args] = OPEN_URL_COMMANDS[process.platform] ?? ['xdg-open', []]
   return new Promise((resolve) => {
     const child = spawn(command, [...args, url], { stdio: 'ignore', detached: true })
     child.on('error', () => resolve(false))

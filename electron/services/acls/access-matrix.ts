@@ -1,44 +1,56 @@
-/** Computes the permissions of several principals with the broker's authorizer. */
+/** Uses the broker's `Authorizer` class to compute the permissions of several principals. */
 import { Authorizer } from '#broker/security/authorizer'
 import {
-  ANY_NAME,
+  ACL_WILDCARD,
   type Grant,
   type ListedAcls,
-  type MatrixQuestion,
+  type MatrixRequest,
   type MatrixRow,
-  OPERATIONS,
+  OPERATIONS_BY_RESOURCE_TYPE,
 } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
 
-/** If the check is for any host, it tries the hosts that the principal's ALLOW ACLs name, up to this limit. */
+/**
+ * Maximum number of hosts that are checked per principal. If the requested host is `*`, each host in the principal's
+ * `ALLOW` ACLs is also checked.
+ */
 const MAX_HOSTS = 20
 
-export function accessMatrix(
+export function computeAccessMatrix(
   { acls, superUsers, allowsWithoutAcl }: ListedAcls,
-  { resourceType: type, names, principals, host }: MatrixQuestion,
+  { resourceType: type, names, principals, host }: MatrixRequest,
 ): MatrixRow[] {
   const authorizer = new Authorizer(
-    { superUsers: new Set(), allowsWithoutAcl: allowsWithoutAcl ?? false },
+    { superUsers: new Set(), allowEveryoneIfNoAclFound: allowsWithoutAcl ?? false },
     acls.map(toKafkaAcl),
   )
   const hostSpecificAcls =
-    host === ANY_NAME
-      ? acls.filter((acl) => acl.resourceType === type && acl.host !== ANY_NAME && acl.permission === 'ALLOW')
+    host === ACL_WILDCARD
+      ? acls.filter(
+          (acl) => acl.resourceType === type && acl.host !== ACL_WILDCARD && acl.permission === 'ALLOW',
+        )
       : []
   return principals.map((principal) => {
     const isSuperUser = superUsers?.includes(principal) ?? false
-    const namedHosts = hostSpecificAcls
+    const aclHosts = hostSpecificAcls
       .filter((acl) => acl.principal === principal || acl.principal === 'User:*')
       .map((acl) => acl.host)
-    const hosts = [...new Set([host, ...namedHosts])].slice(0, MAX_HOSTS)
-    const grantsOf = (name: string) =>
-      OPERATIONS[type].flatMap((operation): Grant[] => {
-        for (const from of hosts) {
-          const { isAllowed, acl } = authorizer.decide({ principal, host: from }, operation, { type, name })
+    const hosts = [...new Set([host, ...aclHosts])].slice(0, MAX_HOSTS)
+    const grantsForResource = (name: string) =>
+      OPERATIONS_BY_RESOURCE_TYPE[type].flatMap((operation): Grant[] => {
+        for (const clientHost of hosts) {
+          const { isAllowed, acl } = authorizer.decide({ principal, host: clientHost }, operation, {
+            type,
+            name,
+          })
           if (isAllowed || acl !== null) return [{ operation, isAllowed, acl: acl && fromKafkaAcl(acl) }]
         }
         return []
       })
-    return { principal, isSuperUser, cells: names.map((name) => (isSuperUser ? [] : grantsOf(name))) }
+    return {
+      principal,
+      isSuperUser,
+      cells: names.map((name) => (isSuperUser ? [] : grantsForResource(name))),
+    }
   })
 }

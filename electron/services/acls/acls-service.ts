@@ -5,46 +5,46 @@ import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/ac
 import { AppError } from '#contract/errors'
 import { fromKafkaAcl } from '../acl-values.ts'
 import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'
-import { accessMatrix } from './access-matrix.ts'
+import { computeAccessMatrix } from './access-matrix.ts'
 import { decideAccess } from './decide-access.ts'
 
-const SUPER_USERS = 'super.users'
-const ALLOWS_WITHOUT_ACL = 'allow.everyone.if.no.acl.found'
+const SUPER_USERS_CONFIG = 'super.users'
+const ALLOW_EVERYONE_IF_NO_ACL_CONFIG = 'allow.everyone.if.no.acl.found'
 
 export function createAclsService(access: ClusterAccess): AppServices['acls'] {
   return {
     list: ({ connectionId }, { signal }) =>
       asAppErrors('Listing the ACLs', () => listAcls(access.client(connectionId), signal)),
-    ask: async ({ connectionId, question }, { signal }) =>
+    checkAccess: async ({ connectionId, question }, { signal }) =>
       decideAccess(await requireAcls(access.client(connectionId), signal), question),
     matrix: async ({ connectionId, question }, { signal }) =>
-      accessMatrix(await requireAcls(access.client(connectionId), signal), question),
+      computeAccessMatrix(await requireAcls(access.client(connectionId), signal), question),
   }
 }
 
-/** @throws AppError unsupported if the ACLs cannot be listed. */
+/** @throws AppError with code `unsupported` if the ACLs cannot be listed. */
 async function requireAcls(client: KafkaClient, signal: AbortSignal): Promise<ListedAcls> {
   const listing = await asAppErrors('Reading the ACLs', () => listAcls(client, signal))
   if (listing.state === 'listed') return listing
   throw new AppError(
     'unsupported',
     listing.state === 'denied'
-      ? 'The user of this connection may not list ACLs. It needs the operation Describe on the cluster.'
-      : 'This cluster has no authorizer, so every client may do everything.',
+      ? 'The user of this connection is not authorized to list ACLs. The user needs the Describe permission on the cluster.'
+      : 'This cluster has no authorizer, so all operations are allowed for every client.',
   )
 }
 
 async function listAcls(client: KafkaClient, signal: AbortSignal): Promise<AclListing> {
   try {
-    const [described, settings] = await Promise.all([
+    const [kafkaAcls, settings] = await Promise.all([
       client.admin.describeAcls({ signal }),
       readAuthorizerSettings(client, signal),
     ])
-    const acls = described.flatMap((acl) => fromKafkaAcl(acl) ?? [])
+    const acls = kafkaAcls.flatMap((acl) => fromKafkaAcl(acl) ?? [])
     return {
       state: 'listed',
       acls: sortAcls(acls),
-      unknownCount: described.length - acls.length,
+      unknownCount: kafkaAcls.length - acls.length,
       ...settings,
     }
   } catch (error) {
@@ -75,17 +75,23 @@ async function readAuthorizerSettings(
   const [broker] = brokers
   const unknownSettings = { superUsers: null, allowsWithoutAcl: null }
   if (broker === undefined) return unknownSettings
-  const [described] = await client.admin.describeConfigs(
-    [{ type: 'broker', name: String(broker.brokerId), keys: [SUPER_USERS, ALLOWS_WITHOUT_ACL] }],
+  const [configResult] = await client.admin.describeConfigs(
+    [
+      {
+        type: 'broker',
+        name: String(broker.brokerId),
+        keys: [SUPER_USERS_CONFIG, ALLOW_EVERYONE_IF_NO_ACL_CONFIG],
+      },
+    ],
     { signal },
   )
-  if (described === undefined || described.error !== null) return unknownSettings
-  const valueOf = (wanted: string) => {
-    const config = described.configs.find(({ name }) => name === wanted)
+  if (configResult === undefined || configResult.error !== null) return unknownSettings
+  const configValue = (configName: string) => {
+    const config = configResult.configs.find(({ name }) => name === configName)
     return config === undefined ? '' : config.value
   }
-  const superUsers = valueOf(SUPER_USERS)
-  const allowsWithoutAcl = valueOf(ALLOWS_WITHOUT_ACL)
+  const superUsers = configValue(SUPER_USERS_CONFIG)
+  const allowsWithoutAcl = configValue(ALLOW_EVERYONE_IF_NO_ACL_CONFIG)
   return {
     superUsers:
       superUsers === null

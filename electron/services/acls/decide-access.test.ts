@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { AccessQuestion, Acl } from '#contract/acls'
+import type { AccessCheckRequest, Acl } from '#contract/acls'
 import { decideAccess } from './decide-access.ts'
 
-const acl = (change: Partial<Acl>): Acl => ({
+const acl = (overrides: Partial<Acl>): Acl => ({
   principal: 'User:billing',
   host: '*',
   permission: 'ALLOW',
@@ -10,59 +10,59 @@ const acl = (change: Partial<Acl>): Acl => ({
   resourceType: 'TOPIC',
   pattern: 'LITERAL',
   resourceName: 'orders.eu',
-  ...change,
+  ...overrides,
 })
-const byPrefix = acl({ pattern: 'PREFIXED', resourceName: 'orders' })
-const denial = acl({ permission: 'DENY' })
-const question: AccessQuestion = {
+const prefixedAcl = acl({ pattern: 'PREFIXED', resourceName: 'orders' })
+const denyAcl = acl({ permission: 'DENY' })
+const request: AccessCheckRequest = {
   principal: 'User:billing',
   host: '10.0.0.4',
   operation: 'READ',
   resourceType: 'TOPIC',
   resourceName: 'orders.eu',
 }
-const decide = (acls: readonly Acl[], changed: Partial<AccessQuestion> = {}) =>
+const decide = (acls: readonly Acl[], overrides: Partial<AccessCheckRequest> = {}) =>
   decideAccess(
     { acls: [...acls], superUsers: ['User:admin'], allowsWithoutAcl: false },
-    { ...question, ...changed },
+    { ...request, ...overrides },
   )
 
 describe('decideAccess', () => {
   it('denies access because of a Deny ACL, and also reports the matching Allow ACL', () => {
-    expect(decide([byPrefix, denial])).toMatchObject({
+    expect(decide([prefixedAcl, denyAcl])).toMatchObject({
       isAllowed: false,
       decidedBy: 'deny',
-      denying: denial,
-      allowing: byPrefix,
+      denying: denyAcl,
+      allowing: prefixedAcl,
     })
   })
 
-  it('allows an operation that an Allow ACL only implies', () => {
-    expect(decide([byPrefix], { operation: 'DESCRIBE' })).toMatchObject({
+  it('allows Describe if an ACL allows Read, because Read implies Describe', () => {
+    expect(decide([prefixedAcl], { operation: 'DESCRIBE' })).toMatchObject({
       decidedBy: 'allow',
-      allowing: byPrefix,
+      allowing: prefixedAcl,
     })
   })
 
   it('ignores ACLs for other hosts', () => {
-    const other = acl({ host: '10.0.0.5' })
-    expect(decide([other])).toMatchObject({ isAllowed: false, decidedBy: 'default', hasAcls: true })
+    const otherHostAcl = acl({ host: '10.0.0.5' })
+    expect(decide([otherHostAcl])).toMatchObject({ isAllowed: false, decidedBy: 'default', hasAcls: true })
   })
 
-  it('allows everything to super users, and still names the matching Deny ACL', () => {
-    const forAll = { ...denial, principal: 'User:*' }
-    expect(decide([forAll], { principal: 'User:admin' })).toMatchObject({
+  it('always allows a super user, and still reports the matching Deny ACL', () => {
+    const denyAllUsersAcl = { ...denyAcl, principal: 'User:*' }
+    expect(decide([denyAllUsersAcl], { principal: 'User:admin' })).toMatchObject({
       isAllowed: true,
       decidedBy: 'super-user',
-      denying: forAll,
+      denying: denyAllUsersAcl,
     })
   })
 
-  it('uses the default of the cluster for resources without ACLs', () => {
-    const listing = { acls: [byPrefix], superUsers: null, allowsWithoutAcl: true }
-    const other = { ...question, resourceName: 'payments' }
+  it('follows `allow.everyone.if.no.acl.found` for resources without ACLs', () => {
+    const listing = { acls: [prefixedAcl], superUsers: null, allowsWithoutAcl: true }
+    const requestForOtherTopic = { ...request, resourceName: 'payments' }
     const expected = { isAllowed: true, decidedBy: 'default', isSuperUser: null, hasAcls: false }
-    expect(decideAccess(listing, other)).toMatchObject(expected)
-    expect(decideAccess({ ...listing, allowsWithoutAcl: null }, other).isAllowed).toBe(false)
+    expect(decideAccess(listing, requestForOtherTopic)).toMatchObject(expected)
+    expect(decideAccess({ ...listing, allowsWithoutAcl: null }, requestForOtherTopic).isAllowed).toBe(false)
   })
 })

@@ -1,26 +1,26 @@
-/** Decides whether a principal may perform an operation, with the rules of the broker's authorizer. */
+/** Uses the broker's `Authorizer` class to decide whether a principal may perform an operation. */
 import { type AccessDecision, Authorizer } from '#broker/security/authorizer'
-import type { AccessAnswer, AccessQuestion, Acl, ListedAcls } from '#contract/acls'
+import type { AccessCheckRequest, AccessCheckResult, Acl, ListedAcls } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
 
 /** Assumes Kafka's defaults if the cluster does not report `super.users` or `allow.everyone.if.no.acl.found`. */
 export function decideAccess(
   { acls, superUsers, allowsWithoutAcl }: Pick<ListedAcls, 'acls' | 'superUsers' | 'allowsWithoutAcl'>,
-  question: AccessQuestion,
-): AccessAnswer {
-  const decide = (considered: readonly Acl[], superUserNames: readonly string[]): AccessDecision =>
+  request: AccessCheckRequest,
+): AccessCheckResult {
+  const decide = (aclsToApply: readonly Acl[], superUserNames: readonly string[]): AccessDecision =>
     new Authorizer(
-      { superUsers: new Set(superUserNames), allowsWithoutAcl: allowsWithoutAcl ?? false },
-      considered.map(toKafkaAcl),
-    ).decide(question, question.operation, { type: question.resourceType, name: question.resourceName })
-  const byPermission = (permission: Acl['permission']) =>
+      { superUsers: new Set(superUserNames), allowEveryoneIfNoAclFound: allowsWithoutAcl ?? false },
+      aclsToApply.map(toKafkaAcl),
+    ).decide(request, request.operation, { type: request.resourceType, name: request.resourceName })
+  const decideWithAclsOfType = (permission: Acl['permission']) =>
     decide(
       acls.filter((acl) => acl.permission === permission),
       [],
     )
   const decision = decide(acls, superUsers ?? [])
-  const denyAcl = byPermission('DENY').acl
-  const allowAcl = byPermission('ALLOW').acl
+  const denyAcl = decideWithAclsOfType('DENY').acl
+  const allowAcl = decideWithAclsOfType('ALLOW').acl
   return {
     isAllowed: decision.isAllowed,
     decidedBy:
@@ -31,7 +31,7 @@ export function decideAccess(
           : decision.isAllowed
             ? 'allow'
             : 'deny',
-    isSuperUser: superUsers?.includes(question.principal) ?? null,
+    isSuperUser: superUsers?.includes(request.principal) ?? null,
     denying: denyAcl === null ? null : fromKafkaAcl(denyAcl),
     allowing: allowAcl === null ? null : fromKafkaAcl(allowAcl),
     hasAcls: decide(acls, []).rule !== 'no-acl-for-resource',

@@ -1,5 +1,6 @@
 /**
- * The activity log, stored in DuckDB. Entries are written in the background, so logging cannot fail or delay a change.
+ * The activity log, stored in DuckDB. Entries are written in the background, so a slow or failed write does not affect
+ * the change that is being logged.
  */
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
@@ -24,15 +25,15 @@ export const ACTIVITY_SCHEMA = `
 export const MAX_LOG_ENTRIES = 200_000
 
 /** The table is trimmed to `MAX_LOG_ENTRIES` once per this many inserts. */
-const PRUNE_INTERVAL = 1_000
+const INSERTS_PER_PRUNE = 1_000
 
 /** Maximum number of entries in the write queue. The oldest entries are dropped first. */
-const MAX_PENDING = 10_000
+const MAX_PENDING_ENTRIES = 10_000
 
-/** Maximum length of a value. Longer values are shortened. */
+/** Maximum length of a text field of an entry. Longer text is truncated. */
 const MAX_VALUE_CHARACTERS = 10_000
 
-interface TimedRecord extends ActivityRecord {
+interface PendingEntry extends ActivityRecord {
   readonly timeMs: number
 }
 
@@ -41,7 +42,7 @@ export class Activity {
   readonly #clock: Clock
   readonly #logger: Logger
   readonly #listeners = new Set<() => void>()
-  #pending: TimedRecord[] = []
+  #pendingEntries: PendingEntry[] = []
   #pendingWrite: Promise<void> | null = null
   #insertsUntilPrune = 0
 
@@ -57,8 +58,9 @@ export class Activity {
 
   /** Adds an entry with the current time. */
   record(entry: ActivityRecord): void {
-    this.#pending.push({ ...entry, timeMs: this.#clock.nowMs() })
-    if (this.#pending.length > MAX_PENDING) this.#pending = this.#pending.slice(-MAX_PENDING)
+    this.#pendingEntries.push({ ...entry, timeMs: this.#clock.nowMs() })
+    if (this.#pendingEntries.length > MAX_PENDING_ENTRIES)
+      this.#pendingEntries = this.#pendingEntries.slice(-MAX_PENDING_ENTRIES)
     this.#pendingWrite ??= this.#writeAll().finally(() => {
       this.#pendingWrite = null
     })
@@ -82,8 +84,8 @@ export class Activity {
   }
 
   async #writeAll(): Promise<void> {
-    while (this.#pending.length > 0) {
-      const entry = this.#pending.shift()
+    while (this.#pendingEntries.length > 0) {
+      const entry = this.#pendingEntries.shift()
       if (entry === undefined) return
       try {
         await this.#write(entry)
@@ -94,8 +96,8 @@ export class Activity {
     for (const listener of this.#listeners) listener()
   }
 
-  async #write(entry: TimedRecord): Promise<void> {
-    const [inserted] = await this.#database.run(
+  async #write(entry: PendingEntry): Promise<void> {
+    const [insertedRow] = await this.#database.run(
       `INSERT INTO activity (time, connection, kind, action, object, before, after, error, command, undo)
        VALUES (make_timestamp($1::BIGINT * 1000), $2, $3, $4, $5, $6, $7, $8, $9, $10)
        RETURNING id::DOUBLE AS id`,
@@ -105,42 +107,45 @@ export class Activity {
         entry.kind ?? 'change',
         entry.action,
         entry.objectName,
-        shorten(entry.before),
-        shorten(entry.after),
-        shorten(entry.error),
-        shorten(entry.command),
+        truncate(entry.before),
+        truncate(entry.after),
+        truncate(entry.error),
+        truncate(entry.command),
         entry.undo ? JSON.stringify(entry.undo) : null,
       ],
     )
-    if (entry.change !== undefined) await this.#markUndone(entry, Number(inserted?.['id']))
+    if (entry.change !== undefined) await this.#markUndone(entry, Number(insertedRow?.['id']))
     if (entry.change?.type === 'deleteTopic')
       await this.#removeConfigUndo(entry.connectionId, entry.change.topic)
     this.#insertsUntilPrune -= 1
     if (this.#insertsUntilPrune > 0) return
-    this.#insertsUntilPrune = PRUNE_INTERVAL
+    this.#insertsUntilPrune = INSERTS_PER_PRUNE
     await this.#database.run('DELETE FROM activity WHERE id <= (SELECT max(id) FROM activity) - $1::BIGINT', [
       MAX_LOG_ENTRIES,
     ])
   }
 
   /**
-   * If the change reverts an earlier entry, marks that entry as undone. If that entry was itself an undo, the original
-   * entry loses its mark.
+   * If the change reverts an earlier entry, marks that entry as undone. If the reverted entry was itself an undo, the
+   * entry that it had undone is no longer marked as undone.
    */
-  async #markUndone({ connectionId, change }: TimedRecord, id: number): Promise<void> {
-    const [undone] = await this.#database.run(
+  async #markUndone({ connectionId, change }: PendingEntry, id: number): Promise<void> {
+    const [undoneRow] = await this.#database.run(
       `UPDATE activity SET undone_by = $1::BIGINT WHERE id = (
          SELECT max(id) FROM activity WHERE connection = $2 AND undo = $3 AND undone_by IS NULL AND id < $1::BIGINT
        ) RETURNING id::DOUBLE AS id`,
       [id, connectionId, JSON.stringify(change)],
     )
-    if (undone === undefined) return
+    if (undoneRow === undefined) return
     await this.#database.run('UPDATE activity SET undone_by = NULL WHERE undone_by = $1::BIGINT', [
-      Number(undone['id']),
+      Number(undoneRow['id']),
     ])
   }
 
-  /** The configs of a deleted topic cannot be restored, and must not be applied to a new topic with the same name. */
+  /**
+   * Removes the undo action from all config changes of a deleted topic. The configs of a deleted topic cannot be
+   * restored, and an undo must not change a new topic that has the same name.
+   */
   async #removeConfigUndo(connectionId: ConnectionId, topic: string): Promise<void> {
     await this.#database.run(
       `UPDATE activity SET undo = NULL WHERE connection = $1 AND object = $2 AND contains(undo, '"type":"topicConfig"')`,
@@ -149,7 +154,7 @@ export class Activity {
   }
 
   async #read(filter: ActivityFilter) {
-    const { where, values } = whereClauseOf(filter)
+    const { where, values } = buildWhereClause(filter)
     const rows = await this.#database.run(
       `SELECT id::DOUBLE AS id, epoch_ms(time)::DOUBLE AS timeMs, connection, kind, action, object, before, after, error,
          command, undo, undone_by::DOUBLE AS undoneBy, count(*) OVER ()::DOUBLE AS matchCount,
@@ -162,7 +167,7 @@ export class Activity {
       values,
     )
     return {
-      entries: rows.map(entryOf),
+      entries: rows.map(toActivityEntry),
       matchCount: Number(rows[0]?.['matchCount'] ?? 0),
       failedCount: Number(counts?.['failed'] ?? 0),
     }
@@ -176,7 +181,7 @@ const SHOW_CONDITIONS: Readonly<Record<ActivityFilter['show'], string>> = {
   failed: 'error IS NOT NULL',
 }
 
-function whereClauseOf({ connectionId, search, sinceMs }: ActivityFilter): {
+function buildWhereClause({ connectionId, search, sinceMs }: ActivityFilter): {
   readonly where: string
   readonly values: SqlValue[]
 } {
@@ -193,7 +198,7 @@ function whereClauseOf({ connectionId, search, sinceMs }: ActivityFilter): {
   return { where: conditions.join(' AND '), values }
 }
 
-function entryOf(row: SqlRow): ActivityEntry {
+function toActivityEntry(row: SqlRow): ActivityEntry {
   const text = (name: string) => (typeof row[name] === 'string' ? row[name] : null)
   return {
     id: Number(row['id']),
@@ -218,7 +223,7 @@ function parseUndo(text: string | null): ClusterChange | null {
   return text === null ? null : (ClusterChange.safeParse(JSON.parse(text)).data ?? null)
 }
 
-function shorten(text: string | null): string | null {
+function truncate(text: string | null): string | null {
   return text !== null && text.length > MAX_VALUE_CHARACTERS
     ? `${text.slice(0, MAX_VALUE_CHARACTERS)}…`
     : text

@@ -6,14 +6,14 @@ import { AppError } from '#contract/errors'
 import {
   asAppErrors,
   type ClusterAccess,
+  formatItemError,
   type LoggedChange,
   makeChange,
-  rowError,
 } from '../cluster-access.ts'
 import { toConfigEntries } from '../config-entries.ts'
 import type { ClusterWatches } from './cluster-watches.ts'
 import { toQuorum, toQuorumError } from './quorum.ts'
-import { readController } from './read-controller.ts'
+import { readControllerId } from './read-controller.ts'
 import { readPlacement } from './read-placement.ts'
 
 export function createBrokersService(access: ClusterAccess, watches: ClusterWatches): AppServices['brokers'] {
@@ -27,7 +27,7 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
           return {
             electedCount: outcomes.filter(({ isElected }) => isElected).length,
             failed: outcomes.flatMap(({ topic, partition, error }) => {
-              const message = rowError(error)
+              const message = formatItemError(error)
               return message === null ? [] : [{ topic, partition, error: message }]
             }),
           }
@@ -38,7 +38,7 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
         const { admin } = access.client(connectionId)
         const nodes = watches.nodes(connectionId)
         const cluster = await readPlacement(admin, { nodes, signal })
-        const controller = readController(admin, signal)
+        const controllerIdPromise = readControllerId(admin, signal)
         const frozenIds = new Set(nodes.filter(({ state }) => state === 'frozen').map(({ id }) => id))
         const logDirs = await admin.describeLogDirs(
           cluster.brokers
@@ -51,7 +51,7 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
           cluster,
           new Set(cluster.brokers.filter(({ isFenced }) => isFenced).map(({ brokerId }) => brokerId)),
         )
-        const controllerId = await controller
+        const controllerId = await controllerIdPromise
         return {
           clusterId: cluster.clusterId,
           controllerId,
@@ -73,7 +73,7 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
               diskUsableBytes: hasLogDirs && dirs.usableBytes >= 0 ? dirs.usableBytes : null,
               logDirError: frozenIds.has(broker.brokerId)
                 ? 'The broker is frozen and does not respond.'
-                : rowError(dirs?.error ?? null),
+                : formatItemError(dirs?.error ?? null),
             }
           }),
           ...counts.totals,
@@ -100,19 +100,28 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
   }
 }
 
-/** The text that the user types to confirm an election, which has no single resource name. */
-const PREFERRED_LEADERS = 'preferred leaders'
+/**
+ * The text that the user types to confirm a leader election. An election affects many partitions, so there is no single
+ * object name to type.
+ */
+const ELECTION_CONFIRMATION_TEXT = 'preferred leaders'
 
-/** If a broker does not respond within this time, its size is shown as unknown. */
+/** If a broker does not respond within this time, its disk usage is shown as unknown. */
 const LOG_DIRS_TIMEOUT_MS = 4_000
 
-/** The timeout is short, because the UI polls this query. */
+/** The timeout is short, because the UI polls the quorum state. */
 const QUORUM_TIMEOUT_MS = 3_000
 
 const NO_REPLICAS = { partitionCount: 0, leaderCount: 0, outOfSyncCount: 0 }
 
-/** A replica on a `fenced` broker counts as out of sync, even if the ISR still contains it as the last member. */
-export function countReplicas(metadata: Pick<ClusterMetadata, 'topics'>, fenced: ReadonlySet<number>) {
+/**
+ * Counts the replicas and leaders of each broker. A replica on a fenced broker counts as out of sync, even if it is
+ * still in the ISR, because Kafka may keep the last replica there.
+ */
+export function countReplicas(
+  metadata: Pick<ClusterMetadata, 'topics'>,
+  fencedBrokerIds: ReadonlySet<number>,
+) {
   const byBroker = new Map<number, { partitionCount: number; leaderCount: number; outOfSyncCount: number }>()
   const totals: Pick<
     ClusterSummary,
@@ -127,7 +136,8 @@ export function countReplicas(metadata: Pick<ClusterMetadata, 'topics'>, fenced:
         const counts = byBroker.get(brokerId) ?? { ...NO_REPLICAS }
         counts.partitionCount += 1
         if (partition.leaderId === brokerId) counts.leaderCount += 1
-        if (fenced.has(brokerId) || !partition.inSyncReplicas.includes(brokerId)) counts.outOfSyncCount += 1
+        if (fencedBrokerIds.has(brokerId) || !partition.inSyncReplicas.includes(brokerId))
+          counts.outOfSyncCount += 1
         byBroker.set(brokerId, counts)
       }
     }
@@ -135,15 +145,15 @@ export function countReplicas(metadata: Pick<ClusterMetadata, 'topics'>, fenced:
   return { byBroker, totals }
 }
 
-type Election = Awaited<ReturnType<AppServices['brokers']['electPreferred']>>
+type ElectionResult = Awaited<ReturnType<AppServices['brokers']['electPreferred']>>
 
 function toElectionChange(
-  input: Pick<LoggedChange<Election>, 'connectionId' | 'confirmation'>,
-): LoggedChange<Election> {
+  input: Pick<LoggedChange<ElectionResult>, 'connectionId' | 'confirmation'>,
+): LoggedChange<ElectionResult> {
   return {
     ...input,
     action: 'elect the preferred leaders',
-    objectName: PREFERRED_LEADERS,
+    objectName: ELECTION_CONFIRMATION_TEXT,
     log: {
       action: 'Elect leaders',
       command: ['kafka-leader-election.sh', '--election-type', 'preferred', '--all-topic-partitions'],

@@ -1,9 +1,10 @@
 /**
- * Tests the cluster map and its events with a real cluster, while brokers fail, restart and lose the network.
+ * Tests the cluster map and its events with a real cluster, while brokers fail, restart or are isolated by a network
+ * partition.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
-import type { ClusterChange, ClusterEvent, ClusterMap } from '#contract/cluster-map'
+import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import type { WatchedNode } from '../watched-nodes.ts'
 import { ClusterWatches } from './cluster-watches.ts'
@@ -11,7 +12,7 @@ import { ClusterWatches } from './cluster-watches.ts'
 const { clock } = systemRuntime
 const TOPIC = 'orders'
 const CONTROLLER_ID = 101
-const context = new AbortController()
+const abortController = new AbortController()
 const EARLIER_EVENT: ClusterEvent = {
   sequence: 0,
   timeMs: 1,
@@ -21,7 +22,7 @@ const EARLIER_EVENT: ClusterEvent = {
 let cluster: RunningCluster
 let client: KafkaClient
 let watches: ClusterWatches
-const changes: ClusterChange[] = []
+const changes: ClusterEventDetail[] = []
 const recordedEvents: ClusterEvent[] = []
 let map: ClusterMap | undefined
 
@@ -45,33 +46,34 @@ beforeAll(async () => {
           role,
           state,
           isKilled: state === 'stopped',
-          isCutOff: supervisor.faults.cutFrom(nodeId).includes(CONTROLLER_ID),
+          isCutOff: supervisor.faults.unreachableNodesOf(nodeId).includes(CONTROLLER_ID),
         })),
       onChange: (listener) => supervisor.onChange(listener),
     },
   })
-  const follow = async () => {
-    for await (const next of watches.map(LOCAL_CONNECTION_ID, context.signal)) map = next
+  const watchMap = async () => {
+    for await (const latestMap of watches.map(LOCAL_CONNECTION_ID, abortController.signal)) map = latestMap
   }
-  const listen = async () => {
-    for await (const { what } of watches.events(LOCAL_CONNECTION_ID, context.signal)) changes.push(what)
+  const collectEvents = async () => {
+    for await (const { what } of watches.events(LOCAL_CONNECTION_ID, abortController.signal))
+      changes.push(what)
   }
-  void follow()
-  void listen()
+  void watchMap()
+  void collectEvents()
 })
 
 afterAll(async () => {
-  context.abort()
+  abortController.abort()
   watches.dispose()
   await client.close()
   await cluster.stop()
 })
 
 const partitions = () => map?.topics.find(({ name }) => name === TOPIC)?.partitions ?? []
-const isInSync = () => partitions().every(({ inSync }) => inSync.length === 3)
+const areAllReplicasInSync = () => partitions().every(({ inSync }) => inSync.length === 3)
 
 describe('ClusterWatch', () => {
-  it('shows a killed broker, and the new leaders after the election', async () => {
+  it('reports a killed broker as down, and reports the new leaders after the election', async () => {
     await expect.poll(() => partitions().length).toBe(6)
     await cluster.supervisor.act(2, 'kill')
     await expect.poll(() => map?.brokers.find(({ id }) => id === 2)?.isDown).toBe(true)
@@ -80,16 +82,16 @@ describe('ClusterWatch', () => {
     expect(map?.unavailability?.longestMs).toBeGreaterThan(0)
     expect(changes).toContainEqual({ kind: 'node', nodeId: 2, change: 'killed' })
     expect(changes).toContainEqual({ kind: 'broker', brokerId: 2, change: 'fenced' })
-    const waits = changes.flatMap((change) =>
+    const downtimesMs = changes.flatMap((change) =>
       change.kind === 'leader' && change.from === 2 ? [change.afterMs] : [],
     )
-    expect(waits.length).toBeGreaterThan(0)
-    expect(waits.every((afterMs) => afterMs !== null && afterMs > 0)).toBe(true)
+    expect(downtimesMs.length).toBeGreaterThan(0)
+    expect(downtimesMs.every((afterMs) => afterMs !== null && afterMs > 0)).toBe(true)
   })
 
   it('reports the election of preferred leaders', async () => {
     await cluster.supervisor.act(2, 'start')
-    await expect.poll(isInSync).toBe(true)
+    await expect.poll(areAllReplicasInSync).toBe(true)
     const outcomes = await client.admin.electPreferredLeaders(
       partitions().map(({ partition }) => ({ topic: TOPIC, partition })),
     )
@@ -106,12 +108,12 @@ describe('ClusterWatch', () => {
     await expect.poll(() => partitions().every(({ leaderId }) => leaderId !== 1)).toBe(true)
     expect(map?.error).toBeNull()
     await cluster.supervisor.act(1, 'unfreeze')
-    await expect.poll(isInSync).toBe(true)
+    await expect.poll(areAllReplicasInSync).toBe(true)
     expect(changes).toContainEqual({ kind: 'node', nodeId: 1, change: 'frozen' })
     expect(changes).toContainEqual({ kind: 'node', nodeId: 1, change: 'unfrozen' })
   })
 
-  it('ignores the metadata of a broker that is cut off', async () => {
+  it('ignores the metadata of a broker that is isolated by a network partition', async () => {
     cluster.supervisor.cutOff([[1], [2, 3, CONTROLLER_ID]])
     await expect.poll(() => map?.brokers.find(({ id }) => id === 1)?.isDown).toBe(true)
     await expect.poll(() => partitions().every(({ leaderId }) => leaderId !== 1)).toBe(true)
@@ -119,12 +121,12 @@ describe('ClusterWatch', () => {
     expect(cluster.supervisor.isFenced(2)).toBe(false)
     cluster.supervisor.cutOff([])
     await expect.poll(() => cluster.supervisor.isFenced(1)).toBe(false)
-    await expect.poll(isInSync).toBe(true)
+    await expect.poll(areAllReplicasInSync).toBe(true)
   })
 
-  it('sends a new subscriber the events of earlier app runs, then those of this run', async () => {
+  it('sends the stored events from earlier app runs to a new subscriber before the events of this run', async () => {
     const sequences: number[] = []
-    for await (const { sequence } of watches.events(LOCAL_CONNECTION_ID, context.signal)) {
+    for await (const { sequence } of watches.events(LOCAL_CONNECTION_ID, abortController.signal)) {
       sequences.push(sequence)
       if (sequence === 2) break
     }
@@ -132,7 +134,7 @@ describe('ClusterWatch', () => {
   })
 
   it('records events while no page watches the cluster', async () => {
-    context.abort()
+    abortController.abort()
     recordedEvents.length = 0
     await cluster.supervisor.act(3, 'kill')
     await expect

@@ -7,14 +7,14 @@ import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import {
-  type ClusterChange,
   type ClusterEvent,
+  type ClusterEventDetail,
   type ClusterMap,
-  MAX_KEPT_EVENTS,
+  MAX_RETAINED_EVENTS,
 } from '#contract/cluster-map'
 import type { WatchedNode, WatchedNodes } from '../watched-nodes.ts'
-import { type ClusterSnapshot, compareSnapshots, snapshotOf } from './compare-snapshots.ts'
-import { MovedGroups } from './moved-groups.ts'
+import { type ClusterSnapshot, compareSnapshots, toClusterSnapshot } from './compare-snapshots.ts'
+import { CoordinatorTracker } from './coordinator-tracker.ts'
 import { Outages } from './outages.ts'
 
 /** Pause between two polls: this interval or ten times the duration of the last poll, whichever is longer. */
@@ -29,12 +29,12 @@ const RECORDING_PAUSE_FACTOR = 50
  * Polling is faster after a local node starts or stops, because the interval limits the precision of measured
  * downtimes.
  */
-const FAILURE_INTERVAL_MS = 100
-const FAILURE_PAUSE_FACTOR = 3
-const FAILURE_PERIOD_MS = 15_000
+const FAST_POLL_INTERVAL_MS = 100
+const FAST_POLL_PAUSE_FACTOR = 3
+const FAST_POLL_DURATION_MS = 15_000
 
 /** How often the coordinator of each group is looked up. */
-const GROUPS_INTERVAL_MS = 5_000
+const COORDINATOR_REFRESH_INTERVAL_MS = 5_000
 
 /** Timeout of a poll. After a timeout, the next poll uses another broker. */
 const POLL_TIMEOUT_MS = 1_500
@@ -47,7 +47,7 @@ const LINGER_MS = 60_000
 
 export interface ClusterWatchOptions {
   readonly clock: Clock
-  /** Called for each poll. @throws AppError while the connection has no address. */
+  /** Returns the client to use. Called for each poll. @throws AppError while the connection has no address. */
   readonly client: () => KafkaClient
   readonly nodes: WatchedNodes | null
 }
@@ -59,9 +59,9 @@ export class ClusterWatch {
   readonly #outages = new Outages()
   #events: ClusterEvent[] = []
   #nextSequence = 1
-  /** The cluster's metadata. */
+  /** The metadata from the last successful poll. */
   #snapshot: ClusterSnapshot | null = null
-  /** The same metadata, with brokers also marked as down if the supervisor knows that they have failed. */
+  /** A copy of `#snapshot` in which a broker is also marked as down if the supervisor reports that it has failed. */
   #publishedSnapshot: ClusterSnapshot | null = null
   /** The published snapshot as text, without the time. Used to detect changes. */
   #publishedText = ''
@@ -70,13 +70,13 @@ export class ClusterWatch {
   #error: string | null = null
   #nodeStates = new Map<number, WatchedNode>()
   /**
-   * Nodes that were killed, frozen or crashed, and so could not hand over their leadership. A node is removed when it
-   * runs again.
+   * Nodes that were killed or frozen, or that crashed, and therefore could not transfer their partition leadership. A
+   * node is removed from this set when it is running again.
    */
-  readonly #unavailable = new Set<number>()
+  readonly #unavailableNodeIds = new Set<number>()
   #pollingAbort: AbortController | null = null
-  /** Ends the current pause, so that the next poll starts immediately. */
-  #pause = new AbortController()
+  /** Aborting this controller interrupts the pause between two polls, so that the next poll starts immediately. */
+  #pauseAbort = new AbortController()
   #recorder: ((event: ClusterEvent) => void) | null = null
   /** Until this time, the cluster is polled more often. */
   #fastPollingUntilMs = 0
@@ -86,17 +86,17 @@ export class ClusterWatch {
   #polledBroker: number | 'any' = 'any'
 
   /** Tracks coordinator moves. Null for a remote cluster, which can have too many groups to track. */
-  readonly #groups: MovedGroups | null
-  #groupsDueMs = 0
+  readonly #coordinatorTracker: CoordinatorTracker | null
+  #nextCoordinatorRefreshMs = 0
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options
     const { client, clock, nodes } = options
-    const onMoved = (change: ClusterChange) => this.#emit(change)
-    this.#groups = nodes === null ? null : new MovedGroups({ client, clock, onMoved })
+    const onMoved = (change: ClusterEventDetail) => this.#emit(change)
+    this.#coordinatorTracker = nodes === null ? null : new CoordinatorTracker({ client, clock, onMoved })
   }
 
-  /** Undefined before the first poll. */
+  /** The current brokers and partitions of the cluster. Undefined before the first poll. */
   get map(): ClusterMap | undefined {
     const snapshot = this.#publishedSnapshot
     if (snapshot === null && this.#error === null) return undefined
@@ -104,17 +104,17 @@ export class ClusterWatch {
       atMs: snapshot?.atMs ?? this.#options.clock.nowMs(),
       brokers: [...(snapshot?.brokers ?? [])],
       topics: [...(snapshot?.topics ?? [])],
-      unavailability: this.#outages.last,
+      unavailability: this.#outages.latestOutage,
       error: this.#error,
     }
   }
 
-  /** Oldest first. */
+  /** The retained events, oldest first. */
   get events(): readonly ClusterEvent[] {
     return this.#events
   }
 
-  /** Calls `listener` after each change of the map. */
+  /** Calls `listener` whenever `map` changes. */
   onMap(listener: () => void): () => void {
     this.#mapListeners.add(listener)
     this.#start()
@@ -133,8 +133,11 @@ export class ClusterWatch {
     }
   }
 
-  /** Calls `listener` for each event, until `dispose`. Polls less often while the UI is not watching the cluster. */
-  record(listener: (event: ClusterEvent) => void): void {
+  /**
+   * Starts polling and calls `listener` for each event, until `dispose` is called. Polls less often while the UI is not
+   * watching the cluster.
+   */
+  startRecording(listener: (event: ClusterEvent) => void): void {
     this.#recorder = listener
     this.#start()
   }
@@ -148,16 +151,16 @@ export class ClusterWatch {
   #start(): void {
     this.#cancelLinger()
     if (this.#pollingAbort !== null) {
-      this.#pause.abort() // a new subscriber needs the current state
+      this.#pauseAbort.abort() // poll immediately, because the new subscriber needs the current state
       return
     }
     if (this.#stoppedAtMs !== null) this.#emit({ kind: 'gap', sinceMs: this.#stoppedAtMs })
-    const abort = new AbortController()
-    this.#pollingAbort = abort
+    const abortController = new AbortController()
+    this.#pollingAbort = abortController
     const unsubscribe = this.#options.nodes?.onChange(() => this.#readNodes()) ?? (() => {})
-    abort.signal.addEventListener('abort', unsubscribe, { once: true })
+    abortController.signal.addEventListener('abort', unsubscribe, { once: true })
     this.#readNodes()
-    void this.#run(abort.signal)
+    void this.#pollLoop(abortController.signal)
   }
 
   /** True while the UI watches the cluster. */
@@ -178,24 +181,27 @@ export class ClusterWatch {
     this.#stoppedAtMs = this.#options.clock.nowMs()
   }
 
-  async #run(signal: AbortSignal): Promise<void> {
+  async #pollLoop(signal: AbortSignal): Promise<void> {
     const { clock } = this.#options
     while (!signal.aborted) {
       const startMs = clock.monotonicMs()
       await this.#poll(signal)
-      this.#refreshGroups(signal)
+      this.#refreshCoordinators(signal)
       const pauseMs = this.#pauseMs(clock.monotonicMs() - startMs)
-      this.#pause = new AbortController()
-      // If `#pause` was aborted, the next poll starts. If `signal` was aborted, the loop ends.
-      await delay(clock, pauseMs, AbortSignal.any([signal, this.#pause.signal])).catch(() => {})
+      this.#pauseAbort = new AbortController()
+      // Ignore the abort error. If only the pause was interrupted, the next poll starts. If `signal` was aborted, the
+      // loop ends.
+      await delay(clock, pauseMs, AbortSignal.any([signal, this.#pauseAbort.signal])).catch(() => {})
     }
   }
 
-  #pauseMs(pollMs: number): number {
+  #pauseMs(pollDurationMs: number): number {
     if (this.#options.clock.monotonicMs() < this.#fastPollingUntilMs)
-      return Math.max(FAILURE_INTERVAL_MS, pollMs * FAILURE_PAUSE_FACTOR)
-    if (!this.#isWatched) return Math.max(RECORDING_INTERVAL_MS, pollMs * RECORDING_PAUSE_FACTOR)
-    return this.#error === null ? Math.max(POLL_INTERVAL_MS, pollMs * POLL_PAUSE_FACTOR) : POLL_INTERVAL_MS
+      return Math.max(FAST_POLL_INTERVAL_MS, pollDurationMs * FAST_POLL_PAUSE_FACTOR)
+    if (!this.#isWatched) return Math.max(RECORDING_INTERVAL_MS, pollDurationMs * RECORDING_PAUSE_FACTOR)
+    return this.#error === null
+      ? Math.max(POLL_INTERVAL_MS, pollDurationMs * POLL_PAUSE_FACTOR)
+      : POLL_INTERVAL_MS
   }
 
   async #poll(signal: AbortSignal): Promise<void> {
@@ -208,16 +214,16 @@ export class ClusterWatch {
         signal,
       })
       if (signal.aborted) return
-      const snapshot = snapshotOf(placement, clock.nowMs())
+      const snapshot = toClusterSnapshot(placement, clock.nowMs())
       this.#hasJustRecovered = this.#error !== null
       this.#error = null
       this.#update(snapshot)
-      const downNodes = this.#downNodes()
-      const available = snapshot.brokers
-        .filter(({ id, isDown }) => !isDown && !downNodes.has(id))
+      const downBrokerIds = this.#downBrokerIds()
+      const availableBrokerIds = snapshot.brokers
+        .filter(({ id, isDown }) => !isDown && !downBrokerIds.has(id))
         .map(({ id }) => id)
-      if (this.#polledBroker === 'any' || !available.includes(this.#polledBroker))
-        this.#polledBroker = available[0] ?? 'any'
+      if (this.#polledBroker === 'any' || !availableBrokerIds.includes(this.#polledBroker))
+        this.#polledBroker = availableBrokerIds[0] ?? 'any'
     } catch (error) {
       if (signal.aborted) return
       this.#selectNextBroker()
@@ -228,11 +234,11 @@ export class ClusterWatch {
     }
   }
 
-  /** Selects the next running broker after a broker did not respond. */
+  /** Selects the next running broker for polling, after the current broker failed to respond. */
   #selectNextBroker(): void {
-    const downNodes = this.#downNodes()
+    const downBrokerIds = this.#downBrokerIds()
     const ids = (this.#snapshot?.brokers ?? [])
-      .filter(({ id, isDown }) => !isDown && !downNodes.has(id))
+      .filter(({ id, isDown }) => !isDown && !downBrokerIds.has(id))
       .map(({ id }) => id)
     const failedBroker = this.#polledBroker
     this.#polledBroker =
@@ -240,7 +246,7 @@ export class ClusterWatch {
   }
 
   /** Brokers that are not running or are isolated by a network partition, according to the supervisor. */
-  #downNodes(): ReadonlySet<number> {
+  #downBrokerIds(): ReadonlySet<number> {
     const nodes = this.#options.nodes?.read() ?? []
     return new Set(
       nodes
@@ -249,34 +255,43 @@ export class ClusterWatch {
     )
   }
 
-  /** Events are based on the cluster's metadata only. The map and the outages also use the supervisor's node states. */
+  /**
+   * Applies a new metadata snapshot. The change events are computed from the metadata only. The published map and the
+   * outage tracking also use the supervisor's node states.
+   */
   #update(snapshot: ClusterSnapshot): void {
     const changes = this.#snapshot === null ? [] : compareSnapshots(this.#snapshot, snapshot)
     this.#snapshot = snapshot
     this.#publish(changes)
-    if (this.#pollingAbort !== null) void this.#groups?.follow(changes, this.#pollingAbort.signal)
+    if (this.#pollingAbort !== null)
+      void this.#coordinatorTracker?.awaitNewCoordinators(changes, this.#pollingAbort.signal)
   }
 
   /** Refreshes the known group coordinators, except shortly after a node has changed state. */
-  #refreshGroups(signal: AbortSignal): void {
+  #refreshCoordinators(signal: AbortSignal): void {
     const nowMs = this.#options.clock.monotonicMs()
-    if (nowMs < this.#groupsDueMs || nowMs < this.#fastPollingUntilMs + GROUPS_INTERVAL_MS) return
-    this.#groupsDueMs = nowMs + GROUPS_INTERVAL_MS
-    void this.#groups?.refresh(signal)
+    if (
+      nowMs < this.#nextCoordinatorRefreshMs ||
+      nowMs < this.#fastPollingUntilMs + COORDINATOR_REFRESH_INTERVAL_MS
+    )
+      return
+    this.#nextCoordinatorRefreshMs = nowMs + COORDINATOR_REFRESH_INTERVAL_MS
+    void this.#coordinatorTracker?.refresh(signal)
   }
 
-  #publish(changes: readonly ClusterChange[]): void {
+  #publish(changes: readonly ClusterEventDetail[]): void {
     const snapshot = this.#snapshot
     if (snapshot === null) return
     const newSnapshot: ClusterSnapshot = {
       ...snapshot,
       brokers: snapshot.brokers.map((broker) =>
-        this.#unavailable.has(broker.id) ? { ...broker, isDown: true } : broker,
+        this.#unavailableNodeIds.has(broker.id) ? { ...broker, isDown: true } : broker,
       ),
     }
-    const recoveries = this.#outages.record(newSnapshot)
+    const recoveries = this.#outages.update(newSnapshot)
     for (const change of withDowntimes(changes, recoveries)) this.#emit(change, snapshot.atMs)
-    if (this.#polledBroker !== 'any' && this.#downNodes().has(this.#polledBroker)) this.#selectNextBroker()
+    if (this.#polledBroker !== 'any' && this.#downBrokerIds().has(this.#polledBroker))
+      this.#selectNextBroker()
     const text = JSON.stringify([newSnapshot.brokers, newSnapshot.topics])
     const isSame = text === this.#publishedText
     this.#publishedSnapshot = newSnapshot
@@ -287,8 +302,8 @@ export class ClusterWatch {
   }
 
   /**
-   * Reads the supervisor's node states. They show a failure sooner than the metadata, which waits for the session
-   * timeout.
+   * Reads the supervisor's node states. These states show a failure sooner than the metadata does, because the
+   * controller fences a broker only after its session has timed out.
    */
   #readNodes(): void {
     const nodes = this.#options.nodes?.read() ?? []
@@ -297,25 +312,26 @@ export class ClusterWatch {
     for (const node of nodes) {
       const previousNode = this.#nodeStates.get(node.id)
       isChanged ||= previousNode?.state !== node.state || previousNode.isCutOff !== node.isCutOff
-      if (isNodeUnavailable(node)) this.#unavailable.add(node.id)
-      else if (node.state === 'running') this.#unavailable.delete(node.id)
+      if (isNodeUnavailable(node)) this.#unavailableNodeIds.add(node.id)
+      else if (node.state === 'running') this.#unavailableNodeIds.delete(node.id)
       const change = previousNode === undefined ? null : nodeChange(previousNode, node)
       if (change !== null) this.#emit({ kind: 'node', nodeId: node.id, change }, atMs)
     }
     this.#nodeStates = new Map(nodes.map((node) => [node.id, node]))
     if (!isChanged) return
-    this.#fastPollingUntilMs = this.#options.clock.monotonicMs() + FAILURE_PERIOD_MS
-    this.#pause.abort()
+    this.#fastPollingUntilMs = this.#options.clock.monotonicMs() + FAST_POLL_DURATION_MS
+    this.#pauseAbort.abort()
     if (this.#snapshot === null) return
     this.#snapshot = { ...this.#snapshot, atMs }
     this.#publish([])
   }
 
-  #emit(change: ClusterChange, timeMs = this.#options.clock.nowMs()): void {
+  #emit(change: ClusterEventDetail, timeMs = this.#options.clock.nowMs()): void {
     const event = { sequence: this.#nextSequence++, timeMs, what: change }
     this.#recorder?.(event)
     this.#events.push(event)
-    if (this.#events.length >= MAX_KEPT_EVENTS * 2) this.#events = this.#events.slice(-MAX_KEPT_EVENTS)
+    if (this.#events.length >= MAX_RETAINED_EVENTS * 2)
+      this.#events = this.#events.slice(-MAX_RETAINED_EVENTS)
     for (const listener of this.#eventListeners) listener(event)
   }
 }
@@ -325,34 +341,40 @@ function isNodeUnavailable({ state, isKilled }: WatchedNode): boolean {
 }
 
 /**
- * Adds to each leader change how long the partition was leaderless. A partition that recovered without an election gets
- * a separate event.
+ * Sets `afterMs` of each leader change to the duration for which the partition had no leader. For a partition that
+ * recovered without an election, adds a separate `available` event.
  */
 function withDowntimes(
-  changes: readonly ClusterChange[],
-  recoveries: readonly Extract<ClusterChange, { readonly kind: 'available' }>[],
-): readonly ClusterChange[] {
+  changes: readonly ClusterEventDetail[],
+  recoveries: readonly Extract<ClusterEventDetail, { readonly kind: 'available' }>[],
+): readonly ClusterEventDetail[] {
   const downtimes = new Map(
     recoveries.map((recovery) => [`${recovery.topic}/${recovery.partition}`, recovery]),
   )
-  const elections = changes.map((change) => {
+  const changesWithDowntime = changes.map((change) => {
     const key = change.kind === 'leader' ? `${change.topic}/${change.partition}` : ''
     const downtime = downtimes.get(key)
     if (change.kind !== 'leader' || downtime === undefined) return change
     downtimes.delete(key)
     return { ...change, afterMs: downtime.afterMs }
   })
-  return [...elections, ...downtimes.values()]
+  return [...changesWithDowntime, ...downtimes.values()]
 }
 
-/** A node in state `stopping` still accepts requests while its leadership moves. */
+/**
+ * The states in which a node cannot be polled. `stopping` is not included, because a node still accepts requests during
+ * its controlled shutdown.
+ */
 const DOWN_STATES: ReadonlySet<WatchedNode['state']> = new Set(['stopped', 'starting', 'frozen', 'failed'])
 
-/** A node that has failed to start was not part of the cluster, so it causes no event. */
+/**
+ * Returns the kind of state change to report for a node, or null. A failed start causes no event, because the node had
+ * not joined the cluster.
+ */
 function nodeChange(
   previousNode: WatchedNode,
   { state, isKilled }: WatchedNode,
-): Extract<ClusterChange, { readonly kind: 'node' }>['change'] | null {
+): Extract<ClusterEventDetail, { readonly kind: 'node' }>['change'] | null {
   if (previousNode.state === state) return null
   if (state === 'running') return previousNode.state === 'frozen' ? 'unfrozen' : 'started'
   if (previousNode.state === 'starting' || previousNode.state === 'failed') return null

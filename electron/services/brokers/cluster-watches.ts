@@ -1,6 +1,6 @@
 /**
- * One `ClusterWatch` per connection, created for the first page that needs it. The events of the local cluster are
- * always recorded.
+ * Manages one `ClusterWatch` per connection. A watch is created when a page first needs it. The events of the local
+ * cluster are always recorded.
  */
 import type { Clock } from '#broker/base/clock'
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
@@ -31,7 +31,7 @@ export class ClusterWatches {
     this.#options = options
     this.#earlierEvents = options.eventStore?.load() ?? Promise.resolve([])
     this.#unsubscribeFromNodes =
-      options.localNodes?.onChange(() => this.#recordLocalEvents()) ?? this.#unsubscribeFromNodes
+      options.localNodes?.onChange(() => this.#maybeStartRecording()) ?? this.#unsubscribeFromNodes
   }
 
   /** The node states that the supervisor reports; empty for a remote cluster. */
@@ -52,10 +52,10 @@ export class ClusterWatches {
   async *events(connectionId: ConnectionId, signal: AbortSignal): AsyncGenerator<ClusterEvent> {
     const watch = this.#watchFor(connectionId)
     if (connectionId === LOCAL_CONNECTION_ID) yield* await this.#earlierEvents
-    const storedEvents = [...watch.events]
+    const retainedEvents = [...watch.events]
     const newEvents = watchEvents<ClusterEvent>((listener) => watch.onEvent(listener), signal)
-    yield* storedEvents
-    const lastSequence = storedEvents.at(-1)?.sequence ?? 0
+    yield* retainedEvents
+    const lastSequence = retainedEvents.at(-1)?.sequence ?? 0
     for (const event of watch.events) if (event.sequence > lastSequence) yield event
     for await (const event of newEvents) yield event
   }
@@ -67,16 +67,16 @@ export class ClusterWatches {
   }
 
   /** Starts recording events as soon as the local cluster has a node. */
-  #recordLocalEvents(): void {
+  #maybeStartRecording(): void {
     const { localNodes, eventStore } = this.#options
     if (eventStore === undefined || localNodes?.read().length === 0) return
     this.#unsubscribeFromNodes()
-    this.#watchFor(LOCAL_CONNECTION_ID).record((event) => eventStore.add(event))
+    this.#watchFor(LOCAL_CONNECTION_ID).startRecording((event) => eventStore.add(event))
   }
 
   #watchFor(connectionId: ConnectionId): ClusterWatch {
-    const existing = this.#watches.get(connectionId)
-    if (existing !== undefined) return existing
+    const existingWatch = this.#watches.get(connectionId)
+    if (existingWatch !== undefined) return existingWatch
     const { access, clock, localNodes } = this.#options
     const newWatch = new ClusterWatch({
       clock,

@@ -27,7 +27,7 @@ describe('compareSnapshots', () => {
     ).toEqual([])
   })
 
-  it('returns the change of a broker before the changes of its partitions', () => {
+  it('returns broker changes before partition changes', () => {
     const changes = compareSnapshots(
       snapshot(partitionLedBy(1, [1, 2, 3])),
       snapshot(partitionLedBy(2, [2, 3], 5), { down: 1 }),
@@ -39,13 +39,13 @@ describe('compareSnapshots', () => {
     ])
   })
 
-  it('returns an election even if the same broker remains the leader', () => {
+  it('reports a leader change if the epoch increases, even if the same broker remains the leader', () => {
     expect(
       compareSnapshots(snapshot(partitionLedBy(1, [1, 2])), snapshot(partitionLedBy(1, [1, 2], 6))),
     ).toMatchObject([{ kind: 'leader', from: 1, to: 1, leaderEpoch: 6 }])
   })
 
-  it('returns no election if the leader epoch increased together with an ISR change', () => {
+  it('reports no leader change if the leader epoch increased together with an ISR change', () => {
     expect(
       compareSnapshots(snapshot(partitionLedBy(1, [1, 2, 3])), snapshot(partitionLedBy(1, [1], 5))),
     ).toMatchObject([{ kind: 'inSync' }])
@@ -59,17 +59,17 @@ describe('compareSnapshots', () => {
 })
 
 describe('a partition outage', () => {
-  it('starts when the leader is down and ends with a new leader', () => {
+  it('starts when the leader goes down, and ends when a new leader is elected', () => {
     const outages = new Outages()
-    expect(outages.record(snapshot(partitionLedBy(1, [1, 2]), { atMs: 100 }))).toEqual([])
-    expect(outages.last).toBeNull()
-    outages.record(snapshot(partitionLedBy(1, [1, 2]), { atMs: 500, down: 1 }))
-    expect(outages.last).toMatchObject({ sinceMs: 500, untilMs: null, openCount: 1 })
-    outages.record(snapshot(partitionLedBy(-1, [1, 2]), { atMs: 900, down: 1 }))
-    expect(outages.record(snapshot(partitionLedBy(2, [2]), { atMs: 2_100, down: 1 }))).toEqual([
+    expect(outages.update(snapshot(partitionLedBy(1, [1, 2]), { atMs: 100 }))).toEqual([])
+    expect(outages.latestOutage).toBeNull()
+    outages.update(snapshot(partitionLedBy(1, [1, 2]), { atMs: 500, down: 1 }))
+    expect(outages.latestOutage).toMatchObject({ sinceMs: 500, untilMs: null, openCount: 1 })
+    outages.update(snapshot(partitionLedBy(-1, [1, 2]), { atMs: 900, down: 1 }))
+    expect(outages.update(snapshot(partitionLedBy(2, [2]), { atMs: 2_100, down: 1 }))).toEqual([
       { kind: 'available', topic: 'orders', partition: 0, afterMs: 1_600 },
     ])
-    expect(outages.last).toEqual({
+    expect(outages.latestOutage).toEqual({
       sinceMs: 500,
       untilMs: 2_100,
       partitionCount: 1,
@@ -80,8 +80,8 @@ describe('a partition outage', () => {
 
   it('ends when the topic is deleted', () => {
     const outages = new Outages()
-    outages.record(snapshot(partitionLedBy(-1, []), { atMs: 1 }))
-    outages.record({ ...snapshot(partitionLedBy(1, [1]), { atMs: 9 }), topics: [] })
-    expect(outages.last).toMatchObject({ openCount: 0, untilMs: 9 })
+    outages.update(snapshot(partitionLedBy(-1, []), { atMs: 1 }))
+    outages.update({ ...snapshot(partitionLedBy(1, [1]), { atMs: 9 }), topics: [] })
+    expect(outages.latestOutage).toMatchObject({ openCount: 0, untilMs: 9 })
   })
 })

@@ -1,6 +1,6 @@
 /** Compares two snapshots of a cluster's metadata. */
 import type { KafkaClient } from '#broker'
-import type { ClusterChange, MapBroker, MapPartition, MapTopic } from '#contract/cluster-map'
+import type { ClusterEventDetail, MapBroker, MapPartition, MapTopic } from '#contract/cluster-map'
 
 type ClusterPlacement = Awaited<ReturnType<KafkaClient['admin']['describePlacement']>>
 
@@ -11,8 +11,11 @@ export interface ClusterSnapshot {
   readonly topics: readonly MapTopic[]
 }
 
-/** If a broker has replicas but is missing in the metadata, it is down. */
-export function snapshotOf(placement: ClusterPlacement, atMs: number): ClusterSnapshot {
+/**
+ * Converts cluster metadata to a snapshot. A broker that has replicas but is missing from the metadata is marked as
+ * down.
+ */
+export function toClusterSnapshot(placement: ClusterPlacement, atMs: number): ClusterSnapshot {
   const reportedBrokers = new Map(placement.brokers.map((broker) => [broker.brokerId, broker]))
   const topics = [...placement.topics.values()]
     .filter(({ error }) => error === null)
@@ -28,10 +31,10 @@ export function snapshotOf(placement: ClusterPlacement, atMs: number): ClusterSn
         inSync: [...inSyncReplicas],
       })),
     }))
-  const ids = new Set(reportedBrokers.keys())
+  const brokerIds = new Set(reportedBrokers.keys())
   for (const { partitions } of topics)
-    for (const { replicas } of partitions) for (const id of replicas) ids.add(id)
-  const brokers = [...ids]
+    for (const { replicas } of partitions) for (const id of replicas) brokerIds.add(id)
+  const brokers = [...brokerIds]
     .sort((a, b) => a - b)
     .map((id) => {
       const broker = reportedBrokers.get(id)
@@ -44,11 +47,11 @@ export function snapshotOf(placement: ClusterPlacement, atMs: number): ClusterSn
 export function compareSnapshots(
   previousSnapshot: ClusterSnapshot,
   currentSnapshot: ClusterSnapshot,
-): ClusterChange[] {
+): ClusterEventDetail[] {
   const changes = compareBrokers(previousSnapshot.brokers, currentSnapshot.brokers)
-  const topicsBefore = new Map(previousSnapshot.topics.map((topic) => [topic.name, topic]))
+  const previousTopics = new Map(previousSnapshot.topics.map((topic) => [topic.name, topic]))
   for (const topic of currentSnapshot.topics) {
-    const previousTopic = topicsBefore.get(topic.name)
+    const previousTopic = previousTopics.get(topic.name)
     if (previousTopic === undefined) continue
     for (const partition of topic.partitions) {
       const previousPartition = previousTopic.partitions[partition.partition]
@@ -62,16 +65,16 @@ export function compareSnapshots(
 function compareBrokers(
   previousBrokers: readonly MapBroker[],
   currentBrokers: readonly MapBroker[],
-): ClusterChange[] {
+): ClusterEventDetail[] {
   const previousLiveIds = new Set(previousBrokers.filter(({ isDown }) => !isDown).map(({ id }) => id))
   const currentLiveIds = new Set(currentBrokers.filter(({ isDown }) => !isDown).map(({ id }) => id))
   return [
     ...[...previousLiveIds]
       .filter((id) => !currentLiveIds.has(id))
-      .map((brokerId): ClusterChange => ({ kind: 'broker', brokerId, change: 'fenced' })),
+      .map((brokerId): ClusterEventDetail => ({ kind: 'broker', brokerId, change: 'fenced' })),
     ...[...currentLiveIds]
       .filter((id) => !previousLiveIds.has(id))
-      .map((brokerId): ClusterChange => ({ kind: 'broker', brokerId, change: 'unfenced' })),
+      .map((brokerId): ClusterEventDetail => ({ kind: 'broker', brokerId, change: 'unfenced' })),
   ]
 }
 
@@ -79,9 +82,9 @@ function comparePartition(
   topic: string,
   previousPartition: MapPartition,
   currentPartition: MapPartition,
-): ClusterChange[] {
-  const changes: ClusterChange[] = []
-  const name = { topic, partition: currentPartition.partition }
+): ClusterEventDetail[] {
+  const changes: ClusterEventDetail[] = []
+  const topicPartition = { topic, partition: currentPartition.partition }
   if (
     previousPartition.leaderId !== currentPartition.leaderId ||
     (previousPartition.leaderEpoch !== currentPartition.leaderEpoch &&
@@ -90,7 +93,7 @@ function comparePartition(
     const { leaderId: newLeaderId, leaderEpoch } = currentPartition
     changes.push({
       kind: 'leader',
-      ...name,
+      ...topicPartition,
       from: previousPartition.leaderId,
       to: newLeaderId,
       leaderEpoch,
@@ -100,21 +103,24 @@ function comparePartition(
   if (!haveSameIds(previousPartition.inSync, currentPartition.inSync))
     changes.push({
       kind: 'inSync',
-      ...name,
+      ...topicPartition,
       from: [...previousPartition.inSync],
       to: [...currentPartition.inSync],
     })
   if (!haveSameIds(previousPartition.replicas, currentPartition.replicas))
     changes.push({
       kind: 'replicas',
-      ...name,
+      ...topicPartition,
       from: [...previousPartition.replicas],
       to: [...currentPartition.replicas],
     })
   return changes
 }
 
-/** Some Kafka versions increase the leader epoch when the ISR shrinks, without an election. */
+/**
+ * Decides whether a new leader epoch with the same leader means an election. It does only if the ISR is
+ * unchanged, because some Kafka versions also increase the epoch when the ISR shrinks.
+ */
 function isElection(previousPartition: MapPartition, currentPartition: MapPartition): boolean {
   return haveSameIds(previousPartition.inSync, currentPartition.inSync)
 }

@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { silentLogger } from '#broker/base/logger'
-import { type ClusterEvent, MAX_KEPT_EVENTS } from '#contract/cluster-map'
+import { type ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { Database } from '../../store/database.ts'
 import { EVENTS_SCHEMA, EventStore } from './event-store.ts'
 
@@ -31,11 +31,11 @@ afterEach(async () => {
 })
 
 describe('EventStore', () => {
-  it('returns the events of an earlier run, renumbered so that the last one has sequence 0', async () => {
-    const first = openStore()
-    first.add(killedEvent(1))
-    first.add(killedEvent(2))
-    await first.close()
+  it('returns the events of an earlier app run, renumbered so that the last one has sequence 0', async () => {
+    const firstStore = openStore()
+    firstStore.add(killedEvent(1))
+    firstStore.add(killedEvent(2))
+    await firstStore.close()
     await database.close()
     expect(await openStore().load()).toEqual([
       { ...killedEvent(1), sequence: -1 },
@@ -45,12 +45,12 @@ describe('EventStore', () => {
 
   it('keeps only the newest events', async () => {
     const store = openStore()
-    for (let sequence = 1; sequence <= MAX_KEPT_EVENTS; sequence++) store.add(killedEvent(sequence))
+    for (let sequence = 1; sequence <= MAX_RETAINED_EVENTS; sequence++) store.add(killedEvent(sequence))
     await store.close()
-    for (let sequence = 1; sequence <= 5; sequence++) store.add(killedEvent(MAX_KEPT_EVENTS + sequence))
+    for (let sequence = 1; sequence <= 5; sequence++) store.add(killedEvent(MAX_RETAINED_EVENTS + sequence))
     await store.close()
     const [count] = await database.run('SELECT count(*)::DOUBLE AS count FROM local_events')
-    expect(count).toEqual({ count: MAX_KEPT_EVENTS })
+    expect(count).toEqual({ count: MAX_RETAINED_EVENTS })
     const events = await store.load()
     expect(events[0]?.timeMs).toBe(killedEvent(6).timeMs)
   })

@@ -3,19 +3,19 @@
  * logged.
  */
 import { describeError, type Logger } from '#broker/base/logger'
-import { ClusterEvent, MAX_KEPT_EVENTS } from '#contract/cluster-map'
+import { ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import type { Database } from '../../store/database.ts'
 
 /** SQL that creates the events table. Later events have higher row ids. */
 export const EVENTS_SCHEMA = 'CREATE TABLE IF NOT EXISTS local_events (event VARCHAR);'
 
 /** Maximum number of events in the write queue. The oldest events are dropped first. */
-const MAX_PENDING = MAX_KEPT_EVENTS
+const MAX_PENDING_EVENTS = MAX_RETAINED_EVENTS
 
 export class EventStore {
   readonly #database: Database
   readonly #logger: Logger
-  #pending: ClusterEvent[] = []
+  #pendingEvents: ClusterEvent[] = []
   #pendingWrite: Promise<void> | null = null
 
   constructor(options: { readonly database: Database; readonly logger: Logger }) {
@@ -24,21 +24,22 @@ export class EventStore {
   }
 
   add(event: ClusterEvent): void {
-    this.#pending.push(event)
-    if (this.#pending.length > MAX_PENDING) this.#pending = this.#pending.slice(-MAX_PENDING)
+    this.#pendingEvents.push(event)
+    if (this.#pendingEvents.length > MAX_PENDING_EVENTS)
+      this.#pendingEvents = this.#pendingEvents.slice(-MAX_PENDING_EVENTS)
     this.#pendingWrite ??= this.#writeAll().finally(() => {
       this.#pendingWrite = null
     })
   }
 
   /**
-   * Returns the last events, oldest first. They are renumbered to end at 0, so that they sort before the events of this
-   * run. Returns nothing if the database fails.
+   * Returns the latest stored events, oldest first. Their sequence numbers are shifted so that the last one is 0, which
+   * sorts them before the events of the current app run. Returns an empty list if the database query fails.
    */
   async load(): Promise<readonly ClusterEvent[]> {
     try {
       const rows = await this.#database.run('SELECT event FROM local_events ORDER BY rowid DESC LIMIT $1', [
-        MAX_KEPT_EVENTS,
+        MAX_RETAINED_EVENTS,
       ])
       return rows
         .flatMap((row, index) => {
@@ -60,9 +61,9 @@ export class EventStore {
   async #writeAll(): Promise<void> {
     // Yields once, so that all events of one poll are written in one batch.
     await Promise.resolve()
-    while (this.#pending.length > 0) {
-      const events = this.#pending
-      this.#pending = []
+    while (this.#pendingEvents.length > 0) {
+      const events = this.#pendingEvents
+      this.#pendingEvents = []
       try {
         await this.#database.append(
           'local_events',
@@ -70,7 +71,7 @@ export class EventStore {
         )
         await this.#database.run(
           'DELETE FROM local_events WHERE rowid <= (SELECT max(rowid) FROM local_events) - $1::BIGINT',
-          [MAX_KEPT_EVENTS],
+          [MAX_RETAINED_EVENTS],
         )
       } catch (error) {
         this.#logger.warn('events of the local cluster were lost', { error: describeError(error) })

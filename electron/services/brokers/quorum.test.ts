@@ -36,7 +36,7 @@ describe('the metadata quorum', () => {
   })
 })
 
-describe('a failed request for the quorum', () => {
+describe('the error of a failed DescribeQuorum request', () => {
   it('becomes a non-retriable "no leader" error if no controller responds', () => {
     const error = toQuorumError(new KafkaError('REQUEST_TIMED_OUT'))
     expect(error).toBeInstanceOf(AppError)
@@ -44,7 +44,7 @@ describe('a failed request for the quorum', () => {
     expect(String(error)).toContain('the quorum has no leader')
   })
 
-  it('reports that the cluster has no metadata quorum, and returns other errors unchanged', () => {
+  it('becomes `unsupported` for UNSUPPORTED_VERSION, and stays unchanged for other errors', () => {
     expect(toQuorumError(new KafkaError('UNSUPPORTED_VERSION'))).toMatchObject({ code: 'unsupported' })
     const otherError = new KafkaError('CLUSTER_AUTHORIZATION_FAILED')
     expect(toQuorumError(otherError)).toBe(otherError)

@@ -3,36 +3,39 @@ import { KafkaError, type QuorumDescription } from '#broker'
 import { AppError } from '#contract/errors'
 import type { Quorum, QuorumReplica } from '#contract/quorum'
 
-const ORDER: Readonly<Record<QuorumReplica['role'], number>> = { leader: 0, voter: 1, observer: 2 }
+const ROLE_ORDER: Readonly<Record<QuorumReplica['role'], number>> = { leader: 0, voter: 1, observer: 2 }
 
 export function toQuorum(description: QuorumDescription): Quorum {
   const { leaderId, leaderEpoch, highWatermark, voters, observers, features } = description
-  const leaderEnd = voters.find(({ nodeId }) => nodeId === leaderId)?.logEndOffset ?? -1
-  const replicaOf = (replica: (typeof voters)[number], role: QuorumReplica['role']): QuorumReplica => {
-    const isKnown = replica.logEndOffset >= 0 && leaderEnd >= 0
+  const leaderEndOffset = voters.find(({ nodeId }) => nodeId === leaderId)?.logEndOffset ?? -1
+  const toQuorumReplica = (replica: (typeof voters)[number], role: QuorumReplica['role']): QuorumReplica => {
+    const isLagKnown = replica.logEndOffset >= 0 && leaderEndOffset >= 0
     return {
       nodeId: replica.nodeId,
       role,
       logEndOffset: replica.logEndOffset,
-      lagRecords: isKnown ? Math.max(0, leaderEnd - replica.logEndOffset) : null,
+      lagRecords: isLagKnown ? Math.max(0, leaderEndOffset - replica.logEndOffset) : null,
       lastFetchMs: replica.lastFetchMs < 0 ? null : replica.lastFetchMs,
       lastCaughtUpMs: replica.lastCaughtUpMs < 0 ? null : replica.lastCaughtUpMs,
     }
   }
   const replicas = [
-    ...voters.map((voter) => replicaOf(voter, voter.nodeId === leaderId ? 'leader' : 'voter')),
-    ...observers.map((observer) => replicaOf(observer, 'observer')),
+    ...voters.map((voter) => toQuorumReplica(voter, voter.nodeId === leaderId ? 'leader' : 'voter')),
+    ...observers.map((observer) => toQuorumReplica(observer, 'observer')),
   ]
   return {
     leaderId,
     leaderEpoch,
     highWatermark,
-    replicas: replicas.sort((a, b) => ORDER[a.role] - ORDER[b.role] || a.nodeId - b.nodeId),
+    replicas: replicas.sort((a, b) => ROLE_ORDER[a.role] - ROLE_ORDER[b.role] || a.nodeId - b.nodeId),
     features: features.map((feature) => ({ ...feature })),
   }
 }
 
-/** Explains why the quorum could not be read. Other errors are returned unchanged. */
+/**
+ * Converts UNSUPPORTED_VERSION and "no controller" errors to an `AppError` that explains why the quorum could not be
+ * read. Other errors are returned unchanged.
+ */
 export function toQuorumError(error: unknown): unknown {
   if (!(error instanceof KafkaError)) return error
   if (error.errorName === 'UNSUPPORTED_VERSION') {
@@ -42,7 +45,7 @@ export function toQuorumError(error: unknown): unknown {
       { cause: error },
     )
   }
-  if (!NO_RESPONSE.has(error.errorName)) return error
+  if (!NO_CONTROLLER_ERRORS.has(error.errorName)) return error
   // Not marked as retriable: the UI should show the message at once, and it polls the quorum anyway.
   return new AppError(
     'timeout',
@@ -55,7 +58,7 @@ export function toQuorumError(error: unknown): unknown {
  * A broker returns these errors if it cannot reach a controller. The client returns them if the broker does not
  * respond.
  */
-const NO_RESPONSE: ReadonlySet<string> = new Set([
+const NO_CONTROLLER_ERRORS: ReadonlySet<string> = new Set([
   'REQUEST_TIMED_OUT',
   'NOT_CONTROLLER',
   'NOT_LEADER_OR_FOLLOWER',

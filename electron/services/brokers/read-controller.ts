@@ -2,22 +2,23 @@
 import { type KafkaClient, KafkaError } from '#broker'
 
 /**
- * Timeout of the request. If the quorum has no leader, there is no response, and the summary waits
- * for this timeout.
+ * The timeout is short, because the request gets no response if the quorum has no leader, and the cluster summary must
+ * then wait for the whole timeout.
  */
 const CONTROLLER_TIMEOUT_MS = 1_000
 
 /**
- * Returns the node id of the controller. Returns null if there is no controller or the cluster does not report it.
+ * Returns the node id of the controller. Returns null if there is no active controller, or if the cluster does not
+ * report its id.
  */
-export async function readController(
+export async function readControllerId(
   admin: Pick<KafkaClient['admin'], 'findController'>,
   signal: AbortSignal,
 ): Promise<number | null> {
   try {
     return await admin.findController({ timeoutMs: CONTROLLER_TIMEOUT_MS, signal })
   } catch (error) {
-    // An abort need not be rethrown here: the summary's other requests reject with it.
+    // There is no need to rethrow an abort error, because the other requests for the cluster summary also fail with it.
     if (signal.aborted || error instanceof KafkaError) return null
     throw error
   }

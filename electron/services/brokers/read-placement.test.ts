@@ -6,17 +6,20 @@ import { readPlacement } from './read-placement.ts'
 const { signal } = new AbortController()
 const PLACEMENT = { clusterId: 'c', controllerId: 1, brokers: [], topics: new Map() }
 
-const node = (id: number, part: Partial<WatchedNode> = {}): WatchedNode => ({
+const node = (id: number, overrides: Partial<WatchedNode> = {}): WatchedNode => ({
   id,
   role: 'broker',
   state: 'running',
   isKilled: false,
   isCutOff: false,
-  ...part,
+  ...overrides,
 })
 
-/** Only `respondingBrokers` respond. Requests to other brokers fail with `error`. */
-function adminWhere(respondingBrokers: readonly (number | 'any')[], error: KafkaError) {
+/**
+ * Returns a fake admin client. Requests to `respondingBrokers` succeed, and requests to other brokers fail with
+ * `error`.
+ */
+function createFakeAdmin(respondingBrokers: readonly (number | 'any')[], error: KafkaError) {
   const requestedBrokers: (number | 'any')[] = []
   return {
     requestedBrokers,
@@ -31,8 +34,8 @@ function adminWhere(respondingBrokers: readonly (number | 'any')[], error: Kafka
 const timeoutError = new KafkaError('REQUEST_TIMED_OUT')
 
 describe('readPlacement', () => {
-  it('sends no request to a broker that is frozen, down or cut off', async () => {
-    const admin = adminWhere([4], timeoutError)
+  it('sends no request to a broker that is frozen, stopped or isolated by a network partition', async () => {
+    const admin = createFakeAdmin([4], timeoutError)
     const nodes = [
       node(101, { role: 'controller' }),
       node(1, { state: 'frozen' }),
@@ -45,21 +48,21 @@ describe('readPlacement', () => {
   })
 
   it('tries the next broker after a timeout', async () => {
-    const admin = adminWhere([2], timeoutError)
+    const admin = createFakeAdmin([2], timeoutError)
     await readPlacement(admin, { nodes: [node(1), node(2)], signal })
     expect(admin.requestedBrokers).toEqual([1, 2])
   })
 
   it('uses any broker of a remote cluster, and fails after the last attempt', async () => {
-    const admin = adminWhere([], timeoutError)
+    const admin = createFakeAdmin([], timeoutError)
     await expect(readPlacement(admin, { nodes: [], signal })).rejects.toBe(timeoutError)
     expect(admin.requestedBrokers).toEqual(['any', 'any', 'any'])
   })
 
-  it('does not retry a permanent error', async () => {
-    const permanentError = new KafkaError('CLUSTER_AUTHORIZATION_FAILED')
-    const admin = adminWhere([], permanentError)
-    await expect(readPlacement(admin, { nodes: [], signal })).rejects.toBe(permanentError)
+  it('does not retry after a non-retriable error', async () => {
+    const nonRetriableError = new KafkaError('CLUSTER_AUTHORIZATION_FAILED')
+    const admin = createFakeAdmin([], nonRetriableError)
+    await expect(readPlacement(admin, { nodes: [], signal })).rejects.toBe(nonRetriableError)
     expect(admin.requestedBrokers).toEqual(['any'])
   })
 })

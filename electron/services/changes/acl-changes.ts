@@ -1,19 +1,22 @@
-/** Creates and deletes single ACLs. */
-import { type Acl, ANY_NAME, aclCommand, aclKey, kafkaName, resourceText } from '#contract/acls'
+/** The change handlers that create or delete one ACL. */
+import { ACL_WILDCARD, type Acl, aclCommand, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
 import { kafkaCommand } from '../cluster-access.ts'
-import type { ChangeContext, ChangeHandler, ChangeText } from './change-handler.ts'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import { readOrExplain } from './read-or-explain.ts'
 
 type AclChange = Extract<ClusterChange, { acl: Acl }>
 
-/** A plan has one change for each ACL: a staged deletion replaces the staged creation of the same ACL. */
+/**
+ * Returns the key under which the change is staged. Creating and deleting the same ACL have the same key, so the change
+ * that is staged later replaces the other.
+ */
 const targetOf = ({ acl }: AclChange) => `acl/${aclKey(acl)}`
 
 export const createAcl: ChangeHandler<Extract<AclChange, { type: 'createAcl' }>> = {
   targetOf,
-  describe: describeAll,
+  describe: describeAclChanges,
   apply: async ({ acl }, { client, signal }) => {
     const [error] = await client.admin.createAcls([toKafkaAcl(acl)], { signal })
     if (error) throw error
@@ -22,19 +25,19 @@ export const createAcl: ChangeHandler<Extract<AclChange, { type: 'createAcl' }>>
 
 export const deleteAcl: ChangeHandler<Extract<AclChange, { type: 'deleteAcl' }>> = {
   targetOf,
-  describe: describeAll,
+  describe: describeAclChanges,
   apply: async ({ acl }, { client, signal }) => {
     const [error] = await client.admin.deleteAcls([toKafkaAcl(acl)], { signal })
     if (error) throw error
   },
 }
 
-async function describeAll(
+async function describeAclChanges(
   changes: readonly AclChange[],
   context: ChangeContext,
-): Promise<readonly ChangeText[]> {
-  const existing = await readAclKeys(context)
-  return changes.map((change) => describeOne(change, existing, context))
+): Promise<readonly ChangeDescription[]> {
+  const aclKeysOrError = await readAclKeys(context)
+  return changes.map((change) => describeAclChange(change, aclKeysOrError, context))
 }
 
 /** Returns the keys of all ACLs, or the reason why they cannot be read. */
@@ -43,31 +46,31 @@ async function readAclKeys({ client, signal }: ChangeContext): Promise<ReadonlyS
   return typeof acls === 'string' ? acls : new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
 }
 
-function describeOne(
+function describeAclChange(
   change: AclChange,
-  existing: ReadonlySet<string> | string,
+  aclKeysOrError: ReadonlySet<string> | string,
   { address }: ChangeContext,
-): ChangeText {
+): ChangeDescription {
   const { type, acl } = change
   const isCreation = type === 'createAcl'
-  const exists = typeof existing !== 'string' && existing.has(aclKey(acl))
-  const permission = kafkaName(acl.permission)
+  const exists = typeof aclKeysOrError !== 'string' && aclKeysOrError.has(aclKey(acl))
+  const permission = toKafkaCliName(acl.permission)
   return {
     action: isCreation ? 'Create ACL' : 'Delete ACL',
     objectName: acl.principal,
-    property: `${kafkaName(acl.operation)} on ${resourceText(acl)}${acl.host === ANY_NAME ? '' : ` from ${acl.host}`}`,
+    property: `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}${acl.host === ACL_WILDCARD ? '' : ` from ${acl.host}`}`,
     before: exists ? permission : null,
-    after: isCreation ? permission : 'none', // with null, the UI would hide the resource name
+    after: isCreation ? permission : 'none', // not null: the UI hides `property` if `after` is null
     consequence: consequenceOf(isCreation, acl),
     isPermanent: false,
     command: kafkaCommand(address, aclCommand(isCreation ? '--add' : '--remove', acl)),
     undo: { type: isCreation ? 'deleteAcl' : 'createAcl', acl },
-    problem: typeof existing === 'string' ? existing : problemOf(isCreation, exists),
+    problem: typeof aclKeysOrError === 'string' ? aclKeysOrError : checkAclExistence(isCreation, exists),
   }
 }
 
-function problemOf(isCreation: boolean, exists: boolean): string | null {
-  if (isCreation === exists) return exists ? 'This ACL exists already.' : 'This ACL does not exist.'
+function checkAclExistence(isCreation: boolean, exists: boolean): string | null {
+  if (isCreation === exists) return exists ? 'This ACL already exists.' : 'This ACL does not exist.'
   return null
 }
 

@@ -10,15 +10,16 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
     const names = [...new Set(changes.map(({ topic }) => topic))]
     const { topics } = await client.metadata({ topics: names, fresh: true, signal })
     return changes.map(({ topic, partitionCount }) => {
-      const current = topics.get(topic)
-      const count = current?.error === null ? current.partitions.length : null
+      const topicMetadata = topics.get(topic)
+      const currentCount = topicMetadata?.error === null ? topicMetadata.partitions.length : null
       return {
         action: 'Add partitions',
         objectName: topic,
         property: 'partitions',
-        before: count === null ? null : String(count),
+        before: currentCount === null ? null : String(currentCount),
         after: String(partitionCount),
-        consequence: 'Keys move to other partitions. The number cannot be reduced.',
+        consequence:
+          'Existing record keys may map to different partitions afterwards. The partition count cannot be reduced.',
         isPermanent: true,
         command: kafkaCommand(address, [
           'kafka-topics.sh',
@@ -29,7 +30,7 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
           String(partitionCount),
         ]),
         undo: null,
-        problem: problemOf(topic, count, partitionCount),
+        problem: validatePartitionCount(topic, currentCount, partitionCount),
       }
     })
   },
@@ -39,7 +40,9 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
   },
 }
 
-function problemOf(topic: string, current: number | null, next: number): string | null {
-  if (current === null) return `Topic ${topic} does not exist.`
-  return next > current ? null : `The partition count is already ${current}. Partitions can only be added.`
+function validatePartitionCount(topic: string, currentCount: number | null, newCount: number): string | null {
+  if (currentCount === null) return `Topic ${topic} does not exist.`
+  return newCount > currentCount
+    ? null
+    : `The partition count is already ${currentCount}. Partitions can only be added.`
 }

@@ -13,7 +13,7 @@ export interface ChangeContext {
   readonly signal: AbortSignal
 }
 
-export interface ChangeText {
+export interface ChangeDescription {
   /** For example `Change config`. */
   readonly action: string
   readonly objectName: string
@@ -32,12 +32,21 @@ export interface ChangeText {
 }
 
 export interface ChangeHandler<Change extends ClusterChange> {
-  /** Returns a key for what the change modifies. Only one change per key can be staged. */
+  /**
+   * Returns a key that identifies what the change modifies, such as one config of one topic. Only one change per key
+   * can be staged.
+   */
   readonly targetOf: (change: Change) => string
-  /** Reads the current values. Returns one result for each change, in order. */
-  readonly describe: (changes: readonly Change[], context: ChangeContext) => Promise<readonly ChangeText[]>
+  /** Reads the current values from the cluster. Returns one description for each change, in order. */
+  readonly describe: (
+    changes: readonly Change[],
+    context: ChangeContext,
+  ) => Promise<readonly ChangeDescription[]>
   /** Applies the change. Rejects with the error of the broker or registry. */
   readonly apply: (change: Change, context: ChangeContext) => Promise<void>
-  /** Looks up the undo after the change was applied. If omitted, the `undo` from `describe` is used. */
+  /**
+   * Returns the change that undoes this change. Called after `apply` has succeeded. If omitted, the `undo` from
+   * `describe` is used.
+   */
   readonly findUndo?: (change: Change, context: ChangeContext) => Promise<ClusterChange | null>
 }

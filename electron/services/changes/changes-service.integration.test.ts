@@ -1,4 +1,4 @@
-/** Tests staged and direct changes with a real cluster. */
+/** Tests previewing, staging and applying changes against a real cluster. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -8,7 +8,7 @@ import { silentLogger } from '#broker/base/logger'
 import type { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
-import { connectionsIn, saveConnection } from '../../testing/connections-fixture.ts'
+import { createConnections, saveConnection } from '../../testing/connections-fixture.ts'
 import type { ActivityRecord } from '../cluster-access.ts'
 import { createChangesService } from './changes-service.ts'
 
@@ -16,9 +16,9 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-changes-'))
 const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
-let connections: ReturnType<typeof connectionsIn>
+let connections: ReturnType<typeof createConnections>
 let unprotectedId: ConnectionId
-const log: ActivityRecord[] = []
+const activityLog: ActivityRecord[] = []
 
 const createService = () =>
   createChangesService(connections, {
@@ -29,10 +29,10 @@ const createService = () =>
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
-  connections = connectionsIn(dataDirectory, (entry) => log.push(entry))
+  connections = createConnections(dataDirectory, (entry) => activityLog.push(entry))
   unprotectedId = await saveConnection(connections, cluster.bootstrap, 'open')
 })
-beforeEach(() => void log.splice(0))
+beforeEach(() => void activityLog.splice(0))
 afterAll(async () => {
   await connections.dispose()
   await cluster.stop()
@@ -46,34 +46,34 @@ async function createTopic(name: string): Promise<string> {
   return name
 }
 
-const retention = (topic: string, value: string | null): ClusterChange => ({
+const setRetention = (topic: string, value: string | null): ClusterChange => ({
   type: 'topicConfig',
   topic,
   config: 'retention.ms',
   value,
 })
 
-async function planOf(connectionId: ConnectionId): Promise<readonly ClusterChange[]> {
+async function readStagedChanges(connectionId: ConnectionId): Promise<readonly ClusterChange[]> {
   for await (const plan of createService().plan({ connectionId }, context())) return plan
   return []
 }
 
 describe('changes', () => {
-  it('explain why the config of a deleted topic cannot be restored', async () => {
-    const changes = [{ change: retention('deleted', null) }]
+  it('fail with an explanation if they set a config of a deleted topic', async () => {
+    const changes = [{ change: setRetention('deleted', null) }]
     const [result] = await createService().apply({ connectionId: unprotectedId, changes }, context())
     expect(result?.error).toBe(
       'Topic deleted does not exist, so its config cannot be changed. It may have been deleted.',
     )
   })
 
-  it('return the current value, the consequence and the command', async () => {
+  it('are previewed with the current value, the consequence and the CLI command', async () => {
     const topic = await createTopic('described')
     const changes: ClusterChange[] = [
-      retention(topic, '60000'),
+      setRetention(topic, '60000'),
       { type: 'addPartitions', topic, partitionCount: 3 },
       { type: 'deleteTopic', topic },
-      retention(topic, 'soon'),
+      setRetention(topic, 'soon'),
       { type: 'addPartitions', topic: 'missing', partitionCount: 3 },
     ]
     const previews = await createService().preview({ connectionId: unprotectedId, changes }, context())
@@ -94,53 +94,72 @@ describe('changes', () => {
     const service = createService()
     const apply = (change: ClusterChange, expectedBefore?: string) =>
       service.apply({ connectionId: unprotectedId, changes: [{ change, expectedBefore }] }, context())
-    const [result] = await apply(retention(topic, '60000'))
-    expect(result).toMatchObject({ state: 'done', error: null, undo: retention(topic, null) })
-    expect(log).toMatchObject([
+    const [result] = await apply(setRetention(topic, '60000'))
+    expect(result).toMatchObject({ state: 'done', error: null, undo: setRetention(topic, null) })
+    expect(activityLog).toMatchObject([
       { action: 'Change config', before: 'retention.ms=604800000', after: 'retention.ms=60000', error: null },
     ])
     await expect
-      .poll(() => apply(retention(topic, '70000'), '604800000'))
+      .poll(() => apply(setRetention(topic, '70000'), '604800000'))
       .toMatchObject([
         { state: 'failed', error: expect.stringContaining('Changed by another user to 60000') },
       ])
-    const [undone] = await apply(retention(topic, null))
-    expect(undone).toMatchObject({ state: 'done', undo: retention(topic, '60000') })
+    const [undoResult] = await apply(setRetention(topic, null))
+    expect(undoResult).toMatchObject({ state: 'done', undo: setRetention(topic, '60000') })
   })
 
   it('delete topics last, and only if all other changes succeeded', async () => {
-    const kept = await createTopic('kept')
+    const topicToDelete = await createTopic('kept')
     const service = createService()
     const changes = (value: string) => [
-      { change: { type: 'deleteTopic', topic: kept } as const },
-      { change: retention('undone', value) },
+      { change: { type: 'deleteTopic', topic: topicToDelete } as const },
+      { change: setRetention('undone', value) },
     ]
-    const failed = await service.apply({ connectionId: unprotectedId, changes: changes('soon') }, context())
-    expect(failed.map(({ state }) => state)).toEqual(['skipped', 'failed'])
-    const worked = await service.apply({ connectionId: unprotectedId, changes: changes('80000') }, context())
-    expect(worked.map(({ state }) => state)).toEqual(['done', 'done'])
-    expect(log.map(({ action }) => action)).toEqual(['Change config', 'Change config', 'Delete topic'])
+    const failedResults = await service.apply(
+      { connectionId: unprotectedId, changes: changes('soon') },
+      context(),
+    )
+    expect(failedResults.map(({ state }) => state)).toEqual(['skipped', 'failed'])
+    const successfulResults = await service.apply(
+      { connectionId: unprotectedId, changes: changes('80000') },
+      context(),
+    )
+    expect(successfulResults.map(({ state }) => state)).toEqual(['done', 'done'])
+    expect(activityLog.map(({ action }) => action)).toEqual([
+      'Change config',
+      'Change config',
+      'Delete topic',
+    ])
   })
 })
 
 describe('the list of staged changes', () => {
   it('survives a restart, keeps one change per target, and drops changes once they are applied', async () => {
     const topic = await createTopic('staged')
-    const first = retention(topic, '60000')
-    const partitions: ClusterChange = { type: 'addPartitions', topic, partitionCount: 2 }
-    await createService().stage({ connectionId: unprotectedId, changes: [first, partitions] }, context())
+    const retentionChange = setRetention(topic, '60000')
+    const addPartitions: ClusterChange = { type: 'addPartitions', topic, partitionCount: 2 }
     await createService().stage(
-      { connectionId: unprotectedId, changes: [retention(topic, '70000')] },
+      { connectionId: unprotectedId, changes: [retentionChange, addPartitions] },
       context(),
     )
-    await expect(planOf(unprotectedId)).resolves.toEqual([retention(topic, '70000'), partitions])
-    await createService().apply({ connectionId: unprotectedId, changes: [{ change: partitions }] }, context())
-    await expect(planOf(unprotectedId)).resolves.toEqual([retention(topic, '70000')])
+    await createService().stage(
+      { connectionId: unprotectedId, changes: [setRetention(topic, '70000')] },
+      context(),
+    )
+    await expect(readStagedChanges(unprotectedId)).resolves.toEqual([
+      setRetention(topic, '70000'),
+      addPartitions,
+    ])
+    await createService().apply(
+      { connectionId: unprotectedId, changes: [{ change: addPartitions }] },
+      context(),
+    )
+    await expect(readStagedChanges(unprotectedId)).resolves.toEqual([setRetention(topic, '70000')])
     await createService().unstage(
       { connectionId: unprotectedId, targets: [`topicConfig/${topic}/retention.ms`] },
       context(),
     )
-    await expect(planOf(unprotectedId)).resolves.toEqual([])
+    await expect(readStagedChanges(unprotectedId)).resolves.toEqual([])
   })
 })
 
@@ -149,27 +168,30 @@ describe('write protection', () => {
     ['readOnly', 'guarded', 'read-only'],
     ['ask', undefined, 'confirmation-required'],
     ['typed', 'another name', 'confirmation-required'],
-  ] as const)('rejects a direct call without confirmation in mode %s', async (mode, confirmation, code) => {
-    const connectionId = await saveConnection(connections, cluster.bootstrap, mode)
-    const changes = [{ change: { type: 'deleteTopic', topic: 'guarded' } as const }]
-    await expect(
-      createService().apply({ connectionId, changes, confirmation }, context()),
-    ).rejects.toMatchObject({ code })
-    expect(log).toEqual([])
-  })
+  ] as const)(
+    'rejects `apply` if the connection is read-only or the confirmation is missing or wrong: %s',
+    async (mode, confirmation, code) => {
+      const connectionId = await saveConnection(connections, cluster.bootstrap, mode)
+      const changes = [{ change: { type: 'deleteTopic', topic: 'guarded' } as const }]
+      await expect(
+        createService().apply({ connectionId, changes, confirmation }, context()),
+      ).rejects.toMatchObject({ code })
+      expect(activityLog).toEqual([])
+    },
+  )
 
-  it('requires the name of the deleted topic, or the name of the connection for several objects', async () => {
-    const saved = await connections.service.list({}, context())
-    const connectionId = ConnectionId.parse(saved.find(({ guard }) => guard === 'typed')?.id)
+  it('requires the topic name to confirm a deletion, and the connection name to confirm changes to several objects', async () => {
+    const profiles = await connections.service.list({}, context())
+    const connectionId = ConnectionId.parse(profiles.find(({ guard }) => guard === 'typed')?.id)
     const topic = await createTopic('typed')
     const apply = (changes: readonly ClusterChange[], confirmation: string) =>
       createService().apply(
         { connectionId, changes: changes.map((change) => ({ change })), confirmation },
         context(),
       )
-    const several = [retention(topic, '60000'), retention('staged', '60000')]
-    await expect(apply(several, topic)).rejects.toMatchObject({ code: 'confirmation-required' })
-    await expect(apply(several, 'cluster typed')).resolves.toMatchObject([
+    const changesToTwoTopics = [setRetention(topic, '60000'), setRetention('staged', '60000')]
+    await expect(apply(changesToTwoTopics, topic)).rejects.toMatchObject({ code: 'confirmation-required' })
+    await expect(apply(changesToTwoTopics, 'cluster typed')).resolves.toMatchObject([
       { state: 'done' },
       { state: 'done' },
     ])

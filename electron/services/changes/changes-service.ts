@@ -1,6 +1,6 @@
 /**
- * The `changes` service: stores staged changes, and applies staged and direct changes. The read-only and confirmation
- * checks run once per call. The activity log contains every applied or failed change.
+ * The `changes` service: stores staged changes, and applies changes, whether or not they were staged first. The
+ * read-only and confirmation checks run once per call. The activity log contains every applied or failed change.
  */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
@@ -9,7 +9,7 @@ import {
   type ChangeResult,
   type ClusterChange,
   confirmationNameOf,
-  isDeletion,
+  isPermanentDeletion,
   MAX_CHANGES,
 } from '#contract/changes'
 import { AppError } from '#contract/errors'
@@ -19,7 +19,7 @@ import { asAppErrors, type ClusterAccess, toAppError } from '../cluster-access.t
 import { watchValue } from '../watch.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
 import { addPartitions } from './add-partitions.ts'
-import type { ChangeContext, ChangeHandler, ChangeText } from './change-handler.ts'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 import { deleteSchema } from './delete-schema.ts'
 import { deleteTopic } from './delete-topic.ts'
 import { quota } from './quota.ts'
@@ -51,7 +51,10 @@ const HANDLERS: Handlers = {
   deleteUser,
 }
 
-/** The cast is safe, because `HANDLERS` has the handler of each type. TypeScript cannot infer this. */
+/**
+ * Returns the handler for a change. The cast is safe, because `HANDLERS` maps each change type to the handler for that
+ * type. TypeScript cannot infer this.
+ */
 function handlerOf(change: ClusterChange): ChangeHandler<ClusterChange> {
   return HANDLERS[change.type] as unknown as ChangeHandler<ClusterChange>
 }
@@ -72,7 +75,7 @@ export function createChangesService(
   { plans, nameOf, clock }: ChangesOptions,
 ): Changes {
   const passwords = new StagedPasswords()
-  const contextOf = (
+  const createContext = (
     connectionId: ConnectionId,
     changes: readonly ClusterChange[],
     signal: AbortSignal,
@@ -85,9 +88,9 @@ export function createChangesService(
   })
   const unstage = (connectionId: ConnectionId, targets: ReadonlySet<string>) => {
     passwords.remove(connectionId, targets)
-    const plan = plans.get(connectionId)
-    const remainingChanges = plan.filter((change) => !targets.has(targetOf(change)))
-    if (remainingChanges.length < plan.length) plans.put(connectionId, remainingChanges)
+    const stagedChanges = plans.get(connectionId)
+    const remainingChanges = stagedChanges.filter((change) => !targets.has(targetOf(change)))
+    if (remainingChanges.length < stagedChanges.length) plans.put(connectionId, remainingChanges)
   }
   return {
     plan: ({ connectionId }, { signal }) =>
@@ -101,7 +104,7 @@ export function createChangesService(
       for (const change of changes) byTarget.set(targetOf(change), change)
       if (byTarget.size > MAX_CHANGES)
         throw new AppError('invalid-input', `At most ${MAX_CHANGES} changes can be staged. Apply some first.`)
-      const plan = [...byTarget.values()].map((change) => passwords.keep(connectionId, change))
+      const plan = [...byTarget.values()].map((change) => passwords.extractPassword(connectionId, change))
       plans.put(connectionId, plan)
       return {}
     },
@@ -111,15 +114,15 @@ export function createChangesService(
     },
     preview: ({ connectionId, changes }, { signal }) =>
       asAppErrors('Reading the current values', async () => {
-        const texts = await describeAll(contextOf(connectionId, changes, signal))
-        return changes.map((change, index) => previewOf(change, texts[index]))
+        const descriptions = await describeAll(createContext(connectionId, changes, signal))
+        return changes.map((change, index) => toPreview(change, descriptions[index]))
       }),
     apply: (input, { signal }) =>
       asAppErrors('Applying the changes', async () => {
         const { connectionId } = input
         const changes = input.changes.map(({ change }) => change)
-        guardAll(access, input, nameOf(connectionId))
-        const results = await applyAll(access, input, contextOf(connectionId, changes, signal))
+        checkWriteProtection(access, input, nameOf(connectionId))
+        const results = await applyAll(access, input, createContext(connectionId, changes, signal))
         unstage(
           connectionId,
           new Set(results.filter(({ state }) => state === 'done').map(({ target }) => target)),
@@ -129,8 +132,8 @@ export function createChangesService(
   }
 }
 
-/** @throws AppError read-only, confirmation-required. */
-function guardAll(access: ClusterAccess, input: ApplyInput, connectionName: string): void {
+/** @throws AppError with code `read-only` or `confirmation-required`. */
+function checkWriteProtection(access: ClusterAccess, input: ApplyInput, connectionName: string): void {
   const { connectionId, confirmation } = input
   const changes = input.changes.map(({ change }) => change)
   const objectName = confirmationNameOf(changes, connectionName)
@@ -138,69 +141,73 @@ function guardAll(access: ClusterAccess, input: ApplyInput, connectionName: stri
   access.guard({ connectionId, action, objectName, confirmation })
 }
 
-/** Reads the current values for all changes, in their order. */
-async function describeAll(context: ChangeContext): Promise<readonly (ChangeText | undefined)[]> {
+/** Reads the current values and returns one description for each change, in the same order. */
+async function describeAll(context: ChangeContext): Promise<readonly (ChangeDescription | undefined)[]> {
   const { changes } = context
-  const texts = new Map<ClusterChange, ChangeText>()
+  const descriptions = new Map<ClusterChange, ChangeDescription>()
   await Promise.all(
     Object.keys(HANDLERS).map(async (type) => {
       const changesOfType = changes.filter((change) => change.type === type)
       const [first] = changesOfType
       if (first === undefined) return
-      const descriptions = await handlerOf(first).describe(changesOfType, context)
-      for (const [index, text] of descriptions.entries()) {
+      const descriptionsOfType = await handlerOf(first).describe(changesOfType, context)
+      for (const [index, description] of descriptionsOfType.entries()) {
         const change = changesOfType[index]
-        if (change !== undefined) texts.set(change, text)
+        if (change !== undefined) descriptions.set(change, description)
       }
     }),
   )
-  return changes.map((change) => texts.get(change))
+  return changes.map((change) => descriptions.get(change))
 }
 
-function previewOf(change: ClusterChange, text: ChangeText | undefined): ChangePreview {
-  if (text === undefined) throw new AppError('internal', 'A change has no description.')
-  const { undo: _, ...shown } = text
-  return { target: targetOf(change), ...shown }
+function toPreview(change: ClusterChange, description: ChangeDescription | undefined): ChangePreview {
+  if (description === undefined) throw new AppError('internal', 'A change has no description.')
+  const { undo: _, ...previewFields } = description
+  return { target: targetOf(change), ...previewFields }
 }
 
-/** Applies deletions last, and only if all other changes succeeded. */
+/** Applies permanent deletions last, and only if all other changes succeeded. */
 async function applyAll(
   access: ClusterAccess,
   { connectionId, changes }: ApplyInput,
   context: ChangeContext,
 ): Promise<ChangeResult[]> {
-  const texts = await describeAll(context)
+  const descriptions = await describeAll(context)
   const results = new Map<number, ChangeResult>()
   const isDeletionAt = (index: number) => {
-    const item = changes[index]
-    return item !== undefined && isDeletion(item.change)
+    const requestedChange = changes[index]
+    return requestedChange !== undefined && isPermanentDeletion(requestedChange.change)
   }
-  const order = [...changes.keys()].sort((a, b) => Number(isDeletionAt(a)) - Number(isDeletionAt(b)))
-  const hasOthers = order.some((index) => !isDeletionAt(index))
-  let haveOthersSucceeded = true
-  for (const index of order) {
-    const item = changes[index]
-    const text = texts[index]
-    if (item === undefined || text === undefined) continue
-    const target = targetOf(item.change)
-    if (isDeletionAt(index) && hasOthers && !haveOthersSucceeded) {
+  const applyOrder = [...changes.keys()].sort((a, b) => Number(isDeletionAt(a)) - Number(isDeletionAt(b)))
+  const hasNonDeletions = applyOrder.some((index) => !isDeletionAt(index))
+  let haveNonDeletionsSucceeded = true
+  for (const index of applyOrder) {
+    const requestedChange = changes[index]
+    const description = descriptions[index]
+    if (requestedChange === undefined || description === undefined) continue
+    const target = targetOf(requestedChange.change)
+    if (isDeletionAt(index) && hasNonDeletions && !haveNonDeletionsSucceeded) {
       const error = 'Not deleted, because another change failed.'
       results.set(index, { target, state: 'skipped', error, undo: null })
       continue
     }
-    const error = await applyOne({ ...item, change: context.changes[index] ?? item.change }, text, context)
-    if (!isDeletionAt(index) && error !== null) haveOthersSucceeded = false
-    const undo = error === null ? await undoOf(item.change, text, context) : null
-    access.record({
+    const error = await applyOne(
+      { ...requestedChange, change: context.changes[index] ?? requestedChange.change },
+      description,
+      context,
+    )
+    if (!isDeletionAt(index) && error !== null) haveNonDeletionsSucceeded = false
+    const undo = error === null ? await findUndoChange(requestedChange.change, description, context) : null
+    access.recordActivity({
       connectionId,
-      action: text.action,
-      objectName: text.objectName,
-      before: text.before === null ? null : `${text.property}=${text.before}`,
-      after: text.after === null ? null : `${text.property}=${text.after}`,
+      action: description.action,
+      objectName: description.objectName,
+      before: description.before === null ? null : `${description.property}=${description.before}`,
+      after: description.after === null ? null : `${description.property}=${description.after}`,
       error,
-      command: text.command,
+      command: description.command,
       undo,
-      ...(error === null ? { change: withoutPassword(item.change) } : {}),
+      ...(error === null ? { change: withoutPassword(requestedChange.change) } : {}),
     })
     results.set(index, {
       target,
@@ -212,10 +219,10 @@ async function applyAll(
   return [...results].sort(([a], [b]) => a - b).map(([, result]) => result)
 }
 
-/** Returns the error, or null. */
+/** Applies one change. Returns the error message, or null on success. */
 async function applyOne(
   { change, expectedBefore }: ApplyInput['changes'][number],
-  { before, problem }: ChangeText,
+  { before, problem }: ChangeDescription,
   context: ChangeContext,
 ): Promise<string | null> {
   if (problem !== null) return problem
@@ -233,12 +240,13 @@ async function applyOne(
 }
 
 /** Returns the change that undoes an applied change, or null. */
-async function undoOf(
+async function findUndoChange(
   change: ClusterChange,
-  { undo }: ChangeText,
+  { undo }: ChangeDescription,
   context: ChangeContext,
 ): Promise<ClusterChange | null> {
   const { findUndo } = handlerOf(change)
-  // The change has succeeded. If this lookup fails, it just cannot be undone.
+  // The change has already succeeded, so ignore a failure of `findUndo`. The only effect is that the change cannot be
+  // undone.
   return findUndo === undefined ? undo : findUndo(change, context).catch(() => null)
 }

@@ -11,9 +11,9 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
     const names = [...new Set(changes.map(({ topic }) => topic))]
     const { topics } = await client.metadata({ topics: names, fresh: true, signal })
     const existingTopics = [...topics.values()].filter(({ error }) => error === null)
-    const counts = await countRecords(client, existingTopics, signal)
+    const recordCounts = await countRecords(client, existingTopics, signal)
     return changes.map(({ topic }) => {
-      const count = counts.get(topic)
+      const count = recordCounts.get(topic)
       return {
         action: 'Delete topic',
         objectName: topic,
@@ -43,23 +43,23 @@ async function countRecords(
   topics: readonly TopicMetadata[],
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, number>> {
-  const queriesAt = (timestampMs: number) =>
+  const offsetQueries = (timestampMs: number) =>
     topics.flatMap(({ name, partitions }) =>
       partitions.map(({ partition }) => ({ topic: name, partition, timestampMs })),
     )
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
-  const [starts, ends] = await Promise.all([
-    client.admin.listOffsets(queriesAt(EARLIEST), options),
-    client.admin.listOffsets(queriesAt(LATEST), options),
+  const [startOffsets, endOffsets] = await Promise.all([
+    client.admin.listOffsets(offsetQueries(EARLIEST), options),
+    client.admin.listOffsets(offsetQueries(LATEST), options),
   ])
-  const counts = new Map<string, number>()
-  for (const [index, end] of ends.entries()) {
-    const start = starts[index]
+  const recordCounts = new Map<string, number>()
+  for (const [index, end] of endOffsets.entries()) {
+    const start = startOffsets[index]
     const count =
       start === undefined || start.error !== null || end.error !== null
         ? Number.NaN
         : end.offset - start.offset
-    counts.set(end.topic, (counts.get(end.topic) ?? 0) + count)
+    recordCounts.set(end.topic, (recordCounts.get(end.topic) ?? 0) + count)
   }
-  return new Map([...counts].filter(([, count]) => !Number.isNaN(count)))
+  return new Map([...recordCounts].filter(([, count]) => !Number.isNaN(count)))
 }

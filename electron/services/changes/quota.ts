@@ -1,6 +1,6 @@
 /** Sets or removes one client quota. */
 import type { ClusterChange } from '#contract/changes'
-import { entityKey, entityParts, entityText } from '#contract/quotas'
+import { entityComponents, entityKey, entityText } from '#contract/quotas'
 import { kafkaCommand } from '../cluster-access.ts'
 import { readQuotas } from '../read-quotas.ts'
 import type { ChangeHandler } from './change-handler.ts'
@@ -11,12 +11,14 @@ type QuotaChange = Extract<ClusterChange, { type: 'quota' }>
 export const quota: ChangeHandler<QuotaChange> = {
   targetOf: (change) => `quota/${entityKey(change.entity)}/${change.quota}`,
   describe: async (changes, { client, address, signal }) => {
-    const existing = await readOrExplain('Reading the quotas', readQuotas(client, signal), signal)
-    const byEntity = new Map(
-      typeof existing === 'string' ? [] : existing.map(({ entity, values }) => [entityKey(entity), values]),
+    const quotasOrError = await readOrExplain('Reading the quotas', readQuotas(client, signal), signal)
+    const quotasByEntity = new Map(
+      typeof quotasOrError === 'string'
+        ? []
+        : quotasOrError.map(({ entity, values }) => [entityKey(entity), values]),
     )
     return changes.map((change) => {
-      const before = byEntity.get(entityKey(change.entity))?.[change.quota] ?? null
+      const before = quotasByEntity.get(entityKey(change.entity))?.[change.quota] ?? null
       return {
         action: change.value === null ? 'Remove quota' : 'Set quota',
         objectName: entityText(change.entity),
@@ -28,25 +30,25 @@ export const quota: ChangeHandler<QuotaChange> = {
             ? 'A less specific quota applies, if one exists.'
             : 'Each broker throttles clients above this limit.',
         isPermanent: false,
-        command: kafkaCommand(address, commandOf(change)),
+        command: kafkaCommand(address, buildCliArguments(change)),
         undo: { ...change, value: before },
-        problem: typeof existing === 'string' ? existing : null,
+        problem: typeof quotasOrError === 'string' ? quotasOrError : null,
       }
     })
   },
   apply: ({ entity, quota: key, value }, { client, signal }) =>
-    client.admin.alterQuota({ entity: entityParts(entity), key, value }, { signal }),
+    client.admin.alterQuota({ entity: entityComponents(entity), key, value }, { signal }),
 }
 
-const TOOL_TYPES = { user: 'users', 'client-id': 'clients', ip: 'ips' } as const
+const CLI_ENTITY_TYPES = { user: 'users', 'client-id': 'clients', ip: 'ips' } as const
 
-function commandOf({ entity, quota: name, value }: QuotaChange): readonly string[] {
+function buildCliArguments({ entity, quota: name, value }: QuotaChange): readonly string[] {
   return [
     'kafka-configs.sh',
     '--alter',
-    ...entityParts(entity).flatMap(({ entityType, entityName }) => [
+    ...entityComponents(entity).flatMap(({ entityType, entityName }) => [
       '--entity-type',
-      TOOL_TYPES[entityType],
+      CLI_ENTITY_TYPES[entityType],
       ...(entityName === null ? ['--entity-default'] : ['--entity-name', entityName]),
     ]),
     ...(value === null ? ['--delete-config', name] : ['--add-config', `${name}=${value}`]),

@@ -2,17 +2,18 @@ import { describeError } from '#broker/base/logger'
 import { toAppError } from '../cluster-access.ts'
 
 /**
- * Returns the result of `reading`, or its error as a message, so that one failed read does not block the other changes.
+ * Awaits a read request and returns its result. If the request fails, returns the error message instead of throwing, so
+ * that the other changes can still be previewed or applied.
  */
 export async function readOrExplain<Values extends object>(
-  activity: string,
-  reading: Promise<Values>,
+  operationName: string,
+  readRequest: Promise<Values>,
   signal: AbortSignal,
 ): Promise<Values | string> {
   try {
-    return await reading
+    return await readRequest
   } catch (error) {
     if (signal.aborted) throw error
-    return describeError(toAppError(error, activity))
+    return describeError(toAppError(error, operationName))
   }
 }

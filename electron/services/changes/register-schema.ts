@@ -1,14 +1,17 @@
 /** Adds a version to a subject of the schema registry. */
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
-import { orNull, type RegistryReader, subjectPath } from '../registry-reader.ts'
-import type { ChangeContext, ChangeHandler, ChangeText } from './change-handler.ts'
-import { curlCommand, describeEach, registryOf, schemaBody } from './registry-change.ts'
+import { nullIfNotFound, type RegistryReader, subjectPath } from '../registry-reader.ts'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
+import { createRegistryReader, curlCommand, describeEach, schemaBody } from './registry-change.ts'
 
 type RegisterSchema = Extract<ClusterChange, { type: 'registerSchema' }>
 
-const SameVersion = z.object({ version: z.number().int() })
-const Compatibility = z.object({ is_compatible: z.boolean(), messages: z.array(z.string()).nullish() })
+const VersionLookupResponse = z.object({ version: z.number().int() })
+const CompatibilityResponse = z.object({
+  is_compatible: z.boolean(),
+  messages: z.array(z.string()).nullish(),
+})
 
 export const registerSchema: ChangeHandler<RegisterSchema> = {
   targetOf: ({ subject }) => `registerSchema/${subject}`,
@@ -22,18 +25,21 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
         after: 'next version',
         consequence: 'Producers and consumers can use the new version.',
         isPermanent: false,
-        command: curlCommand(context, requestOf(change)),
+        command: curlCommand(context, buildRegisterRequest(change)),
         undo: null,
         problem: null,
       }),
-      read: (change, registry) => readVersions(change, registry, context),
+      read: (change, registry) => describeVersions(change, registry, context),
     }),
   apply: async (change, context) => {
-    await registryOf(context).client.request(z.unknown(), { ...requestOf(change), signal: context.signal })
+    await createRegistryReader(context).client.request(z.unknown(), {
+      ...buildRegisterRequest(change),
+      signal: context.signal,
+    })
   },
   // Looks up the actual version number, because another client might have added a version since the preview.
   findUndo: async ({ subject, schema }, context) => {
-    const { version } = await registryOf(context).client.request(SameVersion, {
+    const { version } = await createRegistryReader(context).client.request(VersionLookupResponse, {
       method: 'POST',
       path: subjectPath(subject),
       body: schemaBody(schema),
@@ -43,50 +49,55 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
   },
 }
 
-function requestOf({ subject, schema }: RegisterSchema) {
+function buildRegisterRequest({ subject, schema }: RegisterSchema) {
   return { method: 'POST', path: `${subjectPath(subject)}/versions`, body: schemaBody(schema) } as const
 }
 
-async function readVersions(
+async function describeVersions(
   change: RegisterSchema,
   registry: RegistryReader,
   { changes, signal }: ChangeContext,
-): Promise<Partial<ChangeText>> {
+): Promise<Partial<ChangeDescription>> {
   const { subject } = change
-  const [active, all] = await Promise.all([
+  const [activeVersions, allVersions] = await Promise.all([
     registry.versionNumbers(subject, { withDeleted: false, signal }),
     registry.versionNumbers(subject, { withDeleted: true, signal }),
   ])
-  const latest = active.at(-1)
-  const next = (all.at(-1) ?? 0) + 1
+  const latestVersion = activeVersions.at(-1)
+  const nextVersion = (allVersions.at(-1) ?? 0) + 1
   return {
-    before: latest === undefined ? null : `version ${latest}`,
-    after: `version ${next}`,
-    undo: { type: 'deleteSchema', subject, version: next, isPermanent: false },
-    problem: latest === undefined ? null : await problemOf(change, registry, { changes, signal }),
+    before: latestVersion === undefined ? null : `version ${latestVersion}`,
+    after: `version ${nextVersion}`,
+    undo: { type: 'deleteSchema', subject, version: nextVersion, isPermanent: false },
+    problem:
+      latestVersion === undefined ? null : await validateRegistration(change, registry, { changes, signal }),
   }
 }
 
 /** Returns the reason why the registry would not add a version, or null. */
-async function problemOf(
+async function validateRegistration(
   change: RegisterSchema,
   { client }: RegistryReader,
   { changes, signal }: Pick<ChangeContext, 'changes' | 'signal'>,
 ): Promise<string | null> {
   const { subject, schema } = change
   const request = { method: 'POST', body: schemaBody(schema), signal } as const
-  const identicalVersion = await orNull(
-    client.request(SameVersion, { ...request, path: subjectPath(subject) }),
+  const identicalVersion = await nullIfNotFound(
+    client.request(VersionLookupResponse, { ...request, path: subjectPath(subject) }),
   )
   if (identicalVersion !== null) return `Version ${identicalVersion.version} already has this schema.`
   const isLevelChanged = changes
     .slice(0, changes.indexOf(change))
-    .some((earlier) => earlier.type === 'schemaCompatibility' && earlier.subject === subject)
-  if (isLevelChanged) return null // the registry checks the schema against the new level
-  // Some registries lack this endpoint. They check the schema when the change is applied.
+    .some(
+      (earlierChange) => earlierChange.type === 'schemaCompatibility' && earlierChange.subject === subject,
+    )
+  if (isLevelChanged) return null // an earlier change sets a new compatibility level, which the registry does not have yet
+  // Some registries lack the compatibility endpoint. They check the schema only when the change is applied.
   const path = `compatibility/${subjectPath(subject)}/versions?verbose=true`
-  const result = await orNull(client.request(Compatibility, { ...request, path }))
-  if (result === null || result.is_compatible) return null
-  const [reason = 'the registry gives no reason'] = result.messages ?? []
+  const compatibilityResponse = await nullIfNotFound(
+    client.request(CompatibilityResponse, { ...request, path }),
+  )
+  if (compatibilityResponse === null || compatibilityResponse.is_compatible) return null
+  const [reason = 'the registry gives no reason'] = compatibilityResponse.messages ?? []
   return `The schema violates the subject's compatibility level: ${reason}`
 }

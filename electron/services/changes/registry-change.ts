@@ -1,4 +1,4 @@
-/** Code that the handlers of schema registry changes share. */
+/** Helpers that are shared by the handlers for schema registry changes. */
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'
 import { shellCommand } from '#contract/shell-command'
@@ -6,13 +6,13 @@ import { toAppError } from '../cluster-access.ts'
 import { inParallel } from '../in-parallel.ts'
 import { RegistryClient } from '../registry-client.ts'
 import { RegistryReader } from '../registry-reader.ts'
-import type { ChangeContext, ChangeText } from './change-handler.ts'
+import type { ChangeContext, ChangeDescription } from './change-handler.ts'
 
 /** Maximum number of changes that are described in parallel. */
 const MAX_PARALLEL_CHANGES = 8
 
 /** @throws AppError `unsupported` if the connection has no schema registry. */
-export function registryOf({ address, clock }: ChangeContext): RegistryReader {
+export function createRegistryReader({ address, clock }: ChangeContext): RegistryReader {
   if (address.schemaRegistry === null)
     throw new AppError(
       'unsupported',
@@ -22,8 +22,8 @@ export function registryOf({ address, clock }: ChangeContext): RegistryReader {
 }
 
 /**
- * Describes each change with the registry's current values. If a registry request fails, only that change reports the
- * error.
+ * Describes each change. `textOf` returns a base description without contacting the registry, and `read` returns the
+ * fields that depend on the registry's current values. If a registry request fails, only that change reports the error.
  */
 export function describeEach<Change>(
   changes: readonly Change[],
@@ -32,23 +32,23 @@ export function describeEach<Change>(
     textOf,
     read,
   }: {
-    readonly textOf: (change: Change) => ChangeText
-    readonly read: (change: Change, registry: RegistryReader) => Promise<Partial<ChangeText>>
+    readonly textOf: (change: Change) => ChangeDescription
+    readonly read: (change: Change, registry: RegistryReader) => Promise<Partial<ChangeDescription>>
   },
-): Promise<readonly ChangeText[]> {
+): Promise<readonly ChangeDescription[]> {
   return inParallel(changes, MAX_PARALLEL_CHANGES, async (change) => {
-    const text = textOf(change)
+    const description = textOf(change)
     try {
-      return { ...text, ...(await read(change, registryOf(context))) }
+      return { ...description, ...(await read(change, createRegistryReader(context))) }
     } catch (error) {
       if (context.signal.aborted) throw error
       const appError = toAppError(error, 'The request')
-      return { ...text, problem: appError instanceof Error ? appError.message : String(appError) }
+      return { ...description, problem: appError instanceof Error ? appError.message : String(appError) }
     }
   })
 }
 
-/** The body of a request with a schema. */
+/** Returns the body of a registry request that sends a schema. */
 export function schemaBody({
   type,
   text,
@@ -57,25 +57,31 @@ export function schemaBody({
   return { schema: text, schemaType: type, references }
 }
 
-/** The equivalent command for a POSIX shell. `path` is relative to the URL of the registry. */
+/**
+ * Returns the `curl` command that is equivalent to a registry request. `path` is relative to the URL of the registry.
+ */
 export function curlCommand(
   { address }: ChangeContext,
   { method, path, body }: { readonly method: string; readonly path: string; readonly body?: unknown },
 ): string {
   const url = `${(address.schemaRegistry?.url ?? '').replace(/\/+$/, '')}/${path}`
-  const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
-  return shellCommand(['curl', '-X', method, ...curlCredentials(address), ...data, url])
+  const bodyOptions =
+    body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
+  return shellCommand(['curl', '-X', method, ...curlCredentials(address), ...bodyOptions, url])
 }
 
-/** The command contains no secret: curl asks for the password. */
+/**
+ * Returns the `curl` options for authentication and TLS. They contain no secrets: `curl` prompts for the password, and
+ * the token is a placeholder.
+ */
 function curlCredentials({ schemaRegistry, securityFolder = '.' }: ChangeContext['address']): string[] {
   const [scheme, credentials = ''] = schemaRegistry?.authorization?.split(' ') ?? []
   const [username = ''] = Buffer.from(credentials, 'base64').toString().split(':')
-  const { trusted, pem, pkcs12 } = schemaRegistry?.tls ?? {}
+  const { trustedCertificates, pem, pkcs12 } = schemaRegistry?.tls ?? {}
   return [
     ...(scheme === 'Basic' ? ['--user', username] : []),
     ...(scheme === 'Bearer' ? ['--oauth2-bearer', 'TOKEN'] : []),
-    ...(trusted === undefined ? [] : ['--cacert', `${securityFolder}/ca.pem`]),
+    ...(trustedCertificates === undefined ? [] : ['--cacert', `${securityFolder}/ca.pem`]),
     ...((pem ?? pkcs12) === undefined ? [] : ['--cert', `${securityFolder}/client.pem`]),
   ]
 }

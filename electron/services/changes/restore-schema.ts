@@ -3,7 +3,7 @@ import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { subjectPath } from '../registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
-import { curlCommand, describeEach, registryOf, schemaBody } from './registry-change.ts'
+import { createRegistryReader, curlCommand, describeEach, schemaBody } from './registry-change.ts'
 
 export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restoreSchema' }>> = {
   targetOf: ({ subject }) => `restoreSchema/${subject}`,
@@ -23,10 +23,12 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
       }),
       read: async ({ subject, versions }, registry) => {
         const { signal } = context
-        const all = await registry.versionNumbers(subject, { withDeleted: true, signal })
-        const missing = versions.filter((version) => !all.includes(version))
-        if (missing.length > 0)
-          return { problem: `Permanently deleted versions cannot be restored: ${missing.join(', ')}.` }
+        const allVersions = await registry.versionNumbers(subject, { withDeleted: true, signal })
+        const missingVersions = versions.filter((version) => !allVersions.includes(version))
+        if (missingVersions.length > 0)
+          return {
+            problem: `Permanently deleted versions cannot be restored: ${missingVersions.join(', ')}.`,
+          }
         const schemas = await registry.versions(subject, versions)
         const path = `${subjectPath(subject)}/versions`
         const commands = schemas.map((schema) =>
@@ -36,7 +38,7 @@ export const restoreSchema: ChangeHandler<Extract<ClusterChange, { type: 'restor
       },
     }),
   apply: async ({ subject, versions }, context) => {
-    const registry = registryOf(context)
+    const registry = createRegistryReader(context)
     const { signal } = context
     for (const schema of await registry.versions(subject, versions))
       await registry.client.request(z.unknown(), {

@@ -1,4 +1,4 @@
-/** Tests changes of the schema registry with a real registry. */
+/** Tests schema, compatibility and mode changes against a real schema registry. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -14,12 +14,12 @@ import { silentLogger } from '#broker/base/logger'
 import type { ChangeResult, ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
 import { StagedChangesStore } from '../../store/staged-changes-store.ts'
-import { connectionsIn, PLAINTEXT, saveConnection } from '../../testing/connections-fixture.ts'
+import { createConnections, PLAINTEXT, saveConnection } from '../../testing/connections-fixture.ts'
 import { createChangesService } from './changes-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schema-changes-'))
 const context = () => ({ signal: new AbortController().signal })
-const connections = connectionsIn(dataDirectory)
+const connections = createConnections(dataDirectory)
 const service = createChangesService(connections, {
   plans: new StagedChangesStore(dataDirectory, silentLogger),
   nameOf: (id) => connections.nameOf(id),
@@ -33,7 +33,7 @@ let connectionId: ConnectionId
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
   registry = await startRegistry({ bootstrapServers: cluster.bootstrap.split(','), port: 0 })
-  const saved = await connections.service.save(
+  const savedProfile = await connections.service.save(
     {
       name: 'with registry',
       bootstrapServers: cluster.bootstrap,
@@ -45,7 +45,7 @@ beforeAll(async () => {
     },
     context(),
   )
-  connectionId = ConnectionId.parse(saved.id)
+  connectionId = ConnectionId.parse(savedProfile.id)
 })
 afterAll(async () => {
   await connections.dispose()
@@ -55,7 +55,7 @@ afterAll(async () => {
 })
 
 /** Returns a change that registers an Avro record schema with these `int` fields. */
-const register = (subject: string, fields: readonly string[]): ClusterChange => {
+const registerSchemaChange = (subject: string, fields: readonly string[]): ClusterChange => {
   const text = JSON.stringify({
     type: 'record',
     name: 'Order',
@@ -71,47 +71,57 @@ async function apply(...changes: readonly ClusterChange[]): Promise<readonly Cha
   return service.apply({ connectionId, changes: changes.map((change) => ({ change })) }, context())
 }
 
-async function versionsOf(subject: string): Promise<unknown> {
+async function fetchVersions(subject: string): Promise<unknown> {
   return (await fetch(`${registry.url}/subjects/${encodeURIComponent(subject)}/versions`)).json()
 }
 
-describe('changes of the schema registry', () => {
+describe('schema registry changes', () => {
   it('register, delete and restore versions', async () => {
     const subject = 'shop/orders-värde'
-    const first = register(subject, ['id', 'total'])
-    await expect(preview(first)).resolves.toMatchObject({ before: null, after: 'version 1', problem: null })
-    const [registered] = await apply(first)
+    const firstRegistration = registerSchemaChange(subject, ['id', 'total'])
+    await expect(preview(firstRegistration)).resolves.toMatchObject({
+      before: null,
+      after: 'version 1',
+      problem: null,
+    })
+    const [registrationResult] = await apply(firstRegistration)
     const deletion = { type: 'deleteSchema', subject, version: 1, isPermanent: false } as const
-    expect(registered).toMatchObject({ state: 'done', undo: deletion })
-    await expect(preview(first)).resolves.toMatchObject({ problem: 'Version 1 already has this schema.' })
-    const [deleted] = await apply(deletion)
+    expect(registrationResult).toMatchObject({ state: 'done', undo: deletion })
+    await expect(preview(firstRegistration)).resolves.toMatchObject({
+      problem: 'Version 1 already has this schema.',
+    })
+    const [deletionResult] = await apply(deletion)
     const restore: ClusterChange = { type: 'restoreSchema', subject, versions: [1] }
-    expect(deleted).toMatchObject({ state: 'done', undo: restore })
+    expect(deletionResult).toMatchObject({ state: 'done', undo: restore })
     await expect(preview(deletion)).resolves.toMatchObject({
       problem: `Version 1 of ${subject} is already deleted.`,
     })
     await expect(apply(restore)).resolves.toMatchObject([{ state: 'done' }])
-    await expect(versionsOf(subject)).resolves.toEqual([2])
+    await expect(fetchVersions(subject)).resolves.toEqual([2])
   })
 
   it('explain why a schema is incompatible, and accept it after the compatibility level is relaxed', async () => {
     const subject = 'carts-value'
-    await apply(register(subject, ['id']))
-    const next = register(subject, ['id', 'total'])
-    await expect(preview(next)).resolves.toMatchObject({ problem: expect.stringContaining('total') })
-    const level = { type: 'schemaCompatibility', subject, level: 'NONE' } as const
-    await expect(preview(level)).resolves.toMatchObject({ before: 'default, BACKWARD', after: 'NONE' })
-    const [changed] = await apply(level)
-    expect(changed).toMatchObject({ state: 'done', undo: { ...level, level: null } })
-    await expect(apply(next)).resolves.toMatchObject([{ state: 'done', error: null }])
-    await expect(apply({ ...level, level: null })).resolves.toMatchObject([{ state: 'done', undo: level }])
+    await apply(registerSchemaChange(subject, ['id']))
+    const incompatibleRegistration = registerSchemaChange(subject, ['id', 'total'])
+    await expect(preview(incompatibleRegistration)).resolves.toMatchObject({
+      problem: expect.stringContaining('total'),
+    })
+    const levelChange = { type: 'schemaCompatibility', subject, level: 'NONE' } as const
+    await expect(preview(levelChange)).resolves.toMatchObject({ before: 'default, BACKWARD', after: 'NONE' })
+    const [levelChangeResult] = await apply(levelChange)
+    expect(levelChangeResult).toMatchObject({ state: 'done', undo: { ...levelChange, level: null } })
+    await expect(apply(incompatibleRegistration)).resolves.toMatchObject([{ state: 'done', error: null }])
+    await expect(apply({ ...levelChange, level: null })).resolves.toMatchObject([
+      { state: 'done', undo: levelChange },
+    ])
   })
 
-  it('register a schema after a level change in the same plan', async () => {
+  it('register an incompatible schema if an earlier change in the same plan relaxes the compatibility level', async () => {
     const subject = 'planned-value'
-    await apply(register(subject, ['id']))
-    const level = { type: 'schemaCompatibility', subject, level: 'NONE' } as const
-    await expect(apply(level, register(subject, ['id', 'total']))).resolves.toMatchObject([
+    await apply(registerSchemaChange(subject, ['id']))
+    const levelChange = { type: 'schemaCompatibility', subject, level: 'NONE' } as const
+    await expect(apply(levelChange, registerSchemaChange(subject, ['id', 'total']))).resolves.toMatchObject([
       { state: 'done' },
       { state: 'done', undo: { type: 'deleteSchema', version: 2 } },
     ])
@@ -119,7 +129,7 @@ describe('changes of the schema registry', () => {
 
   it('make a subject read-only, and refuse to delete versions that other schemas reference', async () => {
     const subject = 'address'
-    await apply(register(subject, ['zip']))
+    await apply(registerSchemaChange(subject, ['zip']))
     const references = [{ name: 'Order', subject, version: 1 }]
     const text = '{"type":"record","name":"Customer","fields":[{"name":"home","type":"Order"}]}'
     const schema = { type: 'AVRO', text, references } as const
@@ -128,38 +138,48 @@ describe('changes of the schema registry', () => {
     await expect(preview(deletion)).resolves.toMatchObject({
       problem: expect.stringMatching(/^Other schemas refer to version 1: id \d+\.$/),
     })
-    const mode = { type: 'schemaMode', subject, mode: 'READONLY' } as const
-    await expect(preview(mode)).resolves.toMatchObject({ before: 'default, READWRITE', after: 'READONLY' })
-    await expect(apply(mode)).resolves.toMatchObject([{ state: 'done', undo: { ...mode, mode: null } }])
-    await expect(apply(register(subject, []))).resolves.toMatchObject([
+    const modeChange = { type: 'schemaMode', subject, mode: 'READONLY' } as const
+    await expect(preview(modeChange)).resolves.toMatchObject({
+      before: 'default, READWRITE',
+      after: 'READONLY',
+    })
+    await expect(apply(modeChange)).resolves.toMatchObject([
+      { state: 'done', undo: { ...modeChange, mode: null } },
+    ])
+    await expect(apply(registerSchemaChange(subject, []))).resolves.toMatchObject([
       { state: 'failed', error: expect.stringContaining('read-only') },
     ])
-    await expect(apply({ ...mode, mode: null })).resolves.toMatchObject([{ state: 'done' }])
+    await expect(apply({ ...modeChange, mode: null })).resolves.toMatchObject([{ state: 'done' }])
   })
 
   it('delete a subject permanently only after a soft delete', async () => {
     const subject = 'old-value'
-    await apply(register(subject, ['id']))
-    const permanent = { type: 'deleteSchema', subject, version: null, isPermanent: true } as const
-    await expect(apply(permanent)).resolves.toMatchObject([
+    await apply(registerSchemaChange(subject, ['id']))
+    const permanentDeletion = { type: 'deleteSchema', subject, version: null, isPermanent: true } as const
+    await expect(apply(permanentDeletion)).resolves.toMatchObject([
       {
         state: 'failed',
         error: `Subject ${subject} is in use. Delete it first, then delete it permanently.`,
       },
     ])
-    await apply({ ...permanent, isPermanent: false })
-    await expect(apply(permanent)).resolves.toMatchObject([{ state: 'done', undo: null }])
-    await expect(preview(permanent)).resolves.toMatchObject({ problem: `Subject ${subject} does not exist.` })
+    await apply({ ...permanentDeletion, isPermanent: false })
+    await expect(apply(permanentDeletion)).resolves.toMatchObject([{ state: 'done', undo: null }])
+    await expect(preview(permanentDeletion)).resolves.toMatchObject({
+      problem: `Subject ${subject} does not exist.`,
+    })
   })
 
   it('report a missing registry, and do not block other changes', async () => {
-    const withoutRegistry = await saveConnection(connections, cluster.bootstrap)
+    const connectionWithoutRegistry = await saveConnection(connections, cluster.bootstrap)
     await connections
-      .client(withoutRegistry)
+      .client(connectionWithoutRegistry)
       .admin.createTopics([{ name: 'carts', partitionCount: 1, replicationFactor: 1 }])
-    const changes = [register('orders-value', ['id']), { type: 'deleteTopic', topic: 'carts' } as const]
+    const changes = [
+      registerSchemaChange('orders-value', ['id']),
+      { type: 'deleteTopic', topic: 'carts' } as const,
+    ]
     await expect(
-      service.preview({ connectionId: withoutRegistry, changes }, context()),
+      service.preview({ connectionId: connectionWithoutRegistry, changes }, context()),
     ).resolves.toMatchObject([{ problem: expect.stringContaining('no schema registry') }, { problem: null }])
   })
 })

@@ -1,9 +1,9 @@
 /** Sets or removes the compatibility level of a subject or of the schema registry. */
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
-import { orNull } from '../registry-reader.ts'
+import { nullIfNotFound } from '../registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
-import { curlCommand, describeEach, registryOf } from './registry-change.ts'
+import { createRegistryReader, curlCommand, describeEach } from './registry-change.ts'
 
 type SchemaCompatibility = Extract<ClusterChange, { type: 'schemaCompatibility' }>
 
@@ -19,32 +19,36 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
         after: change.level,
         consequence: 'Applies to new versions.',
         isPermanent: false,
-        command: curlCommand(context, requestOf(change)),
+        command: curlCommand(context, buildConfigRequest(change)),
         undo: null,
         problem: null,
       }),
       read: async ({ subject, level, type }, registry) => {
         const { signal } = context
-        const [own, inherited] = await Promise.all([
+        const [ownLevel, defaultLevel] = await Promise.all([
           registry.ownLevel(subject, signal),
           registry.defaultLevel(signal),
         ])
-        const textOf = (value: typeof own) =>
-          value ?? (subject === null ? 'BACKWARD' : `default, ${inherited}`)
-        return { before: textOf(own), after: textOf(level), undo: { type, subject, level: own } }
+        const formatLevel = (value: typeof ownLevel) =>
+          value ?? (subject === null ? 'BACKWARD' : `default, ${defaultLevel}`)
+        return {
+          before: formatLevel(ownLevel),
+          after: formatLevel(level),
+          undo: { type, subject, level: ownLevel },
+        }
       },
     }),
   apply: async (change, context) => {
-    const request = registryOf(context).client.request(z.unknown(), {
-      ...requestOf(change),
+    const request = createRegistryReader(context).client.request(z.unknown(), {
+      ...buildConfigRequest(change),
       signal: context.signal,
     })
-    // Ignore a 404 when removing the level: the subject already uses the default.
-    await (change.level === null ? orNull(request) : request)
+    // Ignore a 404 when removing the level: it means that the subject already uses the default level.
+    await (change.level === null ? nullIfNotFound(request) : request)
   },
 }
 
-function requestOf({ subject, level }: SchemaCompatibility) {
+function buildConfigRequest({ subject, level }: SchemaCompatibility) {
   const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
   return level === null
     ? ({ method: 'DELETE', path } as const)

@@ -2,18 +2,19 @@
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { RegistryMode } from '#contract/schemas'
-import { orNull, type RegistryReader } from '../registry-reader.ts'
+import { nullIfNotFound, type RegistryReader } from '../registry-reader.ts'
 import type { ChangeHandler } from './change-handler.ts'
-import { curlCommand, describeEach, registryOf } from './registry-change.ts'
+import { createRegistryReader, curlCommand, describeEach } from './registry-change.ts'
 
 type SchemaMode = Extract<ClusterChange, { type: 'schemaMode' }>
 
-const ModeReply = z.object({ mode: z.string() })
+const ModeResponse = z.object({ mode: z.string() })
 
 const CONSEQUENCES: Readonly<Record<RegistryMode, string>> = {
   READWRITE: 'Versions can be registered and deleted.',
   READONLY: 'Versions can no longer be registered or deleted.',
-  IMPORT: 'Clients register versions with their ids. The registry does not check their compatibility.',
+  IMPORT:
+    'Clients specify the schema id when they register a version. The registry does not check their compatibility.',
 }
 
 export const schemaMode: ChangeHandler<SchemaMode> = {
@@ -28,32 +29,32 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
         after: change.mode,
         consequence: change.mode === null ? 'Applies immediately.' : CONSEQUENCES[change.mode],
         isPermanent: false,
-        command: curlCommand(context, requestOf(change)),
+        command: curlCommand(context, buildModeRequest(change)),
         undo: null,
         problem: null,
       }),
       read: async ({ type, subject, mode }, registry) => {
-        const [own, inherited] = await Promise.all([
+        const [ownMode, defaultMode] = await Promise.all([
           readMode(registry, subject, context.signal),
           readMode(registry, null, context.signal),
         ])
-        const textOf = (value: string | null) =>
-          value ?? (subject === null ? 'READWRITE' : `default, ${inherited ?? 'READWRITE'}`)
-        const parsedMode = RegistryMode.nullable().safeParse(own)
+        const formatMode = (value: string | null) =>
+          value ?? (subject === null ? 'READWRITE' : `default, ${defaultMode ?? 'READWRITE'}`)
+        const parsedMode = RegistryMode.nullable().safeParse(ownMode)
         return {
-          before: textOf(own),
-          after: textOf(mode),
+          before: formatMode(ownMode),
+          after: formatMode(mode),
           undo: parsedMode.success ? { type, subject, mode: parsedMode.data } : null,
         }
       },
     }),
   apply: async (change, context) => {
-    const request = registryOf(context).client.request(z.unknown(), {
-      ...requestOf(change),
+    const request = createRegistryReader(context).client.request(z.unknown(), {
+      ...buildModeRequest(change),
       signal: context.signal,
     })
     // Ignore a 404 when removing the mode: the subject already uses the default.
-    await (change.mode === null ? orNull(request) : request)
+    await (change.mode === null ? nullIfNotFound(request) : request)
   },
 }
 
@@ -63,16 +64,18 @@ async function readMode(
   subject: string | null,
   signal: AbortSignal,
 ): Promise<string | null> {
-  return (await orNull(client.request(ModeReply, { path: pathOf(subject), signal })))?.mode ?? null
+  return (
+    (await nullIfNotFound(client.request(ModeResponse, { path: modePath(subject), signal })))?.mode ?? null
+  )
 }
 
-function requestOf({ subject, mode }: SchemaMode) {
-  const path = pathOf(subject)
+function buildModeRequest({ subject, mode }: SchemaMode) {
+  const path = modePath(subject)
   return mode === null
     ? ({ method: 'DELETE', path } as const)
     : ({ method: 'PUT', path, body: { mode } } as const)
 }
 
-function pathOf(subject: string | null): string {
+function modePath(subject: string | null): string {
   return subject === null ? 'mode' : `mode/${encodeURIComponent(subject)}`
 }

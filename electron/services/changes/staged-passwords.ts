@@ -7,27 +7,27 @@ import { setPassword } from './user-changes.ts'
  * UI.
  */
 export class StagedPasswords {
-  /** At most one entry for each staged change. */
+  /** Passwords by connection id and change key. There is at most one entry for each staged change. */
   readonly #passwords = new Map<string, string>()
 
-  /** Keeps the password of a change. Returns the change without it. */
-  keep(id: ConnectionId, change: ClusterChange): ClusterChange {
+  /** Stores the password of a change in memory, and returns a copy of the change without the password. */
+  extractPassword(connectionId: ConnectionId, change: ClusterChange): ClusterChange {
     if (change.type === 'setPassword' && change.password !== undefined)
-      this.#passwords.set(`${id}/${setPassword.targetOf(change)}`, change.password)
+      this.#passwords.set(`${connectionId}/${setPassword.targetOf(change)}`, change.password)
     return withoutPassword(change)
   }
 
-  /** Returns the change with its password. */
-  restore(id: ConnectionId, change: ClusterChange): ClusterChange {
+  /** Returns the change with its stored password filled in again. */
+  restore(connectionId: ConnectionId, change: ClusterChange): ClusterChange {
     if (change.type !== 'setPassword') return change
     return {
       ...change,
-      password: change.password ?? this.#passwords.get(`${id}/${setPassword.targetOf(change)}`),
+      password: change.password ?? this.#passwords.get(`${connectionId}/${setPassword.targetOf(change)}`),
     }
   }
 
-  remove(id: ConnectionId, targets: Iterable<string>): void {
-    for (const target of targets) this.#passwords.delete(`${id}/${target}`)
+  remove(connectionId: ConnectionId, targets: Iterable<string>): void {
+    for (const target of targets) this.#passwords.delete(`${connectionId}/${target}`)
   }
 }
 

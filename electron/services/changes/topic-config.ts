@@ -2,13 +2,13 @@
 import type { KafkaError } from '#broker'
 import type { ConfigEntry } from '#contract/brokers'
 import type { ClusterChange } from '#contract/changes'
-import { kafkaCommand, rowError, toAppError } from '../cluster-access.ts'
+import { formatItemError, kafkaCommand, toAppError } from '../cluster-access.ts'
 import { toConfigEntries } from '../config-entries.ts'
-import type { ChangeContext, ChangeHandler, ChangeText } from './change-handler.ts'
+import type { ChangeContext, ChangeDescription, ChangeHandler } from './change-handler.ts'
 
-type TopicConfig = Extract<ClusterChange, { type: 'topicConfig' }>
+type TopicConfigChange = Extract<ClusterChange, { type: 'topicConfig' }>
 
-export const topicConfig: ChangeHandler<TopicConfig> = {
+export const topicConfig: ChangeHandler<TopicConfigChange> = {
   targetOf: ({ topic, config }) => `topicConfig/${topic}/${config}`,
   describe: async (changes, context) => {
     const topics = [...new Set(changes.map(({ topic }) => topic))]
@@ -16,35 +16,37 @@ export const topicConfig: ChangeHandler<TopicConfig> = {
       topics.map((name) => ({ type: 'topic', name })),
       { signal: context.signal },
     )
-    const byTopic = new Map(
+    const configsByTopic = new Map(
       configResults.map(({ name, error, configs }) => [name, { error, configs: toConfigEntries(configs) }]),
     )
-    return Promise.all(changes.map((change) => describeOne(change, byTopic.get(change.topic), context)))
+    return Promise.all(
+      changes.map((change) => describeConfigChange(change, configsByTopic.get(change.topic), context)),
+    )
   },
-  apply: (change, context) => alter(change, { ...context, validateOnly: false }),
+  apply: (change, context) => alterTopicConfig(change, { ...context, validateOnly: false }),
 }
 
-async function describeOne(
-  change: TopicConfig,
-  described: { readonly error: KafkaError | null; readonly configs: readonly ConfigEntry[] } | undefined,
+async function describeConfigChange(
+  change: TopicConfigChange,
+  topicConfigs: { readonly error: KafkaError | null; readonly configs: readonly ConfigEntry[] } | undefined,
   context: ChangeContext,
-): Promise<ChangeText> {
-  const current = described?.configs.find(({ name }) => name === change.config)
+): Promise<ChangeDescription> {
+  const currentEntry = topicConfigs?.configs.find(({ name }) => name === change.config)
   const { topic, config, value } = change
-  const problem = described?.error
-    ? topicProblem(topic, described.error)
-    : current === undefined
+  const problem = topicConfigs?.error
+    ? describeTopicError(topic, topicConfigs.error)
+    : currentEntry === undefined
       ? `This cluster has no topic config ${config}.`
-      : await problemOf(change, context)
+      : await validateOnBroker(change, context)
   const option =
-    value === null ? ['--delete-config', config] : ['--add-config', `${config}=${bracketList(value)}`]
+    value === null ? ['--delete-config', config] : ['--add-config', `${config}=${bracketIfList(value)}`]
   return {
     action: value === null ? 'Reset config' : 'Change config',
     objectName: topic,
     property: config,
-    before: current?.value ?? null,
-    after: value ?? current?.defaultValue ?? null,
-    ...consequenceOf(change, current?.value ?? null),
+    before: currentEntry?.value ?? null,
+    after: value ?? currentEntry?.defaultValue ?? null,
+    ...consequenceOf(change, currentEntry?.value ?? null),
     command: kafkaCommand(context.address, [
       'kafka-configs.sh',
       '--alter',
@@ -55,23 +57,26 @@ async function describeOne(
       ...option,
     ]),
     undo:
-      current === undefined || current.isSensitive
+      currentEntry === undefined || currentEntry.isSensitive
         ? null
-        : { ...change, value: current.source === 'topic' ? current.value : null },
+        : { ...change, value: currentEntry.source === 'topic' ? currentEntry.value : null },
     problem,
   }
 }
 
-function topicProblem(topic: string, error: KafkaError): string | null {
+function describeTopicError(topic: string, error: KafkaError): string | null {
   return error.errorName === 'UNKNOWN_TOPIC_OR_PARTITION'
     ? `Topic ${topic} does not exist, so its config cannot be changed. It may have been deleted.`
-    : rowError(error)
+    : formatItemError(error)
 }
 
-/** Sends the change with `validateOnly`, so that the broker checks the value and applies its AlterConfigPolicy. */
-async function problemOf(change: TopicConfig, context: ChangeContext): Promise<string | null> {
+/**
+ * Sends the change with `validateOnly`, so that the broker checks the value and applies its AlterConfigPolicy. Returns
+ * the error message, or null.
+ */
+async function validateOnBroker(change: TopicConfigChange, context: ChangeContext): Promise<string | null> {
   try {
-    await alter(change, { ...context, validateOnly: true })
+    await alterTopicConfig(change, { ...context, validateOnly: true })
     return null
   } catch (error) {
     const appError = toAppError(error, 'The check')
@@ -79,8 +84,8 @@ async function problemOf(change: TopicConfig, context: ChangeContext): Promise<s
   }
 }
 
-function alter(
-  { topic, config, value }: TopicConfig,
+function alterTopicConfig(
+  { topic, config, value }: TopicConfigChange,
   { client, signal, validateOnly }: ChangeContext & { readonly validateOnly: boolean },
 ): Promise<void> {
   const operation = value === null ? 'delete' : 'set'
@@ -91,23 +96,31 @@ function alter(
 }
 
 /** kafka-configs.sh separates configs with commas, so a value that contains a comma needs brackets. */
-function bracketList(value: string): string {
+function bracketIfList(value: string): string {
   return value.includes(',') ? `[${value}]` : value
 }
 
 /** If the value of one of these configs decreases, Kafka deletes records. -1 means no limit. */
-const RETENTION = new Set(['retention.ms', 'retention.bytes'])
+const RETENTION_CONFIGS = new Set(['retention.ms', 'retention.bytes'])
 
 function consequenceOf(
-  { config, value }: TopicConfig,
-  current: string | null,
-): Pick<ChangeText, 'consequence' | 'isPermanent'> {
-  const limit = (text: string | null) => (text === null || text === '-1' ? Infinity : Number(text))
-  if (RETENTION.has(config) && value !== null && limit(value) < limit(current)) {
-    return { consequence: 'Deletes records above the new limit.', isPermanent: true }
+  { config, value }: TopicConfigChange,
+  currentValue: string | null,
+): Pick<ChangeDescription, 'consequence' | 'isPermanent'> {
+  const parseRetention = (text: string | null) => (text === null || text === '-1' ? Infinity : Number(text))
+  if (
+    RETENTION_CONFIGS.has(config) &&
+    value !== null &&
+    parseRetention(value) < parseRetention(currentValue)
+  ) {
+    return { consequence: 'Deletes the records that exceed the new retention limit.', isPermanent: true }
   }
-  if (config === 'cleanup.policy' && value?.includes('compact') && current?.includes('compact') === false) {
-    return { consequence: 'Keeps only the last record of each key.', isPermanent: true }
+  if (
+    config === 'cleanup.policy' &&
+    value?.includes('compact') &&
+    currentValue?.includes('compact') === false
+  ) {
+    return { consequence: 'Compaction keeps only the latest record for each key.', isPermanent: true }
   }
   return { consequence: 'Applies immediately.', isPermanent: false }
 }

@@ -1,6 +1,6 @@
 /**
- * Sets passwords of SCRAM users, and deletes users. Kafka does not return passwords, so only adding a user can be
- * undone.
+ * Sets passwords of SCRAM users, and deletes users. Kafka does not return passwords, so an old password cannot be
+ * restored. Only the creation of a user can be undone.
  */
 import { assert } from '#broker/base/assert'
 import type { ClusterChange } from '#contract/changes'
@@ -8,10 +8,10 @@ import { kafkaCommand } from '../cluster-access.ts'
 import type { ChangeContext, ChangeHandler } from './change-handler.ts'
 import { readOrExplain } from './read-or-explain.ts'
 
-const NO_UNDO = 'You cannot undo this.'
+const NO_UNDO_WARNING = 'You cannot undo this.'
 
-const LOST_PASSWORD =
-  'Loupe does not save passwords of users on disk. After a restart, enter the password again.'
+const LOST_PASSWORD_MESSAGE =
+  'Enter the password again. Loupe has restarted, and it does not save user passwords.'
 
 export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassword' }>> = {
   targetOf: ({ user, mechanism }) => `password/${mechanism}/${user}`,
@@ -25,16 +25,16 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         property: mechanism,
         before: mechanismsOf(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
-        consequence: `${exists ? `${NO_UNDO} ` : ''}Clients need this password the next time they connect.`,
+        consequence: `${exists ? `${NO_UNDO_WARNING} ` : ''}Clients need this password the next time they connect.`,
         isPermanent: exists,
         command: userCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
         undo: exists ? null : { type: 'deleteUser', user },
-        problem: password === undefined ? LOST_PASSWORD : problem,
+        problem: password === undefined ? LOST_PASSWORD_MESSAGE : problem,
       }
     })
   },
   apply: ({ user, mechanism, password }, { client, signal }) => {
-    assert(password !== undefined, 'a validated password change has a password')
+    assert(password !== undefined, 'a validated password change must have a password')
     return client.admin.setScramPassword({ user, mechanism, password }, { signal })
   },
 }
@@ -51,7 +51,7 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
         property: 'passwords',
         before: mechanisms.join(', ') || null,
         after: null,
-        consequence: `${NO_UNDO} Clients of this user cannot connect. Its ACLs and quotas remain.`,
+        consequence: `${NO_UNDO_WARNING} Clients can no longer connect as this user. The ACLs and quotas of the user remain.`,
         isPermanent: true,
         command: mechanisms
           .map((mechanism) => userCommand(context, user, ['--delete-config', mechanism]))
@@ -78,7 +78,7 @@ async function readUsers({ client, signal }: ChangeContext) {
   }
 }
 
-function userCommand({ address }: ChangeContext, user: string, change: readonly string[]): string {
+function userCommand({ address }: ChangeContext, user: string, configOptions: readonly string[]): string {
   return kafkaCommand(address, [
     'kafka-configs.sh',
     '--alter',
@@ -86,6 +86,6 @@ function userCommand({ address }: ChangeContext, user: string, change: readonly 
     'users',
     '--entity-name',
     user,
-    ...change,
+    ...configOptions,
   ])
 }

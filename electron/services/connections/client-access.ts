@@ -11,20 +11,26 @@ import { AppError } from '#contract/errors'
 
 const MAX_STORE_BYTES = 16 * MIB
 
-/** Returns null if the connection uses no TLS, SASL, proxy or address overrides.  @throws AppError invalid-input. */
+/**
+ * Returns null if the connection uses no TLS, SASL, proxy or address overrides. @throws AppError with code
+ * `invalid-input` if a setting is missing or invalid.
+ */
 export function clientAccessOf(
   security: ConnectionSecurity,
   secrets: ConnectionSecrets,
 ): ClientAccess | null {
-  const { protocol, addresses } = security
+  const { protocol, addresses: addressOverrides } = security
   const sasl = protocol.startsWith('SASL') ? saslLoginOf(security, secrets) : null
-  const tls = protocol.endsWith('SSL') ? tlsOf(security, secrets) : null
+  const tls = protocol.endsWith('SSL') ? loadTlsOptions(security, secrets) : null
   const proxy = proxyOf(security, secrets)
-  if (sasl === null && tls === null && proxy === null && Object.keys(addresses).length === 0) return null
-  return { sasl, tls, proxy, addresses }
+  if (sasl === null && tls === null && proxy === null && Object.keys(addressOverrides).length === 0)
+    return null
+  return { sasl, tls, proxy, addressOverrides }
 }
 
-/** Returns true if the registry uses the trusted certificates or the client certificate of the connection. */
+/**
+ * Returns true if the connection's trust store or client certificate also applies to requests to the schema registry.
+ */
 function hasRegistryTls(
   url: string,
   { trustStore, keyStore }: ConnectionSecurity,
@@ -35,7 +41,7 @@ function hasRegistryTls(
 
 /**
  * Returns the registry's URL with its credentials, proxy and TLS settings. Reads the key store files. @throws AppError
- * invalid-input with the reason.
+ * with code `invalid-input` if a file or a setting is invalid.
  */
 export function registryAddressOf(
   url: string,
@@ -47,7 +53,9 @@ export function registryAddressOf(
     authorization: registryAuthorizationOf(security, secrets),
     proxy: proxyOf(security, secrets) ?? undefined,
   }
-  return hasRegistryTls(url, security, secrets) ? { ...address, tls: tlsOf(security, secrets) } : address
+  return hasRegistryTls(url, security, secrets)
+    ? { ...address, tls: loadTlsOptions(security, secrets) }
+    : address
 }
 
 /** The value of the `Authorization` header for the schema registry; null without authentication. */
@@ -91,25 +99,29 @@ function saslLoginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): 
   }
 }
 
-function tlsOf(security: ConnectionSecurity, secrets: ConnectionSecrets): TlsClientOptions {
+function loadTlsOptions(security: ConnectionSecurity, secrets: ConnectionSecrets): TlsClientOptions {
   const { trustStore, keyStore, keyFile = '', checksHostName } = security
   const { trustStorePassword = '', keyStorePassword = '', keyPassword = '', clientKey = '' } = secrets
-  const trusted =
+  const trustOptions =
     trustStore === ''
       ? {}
-      : { trusted: loadStore('trust store', trustStore, trustStorePassword, (file) => readTrustStore(file)) }
+      : {
+          trustedCertificates: loadStore('trust store', trustStore, trustStorePassword, (file) =>
+            readTrustStore(file),
+          ),
+        }
   const keySource = keyStore || clientKey
-  const key =
+  const keyFileParts =
     keyFile === '' || keyStore === ''
       ? []
       : loadStore('key file', keyFile, '', ({ bytes }) => [Buffer.from('\n'), bytes])
-  const identity =
+  const clientCertificateOptions =
     keySource === ''
       ? {}
       : loadStore('key store', keySource, keyStorePassword, (file) =>
-          readKeyStore({ ...file, bytes: Buffer.concat([file.bytes, ...key]) }, keyPassword),
+          readKeyStore({ ...file, bytes: Buffer.concat([file.bytes, ...keyFileParts]) }, keyPassword),
         )
-  return { ...identity, ...trusted, checksHostName }
+  return { ...clientCertificateOptions, ...trustOptions, checksHostName }
 }
 
 /** Loads and parses a key store or trust store. `source` is a file path or inline PEM text. */
@@ -119,20 +131,20 @@ function loadStore<Result>(
   password: string,
   parse: (file: KeyStoreFile) => Result,
 ): Result {
-  const isText = source.includes('-----BEGIN ')
-  const name = isText ? `The text of the ${label}` : `The ${label} ${source}`
+  const isInlinePem = source.includes('-----BEGIN ')
+  const name = isInlinePem ? `The text of the ${label}` : `The ${label} ${source}`
   try {
-    return parse({ bytes: isText ? Buffer.from(source) : readFile(source), password })
+    return parse({ bytes: isInlinePem ? Buffer.from(source) : readStoreFile(source), password })
   } catch (error) {
     const reason = error instanceof KeyStoreError ? error.message : describeReadFailure(error)
     throw new AppError('invalid-input', `${name} ${reason}.`, { cause: error })
   }
 }
 
-function readFile(source: string): Buffer {
+function readStoreFile(source: string): Buffer {
   const file = source.trim().replace(/^~(?=[\\/])/, os.homedir())
   const stats = fs.statSync(file)
-  // Reading a device or a pipe would block the app.
+  // Accept only regular files, because reading a device or a pipe could block the app.
   if (!stats.isFile() || stats.size > MAX_STORE_BYTES)
     throw new KeyStoreError('is not a PEM, PKCS #12 or JKS file')
   return fs.readFileSync(file)
@@ -140,7 +152,7 @@ function readFile(source: string): Buffer {
 
 function describeReadFailure(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : null
-  if (code === 'ENOENT') return 'does not exist on the machine of the app. Enter its full path'
+  if (code === 'ENOENT') return 'does not exist on the machine where Loupe runs. Enter its full path'
   return code === 'EACCES' ? 'cannot be read by the app' : 'cannot be read'
 }
 
@@ -161,6 +173,8 @@ function proxyOf(
   }
 }
 
-function missingSettingError(label: string, path: string): AppError {
-  return new AppError('invalid-input', `Fill in “${label}” of the connection.`, { detail: { path } })
+function missingSettingError(label: string, fieldName: string): AppError {
+  return new AppError('invalid-input', `Fill in “${label}” in the connection settings.`, {
+    detail: { path: fieldName },
+  })
 }

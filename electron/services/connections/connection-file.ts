@@ -1,4 +1,7 @@
-/** The file with exported connections: JSON without secrets, or with secrets as JSON Web Encryption (RFC 7516). */
+/**
+ * The file format for exported connections. Without a passphrase, the file is plain JSON and contains no secrets. With
+ * a passphrase, it includes the secrets and is encrypted with JSON Web Encryption (RFC 7516).
+ */
 import { z } from 'zod'
 import { ConnectionInput } from '#contract/connections'
 import { AppError } from '#contract/errors'
@@ -12,7 +15,7 @@ const ConnectionFile = z.union([PlainFile, z.object({ encryptedLoupeConnections:
 
 const ALGORITHM = 'PBES2-HS512+A256KW'
 /** The iteration count that OWASP recommends for PBKDF2 with SHA-512. */
-const ITERATIONS = 210_000
+const PBKDF2_ITERATIONS = 210_000
 
 export async function encodeConnections(
   connections: readonly PortableConnection[],
@@ -20,14 +23,14 @@ export async function encodeConnections(
 ): Promise<string> {
   if (passphrase === '') return JSON.stringify({ loupeConnections: connections.map(withoutSecrets) }, null, 2)
   const { CompactEncrypt } = await import('jose')
-  const encrypted = await new CompactEncrypt(Buffer.from(JSON.stringify({ loupeConnections: connections })))
+  const ciphertext = await new CompactEncrypt(Buffer.from(JSON.stringify({ loupeConnections: connections })))
     .setProtectedHeader({ alg: ALGORITHM, enc: 'A256GCM' })
-    .setKeyManagementParameters({ p2c: ITERATIONS })
+    .setKeyManagementParameters({ p2c: PBKDF2_ITERATIONS })
     .encrypt(Buffer.from(passphrase))
-  return JSON.stringify({ encryptedLoupeConnections: encrypted })
+  return JSON.stringify({ encryptedLoupeConnections: ciphertext })
 }
 
-/** @throws AppError invalid-input for an unknown file format or a wrong passphrase. */
+/** @throws AppError with code `invalid-input` for an unknown file format or a wrong passphrase. */
 export async function decodeConnections(
   text: string,
   passphrase: string,
@@ -38,7 +41,7 @@ export async function decodeConnections(
   const { compactDecrypt } = await import('jose')
   const { plaintext } = await compactDecrypt(file.encryptedLoupeConnections, Buffer.from(passphrase), {
     keyManagementAlgorithms: [ALGORITHM],
-    maxPBES2Count: ITERATIONS,
+    maxPBES2Count: PBKDF2_ITERATIONS,
   }).catch((error: unknown) => {
     throw new AppError('invalid-input', 'The passphrase is wrong, or the file is damaged.', { cause: error })
   })
@@ -52,7 +55,7 @@ function parse<File>(schema: z.ZodType<File>, text: string): File {
     // Omit the cause, because its message can contain a password.
     throw new AppError(
       'invalid-input',
-      'The file is not an export of Loupe. To use the settings of another client, paste them in “Add connection”.',
+      'The file was not exported from Loupe. To use the settings of another client, paste them in “Add connection”.',
     )
   }
 }
@@ -63,11 +66,15 @@ export function withoutSecrets({
   security,
   ...connection
 }: PortableConnection): PortableConnection {
-  const clean = (url: string) => url.replace(/^(\w+:\/\/[^:/]*):[^/]*@/, '$1@')
+  const removeUrlPassword = (url: string) => url.replace(/^(\w+:\/\/[^:/]*):[^/]*@/, '$1@')
   return {
     ...connection,
-    schemaRegistry: schemaRegistry && clean(schemaRegistry),
-    security: { ...security, proxy: clean(security.proxy), tokenUrl: clean(security.tokenUrl) },
+    schemaRegistry: schemaRegistry && removeUrlPassword(schemaRegistry),
+    security: {
+      ...security,
+      proxy: removeUrlPassword(security.proxy),
+      tokenUrl: removeUrlPassword(security.tokenUrl),
+    },
     secrets: {},
   }
 }

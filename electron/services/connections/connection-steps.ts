@@ -20,14 +20,14 @@ export interface StepContext {
 /** The result of a step that did not fail: the text to display, or a warning. */
 export type StepResult = string | { readonly warning: string }
 
-/** Runs one step and measures its time. */
+/** Runs one step of the connection test and measures its duration. */
 export async function runStep(
   { runtime }: StepContext,
   description: Pick<TestStep, 'step' | 'target'>,
   attempt: () => Promise<StepResult>,
 ): Promise<TestStep> {
   const startedAtMs = runtime.clock.monotonicMs()
-  const done = (outcome: TestStep['outcome'], detail: string): TestStep => ({
+  const toTestStep = (outcome: TestStep['outcome'], detail: string): TestStep => ({
     ...description,
     outcome,
     durationMs: Math.round(runtime.clock.monotonicMs() - startedAtMs),
@@ -37,22 +37,22 @@ export async function runStep(
   })
   try {
     const result = await attempt()
-    return typeof result === 'string' ? done('ok', result) : done('warning', result.warning)
+    return typeof result === 'string' ? toTestStep('ok', result) : toTestStep('warning', result.warning)
   } catch (error) {
     const reason = asSentence(describeError(error))
     const mentionsSslConfig = reason.includes('(ssl.')
-    return done('failed', mentionsSslConfig ? reason : `${reason} ${ADVICE[description.step]}`.trim())
+    return toTestStep('failed', mentionsSslConfig ? reason : `${reason} ${ADVICE[description.step]}`.trim())
   }
 }
 
 /** Advice for each failed step. TLS and SASL errors already name the setting to change. */
 const ADVICE: Readonly<Record<TestStep['step'], string>> = {
-  resolve: 'Check the spelling. The name may be available only in a VPN.',
+  resolve: 'Check the spelling. The name may resolve only inside a VPN.',
   connect: 'Check the port, and whether a firewall or VPN blocks the connection.',
   tls: '',
   sasl: '',
   apiVersions:
-    'The broker may be overloaded or require a client certificate, or the port belongs to another program.',
+    'The broker may be overloaded or require a client certificate, or another program may be using the port.',
   metadata: 'The broker responds, but does not return the metadata of its cluster.',
   advertised: 'The broker advertises an address that does not work from this machine.',
   permissions: '',
@@ -61,8 +61,8 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
 }
 
 /** Resolves the host of a `host:port` in DNS, after applying the connection's address overrides. */
-export async function resolve(server: string, access: ClientAccess | null): Promise<string> {
-  const { host } = parseAddress(access?.addresses?.[server] ?? server)
+export async function resolveHost(server: string, access: ClientAccess | null): Promise<string> {
+  const { host } = parseAddress(access?.addressOverrides?.[server] ?? server)
   if (access?.proxy) return `The ${access.proxy.type === 'ssh' ? 'SSH server' : 'proxy'} resolves ${host}`
   if (isIP(host) !== 0) return `${host} needs no lookup`
   const addresses = await dns.lookup(host, { all: true }).catch((cause: unknown) => {
@@ -72,19 +72,22 @@ export async function resolve(server: string, access: ClientAccess | null): Prom
 }
 
 /** Opens a connection and closes it. Returns the closed connection. */
-export async function openOnce({ runtime, signal }: StepContext, server: string): Promise<NetworkConnection> {
+export async function openAndClose(
+  { runtime, signal }: StepContext,
+  server: string,
+): Promise<NetworkConnection> {
   const connection = await runtime.network.connect({
     ...parseAddress(server),
     timeoutMs: STEP_TIMEOUT_MS,
     signal,
   })
-  connection.handle({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
+  connection.setHandler({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
   connection.destroy()
   return connection
 }
 
 /** Tests that a connection can be opened, and returns the text to display. */
-export async function connect(context: StepContext, server: string): Promise<string> {
-  const { remoteHost, remotePort } = await openOnce(context, server)
+export async function testConnect(context: StepContext, server: string): Promise<string> {
+  const { remoteHost, remotePort } = await openAndClose(context, server)
   return remoteHost === '' ? 'Connected through the SSH tunnel' : `Connected to ${remoteHost}:${remotePort}`
 }

@@ -14,7 +14,7 @@ import {
   withoutSecrets,
 } from './connection-file.ts'
 
-export function connectionTransfer({
+export function createConnectionTransfer({
   profiles,
   secretsOf,
   save,
@@ -24,7 +24,7 @@ export function connectionTransfer({
   readonly save: (connection: PortableConnection) => Promise<ConnectionProfile>
 }): Pick<AppServices['connections'], 'duplicate' | 'export' | 'import'> {
   const remoteProfiles = () => profiles().filter(({ kind }) => kind === 'remote')
-  const names = () => new Set(profiles().map(({ name }) => name))
+  const profileNames = () => new Set(profiles().map(({ name }) => name))
   const toPortable = (profile: ConnectionProfile) =>
     PortableConnection.parse({ ...profile, secrets: secretsOf(profile.id) })
   return {
@@ -32,7 +32,7 @@ export function connectionTransfer({
       const profile = remoteProfiles().find(({ id }) => id === connectionId)
       if (profile === undefined)
         throw new AppError('not-found', `No remote connection has the id ${connectionId}.`)
-      return save({ ...toPortable(profile), name: uniqueName(profile.name, names()) })
+      return save({ ...toPortable(profile), name: uniqueName(profile.name, profileNames()) })
     },
     export: async ({ folder, passphrase }) => {
       const filePath = exportFilePath({
@@ -57,17 +57,17 @@ export function connectionTransfer({
     },
     import: async ({ text, passphrase, isPreview }) => {
       const connections = await decodeConnections(text, passphrase)
-      const saved = remoteProfiles().map(toPortable)
-      const usedNames = names()
+      const savedConnections = remoteProfiles().map(toPortable)
+      const usedNames = profileNames()
       const results: ImportedConnection[] = []
       for (const connection of connections) {
         const { bootstrapServers } = connection
-        if (saved.some((other) => isSameConnection(other, connection))) {
+        if (savedConnections.some((savedConnection) => isSameConnection(savedConnection, connection))) {
           results.push({ name: connection.name, bootstrapServers, outcome: 'skipped' })
           continue
         }
-        // Never overwrite a saved connection: Loupe would then send its password to the servers named in the imported
-        // file.
+        // Never overwrite a saved connection. It would keep its saved password, and Loupe would then send that password
+        // to the servers in the imported file.
         const name = uniqueName(connection.name, usedNames)
         usedNames.add(name)
         if (!isPreview) await save({ ...connection, name })
@@ -78,16 +78,25 @@ export function connectionTransfer({
   }
 }
 
-function isSameConnection(saved: PortableConnection, imported: PortableConnection): boolean {
-  return isDeepStrictEqual(saved, imported) || isDeepStrictEqual(withoutSecrets(saved), imported)
+function isSameConnection(
+  savedConnection: PortableConnection,
+  importedConnection: PortableConnection,
+): boolean {
+  return (
+    isDeepStrictEqual(savedConnection, importedConnection) ||
+    isDeepStrictEqual(withoutSecrets(savedConnection), importedConnection)
+  )
 }
 
-/** Leaves room for a numeric suffix within the limit of 80 characters. */
-const KEPT_NAME_CHARACTERS = 72
+/**
+ * A name is truncated to this length before a numeric suffix is added, because a connection name can have at most 80
+ * characters.
+ */
+const MAX_BASE_NAME_LENGTH = 72
 
-function uniqueName(wanted: string, taken: ReadonlySet<string>): string {
-  let name = wanted
-  for (let number = 2; taken.has(name); number += 1)
-    name = `${wanted.slice(0, KEPT_NAME_CHARACTERS)} (${number})`
+function uniqueName(requestedName: string, usedNames: ReadonlySet<string>): string {
+  let name = requestedName
+  for (let suffix = 2; usedNames.has(name); suffix += 1)
+    name = `${requestedName.slice(0, MAX_BASE_NAME_LENGTH)} (${suffix})`
   return name
 }

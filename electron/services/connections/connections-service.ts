@@ -1,7 +1,7 @@
 /**
- * The `connections` service. It gives all other services access to clusters: it keeps one Kafka client per connection
- * in use, and enforces the read-only and confirmation settings. The services connect to the local cluster over TCP,
- * like any other client.
+ * The `connections` service. It gives all other services access to clusters: it caches one Kafka client for each
+ * connection that is in use, and enforces the read-only and confirmation settings. The services connect to the local
+ * cluster over TCP, like any other client.
  */
 import { randomUUID } from 'node:crypto'
 import { type ClientAccess, KafkaClient, type KafkaClientOptions, KafkaError, securedNetwork } from '#broker'
@@ -25,19 +25,19 @@ import { type SecretStore, withChanges } from '../../store/secret-store.ts'
 import type { ClusterAccess, ClusterAddress, GuardedChange, RecordActivity } from '../cluster-access.ts'
 import { watchEvents } from '../watch.ts'
 import { clientAccessOf, registryAddressOf } from './client-access.ts'
-import { connectionTransfer } from './connection-transfer.ts'
+import { createConnectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
 import { kafkaVersionOf } from './kafka-version.ts'
 import { separateSecrets } from './separate-secrets.ts'
 import { testConnection } from './test-connection.ts'
 
 /** Time between health checks of a connection in use. */
-const PROBE_INTERVAL_MS = 5_000
+const HEALTH_CHECK_INTERVAL_MS = 5_000
 
 /** Timeout of one health check. */
-const PROBE_TIMEOUT_MS = 4_000
+const HEALTH_CHECK_TIMEOUT_MS = 4_000
 
-/** A client is closed if it is not used for this time. */
+/** A client is closed after it has been idle for this long. */
 const IDLE_CLOSE_MS = 10 * 60_000
 
 const CLIENT_ID = 'loupe'
@@ -58,12 +58,12 @@ interface OpenClient {
   brokers: readonly BrokerAddress[]
   lastUsedMs: number
   /** The health check in progress. */
-  probe: Promise<void> | null
+  pendingHealthCheck: Promise<void> | null
   /**
-   * True after the cluster has rejected the credentials. No request is sent until the user calls `retry`, because more
-   * failed logins could lock the account.
+   * True after the cluster has rejected the credentials. No further request is sent until the user retries the
+   * connection, because more failed logins could lock the account.
    */
-  isRejected: boolean
+  areCredentialsRejected: boolean
 }
 
 export interface ConnectionsOptions {
@@ -75,9 +75,11 @@ export interface ConnectionsOptions {
   readonly localBootstrapServers: () => string
   /** The schema registry of the local cluster; null while it is not running. */
   readonly localSchemaRegistry: () => HttpEndpoint | null
-  /** The folder with the client settings of the local cluster; undefined without security. */
+  /**
+   * The folder that contains the client config files for the local cluster; undefined if the cluster is not secured.
+   */
   readonly localSecurityFolder: () => string | undefined
-  /** The credentials for the local cluster; null without security. */
+  /** The credentials for the local cluster; null if the cluster is not secured. */
   readonly localAccess: () => ClientAccess | null
   /** Returns the masking rules, or undefined while masking is off. */
   readonly masking: () => MaskingRules | undefined
@@ -89,21 +91,23 @@ export class Connections implements ClusterAccess {
   readonly #openClients = new Map<ConnectionId, OpenClient>()
   readonly #states = new Map<ConnectionId, ConnectionState>()
   readonly #listeners = new Set<(state: ConnectionState) => void>()
-  readonly #stopProbing: () => void
+  readonly #stopHealthChecks: () => void
   /** Time of the last periodic health check. */
-  #checkedAtMs: number
+  #lastHealthCheckAtMs: number
 
   constructor(options: ConnectionsOptions) {
     this.#options = options
-    this.#checkedAtMs = options.runtime.clock.nowMs()
-    this.#stopProbing = options.runtime.clock.every(PROBE_INTERVAL_MS, () => this.#probeAll())
+    this.#lastHealthCheckAtMs = options.runtime.clock.nowMs()
+    this.#stopHealthChecks = options.runtime.clock.every(HEALTH_CHECK_INTERVAL_MS, () =>
+      this.#checkAllClients(),
+    )
   }
 
   get service(): AppServices['connections'] {
     return {
       list: async () => this.profiles(),
       save: (input) => this.#save(input),
-      ...connectionTransfer({
+      ...createConnectionTransfer({
         profiles: () => this.profiles(),
         secretsOf: (id) => this.#options.secrets.get(id),
         save: (input) => this.#save(input),
@@ -111,23 +115,23 @@ export class Connections implements ClusterAccess {
       remove: async ({ connectionId }) => this.#remove(connectionId),
       test: (input, { signal }) => {
         const { id, secrets, ...settings } = separateSecrets(input)
-        const saved = id === undefined ? {} : this.#options.secrets.get(id)
+        const savedSecrets = id === undefined ? {} : this.#options.secrets.get(id)
         const { runtime } = this.#options
-        return testConnection({ ...settings, secrets: withChanges(saved, secrets), runtime, signal })
+        return testConnection({ ...settings, secrets: withChanges(savedSecrets, secrets), runtime, signal })
       },
       diagnose: ({ connectionId }, { signal }) => {
         const { access } = this.address(connectionId)
         return diagnoseBrokers(
-          this.#addressesOf(connectionId),
+          this.#addressesToDiagnose(connectionId),
           { runtime: this.#runtimeWith(access), signal },
           access,
         )
       },
       retry: async ({ connectionId }) => {
         const openClient = this.#openClients.get(connectionId)
-        if (openClient !== undefined) openClient.isRejected = false
+        if (openClient !== undefined) openClient.areCredentialsRejected = false
         this.client(connectionId)
-        await this.#probe(connectionId)
+        await this.#ensureHealthCheck(connectionId)
         return this.#stateOf(connectionId)
       },
       watch: (_input, { signal }) => this.#watch(signal),
@@ -135,7 +139,7 @@ export class Connections implements ClusterAccess {
   }
 
   client(connectionId: ConnectionId): KafkaClient {
-    const { bootstrapServers, name } = this.#profile(connectionId)
+    const { bootstrapServers, name } = this.#requireProfile(connectionId)
     if (bootstrapServers === '') {
       throw new AppError('not-connected', `${name} is not running. Start it on the Local cluster page.`, {
         isRetriable: true,
@@ -144,8 +148,9 @@ export class Connections implements ClusterAccess {
     const openClient = this.#openClients.get(connectionId)
     if (openClient !== undefined && openClient.bootstrapServers === bootstrapServers) {
       openClient.lastUsedMs = this.#options.runtime.clock.monotonicMs()
-      if (!openClient.isRejected) return openClient.client
-      // The UI polls regularly, and each request would resend the rejected credentials.
+      if (!openClient.areCredentialsRejected) return openClient.client
+      // Fail without contacting the cluster. The UI polls regularly, and each of its requests would send the rejected
+      // credentials again.
       throw new AppError(
         'not-connected',
         this.#stateOf(connectionId).error ?? `${name} rejects the credentials.`,
@@ -154,7 +159,7 @@ export class Connections implements ClusterAccess {
     this.#close(connectionId)
     const access = this.#accessOf(connectionId)
     const client = new KafkaClient({
-      bootstrapServers: serversOf({ bootstrapServers }),
+      bootstrapServers: splitBootstrapServers({ bootstrapServers }),
       clientId: CLIENT_ID,
       runtime: this.#runtimeWith(access),
       logger: this.#options.logger.child(connectionId),
@@ -166,19 +171,19 @@ export class Connections implements ClusterAccess {
       access,
       brokers: [],
       lastUsedMs,
-      probe: null,
-      isRejected: false,
+      pendingHealthCheck: null,
+      areCredentialsRejected: false,
     })
-    this.#emit({ ...this.#stateOf(connectionId), state: 'connecting', error: null })
-    void this.#probe(connectionId)
+    this.#setState({ ...this.#stateOf(connectionId), state: 'connecting', error: null })
+    void this.#ensureHealthCheck(connectionId)
     return client
   }
 
   address(connectionId: ConnectionId): ClusterAddress {
-    this.client(connectionId) // this also starts the periodic checks of the connection
-    const profile = this.#profile(connectionId)
+    this.client(connectionId) // this also starts the periodic health checks of the connection
+    const profile = this.#requireProfile(connectionId)
     return {
-      bootstrapServers: serversOf(profile),
+      bootstrapServers: splitBootstrapServers(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
       schemaRegistry: this.#registryOf(profile),
       securityFolder: securityFolderOf(profile),
@@ -195,12 +200,12 @@ export class Connections implements ClusterAccess {
   }
 
   guard(change: GuardedChange): void {
-    const { guard, name } = this.#profile(change.connectionId)
+    const { guard, name } = this.#requireProfile(change.connectionId)
     const { confirmation } = change
     if (guard === 'readOnly') {
       throw new AppError(
         'read-only',
-        `${name} is read-only. Change the mode of the connection to ${change.action}.`,
+        `${name} is read-only. To ${change.action}, first change the mode of the connection.`,
       )
     }
     const isConfirmed =
@@ -212,14 +217,17 @@ export class Connections implements ClusterAccess {
     })
   }
 
-  readonly record: RecordActivity = (entry) => this.#options.recordActivity(entry)
+  readonly recordActivity: RecordActivity = (entry) => this.#options.recordActivity(entry)
 
-  /** The name of a connection. @throws AppError not-found. */
+  /** Returns the name of a connection. @throws AppError with code `not-found`. */
   nameOf(connectionId: ConnectionId): string {
-    return this.#profile(connectionId).name
+    return this.#requireProfile(connectionId).name
   }
 
-  /** The connections whose clusters respond, and the local cluster while it runs. */
+  /**
+   * Returns the ids of the connections that passed their last health check. Includes the local cluster while it is
+   * running.
+   */
   connectedIds(): ConnectionId[] {
     return this.profiles()
       .filter(({ id, bootstrapServers }) =>
@@ -228,31 +236,33 @@ export class Connections implements ClusterAccess {
       .map(({ id }) => id)
   }
 
-  /** Returns the local cluster first, and then the saved connections by name. */
+  /** Returns the local cluster first, and then the saved connections, sorted by name. */
   profiles(): ConnectionProfile[] {
-    const saved = this.#options.profiles.all().map((profile) => ({
+    const savedProfiles = this.#options.profiles.all().map((profile) => ({
       ...profile,
       savedSecrets: SecretName.options.filter((name) => name in this.#options.secrets.get(profile.id)),
     }))
-    return [this.#localProfile(), ...saved]
+    return [this.#localProfile(), ...savedProfiles]
   }
 
   /** Call this when the local cluster has started, stopped or changed its ports. */
-  localClusterChanged(): void {
+  handleLocalClusterChange(): void {
     const openClient = this.#openClients.get(LOCAL_CONNECTION_ID)
     const address = this.#options.localBootstrapServers()
-    // Keep the client if one of its bootstrap servers is still valid: it discovers the other brokers from the metadata.
+    // Keep the client if one of its bootstrap servers is still valid, because the client discovers the other brokers
+    // from the metadata.
     if (openClient !== undefined && !sharesAddress(openClient.bootstrapServers, address))
       this.#close(LOCAL_CONNECTION_ID)
-    if (address === '') this.#emit(idleState(LOCAL_CONNECTION_ID))
-    else if (this.#stateOf(LOCAL_CONNECTION_ID).state !== 'connected') void this.#probe(LOCAL_CONNECTION_ID)
+    if (address === '') this.#setState(idleState(LOCAL_CONNECTION_ID))
+    else if (this.#stateOf(LOCAL_CONNECTION_ID).state !== 'connected')
+      void this.#ensureHealthCheck(LOCAL_CONNECTION_ID)
   }
 
   async dispose(): Promise<void> {
-    this.#stopProbing()
-    const clients = [...this.#openClients.values()].map(({ client }) => client.close())
+    this.#stopHealthChecks()
+    const closePromises = [...this.#openClients.values()].map(({ client }) => client.close())
     this.#openClients.clear()
-    await Promise.all(clients) // bounded: one promise per open client
+    await Promise.all(closePromises) // bounded: one promise per open client
   }
 
   #localProfile(): ConnectionProfile {
@@ -271,7 +281,7 @@ export class Connections implements ClusterAccess {
     }
   }
 
-  #profile(id: ConnectionId): ConnectionProfile {
+  #requireProfile(id: ConnectionId): ConnectionProfile {
     const profile = id === LOCAL_CONNECTION_ID ? this.#localProfile() : this.#options.profiles.get(id)
     if (profile === undefined)
       throw new AppError('not-found', `The connection ${id} does not exist. It may have been removed.`)
@@ -279,15 +289,15 @@ export class Connections implements ClusterAccess {
   }
 
   /**
-   * Returns the client settings. Marks the connection as failed if they are invalid.
-   * @throws AppError invalid-input.
+   * Returns the client settings. If the settings are invalid, marks the connection as failed.
+   * @throws AppError with code `invalid-input`.
    */
   #accessOf(id: ConnectionId): ClientAccess | null {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localAccess()
     try {
-      return clientAccessOf(this.#profile(id).security, this.#options.secrets.get(id))
+      return clientAccessOf(this.#requireProfile(id).security, this.#options.secrets.get(id))
     } catch (error) {
-      this.#emit({ ...idleState(id), state: 'failed', error: describeError(error) })
+      this.#setState({ ...idleState(id), state: 'failed', error: describeError(error) })
       throw error
     }
   }
@@ -305,13 +315,13 @@ export class Connections implements ClusterAccess {
         'invalid-input',
         'The local cluster cannot be edited here. Its settings are on the Local cluster page.',
       )
-    if (input.id !== undefined) this.#profile(input.id)
+    if (input.id !== undefined) this.#requireProfile(input.id)
     else if (profiles.all().length >= MAX_PROFILES)
       throw new AppError('invalid-input', `At most ${MAX_PROFILES} connections can be saved.`)
-    const isTaken = this.profiles().some(
+    const isNameTaken = this.profiles().some(
       (existingProfile) => existingProfile.name === input.name && existingProfile.id !== input.id,
     )
-    if (isTaken)
+    if (isNameTaken)
       throw new AppError('invalid-input', `Another connection is already named ${input.name}.`, {
         detail: { path: 'name' },
       })
@@ -319,13 +329,13 @@ export class Connections implements ClusterAccess {
     await this.#options.secrets.put(id, secrets)
     profiles.put({ ...input, id, kind: 'remote', savedSecrets: [] })
     this.#close(id)
-    return this.profiles().find((profile) => profile.id === id) ?? this.#profile(id)
+    return this.profiles().find((profile) => profile.id === id) ?? this.#requireProfile(id)
   }
 
   #remove(id: ConnectionId): Record<string, never> {
     if (id === LOCAL_CONNECTION_ID)
       throw new AppError('invalid-input', 'The local cluster cannot be removed.')
-    this.#profile(id)
+    this.#requireProfile(id)
     this.#options.profiles.remove(id)
     this.#options.secrets.remove(id)
     this.#close(id)
@@ -342,7 +352,7 @@ export class Connections implements ClusterAccess {
       .catch((error: unknown) =>
         this.#options.logger.warn('closing a client failed', { connection: id, error: describeError(error) }),
       )
-    this.#emit(idleState(id))
+    this.#setState(idleState(id))
   }
 
   async *#watch(signal: AbortSignal): AsyncGenerator<ConnectionState> {
@@ -357,56 +367,58 @@ export class Connections implements ClusterAccess {
     return this.#states.get(id) ?? idleState(id)
   }
 
-  #emit(state: ConnectionState): void {
+  #setState(state: ConnectionState): void {
     if (JSON.stringify(this.#states.get(state.id)) === JSON.stringify(state)) return
     this.#states.set(state.id, state)
     for (const listener of this.#listeners) listener(state)
   }
 
   /** Returns the known brokers, and the bootstrap servers that are not the address of a known broker. */
-  #addressesOf(id: ConnectionId): readonly BrokerAddress[] {
+  #addressesToDiagnose(id: ConnectionId): readonly BrokerAddress[] {
     this.client(id)
     const brokers = this.#openClients.get(id)?.brokers ?? []
     const knownAddresses = new Set(brokers.map(({ address }) => address))
-    const otherAddresses = serversOf(this.#profile(id)).filter((address) => !knownAddresses.has(address))
+    const otherAddresses = splitBootstrapServers(this.#requireProfile(id)).filter(
+      (address) => !knownAddresses.has(address),
+    )
     return [...brokers, ...otherAddresses.map((address) => ({ brokerId: null, address }))]
   }
 
   #nextCheckMs(): number {
     const nowMs = this.#options.runtime.clock.nowMs()
-    const sinceMs = nowMs - this.#checkedAtMs
-    return nowMs + PROBE_INTERVAL_MS - (sinceMs % PROBE_INTERVAL_MS)
+    const elapsedMs = nowMs - this.#lastHealthCheckAtMs
+    return nowMs + HEALTH_CHECK_INTERVAL_MS - (elapsedMs % HEALTH_CHECK_INTERVAL_MS)
   }
 
-  #probeAll(): void {
-    this.#checkedAtMs = this.#options.runtime.clock.nowMs()
+  #checkAllClients(): void {
+    this.#lastHealthCheckAtMs = this.#options.runtime.clock.nowMs()
     const nowMs = this.#options.runtime.clock.monotonicMs()
     for (const [id, openClient] of this.#openClients) {
       if (nowMs - openClient.lastUsedMs > IDLE_CLOSE_MS) this.#close(id)
-      else if (!openClient.isRejected) void this.#probe(id)
+      else if (!openClient.areCredentialsRejected) void this.#ensureHealthCheck(id)
     }
   }
 
-  /** Checks whether the cluster responds. Parallel calls share one check. */
-  #probe(id: ConnectionId): Promise<void> {
+  /** Checks whether the cluster responds. Concurrent calls share one health check. */
+  #ensureHealthCheck(id: ConnectionId): Promise<void> {
     const openClient = this.#openClients.get(id)
     if (openClient === undefined) return Promise.resolve()
-    openClient.probe ??= this.#checkHealth(id, openClient).finally(() => {
-      openClient.probe = null
+    openClient.pendingHealthCheck ??= this.#checkHealth(id, openClient).finally(() => {
+      openClient.pendingHealthCheck = null
     })
-    return openClient.probe
+    return openClient.pendingHealthCheck
   }
 
   async #checkHealth(id: ConnectionId, openClient: OpenClient): Promise<void> {
     try {
-      const cluster = await openClient.client.admin.describeCluster({ timeoutMs: PROBE_TIMEOUT_MS })
+      const cluster = await openClient.client.admin.describeCluster({ timeoutMs: HEALTH_CHECK_TIMEOUT_MS })
       if (this.#openClients.get(id) !== openClient) return
-      openClient.isRejected = false
+      openClient.areCredentialsRejected = false
       openClient.brokers = cluster.brokers.map(({ brokerId, host, port }) => ({
         brokerId,
         address: `${host}:${port}`,
       }))
-      this.#emit({
+      this.#setState({
         id,
         state: 'connected',
         clusterId: cluster.clusterId,
@@ -419,24 +431,25 @@ export class Connections implements ClusterAccess {
       })
     } catch (error) {
       if (this.#openClients.get(id) !== openClient) return
-      openClient.isRejected = error instanceof KafkaError && AUTHENTICATION_ERRORS.has(error.errorName)
+      openClient.areCredentialsRejected =
+        error instanceof KafkaError && AUTHENTICATION_ERRORS.has(error.errorName)
       const previousState = this.#stateOf(id)
       const failingSinceMs =
         previousState.state === 'connected'
           ? this.#options.runtime.clock.nowMs()
           : previousState.failingSinceMs
-      this.#emit({
+      this.#setState({
         ...idleState(id),
         state: 'failed',
         error: describeError(error),
         failingSinceMs,
-        nextCheckMs: openClient.isRejected ? null : this.#nextCheckMs(),
+        nextCheckMs: openClient.areCredentialsRejected ? null : this.#nextCheckMs(),
       })
     }
   }
 }
 
-function serversOf({ bootstrapServers }: Pick<ConnectionProfile, 'bootstrapServers'>): string[] {
+function splitBootstrapServers({ bootstrapServers }: Pick<ConnectionProfile, 'bootstrapServers'>): string[] {
   return bootstrapServers.split(',').map((server) => server.trim())
 }
 

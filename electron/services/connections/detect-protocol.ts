@@ -1,13 +1,13 @@
-/** Finds out whether a port needs TLS or SASL. It sends no credentials. */
+/** Detects whether a port requires TLS or SASL, without sending credentials. */
 import { type ClientAccess, securedNetwork } from '#broker'
 import { NetworkError } from '#broker/base/network'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
 import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
 import { errorNameOf } from '#broker/wire/kafka-error'
-import { openOnce, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
+import { openAndClose, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
 
-/** Node.js error codes which show that the server speaks TLS. */
+/** Node.js error codes that show that the server uses TLS. */
 const TLS_ERROR_CODES = /CERT|UNABLE_TO_VERIFY|HANDSHAKE_FAILURE/
 
 /** Returns advice for the user if the port uses a different security protocol than `access`, or else null. */
@@ -21,7 +21,7 @@ export async function detectProtocol(
     signal,
     runtime: { ...runtime, network: securedNetwork(runtime, { ...access, sasl: null, tls: options }) },
   })
-  const mechanisms = await fetchSaslMechanisms(withTls(tls), server).catch(() => null) // the caller has the original error
+  const mechanisms = await fetchSaslMechanisms(withTls(tls), server).catch(() => null) // the caller reports the original connection error
   if (mechanisms === null) {
     const needsTls = tls === null && (await usesTls(withTls({}), server))
     return needsTls
@@ -37,7 +37,7 @@ export async function detectProtocol(
 }
 
 function usesTls(context: StepContext, server: string): Promise<boolean> {
-  return openOnce(context, server).then(
+  return openAndClose(context, server).then(
     () => true,
     (error: unknown) =>
       error instanceof NetworkError && TLS_ERROR_CODES.test(String(Reflect.get(Object(error.cause), 'code'))),
@@ -45,8 +45,8 @@ function usesTls(context: StepContext, server: string): Promise<boolean> {
 }
 
 /**
- * Returns the broker's SASL mechanisms, which it lists when it rejects an unknown one. Empty if the port does not use
- * SASL; null if the response is inconclusive.
+ * Sends a SaslHandshake request with an invalid mechanism, so that the broker responds with the mechanisms that it
+ * supports. Returns an empty list if the port does not use SASL, and null if the response is inconclusive.
  */
 async function fetchSaslMechanisms(
   { runtime }: StepContext,

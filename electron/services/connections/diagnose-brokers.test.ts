@@ -4,7 +4,7 @@ import { systemRuntime } from '#broker'
 import type { BrokerDiagnosis } from '#contract/connections'
 import { diagnoseBrokers } from './diagnose-brokers.ts'
 
-/** Accepts connections and closes them at the first request. */
+/** A server that accepts connections and closes each one when the first request arrives. */
 let server: Server
 let port = 0
 
@@ -27,11 +27,11 @@ it('returns the failed step of each broker, and ends when all brokers are checke
     { brokerId: null, address: 'no-such-host.invalid:9092' },
   ]
   const { signal } = new AbortController()
-  const items: BrokerDiagnosis[][] = []
-  for await (const item of diagnoseBrokers(brokers, { runtime: systemRuntime, signal }, null))
-    items.push(item)
-  expect(items[0]).toMatchObject(brokers.map((broker) => ({ ...broker, steps: [], isRunning: true })))
-  const results = items
+  const updates: BrokerDiagnosis[][] = []
+  for await (const diagnoses of diagnoseBrokers(brokers, { runtime: systemRuntime, signal }, null))
+    updates.push(diagnoses)
+  expect(updates[0]).toMatchObject(brokers.map((broker) => ({ ...broker, steps: [], isRunning: true })))
+  const results = updates
     .at(-1)
     ?.map(({ steps, isRunning }) => [isRunning, ...steps.map(({ step, outcome }) => `${step} ${outcome}`)])
   expect(results).toEqual([
@@ -45,8 +45,8 @@ it('skips the DNS lookup if the connection uses a proxy', async () => {
   const proxy = { type: 'socks5', host: '127.0.0.1', port: 1, login: null } as const
   const context = { runtime: systemRuntime, signal: new AbortController().signal }
   const brokers = [{ brokerId: 1, address: 'broker.invalid:9092' }]
-  let first: BrokerDiagnosis['steps'][number] | undefined
+  let firstStep: BrokerDiagnosis['steps'][number] | undefined
   for await (const [diagnosis] of diagnoseBrokers(brokers, context, { sasl: null, tls: null, proxy }))
-    first = diagnosis?.steps[0]
-  expect(first).toMatchObject({ outcome: 'ok', detail: 'The proxy resolves broker.invalid' })
+    firstStep = diagnosis?.steps[0]
+  expect(firstStep).toMatchObject({ outcome: 'ok', detail: 'The proxy resolves broker.invalid' })
 })

@@ -1,28 +1,31 @@
-/** Checks why the brokers of a cluster do not respond: each broker separately, and all in parallel. */
+/**
+ * Finds out why the brokers of a cluster do not respond. Each broker is checked separately, and the checks run in
+ * parallel.
+ */
 import { type ClientAccess, KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { apiVersions } from '#broker/wire/generated/api-versions'
 import type { BrokerDiagnosis, TestStep } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { connect, resolve, runStep, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
+import { resolveHost, runStep, STEP_TIMEOUT_MS, type StepContext, testConnect } from './connection-steps.ts'
 
 /** Maximum number of brokers that are checked. */
-export const MAX_DIAGNOSED = 50
+export const MAX_DIAGNOSED_BROKERS = 50
 
 export type BrokerAddress = Pick<BrokerDiagnosis, 'brokerId' | 'address'>
 
-/** Yields all diagnoses at the start and after each step. */
+/** Yields the list of diagnoses, one per broker: first before any step has run, and then after each step. */
 export async function* diagnoseBrokers(
   brokers: readonly BrokerAddress[],
   context: StepContext,
   access: ClientAccess | null,
 ): AsyncGenerator<BrokerDiagnosis[]> {
   const diagnoses: BrokerDiagnosis[] = brokers
-    .slice(0, MAX_DIAGNOSED)
+    .slice(0, MAX_DIAGNOSED_BROKERS)
     .map((broker) => ({ ...broker, steps: [], isRunning: true }))
   const checks = diagnoses.map(({ address }) => checkBroker(address, context, access))
-  const next = async (index: number) => ({ index, result: await checks[index]?.next() })
-  const pendingSteps = new Map(checks.map((_, index) => [index, next(index)]))
+  const runNextStep = async (index: number) => ({ index, result: await checks[index]?.next() })
+  const pendingSteps = new Map(checks.map((_, index) => [index, runNextStep(index)]))
   yield [...diagnoses]
   while (pendingSteps.size > 0 && !context.signal.aborted) {
     const { index, result } = await Promise.race(pendingSteps.values()) // each step has a timeout
@@ -33,22 +36,22 @@ export async function* diagnoseBrokers(
       diagnoses[index] = { ...diagnosis, isRunning: false }
     } else {
       diagnoses[index] = { ...diagnosis, steps: [...diagnosis.steps, result.value] }
-      pendingSteps.set(index, next(index))
+      pendingSteps.set(index, runNextStep(index))
     }
     yield [...diagnoses]
   }
 }
 
-/** Ends after the first failed step. */
+/** Yields the result of each step for one broker, and stops after the first failed step. */
 async function* checkBroker(
   address: string,
   context: StepContext,
   access: ClientAccess | null,
 ): AsyncGenerator<TestStep> {
   const steps = [
-    ['resolve', () => resolve(address, access)],
-    ['connect', () => connect(context, address)],
-    ['apiVersions', () => requestVersions(context, address)],
+    ['resolve', () => resolveHost(address, access)],
+    ['connect', () => testConnect(context, address)],
+    ['apiVersions', () => requestApiVersions(context, address)],
   ] as const
   for (const [step, attempt] of steps) {
     const result = await runStep(context, { step, target: address }, attempt)
@@ -57,7 +60,7 @@ async function* checkBroker(
   }
 }
 
-async function requestVersions({ runtime, signal }: StepContext, address: string): Promise<string> {
+async function requestApiVersions({ runtime, signal }: StepContext, address: string): Promise<string> {
   const client = new KafkaClient({ bootstrapServers: [address], clientId: 'loupe-test', runtime })
   try {
     const { apiKeys } = await client.send(
@@ -67,8 +70,8 @@ async function requestVersions({ runtime, signal }: StepContext, address: string
     )
     return `Supports ${apiKeys.length} APIs`
   } catch (cause) {
-    // The client's error lists all addresses that it has tried. Here, there is only one address, which the UI already
-    // shows.
+    // Remove the address from the client's error message. The client tried only this one address, and the UI already
+    // shows it.
     throw new AppError(
       'not-connected',
       describeError(cause).replace(/^No broker could be reached: \S+: /, ''),

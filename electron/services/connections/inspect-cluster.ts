@@ -8,20 +8,23 @@ import { describeQuorum } from '#broker/wire/generated/describe-quorum'
 import { errorNameOf } from '#broker/wire/kafka-error'
 import { STEP_TIMEOUT_MS, type StepContext, type StepResult } from './connection-steps.ts'
 
-interface Limits {
+interface RequestOptions {
   readonly timeoutMs: number
   readonly signal: AbortSignal
 }
 
-/** A larger difference between the clocks makes timestamps and SASL tokens unreliable. */
-const MAX_CLOCK_DIFFERENCE_MS = 5 * SECOND_MS
+/**
+ * Maximum tolerated clock skew between this machine and the cluster. A larger skew makes timestamps and SASL tokens
+ * unreliable.
+ */
+const MAX_CLOCK_SKEW_MS = 5 * SECOND_MS
 
 /** The resource type BROKER in DescribeConfigs. */
 const BROKER_RESOURCE = 4
 
 /**
- * The cluster operations that the UI needs, as tuples: the bit in `clusterAuthorizedOperations`, the name, and the
- * effect if the permission is missing.
+ * The cluster operations that the UI needs. Each tuple contains the operation's bit in `clusterAuthorizedOperations`,
+ * the name, and the effect if the permission is missing.
  */
 const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
   [8, 'Describe', 'the quorum and log directories stay hidden'],
@@ -32,39 +35,46 @@ const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
 ]
 
 /** Reports the cluster permissions that the user lacks. */
-export async function checkPermissions(client: KafkaClient, limits: Limits): Promise<StepResult> {
-  let operations: number
+export async function checkPermissions(
+  client: KafkaClient,
+  requestOptions: RequestOptions,
+): Promise<StepResult> {
+  let authorizedOperations: number
   try {
     const response = await client.send(
       describeCluster,
       { includeClusterAuthorizedOperations: true },
-      { ...limits, broker: 'any' },
+      { ...requestOptions, broker: 'any' },
     )
-    operations = response.clusterAuthorizedOperations
+    authorizedOperations = response.clusterAuthorizedOperations
   } catch (error) {
     if (!(error instanceof KafkaError) || error.errorName !== 'UNSUPPORTED_VERSION') throw error
-    return 'This version of Kafka does not report them'
+    return 'This version of Kafka does not report permissions'
   }
-  const missing = CLUSTER_OPERATIONS.filter(([bit]) => (operations & (1 << bit)) === 0)
-  const [first] = missing
-  if (first === undefined) return 'All operations on the cluster'
-  const names = missing.map(([, name]) => name).join(', ')
+  const missingOperations = CLUSTER_OPERATIONS.filter(([bit]) => (authorizedOperations & (1 << bit)) === 0)
+  const [firstMissingOperation] = missingOperations
+  if (firstMissingOperation === undefined) return 'All operations on the cluster'
+  const names = missingOperations.map(([, name]) => name).join(', ')
   const effects =
-    missing.length === CLUSTER_OPERATIONS.length
+    missingOperations.length === CLUSTER_OPERATIONS.length
       ? 'you can use only the topics and groups that your ACLs allow'
-      : missing.map(([, , effect]) => effect).join('; ')
+      : missingOperations.map(([, , effect]) => effect).join('; ')
   return { warning: `No ${names} on the cluster: ${effects}` }
 }
 
 /** Compares the clock of this machine with the clock of the controller, which DescribeQuorum reports (KIP-836). */
-export async function checkClock(client: KafkaClient, clock: Clock, limits: Limits): Promise<StepResult> {
+export async function checkClock(
+  client: KafkaClient,
+  clock: Clock,
+  requestOptions: RequestOptions,
+): Promise<StepResult> {
   const sentAtMs = clock.nowMs()
   let controllerTimeMs: number | undefined
   try {
     const { topics } = await client.send(
       describeQuorum,
       { topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] },
-      { ...limits, broker: 'any' },
+      { ...requestOptions, broker: 'any' },
     )
     const quorum = topics[0]?.partitions[0]
     controllerTimeMs = quorum?.currentVoters.find(
@@ -76,19 +86,21 @@ export async function checkClock(client: KafkaClient, clock: Clock, limits: Limi
   if (controllerTimeMs === undefined || controllerTimeMs <= 0)
     return 'The cluster does not report its time to this user'
   const receivedAtMs = clock.nowMs()
-  // The controller read its clock between the request and the response.
-  const differenceMs = Math.max(0, sentAtMs - controllerTimeMs, controllerTimeMs - receivedAtMs)
-  const detail = `At most ${Math.round(differenceMs + receivedAtMs - sentAtMs)} ms apart`
-  if (differenceMs <= MAX_CLOCK_DIFFERENCE_MS) return detail
-  const seconds = Math.round(differenceMs / SECOND_MS)
+  // The controller read its clock at some time between `sentAtMs` and `receivedAtMs`, so only a time outside this
+  // interval proves a skew.
+  const minSkewMs = Math.max(0, sentAtMs - controllerTimeMs, controllerTimeMs - receivedAtMs)
+  const detail = `At most ${Math.round(minSkewMs + receivedAtMs - sentAtMs)} ms apart`
+  if (minSkewMs <= MAX_CLOCK_SKEW_MS) return detail
+  const seconds = Math.round(minSkewMs / SECOND_MS)
   return { warning: `The clocks of this machine and the controller are ${seconds} s apart` }
 }
 
 /**
  * Returns the first address at which the broker with this id responds; null if there is none. A broker rejects
- * DescribeConfigs for another broker's id with INVALID_REQUEST, so any other response confirms the id.
+ * DescribeConfigs for another broker's id with INVALID_REQUEST, so any other response proves that the address belongs
+ * to this broker.
  */
-export async function findAddressOf(
+export async function findBrokerAddress(
   brokerId: number,
   addresses: readonly string[],
   { runtime, signal }: StepContext,

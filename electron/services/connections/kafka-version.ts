@@ -1,5 +1,5 @@
 /** The lowest `metadata.version` of each Kafka release. */
-const METADATA_VERSIONS: readonly (readonly [number, string])[] = [
+const RELEASES_BY_METADATA_VERSION: readonly (readonly [number, string])[] = [
   [30, '4.3'],
   [28, '4.2'],
   [26, '4.1'],
@@ -13,9 +13,12 @@ const METADATA_VERSIONS: readonly (readonly [number, string])[] = [
   [4, '3.3'],
 ]
 
-/** Returns the release, for example `4.3`, from the feature levels of a cluster. Null for a cluster with ZooKeeper. */
+/**
+ * Derives the Kafka release, for example `4.3`, from the feature levels of a cluster. Returns null for a cluster that
+ * uses ZooKeeper.
+ */
 export function kafkaVersionOf(features: ReadonlyMap<string, number>): string | null {
   const level = features.get('metadata.version')
   if (level === undefined) return null
-  return METADATA_VERSIONS.find(([first]) => level >= first)?.[1] ?? null
+  return RELEASES_BY_METADATA_VERSION.find(([lowestLevel]) => level >= lowestLevel)?.[1] ?? null
 }

@@ -3,7 +3,10 @@ import type { ConnectionInput } from '#contract/connections'
 
 type Settings = Pick<ConnectionInput, 'schemaRegistry' | 'security' | 'secrets'>
 
-/** Moves passwords from URLs to the secrets, so that they are not saved in plain text with the connection. */
+/**
+ * Moves passwords that are embedded in URLs into `secrets`, so that they are not saved in plain text with the
+ * connection.
+ */
 export function separateSecrets<Input extends Settings>(input: Input): Input {
   const security = { ...input.security }
   const secrets = { ...input.secrets }
@@ -17,11 +20,11 @@ export function separateSecrets<Input extends Settings>(input: Input): Input {
     security.proxy = proxy.url.replace('//', `//${encodeURIComponent(proxy.username)}@`)
     secrets.proxyPassword = proxy.password
   }
-  const token = extractCredentials(security.tokenUrl)
-  if (token !== null) {
-    security.tokenUrl = token.url
-    security.username = token.username
-    secrets.password = token.password
+  const tokenEndpoint = extractCredentials(security.tokenUrl)
+  if (tokenEndpoint !== null) {
+    security.tokenUrl = tokenEndpoint.url
+    security.username = tokenEndpoint.username
+    secrets.password = tokenEndpoint.password
   }
   return { ...input, schemaRegistry: registry?.url ?? input.schemaRegistry, security, secrets }
 }

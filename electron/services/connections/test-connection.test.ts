@@ -5,10 +5,10 @@ import type { TestStep } from '#contract/connections'
 import { PLAINTEXT } from '../../testing/connections-fixture.ts'
 import { testConnection } from './test-connection.ts'
 
-async function stepsOf(connectMessage: string): Promise<readonly TestStep[]> {
+async function runConnectionTest(connectErrorMessage: string): Promise<readonly TestStep[]> {
   const network = {
     ...systemRuntime.network,
-    connect: () => Promise.reject(new NetworkError('REFUSED', connectMessage)),
+    connect: () => Promise.reject(new NetworkError('REFUSED', connectErrorMessage)),
   }
   const steps: TestStep[] = []
   for await (const step of testConnection({
@@ -21,13 +21,13 @@ async function stepsOf(connectMessage: string): Promise<readonly TestStep[]> {
   return steps
 }
 
-describe('a step that fails', () => {
+describe('a failed step of the connection test', () => {
   it.each(['the connection was refused', 'the connection was refused.'])(
     'returns the error and a suggestion as two sentences: %j',
     async (message) => {
-      const failed = (await stepsOf(message)).find(({ outcome }) => outcome === 'failed')
-      expect(failed).toMatchObject({ step: 'connect', target: '127.0.0.1:9' })
-      expect(failed?.detail).toMatch(/^the connection was refused\. Check the port/)
+      const failedStep = (await runConnectionTest(message)).find(({ outcome }) => outcome === 'failed')
+      expect(failedStep).toMatchObject({ step: 'connect', target: '127.0.0.1:9' })
+      expect(failedStep?.detail).toMatch(/^the connection was refused\. Check the port/)
     },
   )
 })

@@ -1,6 +1,6 @@
 /**
- * Tests a connection step by step, so that the failed step shows the cause: DNS, TCP, TLS, SASL, the protocol, each
- * advertised broker, permissions, the clock, and the schema registry.
+ * Tests a connection step by step, so that the user can see which step fails. The steps check DNS, TCP, TLS, SASL, the
+ * Kafka protocol, each advertised broker, permissions, the clock, and the schema registry.
  */
 
 import { z } from 'zod'
@@ -18,13 +18,20 @@ import {
 import { RegistryClient } from '../registry-client.ts'
 import { asSentence } from '../sentence.ts'
 import { clientAccessOf, registryAddressOf } from './client-access.ts'
-import { connect, openOnce, resolve, runStep, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
+import {
+  openAndClose,
+  resolveHost,
+  runStep,
+  STEP_TIMEOUT_MS,
+  type StepContext,
+  testConnect,
+} from './connection-steps.ts'
 import { detectProtocol } from './detect-protocol.ts'
-import { checkClock, checkPermissions, findAddressOf } from './inspect-cluster.ts'
+import { checkClock, checkPermissions, findBrokerAddress } from './inspect-cluster.ts'
 import { kafkaVersionOf } from './kafka-version.ts'
 
 /** Maximum number of advertised addresses to test. */
-const MAX_ADVERTISED = 20
+const MAX_ADVERTISED_ADDRESSES = 20
 
 /** A certificate that expires within this time causes a warning. */
 const EXPIRY_WARNING_MS = 14 * DAY_MS
@@ -43,26 +50,29 @@ interface TestContext extends StepContext {
   readonly access: ClientAccess | null
 }
 
-/** Yields each step as it finishes. The test ends if a step fails for all servers.  @throws AppError invalid-input. */
+/**
+ * Yields each step as it finishes. The test ends if a step fails for all servers. @throws AppError with code
+ * `invalid-input` if the settings are invalid.
+ */
 export async function* testConnection(input: TestSettings & StepContext): AsyncGenerator<TestStep> {
   const { runtime, signal, ...settings } = input
   const access = clientAccessOf(settings.security, settings.secrets)
   const servers = settings.bootstrapServers.split(',').map((server) => server.trim())
   const context: TestContext = { runtime, signal, settings, servers, access }
-  const reachable = yield* testServers(context)
-  if (reachable.length > 0 && !signal.aborted) yield* testCluster(context, reachable)
+  const reachableServers = yield* testServers(context)
+  if (reachableServers.length > 0 && !signal.aborted) yield* testCluster(context, reachableServers)
   if (settings.schemaRegistry !== null && !signal.aborted) yield await testRegistry(context)
 }
 
-/** Tests DNS, TCP, TLS and SASL for each bootstrap server. Returns the servers without a failed step. */
+/** Tests DNS, TCP, TLS and SASL for each bootstrap server. Returns the servers for which no step failed. */
 async function* testServers(context: TestContext): AsyncGenerator<TestStep, string[]> {
   const { servers, access, settings } = context
-  const reachable: string[] = []
+  const reachableServers: string[] = []
   const steps = [
-    ['resolve', (server: string) => resolve(server, access)] as const,
+    ['resolve', (server: string) => resolveHost(server, access)] as const,
     [
       'connect',
-      (server: string) => connect(withAccessOverrides(context, { sasl: null, tls: null }), server),
+      (server: string) => testConnect(withAccessOverrides(context, { sasl: null, tls: null }), server),
     ] as const,
     ...((access?.tls ?? null) === null
       ? []
@@ -84,18 +94,18 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
       const result = await runStep(context, { step, target: server }, () => attempt(server))
       yield step === 'sasl' ? await withProtocolAdvice(context, result) : result
       isReachable = result.outcome !== 'failed'
-      // Further logins would fail for the same reason, and could lock the account.
-      if (!isReachable && step === 'sasl') return reachable
+      // Skip the other servers. Further logins would fail for the same reason, and could lock the account.
+      if (!isReachable && step === 'sasl') return reachableServers
       if (!isReachable) break
     }
-    if (isReachable) reachable.push(server)
+    if (isReachable) reachableServers.push(server)
   }
-  return reachable
+  return reachableServers
 }
 
 /**
- * If the security protocol is wrong, the broker just closes the connection. Detects this case, and replaces the vague
- * error with advice.
+ * If the security protocol is wrong, the broker just closes the connection. This function detects that case and
+ * replaces the vague error with advice.
  */
 async function withProtocolAdvice(context: TestContext, step: TestStep): Promise<TestStep> {
   if (step.outcome !== 'failed' || context.signal.aborted) return step
@@ -112,7 +122,7 @@ function withAccessOverrides(context: TestContext, overrides: Partial<ClientAcce
 }
 
 async function testTls(context: StepContext, server: string) {
-  const { certificate = null } = await openOnce(context, server)
+  const { certificate = null } = await openAndClose(context, server)
   if (certificate === null) return 'Connected with TLS'
   const remainingMs = certificate.validUntilMs - context.runtime.clock.nowMs()
   const detail = `Signed by ${certificate.issuer}, valid for ${Math.floor(remainingMs / DAY_MS)} days`
@@ -121,7 +131,7 @@ async function testTls(context: StepContext, server: string) {
 
 async function testSasl(context: StepContext, server: string, { mechanism, username }: ConnectionSecurity) {
   try {
-    await openOnce(context, server)
+    await openAndClose(context, server)
   } catch (error) {
     const cause = error instanceof NetworkError ? error.cause : null
     const advice = cause instanceof KafkaError ? loginAdvice(cause, mechanism) : null
@@ -145,33 +155,33 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
     runtime: securedContext.runtime,
   })
   const target = servers.join(',')
-  const limits = { timeoutMs: STEP_TIMEOUT_MS, signal: context.signal }
+  const requestOptions = { timeoutMs: STEP_TIMEOUT_MS, signal: context.signal }
   try {
     let brokers: readonly { readonly brokerId: number; readonly host: string; readonly port: number }[] = []
-    const described = await runStep(context, { step: 'apiVersions', target }, async () => {
-      const cluster = await client.admin.describeCluster(limits)
+    const apiVersionsStep = await runStep(context, { step: 'apiVersions', target }, async () => {
+      const cluster = await client.admin.describeCluster(requestOptions)
       brokers = cluster.brokers.toSorted((a, b) => a.brokerId - b.brokerId)
       const version = kafkaVersionOf(cluster.features)
       return `${version === null ? 'Compatible' : `Kafka ${version}`}, cluster ${cluster.clusterId ?? 'without an id'}`
     })
-    yield await withProtocolAdvice(context, described)
-    if (described.outcome === 'failed') return
+    yield await withProtocolAdvice(context, apiVersionsStep)
+    if (apiVersionsStep.outcome === 'failed') return
     let leaderIds: readonly number[] = []
     yield await runStep(context, { step: 'metadata', target }, async () => {
-      const metadata = await client.metadata({ ...limits, fresh: true })
+      const metadata = await client.metadata({ ...requestOptions, fresh: true })
       leaderIds = [...metadata.topics.values()].flatMap(({ partitions }) =>
         partitions.map(({ leaderId }) => leaderId),
       )
       return `${formatCount(metadata.brokers.length, 'broker')}, ${formatCount(metadata.topics.size, 'topic')}`
     })
     const advertisedAddresses = brokers.map(({ host, port }) => `${host}:${port}`)
-    for (const [index, address] of advertisedAddresses.slice(0, MAX_ADVERTISED).entries()) {
+    for (const [index, address] of advertisedAddresses.slice(0, MAX_ADVERTISED_ADDRESSES).entries()) {
       if (context.signal.aborted) return
       const brokerId = brokers[index]?.brokerId ?? -1
       const step = await runStep(context, { step: 'advertised', target: address }, async () => {
-        await openOnce(securedContext, address)
-        const replacement = context.access?.addresses?.[address]
-        return replacement === undefined ? address : `${address} → ${replacement}`
+        await openAndClose(securedContext, address)
+        const overrideAddress = context.access?.addressOverrides?.[address]
+        return overrideAddress === undefined ? address : `${address} → ${overrideAddress}`
       })
       const unadvertisedServers = context.servers.filter((server) => !advertisedAddresses.includes(server))
       const leaderCount = leaderIds.filter((id) => id === brokerId).length
@@ -180,13 +190,15 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
         broker: { id: brokerId, leaderCount, partitionCount: leaderIds.length },
         suggestedAddress:
           step.outcome === 'failed'
-            ? await findAddressOf(brokerId, unadvertisedServers, securedContext)
+            ? await findBrokerAddress(brokerId, unadvertisedServers, securedContext)
             : null,
       }
     }
-    yield await runStep(context, { step: 'permissions', target }, () => checkPermissions(client, limits))
+    yield await runStep(context, { step: 'permissions', target }, () =>
+      checkPermissions(client, requestOptions),
+    )
     yield await runStep(context, { step: 'clock', target }, () =>
-      checkClock(client, context.runtime.clock, limits),
+      checkClock(client, context.runtime.clock, requestOptions),
     )
   } finally {
     await client.close()

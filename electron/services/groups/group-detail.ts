@@ -1,18 +1,18 @@
-/** One group with its members, assignments, committed offsets and lag. */
+/** Reads one group with its members, assignments, committed offsets and lag. */
 
 import type { GroupDescription, KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64ToJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { GroupDetail, GroupListing, GroupMember, GroupPartition } from '#contract/groups'
-import { rowError } from '../cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS, lagAt, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
+import { formatItemError } from '../cluster-access.ts'
+import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
 import { partitionKey, readBounds } from '../read-offsets.ts'
 
-/** Kafka returns `Dead` for an unknown group. */
+/** The state that Kafka reports for a group that does not exist. */
 const UNKNOWN_GROUP_STATE = 'Dead'
 
-const KINDS: Readonly<Record<string, GroupListing['kind']>> = {
+const KINDS_BY_GROUP_TYPE: Readonly<Record<string, GroupListing['kind']>> = {
   classic: 'classic',
   consumer: 'consumer',
   share: 'share',
@@ -20,23 +20,23 @@ const KINDS: Readonly<Record<string, GroupListing['kind']>> = {
 }
 
 /** Normalizes Kafka's group type. Old brokers return no type, because they have only classic groups. */
-export function kindOf(groupType: string): GroupListing['kind'] {
-  return groupType === '' ? 'classic' : (KINDS[groupType.toLowerCase()] ?? 'unknown')
+export function toGroupKind(groupType: string): GroupListing['kind'] {
+  return groupType === '' ? 'classic' : (KINDS_BY_GROUP_TYPE[groupType.toLowerCase()] ?? 'unknown')
 }
 
-/** @throws AppError not-found; KafkaError. */
+/** @throws AppError with code `not-found` if the group does not exist, or KafkaError if a request fails. */
 export async function readGroup(
   client: KafkaClient,
   groupId: string,
   context: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<GroupDetail> {
   const { signal } = context
-  const [groupsWithOffsets] = await readGroupsWithOffsets(client, [groupId], {
+  const [groupWithOffsets] = await readGroupsWithOffsets(client, [groupId], {
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
-  if (groupsWithOffsets === undefined) throw new AppError('not-found', `Group ${groupId} does not exist.`)
-  const { group, error, offsets } = groupsWithOffsets
+  if (groupWithOffsets === undefined) throw new AppError('not-found', `Group ${groupId} does not exist.`)
+  const { group, error, offsets } = groupWithOffsets
   if (error !== null) throw error
   if (group.state === UNKNOWN_GROUP_STATE && offsets.length === 0) {
     throw new AppError(
@@ -44,17 +44,17 @@ export async function readGroup(
       `Group ${groupId} does not exist. It may have been deleted, or its offsets may have expired.`,
     )
   }
-  const owners = ownersOf(group.members)
-  const offsetsByKey = new Map(offsets.map((one) => [partitionKey(one), one]))
-  const requested = [...new Set([...owners.keys(), ...offsetsByKey.keys()])].map((key) => {
+  const owners = membersByPartition(group.members)
+  const offsetsByKey = new Map(offsets.map((groupOffset) => [partitionKey(groupOffset), groupOffset]))
+  const groupPartitions = [...new Set([...owners.keys(), ...offsetsByKey.keys()])].map((key) => {
     const { topic, partition } = owners.get(key) ?? offsetsByKey.get(key) ?? { topic: '', partition: 0 }
     return { key, topic, partition }
   })
-  const bounds = await readBounds(client, requested, signal)
-  const partitions = requested
+  const offsetRanges = await readBounds(client, groupPartitions, signal)
+  const partitions = groupPartitions
     .map(({ key, topic, partition }, index): GroupPartition => {
       const groupOffset = offsetsByKey.get(key)
-      const { start, end } = bounds[index] ?? {}
+      const { start, end } = offsetRanges[index] ?? {}
       const endOffset = end?.error === null ? end.offset : null
       return {
         topic,
@@ -63,10 +63,10 @@ export async function readGroup(
           groupOffset === undefined || groupOffset.offset === null ? null : int64ToJson(groupOffset.offset),
         startOffset: start?.error === null ? start.offset : null,
         endOffset,
-        lagRecords: groupOffset === undefined ? null : lagAt(group, groupOffset, endOffset),
+        lagRecords: groupOffset === undefined ? null : computeLag(group, groupOffset, endOffset),
         metadata: groupOffset?.metadata ?? '',
         memberIds: owners.get(key)?.memberIds ?? [],
-        error: rowError(groupOffset?.error ?? end?.error ?? null),
+        error: formatItemError(groupOffset?.error ?? end?.error ?? null),
       }
     })
     .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1))
@@ -83,13 +83,13 @@ export async function readGroup(
       instanceId: member.instanceId,
       clientId: member.clientId,
       host: member.clientHost.replace(/^\//, ''),
-      assignments: assignmentsOf(member.assignment),
+      assignments: copyAssignment(member.assignment),
       modern:
         member.modern === null
           ? null
           : {
               ...member.modern,
-              target: assignmentsOf(member.modern.target),
+              target: copyAssignment(member.modern.targetAssignment),
               subscribedTopics: [...member.modern.subscribedTopics],
             },
     })),
@@ -99,8 +99,8 @@ export async function readGroup(
   }
 }
 
-/** Returns the members by partition. A partition has several members only in a share group. */
-function ownersOf(members: GroupDescription['members']) {
+/** Returns the members that are assigned to each partition. A partition has several members only in a share group. */
+function membersByPartition(members: GroupDescription['members']) {
   const owners = new Map<string, { topic: string; partition: number; memberIds: string[] }>()
   for (const { memberId, assignment } of members) {
     for (const { topic, partitions } of assignment) {
@@ -115,7 +115,7 @@ function ownersOf(members: GroupDescription['members']) {
   return owners
 }
 
-function assignmentsOf(
+function copyAssignment(
   assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
 ): GroupMember['assignments'] {
   return assignment.map(({ topic, partitions }) => ({ topic, partitions: [...partitions] }))

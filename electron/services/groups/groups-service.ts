@@ -1,39 +1,45 @@
-/** The `groups` service: the list, statistics for visible rows, and one group in detail. */
+/** The `groups` service: lists groups, reads the statistics of selected groups, and describes or deletes one group. */
 
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { GroupSummary } from '#contract/groups'
-import { asAppErrors, type ClusterAccess, makeChange, rowError, toAppError } from '../cluster-access.ts'
-import { COORDINATOR_TIMEOUT_MS, lagAt, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
+import {
+  asAppErrors,
+  type ClusterAccess,
+  formatItemError,
+  makeChange,
+  toAppError,
+} from '../cluster-access.ts'
+import { COORDINATOR_TIMEOUT_MS, computeLag, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
-import { kindOf, readGroup } from './group-detail.ts'
-import { missingCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
+import { readGroup, toGroupKind } from './group-detail.ts'
+import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 
 export function createGroupsService(access: ClusterAccess, clock: Clock): AppServices['groups'] {
   return {
     list: ({ connectionId }, { signal }) =>
       asAppErrors('Listing groups', async () => {
         const client = access.client(connectionId)
-        const [{ groups, failed }, offsetsTopic] = await Promise.all([
+        const [{ groups, failedBrokers }, offsetsTopicMetadata] = await Promise.all([
           client.admin.listGroups({ signal }),
           client.metadata({ topics: [OFFSETS_TOPIC], fresh: true, signal }),
         ])
-        const first = failed[0]
-        if (groups.length === 0 && first !== undefined) throw first.error
+        const firstFailure = failedBrokers[0]
+        if (groups.length === 0 && firstFailure !== undefined) throw firstFailure.error
         return {
           groups: groups
             .map(({ groupId, state, protocolType, groupType }) => ({
               groupId,
               state: state === '' ? 'Unknown' : state,
               protocolType,
-              kind: kindOf(groupType),
+              kind: toGroupKind(groupType),
             }))
             .sort((a, b) => (a.groupId < b.groupId ? -1 : 1)),
-          unreachable: missingCoordinators(
-            failed.map(({ brokerId }) => brokerId),
-            offsetsTopic,
+          unreachable: findUnreachableCoordinators(
+            failedBrokers.map(({ brokerId }) => brokerId),
+            offsetsTopicMetadata,
           ),
         }
       }),
@@ -79,7 +85,9 @@ export function createGroupsService(access: ClusterAccess, clock: Clock): AppSer
   }
 }
 
-/** Returns one row per id, in the requested order. A group that could not be read has an error in its row. */
+/**
+ * Returns one summary per group id, in the requested order. If a group cannot be read, its summary contains the error.
+ */
 async function readSummaries(
   client: KafkaClient,
   groupIds: readonly string[],
@@ -90,8 +98,8 @@ async function readSummaries(
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
-  const byId = new Map(groupsWithOffsets.map((one) => [one.group.groupId, one]))
-  // Brokers report the lag of share groups. For other groups it is computed from the end offsets.
+  const groupsById = new Map(groupsWithOffsets.map((entry) => [entry.group.groupId, entry]))
+  // Brokers report the lag of share groups. For other groups, the lag is computed from the end offsets.
   const committedOffsets = groupsWithOffsets
     .filter(({ group }) => group.kind !== 'share')
     .flatMap(({ offsets }) => offsets)
@@ -101,12 +109,12 @@ async function readSummaries(
     signal,
   )
   return groupIds.flatMap((groupId): GroupSummary[] => {
-    const groupWithOffsets = byId.get(groupId)
+    const groupWithOffsets = groupsById.get(groupId)
     if (groupWithOffsets === undefined) return []
     const { group, error } = groupWithOffsets
     const groupOffsets = groupWithOffsets.offsets.filter(({ offset }) => offset !== null)
     const lags = groupOffsets.map((groupOffset) =>
-      lagAt(group, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
+      computeLag(group, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
     )
     const assignedTopics = group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))
     return [
@@ -116,7 +124,7 @@ async function readSummaries(
         topics: [...new Set([...groupOffsets.map(({ topic }) => topic), ...assignedTopics])].sort(),
         ...sumOfLags(lags),
         coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
-        error: rowError(error),
+        error: formatItemError(error),
       },
     ]
   })

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterMetadata } from '#broker'
-import { missingCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
+import { findUnreachableCoordinators, OFFSETS_TOPIC } from './missing-coordinators.ts'
 
 const metadata = (
-  upIds: readonly number[],
+  onlineBrokerIds: readonly number[],
   partitions: readonly { leaderId: number; replicas: number[] }[],
 ): ClusterMetadata => ({
   clusterId: null,
   controllerId: 1,
-  brokers: upIds.map((brokerId) => ({ brokerId, host: 'h', port: 1, rack: null })),
+  brokers: onlineBrokerIds.map((brokerId) => ({ brokerId, host: 'h', port: 1, rack: null })),
   topics: new Map([
     [
       OFFSETS_TOPIC,
@@ -23,7 +23,7 @@ const metadata = (
           leaderEpoch: 1,
           replicas,
           inSyncReplicas: replicas,
-          offlineReplicas: replicas.filter((id) => !upIds.includes(id)),
+          offlineReplicas: replicas.filter((id) => !onlineBrokerIds.includes(id)),
           error: null,
         })),
       },
@@ -31,17 +31,17 @@ const metadata = (
   ]),
 })
 
-describe('missingCoordinators', () => {
+describe('findUnreachableCoordinators', () => {
   it('returns no broker if all brokers respond', () => {
-    expect(missingCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [1] }]))).toEqual([])
+    expect(findUnreachableCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [1] }]))).toEqual([])
   })
 
   it('returns the brokers that did not respond', () => {
-    expect(missingCoordinators([2], metadata([1, 2], [{ leaderId: 2, replicas: [2] }]))).toEqual([2])
+    expect(findUnreachableCoordinators([2], metadata([1, 2], [{ leaderId: 2, replicas: [2] }]))).toEqual([2])
   })
 
-  it('returns a broker that is down if an offsets partition on it has no leader', () => {
-    const seen = metadata(
+  it('returns a broker that is down if it hosts a leaderless `__consumer_offsets` partition', () => {
+    const clusterMetadata = metadata(
       [1, 2],
       [
         { leaderId: -1, replicas: [3] },
@@ -49,14 +49,14 @@ describe('missingCoordinators', () => {
         { leaderId: 1, replicas: [1] },
       ],
     )
-    expect(missingCoordinators([], seen)).toEqual([3])
+    expect(findUnreachableCoordinators([], clusterMetadata)).toEqual([3])
   })
 
   it('does not return an offline broker whose offsets partitions have new leaders', () => {
-    expect(missingCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [3, 1] }]))).toEqual([])
+    expect(findUnreachableCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [3, 1] }]))).toEqual([])
   })
 
-  it('returns no broker if the offsets topic is not visible', () => {
-    expect(missingCoordinators([], { ...metadata([1], []), topics: new Map() })).toEqual([])
+  it('returns no broker if the metadata does not contain `__consumer_offsets`', () => {
+    expect(findUnreachableCoordinators([], { ...metadata([1], []), topics: new Map() })).toEqual([])
   })
 })

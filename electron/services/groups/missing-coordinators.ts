@@ -1,22 +1,25 @@
-/** Finds brokers whose groups are missing in a list of all groups. */
+/** Finds the brokers whose groups may be missing from the result of listing all groups. */
 import type { ClusterMetadata } from '#broker'
 
-/** The leader of a partition of this topic is the coordinator of the groups in the partition. */
+/** The leader of each partition of this topic is the coordinator of the groups that hash to that partition. */
 export const OFFSETS_TOPIC = '__consumer_offsets'
 
 /**
- * Returns the coordinators whose groups may be missing: brokers that did not respond (`failed`), and offline brokers
- * that host a leaderless `__consumer_offsets` partition. If such a partition has a new leader, that broker has already
- * listed the groups.
+ * Returns the coordinators whose groups may be missing: brokers that did not respond (`failedBrokerIds`), and offline
+ * brokers that host a leaderless `__consumer_offsets` partition. An offline broker is not returned if its partitions
+ * have new leaders, because the new leaders list its groups.
  * @returns broker ids in ascending order.
  */
-export function missingCoordinators(failed: readonly number[], metadata: ClusterMetadata): number[] {
+export function findUnreachableCoordinators(
+  failedBrokerIds: readonly number[],
+  metadata: ClusterMetadata,
+): number[] {
   const liveBrokerIds = new Set(metadata.brokers.map(({ brokerId }) => brokerId))
-  const leaderless = (metadata.topics.get(OFFSETS_TOPIC)?.partitions ?? []).filter(
+  const leaderlessPartitions = (metadata.topics.get(OFFSETS_TOPIC)?.partitions ?? []).filter(
     ({ leaderId }) => leaderId < 0,
   )
-  const missing = leaderless.flatMap(({ replicas, offlineReplicas }) =>
+  const offlineBrokerIds = leaderlessPartitions.flatMap(({ replicas, offlineReplicas }) =>
     replicas.filter((brokerId) => !liveBrokerIds.has(brokerId) || offlineReplicas.includes(brokerId)),
   )
-  return [...new Set([...failed, ...missing])].sort((a, b) => a - b)
+  return [...new Set([...failedBrokerIds, ...offlineBrokerIds])].sort((a, b) => a - b)
 }

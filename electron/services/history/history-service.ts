@@ -1,25 +1,28 @@
 /** The `history` service: the lag and rates of groups and topics over time, computed from stored samples. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import type { GroupPoint, GroupStats } from '#contract/history'
+import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import { sumOfLags } from '../group-offsets.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_S, type HistoryStore } from './history-store.ts'
 import type { GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from './sampler.ts'
-import { CLUSTER, type SeriesName } from './snapshot-samples.ts'
+import { CLUSTER_SERIES, type SeriesName } from './snapshot-samples.ts'
 
 const HOUR_S = 3_600
 
 /** Current rates are averaged over this period. */
 const RATE_WINDOW_S = 60
 
-/** How far back to search for the age of the oldest unread record. Beyond this, the reported age is a lower bound. */
-const MAX_AGE_S = 6 * HOUR_S
+/**
+ * How far back the samples are searched to find the age of the oldest unread record. For an older record, the reported
+ * age is only a lower bound.
+ */
+const MAX_LAG_AGE_S = 6 * HOUR_S
 
 /** Minimum bucket width. Narrower buckets could contain no sample. */
 const MIN_BUCKET_S = (2 * SAMPLE_INTERVAL_MS) / 1_000
-const MIN_SUMMARY_BUCKET_S = 120
+const MIN_DOWNSAMPLED_BUCKET_S = 120
 
 interface TimeRange {
   readonly fromMs: number
@@ -62,8 +65,8 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
     cluster: async ({ connectionId, ...range }) => {
       const points = await readPoints(store, {
         connectionId,
-        series: CLUSTER,
-        range: bucketRangeOf(range, clock),
+        series: CLUSTER_SERIES,
+        range: toBucketRange(range, clock),
       })
       return points.map(({ timeMs, bucket }) => ({
         timeMs,
@@ -73,12 +76,17 @@ export function createHistoryService(dependencies: HistoryDependencies): AppServ
       }))
     },
     topics: async ({ connectionId, topics, ...range }) => {
-      const buckets = bucketRangeOf(range, clock)
-      const rates = await store.topicRates(connectionId, topics, buckets)
-      const clusterBuckets = await readPoints(store, { connectionId, series: CLUSTER, range: buckets })
-      // A topic has no samples while nothing is written to it.
+      const bucketRange = toBucketRange(range, clock)
+      const rates = await store.topicRates(connectionId, topics, bucketRange)
+      const clusterPoints = await readPoints(store, {
+        connectionId,
+        series: CLUSTER_SERIES,
+        range: bucketRange,
+      })
+      // No sample is stored for an idle topic. If the cluster has a sample in a bucket but the topic has none, the
+      // topic's rate is therefore 0.
       return topics.map((topic) =>
-        clusterBuckets.map(({ bucket }) =>
+        clusterPoints.map(({ bucket }) =>
           bucket === null || bucket.producedPerSecond === null
             ? null
             : (rates.get(topic)?.get(bucket.index) ?? 0),
@@ -92,10 +100,10 @@ async function readGroupHistory(
   { store, clock, latestSnapshot }: HistoryDependencies,
   { connectionId, groupId, partition, ...range }: Parameters<AppServices['history']['group']>[0],
 ) {
-  const buckets = bucketRangeOf(range, clock)
+  const bucketRange = toBucketRange(range, clock)
   const groupSeries: SeriesName = { groupId, topic: '', partition: -1 }
   const series = partition === null ? groupSeries : { groupId, ...partition }
-  const points = await readPoints(store, { connectionId, series, range: buckets })
+  const points = await readPoints(store, { connectionId, series, range: bucketRange })
   const snapshot = latestSnapshot(connectionId)
   const sample = snapshot?.groups.find((group) => group.groupId === groupId)
   const [stats = null] =
@@ -104,7 +112,7 @@ async function readGroupHistory(
       : await readGroupStats(store, connectionId, { groups: [sample], timeMs: snapshot.timeMs })
   return {
     points: points.map(
-      ({ timeMs, bucket }): GroupPoint => ({
+      ({ timeMs, bucket }): GroupHistoryPoint => ({
         timeMs,
         lagRecords: bucket?.lag ?? null,
         readPerSecond: bucket?.consumedPerSecond ?? null,
@@ -114,22 +122,28 @@ async function readGroupHistory(
     behind:
       snapshot === null || sample === undefined
         ? []
-        : await readUnreadAges(store, { connectionId, sample, timeMs: snapshot.timeMs }),
+        : await readLagAges(store, { connectionId, sample, timeMs: snapshot.timeMs }),
     stats,
   }
 }
 
-function bucketRangeOf(range: TimeRange, clock: Clock): BucketRange {
-  const firstS = Math.floor(range.fromMs / 1_000)
+function toBucketRange(range: TimeRange, clock: Clock): BucketRange {
+  const requestedFromS = Math.floor(range.fromMs / 1_000)
   const toS = Math.ceil(range.toMs / 1_000)
-  const minimum =
-    firstS < Math.round(clock.nowMs() / 1_000) - FULL_DETAIL_S ? MIN_SUMMARY_BUCKET_S : MIN_BUCKET_S
-  const bucketS = Math.max(minimum, Math.ceil((toS - firstS) / range.pointCount))
-  // The start is a multiple of the bucket width, so that points keep their values when the range moves.
-  return { fromS: Math.floor(firstS / bucketS) * bucketS, toS, bucketS }
+  const minBucketS =
+    requestedFromS < Math.round(clock.nowMs() / 1_000) - FULL_DETAIL_S
+      ? MIN_DOWNSAMPLED_BUCKET_S
+      : MIN_BUCKET_S
+  const bucketS = Math.max(minBucketS, Math.ceil((toS - requestedFromS) / range.pointCount))
+  // Align the start to a multiple of the bucket width, so that the points keep their values when the time range
+  // shifts.
+  return { fromS: Math.floor(requestedFromS / bucketS) * bucketS, toS, bucketS }
 }
 
-/** One value for each bucket; null where no sample exists. */
+/**
+ * Returns one point for each bucket of the time range. The `bucket` field of a point is null if the bucket contains no
+ * sample.
+ */
 async function readPoints(
   store: HistoryStore,
   {
@@ -152,16 +166,20 @@ async function readGroupStats(
   connectionId: ConnectionId,
   { groups, timeMs }: Pick<OffsetsSnapshot, 'groups' | 'timeMs'>,
 ) {
-  const totals = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
-  const lastS = Math.round(timeMs / 1_000)
+  const groupTotalSeries = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
+  const snapshotTimeS = Math.round(timeMs / 1_000)
   const largestLagSeries = groups.map(partitionWithLargestLag)
-  const ages = await store.ages(connectionId, {
+  const ages = await store.estimateLagAges(connectionId, {
     names: largestLagSeries.flatMap((partition) => partition ?? []),
-    sinceS: lastS - HOUR_S,
+    sinceS: snapshotTimeS - HOUR_S,
   })
-  const rates = await store.rates(connectionId, { names: totals, sinceS: lastS - RATE_WINDOW_S })
+  const rates = await store.rates(connectionId, {
+    names: groupTotalSeries,
+    sinceS: snapshotTimeS - RATE_WINDOW_S,
+  })
   return groups.map((group, index): GroupStats => {
-    const { consumed = null, produced = null } = rates.get(totals[index] ?? CLUSTER) ?? {}
+    const { consumedPerSecond = null, producedPerSecond = null } =
+      rates.get(groupTotalSeries[index] ?? CLUSTER_SERIES) ?? {}
     const { lagRecords } = sumOfLags(group.partitions.map((partition) => partition.lagRecords))
     return {
       groupId: group.groupId,
@@ -171,16 +189,16 @@ async function readGroupStats(
       behind:
         lagRecords === 0
           ? { seconds: 0, isMinimum: false }
-          : (ages.get(largestLagSeries[index] ?? CLUSTER) ?? null),
-      readPerSecond: consumed,
-      writtenPerSecond: produced,
-      zeroInSeconds: timeToZero({ lagRecords, consumed, produced }),
+          : (ages.get(largestLagSeries[index] ?? CLUSTER_SERIES) ?? null),
+      readPerSecond: consumedPerSecond,
+      writtenPerSecond: producedPerSecond,
+      zeroInSeconds: secondsUntilCaughtUp({ lagRecords, consumedPerSecond, producedPerSecond }),
       sampledAtMs: timeMs,
     }
   })
 }
 
-/** The series of the partition with the largest lag; null without lag. */
+/** Returns the series name of the partition with the largest lag, or null if the group has no lag. */
 function partitionWithLargestLag({ groupId, partitions }: GroupSample): SeriesName | null {
   let largest: GroupSample['partitions'][number] | null = null
   for (const partition of partitions)
@@ -188,7 +206,7 @@ function partitionWithLargestLag({ groupId, partitions }: GroupSample): SeriesNa
   return largest === null ? null : { groupId, topic: largest.topic, partition: largest.partition }
 }
 
-async function readUnreadAges(
+async function readLagAges(
   store: HistoryStore,
   {
     connectionId,
@@ -197,27 +215,39 @@ async function readUnreadAges(
   }: { readonly connectionId: ConnectionId; readonly sample: GroupSample; readonly timeMs: number },
 ) {
   const { groupId, partitions } = sample
-  const names = partitions.map(({ topic, partition }) => ({ groupId, topic, partition }))
-  const lastS = Math.round(timeMs / 1_000)
-  const ages = new Map(await store.ages(connectionId, { names, sinceS: lastS - HOUR_S }))
-  // Most ages are below an hour, so the slower search further back runs only for the remaining partitions.
-  const olderNames = names.filter((name) => ages.get(name)?.isMinimum === true)
-  for (const [name, age] of await store.ages(connectionId, { names: olderNames, sinceS: lastS - MAX_AGE_S }))
+  const partitionSeries = partitions.map(({ topic, partition }) => ({ groupId, topic, partition }))
+  const snapshotTimeS = Math.round(timeMs / 1_000)
+  const ages = new Map(
+    await store.estimateLagAges(connectionId, { names: partitionSeries, sinceS: snapshotTimeS - HOUR_S }),
+  )
+  // Most ages are below an hour, so the slower search over `MAX_LAG_AGE_S` runs only for partitions with older unread
+  // records.
+  const seriesWithOlderRecords = partitionSeries.filter((name) => ages.get(name)?.isMinimum === true)
+  for (const [name, age] of await store.estimateLagAges(connectionId, {
+    names: seriesWithOlderRecords,
+    sinceS: snapshotTimeS - MAX_LAG_AGE_S,
+  }))
     ages.set(name, age)
-  return names.flatMap((name) => {
+  return partitionSeries.flatMap((name) => {
     const age = ages.get(name)
     return age === undefined ? [] : [{ topic: name.topic, partition: name.partition, ...age }]
   })
 }
 
-/** Returns the seconds until the lag is zero; null when the lag does not fall. */
-function timeToZero(state: {
+/** Returns the seconds until the lag is zero; null when the lag is not decreasing. */
+function secondsUntilCaughtUp(state: {
   readonly lagRecords: number | null
-  readonly consumed: number | null
-  readonly produced: number | null
+  readonly consumedPerSecond: number | null
+  readonly producedPerSecond: number | null
 }): number | null {
-  const { lagRecords, consumed, produced } = state
+  const { lagRecords, consumedPerSecond, producedPerSecond } = state
   if (lagRecords === 0) return 0
-  if (lagRecords === null || consumed === null || produced === null || consumed <= produced) return null
-  return lagRecords / (consumed - produced)
+  if (
+    lagRecords === null ||
+    consumedPerSecond === null ||
+    producedPerSecond === null ||
+    consumedPerSecond <= producedPerSecond
+  )
+    return null
+  return lagRecords / (consumedPerSecond - producedPerSecond)
 }

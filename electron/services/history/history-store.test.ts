@@ -11,7 +11,7 @@ import { HISTORY_SCHEMA, HistoryStore } from './history-store.ts'
 import type { OffsetsSnapshot } from './read-snapshot.ts'
 import { samplesBetween } from './snapshot-samples.ts'
 
-const CONNECTION = ConnectionId.parse('shop')
+const CONNECTION_ID = ConnectionId.parse('shop')
 const START_MS = 1_700_000_000_000
 const INTERVAL_MS = 10_000
 const context = () => ({ signal: new AbortController().signal })
@@ -30,9 +30,12 @@ afterEach(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-const BILLING = { clientId: 'billing-1', host: '10.0.0.1' }
+const BILLING_MEMBER = { clientId: 'billing-1', host: '10.0.0.1' }
 
-/** 100 records are written each second to `orders-0`; the group `billing` has the given lag. */
+/**
+ * Returns the snapshot with the given index, in a scenario in which 100 records per second are written to `orders-0`.
+ * The group `billing` has the given lag.
+ */
 function snapshotAt(index: number, lagRecords: number, isConnected = true): OffsetsSnapshot {
   return {
     timeMs: START_MS + index * INTERVAL_MS,
@@ -40,36 +43,45 @@ function snapshotAt(index: number, lagRecords: number, isConnected = true): Offs
     groups: [
       {
         groupId: 'billing',
-        members: isConnected ? [BILLING] : [],
+        members: isConnected ? [BILLING_MEMBER] : [],
         partitions: [{ topic: 'orders', partition: 0, lagRecords }],
       },
     ],
   }
 }
 
-/** Stores snapshots with these lags. */
-async function fill(lags: readonly number[]): Promise<OffsetsSnapshot> {
-  let last: OffsetsSnapshot | null = null
+/** Stores one snapshot for each lag value, and returns the last snapshot. */
+async function storeSnapshots(lags: readonly number[]): Promise<OffsetsSnapshot> {
+  let lastSnapshot: OffsetsSnapshot | null = null
   for (const [index, lag] of lags.entries()) {
-    const current = snapshotAt(index, lag)
-    const seconds = last === null ? 0 : 10
-    await store.add(CONNECTION, { timeMs: current.timeMs, seconds, samples: samplesBetween(last, current) })
-    last = current
+    const snapshot = snapshotAt(index, lag)
+    const seconds = lastSnapshot === null ? 0 : 10
+    await store.add(CONNECTION_ID, {
+      timeMs: snapshot.timeMs,
+      seconds,
+      samples: samplesBetween(lastSnapshot, snapshot),
+    })
+    lastSnapshot = snapshot
   }
-  if (last === null) throw new TypeError('the test needs snapshots')
-  return last
+  if (lastSnapshot === null) throw new TypeError('the test needs snapshots')
+  return lastSnapshot
 }
 
-const serviceAt = (last: OffsetsSnapshot) =>
-  createHistoryService({ store, clock: new ManualClock(last.timeMs), latestSnapshot: () => last })
+const createServiceFor = (lastSnapshot: OffsetsSnapshot) =>
+  createHistoryService({
+    store,
+    clock: new ManualClock(lastSnapshot.timeMs),
+    latestSnapshot: () => lastSnapshot,
+  })
 
 describe('the history of a group', () => {
-  it('has lag and rates, and the age of the oldest unread record', async () => {
-    // The lag rises by 500 in each of three intervals: the group reads 50 records/s.
-    const last = await fill([0, 0, 0, 500, 1_000, 1_500])
+  it('contains the lag, the rates and the age of the oldest unread record', async () => {
+    // The lag rises by 500 in each of the last three 10 s intervals, so the group reads 50 of the 100 records per
+    // second.
+    const lastSnapshot = await storeSnapshots([0, 0, 0, 500, 1_000, 1_500])
     const range = { fromMs: START_MS, toMs: START_MS + 60_000, pointCount: 3, partition: null }
-    const group = await serviceAt(last).group(
-      { connectionId: CONNECTION, groupId: 'billing', ...range },
+    const group = await createServiceFor(lastSnapshot).group(
+      { connectionId: CONNECTION_ID, groupId: 'billing', ...range },
       context(),
     )
     expect(group.points.at(-1)).toEqual({
@@ -82,28 +94,31 @@ describe('the history of a group', () => {
     expect(group.stats).toMatchObject({ lagRecords: 1_500, memberCount: 1, zeroInSeconds: null })
   })
 
-  it('reports a minimum age when the oldest unread record is older than the samples', async () => {
-    const last = await fill([90_000, 90_000, 90_000])
-    const [stats] = await serviceAt(last).groups({ connectionId: CONNECTION }, context())
+  it('reports the age as a lower bound if the oldest unread record is older than the first sample', async () => {
+    const lastSnapshot = await storeSnapshots([90_000, 90_000, 90_000])
+    const [stats] = await createServiceFor(lastSnapshot).groups({ connectionId: CONNECTION_ID }, context())
     expect(stats?.behind).toEqual({ seconds: 20, isMinimum: true })
   })
 
-  it('has no age after a single sample', async () => {
-    const [stats] = await serviceAt(await fill([500])).groups({ connectionId: CONNECTION }, context())
+  it('reports no age for the oldest unread record if there is only one sample', async () => {
+    const [stats] = await createServiceFor(await storeSnapshots([500])).groups(
+      { connectionId: CONNECTION_ID },
+      context(),
+    )
     expect(stats?.behind).toBeNull()
   })
 
   it('shows times without samples as gaps', async () => {
-    const last = await fill([0, 0])
+    const lastSnapshot = await storeSnapshots([0, 0])
     const range = { fromMs: START_MS, toMs: START_MS + 100_000, pointCount: 5, partition: null }
-    const { points } = await serviceAt(last).group(
-      { connectionId: CONNECTION, groupId: 'billing', ...range },
+    const { points } = await createServiceFor(lastSnapshot).group(
+      { connectionId: CONNECTION_ID, groupId: 'billing', ...range },
       context(),
     )
     expect(points.map(({ lagRecords }) => lagRecords)).toEqual([0, null, null, null, null])
   })
 
-  it('ignores a reset of the offsets while the group is empty', () => {
+  it('does not count an offset reset of an empty group as consumed records', () => {
     const firstSnapshot = snapshotAt(0, 10_000, false)
     const secondSnapshot = snapshotAt(1, 0, false)
     const groupTotal = samplesBetween(firstSnapshot, secondSnapshot).find(
@@ -113,62 +128,62 @@ describe('the history of a group', () => {
   })
 })
 
-describe('membership periods', () => {
-  const first = START_MS / 1_000
-  const otherMember = { ...BILLING, clientId: 'billing-2' }
-  const updateAt = (
+describe('membership spans', () => {
+  const startS = START_MS / 1_000
+  const otherMember = { ...BILLING_MEMBER, clientId: 'billing-2' }
+  const updateMembersAt = (
     seconds: number,
-    members?: readonly (typeof BILLING)[] | null,
+    members?: readonly (typeof BILLING_MEMBER)[] | null,
     isAfterPause = false,
   ): Promise<void> =>
-    store.updateSpans(CONNECTION, {
+    store.updateSpans(CONNECTION_ID, {
       timeMs: START_MS + seconds * 1_000,
       isAfterPause,
-      changed: new Map(members === undefined ? [] : [['billing', members]]),
+      changedGroups: new Map(members === undefined ? [] : [['billing', members]]),
     })
-  const spans = () => store.spans(CONNECTION, 'billing', { fromS: first, toS: first + 1_000 })
+  const readSpans = () => store.spans(CONNECTION_ID, 'billing', { fromS: startS, toS: startS + 1_000 })
 
   it('are contiguous, and have no members while the group is empty', async () => {
-    await updateAt(0, [BILLING], true)
-    await updateAt(10)
-    await updateAt(20, [])
-    await updateAt(30)
-    await updateAt(40, [otherMember])
-    await updateAt(50)
-    expect(await spans()).toEqual([
-      { sinceS: first, untilS: first + 20, members: [BILLING] },
-      { sinceS: first + 20, untilS: first + 40, members: [] },
-      { sinceS: first + 40, untilS: first + 50, members: [otherMember] },
+    await updateMembersAt(0, [BILLING_MEMBER], true)
+    await updateMembersAt(10)
+    await updateMembersAt(20, [])
+    await updateMembersAt(30)
+    await updateMembersAt(40, [otherMember])
+    await updateMembersAt(50)
+    expect(await readSpans()).toEqual([
+      { sinceS: startS, untilS: startS + 20, members: [BILLING_MEMBER] },
+      { sinceS: startS + 20, untilS: startS + 40, members: [] },
+      { sinceS: startS + 40, untilS: startS + 50, members: [otherMember] },
     ])
   })
 
-  it('end at the last sample before a pause, and when the group is deleted', async () => {
-    await updateAt(0, [BILLING], true)
-    await updateAt(10)
-    await updateAt(500, [BILLING], true)
-    await updateAt(510, null)
-    await updateAt(520)
-    expect(await spans()).toEqual([
-      { sinceS: first, untilS: first + 10, members: [BILLING] },
-      { sinceS: first + 500, untilS: first + 510, members: [BILLING] },
+  it('end at the last sample before a pause in sampling, and when the group is deleted', async () => {
+    await updateMembersAt(0, [BILLING_MEMBER], true)
+    await updateMembersAt(10)
+    await updateMembersAt(500, [BILLING_MEMBER], true)
+    await updateMembersAt(510, null)
+    await updateMembersAt(520)
+    expect(await readSpans()).toEqual([
+      { sinceS: startS, untilS: startS + 10, members: [BILLING_MEMBER] },
+      { sinceS: startS + 500, untilS: startS + 510, members: [BILLING_MEMBER] },
     ])
   })
 })
 
 describe('old samples', () => {
   it('are summarized by minute after a week, and deleted after 90 days', async () => {
-    const last = await fill(Array.from({ length: 13 }, () => 7))
-    const day = 86_400_000
-    await store.tidy(last.timeMs + 8 * day)
+    const lastSnapshot = await storeSnapshots(Array.from({ length: 13 }, () => 7))
+    const dayMs = 86_400_000
+    await store.applyRetention(lastSnapshot.timeMs + 8 * dayMs)
     const rows = await database.run(
       'SELECT seconds, lag::DOUBLE AS lag, produced::DOUBLE AS produced FROM history_partitions ORDER BY time',
     )
     expect(rows.length).toBeLessThanOrEqual(4)
     expect(rows.reduce((sum, row) => sum + Number(row['produced'] ?? 0), 0)).toBe(12_000)
     expect(rows.every((row) => row['lag'] === 7)).toBe(true)
-    await store.tidy(last.timeMs + 8 * day + 3_600_000)
+    await store.applyRetention(lastSnapshot.timeMs + 8 * dayMs + 3_600_000)
     expect((await database.run('SELECT * FROM history_partitions')).length).toBe(rows.length)
-    await store.tidy(last.timeMs + 91 * day)
+    await store.applyRetention(lastSnapshot.timeMs + 91 * dayMs)
     expect(await database.run('SELECT * FROM history_totals')).toEqual([])
   })
 })

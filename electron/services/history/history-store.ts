@@ -15,16 +15,20 @@ export const FULL_DETAIL_S = 7 * DAY_S
 /** Samples older than this are deleted. */
 const RETENTION_S = 90 * DAY_S
 
-/** While the database exceeds this size, the oldest day is deleted. */
+/**
+ * If the database exceeds this size, the oldest samples are deleted, one day at a time, until the database is within
+ * the limit.
+ */
 const MAX_DATABASE_BYTES = 1_024 ** 3
 
 /**
- * Cluster, topic and group totals are stored apart from per-partition samples, because most queries need only totals.
+ * Cluster, topic and group totals are stored in a different table from the per-partition samples, because most queries
+ * need only totals.
  */
-const TOTALS = 'history_totals'
-const PARTITIONS = 'history_partitions'
+const TOTALS_TABLE = 'history_totals'
+const PARTITIONS_TABLE = 'history_partitions'
 
-const sampleTable = (name: string) => `
+const createSampleTableSql = (name: string) => `
   CREATE TABLE IF NOT EXISTS ${name} (
     time INTEGER, seconds INTEGER, series INTEGER, lag BIGINT, consumed BIGINT, produced BIGINT
   );`
@@ -34,14 +38,17 @@ export const HISTORY_SCHEMA = `
   CREATE TABLE IF NOT EXISTS history_series (
     id INTEGER, connection VARCHAR, consumer_group VARCHAR, topic VARCHAR, part INTEGER
   );
-  ${sampleTable(TOTALS)} ${sampleTable(PARTITIONS)}
+  ${createSampleTableSql(TOTALS_TABLE)} ${createSampleTableSql(PARTITIONS_TABLE)}
   CREATE TABLE IF NOT EXISTS history_members (
     connection VARCHAR, consumer_group VARCHAR, since INTEGER, until INTEGER, is_open BOOLEAN, members VARCHAR
   );
   CREATE TABLE IF NOT EXISTS history_summarized (until INTEGER);`
 
-/** An SQL condition that selects series. Its parameter is a comma-separated list of ids. */
-const IN_LIST = (parameter: string) =>
+/**
+ * An SQL condition that selects series. `parameter` is a placeholder such as `$2`, whose value is a comma-separated
+ * list of series ids.
+ */
+const seriesIdFilter = (parameter: string) =>
   `series IN (SELECT TRY_CAST(unnest(string_split(${parameter}, ',')) AS INTEGER))`
 
 /**
@@ -62,7 +69,7 @@ export interface BucketRange {
   readonly bucketS: number
 }
 
-/** A period in which the members of a group were the same. */
+/** A period in which the membership of a group did not change. */
 export interface StoredSpan {
   readonly sinceS: number
   readonly untilS: number
@@ -71,15 +78,15 @@ export interface StoredSpan {
 
 interface SampledInterval {
   readonly timeMs: number
-  /** Length of the interval that the counts cover. */
+  /** The length of the interval in which the records of the samples were counted. */
   readonly seconds: number
   readonly samples: readonly Sample[]
 }
 
 export class HistoryStore {
   readonly #database: Database
-  /** Ids of series by connection and name; loaded at the first use. */
-  #ids: Promise<Map<string, number>> | null = null
+  /** The series ids, keyed by connection and series name. They are loaded on first use. */
+  #seriesIds: Promise<Map<string, number>> | null = null
   #storageProblem: string | null = null
 
   constructor(database: Database) {
@@ -91,7 +98,10 @@ export class HistoryStore {
     return this.#storageProblem
   }
 
-  /** @throws AppError unsupported; errors of DuckDB. */
+  /**
+   * Stores the samples of one interval. @throws AppError with code `unsupported` if the database is not available, or a
+   * DuckDB error.
+   */
   async add(connectionId: ConnectionId, interval: SampledInterval): Promise<void> {
     try {
       await this.#append(connectionId, interval)
@@ -105,24 +115,24 @@ export class HistoryStore {
   }
 
   async #append(connectionId: ConnectionId, { timeMs, seconds, samples }: SampledInterval): Promise<void> {
-    const ids = await this.#register(connectionId, samples)
+    const ids = await this.#registerSeries(connectionId, samples)
     const time = Math.round(timeMs / 1_000)
-    const rowsOf = (isWanted: (sample: Sample) => boolean) =>
+    const toRows = (predicate: (sample: Sample) => boolean) =>
       samples
-        .filter(isWanted)
+        .filter(predicate)
         .map((sample) => [
           time,
           seconds,
-          ids.get(keyOf(connectionId, sample)) ?? -1,
+          ids.get(seriesKey(connectionId, sample)) ?? -1,
           sample.lagRecords,
           sample.consumedCount,
           sample.producedCount,
         ])
     const isTotal = ({ partition }: Sample) => partition < 0
-    await this.#database.append(TOTALS, rowsOf(isTotal))
+    await this.#database.append(TOTALS_TABLE, toRows(isTotal))
     await this.#database.append(
-      PARTITIONS,
-      rowsOf((sample) => !isTotal(sample)),
+      PARTITIONS_TABLE,
+      toRows((sample) => !isTotal(sample)),
     )
   }
 
@@ -132,25 +142,25 @@ export class HistoryStore {
     series: SeriesName,
     { fromS, toS, bucketS }: BucketRange,
   ): Promise<Bucket[]> {
-    const id = (await this.#loadIds()).get(keyOf(connectionId, series))
+    const id = (await this.#loadSeriesIds()).get(seriesKey(connectionId, series))
     if (id === undefined) return []
     const rows = await this.#database.run(
       `SELECT ((time - $1::INTEGER) // $2::INTEGER)::DOUBLE AS bucket, arg_max(lag, time)::DOUBLE AS lag,
          sum(consumed)::DOUBLE AS consumed, sum(produced)::DOUBLE AS produced,
          (sum(seconds) FILTER (produced IS NOT NULL))::DOUBLE AS seconds
-       FROM ${series.partition < 0 ? TOTALS : PARTITIONS}
+       FROM ${series.partition < 0 ? TOTALS_TABLE : PARTITIONS_TABLE}
        WHERE series = $3::INTEGER AND time >= $1::INTEGER AND time < $4::INTEGER GROUP BY 1 ORDER BY 1`,
       [fromS, bucketS, id, toS],
     )
     return rows.map((row) => {
-      const seconds = numberOf(row, 'seconds') ?? 0
+      const seconds = readNumber(row, 'seconds') ?? 0
       const rateOf = (name: string) => {
-        const count = numberOf(row, name)
+        const count = readNumber(row, name)
         return count === null || seconds === 0 ? null : count / seconds
       }
       return {
         index: Number(row['bucket']),
-        lag: numberOf(row, 'lag'),
+        lag: readNumber(row, 'lag'),
         consumedPerSecond: rateOf('consumed'),
         producedPerSecond: rateOf('produced'),
       }
@@ -158,10 +168,11 @@ export class HistoryStore {
   }
 
   /**
-   * Estimates the age of the oldest unread record of each series. Goes back from the last sample until the produced
-   * records add up to the lag. Omits series with an unknown lag or a single sample.
+   * Estimates the age of the oldest unread record of each series. Starting at the latest sample, it sums the produced
+   * records backwards in time until the sum reaches the lag. A series is omitted if its lag is unknown, or if it has
+   * lag but only one sample.
    */
-  async ages(
+  async estimateLagAges(
     connectionId: ConnectionId,
     { names, sinceS }: { readonly names: readonly SeriesName[]; readonly sinceS: number },
   ): Promise<ReadonlyMap<SeriesName, LagAge>> {
@@ -175,7 +186,7 @@ export class HistoryStore {
          (arg_max(seconds * (last_lag - written + produced) / produced, time) FILTER (written >= last_lag AND produced > 0))::DOUBLE AS part
        FROM (SELECT series, time, seconds, produced, first_value(lag) OVER newest AS last_lag,
            sum(produced) OVER newest AS written
-         FROM ${PARTITIONS} WHERE time >= $1::INTEGER AND ${IN_LIST('$2')}
+         FROM ${PARTITIONS_TABLE} WHERE time >= $1::INTEGER AND ${seriesIdFilter('$2')}
          WINDOW newest AS (PARTITION BY series ORDER BY time DESC))
        GROUP BY series`,
       [sinceS, [...nameById.keys()].join(',')],
@@ -183,35 +194,50 @@ export class HistoryStore {
     const ages = new Map<SeriesName, LagAge>()
     for (const row of rows) {
       const name = nameById.get(Number(row['series']))
-      const lag = numberOf(row, 'lag')
-      const age = numberOf(row, 'age')
-      const sampledS = numberOf(row, 'sampled') ?? 0
+      const lag = readNumber(row, 'lag')
+      const age = readNumber(row, 'age')
+      const sampledS = readNumber(row, 'sampled') ?? 0
       if (name === undefined || lag === null) continue
       if (lag === 0) ages.set(name, { seconds: 0, isMinimum: false })
-      else if (age !== null) ages.set(name, { seconds: age + (numberOf(row, 'part') ?? 0), isMinimum: false })
+      else if (age !== null)
+        ages.set(name, { seconds: age + (readNumber(row, 'part') ?? 0), isMinimum: false })
       else if (sampledS > 0) ages.set(name, { seconds: sampledS, isMinimum: true })
     }
     return ages
   }
 
-  /** Records consumed and produced per second since a time. Series without samples are omitted. */
+  /**
+   * Returns the average number of records consumed and produced per second since `sinceS`. Series without samples are
+   * omitted.
+   */
   async rates(
     connectionId: ConnectionId,
     { names, sinceS }: { readonly names: readonly SeriesName[]; readonly sinceS: number },
   ): Promise<
-    ReadonlyMap<SeriesName, { readonly consumed: number | null; readonly produced: number | null }>
+    ReadonlyMap<
+      SeriesName,
+      { readonly consumedPerSecond: number | null; readonly producedPerSecond: number | null }
+    >
   > {
     const nameById = await this.#namesById(connectionId, names)
     const rows = await this.#database.run(
       `SELECT series::DOUBLE AS series, sum(consumed) / sum(seconds) AS consumed, sum(produced) / sum(seconds) AS produced
-       FROM ${TOTALS} WHERE time >= $1::INTEGER AND seconds > 0 GROUP BY series`,
+       FROM ${TOTALS_TABLE} WHERE time >= $1::INTEGER AND seconds > 0 GROUP BY series`,
       [sinceS],
     )
     return new Map(
       rows.flatMap((row) => {
         const name = nameById.get(Number(row['series']))
         if (name === undefined) return []
-        return [[name, { consumed: numberOf(row, 'consumed'), produced: numberOf(row, 'produced') }]]
+        return [
+          [
+            name,
+            {
+              consumedPerSecond: readNumber(row, 'consumed'),
+              producedPerSecond: readNumber(row, 'produced'),
+            },
+          ],
+        ]
       }),
     )
   }
@@ -227,34 +253,34 @@ export class HistoryStore {
     const rows = await this.#database.run(
       `SELECT series::DOUBLE AS series, ((time - $1::INTEGER) // $2::INTEGER)::DOUBLE AS bucket,
          sum(produced)::DOUBLE AS produced
-       FROM ${TOTALS} WHERE time >= $1::INTEGER AND time < $3::INTEGER AND ${IN_LIST('$4')} GROUP BY 1, 2`,
+       FROM ${TOTALS_TABLE} WHERE time >= $1::INTEGER AND time < $3::INTEGER AND ${seriesIdFilter('$4')} GROUP BY 1, 2`,
       [fromS, bucketS, toS, [...nameById.keys()].join(',')],
     )
     const rates = new Map<string, Map<number, number>>()
     for (const row of rows) {
       const topic = nameById.get(Number(row['series']))?.topic ?? ''
       const ratesByBucket = rates.get(topic) ?? new Map<number, number>()
-      ratesByBucket.set(Number(row['bucket']), (numberOf(row, 'produced') ?? 0) / bucketS)
+      ratesByBucket.set(Number(row['bucket']), (readNumber(row, 'produced') ?? 0) / bucketS)
       rates.set(topic, ratesByBucket)
     }
     return rates
   }
 
   /**
-   * Starts a new membership span for each `changed` group (`null` means that the group was deleted), and extends the
-   * current span of every other group. After a gap in sampling, `changed` must contain all groups, and the old spans
-   * end at the last sample before the gap.
+   * Starts a new membership span for each group in `changedGroups` (`null` means that the group was deleted), and
+   * extends the current span of every other group. After a pause in sampling (`isAfterPause`), `changedGroups` must
+   * contain all groups, and the old spans end at the last sample before the pause.
    */
   async updateSpans(
     connectionId: ConnectionId,
     {
       timeMs,
       isAfterPause,
-      changed,
+      changedGroups,
     }: {
       readonly timeMs: number
       readonly isAfterPause: boolean
-      readonly changed: ReadonlyMap<string, readonly SampledMember[] | null>
+      readonly changedGroups: ReadonlyMap<string, readonly SampledMember[] | null>
     },
   ): Promise<void> {
     const time = Math.round(timeMs / 1_000)
@@ -268,23 +294,23 @@ export class HistoryStore {
         time,
         connectionId,
       ])
-      if (changed.size > 0) {
+      if (changedGroups.size > 0) {
         await this.#database.run(
           `UPDATE history_members SET is_open = false
            WHERE is_open AND connection = $1 AND consumer_group IN (SELECT unnest($2::JSON::VARCHAR[]))`,
-          [connectionId, JSON.stringify([...changed.keys()])],
+          [connectionId, JSON.stringify([...changedGroups.keys()])],
         )
       }
     }
     await this.#database.append(
       'history_members',
-      [...changed].flatMap(([groupId, members]) =>
+      [...changedGroups].flatMap(([groupId, members]) =>
         members === null ? [] : [[connectionId, groupId, time, time, 1, JSON.stringify(members)]],
       ),
     )
   }
 
-  /** Oldest first. */
+  /** Returns the membership spans of a group in a time range, oldest first. */
   async spans(
     connectionId: ConnectionId,
     groupId: string,
@@ -303,14 +329,14 @@ export class HistoryStore {
     }))
   }
 
-  /** Summarizes and deletes old samples. Call it once an hour. */
-  async tidy(nowMs: number): Promise<void> {
+  /** Downsamples old samples and deletes expired samples. Call it once an hour. */
+  async applyRetention(nowMs: number): Promise<void> {
     const nowS = Math.floor(nowMs / 1_000)
     const [progress] = await this.#database.run('SELECT max(until)::DOUBLE AS until FROM history_summarized')
-    const startS = progress === undefined ? 0 : (numberOf(progress, 'until') ?? 0)
+    const startS = progress === undefined ? 0 : (readNumber(progress, 'until') ?? 0)
     const endS = Math.floor((nowS - FULL_DETAIL_S) / HOUR_S) * HOUR_S
     if (endS > startS) {
-      for (const table of [TOTALS, PARTITIONS]) await this.#summarize(table, startS, endS)
+      for (const table of [TOTALS_TABLE, PARTITIONS_TABLE]) await this.#downsample(table, startS, endS)
       await this.#database.run('DELETE FROM history_summarized')
       await this.#database.run('INSERT INTO history_summarized VALUES ($1)', [endS])
     }
@@ -318,7 +344,7 @@ export class HistoryStore {
     await this.#limitSize()
   }
 
-  async #summarize(table: string, startS: number, endS: number): Promise<void> {
+  async #downsample(table: string, startS: number, endS: number): Promise<void> {
     const range = `time >= ${startS} AND time < ${endS}`
     await this.#database.run(
       `CREATE OR REPLACE TEMP TABLE summary AS
@@ -332,7 +358,7 @@ export class HistoryStore {
   }
 
   async #deleteBefore(timeS: number): Promise<void> {
-    for (const table of [TOTALS, PARTITIONS])
+    for (const table of [TOTALS_TABLE, PARTITIONS_TABLE])
       await this.#database.run(`DELETE FROM ${table} WHERE time < $1::INTEGER`, [timeS])
     await this.#database.run('DELETE FROM history_members WHERE until < $1::INTEGER', [timeS])
   }
@@ -343,9 +369,11 @@ export class HistoryStore {
       const [size] = await this.#database.run(
         'SELECT (used_blocks * block_size)::DOUBLE AS bytes FROM pragma_database_size()',
       )
-      if (size === undefined || (numberOf(size, 'bytes') ?? 0) <= MAX_DATABASE_BYTES) return
-      const [oldestRow] = await this.#database.run(`SELECT min(time)::DOUBLE AS time FROM ${PARTITIONS}`)
-      const time = oldestRow === undefined ? null : numberOf(oldestRow, 'time')
+      if (size === undefined || (readNumber(size, 'bytes') ?? 0) <= MAX_DATABASE_BYTES) return
+      const [oldestRow] = await this.#database.run(
+        `SELECT min(time)::DOUBLE AS time FROM ${PARTITIONS_TABLE}`,
+      )
+      const time = oldestRow === undefined ? null : readNumber(oldestRow, 'time')
       if (time === null) return
       await this.#deleteBefore(time + DAY_S)
     }
@@ -355,19 +383,22 @@ export class HistoryStore {
     connectionId: ConnectionId,
     names: readonly SeriesName[],
   ): Promise<ReadonlyMap<number, SeriesName>> {
-    const ids = await this.#loadIds()
+    const ids = await this.#loadSeriesIds()
     return new Map(
       names.flatMap((name) => {
-        const id = ids.get(keyOf(connectionId, name))
+        const id = ids.get(seriesKey(connectionId, name))
         return id === undefined ? [] : [[id, name]]
       }),
     )
   }
 
   /** Assigns ids to new series, and returns the ids of all series. */
-  async #register(connectionId: ConnectionId, names: readonly SeriesName[]): Promise<Map<string, number>> {
-    const ids = await this.#loadIds()
-    const newNames = names.filter((name) => !ids.has(keyOf(connectionId, name)))
+  async #registerSeries(
+    connectionId: ConnectionId,
+    names: readonly SeriesName[],
+  ): Promise<Map<string, number>> {
+    const ids = await this.#loadSeriesIds()
+    const newNames = names.filter((name) => !ids.has(seriesKey(connectionId, name)))
     if (newNames.length === 0) return ids
     const firstId = ids.size
     await this.#database.append(
@@ -380,12 +411,12 @@ export class HistoryStore {
         partition,
       ]),
     )
-    for (const [index, name] of newNames.entries()) ids.set(keyOf(connectionId, name), firstId + index)
+    for (const [index, name] of newNames.entries()) ids.set(seriesKey(connectionId, name), firstId + index)
     return ids
   }
 
-  #loadIds(): Promise<Map<string, number>> {
-    this.#ids ??= this.#database
+  #loadSeriesIds(): Promise<Map<string, number>> {
+    this.#seriesIds ??= this.#database
       .run('SELECT id, connection, consumer_group, topic, part FROM history_series')
       .then(
         (rows) =>
@@ -397,18 +428,18 @@ export class HistoryStore {
           ),
       )
       .catch((error: unknown) => {
-        this.#ids = null
+        this.#seriesIds = null
         throw error
       })
-    return this.#ids
+    return this.#seriesIds
   }
 }
 
-function keyOf(connectionId: ConnectionId, { groupId, topic, partition }: SeriesName): string {
+function seriesKey(connectionId: ConnectionId, { groupId, topic, partition }: SeriesName): string {
   return [connectionId, groupId, topic, partition].join('\n')
 }
 
-function numberOf(row: SqlRow, name: string): number | null {
+function readNumber(row: SqlRow, name: string): number | null {
   const value = row[name]
   return typeof value === 'number' ? value : null
 }

@@ -1,6 +1,6 @@
 /** Reads the end offsets of all partitions, and the members and offsets of all groups of a cluster. */
 import type { KafkaClient } from '#broker'
-import { lagAt, readGroupsWithOffsets } from '../group-offsets.ts'
+import { computeLag, readGroupsWithOffsets } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
 
 /** Maximum number of groups per request. */
@@ -40,8 +40,8 @@ export interface OffsetsSnapshot {
   readonly groups: readonly GroupSample[]
 }
 
-/** @throws KafkaError, NetworkError when the cluster does not respond. */
-export async function readSnapshot(
+/** @throws KafkaError or NetworkError if the cluster does not respond. */
+export async function readOffsetsSnapshot(
   client: KafkaClient,
   { nowMs, signal }: { readonly nowMs: () => number; readonly signal: AbortSignal },
 ): Promise<OffsetsSnapshot> {
@@ -59,7 +59,7 @@ export async function readSnapshot(
     const ids = groupIds.slice(index, index + GROUPS_PER_REQUEST)
     groups.push(...(await readGroupsWithOffsets(client, ids, options)))
   }
-  // The end offsets are read last, so that no lag is negative.
+  // The end offsets are read last, so that they are never below the committed offsets.
   const endOffsets = await readEndOffsets(client, partitions, signal)
   return {
     timeMs: nowMs(),
@@ -73,7 +73,7 @@ export async function readSnapshot(
         partitions: offsets.map((offset) => ({
           topic: offset.topic,
           partition: offset.partition,
-          lagRecords: lagAt(group, offset, endOffsets.get(partitionKey(offset)) ?? null),
+          lagRecords: computeLag(group, offset, endOffsets.get(partitionKey(offset)) ?? null),
         })),
       })),
   }

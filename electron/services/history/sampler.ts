@@ -4,7 +4,7 @@ import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { ConnectionId } from '#contract/values'
 import type { HistoryStore } from './history-store.ts'
-import { type OffsetsSnapshot, readSnapshot, type SampledMember } from './read-snapshot.ts'
+import { type OffsetsSnapshot, readOffsetsSnapshot, type SampledMember } from './read-snapshot.ts'
 import { type Sample, samplesBetween } from './snapshot-samples.ts'
 
 /** Minimum time between two samples of a cluster. */
@@ -14,20 +14,20 @@ export const SAMPLE_INTERVAL_MS = 10_000
 const MAX_BUSY_FRACTION = 0.05
 
 /**
- * If two samples are further apart than this, no rates are computed between them. The app was suspended, or the cluster
- * was unreachable.
+ * If two samples are further apart than this, no rates are computed between them. Such a gap occurs if the app was
+ * suspended or the cluster was unreachable.
  */
 const MAX_GAP_MS = 15 * 60_000
 
-const TIDY_INTERVAL_MS = 3_600_000
+const RETENTION_CHECK_INTERVAL_MS = 3_600_000
 
 export interface SamplerOptions {
   readonly store: HistoryStore
   readonly clock: Clock
   readonly logger: Logger
-  /** The connections in use. */
+  /** Returns the ids of the connected clusters. */
   readonly connectedIds: () => readonly ConnectionId[]
-  /** @throws AppError not-connected. */
+  /** @throws AppError with code `not-connected`. */
   readonly client: (connectionId: ConnectionId) => KafkaClient
   /** Receives each sample before it is stored. */
   readonly onSample?: (
@@ -41,16 +41,16 @@ export interface SamplerOptions {
 }
 
 interface SampledCluster {
-  last: OffsetsSnapshot | null
+  lastSnapshot: OffsetsSnapshot | null
   lastDurationMs: number
   nextSampleMs: number
-  isBusy: boolean
+  isSampling: boolean
 }
 
 export class Sampler {
   readonly #options: SamplerOptions
   readonly #clusters = new Map<ConnectionId, SampledCluster>()
-  readonly #abort = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #cancelTimers: readonly (() => void)[]
 
   constructor(options: SamplerOptions) {
@@ -58,116 +58,121 @@ export class Sampler {
     const { clock } = options
     this.#cancelTimers = [
       clock.every(SAMPLE_INTERVAL_MS, () => this.#sampleAll()),
-      clock.every(TIDY_INTERVAL_MS, () => this.#tidy()),
+      clock.every(RETENTION_CHECK_INTERVAL_MS, () => this.#applyRetention()),
     ]
   }
 
   /** The latest snapshot of a cluster, or null. */
   latestSnapshot(connectionId: ConnectionId): OffsetsSnapshot | null {
-    return this.#clusters.get(connectionId)?.last ?? null
+    return this.#clusters.get(connectionId)?.lastSnapshot ?? null
   }
 
   dispose(): void {
     for (const cancel of this.#cancelTimers) cancel()
-    this.#abort.abort()
+    this.#abortController.abort()
   }
 
   #sampleAll(): void {
     const { clock, connectedIds } = this.#options
     for (const id of connectedIds()) {
       const cluster = this.#clusters.get(id) ?? {
-        last: null,
+        lastSnapshot: null,
         lastDurationMs: 0,
         nextSampleMs: 0,
-        isBusy: false,
+        isSampling: false,
       }
       this.#clusters.set(id, cluster)
-      if (cluster.isBusy || clock.monotonicMs() < cluster.nextSampleMs) continue
-      cluster.isBusy = true
+      if (cluster.isSampling || clock.monotonicMs() < cluster.nextSampleMs) continue
+      cluster.isSampling = true
       void this.#sample(id, cluster).finally(() => {
-        cluster.isBusy = false
+        cluster.isSampling = false
       })
     }
   }
 
-  /** Never rejects: a cluster that does not respond has a gap in its history. */
+  /**
+   * Takes and stores one sample. Never rejects: if the cluster does not respond, the sample is skipped and the history
+   * has a gap.
+   */
   async #sample(id: ConnectionId, cluster: SampledCluster): Promise<void> {
     const { clock, client, logger } = this.#options
     const startedAtMs = clock.monotonicMs()
-    const previous = cluster.last
+    const previousSnapshot = cluster.lastSnapshot
     try {
-      const current = await readSnapshot(client(id), {
+      const currentSnapshot = await readOffsetsSnapshot(client(id), {
         nowMs: () => clock.nowMs(),
-        signal: this.#abort.signal,
+        signal: this.#abortController.signal,
       })
-      cluster.last = current
-      // Back off only after two slow samples in a row. One sample is often slow during a failure, when the history
-      // matters most.
+      cluster.lastSnapshot = currentSnapshot
+      // Back off only after two slow samples in a row. A single slow sample is common during a broker failure, which is
+      // when the history is most useful.
       const durationMs = clock.monotonicMs() - startedAtMs
       cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_FRACTION
       cluster.lastDurationMs = durationMs
-      await this.#storeSnapshot(id, previous, current)
+      await this.#storeSnapshot(id, previousSnapshot, currentSnapshot)
     } catch (error) {
-      if (!this.#abort.signal.aborted)
+      if (!this.#abortController.signal.aborted)
         logger.debug('sampling a cluster failed', { connection: id, error: describeError(error) })
     }
   }
 
   async #storeSnapshot(
     id: ConnectionId,
-    previous: OffsetsSnapshot | null,
-    current: OffsetsSnapshot,
+    previousSnapshot: OffsetsSnapshot | null,
+    currentSnapshot: OffsetsSnapshot,
   ): Promise<void> {
     const { store } = this.#options
-    const elapsedMs = previous === null ? 0 : current.timeMs - previous.timeMs
+    const elapsedMs = previousSnapshot === null ? 0 : currentSnapshot.timeMs - previousSnapshot.timeMs
     const isContinuous = elapsedMs > 0 && elapsedMs <= MAX_GAP_MS
-    const comparedSnapshot = isContinuous ? previous : null
-    const samples = samplesBetween(comparedSnapshot, current)
-    const changed = changedMembers(comparedSnapshot, current)
+    const comparedSnapshot = isContinuous ? previousSnapshot : null
+    const samples = samplesBetween(comparedSnapshot, currentSnapshot)
+    const changedGroups = findMembershipChanges(comparedSnapshot, currentSnapshot)
     this.#options.onSample?.(id, {
-      ...current,
+      ...currentSnapshot,
       samples,
       seconds: isContinuous ? elapsedMs / 1_000 : 0,
       rebalancedGroupIds: isContinuous
-        ? [...changed].flatMap(([groupId, members]) => (members?.length ? [groupId] : []))
+        ? [...changedGroups].flatMap(([groupId, members]) => (members?.length ? [groupId] : []))
         : [],
     })
     await store.add(id, {
-      timeMs: current.timeMs,
+      timeMs: currentSnapshot.timeMs,
       seconds: isContinuous ? Math.max(1, Math.round(elapsedMs / 1_000)) : 0,
       samples,
     })
     await store.updateSpans(id, {
-      timeMs: current.timeMs,
+      timeMs: currentSnapshot.timeMs,
       isAfterPause: comparedSnapshot === null,
-      changed,
+      changedGroups,
     })
   }
 
-  #tidy(): void {
+  #applyRetention(): void {
     const { store, clock, logger } = this.#options
     store
-      .tidy(clock.nowMs())
+      .applyRetention(clock.nowMs())
       .catch((error: unknown) => logger.warn('old samples were not deleted', { error: describeError(error) }))
   }
 }
 
-/** The groups whose members have changed. The value of a deleted group is null. */
-function changedMembers(
-  previous: OffsetsSnapshot | null,
-  current: OffsetsSnapshot,
+/** Returns the new members of each group whose membership has changed. A deleted group maps to null. */
+function findMembershipChanges(
+  previousSnapshot: OffsetsSnapshot | null,
+  currentSnapshot: OffsetsSnapshot,
 ): ReadonlyMap<string, readonly SampledMember[] | null> {
-  const previousMembers = new Map(previous?.groups.map(({ groupId, members }) => [groupId, textOf(members)]))
+  const previousMembershipKeys = new Map(
+    previousSnapshot?.groups.map(({ groupId, members }) => [groupId, membershipKey(members)]),
+  )
   const changes = new Map<string, readonly SampledMember[] | null>()
-  for (const { groupId, members } of current.groups) {
-    if (previousMembers.get(groupId) !== textOf(members)) changes.set(groupId, members)
-    previousMembers.delete(groupId)
+  for (const { groupId, members } of currentSnapshot.groups) {
+    if (previousMembershipKeys.get(groupId) !== membershipKey(members)) changes.set(groupId, members)
+    previousMembershipKeys.delete(groupId)
   }
-  for (const groupId of previousMembers.keys()) changes.set(groupId, null)
+  for (const groupId of previousMembershipKeys.keys()) changes.set(groupId, null)
   return changes
 }
 
-function textOf(members: readonly SampledMember[]): string {
+function membershipKey(members: readonly SampledMember[]): string {
   return members
     .map(({ clientId, host }) => `${clientId}\n${host}`)
     .toSorted()

@@ -13,47 +13,52 @@ export interface SeriesName {
 }
 
 /** The name of the series with the totals of a cluster. */
-export const CLUSTER: SeriesName = { groupId: '', topic: '', partition: -1 }
+export const CLUSTER_SERIES: SeriesName = { groupId: '', topic: '', partition: -1 }
 
 export interface Sample extends SeriesName {
   /** Null for topics, and when no partition has a known lag. */
   readonly lagRecords: number | null
-  /** Records read and written in the interval; null in the first snapshot. */
+  /** The number of records consumed (and, below, produced) in the interval; null if there is no previous snapshot. */
   readonly consumedCount: number | null
   readonly producedCount: number | null
 }
 
 /**
- * Returns the samples of the cluster, its groups and their partitions, and of the topics with new records. `previous` is null
- * for the first snapshot, and after a long pause.
+ * Returns one sample for the cluster, one for each topic that has new records, one for each group, and one for each
+ * partition that a group reads. `previous` is null for the first snapshot, and after a long pause.
  */
 export function samplesBetween(
   previous: OffsetsSnapshot | null,
   current: OffsetsSnapshot,
 ): readonly Sample[] {
   const producedByPartition = new Map<string, number>()
-  const byTopic = new Map<string, number>()
-  for (const [key, end] of current.endOffsets) {
+  const producedByTopic = new Map<string, number>()
+  for (const [key, endOffset] of current.endOffsets) {
     const previousOffset = previous?.endOffsets.get(key)
     // If the end offset has decreased, the topic was re-created, so count from 0.
     const producedCount =
       previous === null
         ? 0
-        : Math.max(0, previousOffset === undefined || end < previousOffset ? end : end - previousOffset)
+        : Math.max(
+            0,
+            previousOffset === undefined || endOffset < previousOffset
+              ? endOffset
+              : endOffset - previousOffset,
+          )
     producedByPartition.set(key, producedCount)
     const topic = key.slice(0, key.lastIndexOf('/'))
-    byTopic.set(topic, (byTopic.get(topic) ?? 0) + producedCount)
+    producedByTopic.set(topic, (producedByTopic.get(topic) ?? 0) + producedCount)
   }
-  const groupsBefore = new Map(previous?.groups.map((group) => [group.groupId, group]))
-  const isFirst = previous === null
-  const groups = current.groups.map((group) =>
+  const previousGroups = new Map(previous?.groups.map((group) => [group.groupId, group]))
+  const isFirstSnapshot = previous === null
+  const groupSamples = current.groups.map((group) =>
     samplesOfGroup(group, {
-      before: groupsBefore.get(group.groupId),
-      producedBy: producedByPartition,
-      isFirst,
+      previousGroup: previousGroups.get(group.groupId),
+      producedByPartition,
+      isFirstSnapshot,
     }),
   )
-  const topics = [...byTopic]
+  const topicSamples = [...producedByTopic]
     .filter(([, producedCount]) => producedCount > 0)
     .map(([topic, producedCount]) => ({
       groupId: '',
@@ -63,36 +68,41 @@ export function samplesBetween(
       consumedCount: null,
       producedCount,
     }))
-  const cluster: Sample = {
-    ...CLUSTER,
-    lagRecords: sum(groups.map(({ total }) => total.lagRecords)),
-    consumedCount: isFirst ? null : (sum(groups.map(({ total }) => total.consumedCount)) ?? 0),
-    producedCount: isFirst ? null : (sum([...byTopic.values()]) ?? 0),
+  const clusterSample: Sample = {
+    ...CLUSTER_SERIES,
+    lagRecords: sum(groupSamples.map(({ total }) => total.lagRecords)),
+    consumedCount: isFirstSnapshot ? null : (sum(groupSamples.map(({ total }) => total.consumedCount)) ?? 0),
+    producedCount: isFirstSnapshot ? null : (sum([...producedByTopic.values()]) ?? 0),
   }
-  return [cluster, ...topics, ...groups.flatMap(({ total, partitions }) => [total, ...partitions])]
+  return [
+    clusterSample,
+    ...topicSamples,
+    ...groupSamples.flatMap(({ total, partitions }) => [total, ...partitions]),
+  ]
 }
 
 function samplesOfGroup(
   { groupId, members, partitions }: GroupSample,
   context: {
-    readonly before: GroupSample | undefined
-    readonly producedBy: ReadonlyMap<string, number>
-    readonly isFirst: boolean
+    readonly previousGroup: GroupSample | undefined
+    readonly producedByPartition: ReadonlyMap<string, number>
+    readonly isFirstSnapshot: boolean
   },
 ): { readonly total: Sample; readonly partitions: readonly Sample[] } {
-  const { before, producedBy: producedByPartition, isFirst } = context
-  const lagBefore = new Map(
-    before?.partitions.map((partition) => [partitionKey(partition), partition.lagRecords]),
+  const { previousGroup, producedByPartition, isFirstSnapshot } = context
+  const previousLagByPartition = new Map(
+    previousGroup?.partitions.map((partition) => [partitionKey(partition), partition.lagRecords]),
   )
-  // If the offsets of an empty group change, that is a reset, and does not count as consumption.
-  const isReading = members.length > 0 || (before?.members.length ?? 0) > 0
+  // If a group has no members in either snapshot, its offsets can change only through an offset reset. A reset does not
+  // count as consumption.
+  const hasMembers = members.length > 0 || (previousGroup?.members.length ?? 0) > 0
   const samples = partitions.map((groupPartition): Sample => {
     const { topic, partition, lagRecords } = groupPartition
     const producedCount = producedByPartition.get(partitionKey(groupPartition)) ?? null
-    const consumedCount = isReading
-      ? consumedIn(groupPartition, {
-          lagBefore: lagBefore.get(partitionKey(groupPartition)),
-          produced: producedCount,
+    const consumedCount = hasMembers
+      ? countConsumed(groupPartition, {
+          lagBefore: previousLagByPartition.get(partitionKey(groupPartition)),
+          producedCount,
         })
       : 0
     return {
@@ -100,8 +110,8 @@ function samplesOfGroup(
       topic,
       partition,
       lagRecords,
-      consumedCount: isFirst ? null : consumedCount,
-      producedCount: isFirst ? null : producedCount,
+      consumedCount: isFirstSnapshot ? null : consumedCount,
+      producedCount: isFirstSnapshot ? null : producedCount,
     }
   })
   const groupTotal: Sample = {
@@ -116,15 +126,16 @@ function samplesOfGroup(
 }
 
 /** Returns the number of records consumed in the interval: previous lag + produced records - current lag. */
-function consumedIn(
+function countConsumed(
   { lagRecords }: GroupPartitionSample,
   {
     lagBefore,
-    produced,
-  }: { readonly lagBefore: number | null | undefined; readonly produced: number | null },
+    producedCount,
+  }: { readonly lagBefore: number | null | undefined; readonly producedCount: number | null },
 ): number | null {
-  if (lagRecords === null || produced === null || lagBefore === null || lagBefore === undefined) return null
-  return Math.max(0, lagBefore + produced - lagRecords)
+  if (lagRecords === null || producedCount === null || lagBefore === null || lagBefore === undefined)
+    return null
+  return Math.max(0, lagBefore + producedCount - lagRecords)
 }
 
 /** The sum of the known values; null if there is none. */

@@ -9,34 +9,34 @@ const context = { signal: new AbortController().signal }
 
 function setUp() {
   const clock = new ManualClock()
-  const log: ActivityRecord[] = []
-  const jobs = new Jobs({ clock, recordActivity: (entry) => log.push(entry) })
-  const items = jobs.service.watch({}, context)[Symbol.asyncIterator]()
-  const next = async (): Promise<readonly Job[]> => (await items.next()).value ?? []
-  return { clock, log, jobs, next }
+  const activityLog: ActivityRecord[] = []
+  const jobs = new Jobs({ clock, recordActivity: (entry) => activityLog.push(entry) })
+  const updates = jobs.service.watch({}, context)[Symbol.asyncIterator]()
+  const nextJobList = async (): Promise<readonly Job[]> => (await updates.next()).value ?? []
+  return { clock, activityLog, jobs, nextJobList }
 }
 
 const spec = { connectionId: LOCAL_CONNECTION_ID, title: 'Export orders to orders.csv' }
 
 it('reports progress and writes the result to the activity log', async () => {
-  const { clock, log, jobs, next } = setUp()
-  let finish: (result: string) => void = () => {}
+  const { clock, activityLog, jobs, nextJobList } = setUp()
+  let finishJob: (result: string) => void = () => {}
   jobs.start({
     ...spec,
     run: ({ report }) => {
       report({ done: 1, total: 4, unit: 'records' })
       report({ done: 2, total: 4, unit: 'records' })
       return new Promise((resolve) => {
-        finish = resolve
+        finishJob = resolve
       })
     },
   })
-  expect(await next()).toMatchObject([{ state: 'running', progress: null }])
+  expect(await nextJobList()).toMatchObject([{ state: 'running', progress: null }])
   clock.advance(100)
-  expect(await next()).toMatchObject([{ progress: { done: 2, total: 4, unit: 'records' } }])
-  finish('Wrote 4 records.')
-  expect(await next()).toMatchObject([{ state: 'done', result: 'Wrote 4 records.' }])
-  expect(log).toMatchObject([
+  expect(await nextJobList()).toMatchObject([{ progress: { done: 2, total: 4, unit: 'records' } }])
+  finishJob('Wrote 4 records.')
+  expect(await nextJobList()).toMatchObject([{ state: 'done', result: 'Wrote 4 records.' }])
+  expect(activityLog).toMatchObject([
     {
       kind: 'job',
       action: 'Export',
@@ -47,8 +47,8 @@ it('reports progress and writes the result to the activity log', async () => {
   ])
 })
 
-it('stops a job and keeps the result', async () => {
-  const { log, jobs, next } = setUp()
+it('keeps the partial result of a job that is cancelled', async () => {
+  const { activityLog, jobs, nextJobList } = setUp()
   const { id } = jobs.start({
     ...spec,
     run: ({ signal }) =>
@@ -56,14 +56,14 @@ it('stops a job and keeps the result', async () => {
         signal.addEventListener('abort', () => resolve('Wrote 2 of 4 records.'))
       }),
   })
-  await next()
+  await nextJobList()
   await jobs.service.cancel({ id }, context)
-  expect(await next()).toMatchObject([{ state: 'stopped', result: 'Wrote 2 of 4 records.' }])
-  expect(log).toMatchObject([{ error: null, after: 'Wrote 2 of 4 records.' }])
+  expect(await nextJobList()).toMatchObject([{ state: 'stopped', result: 'Wrote 2 of 4 records.' }])
+  expect(activityLog).toMatchObject([{ error: null, after: 'Wrote 2 of 4 records.' }])
 })
 
 it('pauses and resumes a job that supports it', async () => {
-  const { clock, jobs, next } = setUp()
+  const { clock, jobs, nextJobList } = setUp()
   let report: (isPaused: boolean) => void = () => {}
   const { id } = jobs.start({
     ...spec,
@@ -73,11 +73,11 @@ it('pauses and resumes a job that supports it', async () => {
     },
     setPaused: (isPaused) => report(isPaused),
   })
-  expect(await next()).toMatchObject([{ canPause: true, isPaused: false }])
+  expect(await nextJobList()).toMatchObject([{ canPause: true, isPaused: false }])
   for (const isPaused of [true, false]) {
     await jobs.service.pause({ id, isPaused }, context)
     clock.advance(100)
-    expect(await next()).toMatchObject([{ state: 'running', isPaused }])
+    expect(await nextJobList()).toMatchObject([{ state: 'running', isPaused }])
   }
 })
 
@@ -90,17 +90,17 @@ it('refuses to pause a job that does not support it', async () => {
 })
 
 it('keeps a failed job until it is dismissed', async () => {
-  const { log, jobs, next } = setUp()
+  const { activityLog, jobs, nextJobList } = setUp()
   const { id } = jobs.start({ ...spec, run: () => Promise.reject(new TypeError('The disk is full')) })
-  await next()
-  expect(await next()).toMatchObject([{ state: 'failed', result: 'The disk is full.' }])
-  expect(log).toMatchObject([{ error: 'The disk is full.', after: null }])
+  await nextJobList()
+  expect(await nextJobList()).toMatchObject([{ state: 'failed', result: 'The disk is full.' }])
+  expect(activityLog).toMatchObject([{ error: 'The disk is full.', after: null }])
   await jobs.service.dismiss({ id }, context)
-  expect(await next()).toEqual([])
+  expect(await nextJobList()).toEqual([])
 })
 
-it('rejects jobs above the limit, and stops all jobs when it is closed', async () => {
-  const { jobs, next } = setUp()
+it('rejects a new job while `MAX_RUNNING_JOBS` jobs are running, and stops all jobs on `dispose`', async () => {
+  const { jobs, nextJobList } = setUp()
   const run = ({ signal }: { readonly signal: AbortSignal }) =>
     new Promise<string>((_, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason))
@@ -108,5 +108,5 @@ it('rejects jobs above the limit, and stops all jobs when it is closed', async (
   for (let count = 0; count < MAX_RUNNING_JOBS; count += 1) jobs.start({ ...spec, run })
   expect(() => jobs.start({ ...spec, run })).toThrow(`At most ${MAX_RUNNING_JOBS} jobs`)
   await jobs.dispose()
-  expect((await next()).every(({ state }) => state === 'stopped')).toBe(true)
+  expect((await nextJobList()).every(({ state }) => state === 'stopped')).toBe(true)
 })

@@ -1,4 +1,4 @@
-/** Runs long tasks, reports their progress, and writes each finished task to the activity log. */
+/** Runs jobs (long-running tasks), reports their progress, and writes each finished job to the activity log. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -14,7 +14,7 @@ import { watchValue } from '../watch.ts'
 export const MAX_RUNNING_JOBS = 20
 
 /** Maximum number of finished jobs that stay in the job list. The activity log contains all jobs. */
-export const MAX_ENDED_JOBS = 50
+export const MAX_FINISHED_JOBS = 50
 
 /** Minimum time between two progress reports to the UI. */
 const REPORT_INTERVAL_MS = 100
@@ -28,9 +28,9 @@ export class Jobs implements JobRunner {
   readonly #clock: Clock
   readonly #recordActivity: RecordActivity
   readonly #jobs = new Map<string, Job>()
-  readonly #running = new Map<string, RunningJob>()
+  readonly #runningJobs = new Map<string, RunningJob>()
   readonly #listeners = new Set<() => void>()
-  #cancelReport: (() => void) | null = null
+  #cancelScheduledReport: (() => void) | null = null
 
   constructor(options: { readonly clock: Clock; readonly recordActivity: RecordActivity }) {
     this.#clock = options.clock
@@ -56,22 +56,22 @@ export class Jobs implements JobRunner {
       pause: async ({ id, isPaused }) => {
         const { canPause } = this.#requireJob(id)
         if (!canPause) throw new AppError('unsupported', 'This job cannot pause.')
-        this.#running.get(id)?.setPaused?.(isPaused)
+        this.#runningJobs.get(id)?.setPaused?.(isPaused)
         return {}
       },
       dismiss: async ({ id }) => {
         if (this.#requireJob(id).state === 'running')
           throw new AppError('invalid-input', 'Stop the job first.')
         this.#jobs.delete(id)
-        this.#emit()
+        this.#notifyListeners()
         return {}
       },
     }
   }
 
-  /** Starts a job. @throws AppError invalid-input when too many jobs run. */
+  /** Starts a job. @throws AppError with code `invalid-input` if too many jobs are running. */
   start(spec: JobSpec): { readonly id: string } {
-    if (this.#running.size >= MAX_RUNNING_JOBS)
+    if (this.#runningJobs.size >= MAX_RUNNING_JOBS)
       throw new AppError('invalid-input', `At most ${MAX_RUNNING_JOBS} jobs can run. Stop one first.`)
     const id = randomUUID()
     const abort = new AbortController()
@@ -88,37 +88,37 @@ export class Jobs implements JobRunner {
       progress: null,
       result: null,
     })
-    this.#running.set(id, {
+    this.#runningJobs.set(id, {
       abort,
       whenEnded: this.#run(id, spec, abort.signal),
       ...(setPaused === undefined ? {} : { setPaused }),
     })
-    this.#emit()
+    this.#notifyListeners()
     return { id }
   }
 
   /** Does nothing if the job has finished. */
   cancel(id: string): void {
-    this.#running.get(id)?.abort.abort(new AppError('cancelled', 'The job was stopped.'))
+    this.#runningJobs.get(id)?.abort.abort(new AppError('cancelled', 'The job was stopped.'))
   }
 
-  /** Stops all jobs and waits for them. */
+  /** Stops all jobs and waits until they have finished. */
   async dispose(): Promise<void> {
-    this.#cancelReport?.()
-    const runningJobs = [...this.#running.values()]
+    this.#cancelScheduledReport?.()
+    const runningJobs = [...this.#runningJobs.values()]
     for (const { abort } of runningJobs) abort.abort(new AppError('cancelled', 'Loupe is closing.'))
-    await Promise.all(runningJobs.map(({ whenEnded: ended }) => ended)) // at most MAX_RUNNING_JOBS
+    await Promise.all(runningJobs.map(({ whenEnded }) => whenEnded)) // at most MAX_RUNNING_JOBS
   }
 
   async #run(id: string, { run }: JobSpec, signal: AbortSignal): Promise<void> {
-    await Promise.resolve() // lets `start` register the job before it runs
+    await Promise.resolve() // yield once, so that `start` registers the job before the job runs
     try {
       signal.throwIfAborted()
       const result = await run({ signal, report: (progress) => this.#report(id, progress) })
-      this.#end(id, signal.aborted ? 'stopped' : 'done', result)
+      this.#finishJob(id, signal.aborted ? 'stopped' : 'done', result)
     } catch (error) {
-      if (signal.aborted) this.#end(id, 'stopped', 'Stopped.')
-      else this.#end(id, 'failed', asSentence(describeError(error)))
+      if (signal.aborted) this.#finishJob(id, 'stopped', 'Stopped.')
+      else this.#finishJob(id, 'failed', asSentence(describeError(error)))
     }
   }
 
@@ -128,27 +128,27 @@ export class Jobs implements JobRunner {
     const job = this.#jobs.get(id)
     if (job?.state !== 'running') return
     this.#jobs.set(id, { ...job, progress, isPaused })
-    this.#cancelReport ??= this.#clock.after(REPORT_INTERVAL_MS, () => this.#emit())
+    this.#cancelScheduledReport ??= this.#clock.after(REPORT_INTERVAL_MS, () => this.#notifyListeners())
   }
 
-  #end(id: string, state: 'done' | 'failed' | 'stopped', result: string): void {
+  #finishJob(id: string, state: 'done' | 'failed' | 'stopped', result: string): void {
     const job = this.#requireJob(id)
-    this.#running.delete(id)
+    this.#runningJobs.delete(id)
     this.#jobs.set(id, { ...job, state, isPaused: false, result, endedAtMs: this.#clock.nowMs() })
-    const endedJobs = [...this.#jobs.values()].filter((candidate) => candidate.state !== 'running')
-    for (const oldJob of endedJobs.slice(0, -MAX_ENDED_JOBS)) this.#jobs.delete(oldJob.id)
-    const [action = '', ...rest] = job.title.split(' ')
+    const finishedJobs = [...this.#jobs.values()].filter((candidate) => candidate.state !== 'running')
+    for (const oldJob of finishedJobs.slice(0, -MAX_FINISHED_JOBS)) this.#jobs.delete(oldJob.id)
+    const [action = '', ...objectWords] = job.title.split(' ')
     this.#recordActivity({
       kind: 'job',
       connectionId: job.connectionId,
       action,
-      objectName: rest.join(' '),
+      objectName: objectWords.join(' '),
       before: null,
       after: state === 'failed' ? null : result,
       error: state === 'failed' ? result : null,
       command: null,
     })
-    this.#emit()
+    this.#notifyListeners()
   }
 
   #requireJob(id: string): Job {
@@ -157,9 +157,9 @@ export class Jobs implements JobRunner {
     return job
   }
 
-  #emit(): void {
-    this.#cancelReport?.()
-    this.#cancelReport = null
+  #notifyListeners(): void {
+    this.#cancelScheduledReport?.()
+    this.#cancelScheduledReport = null
     for (const listener of this.#listeners) listener()
   }
 }

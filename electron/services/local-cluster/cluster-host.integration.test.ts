@@ -36,14 +36,14 @@ afterEach(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-const nodeOf = (id: number) => host.status().nodes.find((node) => node.id === id)
+const nodeStatus = (id: number) => host.status().nodes.find((node) => node.id === id)
 
 describe('the local cluster', () => {
-  it('returns the configured number of brokers before the first start', () => {
+  it('reports the configured number of brokers before the first start', () => {
     expect(host.status()).toMatchObject({ brokerCount: 2, nodes: [], readyMs: null })
   })
 
-  it('keeps the start duration of the cluster when a single node restarts', async () => {
+  it('does not change the reported startup time (`readyMs`) when a single node restarts', async () => {
     await host.start()
     const { readyMs } = host.status()
     expect(readyMs).not.toBeNull()
@@ -57,20 +57,20 @@ describe('the local cluster', () => {
     await host.start()
     await host.act(1, 'kill')
     await host.act(2, 'stop')
-    expect(nodeOf(1)).toMatchObject({ state: 'stopped', isKilled: true })
-    expect(nodeOf(2)).toMatchObject({ state: 'stopped', isKilled: false })
-    expect(nodeOf(CONTROLLER_ID)).toMatchObject({ state: 'running', isKilled: false })
+    expect(nodeStatus(1)).toMatchObject({ state: 'stopped', isKilled: true })
+    expect(nodeStatus(2)).toMatchObject({ state: 'stopped', isKilled: false })
+    expect(nodeStatus(CONTROLLER_ID)).toMatchObject({ state: 'running', isKilled: false })
     await host.act(1, 'start')
-    expect(nodeOf(1)).toMatchObject({ state: 'running', isKilled: false })
+    expect(nodeStatus(1)).toMatchObject({ state: 'running', isKilled: false })
   })
 
-  it('freezes a running node until it is unfrozen, and rejects a node that is down', async () => {
+  it('freezes a running node until it is unfrozen, and refuses to freeze a node that is down', async () => {
     await host.start()
     host.freeze(1, 600)
-    expect(nodeOf(1)).toMatchObject({ state: 'frozen' })
+    expect(nodeStatus(1)).toMatchObject({ state: 'frozen' })
     expect(host.status().state).toBe('degraded')
     await host.act(1, 'unfreeze')
-    expect(nodeOf(1)).toMatchObject({ state: 'running' })
+    expect(nodeStatus(1)).toMatchObject({ state: 'running' })
     await host.act(2, 'stop')
     expect(() => host.freeze(2, 1)).toThrow('is not running')
     expect(() => host.freeze(7, 1)).toThrow('Node 7 does not exist')
@@ -81,10 +81,10 @@ describe('the local cluster', () => {
     await host.cutOff([[2], [1, CONTROLLER_ID]])
     expect(host.nodes.map(({ id, isCutOff }) => [id, isCutOff])).toContainEqual([2, true])
     expect(host.nodes.map(({ id, isCutOff }) => [id, isCutOff])).toContainEqual([1, false])
-    await expect.poll(() => nodeOf(2)).toMatchObject({ state: 'running', isFenced: true })
-    expect(nodeOf(1)?.isFenced).toBe(false)
+    await expect.poll(() => nodeStatus(2)).toMatchObject({ state: 'running', isFenced: true })
+    expect(nodeStatus(1)?.isFenced).toBe(false)
     await host.cutOff([])
-    await expect.poll(() => nodeOf(2)?.isFenced).toBe(false)
+    await expect.poll(() => nodeStatus(2)?.isFenced).toBe(false)
     await host.act(CONTROLLER_ID, 'kill')
     await expect(host.addBroker()).rejects.toThrow(`Controller ${CONTROLLER_ID} is down`)
     await host.stop()
@@ -93,19 +93,24 @@ describe('the local cluster', () => {
 
   it('restarts its brokers one by one, and waits until all partitions are in sync', async () => {
     await host.start()
-    const outOfSync = [0, 0, 0, 5, 3, 0, 0]
-    const rolling = new RollingRestarts({
+    const outOfSyncCounts = [0, 0, 0, 5, 3, 0, 0]
+    const rollingRestarts = new RollingRestarts({
       clock: systemRuntime.clock,
       host,
-      outOfSyncCount: async () => outOfSync.shift() ?? 0,
+      outOfSyncCount: async () => outOfSyncCounts.shift() ?? 0,
     })
-    const starts = () => host.status().nodes.map(({ sinceMs }) => sinceMs)
-    const [controllerStartBefore, firstStartBefore, secondStartBefore] = starts()
-    rolling.start()
-    expect(() => rolling.start()).toThrow('already running')
-    await expect.poll(() => rolling.last?.state).toBe('done')
-    expect(rolling.last).toMatchObject({ doneCount: 2, brokerCount: 2, outOfSyncCount: 0, error: null })
-    const [controllerStartAfter, firstStartAfter = 0, secondStartAfter = 0] = starts()
+    const readStartTimes = () => host.status().nodes.map(({ sinceMs }) => sinceMs)
+    const [controllerStartBefore, firstStartBefore, secondStartBefore] = readStartTimes()
+    rollingRestarts.start()
+    expect(() => rollingRestarts.start()).toThrow('already running')
+    await expect.poll(() => rollingRestarts.latestRestart?.state).toBe('done')
+    expect(rollingRestarts.latestRestart).toMatchObject({
+      doneCount: 2,
+      brokerCount: 2,
+      outOfSyncCount: 0,
+      error: null,
+    })
+    const [controllerStartAfter, firstStartAfter = 0, secondStartAfter = 0] = readStartTimes()
     expect(controllerStartAfter).toBe(controllerStartBefore)
     expect(firstStartAfter).toBeGreaterThan(firstStartBefore ?? 0)
     expect(secondStartAfter).toBeGreaterThan(Math.max(firstStartAfter, secondStartBefore ?? 0))
@@ -113,17 +118,17 @@ describe('the local cluster', () => {
 
   it('cancels a rolling restart that is waiting for replicas, and rejects a rolling restart while a broker is down', async () => {
     await host.start()
-    const rolling = new RollingRestarts({
+    const rollingRestarts = new RollingRestarts({
       clock: systemRuntime.clock,
       host,
       outOfSyncCount: async () => 4,
     })
-    rolling.start()
-    await expect.poll(() => rolling.last?.outOfSyncCount).toBe(4)
-    rolling.cancel()
-    await expect.poll(() => rolling.last?.state).toBe('cancelled')
-    expect(rolling.last?.doneCount).toBe(0)
+    rollingRestarts.start()
+    await expect.poll(() => rollingRestarts.latestRestart?.outOfSyncCount).toBe(4)
+    rollingRestarts.cancel()
+    await expect.poll(() => rollingRestarts.latestRestart?.state).toBe('cancelled')
+    expect(rollingRestarts.latestRestart?.doneCount).toBe(0)
     await host.act(1, 'stop')
-    expect(() => rolling.start()).toThrow('possible only while all brokers are running')
+    expect(() => rollingRestarts.start()).toThrow('possible only while all brokers are running')
   })
 })

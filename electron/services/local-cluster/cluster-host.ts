@@ -1,6 +1,6 @@
 /**
  * Manages the app's local cluster. Opens the data directory at the first start, starts and stops the cluster, runs the
- * demo, and notifies listeners about changes.
+ * demo data generator, and notifies listeners about changes.
  */
 
 import path from 'node:path'
@@ -23,7 +23,7 @@ import { basicAuthorization } from '#broker/http/http-client'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, NodeAction } from '#contract/local-cluster'
 import type { WatchedNode } from '../watched-nodes.ts'
-import { emptyStatus, statusOf } from './cluster-status.ts'
+import { emptyStatus, toClusterStatus } from './cluster-status.ts'
 import { type DemoDelays, TrafficLog } from './traffic.ts'
 
 /** A handle to the running demo data generator (`resources/demo`). */
@@ -108,7 +108,7 @@ export class ClusterHost {
       .map(({ nodeId, isBroker, metricsUrl }) => ({ nodeId, isBroker, metricsUrl, authorization }))
   }
 
-  /** Empty before the first start is complete and while the cluster is stopped. */
+  /** Empty until the first start is complete, and while the cluster is stopped. */
   get bootstrapServers(): string {
     const cluster = this.#cluster
     if (cluster === null || cluster.readyMs === null || cluster.state === 'stopped') return ''
@@ -120,26 +120,29 @@ export class ClusterHost {
     return this.#registry?.url ?? null
   }
 
-  /** The schema registry with the credentials of `admin`; null while it is not running. */
+  /**
+   * The endpoint of the schema registry, including the credentials of the `admin` user. Null while the registry is not
+   * running.
+   */
   get registryEndpoint(): RunningRegistry['endpoint'] | null {
     return this.#registry?.endpoint ?? null
   }
 
-  /** The folder with the client settings; undefined without security. */
+  /** The folder that contains the client config files; undefined if the cluster is not secured. */
   get securityFolder(): string | undefined {
     const file = this.#cluster?.options.client?.propertiesFile
     return file === undefined ? undefined : path.dirname(file)
   }
 
   /**
-   * The credentials of `admin`; null without security. They use PLAIN, which still works if the user changes or deletes
-   * the SCRAM credentials.
+   * The credentials of the `admin` user; null if the cluster is not secured. They use SASL/PLAIN, so they still work
+   * after the SCRAM credentials of `admin` are changed or deleted.
    */
   get adminAccess(): ClientAccess | null {
     const client = this.#cluster?.options.client ?? null
     if (client === null) return null
     const { username, password, authority } = client
-    return { sasl: { mechanism: 'PLAIN', username, password }, tls: { trusted: authority } }
+    return { sasl: { mechanism: 'PLAIN', username, password }, tls: { trustedCertificates: authority } }
   }
 
   status(): LocalClusterStatus {
@@ -158,7 +161,13 @@ export class ClusterHost {
       }
     }
     const { schemaRegistry } = this
-    return { ...statusOf(this.#cluster), readyMs: this.#readyMs, demo, schemaRegistry, error: this.#error }
+    return {
+      ...toClusterStatus(this.#cluster),
+      readyMs: this.#readyMs,
+      demo,
+      schemaRegistry,
+      error: this.#error,
+    }
   }
 
   onChange(listener: () => void): () => void {
@@ -166,21 +175,25 @@ export class ClusterHost {
     return () => void this.#listeners.delete(listener)
   }
 
-  /** Resolves when every node accepts requests. @throws AppError cluster-error. */
+  /** Resolves when every node accepts requests. @throws AppError with code `cluster-error`. */
   start(brokerCount?: number): Promise<void> {
     return this.#enqueue(async () => {
       this.#error = null
       const requestedCount = brokerCount ?? this.#options.brokerCount()
-      const current = this.#cluster
-      if (current !== null && current.state === 'stopped' && current.options.brokerCount !== requestedCount)
+      const existingCluster = this.#cluster
+      if (
+        existingCluster !== null &&
+        existingCluster.state === 'stopped' &&
+        existingCluster.options.brokerCount !== requestedCount
+      )
         await this.#close()
-      this.#cluster ??= this.#open(requestedCount)
+      this.#cluster ??= this.#openCluster(requestedCount)
       await this.#startAll(this.#cluster)
       this.#startDemo()
     })
   }
 
-  /** @throws AppError cluster-error. */
+  /** @throws AppError with code `cluster-error`. */
   stop(): Promise<void> {
     return this.#enqueue(async () => {
       await this.#stopDemoAndRegistry()
@@ -188,7 +201,10 @@ export class ClusterHost {
     })
   }
 
-  /** Restarts the cluster with or without TLS, SASL and ACLs. The data is kept. @throws AppError cluster-error. */
+  /**
+   * Restarts the cluster with or without TLS, SASL and ACLs. The data is kept. @throws AppError with code
+   * `cluster-error`.
+   */
   setSecured(isSecured: boolean): Promise<void> {
     return this.#enqueue(async () => {
       const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.brokerCount()
@@ -197,17 +213,17 @@ export class ClusterHost {
       this.#error = null
       await this.#close()
       this.#notify() // makes listeners close the clients that use the old credentials
-      this.#cluster = this.#open(brokerCount)
+      this.#cluster = this.#openCluster(brokerCount)
       await this.#startAll(this.#cluster)
       this.#startDemo()
     })
   }
 
-  /** Stops, deletes all data and starts again. @throws AppError cluster-error. */
+  /** Stops the cluster, deletes all its data and starts it again. @throws AppError with code `cluster-error`. */
   reset(): Promise<void> {
     return this.#enqueue(async () => {
       await this.#stopDemoAndRegistry()
-      const cluster = this.#cluster ?? this.#open(this.#options.brokerCount())
+      const cluster = this.#cluster ?? this.#openCluster(this.#options.brokerCount())
       this.#cluster = cluster
       await cluster.stop()
       cluster.directory.clear()
@@ -216,7 +232,7 @@ export class ClusterHost {
     })
   }
 
-  /** @throws AppError cluster-error, not-found. */
+  /** @throws AppError with code `cluster-error` or `not-found`. */
   async act(nodeId: number, action: NodeAction): Promise<void> {
     const cluster = this.#requireNode(nodeId)
     await asClusterErrors(() => cluster.act(nodeId, action))
@@ -224,7 +240,7 @@ export class ClusterHost {
     this.#notify()
   }
 
-  /** @throws AppError cluster-error if the node is not running; not-found. */
+  /** @throws AppError with code `cluster-error` if the node is not running, or `not-found` if it does not exist. */
   freeze(nodeId: number, seconds: number): void {
     const cluster = this.#requireNode(nodeId)
     if (stateOf(cluster, nodeId) !== 'running')
@@ -233,12 +249,15 @@ export class ClusterHost {
     this.#notify()
   }
 
-  /** Resolves when the new broker accepts requests. @throws AppError cluster-error. */
+  /** Resolves when the new broker accepts requests. @throws AppError with code `cluster-error`. */
   addBroker(): Promise<void> {
     return this.#withCluster(async (cluster) => void (await cluster.addBroker()))
   }
 
-  /** Resolves when the broker's replicas start to move. @throws AppError cluster-error, not-found. */
+  /**
+   * Resolves when the reassignment of the broker's replicas has started. @throws AppError with code `cluster-error` or
+   * `not-found`.
+   */
   async removeBroker(nodeId: number): Promise<void> {
     this.#requireNode(nodeId)
     await this.#withCluster(async (cluster) => {
@@ -250,15 +269,15 @@ export class ClusterHost {
   }
 
   /**
-   * Disconnects groups of nodes from each other. An empty list reconnects all nodes. @throws AppError cluster-error,
-   * not-found.
+   * Simulates a network partition that isolates the given groups of nodes from each other. An empty list reconnects all
+   * nodes. @throws AppError with code `cluster-error` or `not-found`.
    */
   async cutOff(groups: readonly (readonly number[])[]): Promise<void> {
     for (const nodeId of groups.flat()) this.#requireNode(nodeId)
     await this.#withCluster((cluster) => cluster.cutOff(groups))
   }
 
-  /** Slows down the disk of a node. @param latencyMs is added to each write and flush. @throws AppError not-found. */
+  /** Adds `latencyMs` to each disk write and flush of a node. @throws AppError with code `not-found`. */
   async slowDisk(nodeId: number, latencyMs: number): Promise<void> {
     this.#requireNode(nodeId)
     await this.#withCluster((cluster) => cluster.slowDisk(nodeId, latencyMs))
@@ -291,7 +310,7 @@ export class ClusterHost {
     await this.#close()
   }
 
-  #open(brokerCount: number): LocalCluster {
+  #openCluster(brokerCount: number): LocalCluster {
     const cluster = openLocalCluster({
       brokers: brokerCount,
       port: this.#options.port,
@@ -352,7 +371,7 @@ export class ClusterHost {
   }
 
   #enqueue(task: () => Promise<void>): Promise<void> {
-    const run = this.#lastOperation
+    const operation = this.#lastOperation
       .catch(() => {}) // the caller of the earlier operation handles the error
       .then(() => asClusterErrors(task))
       .catch((error: unknown) => {
@@ -360,14 +379,14 @@ export class ClusterHost {
         throw error
       })
       .finally(() => this.#notify())
-    this.#lastOperation = run
-    run.catch(() => {}) // the caller handles the error
-    return run
+    this.#lastOperation = operation
+    operation.catch(() => {}) // the caller handles the error
+    return operation
   }
 
   #recordTraffic({ nodes }: LocalCluster): void {
-    for (const { nodeId, metrics } of nodes) this.traffic.addNode(nodeId, metrics?.recordCounts ?? [])
-    if (this.#demo !== null) this.traffic.addDemo(this.#options.clock.nowMs(), this.#demo.delays())
+    for (const { nodeId, metrics } of nodes) this.traffic.addNodeReadings(nodeId, metrics?.recordCounts ?? [])
+    if (this.#demo !== null) this.traffic.addDemoDelays(this.#options.clock.nowMs(), this.#demo.delays())
   }
 
   #notify(): void {
@@ -376,8 +395,10 @@ export class ClusterHost {
 }
 
 function isCutOff({ controllers, faults }: LocalCluster, nodeId: number): boolean {
-  const cutFrom = faults.cutFrom(nodeId)
-  const unreachableControllers = controllers.filter((controller) => cutFrom.includes(controller.nodeId))
+  const unreachableNodeIds = faults.unreachableNodesOf(nodeId)
+  const unreachableControllers = controllers.filter((controller) =>
+    unreachableNodeIds.includes(controller.nodeId),
+  )
   return unreachableControllers.length * 2 >= controllers.length
 }
 

@@ -33,7 +33,7 @@ export function emptyStatus(options: {
   }
 }
 
-export function statusOf(cluster: LocalCluster): LocalClusterStatus {
+export function toClusterStatus(cluster: LocalCluster): LocalClusterStatus {
   const { client } = cluster.options
   return {
     state: cluster.state,
@@ -44,7 +44,7 @@ export function statusOf(cluster: LocalCluster): LocalClusterStatus {
     dataDirectory: cluster.directory.path,
     isEphemeral: cluster.options.isEphemeral,
     brokerCount: cluster.brokers.length,
-    nodes: cluster.nodes.map((node) => nodeOf(cluster, node)),
+    nodes: cluster.nodes.map((node) => toLocalNode(cluster, node)),
     quorumLeaderId: cluster.quorumLeader?.nodeId ?? null,
     readyMs: cluster.readyMs,
     processMemoryBytes: process.memoryUsage().rss,
@@ -57,7 +57,7 @@ export function statusOf(cluster: LocalCluster): LocalClusterStatus {
   }
 }
 
-function nodeOf(cluster: LocalCluster, node: LocalCluster['nodes'][number]): LocalNode {
+function toLocalNode(cluster: LocalCluster, node: LocalCluster['nodes'][number]): LocalNode {
   const { metrics } = node
   return {
     id: node.nodeId,
@@ -80,7 +80,7 @@ function nodeOf(cluster: LocalCluster, node: LocalCluster['nodes'][number]): Loc
     bytesOutPerSec: metrics?.bytesOutPerSec ?? 0,
     recordsInPerSec: metrics?.recordsInPerSec ?? 0,
     busyRatio: metrics?.busyRatio ?? 0,
-    cutFrom: [...cluster.faults.cutFrom(node.nodeId)],
+    cutFrom: [...cluster.faults.unreachableNodesOf(node.nodeId)],
     diskLatencyMs: cluster.faults.diskLatencyMsOf(node.nodeId),
   }
 }

@@ -36,27 +36,28 @@ afterEach(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-it('ends the log stream when the cluster is replaced, and continues the stream after a restart', async () => {
-  const rolling = new RollingRestarts({ clock, host, outOfSyncCount: async () => 0 })
-  const service = createLocalClusterService(host, rolling)
-  const open = new AbortController()
+it('ends the log stream when the cluster is replaced, but not when the same cluster restarts', async () => {
+  const rollingRestarts = new RollingRestarts({ clock, host, outOfSyncCount: async () => 0 })
+  const service = createLocalClusterService(host, rollingRestarts)
+  const abortController = new AbortController()
   const messages: string[] = []
-  let isEnded = false
+  let hasStreamEnded = false
   await host.start()
-  const reading = (async () => {
-    for await (const { message } of service.logs({}, { signal: open.signal })) messages.push(message)
-    isEnded = true
+  const whenStreamEnds = (async () => {
+    for await (const { message } of service.logs({}, { signal: abortController.signal }))
+      messages.push(message)
+    hasStreamEnded = true
   })()
   await host.stop()
   await host.start()
-  const lineCount = messages.length
+  const lineCountBeforeKill = messages.length
   await host.act(1, 'kill')
-  await expect.poll(() => messages.slice(lineCount).join('\n')).toContain('node is killed')
-  expect(isEnded).toBe(false)
+  await expect.poll(() => messages.slice(lineCountBeforeKill).join('\n')).toContain('node is killed')
+  expect(hasStreamEnded).toBe(false)
   await host.stop()
   await host.start(2)
-  await reading
-  const first = await service.logs({}, { signal: open.signal })[Symbol.asyncIterator]().next()
-  expect(first.value).toMatchObject({ sequence: 1 })
-  open.abort()
+  await whenStreamEnds
+  const firstLine = await service.logs({}, { signal: abortController.signal })[Symbol.asyncIterator]().next()
+  expect(firstLine.value).toMatchObject({ sequence: 1 })
+  abortController.abort()
 })

@@ -16,16 +16,16 @@ type RecentLogLine = ReturnType<LocalCluster['recentLogs']>[number]
 
 export function createLocalClusterService(
   host: ClusterHost,
-  rolling: RollingRestarts,
+  rollingRestarts: RollingRestarts,
 ): AppServices['localCluster'] {
-  const status = () => ({ ...host.status(), rollingRestart: rolling.last })
+  const status = () => ({ ...host.status(), rollingRestart: rollingRestarts.latestRestart })
   return {
     status: async () => status(),
     watch: (_input, { signal }) =>
       watchValue(
         () => status(),
         (listener) => {
-          const unsubscribers = [host.onChange(listener), rolling.onChange(listener)]
+          const unsubscribers = [host.onChange(listener), rollingRestarts.onChange(listener)]
           return () => {
             for (const unsubscribe of unsubscribers) unsubscribe()
           }
@@ -49,11 +49,11 @@ export function createLocalClusterService(
       return status()
     },
     rollingRestart: async () => {
-      rolling.start()
+      rollingRestarts.start()
       return status()
     },
     cancelRollingRestart: async () => {
-      rolling.cancel()
+      rollingRestarts.cancel()
       return status()
     },
     addBroker: async () => {
@@ -104,7 +104,7 @@ export function createLocalClusterService(
       return status()
     },
     traffic: async ({ fromMs, toMs }) => {
-      const { recordCounts, demo } = host.traffic.between(
+      const { recordCounts, demo } = host.traffic.trafficBetween(
         fromMs,
         Math.min(toMs, fromMs + MAX_TRAFFIC_RANGE_MS),
       )
@@ -114,7 +114,10 @@ export function createLocalClusterService(
   }
 }
 
-/** Streams log lines. Stops when the cluster is replaced, because the new cluster resets the sequence numbers. */
+/**
+ * Streams log lines. The stream ends when the host opens a new `LocalCluster` instance, because the new instance
+ * restarts the sequence numbers.
+ */
 async function* readLogs(
   host: ClusterHost,
   nodeId: number | undefined,
@@ -127,13 +130,13 @@ async function* readLogs(
     lastSequence = line.sequence
     yield toLogLine(line)
   }
-  const replaced = new AbortController()
+  const clusterReplacedAbort = new AbortController()
   const unsubscribe = host.onChange(() => {
-    if (host.cluster !== cluster) replaced.abort()
+    if (host.cluster !== cluster) clusterReplacedAbort.abort()
   })
   try {
-    const ended = AbortSignal.any([signal, replaced.signal])
-    for await (const line of watchEvents<RecentLogLine>((listener) => cluster.onLog(listener), ended)) {
+    const stopSignal = AbortSignal.any([signal, clusterReplacedAbort.signal])
+    for await (const line of watchEvents<RecentLogLine>((listener) => cluster.onLog(listener), stopSignal)) {
       if (line.sequence <= lastSequence || (nodeId !== undefined && line.nodeId !== nodeId)) continue
       yield toLogLine(line)
     }

@@ -1,7 +1,7 @@
 /**
  * Restarts the brokers of the local cluster one by one. The next broker restarts only when every partition has all its
- * replicas in sync, so that every partition keeps a leader. The restart ends at the first failure; the remaining
- * brokers are not restarted.
+ * replicas in sync, so that every partition keeps a leader. The rolling restart stops at the first failure; the
+ * remaining brokers are not restarted.
  */
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -19,20 +19,23 @@ const CHECK_INTERVAL_MS = 250
 /** Timeout of one check. A check that times out is retried. */
 const CHECK_TIMEOUT_MS = 2_000
 
-/** Required number of successful checks in a row. A single check may use metadata from before the restart. */
-const REQUIRED_CHECKS = 3
+/**
+ * Number of consecutive checks that must find all replicas in sync. One check is not enough, because it may read stale
+ * metadata from before the restart.
+ */
+const REQUIRED_CONSECUTIVE_CHECKS = 3
 
 export interface RollingRestartsOptions {
   readonly clock: Clock
   readonly host: Pick<ClusterHost, 'nodes' | 'act'>
-  /** Number of partitions that are not fully in sync. Rejects while the cluster does not respond. */
+  /** Returns the number of leaderless or under-replicated partitions. Rejects if the cluster does not respond. */
   readonly outOfSyncCount: (signal: AbortSignal) => Promise<number>
 }
 
 export class RollingRestarts {
   readonly #options: RollingRestartsOptions
   readonly #listeners = new Set<() => void>()
-  #last: RollingRestart | null = null
+  #latestRestart: RollingRestart | null = null
   #abortController: AbortController | null = null
 
   constructor(options: RollingRestartsOptions) {
@@ -40,8 +43,8 @@ export class RollingRestarts {
   }
 
   /** The current or last rolling restart. */
-  get last(): RollingRestart | null {
-    return this.#last
+  get latestRestart(): RollingRestart | null {
+    return this.#latestRestart
   }
 
   onChange(listener: () => void): () => void {
@@ -49,22 +52,22 @@ export class RollingRestarts {
     return () => void this.#listeners.delete(listener)
   }
 
-  /** @throws AppError cluster-error during another rolling restart, or while a broker is not running. */
+  /** @throws AppError with code `cluster-error` during another rolling restart, or while a broker is not running. */
   start(): void {
     if (this.#abortController !== null)
       throw new AppError('cluster-error', 'A rolling restart is already running. Wait for it, or cancel it.')
     const brokers = this.#options.host.nodes.filter(({ role }) => role !== 'controller')
-    const [first] = brokers
-    if (first === undefined || brokers.some(({ state }) => state !== 'running'))
+    const [firstBroker] = brokers
+    if (firstBroker === undefined || brokers.some(({ state }) => state !== 'running'))
       throw new AppError(
         'cluster-error',
         'A rolling restart is possible only while all brokers are running. Start the stopped brokers first.',
       )
-    const controller = new AbortController()
-    this.#abortController = controller
-    this.#last = {
+    const abortController = new AbortController()
+    this.#abortController = abortController
+    this.#latestRestart = {
       state: 'running',
-      nodeId: first.id,
+      nodeId: firstBroker.id,
       step: 'waiting',
       doneCount: 0,
       brokerCount: brokers.length,
@@ -76,7 +79,7 @@ export class RollingRestarts {
     this.#notify()
     void this.#run(
       brokers.map(({ id }) => id),
-      controller.signal,
+      abortController.signal,
     )
   }
 
@@ -90,48 +93,48 @@ export class RollingRestarts {
     this.#listeners.clear()
   }
 
-  async #run(ids: readonly number[], signal: AbortSignal): Promise<void> {
+  async #run(brokerIds: readonly number[], signal: AbortSignal): Promise<void> {
     try {
-      for (const [index, nodeId] of ids.entries()) {
+      for (const [index, nodeId] of brokerIds.entries()) {
         this.#updateProgress({ nodeId, step: 'waiting' })
         await this.#waitUntilInSync(signal)
         this.#updateProgress({ step: 'restarting' })
         await this.#options.host.act(nodeId, 'restart')
         this.#updateProgress({ step: 'waiting', doneCount: index + 1 })
-        if (index + 1 < ids.length) signal.throwIfAborted()
+        if (index + 1 < brokerIds.length) signal.throwIfAborted()
       }
       await this.#waitUntilInSync(signal)
-      this.#end({ state: 'done' })
+      this.#finish({ state: 'done' })
     } catch (error) {
-      this.#end(signal.aborted ? { state: 'cancelled' } : { state: 'failed', error: describeError(error) })
+      this.#finish(signal.aborted ? { state: 'cancelled' } : { state: 'failed', error: describeError(error) })
     }
   }
 
   async #waitUntilInSync(signal: AbortSignal): Promise<void> {
     const { clock, outOfSyncCount } = this.#options
     const startMs = clock.monotonicMs()
-    for (let passedChecks = 0; passedChecks < REQUIRED_CHECKS; ) {
+    for (let passedChecks = 0; passedChecks < REQUIRED_CONSECUTIVE_CHECKS; ) {
       signal.throwIfAborted()
-      const count = await outOfSyncCount(signal).catch(() => null) // no response: replicas may be out of sync
+      const count = await outOfSyncCount(signal).catch(() => null) // a failed request counts as a failed check
       if (count !== null) this.#updateProgress({ outOfSyncCount: count })
       passedChecks = count === 0 ? passedChecks + 1 : 0
       if (clock.monotonicMs() - startMs > SYNC_TIMEOUT_MS) {
         throw new AppError(
           'cluster-error',
-          `${this.#last?.outOfSyncCount ?? 0} partitions were still not in sync after ${SYNC_TIMEOUT_MS / 1_000} s. The remaining brokers were not restarted.`,
+          `${this.#latestRestart?.outOfSyncCount ?? 0} partitions were still not in sync after ${SYNC_TIMEOUT_MS / 1_000} s. The remaining brokers were not restarted.`,
         )
       }
-      if (passedChecks < REQUIRED_CHECKS) await delay(clock, CHECK_INTERVAL_MS, signal)
+      if (passedChecks < REQUIRED_CONSECUTIVE_CHECKS) await delay(clock, CHECK_INTERVAL_MS, signal)
     }
   }
 
-  #end(change: Partial<RollingRestart>): void {
+  #finish(change: Partial<RollingRestart>): void {
     this.#abortController = null
     this.#updateProgress({ ...change, endedAtMs: this.#options.clock.nowMs() })
   }
 
   #updateProgress(change: Partial<RollingRestart>): void {
-    if (this.#last !== null) this.#last = { ...this.#last, ...change }
+    if (this.#latestRestart !== null) this.#latestRestart = { ...this.#latestRestart, ...change }
     this.#notify()
   }
 
@@ -141,7 +144,7 @@ export class RollingRestarts {
 }
 
 /**
- * Returns the number of partitions without a leader or with an out-of-sync replica, from the metadata of one broker.
+ * Reads the metadata from one broker, and returns the number of partitions that are leaderless or under-replicated.
  */
 export async function countOutOfSync(client: KafkaClient, signal: AbortSignal): Promise<number> {
   const { brokers, topics } = await client.admin.describePlacement({
@@ -154,6 +157,6 @@ export async function countOutOfSync(client: KafkaClient, signal: AbortSignal): 
     .filter(
       ({ leaderId, replicas, inSyncReplicas }) => leaderId < 0 || inSyncReplicas.length < replicas.length,
     ).length
-  // A fenced broker stays in the ISR if it is the last member, so any fenced broker counts as out of sync.
+  // A fenced broker stays in the ISR if it is the last member, so report at least 1 while any broker is fenced.
   return brokers.some(({ isFenced }) => isFenced) ? Math.max(1, count) : count
 }

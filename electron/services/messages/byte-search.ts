@@ -10,12 +10,15 @@ const SEARCH_CHUNK_BYTES = 16 * 1024
 const UNICODE_ESCAPE = Buffer.from('\\u')
 const SLASH_ESCAPE = Buffer.from('\\/')
 
-/** The search also finds the text if JSON escapes some of its characters. */
+/**
+ * Returns a function that searches for `text`. It also finds occurrences in which some characters are written as JSON
+ * escapes.
+ */
 export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const search = compileLiteralSearch(text, isCaseSensitive)
-  const source = escapedTextPattern(text, isCaseSensitive)
-  if (source === null) return search
-  const pattern = new RegExp(source, isCaseSensitive ? 'u' : 'iu')
+  const patternSource = escapedTextPattern(text, isCaseSensitive)
+  if (patternSource === null) return search
+  const pattern = new RegExp(patternSource, isCaseSensitive ? 'u' : 'iu')
   return (bytes) => {
     const position = search(bytes)
     if (position >= 0 || !(bytes.includes(UNICODE_ESCAPE) || bytes.includes(SLASH_ESCAPE))) return position
@@ -39,7 +42,7 @@ function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearc
     }
   }
   // The search term is ASCII. ASCII bytes never occur inside a multi-byte UTF-8 character, so decoding as Latin-1 is
-  // safe. Converting short chunks is about five times as fast as converting all bytes to lower case.
+  // safe. Searching short decoded chunks is about five times as fast as converting all bytes to lower case.
   const pattern = new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`), 'i')
   return (bytes) => {
     for (let start = 0; start < bytes.length; start += SEARCH_CHUNK_BYTES) {

@@ -6,7 +6,7 @@ import type { SchemaDecoder, SchemaDecoders } from '../schema-decoders.ts'
 import {
   decodeWithSchema,
   findSchemaPayload,
-  hasSchemaPayloads,
+  mayContainSchemaPayloads,
   type PayloadPart,
   type SchemaPayload,
   type SchemaText,
@@ -15,8 +15,8 @@ import {
 type Schemas = Pick<SchemaDecoders, 'find'>
 
 /**
- * A record with its key and value decoded as the UI shows them. Filters match against this text. A scan uses one
- * instance for all records.
+ * A record with its key and value decoded as the UI shows them. Filters match against the decoded text. A scan reuses
+ * one instance for all records.
  */
 export class DecodedRecord extends RecordView {
   readonly #formats: PayloadFormats
@@ -34,23 +34,24 @@ export class DecodedRecord extends RecordView {
   }
 
   /**
-   * Makes `record` the current record. If a schema must be loaded first, returns its id; otherwise returns null.
+   * Makes `record` the current record. If the record needs a schema that is not loaded yet, returns the id of that
+   * schema. Otherwise returns null.
    */
-  open(record: RecordView): SchemaKey | null {
+  setRecord(record: RecordView): SchemaKey | null {
     this.#decodableParts = NO_PARTS
     const schemas = this.#schemas
     if (schemas === null) return null
-    const key = this.#formats.key === 'auto' ? findSchemaPayload(record, 'key') : null
-    const value = this.#formats.value === 'auto' ? findSchemaPayload(record, 'value') : null
-    if (key === null && value === null) return null
-    const keyDecoder = key === null ? null : schemas.find(key.key)
-    const valueDecoder = value === null ? null : schemas.find(value.key)
-    if (key !== null && keyDecoder === undefined) return key.key
-    if (value !== null && valueDecoder === undefined) return value.key
+    const keyPayload = this.#formats.key === 'auto' ? findSchemaPayload(record, 'key') : null
+    const valuePayload = this.#formats.value === 'auto' ? findSchemaPayload(record, 'value') : null
+    if (keyPayload === null && valuePayload === null) return null
+    const keyDecoder = keyPayload === null ? null : schemas.find(keyPayload.key)
+    const valueDecoder = valuePayload === null ? null : schemas.find(valuePayload.key)
+    if (keyPayload !== null && keyDecoder === undefined) return keyPayload.key
+    if (valuePayload !== null && valueDecoder === undefined) return valuePayload.key
     this.#decodedTexts = {}
     this.#decodableParts = {
-      key: key && keyDecoder ? { payload: key, decoder: keyDecoder } : null,
-      value: value && valueDecoder ? { payload: value, decoder: valueDecoder } : null,
+      key: keyPayload && keyDecoder ? { payload: keyPayload, decoder: keyDecoder } : null,
+      value: valuePayload && valueDecoder ? { payload: valuePayload, decoder: valueDecoder } : null,
     }
     return null
   }
@@ -77,7 +78,7 @@ export class DecodedRecord extends RecordView {
 
   /** Returns false if no record in a decompressed batch needs decoding, so that filters can search the raw bytes. */
   mayNeedDecoding(bytes: Buffer): boolean {
-    return !this.#usesUtf8Formats || (this.#schemas !== null && hasSchemaPayloads(bytes))
+    return !this.#usesUtf8Formats || (this.#schemas !== null && mayContainSchemaPayloads(bytes))
   }
 
   override key(): Buffer | null {
@@ -89,9 +90,9 @@ export class DecodedRecord extends RecordView {
   }
 
   #bytesOf(part: PayloadPart, bytes: Buffer | null): Buffer | null {
-    const decoded = this.textOf(part)
-    if (decoded === null) return decodedBytes(bytes, this.#formats[part])
-    return 'text' in decoded ? Buffer.from(decoded.text) : bytes
+    const decodedText = this.textOf(part)
+    if (decodedText === null) return decodedBytes(bytes, this.#formats[part])
+    return 'text' in decodedText ? Buffer.from(decodedText.text) : bytes
   }
 }
 

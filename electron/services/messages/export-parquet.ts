@@ -1,6 +1,6 @@
 /**
- * Exports records to a Parquet file. Parquet stores all values of a column together. So the records are first written
- * to a temporary file, and DuckDB converts this file.
+ * Exports records to a Parquet file. Parquet is a columnar format and cannot be written record by record. The records
+ * are therefore first written to a temporary file, which DuckDB then converts.
  */
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
@@ -15,24 +15,24 @@ const MAX_RECORD_BYTES = 128 * 1024 * 1024
 const DUCKDB_LIMITS = { threads: '1', memory_limit: '1GB' } as const
 
 /**
- * All payloads are stored as text, without changes. Binary payloads are stored as base64, and their encoding
- * column says so. The headers are a JSON list.
+ * All payloads are stored as text, without changes. Binary payloads are stored as base64, which is indicated in the
+ * `keyEncoding` or `valueEncoding` column. The headers are a JSON list.
  */
 const COLUMNS =
   "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR',keyEncoding:'VARCHAR',valueEncoding:'VARCHAR'}"
 
-/** @throws The same errors as `exportRecords`, and AppError unsupported if DuckDB is not available. */
+/** @throws The same errors as `exportRecords`, and AppError with code `unsupported` if DuckDB is not available. */
 export async function* exportParquet(options: Omit<ExportOptions, 'format'>): AsyncGenerator<ExportProgress> {
   const { filePath } = options
-  if (existsSync(filePath)) throw new AppError('invalid-input', `${filePath} exists already.`)
+  if (existsSync(filePath)) throw new AppError('invalid-input', `${filePath} already exists.`)
   const duckdb = await loadDuckDb()
   const temporaryPath = `${filePath}.records`
   try {
     yield* exportRecords({ ...options, filePath: temporaryPath, format: 'columns' })
   } finally {
-    // After an error, the temporary file does not exist. If the user stops the export, the file contains the records
-    // read so far.
-    if (existsSync(temporaryPath)) await convert(duckdb, temporaryPath, filePath)
+    // After an error, the temporary file has already been deleted, so nothing is converted. If the user stopped the
+    // export, the records that were read so far are converted.
+    if (existsSync(temporaryPath)) await convertToParquet(duckdb, temporaryPath, filePath)
   }
 }
 
@@ -49,14 +49,18 @@ async function loadDuckDb(): Promise<typeof DuckDB> {
   }
 }
 
-async function convert({ DuckDBInstance }: typeof DuckDB, source: string, target: string): Promise<void> {
+async function convertToParquet(
+  { DuckDBInstance }: typeof DuckDB,
+  source: string,
+  target: string,
+): Promise<void> {
   try {
     const instance = await DuckDBInstance.create(':memory:', DUCKDB_LIMITS)
     const connection = await instance.connect()
     try {
-      const readSql = `read_json(${quote(source)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES})`
+      const readSql = `read_json(${quoteSqlString(source)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES})`
       await connection.run(
-        `COPY (SELECT * FROM ${readSql}) TO ${quote(target)} (FORMAT parquet, COMPRESSION zstd)`,
+        `COPY (SELECT * FROM ${readSql}) TO ${quoteSqlString(target)} (FORMAT parquet, COMPRESSION zstd)`,
       )
     } finally {
       connection.closeSync()
@@ -76,6 +80,6 @@ async function convert({ DuckDBInstance }: typeof DuckDB, source: string, target
   }
 }
 
-function quote(text: string): string {
+function quoteSqlString(text: string): string {
   return `'${text.replaceAll("'", "''")}'`
 }

@@ -12,23 +12,23 @@ import { type ExportOptions, type ExportProgress, exportRecords } from './export
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-export-'))
 afterAll(() => fs.rmSync(folder, { recursive: true, force: true }))
 
-/** Longer than a preview, with a number that a double cannot hold. */
+/** A value that is longer than a preview, and contains a number that a double cannot represent exactly. */
 const VALUE = `{"id":9007199254740993,"text":"${'x'.repeat(5_000)}"}`
-const COUNT = 2_500
+const RECORD_COUNT = 2_500
 
-/** One partition with `COUNT` records in one batch. */
+/** A fake client for a topic that has one partition, with `RECORD_COUNT` records in a single batch. */
 const client: ExportOptions['client'] = {
   metadata: async () =>
     ({
       topics: new Map([['t', { name: 't', error: null, partitions: [{ partition: 0, leaderId: 1 }] }]]),
-    }) as never, // safe: a scan uses only these members
+    }) as never, // the cast is safe, because a scan uses only these fields
   admin: {
     listGroupOffsets: async () => [],
     listOffsets: async (queries) =>
       queries.map(({ topic, partition, timestampMs }) => ({
         topic,
         partition,
-        offset: timestampMs === -2 ? 0 : COUNT,
+        offset: timestampMs === -2 ? 0 : RECORD_COUNT,
         timestampMs,
         leaderEpoch: 0,
         error: null,
@@ -39,12 +39,12 @@ const client: ExportOptions['client'] = {
       topic,
       partition,
       error: null,
-      highWatermark: COUNT,
-      lastStableOffset: COUNT,
+      highWatermark: RECORD_COUNT,
+      lastStableOffset: RECORD_COUNT,
       logStartOffset: 0,
       abortedTransactions: [],
       records: encodeBatch({
-        records: Array.from({ length: COUNT }, (_, index) => ({
+        records: Array.from({ length: RECORD_COUNT }, (_, index) => ({
           key: Buffer.from(`k${index}`),
           value: index === 0 ? null : Buffer.from(VALUE),
           timestampMs: index,
@@ -67,9 +67,13 @@ const input: ScanInput = {
   isolation: 'readCommitted',
 }
 
-async function run(name: string, format: ExportOptions['format'], overrides: Partial<ExportOptions> = {}) {
+async function runExport(
+  name: string,
+  format: ExportOptions['format'],
+  overrides: Partial<ExportOptions> = {},
+) {
   const filePath = path.join(folder, name)
-  let last: ExportProgress | undefined
+  let lastProgress: ExportProgress | undefined
   const { signal } = new AbortController()
   for await (const progress of exportRecords({
     ...systemRuntime,
@@ -80,25 +84,30 @@ async function run(name: string, format: ExportOptions['format'], overrides: Par
     filePath,
     ...overrides,
   }))
-    last = progress
-  return { text: fs.readFileSync(filePath, 'utf8'), last }
+    lastProgress = progress
+  return { text: fs.readFileSync(filePath, 'utf8'), lastProgress }
 }
 
 describe('an export', () => {
-  it('writes all records of the range with their whole value, one per line', async () => {
-    const { text, last } = await run('all.ndjson', 'ndjson')
+  it('writes one line per record with the complete value, and ignores the limits of the scan', async () => {
+    const { text, lastProgress } = await runExport('all.ndjson', 'ndjson')
     const lines = text.trimEnd().split('\n')
-    expect(lines).toHaveLength(COUNT)
+    expect(lines).toHaveLength(RECORD_COUNT)
     expect(JSON.parse(lines[0] ?? '')).toMatchObject({ key: 'k0', value: null })
     expect(lines.at(-1)).toContain(`"value":${VALUE}}`)
-    expect(last).toMatchObject({ done: COUNT, total: COUNT, recordCount: COUNT, failedPartitions: [] })
+    expect(lastProgress).toMatchObject({
+      done: RECORD_COUNT,
+      total: RECORD_COUNT,
+      recordCount: RECORD_COUNT,
+      failedPartitions: [],
+    })
   })
 
   it('writes valid JSON, and CSV with a header', async () => {
-    expect(JSON.parse((await run('all.json', 'json')).text)).toHaveLength(COUNT)
-    const csv = (await run('all.csv', 'csv')).text.split('\r\n')
-    expect(csv[0]).toBe('partition,offset,timestamp,key,headers,value,keyEncoding,valueEncoding')
-    expect(csv).toHaveLength(COUNT + 2)
+    expect(JSON.parse((await runExport('all.json', 'json')).text)).toHaveLength(RECORD_COUNT)
+    const csvLines = (await runExport('all.csv', 'csv')).text.split('\r\n')
+    expect(csvLines[0]).toBe('partition,offset,timestamp,key,headers,value,keyEncoding,valueEncoding')
+    expect(csvLines).toHaveLength(RECORD_COUNT + 2)
   })
 
   it('writes Parquet with exact values', async () => {
@@ -110,24 +119,24 @@ describe('an export', () => {
     const reader = await connection.runAndReadAll(`SELECT * FROM '${filePath}' ORDER BY "offset"`)
     const rows = reader.getRowObjects()
     connection.closeSync()
-    expect(rows).toHaveLength(COUNT)
+    expect(rows).toHaveLength(RECORD_COUNT)
     expect(rows[0]).toMatchObject({ key: 'k0', value: null, headers: '[]', valueEncoding: null })
-    expect(rows.at(-1)).toMatchObject({ offset: BigInt(COUNT - 1), value: VALUE })
+    expect(rows.at(-1)).toMatchObject({ offset: BigInt(RECORD_COUNT - 1), value: VALUE })
     expect(fs.readdirSync(folder).filter((name) => name.includes('.records'))).toEqual([])
   })
 
-  it('keeps a valid file after the export is stopped', async () => {
-    const abort = new AbortController()
+  it('leaves a valid file if it is stopped early', async () => {
+    const abortController = new AbortController()
     const filePath = path.join(folder, 'stopped.json')
     const options = {
       ...systemRuntime,
       client,
       input,
-      signal: abort.signal,
+      signal: abortController.signal,
       format: 'json',
       filePath,
     } as const
-    for await (const _ of exportRecords(options)) abort.abort()
+    for await (const _ of exportRecords(options)) abortController.abort()
     expect(Array.isArray(JSON.parse(fs.readFileSync(filePath, 'utf8')))).toBe(true)
   })
 
@@ -137,25 +146,17 @@ describe('an export', () => {
       fs.writeFileSync(filePath, '')
       return open('/dev/full', 'w')
     }
-    await expect(run('full.ndjson', 'ndjson', { create })).rejects.toMatchObject({
+    await expect(runExport('full.ndjson', 'ndjson', { create })).rejects.toMatchObject({
       code: 'invalid-input',
       message: expect.stringContaining('The disk is full.'),
     })
     expect(fs.existsSync(filePath)).toBe(false)
   })
 
-  it('rejects an existing file and a missing folder', async () => {
+  it('fails if the file already exists or the folder does not exist', async () => {
     fs.writeFileSync(path.join(folder, 'mine.csv'), 'mine')
-    await expect(run('mine.csv', 'csv')).rejects.toThrow('The file exists already.')
+    await expect(runExport('mine.csv', 'csv')).rejects.toThrow('The file already exists.')
     expect(fs.readFileSync(path.join(folder, 'mine.csv'), 'utf8')).toBe('mine')
-    await expect(run('missing/a.csv', 'csv')).rejects.toThrow('The folder does not exist.')
-  })
-
-  it.runIf(fs.existsSync('/dev/full'))('reports a full disk and deletes the incomplete file', async () => {
-    const create = () => open('/dev/full', 'w')
-    await expect(run('full.csv', 'csv', { create })).rejects.toMatchObject({
-      code: 'invalid-input',
-      message: expect.stringContaining('The disk is full.'),
-    })
+    await expect(runExport('missing/a.csv', 'csv')).rejects.toThrow('The folder does not exist.')
   })
 })

@@ -1,22 +1,23 @@
 /**
- * Writes the records of a scan to a file. The scan waits while the file is written, which bounds memory use. If the
- * export fails, the incomplete file is deleted. If the user stops the export, the file stays and is valid.
+ * Writes the records of a scan to a file. The scan pauses during each write, which limits memory use. If the
+ * export fails, the incomplete file is deleted. If the user stops the export, the file is kept and is still
+ * well-formed.
  */
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { AppError } from '#contract/errors'
 import type { ExportFormat } from '#contract/messages'
-import { CSV_HEADER, recordAsColumns, recordAsCsv, recordAsJson } from '#contract/record-text'
-import { type ExportRow, exportRowOf, isExportRow } from './export-row.ts'
+import { CSV_HEADER, recordAsCsv, recordAsFlatJson, recordAsJson } from '#contract/record-text'
+import { type ExportRow, isExportRow, toExportRow } from './export-row.ts'
 import { type ScanOptions, scan } from './scan.ts'
 
-/** The number of exported records is not limited. */
+/** An export includes all matching records, so its scan has no limit. */
 const NO_LIMIT = Number.MAX_SAFE_INTEGER
 
-/** `columns`: one JSON document per line, with all payloads as text. */
+/** The `columns` format has one JSON document per line, in which all payloads are strings. */
 type FileFormat = Exclude<ExportFormat, 'parquet'> | 'columns'
 
 export interface ExportProgress {
-  /** Number of offsets that were read, and total number of offsets in the range. */
+  /** `done` is the number of offsets read so far, and `total` is the number of offsets to read. */
   readonly done: number
   readonly total: number
   readonly recordCount: number
@@ -32,16 +33,16 @@ export interface ExportOptions extends Omit<ScanOptions, 'toRow'> {
   readonly create?: (filePath: string) => Promise<FileHandle>
 }
 
-/** @throws AppError invalid-input when the file cannot be created or written. */
+/** @throws AppError with code `invalid-input` if the file cannot be created or written. */
 export async function* exportRecords(options: ExportOptions): AsyncGenerator<ExportProgress> {
   const { filePath, format, create = createFile } = options
   const file = await create(filePath).catch((error: unknown) => Promise.reject(fileError(error, filePath)))
   const input = { ...options.input, limit: NO_LIMIT, readLimit: null }
   const writer = new RecordWriter(file, format)
-  let keepsFile = false
+  let shouldKeepFile = false
   try {
     await writer.begin()
-    for await (const event of scan({ ...options, input, toRow: exportRowOf })) {
+    for await (const event of scan({ ...options, input, toRow: toExportRow })) {
       if (event.type === 'records') await writer.write(event.records.filter(isExportRow))
       else if (event.type === 'progress') {
         const { partitions } = event
@@ -57,18 +58,18 @@ export async function* exportRecords(options: ExportOptions): AsyncGenerator<Exp
       }
     }
     await writer.end()
-    keepsFile = true
+    shouldKeepFile = true
   } catch (error) {
     throw fileError(error, filePath)
   } finally {
-    // The caller has stopped the export. Finish the file, so that it is valid.
-    if (!keepsFile && options.signal.aborted)
-      keepsFile = await writer.end().then(
+    // If the caller has stopped the export, finish the file, so that it is valid.
+    if (!shouldKeepFile && options.signal.aborted)
+      shouldKeepFile = await writer.end().then(
         () => true,
         () => false,
       )
     await file.close()
-    if (!keepsFile) await rm(filePath, { force: true })
+    if (!shouldKeepFile) await rm(filePath, { force: true })
   }
 }
 
@@ -96,7 +97,7 @@ class RecordWriter {
       const isFirst = this.recordCount === 0
       this.recordCount += 1
       if (this.#format === 'csv') return recordAsCsv(row)
-      if (this.#format === 'columns') return `${recordAsColumns(row)}\n`
+      if (this.#format === 'columns') return `${recordAsFlatJson(row)}\n`
       if (this.#format === 'ndjson') return `${recordAsJson(row)}\n`
       return `${isFirst ? '\n' : ',\n'}${recordAsJson(row)}`
     })
@@ -117,12 +118,12 @@ class RecordWriter {
 
 const FILE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   ENOSPC: 'The disk is full. The incomplete file was removed.',
-  EDQUOT: 'The disk quota is used up. The incomplete file was removed.',
-  EEXIST: 'The file exists already.',
+  EDQUOT: 'The disk quota is exceeded. The incomplete file was removed.',
+  EEXIST: 'The file already exists.',
   ENOENT: 'The folder does not exist.',
   ENOTDIR: 'The folder does not exist.',
-  EACCES: 'You have no permission to write there.',
-  EPERM: 'You have no permission to write there.',
+  EACCES: 'You do not have write permission.',
+  EPERM: 'You do not have write permission.',
   EROFS: 'The file system is read-only.',
 }
 

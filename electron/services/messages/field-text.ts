@@ -1,11 +1,17 @@
-/** Extracts the field that a filter tests from a record value. Decodes only this field if the codec supports that. */
+/**
+ * Extracts one field from a record value, so that a filter can test it. If the codec supports partial decoding, only
+ * this field is decoded.
+ */
 import type { RecordView } from '#broker'
 import { PayloadError } from '#broker/serde/payload-error'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
-import { jsonAt, jsonRoot, jsonText } from '#contract/json-outline'
+import { findJsonValue, jsonRoot, jsonScalarText } from '#contract/json-outline'
 import { DecodedRecord } from './decoded-record.ts'
 
-/** Returns a string without quotes, any other value as JSON, and null if the record does not have the field. */
+/**
+ * Returns the value of the field as text: strings without quotes, and other values as JSON. Returns null if the record
+ * does not have the field.
+ */
 export type FieldTextReader = (record: RecordView) => string | null
 
 /** Returns the JSON text of the field in a payload. */
@@ -19,12 +25,13 @@ export function compileFieldText(path: readonly string[]): FieldTextReader {
     return reader
   }
   return (record) => {
-    const part = record instanceof DecodedRecord ? record.decodablePart('value') : null
-    const read = part === null || 'reason' in part.decoder ? undefined : readerFor(part.decoder.codec)
-    if (part === null || read === undefined) return readFieldFromJson(record, path)
+    const valuePart = record instanceof DecodedRecord ? record.decodablePart('value') : null
+    const readField =
+      valuePart === null || 'reason' in valuePart.decoder ? undefined : readerFor(valuePart.decoder.codec)
+    if (valuePart === null || readField === undefined) return readFieldFromJson(record, path)
     try {
-      const json = read(part.payload.bytes)
-      return json === null ? null : jsonText(json, jsonRoot(json))
+      const json = readField(valuePart.payload.bytes)
+      return json === null ? null : jsonScalarText(json, jsonRoot(json))
     } catch (error) {
       if (!(error instanceof PayloadError)) throw error
       return readFieldFromJson(record, path) // the UI shows an undecodable payload as raw bytes
@@ -34,6 +41,6 @@ export function compileFieldText(path: readonly string[]): FieldTextReader {
 
 function readFieldFromJson(record: RecordView, path: readonly string[]): string | null {
   const text = record.value()?.toString('utf8')
-  const span = text === undefined ? null : jsonAt(text, path)
-  return text === undefined || span === null ? null : jsonText(text, span)
+  const span = text === undefined ? null : findJsonValue(text, path)
+  return text === undefined || span === null ? null : jsonScalarText(text, span)
 }

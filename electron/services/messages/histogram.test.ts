@@ -4,8 +4,8 @@ import type { RangeInput } from '#contract/messages'
 import { estimateHistogram } from './histogram.ts'
 import type { ScanPlanClient } from './scan-ranges.ts'
 
-/** A topic whose partitions have records at these times. */
-function topicWith(partitions: readonly (readonly number[])[]): ScanPlanClient {
+/** Returns a fake client for one topic. `partitions` contains the record timestamps of each partition. */
+function createFakeClient(partitions: readonly (readonly number[])[]): ScanPlanClient {
   return {
     metadata: async () =>
       ({
@@ -19,16 +19,18 @@ function topicWith(partitions: readonly (readonly number[])[]): ScanPlanClient {
             },
           ],
         ]),
-      }) as never, // safe: the histogram uses only these members
+      }) as never, // the cast is safe, because the histogram uses only these fields
     admin: {
       listGroupOffsets: async () => [],
       listOffsets: async (queries) =>
         queries.map(({ topic, partition, timestampMs }) => {
           const times = partitions[partition] ?? []
-          const newest = Math.max(...times)
-          const found =
-            timestampMs === -3 ? times.indexOf(newest) : times.findIndex((time) => time >= timestampMs)
-          const offset = timestampMs === -2 ? 0 : timestampMs === -1 ? times.length : found
+          const maxTimestampMs = Math.max(...times)
+          const foundIndex =
+            timestampMs === -3
+              ? times.indexOf(maxTimestampMs)
+              : times.findIndex((time) => time >= timestampMs)
+          const offset = timestampMs === -2 ? 0 : timestampMs === -1 ? times.length : foundIndex
           return { topic, partition, offset, timestampMs: times[offset] ?? -1, leaderEpoch: 0, error: null }
         }),
     },
@@ -47,7 +49,7 @@ const INPUT: RangeInput & { bucketCount: number } = {
 
 const estimate = (partitions: readonly (readonly number[])[], overrides: Partial<RangeInput> = {}) =>
   estimateHistogram(
-    topicWith(partitions),
+    createFakeClient(partitions),
     { ...INPUT, ...overrides },
     {
       signal: new AbortController().signal,
@@ -59,27 +61,27 @@ const timestampsEvery = (stepMs: number, count: number, startMs = 1_000) =>
   Array.from({ length: count }, (_, index) => startMs + index * stepMs)
 
 describe('the histogram of a topic', () => {
-  it('counts the records of all partitions in each bar', async () => {
-    const found = await estimate([timestampsEvery(10, 100), timestampsEvery(20, 50)])
-    expect(found).toMatchObject({ fromMs: 1_000, toMs: 1_991, recordCount: 150 })
-    expect(found.counts).toEqual([15, 15, 15, 15, 15, 15, 15, 15, 15, 15])
+  it('counts the records of all partitions in each bucket', async () => {
+    const histogram = await estimate([timestampsEvery(10, 100), timestampsEvery(20, 50)])
+    expect(histogram).toMatchObject({ fromMs: 1_000, toMs: 1_991, recordCount: 150 })
+    expect(histogram.counts).toEqual([15, 15, 15, 15, 15, 15, 15, 15, 15, 15])
   })
 
   it('skips the offset lookups for time ranges without records', async () => {
-    const source = topicWith([[1_000, 100_999], [1_000]])
-    const listOffsets = vi.spyOn(source.admin, 'listOffsets')
+    const client = createFakeClient([[1_000, 100_999], [1_000]])
+    const listOffsets = vi.spyOn(client.admin, 'listOffsets')
     const options = { signal: new AbortController().signal, clock: new ManualClock() }
-    const { counts } = await estimateHistogram(source, { ...INPUT, bucketCount: 100 }, options)
+    const { counts } = await estimateHistogram(client, { ...INPUT, bucketCount: 100 }, options)
     expect(counts).toEqual([2, ...Array.from({ length: 98 }, () => 0), 1])
     expect(listOffsets.mock.calls.length).toBeLessThan(15)
   })
 
   it('includes only records in the requested time range', async () => {
-    const found = await estimate([timestampsEvery(10, 100)], {
+    const histogram = await estimate([timestampsEvery(10, 100)], {
       from: { type: 'timestamp', timestampMs: 1_500 },
       to: { type: 'timestamp', timestampMs: 1_600 },
     })
-    expect(found).toEqual({
+    expect(histogram).toEqual({
       fromMs: 1_500,
       toMs: 1_600,
       counts: Array.from({ length: 10 }, () => 1),
@@ -88,19 +90,19 @@ describe('the histogram of a topic', () => {
     })
   })
 
-  it('shortens the time range if most bars would be empty', async () => {
-    const found = await estimate([timestampsEvery(10, 1_000)], { from: { type: 'offset', offset: 990 } })
-    expect(found.recordCount).toBe(10)
-    expect(found.counts.filter((count) => count > 0).length).toBeGreaterThan(5)
+  it('shortens the time range if most buckets would be empty', async () => {
+    const histogram = await estimate([timestampsEvery(10, 1_000)], { from: { type: 'offset', offset: 990 } })
+    expect(histogram.recordCount).toBe(10)
+    expect(histogram.counts.filter((count) => count > 0).length).toBeGreaterThan(5)
   })
 
   it('extrapolates from a sample if the topic has many partitions', async () => {
-    const found = await estimate(Array.from({ length: 100 }, () => timestampsEvery(10, 100)))
-    expect(found.recordCount).toBe(10_000)
-    expect(found.counts.reduce((sum, count) => sum + count, 0)).toBe(10_000)
+    const histogram = await estimate(Array.from({ length: 100 }, () => timestampsEvery(10, 100)))
+    expect(histogram.recordCount).toBe(10_000)
+    expect(histogram.counts.reduce((sum, count) => sum + count, 0)).toBe(10_000)
   })
 
-  it('returns no bars for a topic without records', async () => {
+  it('returns no buckets for a topic without records', async () => {
     await expect(estimate([[], []])).resolves.toMatchObject({ counts: [], recordCount: 0 })
   })
 })

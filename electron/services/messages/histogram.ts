@@ -1,6 +1,6 @@
 /**
- * Estimates the number of records over time without reading records. The broker returns the first offset for a
- * timestamp. The number of records in a bar is the difference between the offsets at its two boundaries.
+ * Estimates the number of records over time without reading records. ListOffsets returns the first offset at or after a
+ * timestamp. The number of records in a bucket is the difference between the offsets at its two boundaries.
  */
 import type { OffsetRange } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -18,15 +18,15 @@ const MAX_SAMPLED_PARTITIONS = 32
 
 const LOOKUP_TIMEOUT_MS = 8_000
 
-/** A special timestamp. The broker returns the record with the highest timestamp (KIP-734). */
+/** The special ListOffsets timestamp that selects the record with the highest timestamp (KIP-734). */
 const MAX_TIMESTAMP = -3
 
-/** If the records fill less than this fraction of the bars, the time range is narrowed. */
+/** If the records fill less than this fraction of the buckets, the time range is narrowed. */
 const MIN_FILLED_FRACTION = 0.25
-/** Maximum number of counting passes. Each pass narrows the time range. */
+/** Maximum number of counting rounds. Each round narrows the time range. */
 const MAX_ROUNDS = 4
 
-type OffsetRow = Awaited<ReturnType<typeof offsetsAt>>[number]
+type ListedOffset = Awaited<ReturnType<typeof offsetsAt>>[number]
 
 interface LookupContext {
   readonly source: ScanPlanClient
@@ -35,7 +35,7 @@ interface LookupContext {
   readonly ranges: readonly OffsetRange[]
 }
 
-/** @throws AppError not-found, invalid-input; KafkaError. */
+/** @throws AppError with code `not-found` or `invalid-input`, or KafkaError if a request fails. */
 export async function estimateHistogram(
   source: ScanPlanClient,
   input: RangeInput & { readonly bucketCount: number },
@@ -47,7 +47,7 @@ export async function estimateHistogram(
   const missingPartitions = plan.unreadable.map(({ partition }) => partition)
   if (recordCount === 0) return { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
   const lookup = { source, input, signal, ranges: samplePartitions(nonEmptyRanges) }
-  let span = await timeSpan(lookup, clock.nowMs())
+  let span = await findTimeSpan(lookup, clock.nowMs())
   let counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
     const narrowedSpan = narrowSpan(span, counts)
@@ -81,27 +81,29 @@ interface TimeSpan {
   readonly toMs: number
 }
 
-/** Returns the time of the first and of the last record. Both are clamped to the requested range. */
-async function timeSpan(lookup: LookupContext, nowMs: number): Promise<TimeSpan> {
+/** Returns the timestamps of the oldest and the newest record, clamped to the time range in `lookup.input`. */
+async function findTimeSpan(lookup: LookupContext, nowMs: number): Promise<TimeSpan> {
   const [firstTimestamps, lastTimestamps] = await Promise.all([
     timestampsAt(lookup, 0),
     timestampsAt(lookup, MAX_TIMESTAMP),
   ])
   const { from, to } = lookup.input
-  const first = firstTimestamps.length === 0 ? nowMs : Math.min(...firstTimestamps)
-  const last = lastTimestamps.length === 0 ? nowMs : Math.max(...lastTimestamps)
-  const fromMs = from.type === 'timestamp' ? Math.max(first, Number(from.timestampMs)) : first
-  const toMs = to.type === 'timestamp' ? Math.min(last + 1, Number(to.timestampMs)) : last + 1
+  const firstMs = firstTimestamps.length === 0 ? nowMs : Math.min(...firstTimestamps)
+  const lastMs = lastTimestamps.length === 0 ? nowMs : Math.max(...lastTimestamps)
+  const fromMs = from.type === 'timestamp' ? Math.max(firstMs, Number(from.timestampMs)) : firstMs
+  const toMs = to.type === 'timestamp' ? Math.min(lastMs + 1, Number(to.timestampMs)) : lastMs + 1
   return { fromMs, toMs: Math.max(toMs, fromMs + 1) }
 }
 
 /**
  * Returns the timestamp of the record that ListOffsets finds in each partition. Omits partitions without such a record,
- * and partitions whose leader fails.
+ * and partitions for which the request fails.
  */
 async function timestampsAt(lookup: LookupContext, timestampMs: number): Promise<readonly number[]> {
-  const rows = await offsetsAt(lookup, timestampMs)
-  return rows.flatMap((row) => (row.error === null && row.timestampMs >= 0 ? [Number(row.timestampMs)] : []))
+  const listedOffsets = await offsetsAt(lookup, timestampMs)
+  return listedOffsets.flatMap((listedOffset) =>
+    listedOffset.error === null && listedOffset.timestampMs >= 0 ? [Number(listedOffset.timestampMs)] : [],
+  )
 }
 
 function offsetsAt({ source, input, signal, ranges }: LookupContext, timestampMs: number) {
@@ -111,7 +113,7 @@ function offsetsAt({ source, input, signal, ranges }: LookupContext, timestampMs
   )
 }
 
-/** Returns the boundaries between `bucketCount` bars. */
+/** Returns the boundaries between `bucketCount` buckets. */
 function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): readonly number[] {
   const width = (toMs - fromMs) / bucketCount
   return Array.from({ length: bucketCount - 1 }, (_, index) => Math.round(fromMs + width * (index + 1)))
@@ -143,36 +145,55 @@ async function findOffsets(
   timesMs: readonly number[],
 ): Promise<ReadonlyMap<number, readonly number[]>> {
   const offsetsByTime = new Map<number, readonly number[]>()
-  let lastRows: readonly (OffsetRow | undefined)[] = []
-  const rowsAt = async (timeMs: number) => {
-    const reusedRows = lookup.ranges.map((_, index) => {
-      const row = lastRows[index]
-      return row?.error === null && (row.offset < 0 || row.timestampMs >= timeMs) ? row : undefined
+  let previousResults: readonly (ListedOffset | undefined)[] = []
+  const lookUpOffsetsAt = async (timeMs: number) => {
+    const reusedResults = lookup.ranges.map((_, index) => {
+      const listedOffset = previousResults[index]
+      return listedOffset?.error === null && (listedOffset.offset < 0 || listedOffset.timestampMs >= timeMs)
+        ? listedOffset
+        : undefined
     })
-    const ranges = lookup.ranges.filter((_, index) => reusedRows[index] === undefined)
-    const newRows = ranges.length === 0 ? [] : [...(await offsetsAt({ ...lookup, ranges }, timeMs))]
-    const rows = reusedRows.map((row) => row ?? newRows.shift())
+    const ranges = lookup.ranges.filter((_, index) => reusedResults[index] === undefined)
+    const newResults = ranges.length === 0 ? [] : [...(await offsetsAt({ ...lookup, ranges }, timeMs))]
+    const listedOffsets = reusedResults.map((listedOffset) => listedOffset ?? newResults.shift())
     offsetsByTime.set(
       timeMs,
-      rows.map((row) => row?.offset ?? -1),
+      listedOffsets.map((listedOffset) => listedOffset?.offset ?? -1),
     )
-    return rows
+    return listedOffsets
   }
-  for (let at = 0; at < timesMs.length; at += MAX_PARALLEL_LOOKUPS)
-    lastRows = (await Promise.all(timesMs.slice(at, at + MAX_PARALLEL_LOOKUPS).map(rowsAt))).at(-1) ?? []
+  for (let chunkStart = 0; chunkStart < timesMs.length; chunkStart += MAX_PARALLEL_LOOKUPS)
+    previousResults =
+      (
+        await Promise.all(timesMs.slice(chunkStart, chunkStart + MAX_PARALLEL_LOOKUPS).map(lookUpOffsetsAt))
+      ).at(-1) ?? []
   return offsetsByTime
 }
 
-/** Limits an offset to the range. The offset -1 means that all records are older, so it maps to `to`. */
+/**
+ * Clamps an offset between `from` and `to`. The offset -1 means that all records are older than the requested
+ * timestamp, so it maps to `to`.
+ */
 function clamp(offset: number, from: number, to: number): number {
   return offset < 0 ? to : Math.min(to, Math.max(from, offset))
 }
 
-/** Trims empty bars from both ends of the span. Returns null if the records already fill enough of it. */
+/**
+ * Trims empty buckets from both ends of the span. Returns null if the records already cover at least
+ * `MIN_FILLED_FRACTION` of the span.
+ */
 function narrowSpan({ fromMs, toMs }: TimeSpan, counts: readonly number[]): TimeSpan | null {
-  const first = counts.findIndex((count) => count > 0)
-  const last = counts.findLastIndex((count) => count > 0)
+  const firstFilledIndex = counts.findIndex((count) => count > 0)
+  const lastFilledIndex = counts.findLastIndex((count) => count > 0)
   const width = (toMs - fromMs) / counts.length
-  if (first < 0 || (last - first + 1) / counts.length >= MIN_FILLED_FRACTION || width < 1) return null
-  return { fromMs: Math.floor(fromMs + first * width), toMs: Math.ceil(fromMs + (last + 1) * width) }
+  if (
+    firstFilledIndex < 0 ||
+    (lastFilledIndex - firstFilledIndex + 1) / counts.length >= MIN_FILLED_FRACTION ||
+    width < 1
+  )
+    return null
+  return {
+    fromMs: Math.floor(fromMs + firstFilledIndex * width),
+    toMs: Math.ceil(fromMs + (lastFilledIndex + 1) * width),
+  }
 }

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { runCount } from '#broker/testing/run-counts'
-import { jsonFields } from './json-fields.ts'
+import { selectJsonFields } from './json-fields.ts'
 
-const fieldsOf = (text: string, ...names: string[]) => {
-  // Bytes before and after the range belong to other records.
+const selectFields = (text: string, ...names: string[]) => {
+  // The extra bytes around `text` simulate neighbouring records in the same buffer.
   const bytes = Buffer.from(`"}${text}}"`)
   const range = { bytes, start: 2, end: bytes.length - 2 }
-  return jsonFields(
+  return selectJsonFields(
     range,
     names.map((name) => Buffer.from(name)),
   )
@@ -22,16 +22,16 @@ function isJsonObject(text: string): boolean {
   }
 }
 
-describe('jsonFields', () => {
+describe('selectJsonFields', () => {
   it('returns only the named fields, with their original text', () => {
     const text = ' {"id": 9007199254740993, "items": [{"id": 1}], "note": "a\\"b", "größe": {"x": 1e2}} '
-    expect(fieldsOf(text, 'id', 'note')).toBe('{"id": 9007199254740993,"note": "a\\"b"}')
-    expect(fieldsOf(text, 'none')).toBe('{}')
+    expect(selectFields(text, 'id', 'note')).toBe('{"id": 9007199254740993,"note": "a\\"b"}')
+    expect(selectFields(text, 'none')).toBe('{}')
   })
 
   it('keeps repeated keys, and keys with escapes', () => {
-    expect(fieldsOf('{"a":1,"b":2,"a":3}', 'a')).toBe('{"a":1,"a":3}')
-    expect(fieldsOf('{"\\u0061":1,"b":2}', 'a')).toBe('{"\\u0061":1}')
+    expect(selectFields('{"a":1,"b":2,"a":3}', 'a')).toBe('{"a":1,"a":3}')
+    expect(selectFields('{"\\u0061":1,"b":2}', 'a')).toBe('{"\\u0061":1}')
   })
 
   it.each([
@@ -59,15 +59,15 @@ describe('jsonFields', () => {
     '{',
   ])('returns null for %j, which is not a JSON object', (text) => {
     expect(isJsonObject(text)).toBe(false)
-    expect(fieldsOf(text, 'a')).toBeNull()
+    expect(selectFields(text, 'a')).toBeNull()
   })
 
   it('returns null for an object that is nested too deeply', () => {
-    expect(fieldsOf(`{"a":${'['.repeat(100)}${']'.repeat(100)}}`, 'a')).not.toBeNull()
-    expect(fieldsOf(`{"a":${'['.repeat(300)}${']'.repeat(300)}}`, 'a')).toBeNull()
+    expect(selectFields(`{"a":${'['.repeat(100)}${']'.repeat(100)}}`, 'a')).not.toBeNull()
+    expect(selectFields(`{"a":${'['.repeat(300)}${']'.repeat(300)}}`, 'a')).toBeNull()
   })
 
-  it('accepts the same objects as JSON.parse, even after a character was changed', () => {
+  it('accepts the same texts as JSON.parse, including texts with one random character replaced', () => {
     const mutations = fc.record({
       at: fc.nat(),
       character: fc.constantFrom(...'{}[]",:\\0189.eE+-tfn u\n'.split('')),
@@ -78,7 +78,7 @@ describe('jsonFields', () => {
         const at = mutation === null ? 0 : mutation.at % text.length
         const mutatedText =
           mutation === null ? text : `${text.slice(0, at)}${mutation.character}${text.slice(at + 1)}`
-        expect(fieldsOf(mutatedText) !== null).toBe(isJsonObject(mutatedText))
+        expect(selectFields(mutatedText) !== null).toBe(isJsonObject(mutatedText))
       }),
       { seed: 1, numRuns: runCount(2_000) },
     )

@@ -1,6 +1,6 @@
 /**
- * Reads selected fields of a JSON object from its bytes. The other fields are only validated, which takes a fraction of
- * the time of `JSON.parse`. Accepts exactly the texts that `JSON.parse` accepts, up to a maximum depth.
+ * Reads selected fields of a JSON object from its bytes. The other fields are only validated, which is much faster than
+ * `JSON.parse`. Accepts exactly the texts that `JSON.parse` accepts, up to a maximum depth.
  */
 
 const QUOTE = 0x22
@@ -25,7 +25,7 @@ const INVALID = -1
 /** Maximum nesting depth. */
 const MAX_DEPTH = 200
 
-/** Bytes that need no escaping in a string. */
+/** A lookup table that is 1 for each byte that needs no escaping in a JSON string. */
 const UNESCAPED_BYTES = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte < 0x20 || byte === QUOTE || byte === BACKSLASH ? 0 : 1,
 )
@@ -38,106 +38,114 @@ export interface ByteRange {
   readonly end: number
 }
 
-/** Called for each top-level field with the start and end of its key (including quotes) and the end of its value. */
+/**
+ * Called for each top-level field with the byte positions of its key (including quotes) and of the end of its value.
+ */
 type FieldVisitor = (keyStart: number, keyEnd: number, valueEnd: number) => void
 
 /**
  * Returns the object as JSON text with only the fields in `names`, which must be ASCII. Returns null if the range is not
  * a valid JSON object, or if the object is nested too deeply.
  */
-export function jsonFields(range: ByteRange, names: readonly Buffer[]): string | null {
+export function selectJsonFields(range: ByteRange, names: readonly Buffer[]): string | null {
   const { bytes, end } = range
   const start = skipSpace(range, range.start)
   if (start >= end || bytes[start] !== OPEN_OBJECT) return null
-  let fields = ''
+  let fieldsJson = ''
   const objectEnd = endOfObject(range, start, 1, (keyStart, keyEnd, valueEnd) => {
     if (!isSelectedKey({ bytes, start: keyStart + 1, end: keyEnd - 1 }, names)) return
-    fields += `${fields === '' ? '' : ','}${bytes.toString('utf8', keyStart, valueEnd)}`
+    fieldsJson += `${fieldsJson === '' ? '' : ','}${bytes.toString('utf8', keyStart, valueEnd)}`
   })
-  return objectEnd !== INVALID && skipSpace(range, objectEnd) === end ? `{${fields}}` : null
+  return objectEnd !== INVALID && skipSpace(range, objectEnd) === end ? `{${fieldsJson}}` : null
 }
 
-/** Also returns true for a key that contains an escape sequence, because it might decode to one of the names. */
+/**
+ * Returns true if the key is one of `names`. Also returns true for a key that contains an escape sequence, because it
+ * might decode to one of the names.
+ */
 function isSelectedKey({ bytes, start, end }: ByteRange, names: readonly Buffer[]): boolean {
   for (const name of names) {
     let index = name.length === end - start ? 0 : name.length + 1
     while (index < name.length && name[index] === bytes[start + index]) index += 1
     if (index === name.length) return true
   }
-  for (let at = start; at < end; at += 1) if (bytes[at] === BACKSLASH) return true
+  for (let position = start; position < end; position += 1) if (bytes[position] === BACKSLASH) return true
   return false
 }
 
 function skipSpace({ bytes, end }: ByteRange, start: number): number {
-  let at = start
-  while (at < end) {
-    const byte = bytes[at]
+  let position = start
+  while (position < end) {
+    const byte = bytes[position]
     if (byte !== 0x20 && byte !== 0x0a && byte !== 0x0d && byte !== 0x09) break
-    at += 1
+    position += 1
   }
-  return at
+  return position
 }
 
-/** The position after the value that begins at `start`. */
+/** Returns the position after the value that begins at `start`. */
 function endOfValue(range: ByteRange, start: number, depth: number): number {
   if (start >= range.end) return INVALID
-  const first = range.bytes[start]
-  if (first === QUOTE) return endOfString(range, start)
-  if (first !== OPEN_OBJECT && first !== OPEN_ARRAY) return endOfScalar(range, start)
+  const firstByte = range.bytes[start]
+  if (firstByte === QUOTE) return endOfString(range, start)
+  if (firstByte !== OPEN_OBJECT && firstByte !== OPEN_ARRAY) return endOfScalar(range, start)
   if (depth === MAX_DEPTH) return INVALID
-  return first === OPEN_OBJECT ? endOfObject(range, start, depth + 1) : endOfArray(range, start, depth + 1)
+  return firstByte === OPEN_OBJECT
+    ? endOfObject(range, start, depth + 1)
+    : endOfArray(range, start, depth + 1)
 }
 
 function endOfObject(range: ByteRange, start: number, depth: number, visit?: FieldVisitor): number {
   const { bytes, end } = range
-  let at = skipSpace(range, start + 1)
-  if (at < end && bytes[at] === CLOSE_OBJECT) return at + 1
-  while (at < end && bytes[at] === QUOTE) {
-    const keyStart = at
-    const keyEnd = endOfString(range, at)
+  let position = skipSpace(range, start + 1)
+  if (position < end && bytes[position] === CLOSE_OBJECT) return position + 1
+  while (position < end && bytes[position] === QUOTE) {
+    const keyStart = position
+    const keyEnd = endOfString(range, position)
     if (keyEnd === INVALID) return INVALID
-    at = skipSpace(range, keyEnd)
-    if (at >= end || bytes[at] !== COLON) return INVALID
-    at = endOfValue(range, skipSpace(range, at + 1), depth)
-    if (at === INVALID) return INVALID
-    visit?.(keyStart, keyEnd, at)
-    at = skipSpace(range, at)
-    if (at >= end) return INVALID
-    if (bytes[at] === CLOSE_OBJECT) return at + 1
-    if (bytes[at] !== COMMA) return INVALID
-    at = skipSpace(range, at + 1)
+    position = skipSpace(range, keyEnd)
+    if (position >= end || bytes[position] !== COLON) return INVALID
+    position = endOfValue(range, skipSpace(range, position + 1), depth)
+    if (position === INVALID) return INVALID
+    visit?.(keyStart, keyEnd, position)
+    position = skipSpace(range, position)
+    if (position >= end) return INVALID
+    if (bytes[position] === CLOSE_OBJECT) return position + 1
+    if (bytes[position] !== COMMA) return INVALID
+    position = skipSpace(range, position + 1)
   }
   return INVALID
 }
 
 function endOfArray(range: ByteRange, start: number, depth: number): number {
   const { bytes, end } = range
-  let at = skipSpace(range, start + 1)
-  if (at < end && bytes[at] === CLOSE_ARRAY) return at + 1
+  let position = skipSpace(range, start + 1)
+  if (position < end && bytes[position] === CLOSE_ARRAY) return position + 1
   for (;;) {
-    at = endOfValue(range, at, depth)
-    if (at === INVALID) return INVALID
-    at = skipSpace(range, at)
-    if (at >= end) return INVALID
-    if (bytes[at] === CLOSE_ARRAY) return at + 1
-    if (bytes[at] !== COMMA) return INVALID
-    at = skipSpace(range, at + 1)
+    position = endOfValue(range, position, depth)
+    if (position === INVALID) return INVALID
+    position = skipSpace(range, position)
+    if (position >= end) return INVALID
+    if (bytes[position] === CLOSE_ARRAY) return position + 1
+    if (bytes[position] !== COMMA) return INVALID
+    position = skipSpace(range, position + 1)
   }
 }
 
 function endOfString({ bytes, end }: ByteRange, start: number): number {
-  let at = start + 1
-  while (at < end) {
-    const byte = bytes[at] as number // `end` is within the buffer
-    at += 1
+  let position = start + 1
+  while (position < end) {
+    const byte = bytes[position] as number // `end` is within the buffer
+    position += 1
     if (UNESCAPED_BYTES[byte] === 1) continue
-    if (byte === QUOTE) return at
-    if (byte !== BACKSLASH || at >= end) return INVALID
-    const escaped = bytes[at] as number // checked above
-    at += 1
-    if (escaped === LOWER_U) {
-      for (const last = at + 4; at < last; at += 1) if (at >= end || !isHexDigit(bytes[at])) return INVALID
-    } else if (!'"\\/bfnrt'.includes(String.fromCharCode(escaped))) return INVALID
+    if (byte === QUOTE) return position
+    if (byte !== BACKSLASH || position >= end) return INVALID
+    const escapedByte = bytes[position] as number // checked above
+    position += 1
+    if (escapedByte === LOWER_U) {
+      for (const hexEnd = position + 4; position < hexEnd; position += 1)
+        if (position >= end || !isHexDigit(bytes[position])) return INVALID
+    } else if (!'"\\/bfnrt'.includes(String.fromCharCode(escapedByte))) return INVALID
   }
   return INVALID
 }
@@ -146,30 +154,30 @@ function isHexDigit(byte: number | undefined): boolean {
   return byte !== undefined && /[\da-f]/i.test(String.fromCharCode(byte))
 }
 
-/** The position after a number, `true`, `false` or `null`. */
+/** Returns the position after a number, `true`, `false` or `null`. */
 function endOfScalar(range: ByteRange, start: number): number {
   const { bytes, end } = range
-  let at = bytes[start] === MINUS ? start + 1 : start
-  const integerEnd = endOfDigits(range, at)
-  if (integerEnd === at) return at === start ? endOfLiteral(range, start) : INVALID
-  if (bytes[at] === ZERO && integerEnd > at + 1) return INVALID // a leading zero
-  at = integerEnd
-  if (at < end && bytes[at] === DOT) {
-    const fractionEnd = endOfDigits(range, at + 1)
-    if (fractionEnd === at + 1) return INVALID
-    at = fractionEnd
+  let position = bytes[start] === MINUS ? start + 1 : start
+  const integerEnd = endOfDigits(range, position)
+  if (integerEnd === position) return position === start ? endOfLiteral(range, start) : INVALID
+  if (bytes[position] === ZERO && integerEnd > position + 1) return INVALID // JSON does not allow leading zeros
+  position = integerEnd
+  if (position < end && bytes[position] === DOT) {
+    const fractionEnd = endOfDigits(range, position + 1)
+    if (fractionEnd === position + 1) return INVALID
+    position = fractionEnd
   }
-  if (at >= end || ((bytes[at] ?? 0) | 0x20) !== LOWER_E) return at
-  at += 1
-  if (at < end && (bytes[at] === PLUS || bytes[at] === MINUS)) at += 1
-  const exponentEnd = endOfDigits(range, at)
-  return exponentEnd === at ? INVALID : exponentEnd
+  if (position >= end || ((bytes[position] ?? 0) | 0x20) !== LOWER_E) return position
+  position += 1
+  if (position < end && (bytes[position] === PLUS || bytes[position] === MINUS)) position += 1
+  const exponentEnd = endOfDigits(range, position)
+  return exponentEnd === position ? INVALID : exponentEnd
 }
 
 function endOfDigits({ bytes, end }: ByteRange, start: number): number {
-  let at = start
-  while (at < end && (bytes[at] ?? 0) >= ZERO && (bytes[at] ?? 0) <= NINE) at += 1
-  return at
+  let position = start
+  while (position < end && (bytes[position] ?? 0) >= ZERO && (bytes[position] ?? 0) <= NINE) position += 1
+  return position
 }
 
 function endOfLiteral({ bytes, end }: ByteRange, start: number): number {

@@ -6,15 +6,15 @@ import type { Payload, PayloadPreview, RecordDetail, RecordPreview } from '#cont
 import { MASK, type Masker } from '../masker.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'
 
-/** Masks a row of the grid or of an export. */
+/** Masks a record row for the message grid or for an export. */
 export function maskRow(row: RecordPreview, masker: Masker): RecordPreview | ExportRow {
-  const masked = { ...row, key: maskPreview(row.key, masker), value: maskPreview(row.value, masker) }
-  if (!isExportRow(row)) return masked
+  const maskedRow = { ...row, key: maskPreview(row.key, masker), value: maskPreview(row.value, masker) }
+  if (!isExportRow(row)) return maskedRow
   const headers = row.headers.map(({ key, value }) => ({
     key,
     value: masker.hidesField(key) ? HIDDEN_PAYLOAD : maskPreview(value, masker),
   }))
-  return { ...masked, headers }
+  return { ...maskedRow, headers }
 }
 
 export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
@@ -31,7 +31,7 @@ export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
   }
 }
 
-/** Also replaces the bytes, because the UI can show and save them. */
+/** Masks the text of a payload. Also replaces its raw bytes, because the UI can show and save them. */
 export function maskPayload(payload: Payload, masker: Masker): Payload {
   if (payload.kind === 'null') return payload
   if (payload.text === null) return withBytesFromText({ ...payload, ...HIDDEN_PAYLOAD, isPartial: false })
@@ -58,13 +58,16 @@ function maskPreview<
 }
 
 /**
- * Truncation can split a sensitive value so that no pattern matches it. Up to this many trailing characters are
- * therefore removed.
+ * Truncation can split a sensitive value so that no pattern matches it. To prevent such a leak, up to this many
+ * characters are removed from the end of a truncated text.
  */
 const MAX_TRIMMED_CHARACTERS = 256
 
 function maskText(text: string, masker: Masker, isTruncated = false): string {
-  const masked = masker.mask(text)
-  if (!isTruncated) return masked
-  return masked.slice(0, Math.max(masked.lastIndexOf('"') + 1, masked.length - MAX_TRIMMED_CHARACTERS))
+  const maskedText = masker.mask(text)
+  if (!isTruncated) return maskedText
+  return maskedText.slice(
+    0,
+    Math.max(maskedText.lastIndexOf('"') + 1, maskedText.length - MAX_TRIMMED_CHARACTERS),
+  )
 }

@@ -1,8 +1,11 @@
-/** Extracts the text around a search match if the match is beyond the row's preview. */
+/**
+ * Extracts the text around a search match when the match is in the part of a payload that the row preview does not
+ * show.
+ */
 import type { PayloadPreview, RecordFilter } from '#contract/messages'
 import { compileByteSearch } from './byte-search.ts'
 
-/** Size of the context before the match, and total size of the excerpt. */
+/** The number of bytes that an excerpt includes before the match. */
 const BYTES_BEFORE_MATCH = 64
 const EXCERPT_BYTES = 512
 
@@ -13,7 +16,10 @@ export type ExcerptAdder = (
   part: 'key' | 'value',
 ) => PayloadPreview
 
-/** Uses the first text search that applies to the key or the value. Returns null if no filter is a text search. */
+/**
+ * Returns a function that adds an excerpt for the first `contains` filter that applies to the key or value. Returns
+ * null if no filter is a text search.
+ */
 export function compileExcerpts(filters: readonly RecordFilter[]): ExcerptAdder | null {
   const searches = filters
     .filter(({ operator, isNegated, value }) => operator === 'contains' && !isNegated && value !== '')
@@ -24,7 +30,7 @@ export function compileExcerpts(filters: readonly RecordFilter[]): ExcerptAdder 
   if (searches.length === 0) return null
   return (preview, bytes, part) => {
     if (bytes === null || !preview.isTruncated || preview.kind === 'binary') return preview
-    const partSearch = searches.find((one) => one.part === 'any' || one.part === part)
+    const partSearch = searches.find((candidate) => candidate.part === 'any' || candidate.part === part)
     const position = partSearch?.search(bytes) ?? -1
     if (position + BYTES_BEFORE_MATCH < Buffer.byteLength(preview.text)) return preview
     return { ...preview, excerpt: textAround(bytes, position) }

@@ -1,27 +1,27 @@
 import { type Deferred, deferred } from '#broker/base/deferred'
 
-/** Blocks a task while it is paused. */
+/** Pauses and resumes an asynchronous task. The task awaits `whenResumed` between its steps. */
 export class PauseGate {
-  #resumed: Deferred<void> | null = null
+  #resumeSignal: Deferred<void> | null = null
 
   get isPaused(): boolean {
-    return this.#resumed !== null
+    return this.#resumeSignal !== null
   }
 
   setPaused(isPaused: boolean): void {
-    if (isPaused) this.#resumed ??= deferred()
+    if (isPaused) this.#resumeSignal ??= deferred()
     else {
-      this.#resumed?.resolve()
-      this.#resumed = null
+      this.#resumeSignal?.resolve()
+      this.#resumeSignal = null
     }
   }
 
   /** Resolves when the task is not paused, or when `signal` aborts. */
   async whenResumed(signal: AbortSignal): Promise<void> {
-    if (this.#resumed === null || signal.aborted) return
+    if (this.#resumeSignal === null || signal.aborted) return
     const onAbort = () => this.setPaused(false)
     signal.addEventListener('abort', onAbort, { once: true })
-    await this.#resumed.promise
+    await this.#resumeSignal.promise
     signal.removeEventListener('abort', onAbort)
   }
 }

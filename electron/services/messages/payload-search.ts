@@ -1,7 +1,8 @@
 /**
- * Rules out payloads by searching their raw bytes, which is much faster than decoding them. String fields have the same
- * bytes before and after decoding. The decoder generates everything else: field names, numbers, dates and similar
- * values. If the search term could occur in those, the payload must be decoded.
+ * A pre-filter for text search: rejects payloads by searching their raw bytes, which is much faster than decoding them.
+ * String fields have the same bytes before and after decoding. The decoder generates everything else: field names,
+ * numbers, dates and similar values. If the search term could occur in such generated text, the payload must be
+ * decoded.
  */
 import type { RecordView } from '#broker'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
@@ -13,26 +14,26 @@ import { DecodedRecord } from './decoded-record.ts'
 export type PayloadSearch = (record: RecordView, part: PayloadPart) => boolean
 
 export function compilePayloadSearch(text: string, isCaseSensitive: boolean): PayloadSearch {
-  const run = longestLiteralRun(text, isCaseSensitive)
-  const needle = run.replace(PARTIAL_ESCAPE, '')
-  if (needle === '' || mayMatchGeneratedText(run)) return () => true
+  const literalRun = longestLiteralRun(text, isCaseSensitive)
+  const needle = literalRun.replace(PARTIAL_ESCAPE, '')
+  if (needle === '' || mayMatchGeneratedText(literalRun)) return () => true
   const search = compileByteSearch(needle, isCaseSensitive)
-  const isInSchemaNames = compileNameSearch(run)
+  const isInSchemaNames = compileNameSearch(literalRun)
   return (record, part) => {
     const decodable = record instanceof DecodedRecord ? record.decodablePart(part) : null
     if (decodable === null || 'reason' in decodable.decoder) return true
-    return isInSchemaNames(decodable.decoder.codec) || search(decodable.payload.shownBytes) >= 0
+    return isInSchemaNames(decodable.decoder.codec) || search(decodable.payload.rawBytes) >= 0
   }
 }
 
 /**
  * Returns the longest substring of the search term that is ASCII and needs no JSON escaping. Such a substring has the
  * same bytes before and after decoding. A case-insensitive search also splits at `i` and `k`, because two non-ASCII
- * letters (U+0130 and the Kelvin sign) lower-case to them.
+ * letters (U+0130 and the Kelvin sign) become `i` and `k` in lower case.
  */
 function longestLiteralRun(text: string, isCaseSensitive: boolean): string {
   const runs = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
-  return runs.reduce((longest, run) => (run.length > longest.length ? run : longest), '')
+  return runs.reduce((longest, literalRun) => (literalRun.length > longest.length ? literalRun : longest), '')
 }
 
 /**
@@ -41,7 +42,7 @@ function longestLiteralRun(text: string, isCaseSensitive: boolean): string {
  */
 const PARTIAL_ESCAPE = /^(?:[bfnrt]|u?0{0,2}[01]?[\da-f]?)/i
 
-/** Parts of literals, numbers, dates and durations in the decoded text. */
+/** The words and letters that the decoder generates for literals, numbers, dates and durations. */
 const GENERATED_WORDS = ['true', 'false', 'null', 'nan', 'infinity', 'dt', 'e', 'm', 'p', 's', 'z']
 
 /** Returns true if the search term could match text that the decoder generates, such as a number or a date. */
@@ -52,13 +53,13 @@ function mayMatchGeneratedText(text: string): boolean {
     words.every(
       (word) =>
         /^[a-f]+$/.test(word) || GENERATED_WORDS.some((generatedWord) => generatedWord.includes(word)),
-    ) // a to f: UUIDs
+    ) // the letters `a` to `f` occur in UUIDs
   )
 }
 
 /**
- * The returned test is true if a name in the schema contains the search term. It is also true if the codec transforms
- * strings, because the raw bytes then cannot rule out a match.
+ * Creates a predicate that returns true if a name in the schema, such as a field name, contains the search term. It
+ * also returns true if the codec transforms strings, because the raw bytes then cannot rule out a match.
  */
 function compileNameSearch(text: string): (codec: SchemaCodec) => boolean {
   const resultsByCodec = new WeakMap<SchemaCodec, boolean>()

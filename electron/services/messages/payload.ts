@@ -1,14 +1,14 @@
-/** Converts payloads for the UI: null, empty, JSON, text or binary. */
+/** Converts record keys and values for display, and classifies each as null, empty, JSON, text or binary. */
 
 import type { Decoder, PayloadSource } from '#broker/serde/decoder'
-import { decodeStart, isJson } from '#broker/serde/text-decoder'
+import { decodeTextPrefix, isJson } from '#broker/serde/text-decoder'
 import {
   type Payload,
   type PayloadFormat,
   type PayloadPreview,
   PREVIEW_CHARACTERS,
-  VALUE_PART_BYTES,
-  type ValuePart,
+  VALUE_CHUNK_BYTES,
+  type ValueChunk,
 } from '#contract/messages'
 import { decodeProtobuf } from '../decode-protobuf.ts'
 import { decodeAs, hexText } from '../payload-format.ts'
@@ -20,8 +20,11 @@ const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4
 /** Number of bytes in a binary preview. Each byte is shown as two digits and a space. */
 const BINARY_PREVIEW_BYTES = Math.floor(PREVIEW_CHARACTERS / 3)
 
-/** Returns the preview for a row. Without a schema, decodes only the first bytes. */
-export function previewOf(
+/**
+ * Returns the short form of a payload that the message grid shows. If the payload has no schema, only its first bytes
+ * are decoded.
+ */
+export function toPayloadPreview(
   bytes: Buffer | null,
   format: PayloadFormat = 'auto',
   decoded: SchemaText | null = null,
@@ -49,24 +52,24 @@ function decodedPreview(
 
 function plainPreview(bytes: Buffer, format: PayloadFormat): PayloadPreview {
   const sizeBytes = bytes.length
-  const head =
+  const textPrefix =
     format === 'auto'
-      ? decodeStart(bytes, PREVIEW_BYTES)
+      ? decodeTextPrefix(bytes, PREVIEW_BYTES)
       : decodeAs(format === 'text' ? bytes.subarray(0, PREVIEW_BYTES) : bytes, format)
-  if (head === null) {
+  if (textPrefix === null) {
     const text = hexText(bytes.subarray(0, BINARY_PREVIEW_BYTES))
     return { kind: 'binary', sizeBytes, text, isTruncated: bytes.length > BINARY_PREVIEW_BYTES }
   }
   return {
-    kind: format === 'auto' && looksLikeJson(head) ? 'json' : 'text',
+    kind: format === 'auto' && looksLikeJson(textPrefix) ? 'json' : 'text',
     sizeBytes,
-    text: head.slice(0, PREVIEW_CHARACTERS),
-    isTruncated: head.length > PREVIEW_CHARACTERS || bytes.length > PREVIEW_BYTES,
+    text: textPrefix.slice(0, PREVIEW_CHARACTERS),
+    isTruncated: textPrefix.length > PREVIEW_CHARACTERS || bytes.length > PREVIEW_BYTES,
   }
 }
 
 /** Returns the complete payload. */
-export async function payloadOf(
+export async function decodePayload(
   bytes: Buffer | null,
   decoder: Decoder,
   source: PayloadSource,
@@ -81,39 +84,39 @@ export async function payloadOf(
 }
 
 /** Returns the beginning of a large value. Decodes only this part. */
-export function startOfValue(bytes: Buffer, format: PayloadFormat): Payload {
-  const start = bytes.subarray(0, VALUE_PART_BYTES)
+export function decodeValuePrefix(bytes: Buffer, format: PayloadFormat): Payload {
+  const firstBytes = bytes.subarray(0, VALUE_CHUNK_BYTES)
   const text =
     format === 'auto'
-      ? decodeStart(bytes, VALUE_PART_BYTES)
+      ? decodeTextPrefix(bytes, VALUE_CHUNK_BYTES)
       : format === 'text'
-        ? start.toString('utf8')
+        ? firstBytes.toString('utf8')
         : null
   return {
     kind: text === null ? 'binary' : format === 'auto' && looksLikeJson(text) ? 'json' : 'text',
     sizeBytes: bytes.length,
     text,
-    base64: start.toString('base64'),
+    base64: firstBytes.toString('base64'),
     undecodedReason: null,
     isPartial: true,
   }
 }
 
 /** Splits a payload into chunks that are small enough not to block the UI. */
-export function* splitPayload({ kind, text, base64, undecodedReason }: Payload): Generator<ValuePart> {
+export function* splitPayload({ kind, text, base64, undecodedReason }: Payload): Generator<ValueChunk> {
   const allBase64 = base64 ?? ''
-  const base64Characters = (VALUE_PART_BYTES / 3) * 4
-  const partCount = Math.max(
+  const base64CharactersPerChunk = (VALUE_CHUNK_BYTES / 3) * 4
+  const chunkCount = Math.max(
     1,
-    Math.ceil(allBase64.length / base64Characters),
-    Math.ceil((text?.length ?? 0) / VALUE_PART_BYTES),
+    Math.ceil(allBase64.length / base64CharactersPerChunk),
+    Math.ceil((text?.length ?? 0) / VALUE_CHUNK_BYTES),
   )
-  for (let index = 0; index < partCount; index += 1) {
+  for (let index = 0; index < chunkCount; index += 1) {
     yield {
       kind,
       undecodedReason,
-      text: text?.slice(index * VALUE_PART_BYTES, (index + 1) * VALUE_PART_BYTES) ?? null,
-      base64: allBase64.slice(index * base64Characters, (index + 1) * base64Characters),
+      text: text?.slice(index * VALUE_CHUNK_BYTES, (index + 1) * VALUE_CHUNK_BYTES) ?? null,
+      base64: allBase64.slice(index * base64CharactersPerChunk, (index + 1) * base64CharactersPerChunk),
     }
   }
 }

@@ -1,24 +1,24 @@
 /**
- * Runs conditions that a user writes in JavaScript. A condition runs in its own V8 context, without modules, `process`,
- * network access and `eval`. It receives only strings and numbers, so it cannot access objects of this process. The
- * caller enforces a time limit.
+ * Runs record filter conditions that a user writes in JavaScript. A condition runs in its own V8 context, which has no
+ * modules, `process`, network access or `eval`. It receives only strings and numbers, so it cannot access objects of
+ * this process. The caller enforces a time limit.
  */
 import vm from 'node:vm'
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
-import { jsonFields } from './json-fields.ts'
+import { selectJsonFields } from './json-fields.ts'
 import type { RecordTest } from './record-filter.ts'
 
 /**
  * Conditions must not use `import`: a failed dynamic import rejects with an error object from outside the sandbox,
- * which would allow an escape.
+ * which would allow a sandbox escape.
  */
 const IMPORT_KEYWORD = /\bimport\b/
 
 /**
  * Compiles an expression such as `value.total > 100`, or statements with a `return`. `value` is the parsed JSON, or the
  * text if the value is not JSON.
- * @throws AppError invalid-input with the reason if the condition is not valid JavaScript.
+ * @throws AppError with code `invalid-input` if the condition is not valid JavaScript.
  */
 export function compilePredicate(source: string): RecordTest {
   if (IMPORT_KEYWORD.test(source)) throw new AppError('invalid-input', 'A condition cannot use import.')
@@ -28,15 +28,15 @@ export function compilePredicate(source: string): RecordTest {
     usesKey: /\bkey\b/.test(source),
     usesValue: /\bvalue\b/.test(source),
     usesHeaders: /\bheaders\b/.test(source),
-    fields: usedFieldsOf(source),
+    fields: findUsedFields(source),
   }
   return {
     canMatch: () => true,
     matches: (record, partition) => {
       try {
-        return test(...argumentsOf(record, partition, usedParts)) === true
+        return test(...buildConditionArguments(record, partition, usedParts)) === true
       } catch (cause) {
-        // `value.total` fails for a tombstone. A record without a value cannot match such a condition.
+        // A field access such as `value.total` throws a TypeError for a tombstone. Treat this as no match.
         if (record.valueStart < 0 && isTypeError(cause)) return false
         throw new AppError(
           'invalid-input',
@@ -47,7 +47,7 @@ export function compilePredicate(source: string): RecordTest {
   }
 }
 
-/** The parts of a record that a condition uses. The others are not decoded. */
+/** The parts of a record that a condition uses. Unused parts are not decoded. */
 interface UsedParts {
   readonly usesKey: boolean
   readonly usesValue: boolean
@@ -56,7 +56,7 @@ interface UsedParts {
   readonly fields: readonly Buffer[] | null
 }
 
-type Arguments = readonly [
+type ConditionArguments = readonly [
   key: string | null,
   value: string | null,
   headers: string | null,
@@ -65,7 +65,7 @@ type Arguments = readonly [
   timestamp: number,
 ]
 
-function compile(source: string, context: vm.Context): (...args: Arguments) => unknown {
+function compile(source: string, context: vm.Context): (...args: ConditionArguments) => unknown {
   const hasReturn = /\breturn\b/.test(source)
   const body = hasReturn ? source : `return (${source}\n)`
   const wrapper = `'use strict'; delete globalThis.console; (() => {
@@ -83,9 +83,9 @@ function compile(source: string, context: vm.Context): (...args: Arguments) => u
     Boolean(test(key, text && valueOf(text), headers && parse(headers), partition, offset, timestamp))
 })()`
   try {
-    // safe: the function is defined above and belongs to the context
+    // The cast is safe, because `wrapper` evaluates to a function with this signature.
     return vm.runInContext(wrapper, context, { filename: 'condition.js', timeout: 1_000 }) as (
-      ...args: Arguments
+      ...args: ConditionArguments
     ) => unknown
   } catch (cause) {
     throw new AppError('invalid-input', `The condition cannot be read: ${errorMessageOf(cause)}.`)
@@ -93,8 +93,8 @@ function compile(source: string, context: vm.Context): (...args: Arguments) => u
 }
 
 /**
- * Finds the uses of `value`. A field name with characters outside `\w`, such as `größe` or `total$`, counts as a use of
- * the whole value.
+ * Matches each reference to `value` in a condition and captures the accessed field. A field name with characters
+ * outside `\w`, such as `größe` or `total$`, counts as a use of the whole value.
  */
 const VALUE_USES = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]))?/g
 
@@ -102,7 +102,7 @@ const VALUE_USES = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]
  * Returns the fields of `value` that a condition reads, such as `total` in `value.total > 100`. Returns null if the
  * condition needs the whole value.
  */
-function usedFieldsOf(source: string): readonly Buffer[] | null {
+function findUsedFields(source: string): readonly Buffer[] | null {
   const fields = new Set<string>()
   for (const [, name] of source.matchAll(VALUE_USES)) {
     if (name === undefined || name in Object.prototype) return null
@@ -111,11 +111,15 @@ function usedFieldsOf(source: string): readonly Buffer[] | null {
   return [...fields].map((name) => Buffer.from(name))
 }
 
-function argumentsOf(record: RecordView, partition: number, usedParts: UsedParts): Arguments {
+function buildConditionArguments(
+  record: RecordView,
+  partition: number,
+  usedParts: UsedParts,
+): ConditionArguments {
   return [
     usedParts.usesKey ? (record.key()?.toString('utf8') ?? null) : null,
     usedParts.usesValue ? valueText(record, usedParts.fields) : null,
-    usedParts.usesHeaders ? headersOf(record) : null,
+    usedParts.usesHeaders ? headersAsJson(record) : null,
     partition,
     record.offset,
     Number(record.timestampMs),
@@ -129,12 +133,13 @@ function argumentsOf(record: RecordView, partition: number, usedParts: UsedParts
 function valueText(record: RecordView, fields: readonly Buffer[] | null): string | null {
   const bytes = record.value()
   if (bytes === null) return null
-  const usedFieldsJson = fields === null ? null : jsonFields({ bytes, start: 0, end: bytes.length }, fields)
+  const usedFieldsJson =
+    fields === null ? null : selectJsonFields({ bytes, start: 0, end: bytes.length }, fields)
   return usedFieldsJson ?? bytes.toString('utf8')
 }
 
 /** Returns the headers as a JSON object. If a key repeats, its last value is used. */
-function headersOf(record: RecordView): string {
+function headersAsJson(record: RecordView): string {
   const entries = record.headers().map(({ key, value }) => [key, value?.toString('utf8') ?? null] as const)
   return JSON.stringify(Object.fromEntries(entries))
 }

@@ -11,7 +11,7 @@ import type {
   RecordDetail,
   ScanEvent,
   ScanInput,
-  ValuePart,
+  ValueChunk,
 } from '#contract/messages'
 import type { ClusterAddress } from '../cluster-access.ts'
 import type { ExportProgress } from './export-records.ts'
@@ -41,10 +41,10 @@ export const readerContract = {
       errors: [...errors],
     }),
     export: stream({
-      doc: 'Writes the records of a scan to a file and returns the progress.',
+      doc: 'Writes the records of a scan to a file and streams the progress.',
       input: z.custom<ExportCall>(),
       item: z.custom<ExportProgress>(),
-      maxUnread: 1, // so that an export can pause
+      maxUnread: 1, // backpressure: the export pauses when the caller stops reading
       errors: [...errors],
     }),
     get: query({
@@ -56,7 +56,7 @@ export const readerContract = {
     readValue: stream({
       doc: 'Same as messages.readValue.',
       input: z.custom<GetCall>(),
-      item: z.custom<ValuePart>(),
+      item: z.custom<ValueChunk>(),
       errors: [...errors],
     }),
   },

@@ -1,4 +1,4 @@
-/** The reader thread of the message browser. */
+/** The worker thread that fetches, decodes and filters records for the `messages` service. */
 import type { Logger } from '#broker/base/logger'
 import { ServiceThread } from '../service-thread.ts'
 import { readerContract } from './reader-contract.ts'

@@ -1,5 +1,6 @@
 /**
- * The reader thread of the message browser. Decoding and filtering are CPU-intensive and would otherwise block the app.
+ * The entry point of the worker thread that reads records. Decoding and filtering are CPU-intensive and would otherwise
+ * block the app.
  */
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'

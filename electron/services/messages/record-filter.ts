@@ -4,7 +4,7 @@
  */
 import type { RecordView } from '#broker'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
-import { compileTextTest } from '#contract/text-test'
+import { compileTextPredicate } from '#contract/text-predicate'
 import { compileByteSearch } from './byte-search.ts'
 import { compileFieldText } from './field-text.ts'
 import { compilePayloadSearch } from './payload-search.ts'
@@ -15,10 +15,12 @@ export interface RecordTest {
   readonly matches: (record: RecordView, partition: number) => boolean
 }
 
-/** Returns the test for a filter. @throws AppError invalid-input for an invalid regular expression. */
+/**
+ * Compiles a filter to a `RecordTest`. @throws AppError with code `invalid-input` for an invalid regular expression.
+ */
 export function compileFilter(filter: RecordFilter): RecordTest {
   const { target, operator, isNegated } = filter
-  const test = isTextSearch(target, operator) ? textSearch(filter) : targetTest(filter)
+  const test = isTextSearch(target, operator) ? compileTextSearch(filter) : compileTargetTest(filter)
   // A negated filter never excludes a batch: if the batch lacks the text, all its records match.
   return isNegated ? { canMatch: () => true, matches: (...args) => !test.matches(...args) } : test
 }
@@ -28,7 +30,7 @@ function isTextSearch({ type }: FilterTarget, operator: FilterOperator): boolean
 }
 
 /** Searches the key, the value and the headers separately, so that a match never spans two of them. */
-function textSearch({ target, value, isCaseSensitive }: RecordFilter): RecordTest {
+function compileTextSearch({ target, value, isCaseSensitive }: RecordFilter): RecordTest {
   if (value === '') return { canMatch: () => true, matches: () => true }
   const search = compileByteSearch(value, isCaseSensitive)
   const contains = (bytes: Buffer) => search(bytes) >= 0
@@ -49,11 +51,14 @@ function textSearch({ target, value, isCaseSensitive }: RecordFilter): RecordTes
   }
 }
 
-/** Compares the filter's target, such as a header or the offset, as text. A record that lacks it does not match. */
-function targetTest(filter: RecordFilter): RecordTest {
+/**
+ * Compares one part of the record (`filter.target`, such as a header or the offset) as text. A record that lacks this
+ * part does not match.
+ */
+function compileTargetTest(filter: RecordFilter): RecordTest {
   const { target } = filter
-  const condition = compileTextTest(filter)
-  if (target.type === 'field') return fieldTest({ ...filter, path: target.path }, condition)
+  const condition = compileTextPredicate(filter)
+  if (target.type === 'field') return compileFieldTest({ ...filter, path: target.path }, condition)
   if (target.type === 'header' && filter.operator === 'exists') {
     // A header with a null value still counts as existing.
     return {
@@ -67,11 +72,11 @@ function targetTest(filter: RecordFilter): RecordTest {
   }
 }
 
-function fieldTest(
+function compileFieldTest(
   { path, operator, value, isCaseSensitive }: RecordFilter & { readonly path: readonly string[] },
   condition: (text: string) => boolean,
 ): RecordTest {
-  const read = compileFieldText(path)
+  const readField = compileFieldText(path)
   const isSearch = operator === 'contains' || operator === 'equals'
   const canContain = compilePayloadSearch(isSearch ? value : '', isCaseSensitive)
   const fieldName = path.findLast((name) => !/^\d+$/.test(name))
@@ -81,7 +86,7 @@ function fieldTest(
   return {
     canMatch: (bytes) => search === null || search(bytes) >= 0,
     matches: (record) => {
-      const text = canContain(record, 'value') ? read(record) : null
+      const text = canContain(record, 'value') ? readField(record) : null
       return text !== null && condition(text)
     },
   }
@@ -101,20 +106,20 @@ function readTarget(
     case 'time':
       return [String(record.timestampMs)]
     case 'key':
-      return textOf(record.key())
+      return toTextList(record.key())
     case 'value':
-      return textOf(record.value())
+      return toTextList(record.value())
     case 'any':
       return [
-        ...textOf(record.key()),
-        ...textOf(record.value()),
-        ...record.headers().flatMap(({ value }) => textOf(value)),
+        ...toTextList(record.key()),
+        ...toTextList(record.value()),
+        ...record.headers().flatMap(({ value }) => toTextList(value)),
       ]
     case 'header':
-      return record.headers().flatMap(({ key, value }) => (key === target.name ? textOf(value) : []))
+      return record.headers().flatMap(({ key, value }) => (key === target.name ? toTextList(value) : []))
   }
 }
 
-function textOf(bytes: Buffer | null): readonly string[] {
+function toTextList(bytes: Buffer | null): readonly string[] {
   return bytes === null ? [] : [bytes.toString('utf8')]
 }

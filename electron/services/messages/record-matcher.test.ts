@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readBatchHeader } from '#broker/wire/record-batch'
 import { BatchRecords, encodeBatch } from '#broker/wire/record-batch-records'
 import { type RecordFilter, type ScanInput, searchFilter } from '#contract/messages'
-import { compileTextTest } from '#contract/text-test'
+import { compileTextPredicate } from '#contract/text-predicate'
 import { DecodedRecord } from './decoded-record.ts'
 import { RecordMatcher } from './record-matcher.ts'
 
@@ -23,14 +23,17 @@ const RECORDS: readonly TestRecord[] = [
   { key: 'gone', value: null, headers: [] },
 ]
 
-/** Returns the offsets of the matching records. Also checks that the batch filter does not exclude a match. */
+/**
+ * Returns the offsets of the matching records. Also checks that `canMatch` does not reject a batch that contains a
+ * match.
+ */
 function matchingOffsets(
   { formats, ...conditions }: Partial<Pick<ScanInput, 'filters' | 'predicate' | 'formats'>>,
-  source: readonly TestRecord[] = RECORDS,
+  testRecords: readonly TestRecord[] = RECORDS,
 ) {
   const matcher = new RecordMatcher({ filters: [], predicate: '', ...conditions })
   const batch = encodeBatch({
-    records: source.map(({ key, value, headers }, index) => ({
+    records: testRecords.map(({ key, value, headers }, index) => ({
       timestampMs: 1_000 + index,
       key: key === null ? null : Buffer.from(key, 'latin1'),
       value: value === null ? null : Buffer.from(value),
@@ -39,11 +42,12 @@ function matchingOffsets(
   })
   const records = new BatchRecords(batch, readBatchHeader(batch, 0))
   const offsets: number[] = []
-  const decoded = new DecodedRecord(formats)
-  const batchMayMatch = matcher.canMatch(records.view.bytes) || decoded.mayNeedDecoding(records.view.bytes)
+  const decodedRecord = new DecodedRecord(formats)
+  const batchMayMatch =
+    matcher.canMatch(records.view.bytes) || decodedRecord.mayNeedDecoding(records.view.bytes)
   matcher.run(() => {
     while (records.next())
-      if (matcher.matches(decoded.decodedView(records.view), 3)) offsets.push(records.view.offset)
+      if (matcher.matches(decodedRecord.decodedView(records.view), 3)) offsets.push(records.view.offset)
   })
   if (offsets.length > 0) expect(batchMayMatch).toBe(true)
   return offsets
@@ -78,7 +82,7 @@ describe('a text search', () => {
     ['http://x?a=1', false, [2]],
     ['🙂', true, [3]],
     ['zärich', false, []],
-  ])('finds characters that JSON escapes: %s', (text, isCaseSensitive, expected) => {
+  ])('finds characters that are escaped in the JSON payload: %s', (text, isCaseSensitive, expected) => {
     const records = ['Z\\u00fcrich', 'Z\\u00DCRICH', 'http:\\/\\/x?a\\u003d1', '\\ud83d\\ude42'].map(
       (json) => ({
         key: 'k',
@@ -88,9 +92,9 @@ describe('a text search', () => {
     )
     const search = searchFilter(text, isCaseSensitive)
     expect(matchingOffsets({ filters: [search] }, records)).toEqual(expected)
-    // The UI tests loaded rows with this function.
-    const test = compileTextTest(search)
-    expect(records.flatMap(({ value }, offset) => (test(value) ? [offset] : []))).toEqual(expected)
+    // The UI uses `compileTextPredicate` to filter the rows that are already loaded, so it must find the same records.
+    const matchesText = compileTextPredicate(search)
+    expect(records.flatMap(({ value }, offset) => (matchesText(value) ? [offset] : []))).toEqual(expected)
   })
 
   it('can be case-sensitive, and can search only the key', () => {
@@ -107,11 +111,11 @@ describe('a filter', () => {
       value: 'v',
       headers,
     }))
-    const exists = filter({ type: 'header', name: 'retry' }, 'exists')
-    expect(matchingOffsets({ filters: [exists] }, records)).toEqual([1])
+    const existsFilter = filter({ type: 'header', name: 'retry' }, 'exists')
+    expect(matchingOffsets({ filters: [existsFilter] }, records)).toEqual([1])
   })
 
-  it('compares numbers of a JSON field exactly', () => {
+  it('compares numeric JSON fields without losing precision', () => {
     expect(matchingOffsets({ filters: [filter(field('id'), 'equals', '9007199254740993')] })).toEqual([0])
     expect(matchingOffsets({ filters: [filter(field('id'), 'greater', '9007199254740992')] })).toEqual([0])
     expect(matchingOffsets({ filters: [filter(field('total'), 'atMost', '120.50')] })).toEqual([1])
@@ -163,13 +167,13 @@ describe('a JavaScript condition', () => {
     expect(matchingOffsets({ predicate: 'value.total === 5990' })).toEqual([0])
   })
 
-  it('reads fields whose names have letters outside ASCII, or a dollar sign', () => {
+  it('reads fields whose names contain non-ASCII letters or a dollar sign', () => {
     const records = [{ key: 'k', value: '{"größe":7,"total$":8}', headers: [] }]
     expect(matchingOffsets({ predicate: 'value.größe === 7' }, records)).toEqual([0])
     expect(matchingOffsets({ predicate: 'value.total$ === 8' }, records)).toEqual([0])
   })
 
-  it('can use single fields and the whole value', () => {
+  it('can access individual fields of the value, and the value as a whole', () => {
     expect(
       matchingOffsets({ predicate: 'value?.customer?.name === "Ada" && value.items[0].sku === "lamp"' }),
     ).toEqual([0])
@@ -194,16 +198,18 @@ describe('a JavaScript condition', () => {
     ['value.none.deeper', /failed in partition 3 at offset 0: .*undefined.*\.$/],
     ["import('node:fs')", /cannot use import/],
     ["Function('return process')()", /failed in partition 3 at offset 0/],
-  ])('is rejected with the reason: %s', (predicate, message) => {
+  ])('throws a descriptive error if it is invalid or fails: %s', (predicate, message) => {
     expect(() => matchingOffsets({ predicate })).toThrow(message)
   })
 
-  it('cannot access this process', () => {
+  it('cannot access the globals of the host process', () => {
     for (const name of ['process', 'require', 'globalThis.process', 'fetch', 'setTimeout', 'console']) {
       expect(matchingOffsets({ predicate: `typeof ${name} !== 'undefined'` })).toEqual([])
     }
-    const escape = "this.constructor.constructor('return process')() !== undefined"
-    expect(() => matchingOffsets({ predicate: escape })).toThrow('Code generation from strings disallowed')
+    const sandboxEscape = "this.constructor.constructor('return process')() !== undefined"
+    expect(() => matchingOffsets({ predicate: sandboxEscape })).toThrow(
+      'Code generation from strings disallowed',
+    )
   })
 
   it('is stopped after the time limit, and the error names the record', () => {
@@ -217,13 +223,13 @@ describe('a JavaScript condition', () => {
 })
 
 describe('with an explicit key format', () => {
-  const keyOf = (value: bigint) => {
+  const int64Key = (value: bigint) => {
     const bytes = Buffer.alloc(8)
     bytes.writeBigInt64BE(value)
     return bytes.toString('latin1')
   }
   const formats = { key: 'int64', value: 'auto' } as const
-  const records = [keyOf(42n), keyOf(43n)].map((key) => ({ key, value: 'x', headers: [] }))
+  const records = [int64Key(42n), int64Key(43n)].map((key) => ({ key, value: 'x', headers: [] }))
 
   it('compares keys as numbers', () => {
     const filters = [filter({ type: 'key' }, 'equals', '42')]
@@ -231,7 +237,7 @@ describe('with an explicit key format', () => {
     expect(matchingOffsets({ filters }, records)).toEqual([])
   })
 
-  it('finds the text of a key, and passes it to a JavaScript condition', () => {
+  it('uses the decoded key for text searches and JavaScript conditions', () => {
     expect(matchingOffsets({ filters: [searchFilter('43')], formats }, records)).toEqual([1])
     expect(matchingOffsets({ predicate: 'Number(key) > 42', formats }, records)).toEqual([1])
   })

@@ -1,4 +1,4 @@
-/** Tests records against all conditions of a scan. The JavaScript condition is last, because it takes the most time. */
+/** Tests records against all conditions of a scan. The JavaScript condition runs last, because it is the slowest. */
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'
@@ -7,7 +7,7 @@ import { compileFilter, type RecordTest } from './record-filter.ts'
 import { TimeLimit, TimeLimitError } from './time-limit.ts'
 
 /** Time limit for one call of `run`, which normally takes a few milliseconds. */
-const MAX_SLICE_MS = 2_000
+const RUN_TIMEOUT_MS = 2_000
 
 export class RecordMatcher {
   /** True if the scan has a condition. */
@@ -17,7 +17,7 @@ export class RecordMatcher {
   #currentPartition = -1
   #currentOffset = -1
 
-  /** @throws AppError invalid-input for an invalid condition. */
+  /** @throws AppError with code `invalid-input` for an invalid condition. */
   constructor({ filters, predicate }: Pick<ScanInput, 'filters' | 'predicate'>) {
     const tests = filters.map(compileFilter)
     if (predicate.trim() !== '') tests.push(compilePredicate(predicate))
@@ -42,19 +42,22 @@ export class RecordMatcher {
     return this.#tests.every((test) => test.matches(record, partition))
   }
 
-  /** Runs a function that calls `matches`. @throws AppError invalid-input if a condition does not finish in time. */
-  run(slice: () => void): void {
+  /**
+   * Runs `task`, a function that calls `matches`. A time limit applies if a condition could hang. @throws AppError
+   * with code `invalid-input` if a condition does not finish in time.
+   */
+  run(task: () => void): void {
     if (this.#timeLimit === null) {
-      slice()
+      task()
       return
     }
     try {
-      this.#timeLimit.run(MAX_SLICE_MS, slice)
+      this.#timeLimit.run(RUN_TIMEOUT_MS, task)
     } catch (error) {
       if (!(error instanceof TimeLimitError)) throw error
       throw new AppError(
         'invalid-input',
-        `The condition did not finish within ${MAX_SLICE_MS / 1_000} s. It was testing the record in partition ${this.#currentPartition} at offset ${this.#currentOffset}.`,
+        `The condition did not finish within ${RUN_TIMEOUT_MS / 1_000} s. It was testing the record in partition ${this.#currentPartition} at offset ${this.#currentOffset}.`,
       )
     }
   }

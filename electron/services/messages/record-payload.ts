@@ -1,17 +1,17 @@
-/** Complete keys and values of one record, for the inspector. */
+/** Reads the complete key and value of one record for the record inspector panel. */
 import type { RecordView } from '#broker/wire/record'
 import {
-  MAX_WHOLE_VALUE_BYTES,
+  MAX_UNTRUNCATED_VALUE_BYTES,
   type Payload,
   type PayloadFormats,
   type PayloadSchema,
-  VALUE_PART_BYTES,
+  VALUE_CHUNK_BYTES,
 } from '#contract/messages'
 import { decoderFor } from '../payload-format.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import type { PayloadPart } from '../schema-payload.ts'
 import { type DecodablePart, DecodedRecord } from './decoded-record.ts'
-import { payloadOf, startOfValue } from './payload.ts'
+import { decodePayload, decodeValuePrefix } from './payload.ts'
 
 export interface PayloadReader {
   /** Returns the complete payload. */
@@ -20,8 +20,11 @@ export interface PayloadReader {
   readonly readStart: (part: PayloadPart) => Promise<Payload>
 }
 
-/** Loads the schemas of a record. If this fails, the payloads report the error in `undecodedReason`. */
-export async function readPayloads(
+/**
+ * Loads the schemas of a record and returns a reader for its key and value. If loading fails, the payloads report the
+ * error in `undecodedReason`.
+ */
+export async function createPayloadReader(
   record: RecordView,
   options: {
     readonly topic: string
@@ -30,38 +33,42 @@ export async function readPayloads(
   },
 ): Promise<PayloadReader> {
   const { topic, formats, schemas } = options
-  const decoded = new DecodedRecord(formats, schemas)
-  for (let missingSchema = decoded.open(record); missingSchema !== null; missingSchema = decoded.open(record))
+  const decodedRecord = new DecodedRecord(formats, schemas)
+  for (
+    let missingSchema = decodedRecord.setRecord(record);
+    missingSchema !== null;
+    missingSchema = decodedRecord.setRecord(record)
+  )
     await schemas?.load(missingSchema)
   const bytesOf = (part: PayloadPart) => (part === 'key' ? record.key() : record.value())
   const readWhole = async (part: PayloadPart): Promise<Payload> => {
     const bytes = bytesOf(part)
-    const text = decoded.textOf(part)
-    const decodable = decoded.decodablePart(part)
-    if (bytes === null || text === null || decodable === null) {
+    const decodedText = decodedRecord.textOf(part)
+    const decodable = decodedRecord.decodablePart(part)
+    if (bytes === null || decodedText === null || decodable === null) {
       const format = formats[part]
-      const payload = await payloadOf(bytes, decoderFor(format), { topic, part })
+      const payload = await decodePayload(bytes, decoderFor(format), { topic, part })
       return typeof format === 'object' ? { ...payload, protoSchema: format } : payload
     }
     return {
       sizeBytes: bytes.length,
       base64: bytes.toString('base64'),
       schema: await describeSchema(decodable, { part, topic, schemas }),
-      ...('text' in text
-        ? { kind: 'json', text: text.text, undecodedReason: null }
-        : { kind: 'binary', text: null, undecodedReason: text.reason }),
+      ...('text' in decodedText
+        ? { kind: 'json', text: decodedText.text, undecodedReason: null }
+        : { kind: 'binary', text: null, undecodedReason: decodedText.reason }),
     }
   }
   const readStart = async (part: PayloadPart): Promise<Payload> => {
     const bytes = bytesOf(part)
-    if (bytes === null || bytes.length <= MAX_WHOLE_VALUE_BYTES) return readWhole(part)
-    if (decoded.textOf(part) === null && typeof formats[part] === 'string')
-      return startOfValue(bytes, formats[part])
+    if (bytes === null || bytes.length <= MAX_UNTRUNCATED_VALUE_BYTES) return readWhole(part)
+    if (decodedRecord.textOf(part) === null && typeof formats[part] === 'string')
+      return decodeValuePrefix(bytes, formats[part])
     const payload = await readWhole(part)
     return {
       ...payload,
-      text: payload.text?.slice(0, VALUE_PART_BYTES) ?? null,
-      base64: bytes.toString('base64', 0, VALUE_PART_BYTES),
+      text: payload.text?.slice(0, VALUE_CHUNK_BYTES) ?? null,
+      base64: bytes.toString('base64', 0, VALUE_CHUNK_BYTES),
       isPartial: true,
     }
   }
@@ -94,7 +101,7 @@ async function describeSchema(
 function messageTypeOf({ payload, decoder }: DecodablePart): string | null {
   if ('reason' in decoder) return null
   try {
-    return decoder.codec.messageOf?.(payload.bytes) ?? null
+    return decoder.codec.messageNameOf?.(payload.bytes) ?? null
   } catch {
     return null // `undecodedReason` already reports this error
   }

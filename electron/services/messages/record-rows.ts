@@ -1,9 +1,9 @@
-/** Creates the row that the grid shows for a record. */
+/** Creates the row that the message grid shows for a record. */
 import type { BatchHeader, RecordView } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
 import type { PayloadPart, SchemaText } from '../schema-payload.ts'
-import { previewOf } from './payload.ts'
+import { toPayloadPreview } from './payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {
   readonly formats: PayloadFormats
@@ -11,7 +11,7 @@ export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> 
   readonly textOf: (part: PayloadPart) => SchemaText | null
 }
 
-export function rowOf(record: RecordView, batch: BatchHeader, source: RowSource): RecordPreview {
+export function toRecordRow(record: RecordView, batch: BatchHeader, source: RowSource): RecordPreview {
   const key = record.key()
   const value = record.value()
   return {
@@ -20,14 +20,14 @@ export function rowOf(record: RecordView, batch: BatchHeader, source: RowSource)
     offset: record.offset,
     timestampMs: int64ToJson(record.timestampMs),
     timestampType: batch.timestampType === 'LogAppendTime' ? 'logAppendTime' : 'createTime',
-    key: previewOf(key, source.formats.key, source.textOf('key')),
-    value: previewOf(value, source.formats.value, source.textOf('value')),
+    key: toPayloadPreview(key, source.formats.key, source.textOf('key')),
+    value: toPayloadPreview(value, source.formats.value, source.textOf('value')),
     headerCount: record.headerCount,
-    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headerBytesOf(record),
+    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
   }
 }
 
 /** Returns the encoded size of the headers of a record. */
-export function headerBytesOf(record: RecordView): number {
+export function headersSizeBytes(record: RecordView): number {
   return record.headerCount === 0 ? 0 : record.end - record.headersStart
 }

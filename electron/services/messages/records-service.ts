@@ -14,25 +14,25 @@ import type { SchemaDecoders } from '../schema-decoders.ts'
 import { exportParquet } from './export-parquet.ts'
 import { exportRecords } from './export-records.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
-import { payloadOf, splitPayload } from './payload.ts'
+import { decodePayload, splitPayload } from './payload.ts'
 import type { readerContract } from './reader-contract.ts'
-import { readPayloads } from './record-payload.ts'
-import { headerBytesOf } from './record-rows.ts'
+import { createPayloadReader } from './record-payload.ts'
+import { headersSizeBytes } from './record-rows.ts'
 import { scan } from './scan.ts'
 
 export interface RecordsServiceOptions {
   readonly clock: Clock
   readonly random: Random
-  /** Returns the client for a cluster. The same address returns the same client. */
+  /** Returns the client for a cluster. Clients are cached by address. */
   readonly clientFor: (address: ClusterAddress) => KafkaClient
-  /** Returns the schemas of a cluster; null without a registry. */
+  /** Returns the schema decoders for a cluster, or null if it has no schema registry. */
   readonly schemasFor: (address: ClusterAddress) => SchemaDecoders | null
 }
 
 export type RecordsService = ImplementsArea<typeof readerContract.records>
 
 export function createRecordsService(options: RecordsServiceOptions): RecordsService {
-  const sourceOf = (address: ClusterAddress) => ({
+  const dependenciesFor = (address: ClusterAddress) => ({
     client: options.clientFor(address),
     schemas: options.schemasFor(address),
     masker: address.masking === undefined ? null : new Masker(address.masking),
@@ -40,14 +40,14 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
   return {
     scan: async function* ({ input, ...address }, { signal }) {
       try {
-        yield* scan({ ...options, ...sourceOf(address), input, signal })
+        yield* scan({ ...options, ...dependenciesFor(address), input, signal })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
     },
     export: async function* ({ input, format, filePath, ...address }, { signal }) {
       try {
-        const exportOptions = { ...options, ...sourceOf(address), input, filePath, signal }
+        const exportOptions = { ...options, ...dependenciesFor(address), input, filePath, signal }
         yield* format === 'parquet'
           ? exportParquet(exportOptions)
           : exportRecords({ ...exportOptions, format })
@@ -57,7 +57,7 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     },
     get: ({ address, formats, ...cluster }, { signal }) =>
       asAppErrors(`Reading ${formatAddress(address)}`, async () => {
-        const { client, schemas, masker } = sourceOf(cluster)
+        const { client, schemas, masker } = dependenciesFor(cluster)
         const record = await readDetail(client, address, { runtime: options, signal, formats, schemas })
         return masker === null ? record : maskDetail(record, masker)
       }),
@@ -65,8 +65,8 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
       const payload = await asAppErrors(`Reading ${formatAddress(address)}`, async () => {
         const { record } = await findRecord(options.clientFor(cluster), address, { runtime: options, signal })
         const schemas = options.schemasFor(cluster)
-        const payloads = await readPayloads(record, { topic: address.topic, formats, schemas })
-        return payloads.readWhole('value')
+        const payloadReader = await createPayloadReader(record, { topic: address.topic, formats, schemas })
+        return payloadReader.readWhole('value')
       })
       yield* splitPayload(
         cluster.masking === undefined ? payload : maskPayload(payload, new Masker(cluster.masking)),
@@ -82,21 +82,21 @@ interface ReadOptions {
   readonly signal: AbortSignal
 }
 
-/** @throws AppError not-found; KafkaError. */
+/** @throws AppError with code `not-found`, or KafkaError. */
 async function findRecord(
   client: KafkaClient,
   address: RecordAddress,
   options: ReadOptions,
 ): Promise<FoundRecord> {
-  const found = await readRecord(client, address, options)
-  if (found !== null) return found
+  const foundRecord = await readRecord(client, address, options)
+  if (foundRecord !== null) return foundRecord
   throw new AppError(
     'not-found',
     `${address.topic}-${address.partition} has no record at offset ${address.offset}. It was deleted, compacted away, or does not exist yet.`,
   )
 }
 
-/** @throws AppError not-found; KafkaError. */
+/** @throws The same errors as `findRecord`. */
 async function readDetail(
   client: KafkaClient,
   address: RecordAddress,
@@ -106,7 +106,7 @@ async function readDetail(
   const { record, batch, topicId } = await findRecord(client, address, options)
   const key = record.key()
   const value = record.value()
-  const payloads = await readPayloads(record, { topic, ...options })
+  const payloadReader = await createPayloadReader(record, { topic, ...options })
   return {
     topic,
     topicId,
@@ -118,13 +118,13 @@ async function readDetail(
     compression: batch.compression,
     producerId: int64ToJson(batch.producerId),
     isTransactional: batch.isTransactional,
-    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headerBytesOf(record),
-    key: await payloads.readWhole('key'),
-    value: await payloads.readStart('value'),
+    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headersSizeBytes(record),
+    key: await payloadReader.readWhole('key'),
+    value: await payloadReader.readStart('value'),
     headers: await Promise.all(
       record.headers().map(async (header) => ({
         key: header.key,
-        value: await payloadOf(header.value, textDecoder, { topic, part: 'header' }),
+        value: await decodePayload(header.value, textDecoder, { topic, part: 'header' }),
       })),
     ),
   }

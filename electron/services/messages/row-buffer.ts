@@ -1,10 +1,10 @@
 import type { RecordPreview } from '#contract/messages'
 
 /** Memory estimates: the fixed overhead of a row, and the size of one character. */
-const ROW_BYTES = 256
+const ROW_OVERHEAD_BYTES = 256
 const CHARACTER_BYTES = 2
 
-/** Rows in offset order. Rows can be removed at both ends. Estimates the memory of the rows. */
+/** A double-ended queue of record rows in offset order that tracks their estimated memory use. */
 export class RowBuffer {
   #rows: RecordPreview[] = []
   #startIndex = 0
@@ -28,7 +28,7 @@ export class RowBuffer {
 
   push(row: RecordPreview): void {
     this.#rows.push(row)
-    this.#sizeBytes += sizeOf(row)
+    this.#sizeBytes += estimateSizeBytes(row)
   }
 
   takeFirst(): RecordPreview | undefined {
@@ -52,15 +52,15 @@ export class RowBuffer {
   }
 
   /** Drops rows from the front until the buffer fits the limits. Keeps at least one row. */
-  keepLast(limits: { readonly rows: number; readonly bytes: number }): void {
+  trimToLimits(limits: { readonly rows: number; readonly bytes: number }): void {
     while (this.length > 1 && (this.length > limits.rows || this.#sizeBytes > limits.bytes)) this.takeFirst()
   }
 
   #subtractSize(row: RecordPreview): void {
-    this.#sizeBytes -= sizeOf(row)
+    this.#sizeBytes -= estimateSizeBytes(row)
   }
 }
 
-function sizeOf({ key, value }: RecordPreview): number {
-  return ROW_BYTES + (key.text.length + value.text.length) * CHARACTER_BYTES
+function estimateSizeBytes({ key, value }: RecordPreview): number {
+  return ROW_OVERHEAD_BYTES + (key.text.length + value.text.length) * CHARACTER_BYTES
 }

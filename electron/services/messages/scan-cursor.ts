@@ -1,7 +1,8 @@
 /**
- * The state of one partition in a scan: the position, and the rows that wait to be merged. An oldest-first scan reads
- * the range once. A newest-first scan starts at the end of the range. Kafka can only fetch forward, so that scan steps
- * backward in windows of offsets, reads each window forward, and returns its rows in reverse.
+ * The state of one partition in a scan: its read position, and the buffered rows that have not been merged yet. An
+ * oldest-first scan reads the offset range of the partition from start to end. A newest-first scan starts at the end of
+ * the range. Kafka can only fetch forward, so a newest-first scan moves backward in windows of offsets, reads each
+ * window forward, and returns its rows in reverse.
  */
 
 import type { PartitionReader, UnreadableBatch } from '#broker'
@@ -27,15 +28,15 @@ export interface CursorOptions {
   readonly windowSize: number
 }
 
-/** If a window has too few matches, the next window is larger by this factor, up to a maximum number of offsets. */
-const WINDOW_GROWTH = 4
+/** If a window has too few matches, the next window is larger by this factor, up to `MAX_WINDOW_SIZE` offsets. */
+const WINDOW_GROWTH_FACTOR = 4
 const MAX_WINDOW_SIZE = 1_048_576
 
 /** Reading resumes when the buffer falls below this fraction of its limit. */
 const REFILL_FRACTION = 0.5
 
-/** Maximum number of skipped batches that wait to be reported. */
-const MAX_PENDING_SKIPPED = 1_000
+/** Maximum number of skipped (undecodable) batches that have not been reported yet. */
+const MAX_UNREPORTED_SKIPPED_BATCHES = 1_000
 
 export class PartitionCursor {
   readonly partition: number
@@ -49,7 +50,10 @@ export class PartitionCursor {
   isWaitingForSchema = false
   /** Timestamp of the last record that was read, in scan order. Null before the first record. */
   lastReadTimestampMs: Int64 | null = null
-  /** Records that were tested, and the matches among them. A record that the scan reads twice counts once. */
+  /**
+   * The number of records that were tested against the filters, and the number that matched. A record that the scan
+   * reads twice counts once.
+   */
   scannedRecords = 0
   matchedRecords = 0
   /**
@@ -58,52 +62,52 @@ export class PartitionCursor {
    */
   readonly #ordinals = new WeakMap<RecordPreview, number>()
   /** The value of `scannedRecords` at the start of the current window. */
-  #windowOrdinal = 0
+  #windowStartOrdinal = 0
   readonly #direction: Direction
   readonly #bufferLimit: BufferLimit
-  #from: number
-  readonly #to: number
+  #fromOffset: number
+  readonly #toOffset: number
   readonly #backlogEndOffset: number
   /** Exclusive end of the unread range in a newest-first scan. */
   #unreadEndOffset: number
   #windowRows = new RowBuffer()
   #windowSize: number
   /** First offset of the window that is being read; null between windows. */
-  #windowStart: number | null = null
+  #windowStartOffset: number | null = null
   #windowFirstTimestampMs: Int64 | null = null
   #hasDroppedRows = false
   readonly #skippedBatches = new SkippedBatchList()
 
-  /** `reader` must be at the start of the range. */
+  /** `reader` must be positioned at the start of the range. */
   constructor(range: PlannedRange, reader: PartitionReader, options: CursorOptions) {
-    assert(range.from <= range.to, 'a range does not end before it begins')
+    assert(range.from <= range.to, 'a range must not end before it begins')
     this.partition = range.partition
     this.reader = reader
-    this.#from = range.from
-    this.#to = range.to
+    this.#fromOffset = range.from
+    this.#toOffset = range.to
     this.#backlogEndOffset = range.backlogEndOffset ?? range.from
     this.#direction = options.direction
     this.#bufferLimit = options.bufferLimit
     this.#windowSize = options.windowSize
     this.#unreadEndOffset = range.to
-    this.prepare()
+    this.prepareNextFetch()
   }
 
   get from(): number {
-    return this.#from
+    return this.#fromOffset
   }
 
   get to(): number {
-    return this.#to
+    return this.#toOffset
   }
 
   /** True until the whole range has been read or the partition has failed. */
   get isReading(): boolean {
     if (this.hasFailed) return false
-    return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unreadEndOffset > this.#from
+    return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unreadEndOffset > this.#fromOffset
   }
 
-  /** True if a live tail has not read all records that existed at its start. */
+  /** True if a live tail has not read all records that existed when it started. */
   get isReadingBacklog(): boolean {
     return this.isReading && this.error === null && this.reader.offset < this.#backlogEndOffset
   }
@@ -112,7 +116,8 @@ export class PartitionCursor {
   get needsMoreRows(): boolean {
     if (!this.isReading || this.isWaitingForSchema) return false
     if (this.#direction === 'backward') return this.rows.length === 0
-    if (this.rows.length > 0 && this.#skippedBatches.pendingCount >= MAX_PENDING_SKIPPED) return false
+    if (this.rows.length > 0 && this.#skippedBatches.pendingCount >= MAX_UNREPORTED_SKIPPED_BATCHES)
+      return false
     return (
       this.rows.length < this.#bufferLimit.rows * REFILL_FRACTION &&
       this.rows.sizeBytes < this.#bufferLimit.bytes * REFILL_FRACTION
@@ -121,7 +126,9 @@ export class PartitionCursor {
 
   /** Number of offsets that were read. */
   get readCount(): number {
-    return this.#direction === 'forward' ? this.reader.offset - this.#from : this.#to - this.#unreadEndOffset
+    return this.#direction === 'forward'
+      ? this.reader.offset - this.#fromOffset
+      : this.#toOffset - this.#unreadEndOffset
   }
 
   /** The offsets whose rows have not been returned yet, from which a later scan can resume. Null if none remain. */
@@ -129,11 +136,11 @@ export class PartitionCursor {
     const { partition } = this
     if (this.#direction === 'forward') {
       const from = this.rows.first?.offset ?? this.reader.offset
-      return from < this.#to ? { partition, from, to: this.#to } : null
+      return from < this.#toOffset ? { partition, from, to: this.#toOffset } : null
     }
     const last = this.rows.last
     const to = last === undefined ? this.#unreadEndOffset : last.offset + 1
-    return to > this.#from ? { partition, from: this.#from, to } : null
+    return to > this.#fromOffset ? { partition, from: this.#fromOffset, to } : null
   }
 
   /** Number of scanned records that lie within `remainingRange`. A resumed scan reads them again. */
@@ -141,20 +148,20 @@ export class PartitionCursor {
     const { first, last } = this.rows
     if (this.#direction === 'forward')
       return first === undefined ? 0 : this.scannedRecords - this.#ordinalOf(first) + 1
-    if (last !== undefined) return this.#ordinalOf(last) - this.#windowOrdinal
-    return this.#windowStart === null ? 0 : this.scannedRecords - this.#windowOrdinal
+    if (last !== undefined) return this.#ordinalOf(last) - this.#windowStartOrdinal
+    return this.#windowStartOffset === null ? 0 : this.scannedRecords - this.#windowStartOrdinal
   }
 
   /** Pauses the reader while the buffer is full. Opens the next window of a newest-first scan. */
-  prepare(): void {
+  prepareNextFetch(): void {
     const needsMoreRows = this.needsMoreRows
     this.reader.isPaused = !needsMoreRows
-    if (this.#direction === 'forward' || this.#windowStart !== null || !needsMoreRows) return
-    this.#windowStart = Math.max(this.#from, this.#unreadEndOffset - this.#windowSize)
-    this.#windowOrdinal = this.scannedRecords
+    if (this.#direction === 'forward' || this.#windowStartOffset !== null || !needsMoreRows) return
+    this.#windowStartOffset = Math.max(this.#fromOffset, this.#unreadEndOffset - this.#windowSize)
+    this.#windowStartOrdinal = this.scannedRecords
     this.#windowFirstTimestampMs = null
     this.#hasDroppedRows = false
-    this.reader.seek({ offset: this.#windowStart, endOffset: this.#unreadEndOffset })
+    this.reader.seek({ offset: this.#windowStartOffset, endOffset: this.#unreadEndOffset })
   }
 
   /** Tracks the timestamp of every scanned record, whether or not it matches. */
@@ -178,7 +185,7 @@ export class PartitionCursor {
     ) {
       // The buffer is full. Keep the newest rows, which are returned first; a later window rereads the dropped ones.
       const rowCount = this.#windowRows.length
-      this.#windowRows.keepLast(this.#bufferLimit)
+      this.#windowRows.trimToLimits(this.#bufferLimit)
       this.matchedRecords -= rowCount - this.#windowRows.length
       this.#hasDroppedRows = true
     }
@@ -187,21 +194,21 @@ export class PartitionCursor {
 
   /** Closes the window if all of its records were read. */
   closeWindowIfRead(): void {
-    if (this.#direction === 'backward' && this.#windowStart !== null && this.reader.isAtEnd) {
-      this.#closeWindow(this.#windowStart)
+    if (this.#direction === 'backward' && this.#windowStartOffset !== null && this.reader.isAtEnd) {
+      this.#closeWindow(this.#windowStartOffset)
     }
   }
 
-  /** Stores a batch that cannot be decoded. The reader has already skipped the batch. */
+  /** Adds an undecodable batch to the list of skipped batches. The reader has already skipped the batch. */
   skip(batch: UnreadableBatch, reason: string): void {
     const end = this.reader.endOffset
     if (batch.offset >= end) return // the unreadable records are outside the range
-    const offset = Math.max(batch.offset, this.#from)
+    const offset = Math.max(batch.offset, this.#fromOffset)
     this.#skippedBatches.add({ offset, lastOffset: Math.min(batch.lastOffset, end - 1), reason })
-    // The batch can begin before the window. Its other records cannot be decoded either, so the next window ends
-    // before the batch.
-    if (this.#windowStart !== null) {
-      this.#windowStart = Math.max(this.#from, Math.min(this.#windowStart, batch.offset))
+    // The batch can begin before the window. Its records before the window cannot be decoded either, so the next window
+    // ends before the batch.
+    if (this.#windowStartOffset !== null) {
+      this.#windowStartOffset = Math.max(this.#fromOffset, Math.min(this.#windowStartOffset, batch.offset))
     }
   }
 
@@ -225,7 +232,7 @@ export class PartitionCursor {
 
   /** Restarts a live tail at offset 0 after the topic was deleted and recreated. */
   restart(): void {
-    this.#from = 0
+    this.#fromOffset = 0
     this.rows = new RowBuffer()
     this.lastReadTimestampMs = null
     this.reader.seekInRecreatedTopic({ offset: 0 })
@@ -233,17 +240,20 @@ export class PartitionCursor {
 
   #ordinalOf(row: RecordPreview): number {
     const ordinal = this.#ordinals.get(row)
-    assert(ordinal !== undefined, 'a buffered row has an ordinal')
+    assert(ordinal !== undefined, 'a buffered row must have an ordinal')
     return ordinal
   }
 
   #closeWindow(windowStart: number): void {
     const first = this.#windowRows.first
-    assert(this.rows.length === 0, 'a window is read after the rows of the previous one were taken')
+    assert(
+      this.rows.length === 0,
+      'the rows of the previous window must be consumed before the next window is read',
+    )
     if (this.#hasDroppedRows && first !== undefined) {
-      const droppedRecords = this.#ordinalOf(first) - 1 - this.#windowOrdinal
+      const droppedRecords = this.#ordinalOf(first) - 1 - this.#windowStartOrdinal
       this.scannedRecords -= droppedRecords
-      this.#windowOrdinal += droppedRecords
+      this.#windowStartOrdinal += droppedRecords
     }
     this.#unreadEndOffset = this.#hasDroppedRows && first !== undefined ? first.offset : windowStart
     const firstTimestampMs =
@@ -251,13 +261,14 @@ export class PartitionCursor {
         ? int64FromJson(first.timestampMs)
         : this.#windowFirstTimestampMs
     this.lastReadTimestampMs = firstTimestampMs ?? this.lastReadTimestampMs
-    if (this.#hasDroppedRows) this.#windowSize = Math.max(1, Math.floor(this.#windowSize / WINDOW_GROWTH))
-    else if (this.#windowRows.length < this.#bufferLimit.rows / WINDOW_GROWTH / 2) {
-      this.#windowSize = Math.min(MAX_WINDOW_SIZE, this.#windowSize * WINDOW_GROWTH)
+    if (this.#hasDroppedRows)
+      this.#windowSize = Math.max(1, Math.floor(this.#windowSize / WINDOW_GROWTH_FACTOR))
+    else if (this.#windowRows.length < this.#bufferLimit.rows / WINDOW_GROWTH_FACTOR / 2) {
+      this.#windowSize = Math.min(MAX_WINDOW_SIZE, this.#windowSize * WINDOW_GROWTH_FACTOR)
     }
     this.#skippedBatches.removeBefore(this.#unreadEndOffset)
     this.rows = this.#windowRows
     this.#windowRows = new RowBuffer()
-    this.#windowStart = null
+    this.#windowStartOffset = null
   }
 }

@@ -7,10 +7,11 @@ export interface MergeOptions {
   readonly direction: Direction
   readonly maxRows: number
   /** Called for a partition whose buffer is empty. Returns true if the merge must wait for its next row. */
-  readonly waitsFor: (cursor: PartitionCursor) => boolean
+  readonly shouldWaitFor: (cursor: PartitionCursor) => boolean
   /**
-   * True if the scan has conditions. A partition may then go a long time without a match. The merge therefore uses the
-   * timestamp of the last record read instead of waiting for a match. Timestamps usually increase with the offsets.
+   * True if the scan has filters. A partition may then have no match for a long time. Instead of waiting for its
+   * next match, the merge uses the timestamp of its last scanned record as a bound. This assumes that timestamps
+   * increase with the offsets, as they usually do.
    */
   readonly isFiltered: boolean
 }
@@ -19,12 +20,12 @@ export interface MergeOptions {
  * Returns the next rows in scan order. Stops when another partition could still produce a row that comes first in scan
  * order. Rows with equal timestamps are sorted by partition.
  */
-export function takeMerged(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
+export function takeMergedRows(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
   const rows: RecordPreview[] = []
   while (rows.length < options.maxRows) {
-    const next = nextCursor(cursors, options)
-    if (next === null) return rows
-    const row = options.direction === 'forward' ? next.rows.takeFirst() : next.rows.takeLast()
+    const cursor = nextCursor(cursors, options)
+    if (cursor === null) return rows
+    const row = options.direction === 'forward' ? cursor.rows.takeFirst() : cursor.rows.takeLast()
     if (row === undefined) return rows
     rows.push(row)
   }
@@ -33,31 +34,31 @@ export function takeMerged(cursors: readonly PartitionCursor[], options: MergeOp
 
 function nextCursor(
   cursors: readonly PartitionCursor[],
-  { direction, waitsFor, isFiltered }: MergeOptions,
+  { direction, shouldWaitFor, isFiltered }: MergeOptions,
 ): PartitionCursor | null {
   const isForward = direction === 'forward'
   const precedes = (left: Int64, right: Int64) => (isForward ? left < right : left > right)
   let best: { readonly cursor: PartitionCursor; readonly timestampMs: Int64 } | null = null
-  /** The next timestamp that a partition without buffered rows could still return. */
-  let pendingTimestampMs: Int64 | null = null
+  /** The first timestamp, in scan order, that a partition with an empty buffer could still return. */
+  let timestampBoundMs: Int64 | null = null
   for (const cursor of cursors) {
     const head = isForward ? cursor.rows.first : cursor.rows.last
     if (head !== undefined) {
       const timestampMs = int64FromJson(head.timestampMs)
-      // On equal timestamps, the lowest partition wins; in a newest-first scan, the highest.
+      // On equal timestamps, a forward scan picks the lowest partition, and a backward scan picks the highest.
       if (
         best === null ||
         precedes(timestampMs, best.timestampMs) ||
         (timestampMs === best.timestampMs && !isForward)
       )
         best = { cursor, timestampMs }
-    } else if (waitsFor(cursor)) {
+    } else if (shouldWaitFor(cursor)) {
       if (!isFiltered || cursor.lastReadTimestampMs === null) return null
-      if (pendingTimestampMs === null || precedes(cursor.lastReadTimestampMs, pendingTimestampMs))
-        pendingTimestampMs = cursor.lastReadTimestampMs
+      if (timestampBoundMs === null || precedes(cursor.lastReadTimestampMs, timestampBoundMs))
+        timestampBoundMs = cursor.lastReadTimestampMs
     }
   }
-  return best === null || (pendingTimestampMs !== null && precedes(pendingTimestampMs, best.timestampMs))
+  return best === null || (timestampBoundMs !== null && precedes(timestampBoundMs, best.timestampMs))
     ? null
     : best.cursor
 }

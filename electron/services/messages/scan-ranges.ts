@@ -26,49 +26,49 @@ export interface PlannedRange extends OffsetRange {
 }
 
 export interface ScanPlan {
-  /** The ranges of a live tail have no end. */
+  /** The offset ranges to read. For a live tail, they are unbounded. */
   readonly ranges: readonly PlannedRange[]
   readonly unreadable: readonly UnreadablePartition[]
   /** Ranges that this scan does not read: ranges of unreadable partitions, and ranges after `readLimit`. */
   readonly deferredRanges: readonly ScanRange[]
-  /** True if the range has more records than `readLimit`. */
+  /** True if the requested ranges contain more offsets than `readLimit`. */
   readonly isLimited: boolean
 }
 
 /** Number of existing records that a live tail shows when it starts. */
 const LIVE_BACKLOG_RECORDS = 50
 
-/** The functions of the Kafka client that are needed to calculate the ranges. */
+/** The methods of the Kafka client that are needed to calculate the ranges. */
 export interface ScanPlanClient extends Pick<KafkaClient, 'metadata'> {
   readonly admin: Pick<KafkaClient['admin'], 'listOffsets' | 'listGroupOffsets'>
 }
 
-/** @throws AppError not-found, invalid-input; KafkaError. */
+/** @throws AppError with code `not-found` or `invalid-input`; KafkaError. */
 export async function planScan(
-  source: ScanPlanClient,
+  client: ScanPlanClient,
   input: ScanInput,
   signal: AbortSignal,
 ): Promise<ScanPlan> {
   if (input.ranges?.length === 0) return { ranges: [], unreadable: [], deferredRanges: [], isLimited: false }
-  const topic = await findTopic(source, input.topic, { signal, isFresh: true })
+  const topic = await findTopic(client, input.topic, { signal, isFresh: true })
   // A resumed live tail also retries partitions that were unreadable, so it is not limited to `input.ranges`.
   const requestedRanges = input.from.type === 'live' ? undefined : input.ranges
   const requestedPartitions = requestedRanges?.map(({ partition }) => partition) ?? input.partitions
   const options = { signal, timeoutMs: PLAN_TIMEOUT_MS }
   const plan = await planRanges(
-    source,
+    client,
     {
       topic: topic.name,
       partitions: choosePartitions(topic, requestedPartitions),
-      start: startOf(input),
-      end: endOf(input),
+      start: toRangeStart(input),
+      end: toRangeEnd(input),
       isolation: input.isolation,
     },
     options,
   )
-  const committedOffsets = await fetchGroupOffsets(source, input, options)
+  const committedOffsets = await fetchGroupOffsets(client, input, options)
   const requestedRangeByPartition = new Map(input.ranges?.map((range) => [range.partition, range]))
-  const unreadable = plan.unreadable.map(({ partition, reason }) => ({ partition, error: reason }))
+  const unreadablePartitions = plan.unreadable.map(({ partition, reason }) => ({ partition, error: reason }))
   const deferredRanges = plan.unreadable.flatMap(
     ({ partition }) => requestedRangeByPartition.get(partition) ?? [],
   )
@@ -80,24 +80,29 @@ export async function planScan(
           ? liveRange(range, plan.ranges.length)
           : unboundedRange(clampRange(range, { from: requestedRange.from }))
       }),
-      unreadable,
+      unreadable: unreadablePartitions,
       deferredRanges,
       isLimited: false,
     }
   }
-  const clippedRanges = plan.ranges.map((range) =>
+  const clampedRanges = plan.ranges.map((range) =>
     clampRange(
       range,
       requestedRangeByPartition.get(range.partition) ?? { from: committedOffsets.get(range.partition) },
     ),
   )
-  const { ranges, rest } = limitRanges(clippedRanges, input)
-  return { ranges, unreadable, deferredRanges: [...deferredRanges, ...rest], isLimited: rest.length > 0 }
+  const { ranges, rest } = limitRanges(clampedRanges, input)
+  return {
+    ranges,
+    unreadable: unreadablePartitions,
+    deferredRanges: [...deferredRanges, ...rest],
+    isLimited: rest.length > 0,
+  }
 }
 
 /**
- * Splits the ranges into the first `readLimit` offsets in scan order, and the rest. Each partition contributes in
- * proportion to its size, so all partitions usually cover the same period.
+ * Splits the ranges into the first `readLimit` offsets in scan order, and the rest. The limit is divided among the
+ * partitions in proportion to their size, so the limited ranges usually cover the same time period.
  */
 function limitRanges(
   ranges: readonly OffsetRange[],
@@ -105,26 +110,27 @@ function limitRanges(
 ): { readonly ranges: readonly OffsetRange[]; readonly rest: readonly ScanRange[] } {
   const total = ranges.reduce((sum, { from, to }) => sum + to - from, 0)
   if (readLimit === null || total <= readLimit) return { ranges, rest: [] }
-  const counts = new Map<number, number>()
+  const offsetCountByPartition = new Map<number, number>()
   let remainingTotal = total
   let remainingLimit = readLimit
-  // Small partitions come first and round up, so that they are read too. The largest partition gets the remainder.
+  // Process small partitions first and round their counts up, so that they are not left out. The largest partition gets
+  // the remainder.
   for (const { partition, from, to } of ranges.toSorted((a, b) => a.to - a.from - (b.to - b.from))) {
     const count = Math.min(to - from, Math.ceil(((to - from) / remainingTotal) * remainingLimit))
-    counts.set(partition, count)
+    offsetCountByPartition.set(partition, count)
     remainingTotal -= to - from
     remainingLimit -= count
   }
-  const parts = ranges.map(({ partition, from, to }) => {
-    const count = counts.get(partition) ?? 0
+  const splitRanges = ranges.map(({ partition, from, to }) => {
+    const count = offsetCountByPartition.get(partition) ?? 0
     const splitOffset = order === 'newest' ? to - count : from + count
     const older = { partition, from, to: splitOffset }
     const newer = { partition, from: splitOffset, to }
     return order === 'newest' ? { read: newer, rest: older } : { read: older, rest: newer }
   })
   return {
-    ranges: parts.map(({ read }) => read),
-    rest: parts.flatMap(({ rest }) => (rest.from < rest.to ? [rest] : [])),
+    ranges: splitRanges.map(({ read }) => read),
+    rest: splitRanges.flatMap(({ rest }) => (rest.from < rest.to ? [rest] : [])),
   }
 }
 
@@ -133,14 +139,17 @@ function clampRange(
   { partition, from, to }: OffsetRange,
   bounds: { readonly from?: number | undefined; readonly to?: number | undefined },
 ): OffsetRange {
-  const first = Math.min(Math.max(bounds.from ?? from, from), to)
-  return { partition, from: first, to: Math.max(first, Math.min(bounds.to ?? to, to)) }
+  const startOffset = Math.min(Math.max(bounds.from ?? from, from), to)
+  return { partition, from: startOffset, to: Math.max(startOffset, Math.min(bounds.to ?? to, to)) }
 }
 
-/** Returns a range without an end. It begins with some existing records, so that the page is not empty. */
+/**
+ * Returns the unbounded range for a live tail. It includes the newest existing records, so that the message grid does
+ * not start empty.
+ */
 function liveRange({ partition, from, to }: OffsetRange, partitionCount: number): PlannedRange {
-  const backlog = Math.ceil(LIVE_BACKLOG_RECORDS / partitionCount)
-  return unboundedRange({ partition, from: Math.max(from, to - backlog), to })
+  const backlogRecordCount = Math.ceil(LIVE_BACKLOG_RECORDS / partitionCount)
+  return unboundedRange({ partition, from: Math.max(from, to - backlogRecordCount), to })
 }
 
 function unboundedRange({ partition, from, to }: OffsetRange): PlannedRange {
@@ -148,16 +157,16 @@ function unboundedRange({ partition, from, to }: OffsetRange): PlannedRange {
 }
 
 /**
- * Returns the range of a partition that had no leader when the live tail started. It begins with the first record since
- * `startMs`. Returns null if the partition still cannot be read. @throws KafkaError.
+ * Returns the range of a partition that had no leader when the live tail started. The range begins with the first
+ * record at or after `startMs`. Returns null if the partition still cannot be read. @throws KafkaError.
  */
 export async function planRecoveredPartition(
-  source: ScanPlanClient,
+  client: ScanPlanClient,
   { input, partition, startMs }: RecoveredPartition,
   signal: AbortSignal,
 ): Promise<PlannedRange | null> {
   const { ranges } = await planRanges(
-    source,
+    client,
     {
       topic: input.topic,
       partitions: [partition],
@@ -177,26 +186,32 @@ interface RecoveredPartition {
   readonly startMs: number
 }
 
-/** Returns the committed offset of a consumer group for each partition. @throws AppError if it has none. */
+/**
+ * Returns the committed offset of a consumer group for each partition. @throws AppError if the group has no offsets for
+ * the topic.
+ */
 async function fetchGroupOffsets(
-  source: ScanPlanClient,
+  client: ScanPlanClient,
   { from, topic }: ScanInput,
   options: { readonly signal: AbortSignal; readonly timeoutMs: number },
 ): Promise<ReadonlyMap<number, number>> {
   if (from.type !== 'group') return new Map()
-  const [group] = await source.admin.listGroupOffsets([from.groupId], options)
+  const [group] = await client.admin.listGroupOffsets([from.groupId], options)
   if (group !== undefined && group.error !== null) throw group.error
-  const topicOffsets = group?.partitions.filter((one) => one.topic === topic && one.offset >= 0) ?? []
+  const topicOffsets =
+    group?.partitions.filter(
+      (committedOffset) => committedOffset.topic === topic && committedOffset.offset >= 0,
+    ) ?? []
   if (topicOffsets.length === 0) {
     throw new AppError(
       'invalid-input',
-      `Group ${from.groupId} has no committed offsets for ${topic}. Choose another start.`,
+      `Group ${from.groupId} has no committed offsets for ${topic}. Choose another start position.`,
     )
   }
   return new Map(topicOffsets.map(({ partition, offset }) => [partition, clampInt64(offset)]))
 }
 
-/** Returns the partitions of a topic and their leaders. @throws AppError not-found; KafkaError. */
+/** Returns the partitions of a topic and their leaders. @throws AppError with code `not-found`; KafkaError. */
 export async function findTopic(
   client: Pick<KafkaClient, 'metadata'>,
   name: string,
@@ -225,12 +240,12 @@ function choosePartitions(
   return topic.partitions.filter(({ partition }) => selectedPartitions.has(partition))
 }
 
-function endOf({ to, ranges }: ScanInput): RangeEnd {
+function toRangeEnd({ to, ranges }: ScanInput): RangeEnd {
   if (ranges !== undefined) return { type: 'latest' }
   return to.type === 'timestamp' ? { type: 'timestamp', timestampMs: int64FromJson(to.timestampMs) } : to
 }
 
-function startOf({ from, ranges }: ScanInput): RangeStart {
+function toRangeStart({ from, ranges }: ScanInput): RangeStart {
   // A resumed scan has explicit ranges. The log start offset is needed only to skip deleted records.
   if (ranges !== undefined) return { type: 'earliest' }
   switch (from.type) {

@@ -1,6 +1,6 @@
 /**
- * Reads the records of a scan and creates their rows. It has one cursor for each partition. It decodes records for a
- * few milliseconds at a time, so that other work in the thread can run. If a partition stays unreadable for
+ * Reads the records of a scan and creates their rows. A `ScanRun` has one cursor for each partition. It decodes records
+ * for a few milliseconds at a time, so that other work in the thread can run. If a partition stays unreadable for
  * `MAX_FAILING_MS`, it is marked as failed, and the scan continues with the other partitions.
  */
 import {
@@ -25,13 +25,13 @@ import { DecodedRecord } from './decoded-record.ts'
 import { maskRow } from './mask-records.ts'
 import { compileExcerpts, type ExcerptAdder } from './match-excerpt.ts'
 import { RecordMatcher } from './record-matcher.ts'
-import { rowOf } from './record-rows.ts'
+import { toRecordRow } from './record-rows.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
 import { planRecoveredPartition, type ScanPlan, type ScanPlanClient } from './scan-ranges.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
 const SLICE_MS = 16
-/** Number of records and bytes after which the time is checked. */
+/** The decoding loop checks its deadline after this many records or bytes. */
 const CLOCK_CHECK_RECORDS = 64
 const CLOCK_CHECK_BYTES = 256 * 1024
 
@@ -39,26 +39,29 @@ const CLOCK_CHECK_BYTES = 256 * 1024
 const LIVE_WAIT_MS = 1_000
 const SCAN_WAIT_MS = 100
 
-/** If all fetches of a partition fail or get no response for this time, the scan continues without the partition. */
+/** If all fetches of a partition keep failing or timing out for this long, the scan continues without the partition. */
 const MAX_FAILING_MS = 8_000
 
 /** How often a live tail checks for new partitions. */
 const LIVE_REFRESH_MS = 5_000
 
-/** Maximum memory of the rows that were read and not returned yet, for all partitions. */
+/** Maximum total memory of the buffered rows of all partitions. */
 const MAX_BUFFERED_BYTES = 64 * 1024 * 1024
 
-/** Maximum number of rows that were read and not returned yet, for all partitions. */
+/** Maximum total number of buffered rows of all partitions. */
 const MAX_BUFFERED_ROWS = 100_000
 
 /**
- * Each partition buffers up to this factor times its share of the row limit, but at least `MIN_PARTITION_BUFFER_ROWS`
- * rows.
+ * The buffer of a partition holds up to (row limit / partition count) times this factor. Its capacity is at least
+ * `MIN_PARTITION_BUFFER_ROWS` rows.
  */
 const PARTITION_BUFFER_FACTOR = 4
 const MIN_PARTITION_BUFFER_ROWS = 16
 
-/** Additional offsets in the first window of a newest-first scan. With them, one window is usually enough. */
+/**
+ * A newest-first scan reads backward in windows of offsets. The first window includes this many extra offsets, so that
+ * one window is usually enough.
+ */
 const FIRST_WINDOW_EXTRA_OFFSETS = 10
 
 /** The parts of a client that a scan needs. */
@@ -69,12 +72,12 @@ export interface ScanRunOptions {
   readonly input: ScanInput
   readonly clock: Clock
   readonly random: Random
-  /** The schemas of the registry. By default, payloads with a schema are shown as bytes. */
+  /** Decoders for the schemas in the registry. If omitted, payloads with a schema are shown as bytes. */
   readonly schemas?: SchemaDecoders | null
-  /** Called when records arrive or a fetch is due. The owner must then call `advance`. */
+  /** Called when records arrive or a fetch is due. The caller must then call `fetchAndDecode`. */
   readonly onChange: () => void
-  /** Creates the row of a record. Default: `rowOf`. */
-  readonly toRow?: typeof rowOf
+  /** Creates the row of a record. Default: `toRecordRow`. */
+  readonly toRow?: typeof toRecordRow
   /** Masks the rows. Filters still see the unmasked records. */
   readonly masker?: Masker | null
 }
@@ -89,7 +92,7 @@ export class ScanRun {
   readonly #schemas: SchemaDecoders | null
   readonly #decodedRecord: DecodedRecord
   readonly #onChange: () => void
-  readonly #toRow: typeof rowOf
+  readonly #toRow: typeof toRecordRow
   readonly #masker: Masker | null
   readonly #addExcerpt: ExcerptAdder | null
   readonly #cursorOptions: CursorOptions
@@ -101,7 +104,7 @@ export class ScanRun {
   readonly #client: ScanSource
   readonly #startMs: number
   readonly #closeController = new AbortController()
-  #rotationCount = 0
+  #roundRobinIndex = 0
 
   constructor(options: ScanRunOptions, plan: ScanPlan) {
     const { input, clock, random } = options
@@ -111,23 +114,24 @@ export class ScanRun {
     this.#clock = clock
     this.#client = options.client
     this.#startMs = clock.nowMs()
-    const startOf = (partition: number) =>
+    const deferredStartOffset = (partition: number) =>
       plan.deferredRanges.find((range) => range.partition === partition)?.from
     this.#unreadablePartitions = new Map(
-      plan.unreadable.map(({ partition }) => [partition, startOf(partition) ?? null]),
+      plan.unreadable.map(({ partition }) => [partition, deferredStartOffset(partition) ?? null]),
     )
     this.#matcher = new RecordMatcher(input)
     this.#schemas = options.schemas ?? null
     this.#decodedRecord = new DecodedRecord(input.formats, this.#schemas)
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
-    this.#toRow = options.toRow ?? rowOf
+    this.#toRow = options.toRow ?? toRecordRow
     this.#addExcerpt = options.toRow === undefined ? compileExcerpts(input.filters) : null
     this.#cursorOptions = cursorOptionsFor(input, Math.max(1, plan.ranges.length))
     this.#reader = new RecordReader(options.client, {
       runtime: { clock, random },
       isolation: input.isolation,
-      // The transaction marker follows the records, so a live tail cannot know whether they will be aborted.
+      // The commit or abort marker follows the records of a transaction, so a live tail cannot know whether a record
+      // will be aborted.
       markAbortedRecords: input.isolation === 'readUncommitted' && !isLive,
       maxWaitMs: isLive ? LIVE_WAIT_MS : SCAN_WAIT_MS,
       fetchTimeoutMs: MAX_FAILING_MS,
@@ -157,7 +161,7 @@ export class ScanRun {
   }
 
   /**
-   * Starts the next fetches of a search, so that the brokers work while the scan tests records. Does nothing and
+   * Sends the next fetches of a filtered scan early, so that fetching overlaps with filtering. Does nothing and
    * returns false for an unfiltered scan, which usually needs only one fetch.
    */
   prefetch(): boolean {
@@ -166,22 +170,22 @@ export class ScanRun {
   }
 
   /**
-   * Sends the due fetches, and decodes records for a few milliseconds. Returns true if fetched records remain to be
-   * decoded.
+   * Sends the fetches that are due, and decodes records for a few milliseconds. Returns true if fetched records remain
+   * to be decoded.
    */
-  advance(): boolean {
+  fetchAndDecode(): boolean {
     const deadlineMs = this.#clock.monotonicMs() + SLICE_MS
     const { cursors } = this
-    this.#rotationCount += 1
+    this.#roundRobinIndex += 1
     let hasMore = false
     for (let index = 0; index < cursors.length; index += 1) {
-      const cursor = cursors[(this.#rotationCount + index) % cursors.length]
+      const cursor = cursors[(this.#roundRobinIndex + index) % cursors.length]
       if (cursor === undefined) continue
-      cursor.prepare()
+      cursor.prepareNextFetch()
       if (!cursor.needsMoreRows || !cursor.reader.hasBufferedBatches) continue
       if (this.#clock.monotonicMs() < deadlineMs) this.#decode(cursor, deadlineMs)
       cursor.closeWindowIfRead()
-      cursor.prepare()
+      cursor.prepareNextFetch()
       hasMore ||= cursor.needsMoreRows && cursor.reader.hasBufferedBatches
     }
     this.#reader.sendFetches()
@@ -216,10 +220,10 @@ export class ScanRun {
       })
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      const skipped = cursor.reader.skipBatch()
-      if (skipped === null) throw error
-      const consequence = skipped.isPartlyReadable ? 'the rest of it was skipped' : 'it was skipped'
-      cursor.skip(skipped, `the batch cannot be decoded (${error.message}); ${consequence}`)
+      const skippedBatch = cursor.reader.skipBatch()
+      if (skippedBatch === null) throw error
+      const consequence = skippedBatch.isPartlyReadable ? 'the rest of it was skipped' : 'it was skipped'
+      cursor.skip(skippedBatch, `the batch cannot be decoded (${error.message}); ${consequence}`)
     }
   }
 
@@ -230,7 +234,7 @@ export class ScanRun {
     let lastBatch: BatchHeader | null = null
     const { formats = AUTOMATIC_FORMATS } = this.#input
     const visit: RecordVisitor = (record, batch, isAborted) => {
-      const missingSchema = this.#decodedRecord.open(record)
+      const missingSchema = this.#decodedRecord.setRecord(record)
       if (missingSchema !== null) {
         this.#loadSchema(missingSchema, cursor)
         return 'again'
@@ -267,7 +271,10 @@ export class ScanRun {
     cursor.reader.read(visit, this.#matcher.isFiltering ? filter : undefined)
   }
 
-  /** Pauses this partition until the schema is loaded. The scan continues with the other partitions. */
+  /**
+   * Loads a schema, and pauses this partition until the schema is available. The scan continues with the other
+   * partitions.
+   */
   #loadSchema(key: SchemaKey, cursor: PartitionCursor): void {
     cursor.isWaitingForSchema = true
     void this.#schemas?.load(key).then(() => {
@@ -289,9 +296,12 @@ export class ScanRun {
     }
   }
 
-  /** A live tail continues after a failure, because the partition can become readable again. */
-  #handleFailure(partition: PartitionReader, { error, isPermanent }: ReadFailure): void {
-    const cursor = this.#cursors.get(partition)
+  /**
+   * Handles a read failure of one partition. A live tail keeps retrying, because the partition can become readable
+   * again.
+   */
+  #handleFailure(reader: PartitionReader, { error, isPermanent }: ReadFailure): void {
+    const cursor = this.#cursors.get(reader)
     if (cursor === undefined) return
     if (this.#input.from.type === 'live') {
       if (error instanceof TopicReplacedError) cursor.restart()
@@ -317,7 +327,10 @@ export class ScanRun {
     }
   }
 
-  /** If the offset lookup fails, the scan retries after the next metadata refresh. */
+  /**
+   * Starts reading a partition that has a leader again. If the offset lookup fails, the scan retries after the next
+   * metadata refresh.
+   */
   async #openRecoveredPartition(metadata: TopicMetadata['partitions'][number]): Promise<void> {
     const { partition } = metadata
     this.#openingPartitions.add(partition)
@@ -340,7 +353,7 @@ export class ScanRun {
   }
 }
 
-/** A live tail always reads forward. */
+/** Returns true if the scan reads backward. A live tail always reads forward, regardless of `order`. */
 export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>): boolean {
   return order === 'newest' && from.type !== 'live'
 }

@@ -1,23 +1,23 @@
 /**
- * Runs a scan and returns its rows and its progress. Rows of all partitions are merged by timestamp. The scan ends when
- * the whole range of every readable partition was read, when the limit is reached, or when it is cancelled. At the
- * limit, it returns the remaining ranges, so that another scan can resume without gaps or duplicates. The
- * scan reads only as fast as the caller consumes its events.
+ * Runs a scan, which reads and filters the records of a topic, and yields its rows and progress. Rows of all partitions
+ * are merged by timestamp. The scan ends when every readable partition has been read to its end offset, when the row
+ * limit is reached, or when it is cancelled. At the limit, it returns the remaining ranges, so that another scan can
+ * resume without gaps or duplicates. The scan reads only as fast as the caller consumes its events.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { ScanEvent, ScanRange } from '#contract/messages'
-import { type MergeOptions, takeMerged } from './scan-merge.ts'
+import { type MergeOptions, takeMergedRows } from './scan-merge.ts'
 import { planScan, type ScanPlan } from './scan-ranges.ts'
 import { isNewestFirst, ScanRun, type ScanRunOptions } from './scan-run.ts'
 
-/** Minimum intervals between `records` events and between `progress` events. */
+/** Minimum time between two events of the same type (`records` or `progress`). */
 const ROWS_INTERVAL_MS = 50
 const PROGRESS_INTERVAL_MS = 250
 
 /**
- * A live tail first shows some existing records, its backlog. It waits at most this long for the backlog of all
- * partitions, so that it can sort the records by timestamp.
+ * A live tail first shows a few existing records, called the backlog. The tail waits at most this long for the backlog
+ * of all partitions, so that it can sort the records by timestamp.
  */
 const MAX_BACKLOG_WAIT_MS = 1_000
 
@@ -32,10 +32,10 @@ export interface ScanOptions
 export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
   const startedAtMs = options.clock.monotonicMs()
   const plan = await planScan(options.client, options.input, options.signal)
-  const changes = new ChangeNotifier()
-  const run = new ScanRun({ ...options, onChange: () => changes.notify() }, plan)
+  const changeNotifier = new ChangeNotifier()
+  const run = new ScanRun({ ...options, onChange: () => changeNotifier.notify() }, plan)
   try {
-    yield* readRows(options, { run, plan, changes, startedAtMs })
+    yield* readRows(options, { run, plan, changeNotifier, startedAtMs })
     const unfinishedCursors = run.cursors.filter(({ remainingRange }) => remainingRange !== null)
     const isAtEnd =
       unfinishedCursors.every(({ hasFailed, rows }) => hasFailed && rows.length === 0) && !plan.isLimited
@@ -63,26 +63,26 @@ function remainingRanges(run: ScanRun, plan: ScanPlan): ScanRange[] {
 interface ScanState {
   readonly run: ScanRun
   readonly plan: ScanPlan
-  readonly changes: ChangeNotifier
+  readonly changeNotifier: ChangeNotifier
   readonly startedAtMs: number
 }
 
-/** Returns rows and progress until all records were read and returned, or until the limit is reached. */
+/** Yields rows and progress until all records were read and returned, or until the limit is reached. */
 async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator<ScanEvent> {
   const { clock, signal, input } = options
-  const { run, changes } = state
+  const { run, changeNotifier } = state
   const mergeOptions = mergeOptionsFor(options)
   let remainingRows = input.from.type === 'live' ? Number.POSITIVE_INFINITY : input.limit
   let rowsSentAtMs = Number.NEGATIVE_INFINITY
   let progressSentAtMs = Number.NEGATIVE_INFINITY
   while (!signal.aborted) {
-    if (run.prefetch()) await nextTurn() // sends the requests
-    const hasMore = run.advance()
-    const hasReadAll = !run.isReading // checked before the rows are taken, so that the last rows are returned
+    if (run.prefetch()) await nextTurn() // yield to the event loop, so that the fetch requests are sent
+    const hasMore = run.fetchAndDecode()
+    const hasReadAll = !run.isReading // check this before `takeMergedRows`, so that the last rows are not missed
     const nowMs = clock.monotonicMs()
     let isDone = false
     if (hasReadAll || nowMs >= rowsSentAtMs + ROWS_INTERVAL_MS) {
-      const rows = takeMerged(run.cursors, {
+      const rows = takeMergedRows(run.cursors, {
         ...mergeOptions,
         maxRows: Math.min(remainingRows, MAX_ROWS_PER_EVENT),
       })
@@ -97,17 +97,17 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
     }
     if (isDone || nowMs >= progressSentAtMs + PROGRESS_INTERVAL_MS) {
       progressSentAtMs = nowMs
-      yield progressOf(state, options)
+      yield createProgressEvent(state, options)
     }
     if (isDone) return
     if (hasMore || hasReadAll) await nextTurn()
     else {
       const rowsDueMs = rowsSentAtMs + ROWS_INTERVAL_MS
-      const nextMs = Math.min(
+      const nextEventDueMs = Math.min(
         rowsDueMs > nowMs ? rowsDueMs : Number.POSITIVE_INFINITY,
         progressSentAtMs + PROGRESS_INTERVAL_MS,
       )
-      await changes.wait(clock, Math.max(1, nextMs - nowMs), signal).catch(() => {}) // the loop checks the signal
+      await changeNotifier.wait(clock, Math.max(1, nextEventDueMs - nowMs), signal).catch(() => {}) // an abort is handled by the loop condition
     }
   }
 }
@@ -116,7 +116,7 @@ function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'max
   const waitUntilMs = clock.monotonicMs() + MAX_BACKLOG_WAIT_MS
   return {
     direction: isNewestFirst(input) ? 'backward' : 'forward',
-    waitsFor:
+    shouldWaitFor:
       input.from.type === 'live'
         ? (cursor) => cursor.isReadingBacklog && clock.monotonicMs() < waitUntilMs
         : (cursor) => cursor.isReading,
@@ -124,7 +124,10 @@ function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'max
   }
 }
 
-function progressOf({ run, plan, startedAtMs }: ScanState, { clock, input }: ScanOptions): ScanEvent {
+function createProgressEvent(
+  { run, plan, startedAtMs }: ScanState,
+  { clock, input }: ScanOptions,
+): ScanEvent {
   const isLive = input.from.type === 'live'
   const sumOf = (counter: 'scannedRecords' | 'matchedRecords' | 'restScannedRecords') =>
     run.cursors.reduce((sum, cursor) => sum + cursor[counter], 0)

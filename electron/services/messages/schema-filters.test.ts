@@ -1,6 +1,6 @@
 /**
- * Filters decode as little of a payload as possible. They must select the same records as filters on the displayed
- * text.
+ * Filters decode only the part of a payload that they need. These tests check that they select the same records as they
+ * would on the fully decoded text.
  */
 
 import fc from 'fast-check'
@@ -10,16 +10,16 @@ import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { runCount } from '#broker/testing/run-counts'
 import { RecordView } from '#broker/wire/record'
-import { type JsonSpan, jsonChildren, jsonRoot, jsonText } from '#contract/json-outline'
+import { type JsonSpan, jsonChildren, jsonRoot, jsonScalarText } from '#contract/json-outline'
 import type { FilterOperator, RecordFilter } from '#contract/messages'
-import { avroSample, TEXTS } from '../../testing/avro-samples.ts'
+import { avroSample, TRICKY_STRINGS } from '../../testing/avro-samples.ts'
 import type { SchemaDecoder } from '../schema-decoders.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { RecordMatcher } from './record-matcher.ts'
 
 const OPERATORS: readonly FilterOperator[] = ['contains', 'equals', 'exists', 'less', 'atLeast', 'matches']
 
-function recordOf(value: Buffer): RecordView {
+function recordWithValue(value: Buffer): RecordView {
   const end = value.length
   return Object.assign(new RecordView(), {
     bytes: value,
@@ -30,20 +30,20 @@ function recordOf(value: Buffer): RecordView {
   })
 }
 
-/** All paths in a JSON text, with the text of their value. */
-function fieldsOf(text: string, span: JsonSpan = jsonRoot(text), path: readonly string[] = []) {
+/** Returns the path and the value text of every field in a JSON text. */
+function listJsonFields(text: string, span: JsonSpan = jsonRoot(text), path: readonly string[] = []) {
   const fields: { readonly path: readonly string[]; readonly value: string }[] = []
-  if (path.length > 0) fields.push({ path, value: jsonText(text, span) })
+  if (path.length > 0) fields.push({ path, value: jsonScalarText(text, span) })
   if (span.type === 'object' || span.type === 'array')
     for (const child of jsonChildren(text, span, 10).children)
-      fields.push(...fieldsOf(text, child, [...path, child.name]))
+      fields.push(...listJsonFields(text, child, [...path, child.name]))
   return fields
 }
 
 /** Generates filters for values that occur in the text, and for values that do not. */
-function filterFor(text: string): fc.Arbitrary<RecordFilter> {
+function arbitraryFilter(text: string): fc.Arbitrary<RecordFilter> {
   const fields = [
-    ...fieldsOf(text),
+    ...listJsonFields(text),
     { path: ['a', '0'], value: 'Ada' },
     { path: ['city', '0'], value: 'a' },
     { path: ['Ada', 'long'], value: '12' },
@@ -57,7 +57,7 @@ function filterFor(text: string): fc.Arbitrary<RecordFilter> {
       .map(({ path }): RecordFilter['target'] => ({ type: 'field', path: [...path] })),
     fc.constantFrom<RecordFilter['target'][]>({ type: 'any' }, { type: 'value' }),
   )
-  const value = fc.oneof(slice, fc.constantFrom(...TEXTS, ...fields.map((field) => field.value)))
+  const value = fc.oneof(slice, fc.constantFrom(...TRICKY_STRINGS, ...fields.map((field) => field.value)))
   return fc
     .record({
       target,
@@ -80,39 +80,49 @@ function filterFor(text: string): fc.Arbitrary<RecordFilter> {
 
 type Decoder = Exclude<SchemaDecoder, { readonly reason: string }>
 
-function decoderFor(type: SchemaText['type'], text: string): Decoder {
+function createDecoder(type: SchemaText['type'], text: string): Decoder {
   const schema = { type, text, references: [] }
   return { schema, codec: openSchemaCodec(schema) }
 }
 
-/** Compares the result for a payload with the result for its displayed text. */
+/** Asserts that a random filter gives the same result for the encoded payload and for its displayed text. */
 function expectSameResult(decoder: Decoder, payload: Buffer, random: fc.GeneratorValue): void {
   const { codec } = decoder
   const value = withSchemaFrame(0x416461, payload)
-  let shown = value
+  let displayedBytes = value
   try {
-    shown = Buffer.from(codec.decode(payload))
+    displayedBytes = Buffer.from(codec.decode(payload))
   } catch {
-    // The UI shows the bytes.
+    // The payload cannot be decoded, so the UI shows its raw bytes.
   }
-  const record = recordOf(value)
-  const filter = random(filterFor, shown.toString('utf8'))
+  const record = recordWithValue(value)
+  const filter = random(arbitraryFilter, displayedBytes.toString('utf8'))
   const matcher = new RecordMatcher({ filters: [filter], predicate: '' })
-  const decoded = new DecodedRecord(undefined, { find: () => decoder })
-  expect(decoded.open(record)).toBeNull()
-  expect(matcher.matches(decoded.decodedView(record), 0)).toBe(matcher.matches(recordOf(shown), 0))
+  const decodedRecord = new DecodedRecord(undefined, { find: () => decoder })
+  expect(decodedRecord.setRecord(record)).toBeNull()
+  expect(matcher.matches(decodedRecord.decodedView(record), 0)).toBe(
+    matcher.matches(recordWithValue(displayedBytes), 0),
+  )
 }
 
-/** Number of bytes that are missing at the end of a payload. */
-const missingBytes = fc.oneof({ weight: 9, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(9) })
+/** Generates the number of bytes to remove from the end of a payload (usually 0). */
+const arbitraryMissingByteCount = fc.oneof(
+  { weight: 9, arbitrary: fc.constant(0) },
+  { weight: 1, arbitrary: fc.nat(9) },
+)
 
 describe('a filter gives the same result on the encoded payload and on its decoded text', () => {
   it('in Avro, also for payloads that do not match their schema', () => {
     fc.assert(
-      fc.property(avroSample, missingBytes, fc.gen(), ({ schema, payload }, missing, random) => {
-        const bytes = payload.subarray(0, Math.max(0, payload.length - missing))
-        expectSameResult(decoderFor('AVRO', schema), bytes, random)
-      }),
+      fc.property(
+        avroSample,
+        arbitraryMissingByteCount,
+        fc.gen(),
+        ({ schema, payload }, missingByteCount, random) => {
+          const bytes = payload.subarray(0, Math.max(0, payload.length - missingByteCount))
+          expectSameResult(createDecoder('AVRO', schema), bytes, random)
+        },
+      ),
       { seed: 1, numRuns: runCount(2_000) },
     )
   })
@@ -129,8 +139,8 @@ describe('a filter gives the same result on the encoded payload and on its decod
     ['in Protobuf without timestamps', PROTO.replace('google.protobuf.Timestamp at', 'string at')],
     ['in Protobuf with base64', PROTO.replace('string label', 'bytes label')],
   ])('%s', (_name, text) => {
-    const decoder = decoderFor('PROTOBUF', text)
-    const texts = fc.constantFrom(...TEXTS)
+    const decoder = createDecoder('PROTOBUF', text)
+    const texts = fc.constantFrom(...TRICKY_STRINGS)
     const label = text.includes('bytes label') ? texts.map((value) => btoa(encodeURI(value))) : texts
     const order = fc.record({
       orderId: fc.maxSafeInteger().map(String),
@@ -142,16 +152,16 @@ describe('a filter gives the same result on the encoded payload and on its decod
       total: fc.constantFrom(0, 12.5, 1e300, 'NaN'),
     })
     fc.assert(
-      fc.property(order, missingBytes, fc.gen(), (value, missing, random) => {
+      fc.property(order, arbitraryMissingByteCount, fc.gen(), (value, missingByteCount, random) => {
         const payload = decoder.codec.encode(JSON.stringify(value))
-        expectSameResult(decoder, payload.subarray(0, Math.max(0, payload.length - missing)), random)
+        expectSameResult(decoder, payload.subarray(0, Math.max(0, payload.length - missingByteCount)), random)
       }),
       { seed: 1, numRuns: runCount(500) },
     )
   })
 
   it('in JSON, where a string can have escapes', () => {
-    const decoder = decoderFor('JSON', '{}')
+    const decoder = createDecoder('JSON', '{}')
     fc.assert(
       fc.property(
         fc.constantFrom('{"a":"\\u0041da now"}', '{"a":[12,"Ada"]}', '{"a"'),

@@ -1,6 +1,6 @@
 /**
- * The batches of a partition that cannot be decoded. A batch is reported when the scan has returned all rows before it.
- * The next scan reports the batches beyond the offset where this scan stopped.
+ * Tracks the undecodable batches of one partition. A batch is reported when the scan has returned all rows before it.
+ * If the scan stops before that point, the resumed scan reports the batch.
  */
 import type { SkippedBatches } from '#contract/messages'
 
@@ -15,7 +15,7 @@ export class SkippedBatchList {
   #pendingBatches: SkippedBatch[] = []
   #summary: SkippedBatches | null = null
 
-  /** Number of batches that were not reported. */
+  /** Number of batches that have not been reported yet. */
   get pendingCount(): number {
     return this.#pendingBatches.length
   }
@@ -29,7 +29,7 @@ export class SkippedBatchList {
     this.#pendingBatches = this.#pendingBatches.filter(({ lastOffset }) => lastOffset >= offset)
   }
 
-  /** Adds the batches for which `isBehindScanPosition` returns true to the report. Returns the report. */
+  /** Updates the summary with the pending batches that satisfy `isBehindScanPosition`, and returns the summary. */
   report(isBehindScanPosition: (batch: SkippedBatch) => boolean): SkippedBatches | null {
     if (this.#pendingBatches.length === 0) return this.#summary
     const passedBatches = this.#pendingBatches.filter(isBehindScanPosition)

@@ -16,7 +16,7 @@ export interface ExportDependencies {
   readonly address: ClusterAddress
 }
 
-/** @throws AppError invalid-input for a folder that is not absolute. */
+/** @throws AppError with code `invalid-input` if `folder` is not an absolute path. */
 export function startExport(
   { folder, format, scan }: ExportInput,
   { jobs, records, clock, address }: ExportDependencies,

@@ -8,7 +8,10 @@ export class TimeLimitError extends Error {
   }
 }
 
-/** Runs synchronous tasks that may loop forever, such as a user's code or regular expression. */
+/**
+ * Runs synchronous tasks with a timeout. Use it for tasks that could loop forever, such as a user's code or regular
+ * expression.
+ */
 export class TimeLimit {
   readonly #sandbox: { run: () => void } = { run: () => {} }
   readonly #context = vm.createContext(this.#sandbox)

@@ -1,4 +1,4 @@
-/** The metrics and events that need only the admin API. */
+/** Derives metrics and events from admin API responses, without a Jolokia or Prometheus endpoint. */
 import type { KafkaClient } from '#broker'
 import type { MetricId } from '#contract/metric-catalog'
 import type { MetricEvent } from '#contract/metrics'
@@ -40,46 +40,50 @@ function increment<Key>(counts: Map<Key, number>, key: Key, count = 1): void {
 
 export function metadataSamples({ brokers, topics }: Metadata): Sample[] {
   const partitions = [...topics.values()].flatMap((topic) => topic.partitions)
-  const leaders = new Map<number, number>()
-  const replicas = new Map<number, number>()
+  const leaderCountByBroker = new Map<number, number>()
+  const replicaCountByBroker = new Map<number, number>()
   for (const partition of partitions) {
-    if (partition.leaderId >= 0) increment(leaders, partition.leaderId)
-    for (const brokerId of partition.replicas) increment(replicas, brokerId)
+    if (partition.leaderId >= 0) increment(leaderCountByBroker, partition.leaderId)
+    for (const brokerId of partition.replicas) increment(replicaCountByBroker, brokerId)
   }
-  const online = partitions.filter(({ leaderId }) => leaderId >= 0)
-  const evenLeaderCount = Math.ceil(online.length / Math.max(1, brokers.length))
+  const onlinePartitions = partitions.filter(({ leaderId }) => leaderId >= 0)
+  const balancedLeaderCount = Math.ceil(onlinePartitions.length / Math.max(1, brokers.length))
   return [
     sample('brokers', brokers.length),
     sample('partitions', partitions.length),
-    sample('offline_partitions', partitions.length - online.length),
+    sample('offline_partitions', partitions.length - onlinePartitions.length),
     sample(
       'under_replicated_partitions',
-      online.filter((one) => one.inSyncReplicas.length < one.replicas.length).length,
+      onlinePartitions.filter((partition) => partition.inSyncReplicas.length < partition.replicas.length)
+        .length,
     ),
-    sample('misplaced_leaders', online.filter((one) => one.leaderId !== one.replicas[0]).length),
+    sample(
+      'misplaced_leaders',
+      onlinePartitions.filter((partition) => partition.leaderId !== partition.replicas[0]).length,
+    ),
     sample(
       'leader_skew',
-      evenLeaderCount === 0
+      balancedLeaderCount === 0
         ? 0
-        : 100 * (Math.max(evenLeaderCount, ...leaders.values()) / evenLeaderCount - 1),
+        : 100 * (Math.max(balancedLeaderCount, ...leaderCountByBroker.values()) / balancedLeaderCount - 1),
     ),
     ...brokers.flatMap(({ brokerId: node }) => [
-      sample('leaders', leaders.get(node) ?? 0, { node }),
-      sample('replicas', replicas.get(node) ?? 0, { node }),
+      sample('leaders', leaderCountByBroker.get(node) ?? 0, { node }),
+      sample('replicas', replicaCountByBroker.get(node) ?? 0, { node }),
     ]),
   ]
 }
 
 /** Returns size metrics. Omits topic sizes if any broker has not responded, because the sums would be incomplete. */
 export function sizeSamples(brokers: LogDirs): Sample[] {
-  const readable = brokers.filter(({ error }) => error === null)
-  const topics = new Map<string, number>()
-  if (readable.length === brokers.length)
+  const respondingBrokers = brokers.filter(({ error }) => error === null)
+  const sizeByTopic = new Map<string, number>()
+  if (respondingBrokers.length === brokers.length)
     for (const { replicas } of brokers)
-      for (const { topic, sizeBytes } of replicas) increment(topics, topic, sizeBytes)
+      for (const { topic, sizeBytes } of replicas) increment(sizeByTopic, topic, sizeBytes)
   return [
-    ...[...topics].map(([item, sizeBytes]) => sample('topic_size', sizeBytes, { item })),
-    ...readable.flatMap(({ brokerId: node, replicas, totalBytes, usableBytes }) => [
+    ...[...sizeByTopic].map(([item, sizeBytes]) => sample('topic_size', sizeBytes, { item })),
+    ...respondingBrokers.flatMap(({ brokerId: node, replicas, totalBytes, usableBytes }) => [
       sample(
         'broker_size',
         replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
@@ -94,52 +98,54 @@ export function historySamples(
   { seconds, groups, samples }: HistorySample,
   topicNames: readonly string[],
 ): Sample[] {
-  const states = new Map([
+  const groupCountByState = new Map([
     ['Stable', 0],
     ['Empty', 0],
   ])
-  for (const { state = 'Unknown' } of groups) increment(states, state)
+  for (const { state = 'Unknown' } of groups) increment(groupCountByState, state)
   const producedByTopic = new Map(topicNames.map((name) => [name, 0]))
-  const result = groups.map(({ groupId: item, members }) => sample('group_members', members.length, { item }))
+  const metricSamples = groups.map(({ groupId: item, members }) =>
+    sample('group_members', members.length, { item }),
+  )
   for (const { groupId: item, topic, partition, lagRecords, consumedCount, producedCount } of samples) {
     if (partition >= 0) continue
     if (topic !== '') producedByTopic.set(topic, producedCount ?? 0)
     if (item === '') continue
-    if (lagRecords !== null) result.push(sample('group_lag', lagRecords, { item }))
+    if (lagRecords !== null) metricSamples.push(sample('group_lag', lagRecords, { item }))
     if (consumedCount !== null && seconds > 0)
-      result.push(sample('group_records_out', consumedCount / seconds, { item }))
+      metricSamples.push(sample('group_records_out', consumedCount / seconds, { item }))
   }
-  for (const [item, count] of states) result.push(sample('group_states', count, { item }))
+  for (const [item, count] of groupCountByState) metricSamples.push(sample('group_states', count, { item }))
   if (seconds > 0)
     for (const [item, count] of producedByTopic)
-      result.push(sample('topic_records_in', count / seconds, { item }))
-  return result
+      metricSamples.push(sample('topic_records_in', count / seconds, { item }))
+  return metricSamples
 }
 
 /**
- * Returns an event for each broker that left or joined. If the brokers are unchanged, reports the number of leader
- * changes.
+ * Returns an event for each broker that left or joined. If the set of brokers is unchanged, returns one event with the
+ * number of leader changes.
  */
 export function metadataEvents(before: Metadata, after: Metadata): UntimedEvent[] {
-  const onlyIn = (one: Metadata, other: Metadata) =>
-    one.brokers.filter(({ brokerId }) => !other.brokers.some((broker) => broker.brokerId === brokerId))
+  const brokersOnlyInFirst = (first: Metadata, second: Metadata) =>
+    first.brokers.filter(({ brokerId }) => !second.brokers.some((broker) => broker.brokerId === brokerId))
   const events: UntimedEvent[] = [
-    ...onlyIn(before, after).map(({ brokerId }) => ({
+    ...brokersOnlyInFirst(before, after).map(({ brokerId }) => ({
       tone: 'bad' as const,
       text: `Broker ${brokerId} left`,
     })),
-    ...onlyIn(after, before).map(({ brokerId }) => ({
+    ...brokersOnlyInFirst(after, before).map(({ brokerId }) => ({
       tone: 'good' as const,
       text: `Broker ${brokerId} joined`,
     })),
   ]
   let movedCount = 0
   for (const [name, { partitions }] of after.topics) {
-    const leaders = new Map(
+    const previousLeaderByPartition = new Map(
       before.topics.get(name)?.partitions.map(({ partition, leaderId }) => [partition, leaderId]),
     )
     movedCount += partitions.filter(
-      ({ partition, leaderId }) => (leaders.get(partition) ?? leaderId) !== leaderId,
+      ({ partition, leaderId }) => (previousLeaderByPartition.get(partition) ?? leaderId) !== leaderId,
     ).length
   }
   if (events.length > 0 || movedCount === 0) return events

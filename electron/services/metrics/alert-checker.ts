@@ -1,27 +1,27 @@
-/** Decides which alerts of one cluster start and end. It has no I/O. */
+/** Evaluates the alert rules of one cluster and decides when alerts fire and resolve. It performs no I/O. */
 import type { Alert, AlertRule, RuleState } from '#contract/metrics'
 import { MAX_PAUSE_MS } from './cluster-sampler.ts'
-import { isSelected, type Sample, seriesKey } from './sample.ts'
+import { matchesQuery, type Sample, seriesKey } from './sample.ts'
 
-const MAX_HISTORY = 200
+const MAX_HISTORY_ALERTS = 200
 
 /**
- * An alert ends after this time without samples. During a shorter gap it keeps firing, because the problem might
- * persist.
+ * An alert resolves after this time without samples. During a shorter gap, the alert keeps firing, because the problem
+ * might persist.
  */
 const MAX_MISSING_MS = 300_000
 
-interface RuleProgress {
-  /** When each series crossed the threshold. */
-  readonly sinceMs: ReadonlyMap<string, number>
+interface RuleEvaluation {
+  /** The time at which each series crossed the threshold, by series key. */
+  readonly breachStartMsBySeries: ReadonlyMap<string, number>
   readonly hasData: boolean
   readonly lastDataMs: number
 }
 
 export class AlertChecker {
-  /** Newest first. The array is replaced when it changes. */
+  /** The firing and resolved alerts, newest first. The array is replaced instead of being modified. */
   history: Alert[]
-  readonly #progress = new Map<string, RuleProgress>()
+  readonly #evaluationByRuleId = new Map<string, RuleEvaluation>()
   #checkedAtMs = 0
 
   constructor(history: Alert[]) {
@@ -31,15 +31,16 @@ export class AlertChecker {
   stateOf({ id, isEnabled }: AlertRule): RuleState {
     if (!isEnabled) return 'off'
     if (this.#findFiringAlert(id) !== undefined) return 'firing'
-    const progress = this.#progress.get(id)
-    if (!progress?.hasData) return 'noData'
-    return progress.sinceMs.size > 0 ? 'pending' : 'ok'
+    const evaluation = this.#evaluationByRuleId.get(id)
+    if (!evaluation?.hasData) return 'noData'
+    return evaluation.breachStartMsBySeries.size > 0 ? 'pending' : 'ok'
   }
 
-  /** Returns the alerts that started or resolved in this check. Omits silenced rules. */
+  /** Returns the alerts that fired or resolved in this check, except those of silenced rules. */
   check(rules: readonly AlertRule[], samples: readonly Sample[], nowMs: number): Alert[] {
-    // After a pause or a clock change, restart the `forMs` timers of all rules.
-    if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_PAUSE_MS) this.#progress.clear()
+    // After a long gap between checks, or if the clock moved backward, restart the `forMs` timers of all rules.
+    if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_PAUSE_MS)
+      this.#evaluationByRuleId.clear()
     this.#checkedAtMs = nowMs
     return rules.flatMap((rule) => {
       const alert = rule.isEnabled ? this.#checkRule(rule, samples, nowMs) : null
@@ -47,39 +48,43 @@ export class AlertChecker {
     })
   }
 
-  /** Resets the pending state of a rule and ends its alert. */
+  /** Resets the pending state of a rule and resolves its alert. */
   reset(ruleId: string, nowMs: number): void {
-    this.#progress.delete(ruleId)
-    this.#end(ruleId, nowMs)
+    this.#evaluationByRuleId.delete(ruleId)
+    this.#resolveAlert(ruleId, nowMs)
   }
 
   #checkRule(rule: AlertRule, samples: readonly Sample[], nowMs: number): Alert | null {
     const { id, name, metric, severity } = rule
     const query = { metric, item: rule.item || undefined }
-    const selected = samples.filter((sample) => isSelected(query, sample))
+    const ruleSamples = samples.filter((sample) => matchesQuery(query, sample))
     const excess = ({ value }: Sample) =>
       rule.comparison === 'above' ? value - rule.threshold : rule.threshold - value
-    const breachingSamples = selected
+    const breachingSamples = ruleSamples
       .filter((sample) => excess(sample) > 0)
       .sort((a, b) => excess(b) - excess(a))
-    const before = this.#progress.get(id)
+    const previousEvaluation = this.#evaluationByRuleId.get(id)
     // If the series that triggered the alert has no samples, keep firing, even if all other series are healthy.
-    const isCauseMissing =
-      before !== undefined &&
-      before.sinceMs.size > 0 &&
+    const isBreachingSeriesMissing =
+      previousEvaluation !== undefined &&
+      previousEvaluation.breachStartMsBySeries.size > 0 &&
       breachingSamples.length === 0 &&
       this.#findFiringAlert(id) !== undefined &&
-      !selected.some((sample) => before.sinceMs.has(seriesKey(sample)))
-    const sinceMs = isCauseMissing
-      ? before.sinceMs
-      : new Map(breachingSamples.map(seriesKey).map((key) => [key, before?.sinceMs.get(key) ?? nowMs]))
-    const hasData = selected.length > 0 && !isCauseMissing
-    const lastDataMs = hasData ? nowMs : (before?.lastDataMs ?? nowMs)
-    this.#progress.set(id, { sinceMs, hasData, lastDataMs })
-    if (nowMs - lastDataMs > MAX_MISSING_MS) this.#end(id, lastDataMs)
-    if (breachingSamples.length === 0) return hasData ? this.#end(id, nowMs) : null
+      !ruleSamples.some((sample) => previousEvaluation.breachStartMsBySeries.has(seriesKey(sample)))
+    const breachStartMsBySeries = isBreachingSeriesMissing
+      ? previousEvaluation.breachStartMsBySeries
+      : new Map(
+          breachingSamples
+            .map(seriesKey)
+            .map((key) => [key, previousEvaluation?.breachStartMsBySeries.get(key) ?? nowMs]),
+        )
+    const hasData = ruleSamples.length > 0 && !isBreachingSeriesMissing
+    const lastDataMs = hasData ? nowMs : (previousEvaluation?.lastDataMs ?? nowMs)
+    this.#evaluationByRuleId.set(id, { breachStartMsBySeries, hasData, lastDataMs })
+    if (nowMs - lastDataMs > MAX_MISSING_MS) this.#resolveAlert(id, lastDataMs)
+    if (breachingSamples.length === 0) return hasData ? this.#resolveAlert(id, nowMs) : null
     const worstSample = breachingSamples.find(
-      (sample) => nowMs - (sinceMs.get(seriesKey(sample)) ?? nowMs) >= rule.forMs,
+      (sample) => nowMs - (breachStartMsBySeries.get(seriesKey(sample)) ?? nowMs) >= rule.forMs,
     )
     if (worstSample === undefined || this.#findFiringAlert(id) !== undefined) return null
     const subject = [worstSample.item, worstSample.node.replace(/^\d+$/, 'broker $&')]
@@ -96,7 +101,7 @@ export class AlertChecker {
       endedAtMs: null,
     }
     this.history = [alert, ...this.history].filter(
-      ({ endedAtMs }, index) => index < MAX_HISTORY || endedAtMs === null,
+      ({ endedAtMs }, index) => index < MAX_HISTORY_ALERTS || endedAtMs === null,
     )
     return alert
   }
@@ -105,7 +110,7 @@ export class AlertChecker {
     return this.history.find((alert) => alert.ruleId === ruleId && alert.endedAtMs === null)
   }
 
-  #end(ruleId: string, endedAtMs: number): Alert | null {
+  #resolveAlert(ruleId: string, endedAtMs: number): Alert | null {
     const firingAlert = this.#findFiringAlert(ruleId)
     if (firingAlert === undefined) return null
     const endedAlert = { ...firingAlert, endedAtMs }

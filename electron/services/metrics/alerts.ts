@@ -1,4 +1,4 @@
-/** Checks alert rules, keeps the history, and sends notifications. */
+/** Checks alert rules, stores the alert history, and sends notifications. */
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
@@ -19,7 +19,7 @@ export interface AlertsOptions {
   readonly platform: Pick<Platform, 'secretCipher' | 'notify'>
   readonly clock: Clock
   readonly logger: Logger
-  readonly nameOf: (id: ConnectionId) => string
+  readonly connectionNameOf: (id: ConnectionId) => string
   readonly signal: AbortSignal
 }
 
@@ -38,7 +38,7 @@ export class Alerts {
   > = {
     listAlerts: async ({ connectionId }) => {
       const { rules, webhook } = this.#options.settings.of(connectionId)
-      const checker = this.#checkerOf(connectionId)
+      const checker = this.#getOrCreateChecker(connectionId)
       return {
         rules: rules.map((rule) => ({ ...rule, state: checker.stateOf(rule) })),
         history: checker.history,
@@ -49,12 +49,15 @@ export class Alerts {
     saveRule: async ({ connectionId, rule }) => {
       const { settings } = this.#options
       const { rules } = settings.of(connectionId)
-      const before = rules.find(({ id }) => id === rule.id)
+      const existingRule = rules.find(({ id }) => id === rule.id)
       settings.update(connectionId, {
-        rules: before === undefined ? [...rules, rule] : rules.map((one) => (one === before ? rule : one)),
+        rules:
+          existingRule === undefined
+            ? [...rules, rule]
+            : rules.map((storedRule) => (storedRule === existingRule ? rule : storedRule)),
       })
-      if (before !== undefined && conditionOf(before) !== conditionOf(rule))
-        this.#reset(connectionId, rule.id)
+      if (existingRule !== undefined && conditionKey(existingRule) !== conditionKey(rule))
+        this.#resetRule(connectionId, rule.id)
       return {}
     },
     deleteRule: async ({ connectionId, id }) => {
@@ -62,15 +65,15 @@ export class Alerts {
       settings.update(connectionId, {
         rules: settings.of(connectionId).rules.filter((rule) => rule.id !== id),
       })
-      this.#reset(connectionId, id)
+      this.#resetRule(connectionId, id)
       return {}
     },
     setWebhook: async ({ connectionId, url }) => {
-      const { settings, platform, nameOf } = this.#options
+      const { settings, platform, connectionNameOf } = this.#options
       if (url !== null)
         await this.#post(url, {
           status: 'test',
-          text: `Loupe will send the alerts of ${nameOf(connectionId)} here.`,
+          text: `Loupe will send the alerts of ${connectionNameOf(connectionId)} here.`,
         })
       const webhook =
         url === null
@@ -85,14 +88,17 @@ export class Alerts {
     }),
   }
 
-  /** Sends the notifications before it saves the history, so that alerts also work with a full disk. */
+  /**
+   * Evaluates the rules of a connection. Notifications are sent before the history is saved, so that alerts work even
+   * if the disk is full.
+   */
   check(id: ConnectionId, samples: readonly Sample[], timeMs: number): void {
-    const { settings, platform, nameOf } = this.#options
-    const checker = this.#checkerOf(id)
+    const { settings, platform, connectionNameOf } = this.#options
+    const checker = this.#getOrCreateChecker(id)
     const { history } = checker
     for (const alert of checker.check(settings.of(id).rules, samples, timeMs)) {
-      const cluster = nameOf(id)
-      const { title, body } = messageOf(alert, cluster)
+      const cluster = connectionNameOf(id)
+      const { title, body } = formatNotification(alert, cluster)
       platform.notify?.({ title, body })
       const status = alert.endedAtMs === null ? 'firing' : 'resolved'
       this.#sendToWebhook(id, { status, text: `${title}. ${body}`, cluster, ...alert }).then(
@@ -103,20 +109,20 @@ export class Alerts {
     if (checker.history !== history) this.#saveHistory(id)
   }
 
-  #reset(id: ConnectionId, ruleId: string): void {
-    this.#checkerOf(id).reset(ruleId, this.#options.clock.nowMs())
+  #resetRule(id: ConnectionId, ruleId: string): void {
+    this.#getOrCreateChecker(id).reset(ruleId, this.#options.clock.nowMs())
     this.#saveHistory(id)
   }
 
   #saveHistory(id: ConnectionId): void {
     try {
-      this.#options.settings.update(id, { history: this.#checkerOf(id).history })
+      this.#options.settings.update(id, { history: this.#getOrCreateChecker(id).history })
     } catch (error) {
-      this.#options.logger.warn('the history of alerts was not saved', { error: describeError(error) })
+      this.#options.logger.warn('failed to save the alert history', { error: describeError(error) })
     }
   }
 
-  #checkerOf(id: ConnectionId): AlertChecker {
+  #getOrCreateChecker(id: ConnectionId): AlertChecker {
     const checker = this.#checkers.get(id) ?? new AlertChecker(this.#options.settings.of(id).history)
     this.#checkers.set(id, checker)
     return checker
@@ -142,17 +148,20 @@ export class Alerts {
   }
 }
 
-function conditionOf({ metric, item, comparison, threshold, isEnabled }: AlertRule): string {
+function conditionKey({ metric, item, comparison, threshold, isEnabled }: AlertRule): string {
   return JSON.stringify([metric, item, comparison, threshold, isEnabled])
 }
 
-function messageOf({ name, metric, severity, subject, value, endedAtMs }: Alert, cluster: string) {
+function formatNotification(
+  { name, metric, severity, subject, value, endedAtMs }: Alert,
+  clusterName: string,
+) {
   if (endedAtMs !== null)
-    return { title: `Resolved: ${name}`, body: `${cluster} is within the threshold again.` }
+    return { title: `Resolved: ${name}`, body: `${clusterName} is within the threshold again.` }
   const { unit } = definitionOf(metric)
   const amount = `${Number(value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}`
   return {
     title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,
-    body: `${[cluster, subject].filter(Boolean).join(', ')}: ${amount}`,
+    body: `${[clusterName, subject].filter(Boolean).join(', ')}: ${amount}`,
   }
 }

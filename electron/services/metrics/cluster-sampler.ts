@@ -1,5 +1,6 @@
 /**
- * Samples one cluster. If one source (the admin API or an endpoint) fails, only the series from that source get a gap.
+ * Samples the metrics of one cluster. If one source (the admin API or an endpoint) fails, only the series from that
+ * source get a gap.
  */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -17,8 +18,8 @@ import {
 import { ConfigWatcher } from './config-watcher.ts'
 import type { Endpoint } from './endpoint-reader.ts'
 import type { TimedSample } from './metric-store.ts'
-import { largestItems, type Sample, seriesKey } from './sample.ts'
-import { readerOf, type Scrape, samplesOf, scrapeOf, sourcesOf } from './scrape.ts'
+import { largestSamples, type Sample, seriesKey } from './sample.ts'
+import { computeSamples, createEndpointReader, mbeanSourcesFor, type Scrape, toScrape } from './scrape.ts'
 
 const ADMIN_TIMEOUT_MS = 4_000
 
@@ -28,13 +29,17 @@ const ROUNDS_PER_SIZE_CHECK = 6
 /** Every third sampling round checks for config changes. */
 const ROUNDS_PER_CONFIG_CHECK = 3
 
-/** Partition budget for the Metadata request of a sampling round. Clusters with more partitions skip some rounds. */
+/**
+ * To reduce the load on large clusters, the interval between Metadata requests grows by one sampling round for each
+ * multiple of this partition count.
+ */
 const PARTITIONS_PER_ROUND = 10_000
 
 /**
- * How long lag history samples count as current. The limit is long, because large or slow clusters are sampled rarely.
+ * Maximum age of a consumer lag sample before it is considered stale. The limit is high, because large or slow clusters
+ * are sampled rarely.
  */
-const MAX_HISTORY_AGE_MS = 300_000
+const MAX_LAG_SAMPLE_AGE_MS = 300_000
 
 /**
  * A longer gap between two samples means that the app was suspended, the cluster was disconnected, or the clock
@@ -44,29 +49,33 @@ export const MAX_PAUSE_MS = 3.5 * METRICS_INTERVAL_MS
 
 export interface ClusterSources {
   readonly clock: Clock
-  /** @throws AppError not-connected. */
+  /** @throws AppError with code `not-connected`. */
   readonly client: () => KafkaClient
   readonly endpoints: () => Promise<readonly Endpoint[]>
-  /** The ids of pinned charts and of metrics with alert rules. */
-  readonly watchedIds: () => readonly string[]
+  /** Returns the ids of the charts that are pinned to the dashboard and of the metrics that have alert rules. */
+  readonly watchedMetricIds: () => readonly string[]
   readonly signal: AbortSignal
 }
 
 export class ClusterSampler {
   sampledAtMs: number | null = null
   clusterProblem: string | null = null
-  /** Keyed by node. */
+  /** The current error message of each failing endpoint, keyed by node. */
   readonly endpointProblems = new Map<string, string>()
   readonly #sources: ClusterSources
-  /** The latest samples by source. `keys` identifies the series that were written to the store. */
-  readonly #latest = new Map<
+  /** The latest samples by source. `storedSeriesKeys` identifies the series that were written to the store. */
+  readonly #latestBySource = new Map<
     string,
-    { readonly timeMs: number; readonly samples: readonly Sample[]; readonly keys: ReadonlySet<string> }
+    {
+      readonly timeMs: number
+      readonly samples: readonly Sample[]
+      readonly storedSeriesKeys: ReadonlySet<string>
+    }
   >()
   #scrapes = new Map<string, Scrape>()
   #metadata: Metadata | null = null
-  #history: HistorySample | null = null
-  #configs = new ConfigWatcher()
+  #pendingLagSample: HistorySample | null = null
+  #configWatcher = new ConfigWatcher()
   #round = 0
 
   constructor(sources: ClusterSources) {
@@ -74,46 +83,54 @@ export class ClusterSampler {
   }
 
   /**
-   * The latest value of every series, including those that are not stored because they are outside the top MAX_ITEMS.
+   * The latest value of every series, including series that are not stored because they are not among the `MAX_ITEMS`
+   * largest.
    */
-  get current(): Sample[] {
-    if (this.#isPaused) return []
-    return [...this.#latest.values()].flatMap(({ samples }) => samples)
+  get currentSamples(): Sample[] {
+    if (this.#hasSamplingGap) return []
+    return [...this.#latestBySource.values()].flatMap(({ samples }) => samples)
   }
 
-  /** When the current values of a metric were read. */
+  /** Returns the time at which the current values of a metric were read. */
   readAtMs(metric: string): number | undefined {
-    return [...this.#latest.values()].find(({ samples }) => samples.some((one) => one.metric === metric))
-      ?.timeMs
+    return [...this.#latestBySource.values()].find(({ samples }) =>
+      samples.some((sample) => sample.metric === metric),
+    )?.timeMs
   }
 
-  /** Queues lag history values for the next call of `sample`. */
-  addHistory(history: HistorySample): void {
-    this.#history = history
+  /** Queues a consumer lag sample for the next call of `sample`. */
+  queueLagSample(history: HistorySample): void {
+    this.#pendingLagSample = history
   }
 
   async sample() {
     const timeMs = this.#sources.clock.nowMs()
-    if (this.#isPaused) {
-      this.#latest.clear()
+    if (this.#hasSamplingGap) {
+      this.#latestBySource.clear()
       this.#scrapes.clear()
       this.#metadata = null
-      this.#configs = new ConfigWatcher()
+      this.#configWatcher = new ConfigWatcher()
     }
     const events: UntimedEvent[] = []
-    const [admin, endpoints] = await Promise.all([this.#readAdmin(events), this.#readEndpoints()])
-    const newSamples = new Map([...admin, ['endpoints', endpoints]])
-    if (this.#history !== null) {
-      newSamples.set('history', historySamples(this.#history, [...(this.#metadata?.topics.keys() ?? [])]))
-      const ids = this.#history.rebalancedGroupIds
-      if (ids.length > 0)
+    const [adminSamples, endpointSamples] = await Promise.all([
+      this.#readAdmin(events),
+      this.#readEndpoints(),
+    ])
+    const newSamples = new Map([...adminSamples, ['endpoints', endpointSamples]])
+    if (this.#pendingLagSample !== null) {
+      newSamples.set(
+        'history',
+        historySamples(this.#pendingLagSample, [...(this.#metadata?.topics.keys() ?? [])]),
+      )
+      const rebalancedGroupIds = this.#pendingLagSample.rebalancedGroupIds
+      if (rebalancedGroupIds.length > 0)
         events.push({
           tone: 'neutral',
-          text: `${ids.length === 1 ? ids[0] : `${ids.length} groups`} rebalanced`,
+          text: `${rebalancedGroupIds.length === 1 ? rebalancedGroupIds[0] : `${rebalancedGroupIds.length} groups`} rebalanced`,
         })
-      this.#history = null
-    } else if (timeMs - (this.#latest.get('history')?.timeMs ?? 0) > MAX_HISTORY_AGE_MS)
-      this.#latest.delete('history')
+      this.#pendingLagSample = null
+    } else if (timeMs - (this.#latestBySource.get('history')?.timeMs ?? 0) > MAX_LAG_SAMPLE_AGE_MS)
+      this.#latestBySource.delete('history')
     this.sampledAtMs = timeMs
     this.#round += 1
     return {
@@ -123,23 +140,30 @@ export class ClusterSampler {
     }
   }
 
-  get #isPaused(): boolean {
+  get #hasSamplingGap(): boolean {
     const pauseMs = this.#sources.clock.nowMs() - (this.sampledAtMs ?? 0)
     return pauseMs < 0 || pauseMs > MAX_PAUSE_MS
   }
 
   #updateLatest(source: string, samples: readonly Sample[], timeMs: number): TimedSample[] {
-    const before = this.#latest.get(source)
+    const before = this.#latestBySource.get(source)
     const seconds = Math.floor(timeMs / 1_000) - Math.floor((before?.timeMs ?? timeMs) / 1_000)
-    const stored = largestItems(samples)
-    this.#latest.set(source, { timeMs, samples, keys: new Set(stored.map(seriesKey)) })
-    return stored.map((sample) => ({ ...sample, seconds: before?.keys.has(seriesKey(sample)) ? seconds : 0 }))
+    const samplesToStore = largestSamples(samples)
+    this.#latestBySource.set(source, {
+      timeMs,
+      samples,
+      storedSeriesKeys: new Set(samplesToStore.map(seriesKey)),
+    })
+    return samplesToStore.map((sample) => ({
+      ...sample,
+      seconds: before?.storedSeriesKeys.has(seriesKey(sample)) ? seconds : 0,
+    }))
   }
 
   async #readAdmin(events: UntimedEvent[]): Promise<ReadonlyMap<string, readonly Sample[]>> {
     const newSamples = new Map<string, readonly Sample[]>()
     const partitionCount =
-      this.#latest.get('metadata')?.samples.find(({ metric }) => metric === 'partitions')?.value ?? 0
+      this.#latestBySource.get('metadata')?.samples.find(({ metric }) => metric === 'partitions')?.value ?? 0
     const roundsPerRefresh = Math.min(
       ROUNDS_PER_SIZE_CHECK,
       1 + Math.floor(partitionCount / PARTITIONS_PER_ROUND),
@@ -155,9 +179,14 @@ export class ClusterSampler {
       newSamples.set('metadata', metadataSamples(metadata))
       const configEvents =
         this.#round % ROUNDS_PER_CONFIG_CHECK === 0
-          ? this.#configs.check(metadata, (resources) => client.admin.describeConfigs(resources, options))
+          ? this.#configWatcher.check(metadata, (resources) =>
+              client.admin.describeConfigs(resources, options),
+            )
           : []
-      if (this.#round % (roundsPerRefresh * ROUNDS_PER_SIZE_CHECK) === 0 || !this.#latest.has('sizes')) {
+      if (
+        this.#round % (roundsPerRefresh * ROUNDS_PER_SIZE_CHECK) === 0 ||
+        !this.#latestBySource.has('sizes')
+      ) {
         // Some managed clusters do not support this request. Their size metrics stay empty.
         const logDirs = await client.admin
           .describeLogDirs(
@@ -170,23 +199,26 @@ export class ClusterSampler {
       events.push(...(await configEvents))
     } catch (error) {
       this.clusterProblem = describeError(error)
-      for (const source of ['metadata', 'sizes', 'history']) this.#latest.delete(source)
+      for (const source of ['metadata', 'sizes', 'history']) this.#latestBySource.delete(source)
     }
     return newSamples
   }
 
   async #readEndpoints(): Promise<Sample[]> {
-    const { clock, signal, endpoints, watchedIds } = this.#sources
-    const sources = sourcesOf(watchedIds())
-    const previous = this.#scrapes
+    const { clock, signal, endpoints, watchedMetricIds } = this.#sources
+    const mbeanSources = mbeanSourcesFor(watchedMetricIds())
+    const previousScrapes = this.#scrapes
     this.#scrapes = new Map()
-    const read = async (endpoint: Endpoint) => {
+    const readEndpoint = async (endpoint: Endpoint) => {
       const key = `${endpoint.node}\n${endpoint.url}`
       try {
-        const scrape = scrapeOf(await readerOf(endpoint, signal).read(sources), clock.monotonicMs())
+        const scrape = toScrape(
+          await createEndpointReader(endpoint, signal).read(mbeanSources),
+          clock.monotonicMs(),
+        )
         this.#scrapes.set(key, scrape)
         this.endpointProblems.delete(endpoint.node)
-        return samplesOf(previous.get(key), scrape)
+        return computeSamples(previousScrapes.get(key), scrape)
       } catch (error) {
         this.endpointProblems.set(
           endpoint.node,
@@ -195,6 +227,6 @@ export class ClusterSampler {
         return []
       }
     }
-    return (await Promise.all((await endpoints()).map(read))).flat() // at most 100 endpoints
+    return (await Promise.all((await endpoints()).map(readEndpoint))).flat() // at most 100 endpoints
   }
 }

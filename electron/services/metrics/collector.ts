@@ -12,7 +12,10 @@ import type { Endpoint } from './endpoint-reader.ts'
 import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
 
-/** Samples are summarized every hour. The first run starts sooner, because many sessions are short. */
+/**
+ * Every hour, a cleanup downsamples and deletes old samples. The first cleanup runs sooner, because the app often runs
+ * for less than an hour.
+ */
 const CLEANUP_INTERVAL_MS = 3_600_000
 const FIRST_CLEANUP_DELAY_MS = 300_000
 
@@ -42,52 +45,52 @@ export class Collector {
   readonly options: CollectorOptions
   readonly settings: MetricsSettings
   readonly alerts: Alerts
-  /** Why the last sample was not stored, or null. */
+  /** The reason why the last sample could not be stored, or null if it was stored. */
   storageProblem: string | null = null
-  /** The time of the last sample whose database write has finished. */
-  readonly finishedAtMs = new Map<ConnectionId, number | null>()
+  /** For each connection, the timestamp of the last sample whose database write has finished or failed. */
+  readonly lastFinishedSampleMs = new Map<ConnectionId, number | null>()
   readonly #samplers = new Map<ConnectionId, ClusterSampler>()
   readonly #pendingSamples = new Map<ConnectionId, Promise<void>>()
-  readonly #abort = new AbortController()
+  readonly #abortController = new AbortController()
   readonly #cancelTimers: readonly (() => void)[]
 
   constructor(options: CollectorOptions) {
     const { platform, clock, logger, connections } = options
     this.options = options
     this.settings = new MetricsSettings(platform.dataDirectory, logger)
-    const { signal } = this.#abort
+    const { signal } = this.#abortController
     setMaxListeners(0, signal) // every endpoint request adds an abort listener
     this.alerts = new Alerts({
       ...options,
       settings: this.settings,
-      nameOf: (id) => connections.nameOf(id),
+      connectionNameOf: (id) => connections.nameOf(id),
       signal,
     })
-    const tidy = () =>
-      void this.#tidy().catch((error: unknown) =>
-        logger.warn('old metrics were not deleted', { error: describeError(error) }),
+    const cleanUp = () =>
+      void this.#cleanUp().catch((error: unknown) =>
+        logger.warn('failed to delete old metrics', { error: describeError(error) }),
       )
     this.#cancelTimers = [
       clock.every(METRICS_INTERVAL_MS, () => {
         for (const id of connections.connectedIds()) void this.sample(id)
       }),
-      clock.after(FIRST_CLEANUP_DELAY_MS, tidy),
-      clock.every(CLEANUP_INTERVAL_MS, tidy),
+      clock.after(FIRST_CLEANUP_DELAY_MS, cleanUp),
+      clock.every(CLEANUP_INTERVAL_MS, cleanUp),
     ]
   }
 
-  samplerOf(id: ConnectionId): ClusterSampler {
+  getOrCreateSampler(id: ConnectionId): ClusterSampler {
     const sampler =
       this.#samplers.get(id) ??
       new ClusterSampler({
         clock: this.options.clock,
         client: () => this.options.connections.client(id),
         endpoints: () => this.endpointsOf(id),
-        watchedIds: () => {
+        watchedMetricIds: () => {
           const { pins, rules } = this.settings.of(id)
           return [...pins.map(({ chart }) => chart), ...rules.map(({ metric }) => metric)]
         },
-        signal: this.#abort.signal,
+        signal: this.#abortController.signal,
       })
     this.#samplers.set(id, sampler)
     return sampler
@@ -125,33 +128,33 @@ export class Collector {
 
   async dispose(): Promise<void> {
     for (const cancel of this.#cancelTimers) cancel()
-    this.#abort.abort()
+    this.#abortController.abort()
     await Promise.all(this.#pendingSamples.values()) // bounded: one promise per connection
   }
 
   async #sample(id: ConnectionId): Promise<void> {
     const { store, clock, logger } = this.options
-    const sampler = this.samplerOf(id)
+    const sampler = this.getOrCreateSampler(id)
     if (Math.abs(clock.nowMs() - (sampler.sampledAtMs ?? 0)) < MIN_INTERVAL_MS) return
     try {
       const batch = await sampler.sample()
-      if (this.#abort.signal.aborted) return
-      this.alerts.check(id, sampler.current, batch.timeMs)
+      if (this.#abortController.signal.aborted) return
+      this.alerts.check(id, sampler.currentSamples, batch.timeMs)
       await store.add(id, batch)
       this.storageProblem = null
     } catch (error) {
       if (this.storageProblem === null)
-        logger.warn('metrics were not stored', { error: describeError(error) })
+        logger.warn('failed to store metrics', { error: describeError(error) })
       this.storageProblem = describeError(error)
     }
-    this.finishedAtMs.set(id, sampler.sampledAtMs)
+    this.lastFinishedSampleMs.set(id, sampler.sampledAtMs)
   }
 
-  async #tidy(): Promise<void> {
+  async #cleanUp(): Promise<void> {
     const { store, clock, connections } = this.options
     const ids = connections.profiles().map(({ id }) => id)
     for (const id of this.#samplers.keys()) if (!ids.includes(id)) this.#samplers.delete(id)
     this.settings.keepOnly(ids)
-    await store.tidy(clock.nowMs())
+    await store.cleanUp(clock.nowMs())
   }
 }

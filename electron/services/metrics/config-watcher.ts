@@ -1,6 +1,6 @@
 /**
- * Detects config changes, whichever client made them. Kafka does not announce them, so the watcher compares the results
- * of DescribeConfigs.
+ * Detects broker and topic config changes made by any client. Kafka has no change notifications, so the watcher polls
+ * DescribeConfigs and compares the results.
  */
 import { dynamicConfigsOf, type KafkaClient } from '#broker'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
@@ -8,34 +8,38 @@ import type { Metadata, UntimedEvent } from './admin-samples.ts'
 /** Maximum number of brokers and topics per check. The next check continues with the rest. */
 const RESOURCES_PER_CHECK = 200
 
-type Values = ReadonlyMap<string, string | null>
+type ConfigValues = ReadonlyMap<string, string | null>
 
 export class ConfigWatcher {
   /**
    * The last known configs, keyed by resource label. The value is null if access was denied. Such a resource is not
    * requested again, because the denials would fill the cluster's audit log.
    */
-  readonly #configsByLabel = new Map<string, Values | null>()
-  #position = 0
+  readonly #configsByLabel = new Map<string, ConfigValues | null>()
+  #nextResourceIndex = 0
 
-  /** Returns at most one event. Never rejects. */
+  /** Checks the next batch of resources, and returns one event if any config has changed. Never rejects. */
   async check(
     { brokers, topics }: Metadata,
-    describe: KafkaClient['admin']['describeConfigs'],
+    describeConfigs: KafkaClient['admin']['describeConfigs'],
   ): Promise<UntimedEvent[]> {
-    const all = [
-      ...brokers.map(({ brokerId }) => ({ type: 'broker' as const, name: String(brokerId), isBrief: true })),
-      ...[...topics.keys()].sort().map((name) => ({ type: 'topic' as const, name, isBrief: true })),
+    const allResources = [
+      ...brokers.map(({ brokerId }) => ({
+        type: 'broker' as const,
+        name: String(brokerId),
+        omitsDetails: true,
+      })),
+      ...[...topics.keys()].sort().map((name) => ({ type: 'topic' as const, name, omitsDetails: true })),
     ]
-    const labels = new Set(all.map(labelOf))
+    const labels = new Set(allResources.map(labelOf))
     for (const label of this.#configsByLabel.keys())
       if (!labels.has(label)) this.#configsByLabel.delete(label)
-    const start = this.#position < all.length ? this.#position : 0
-    this.#position = start + RESOURCES_PER_CHECK
-    const resources = all
-      .slice(start, this.#position)
-      .filter((one) => this.#configsByLabel.get(labelOf(one)) !== null)
-    const results = await describe(resources).catch(() => []) // a later check will detect any change
+    const start = this.#nextResourceIndex < allResources.length ? this.#nextResourceIndex : 0
+    this.#nextResourceIndex = start + RESOURCES_PER_CHECK
+    const resources = allResources
+      .slice(start, this.#nextResourceIndex)
+      .filter((resource) => this.#configsByLabel.get(labelOf(resource)) !== null)
+    const results = await describeConfigs(resources).catch(() => []) // a later check will detect any change
     const changedLabels = new Set<string>()
     const changedNames = new Set<string>()
     for (const result of results) {
@@ -52,7 +56,12 @@ export class ConfigWatcher {
       }
     }
     if (changedNames.size === 0) return []
-    return [{ tone: 'neutral', text: `${shortList(changedNames)} changed for ${shortList(changedLabels)}` }]
+    return [
+      {
+        tone: 'neutral',
+        text: `${formatShortList(changedNames)} changed for ${formatShortList(changedLabels)}`,
+      },
+    ]
   }
 }
 
@@ -60,6 +69,6 @@ function labelOf({ type, name }: { readonly type: string; readonly name: string 
   return `${type} ${name}`
 }
 
-function shortList([first = '', ...others]: ReadonlySet<string>): string {
+function formatShortList([first = '', ...others]: ReadonlySet<string>): string {
   return others.length === 0 ? first : `${first} and ${others.length} more`
 }

@@ -7,14 +7,17 @@ export interface Endpoint extends MetricsEndpoint {
   readonly authorization: string | null
 }
 
-/** Reads one endpoint. All methods reject with AppError broker-error. */
+/**
+ * Reads MBeans from one Jolokia or Prometheus endpoint. On failure, the methods reject with an AppError with code
+ * `broker-error`.
+ */
 export interface EndpointReader {
   /**
-   * Reads raw attribute values. The sources are keyed by metric id. The result has one sample per matching MBean, so a
-   * series can occur several times.
+   * Reads raw attribute values. `sources` maps each metric id to its MBean attribute. The result has one sample per
+   * matching MBean, so a series can occur several times.
    */
   read(sources: ReadonlyMap<string, MBeanSource>): Promise<readonly Sample[]>
-  names(): Promise<readonly string[]>
+  listMBeanNames(): Promise<readonly string[]>
   /** Returns the attributes of an MBean, or an empty list if it does not exist. */
-  attributes(mbean: string): Promise<readonly (readonly [string, unknown])[]>
+  readAttributes(mbean: string): Promise<readonly (readonly [string, unknown])[]>
 }

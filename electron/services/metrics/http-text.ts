@@ -1,4 +1,4 @@
-/** HTTP requests to metrics endpoints and webhooks, with limits for time and size. */
+/** HTTP requests to metrics endpoints and webhooks, with a timeout and a maximum response size. */
 import { describeError } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
@@ -16,7 +16,7 @@ export interface TextRequest {
 
 /**
  * Passes the response to `onText` in chunks.
- * @throws AppError broker-error. The message includes only the host, not the full URL.
+ * @throws AppError with code `broker-error`. The message includes only the host, not the full URL.
  */
 export async function requestText(
   { url, authorization, json, maxBytes, signal }: TextRequest,
@@ -25,7 +25,7 @@ export async function requestText(
   const { host, username, password } = new URL(url)
   if (username + password !== '')
     throw new AppError('invalid-input', 'Remove the user and the password from the address.')
-  const failure = (problem: string) => new AppError('broker-error', `${host} ${problem}.`)
+  const endpointError = (problem: string) => new AppError('broker-error', `${host} ${problem}.`)
   const abortController = new AbortController()
   const abort = () => abortController.abort()
   const timer = setTimeout(abort, signal.aborted ? 0 : TIMEOUT_MS)
@@ -39,7 +39,7 @@ export async function requestText(
     })
     if (!response.ok) {
       await response.body?.cancel()
-      throw failure(
+      throw endpointError(
         `responded with HTTP status ${response.status}${response.status === 401 ? '. Check the user and the password' : ''}`,
       )
     }
@@ -47,14 +47,16 @@ export async function requestText(
     let sizeBytes = 0
     for await (const chunk of response.body ?? []) {
       sizeBytes += chunk.length
-      if (sizeBytes > maxBytes) throw failure(`sent more than ${maxBytes / MIB} MiB`)
+      if (sizeBytes > maxBytes) throw endpointError(`sent more than ${maxBytes / MIB} MiB`)
       onText(decoder.decode(chunk, { stream: true }))
     }
   } catch (error) {
     if (error instanceof AppError) throw error
-    if (abortController.signal.aborted) throw failure('did not respond in time')
+    if (abortController.signal.aborted) throw endpointError('did not respond in time')
     const reason = describeError(error instanceof Error ? (error.cause ?? error) : error)
-    throw failure(`cannot be reached: ${reason.includes('ECONNREFUSED') ? 'the port is closed' : reason}`)
+    throw endpointError(
+      `cannot be reached: ${reason.includes('ECONNREFUSED') ? 'the port is closed' : reason}`,
+    )
   } finally {
     clearTimeout(timer)
     signal.removeEventListener('abort', abort)

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { MIB } from '#broker/base/units'
 import { parseObjectName } from '#broker/metrics/object-name'
-import { flatAttributes } from '#broker/metrics/prometheus'
+import { flattenAttributes } from '#broker/metrics/prometheus'
 import { AppError } from '#contract/errors'
 import type { MBeanSource } from '#contract/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
@@ -11,25 +11,35 @@ const MAX_RESPONSE_BYTES = 16 * MIB
 
 const Responses = z.array(z.object({ status: z.number(), value: z.unknown().optional() }))
 
-/** Matches JSON strings and numbers. The capture group holds integers that a double would round. */
+/**
+ * Matches JSON strings and numbers. The capture group matches integers that could lose precision as a JavaScript
+ * number.
+ */
 const JSON_VALUES = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d{16,})(?![\d.eE])|[-\d.eE+]+/g
 
 /** Reads MBeans from a Jolokia agent, with one bulk request for each call. */
-export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
-  const send = async (requests: readonly object[], { isExact } = { isExact: false }) => {
+export function createJolokiaReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
+  const send = async (
+    requests: readonly object[],
+    { preserveLargeIntegers } = { preserveLargeIntegers: false },
+  ) => {
     const url = new URL(endpoint.url)
     if (!url.pathname.endsWith('/')) url.pathname += '/' // the JVM agent needs a trailing slash
     let text = ''
     await requestText(
       { ...endpoint, url: url.href, json: requests, maxBytes: MAX_RESPONSE_BYTES, signal },
-      (part) => {
-        text += part
+      (chunk) => {
+        text += chunk
       },
     )
     try {
       let json: unknown = JSON.parse(text)
-      if (isExact)
-        json = JSON.parse(text.replace(JSON_VALUES, (all, long) => (long === undefined ? all : `"${all}"`)))
+      if (preserveLargeIntegers)
+        json = JSON.parse(
+          text.replace(JSON_VALUES, (match, largeInteger) =>
+            largeInteger === undefined ? match : `"${match}"`,
+          ),
+        )
       return Responses.parse(json).map(({ status, value }): object =>
         status === 200 && typeof value === 'object' ? (value ?? {}) : {},
       )
@@ -47,8 +57,8 @@ export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): Endpoint
       const attributesByMBean = new Map<string, string[]>()
       for (const { mbean, attribute } of sources.values())
         attributesByMBean.set(mbean, [...(attributesByMBean.get(mbean) ?? []), attribute])
-      // A dot can be part of an attribute name or select a field of composite data, so read all attributes of the MBean
-      // if a name contains one.
+      // If an attribute name contains a dot, read all attributes of the MBean. The dot is ambiguous: it can be part of
+      // the name, or it can select a field of composite data.
       const values = await send(
         [...attributesByMBean].map(([mbean, attribute]) => ({
           ...read,
@@ -56,21 +66,23 @@ export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): Endpoint
           ...(isPattern(mbean) && !attribute.join().includes('.') ? { attribute } : {}),
         })),
       )
-      const byMBean = new Map([...attributesByMBean.keys()].map((mbean, index) => [mbean, values[index]]))
+      const responseByMBean = new Map(
+        [...attributesByMBean.keys()].map((mbean, index) => [mbean, values[index]]),
+      )
       return [...sources].flatMap(([metric, source]) =>
-        readingsOf(source, byMBean.get(source.mbean) ?? {}).map((reading) => ({
+        extractValues(source, responseByMBean.get(source.mbean) ?? {}).map((reading) => ({
           metric,
           node: endpoint.node,
           ...reading,
         })),
       )
     },
-    names: async () => {
+    listMBeanNames: async () => {
       const [names = []] = await send([{ type: 'search', mbean: '*:*' }])
       return Object.values(names).filter((name) => typeof name === 'string')
     },
-    attributes: async (mbean) =>
-      (await send([{ ...read, mbean }], { isExact: true })).flatMap(flatAttributes),
+    readAttributes: async (mbean) =>
+      (await send([{ ...read, mbean }], { preserveLargeIntegers: true })).flatMap(flattenAttributes),
   }
 }
 
@@ -78,11 +90,12 @@ function isPattern(mbean: string): boolean {
   return /(?<!\\)[*?]/.test(mbean)
 }
 
-function readingsOf({ mbean, attribute, itemKey }: MBeanSource, response: object) {
+function extractValues({ mbean, attribute, itemKey }: MBeanSource, response: object) {
   return Object.entries(isPattern(mbean) ? response : { [mbean]: response }).flatMap(([name, attributes]) => {
     if (typeof attributes !== 'object' || attributes === null) return []
     const value: unknown =
-      Reflect.get(attributes, attribute) ?? flatAttributes(attributes).find(([key]) => key === attribute)?.[1]
+      Reflect.get(attributes, attribute) ??
+      flattenAttributes(attributes).find(([key]) => key === attribute)?.[1]
     const item = itemKey === undefined ? '' : (parseObjectName(name)?.properties[itemKey] ?? '')
     return typeof value === 'number' ? [{ item, value }] : []
   })

@@ -1,17 +1,20 @@
 /**
- * Stores samples in DuckDB: all samples for 7 days, and one summary per 10 minutes for 90 days. Downsampling runs in
- * SQL, on DuckDB's threads. Times are seconds since 1970.
+ * Stores metric samples in DuckDB: raw samples for 7 days, and one summary per 10 minutes for 90 days. Downsampling
+ * runs in SQL, on DuckDB's threads. Times are seconds since 1970.
  *
- * New samples are in `metric_samples`. `tidy` summarizes them into `metric_summaries`, and moves the raw samples to
- * `metric_details`. Charts that span a day or more can therefore skip `metric_details`.
+ * New samples are in `metric_samples`. `cleanUp` summarizes them into `metric_summaries`, and moves the raw samples to
+ * `metric_details`. Charts that span a day or more use the summaries, and do not read `metric_details`.
  */
 import { AppError } from '#contract/errors'
 import { METRICS_INTERVAL_MS, type MetricEvent, type MetricQuery, type MetricSeries } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
-import { definitionOf, isSelected, type Sample, seriesKey } from './sample.ts'
+import { definitionOf, matchesQuery, type Sample, seriesKey } from './sample.ts'
 
-/** `seconds` is the time since the previous sample of the series, or 0 after a gap. */
+/**
+ * The tables of the metric store. The `seconds` column is the time since the previous sample of the series, or 0 after
+ * a gap.
+ */
 export const METRICS_SCHEMA = `
 CREATE TABLE IF NOT EXISTS metric_series (id INTEGER, connection VARCHAR, metric VARCHAR, node VARCHAR, item VARCHAR);
 CREATE TABLE IF NOT EXISTS metric_samples (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
@@ -21,29 +24,32 @@ CREATE TABLE IF NOT EXISTS metric_events (time UINTEGER, connection VARCHAR, ton
 `
 
 const DAY_S = 86_400
-const FULL_DETAIL_S = 7 * DAY_S
+const RAW_RETENTION_S = 7 * DAY_S
 const RETENTION_S = 90 * DAY_S
-const SUMMARY_S = 600
-/** The UI draws up to 300 points without further down-sampling. */
+const SUMMARY_INTERVAL_S = 600
+/** Maximum number of points per series. It stays below 300, because the UI downsamples longer series again. */
 const MAX_POINTS = 290
-const MAX_LINES = 100
+const MAX_SERIES_PER_QUERY = 100
 const MAX_TABLE_ROWS = 50_000
 export const MAX_EVENTS = 200
 
-/** Limits across all connections. Above them, the oldest rows are deleted, and new series are not stored. */
-const LIMITS = { details: 40_000_000, summaries: 10_000_000, series: 100_000 }
+/**
+ * Row limits for all connections together. At the `details` or `summaries` limit, the oldest rows are deleted. At the
+ * `series` limit, new series are not stored.
+ */
+const ROW_LIMITS = { details: 40_000_000, summaries: 10_000_000, series: 100_000 }
 
 export interface TimedSample extends Sample {
   readonly seconds: number
 }
 
-interface Range {
+interface TimeRange {
   readonly fromMs: number
   readonly toMs: number
 }
 
 /** The time buckets of a chart. Bucket `index` starts at `fromS + index * stepS`. */
-export interface Grid {
+export interface TimeGrid {
   readonly fromS: number
   readonly stepS: number
   readonly count: number
@@ -55,30 +61,30 @@ interface StoredSeries extends Omit<Sample, 'value'> {
 }
 
 /**
- * Divides a range into buckets. The start is aligned to the step, so that bucket values stay the same when the range
- * slides. @throws AppError invalid-input.
+ * Divides a time range into buckets. The start is a multiple of the bucket width, so that bucket values stay the same
+ * as the range moves forward. @throws AppError with code `invalid-input`.
  */
-export function gridOf({ fromMs, toMs }: Range): Grid {
+export function timeGridOf({ fromMs, toMs }: TimeRange): TimeGrid {
   if (toMs <= fromMs || fromMs < 0) throw new AppError('invalid-input', 'The range must end after its start.')
-  const unitMs = toMs - fromMs >= DAY_S * 1_000 ? SUMMARY_S * 1_000 : METRICS_INTERVAL_MS
+  const unitMs = toMs - fromMs >= DAY_S * 1_000 ? SUMMARY_INTERVAL_S * 1_000 : METRICS_INTERVAL_MS
   const stepMs = Math.ceil((toMs - fromMs) / MAX_POINTS / unitMs) * unitMs
-  const first = Math.floor(fromMs / stepMs)
+  const firstBucket = Math.floor(fromMs / stepMs)
   return {
-    fromS: (first * stepMs) / 1_000,
+    fromS: (firstBucket * stepMs) / 1_000,
     stepS: stepMs / 1_000,
-    count: Math.floor(toMs / stepMs) - first + 1,
+    count: Math.floor(toMs / stepMs) - firstBucket + 1,
   }
 }
 
 export class MetricStore {
   readonly #database: Database
-  readonly #limits: typeof LIMITS
-  #series: Promise<Map<string, StoredSeries>> | null = null
+  readonly #limits: typeof ROW_LIMITS
+  #seriesIndex: Promise<Map<string, StoredSeries>> | null = null
   #timeBounds: Promise<readonly SqlRow[]> | null = null
   #nextId = 0
   #lastWrite: Promise<unknown> = Promise.resolve()
 
-  constructor(database: Database, limits = LIMITS) {
+  constructor(database: Database, limits = ROW_LIMITS) {
     this.#database = database
     this.#limits = limits
   }
@@ -91,8 +97,8 @@ export class MetricStore {
       readonly events: readonly Omit<MetricEvent, 'timeMs'>[]
     },
   ): Promise<void> {
-    return this.#write(async () => {
-      const seriesByKey = await this.#knownSeries()
+    return this.#enqueueWrite(async () => {
+      const seriesByKey = await this.#loadSeriesIndex()
       const keyOf = (sample: Omit<Sample, 'value'>) => `${connection}\n${seriesKey(sample)}`
       const newSeries = batch.samples
         .filter((sample) => !seriesByKey.has(keyOf(sample)))
@@ -126,68 +132,74 @@ export class MetricStore {
   }
 
   async series(connection: ConnectionId, query: Omit<MetricQuery, 'by'>): Promise<StoredSeries[]> {
-    return [...(await this.#knownSeries()).values()].filter(
-      (series) => series.connection === connection && isSelected(query, series),
+    return [...(await this.#loadSeriesIndex()).values()].filter(
+      (series) => series.connection === connection && matchesQuery(query, series),
     )
   }
 
-  async lines(
+  async querySeries(
     connection: ConnectionId,
     query: MetricQuery,
-    { fromS, stepS, count, signal }: Grid & { readonly signal?: AbortSignal },
+    { fromS, stepS, count, signal }: TimeGrid & { readonly signal?: AbortSignal },
   ): Promise<Omit<MetricSeries, 'current'>> {
     const ids = (await this.series(connection, query)).map(({ id }) => id)
     if (ids.length === 0) return { lines: [], lineCount: 0 }
     const { combine, unit } = definitionOf(query.metric)
     const worstValueSql = combine === 'min' ? 'min(low)' : 'max(high)'
-    const points = await this.#pointsSubquery({
+    const pointsSql = await this.#pointsSubquery({
       fromS,
       toS: fromS + count * stepS,
-      needsDetails: stepS < SUMMARY_S,
+      needsDetails: stepS < SUMMARY_INTERVAL_S,
     })
     const rows = await this.#database.scan(
       `WITH buckets AS (
          SELECT series, (time::BIGINT - ${fromS}) // ${stepS} AS index, min(time::BIGINT - seconds) AS since,
            ${unit.endsWith('/s') ? 'round(weighted_avg(value, greatest(seconds, 1)), 3)' : worstValueSql} AS value
-         FROM ${points} WHERE series IN (${ids.join()}) GROUP BY ALL
+         FROM ${pointsSql} WHERE series IN (${ids.join()}) GROUP BY ALL
        ), points AS MATERIALIZED (
          SELECT ${query.by === 'none' ? "''" : query.by} AS name, index, min(since) AS since, ${combine}(value) AS value
          FROM buckets JOIN metric_series ON id = series GROUP BY ALL
        ), shown AS (
          SELECT name, count(*) OVER () AS total,
            row_number() OVER (ORDER BY ${combine === 'min' ? 'min(value)' : 'max(value) DESC'}, name) AS rank
-         FROM points GROUP BY name ORDER BY rank LIMIT ${MAX_LINES}
+         FROM points GROUP BY name ORDER BY rank LIMIT ${MAX_SERIES_PER_QUERY}
        )
        SELECT name, index::DOUBLE AS index, since::DOUBLE AS since, value, total::DOUBLE AS total
        FROM points JOIN shown USING (name) ORDER BY rank, index`,
       [],
       signal,
     )
-    const lines = new Map<string, (number | null)[]>()
+    const valuesByName = new Map<string, (number | null)[]>()
     for (const { name, index, since, value } of rows) {
-      const values = lines.get(String(name)) ?? Array.from({ length: count }, () => null)
-      lines.set(String(name), values)
-      // A sample covers the time since the previous sample, so it also fills the buckets in between. Buckets that stay
-      // empty are gaps.
-      const first = Math.max(0, Math.min(Number(index), Math.floor((Number(since) - fromS) / stepS) + 1))
-      for (let bucket = first; bucket <= Number(index); bucket += 1) values[bucket] ??= Number(value)
+      const values = valuesByName.get(String(name)) ?? Array.from({ length: count }, () => null)
+      valuesByName.set(String(name), values)
+      // A sample covers the time since the previous sample, so it fills all buckets between the two samples. Buckets
+      // that stay empty appear as gaps in the chart.
+      const firstBucket = Math.max(
+        0,
+        Math.min(Number(index), Math.floor((Number(since) - fromS) / stepS) + 1),
+      )
+      for (let bucket = firstBucket; bucket <= Number(index); bucket += 1) values[bucket] ??= Number(value)
     }
     return {
-      lines: [...lines].map(([name, values]) => ({ name, values })),
+      lines: [...valuesByName].map(([name, values]) => ({ name, values })),
       lineCount: Number(rows[0]?.['total'] ?? 0),
     }
   }
 
-  /** Returns the samples of all series. Above MAX_TABLE_ROWS, it averages them over intervals of `stepMs`. */
-  async samples(connection: ConnectionId, { fromMs, toMs }: Range) {
-    const points = await this.#pointsSubquery({
+  /**
+   * Returns the samples of all series. If there are more than `MAX_TABLE_ROWS` samples, they are averaged over
+   * intervals of `stepMs`.
+   */
+  async samples(connection: ConnectionId, { fromMs, toMs }: TimeRange) {
+    const pointsSql = await this.#pointsSubquery({
       fromS: Math.floor(fromMs / 1_000),
       toS: Math.ceil(toMs / 1_000) + 1,
       needsDetails: true,
     })
-    const from = `FROM ${points} JOIN metric_series ON id = series WHERE connection = $1`
+    const fromSql = `FROM ${pointsSql} JOIN metric_series ON id = series WHERE connection = $1`
     const [size] = await this.#database.scan(
-      `SELECT count(*) AS count, count(DISTINCT id) AS series, count(DISTINCT time // 60) AS minutes ${from}`,
+      `SELECT count(*) AS count, count(DISTINCT id) AS series, count(DISTINCT time // 60) AS minutes ${fromSql}`,
       [connection],
     )
     const stepS =
@@ -195,7 +207,7 @@ export class MetricStore {
         ? 1
         : 60 * Math.ceil((Number(size?.['series']) * Number(size?.['minutes'])) / MAX_TABLE_ROWS)
     const rows = await this.#database.scan(
-      `SELECT time // ${stepS} AS step, metric, node, item, avg(value) AS value ${from} GROUP BY ALL ORDER BY ALL`,
+      `SELECT time // ${stepS} AS step, metric, node, item, avg(value) AS value ${fromSql} GROUP BY ALL ORDER BY ALL`,
       [connection],
     )
     return {
@@ -210,7 +222,7 @@ export class MetricStore {
     }
   }
 
-  async events(connection: ConnectionId, { fromMs, toMs }: Range): Promise<MetricEvent[]> {
+  async events(connection: ConnectionId, { fromMs, toMs }: TimeRange): Promise<MetricEvent[]> {
     const rows = await this.#database.run(
       `SELECT time, tone, text FROM metric_events WHERE connection = $1 AND time BETWEEN ${fromMs / 1_000} AND ${toMs / 1_000}
        ORDER BY time DESC LIMIT ${MAX_EVENTS}`,
@@ -224,35 +236,38 @@ export class MetricStore {
   }
 
   /** Summarizes new samples, and deletes old rows. */
-  tidy(nowMs: number): Promise<void> {
-    return this.#write(async () => {
+  cleanUp(nowMs: number): Promise<void> {
+    return this.#enqueueWrite(async () => {
       const run = (sql: string) => this.#database.run(sql)
       const nowS = Math.floor(nowMs / 1_000)
-      const completePeriodsSql = `FROM metric_samples WHERE time < ${Math.floor(nowS / SUMMARY_S) * SUMMARY_S}`
+      const completePeriodsSql = `FROM metric_samples WHERE time < ${Math.floor(nowS / SUMMARY_INTERVAL_S) * SUMMARY_INTERVAL_S}`
       // After a crash between these statements, some rows exist twice. This does not change the charts.
       await run(`INSERT INTO metric_summaries
         SELECT max(time), max(time) - min(time::BIGINT - seconds), series, round(avg(value), 3), min(value), max(value)
-        ${completePeriodsSql} GROUP BY series, time // ${SUMMARY_S} ORDER BY 1, 3`)
+        ${completePeriodsSql} GROUP BY series, time // ${SUMMARY_INTERVAL_S} ORDER BY 1, 3`)
       await run(`INSERT INTO metric_details ${completePeriodsSql}`)
       this.#timeBounds = null
       await run(`DELETE ${completePeriodsSql}`)
-      const detailS = Math.max(
-        Math.floor((nowS - FULL_DETAIL_S) / SUMMARY_S) * SUMMARY_S,
+      const detailsCutoffS = Math.max(
+        Math.floor((nowS - RAW_RETENTION_S) / SUMMARY_INTERVAL_S) * SUMMARY_INTERVAL_S,
         await this.#cutoffForRowLimit('details'),
       )
-      await run(`DELETE FROM metric_details WHERE time < ${detailS}`)
-      const startS = Math.max(nowS - RETENTION_S, await this.#cutoffForRowLimit('summaries'))
+      await run(`DELETE FROM metric_details WHERE time < ${detailsCutoffS}`)
+      const summariesCutoffS = Math.max(nowS - RETENTION_S, await this.#cutoffForRowLimit('summaries'))
       for (const table of ['summaries', 'events'])
-        await run(`DELETE FROM metric_${table} WHERE time < ${startS}`)
+        await run(`DELETE FROM metric_${table} WHERE time < ${summariesCutoffS}`)
       await run(
         `DELETE FROM metric_series WHERE id NOT IN (SELECT series FROM metric_samples UNION SELECT series FROM metric_summaries)`,
       )
-      this.#series = null
+      this.#seriesIndex = null
       this.#timeBounds = null
     })
   }
 
-  /** Returns a subquery for the range [fromS, toS). It uses summaries where raw samples are deleted or not needed. */
+  /**
+   * Returns a subquery for the range [fromS, toS). It uses summaries for the periods whose raw samples were deleted or
+   * are not needed.
+   */
   async #pointsSubquery({
     fromS,
     toS,
@@ -267,16 +282,16 @@ export class MetricStore {
     )
     const [bounds] = await this.#clearCachesOnError(this.#timeBounds)
     const detailsFromS = needsDetails ? Math.min(toS, Number(bounds?.['first_detail'] ?? toS)) : toS
-    const samples = (table: string) =>
+    const selectSamples = (table: string) =>
       `SELECT *, value AS low, value AS high FROM ${table} WHERE time >= ${fromS} AND time < ${toS}`
     // Query planning takes most of the time of a short query, so tables without rows in the range are omitted.
-    const parts = [samples('metric_samples')]
+    const subqueries = [selectSamples('metric_samples')]
     if (fromS <= Number(bounds?.['last_summary'] ?? -1)) {
-      if (detailsFromS < toS) parts.push(samples('metric_details'))
+      if (detailsFromS < toS) subqueries.push(selectSamples('metric_details'))
       if (fromS < detailsFromS)
-        parts.push(`FROM metric_summaries WHERE time >= ${fromS} AND time < ${detailsFromS}`)
+        subqueries.push(`FROM metric_summaries WHERE time >= ${fromS} AND time < ${detailsFromS}`)
     }
-    return `(${parts.join(' UNION ALL ')})`
+    return `(${subqueries.join(' UNION ALL ')})`
   }
 
   /** Returns the cut-off time that keeps a table within its row limit. */
@@ -284,24 +299,24 @@ export class MetricStore {
     const [row] = await this.#database.scan(
       `SELECT max(period + 1)::DOUBLE AS start FROM (
          SELECT period, sum(count(*)) OVER (ORDER BY period DESC) AS total
-         FROM (SELECT time // ${SUMMARY_S} AS period FROM metric_${table}) GROUP BY period
+         FROM (SELECT time // ${SUMMARY_INTERVAL_S} AS period FROM metric_${table}) GROUP BY period
        ) WHERE total > ${this.#limits[table]}`,
     )
-    return Number(row?.['start'] ?? 0) * SUMMARY_S
+    return Number(row?.['start'] ?? 0) * SUMMARY_INTERVAL_S
   }
 
   /**
-   * Serializes writes, so that `tidy` cannot delete a new series before its first sample is written. The queue is
+   * Serializes writes, so that `cleanUp` cannot delete a new series before its first sample is written. The queue is
    * bounded, because each connection has at most one pending write.
    */
-  #write(task: () => Promise<void>): Promise<void> {
+  #enqueueWrite(task: () => Promise<void>): Promise<void> {
     const result = this.#lastWrite.then(task)
     this.#lastWrite = this.#clearCachesOnError(result).catch(() => {}) // the caller receives the error
     return result
   }
 
-  #knownSeries(): Promise<Map<string, StoredSeries>> {
-    this.#series ??= this.#database.run('SELECT * FROM metric_series').then((rows) => {
+  #loadSeriesIndex(): Promise<Map<string, StoredSeries>> {
+    this.#seriesIndex ??= this.#database.run('SELECT * FROM metric_series').then((rows) => {
       const seriesByKey = new Map<string, StoredSeries>()
       for (const { id, connection, metric, node, item } of rows) {
         const series = {
@@ -316,7 +331,7 @@ export class MetricStore {
       }
       return seriesByKey
     })
-    return this.#clearCachesOnError(this.#series)
+    return this.#clearCachesOnError(this.#seriesIndex)
   }
 
   /** Clears the cached promises if a query fails. A cached rejection would otherwise fail all later reads. */
@@ -324,7 +339,7 @@ export class MetricStore {
     try {
       return await query
     } catch (error) {
-      this.#series = null
+      this.#seriesIndex = null
       this.#timeBounds = null
       throw error
     }

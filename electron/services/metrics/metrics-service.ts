@@ -7,10 +7,10 @@ import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contra
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { actionEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'
-import { gridOf, MAX_EVENTS } from './metric-store.ts'
+import { MAX_EVENTS, timeGridOf } from './metric-store.ts'
 import { promqlOf } from './promql.ts'
-import { definitionOf, isSelected } from './sample.ts'
-import { readerOf, sourcesOf } from './scrape.ts'
+import { definitionOf, matchesQuery } from './sample.ts'
+import { createEndpointReader, mbeanSourcesFor } from './scrape.ts'
 
 type Service = AppServices['metrics']
 
@@ -28,22 +28,25 @@ export function createMetricsService(collector: Collector, activity: AppServices
     ...collector.alerts.service,
     status: ({ connectionId }) => statusOf(collector, connectionId),
     series: async ({ connectionId, queries, ...range }, { signal }) => {
-      const grid = gridOf(range)
-      const sampler = collector.samplerOf(connectionId)
-      const { current, sampledAtMs } = sampler
+      const grid = timeGridOf(range)
+      const sampler = collector.getOrCreateSampler(connectionId)
+      const { currentSamples, sampledAtMs } = sampler
       // Shift the points to the actual sampling times, so that they line up with the event markers.
       const startS = grid.fromS + Math.floor(((sampledAtMs ?? 0) % METRICS_INTERVAL_MS) / 1_000)
       const results: MetricSeries[] = []
       for (const query of queries) {
-        const values = current.filter((sample) => isSelected(query, sample)).map(({ value }) => value)
-        const { lines, lineCount } = await store.lines(connectionId, query, { ...grid, signal })
+        const values = currentSamples
+          .filter((sample) => matchesQuery(query, sample))
+          .map(({ value }) => value)
+        const { lines, lineCount } = await store.querySeries(connectionId, query, { ...grid, signal })
         // Size and group metrics are not read in every sampling round. Extend their last value, so that the chart shows
         // no gap.
-        const indexOf = (timeMs: number) => Math.floor((timeMs / 1_000 - grid.fromS) / grid.stepS)
-        const readIndex = indexOf(sampler.readAtMs(query.metric) ?? 0)
+        const bucketIndexAt = (timeMs: number) => Math.floor((timeMs / 1_000 - grid.fromS) / grid.stepS)
+        const lastReadBucketIndex = bucketIndexAt(sampler.readAtMs(query.metric) ?? 0)
         for (const { values: points } of lines) {
-          const last = points[readIndex]
-          if (last !== undefined) points.fill(last, readIndex, indexOf(sampledAtMs ?? 0) + 1)
+          const lastValue = points[lastReadBucketIndex]
+          if (lastValue !== undefined)
+            points.fill(lastValue, lastReadBucketIndex, bucketIndexAt(sampledAtMs ?? 0) + 1)
         }
         results.push({
           lines,
@@ -73,26 +76,26 @@ export function createMetricsService(collector: Collector, activity: AppServices
     },
     promql: async ({ queries }) => queries.map(promqlOf),
     pin: async ({ connectionId, pin, isPinned }) => {
-      const others = settings
+      const otherPins = settings
         .of(connectionId)
         .pins.filter(({ chart, item }) => chart !== pin.chart || item !== pin.item)
-      settings.update(connectionId, { pins: isPinned ? [...others, pin] : others })
+      settings.update(connectionId, { pins: isPinned ? [...otherPins, pin] : otherPins })
       return {}
     },
   }
 }
 
 async function statusOf(collector: Collector, id: ConnectionId) {
-  const sampler = collector.samplerOf(id)
-  if (!collector.finishedAtMs.has(id)) await collector.sample(id)
-  const { current, clusterProblem, endpointProblems } = sampler
-  const countOf = (name: string) => current.find(({ metric }) => metric === name)?.value ?? 0
+  const sampler = collector.getOrCreateSampler(id)
+  if (!collector.lastFinishedSampleMs.has(id)) await collector.sample(id)
+  const { currentSamples, clusterProblem, endpointProblems } = sampler
+  const currentValueOf = (name: string) => currentSamples.find(({ metric }) => metric === name)?.value ?? 0
   return {
-    sampledAtMs: collector.finishedAtMs.get(id) ?? null,
-    clusterProblem: clusterProblem ?? (current.length === 0 ? 'The cluster is not connected.' : null),
+    sampledAtMs: collector.lastFinishedSampleMs.get(id) ?? null,
+    clusterProblem: clusterProblem ?? (currentSamples.length === 0 ? 'The cluster is not connected.' : null),
     storageProblem: collector.storageProblem,
-    underReplicatedCount: countOf('under_replicated_partitions'),
-    offlineCount: countOf('offline_partitions'),
+    underReplicatedCount: currentValueOf('under_replicated_partitions'),
+    offlineCount: currentValueOf('offline_partitions'),
     endpoints: (await collector.endpointsOf(id)).map(({ node, kind, url }) => ({
       node,
       kind,
@@ -108,25 +111,25 @@ function endpointMethods(
 ): Pick<Service, 'searchMBeans' | 'readMBean' | 'addEndpoint' | 'removeEndpoint'> {
   const { settings, options } = collector
   const readerFor = async (id: ConnectionId, node: string, signal: AbortSignal) => {
-    const endpoint = (await collector.endpointsOf(id)).find((one) => one.node === node)
+    const endpoint = (await collector.endpointsOf(id)).find((candidate) => candidate.node === node)
     if (endpoint === undefined) throw new AppError('not-found', `Node ${node} has no metrics endpoint.`)
-    return readerOf(endpoint, signal)
+    return createEndpointReader(endpoint, signal)
   }
-  const otherEndpoints = (id: ConnectionId, node: string) =>
-    settings.of(id).endpoints.filter((one) => one.node !== node)
+  const endpointsExceptNode = (id: ConnectionId, node: string) =>
+    settings.of(id).endpoints.filter((candidate) => candidate.node !== node)
   return {
     searchMBeans: async ({ connectionId, node, text }, { signal }) => {
       const words = text.toLowerCase().split(/[\s,:]+/)
-      const all = await (await readerFor(connectionId, node, signal)).names()
-      const names = all.filter((name) => words.every((word) => name.toLowerCase().includes(word)))
-      // Keep the shortest names, so that per-partition MBeans are dropped first.
+      const allNames = await (await readerFor(connectionId, node, signal)).listMBeanNames()
+      const names = allNames.filter((name) => words.every((word) => name.toLowerCase().includes(word)))
+      // If there are too many matches, keep the shortest names, so that per-partition MBeans are dropped first.
       return {
         names: names.sort((a, b) => a.length - b.length).slice(0, MAX_MBEAN_NAMES),
         matchCount: names.length,
       }
     },
     readMBean: async ({ connectionId, node, mbean }, { signal }) => {
-      const attributes = await (await readerFor(connectionId, node, signal)).attributes(mbean)
+      const attributes = await (await readerFor(connectionId, node, signal)).readAttributes(mbean)
       if (attributes.length === 0) throw new AppError('not-found', `Node ${node} does not have this MBean.`)
       return attributes.slice(0, MAX_ATTRIBUTES).map(([attribute, value]) => {
         const text = (typeof value === 'string' ? value : JSON.stringify(value)).slice(0, MAX_ATTRIBUTE_CHARS)
@@ -137,7 +140,9 @@ function endpointMethods(
       if (connectionId === LOCAL_CONNECTION_ID)
         throw new AppError('invalid-input', 'The local cluster has its own metrics endpoints.')
       const authorization = login && basicAuthorization(login.user, login.password)
-      const samples = await readerOf({ ...endpoint, authorization }, signal).read(sourcesOf([]))
+      const samples = await createEndpointReader({ ...endpoint, authorization }, signal).read(
+        mbeanSourcesFor([]),
+      )
       if (samples.length === 0)
         throw new AppError(
           'invalid-input',
@@ -146,13 +151,16 @@ function endpointMethods(
       const encryptedAuthorization =
         authorization && (await options.platform.secretCipher.encrypt(authorization))
       settings.update(connectionId, {
-        endpoints: [...otherEndpoints(connectionId, endpoint.node), { ...endpoint, encryptedAuthorization }],
+        endpoints: [
+          ...endpointsExceptNode(connectionId, endpoint.node),
+          { ...endpoint, encryptedAuthorization },
+        ],
       })
-      collector.samplerOf(connectionId).endpointProblems.delete(endpoint.node)
+      collector.getOrCreateSampler(connectionId).endpointProblems.delete(endpoint.node)
       return {}
     },
     removeEndpoint: async ({ connectionId, node }) => {
-      settings.update(connectionId, { endpoints: otherEndpoints(connectionId, node) })
+      settings.update(connectionId, { endpoints: endpointsExceptNode(connectionId, node) })
       return {}
     },
   }

@@ -1,4 +1,4 @@
-/** The endpoints, pinned charts, rules and alerts of each connection, in `metrics.json`. */
+/** Stores the metrics endpoints, pinned charts, alert rules and alert history of each connection in `metrics.json`. */
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
@@ -17,13 +17,13 @@ const ClusterSettings = z.object({
 })
 type ClusterSettings = z.infer<typeof ClusterSettings>
 
-const LIMITS = [
+const MAX_LIST_LENGTHS = [
   ['endpoints', 100],
   ['pins', 30],
   ['rules', 100],
 ] as const
 
-function rule(metric: MetricId, name: string, more: Partial<AlertRule> = {}): AlertRule {
+function createRule(metric: MetricId, name: string, overrides: Partial<AlertRule> = {}): AlertRule {
   return {
     id: metric,
     name,
@@ -35,20 +35,28 @@ function rule(metric: MetricId, name: string, more: Partial<AlertRule> = {}): Al
     severity: 'warning',
     isEnabled: true,
     silencedUntilMs: 0,
-    ...more,
+    ...overrides,
   }
 }
 
 export function defaultRules(id: ConnectionId): AlertRule[] {
   return [
-    rule('offline_partitions', 'Offline partitions', { severity: 'critical', forMs: 20_000 }),
-    rule('under_min_isr', 'Partitions below min ISR', { severity: 'critical', forMs: 20_000 }),
-    rule('under_replicated_partitions', 'Under-replicated partitions'),
-    rule('handler_idle', 'Busy request handlers', { comparison: 'below', threshold: 30, forMs: 300_000 }),
-    rule('request_time_p99', 'Slow produce requests', { item: 'Produce', threshold: 1_000, forMs: 300_000 }),
-    rule('late_transactions', 'Hanging transactions'),
+    createRule('offline_partitions', 'Offline partitions', { severity: 'critical', forMs: 20_000 }),
+    createRule('under_min_isr', 'Partitions below min ISR', { severity: 'critical', forMs: 20_000 }),
+    createRule('under_replicated_partitions', 'Under-replicated partitions'),
+    createRule('handler_idle', 'Busy request handlers', {
+      comparison: 'below',
+      threshold: 30,
+      forMs: 300_000,
+    }),
+    createRule('request_time_p99', 'Slow produce requests', {
+      item: 'Produce',
+      threshold: 1_000,
+      forMs: 300_000,
+    }),
+    createRule('late_transactions', 'Hanging transactions'),
     // Disabled for the local cluster, because its disk usage mostly reflects the user's other files.
-    rule('disk_used', 'Disk almost full', {
+    createRule('disk_used', 'Disk almost full', {
       threshold: 85,
       forMs: 300_000,
       isEnabled: id !== LOCAL_CONNECTION_ID,
@@ -63,7 +71,7 @@ export class MetricsSettings {
     this.#store = new JsonStore({
       file: path.join(dataDirectory, 'metrics.json'),
       schema: z.record(z.string(), ClusterSettings),
-      initial: {},
+      initialValue: {},
       migrations: [],
       logger,
     })
@@ -81,9 +89,9 @@ export class MetricsSettings {
     )
   }
 
-  /** @throws AppError invalid-input if a limit is exceeded; file system errors. */
+  /** @throws AppError with code `invalid-input` if a list has too many entries; file system errors. */
   update(id: ConnectionId, change: Partial<ClusterSettings>): void {
-    for (const [name, limit] of LIMITS) {
+    for (const [name, limit] of MAX_LIST_LENGTHS) {
       if ((change[name]?.length ?? 0) > limit)
         throw new AppError(
           'invalid-input',
@@ -93,7 +101,7 @@ export class MetricsSettings {
     this.#store.save({ ...this.#store.value, [id]: { ...this.of(id), ...change } })
   }
 
-  /** Removes the settings and secrets of deleted connections. */
+  /** Removes the settings and secrets of all connections that are not in `ids`. */
   keepOnly(ids: readonly string[]): void {
     const entries = Object.entries(this.#store.value)
     const remainingEntries = entries.filter(([id]) => ids.includes(id))

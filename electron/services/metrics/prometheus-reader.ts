@@ -1,4 +1,4 @@
-/** Reads the text format of Prometheus from jmx_exporter, or from `/federate` of a Prometheus server. */
+/** Reads metrics in the Prometheus text format from jmx_exporter, or from `/federate` of a Prometheus server. */
 import { MIB } from '#broker/base/units'
 import {
   formatObjectName,
@@ -40,15 +40,15 @@ export function selectorOf({ mbean, attribute }: MBeanSource): PrometheusSeries 
     : series
 }
 
-export function prometheusReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
+export function createPrometheusReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
   /** Parses each chunk as it arrives, so that a large response does not block the thread. */
-  const scan = async (
-    isWanted: (name: string) => boolean,
+  const scrape = async (
+    includesMetric: (name: string) => boolean,
     visit: (series: PrometheusSeries, value: string) => void,
   ) => {
     let partialLine = ''
     let hasSamples = false
-    let count = 0
+    let seriesCount = 0
     const onText = (text: string) => {
       const lines = (partialLine + text).split('\n')
       partialLine = (lines.pop() ?? '').slice(0, MAX_LINE_CHARS)
@@ -57,7 +57,8 @@ export function prometheusReader(endpoint: Endpoint, signal: AbortSignal): Endpo
           /^([a-zA-Z_:][\w:]*)(\{.*\})? +([-+.\d]\S*|NaN)/.exec(line) ?? []
         if (name === undefined || line.length >= MAX_LINE_CHARS) continue
         hasSamples = true
-        if (isWanted(name) && ++count <= MAX_SERIES) visit({ name, labels: parseLabels(labels) }, value)
+        if (includesMetric(name) && ++seriesCount <= MAX_SERIES)
+          visit({ name, labels: parseLabels(labels) }, value)
       }
     }
     await requestText({ ...endpoint, maxBytes: MAX_RESPONSE_BYTES, signal }, onText)
@@ -70,25 +71,26 @@ export function prometheusReader(endpoint: Endpoint, signal: AbortSignal): Endpo
   }
   return {
     read: async (sources) => {
-      const byName = new Map<string, (PrometheusSeries & { metric: string; itemKey: string })[]>()
+      const selectorsByName = new Map<string, (PrometheusSeries & { metric: string; itemKey: string })[]>()
       for (const [metric, source] of sources) {
         const selector = selectorOf(source)
         if (selector !== null)
-          byName.set(selector.name, [
-            ...(byName.get(selector.name) ?? []),
+          selectorsByName.set(selector.name, [
+            ...(selectorsByName.get(selector.name) ?? []),
             { ...selector, metric, itemKey: source.itemKey ?? '' },
           ])
       }
       const samples: Sample[] = []
-      await scan(
-        (name) => byName.has(name),
+      await scrape(
+        (name) => selectorsByName.has(name),
         ({ name, labels }, value) => {
-          for (const { metric, itemKey, scale = 1, labels: wanted } of byName.get(name) ?? []) {
-            if (matchesLabels(wanted, labels))
+          for (const { metric, itemKey, scale = 1, labels: expectedLabels } of selectorsByName.get(name) ??
+            []) {
+            if (matchesLabels(expectedLabels, labels))
               samples.push({
                 metric,
                 node: labels['instance'] || endpoint.node,
-                item: labelOf(labels, itemKey),
+                item: labelValue(labels, itemKey),
                 value: Number(value) / scale,
               })
           }
@@ -96,17 +98,17 @@ export function prometheusReader(endpoint: Endpoint, signal: AbortSignal): Endpo
       )
       return samples
     },
-    names: async () => {
+    listMBeanNames: async () => {
       const names: string[] = []
-      await scan(
+      await scrape(
         () => true,
         (series) => names.push(mbeanNameOf(series)),
       )
       return names
     },
-    attributes: async (mbean) => {
+    readAttributes: async (mbean) => {
       const attributes: [string, string][] = []
-      await scan(
+      await scrape(
         (name) => mbean.includes(name),
         (series, value) => {
           if (mbeanNameOf(series) === mbean) attributes[0] = ['Value', value]
@@ -133,14 +135,17 @@ function parseLabels(text: string): Properties {
   )
 }
 
-/** jmx_exporter can convert label names to lower case. */
-function labelOf(labels: Properties, key: string): string {
+/**
+ * Returns the value of a label. Also tries the lower-case name, because jmx_exporter can convert label names to lower
+ * case.
+ */
+function labelValue(labels: Properties, key: string): string {
   return labels[key] ?? labels[key.toLowerCase()] ?? ''
 }
 
-function matchesLabels(wanted: Properties, labels: Properties): boolean {
-  return Object.entries(wanted).every(([key, value]) => {
-    const actual = labelOf(labels, key)
+function matchesLabels(expectedLabels: Properties, labels: Properties): boolean {
+  return Object.entries(expectedLabels).every(([key, value]) => {
+    const actual = labelValue(labels, key)
     if (key === 'quantile') return Number(actual) === Number(value)
     return value === '*' ? actual !== '' : actual === value
   })

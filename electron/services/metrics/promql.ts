@@ -3,7 +3,10 @@ import type { AlertRule, MetricQuery } from '#contract/metrics'
 import { selectorOf } from './prometheus-reader.ts'
 import { definitionOf } from './sample.ts'
 
-/** Returns null if Prometheus has no such series. `by: 'each'` returns one series per node and item. */
+/**
+ * Returns the PromQL expression for a query, or null if the metric is not available in Prometheus. With `by: 'each'`,
+ * the expression has one series per node and item (such as a topic).
+ */
 export function promqlOf({
   metric,
   by,
@@ -21,17 +24,20 @@ export function promqlOf({
   if (source?.ignoredItem !== undefined) matchers.push(`${itemKey}!="${source.ignoredItem}"`)
   const selector = matchers.length === 0 ? series.name : `${series.name}{${matchers.join(',')}}`
   const isPerNode = source !== undefined || ['leaders', 'replicas', 'broker_size'].includes(metric)
-  const keys = { none: [], node: ['instance'], item: [itemKey], each: [isPerNode && 'instance', itemKey] }[
-    by
-  ].filter(Boolean)
+  const groupByLabels = {
+    none: [],
+    node: ['instance'],
+    item: [itemKey],
+    each: [isPerNode && 'instance', itemKey],
+  }[by].filter(Boolean)
   const scale = (source?.scale ?? 1) / (series.scale ?? 1)
-  const grouping = keys.length === 0 ? '' : ` by (${keys.join(', ')}) `
-  return `${combine}${grouping}(${isCounter ? `rate(${selector}[1m])` : selector})${scale === 1 ? '' : ` * ${scale}`}`
+  const byClause = groupByLabels.length === 0 ? '' : ` by (${groupByLabels.join(', ')}) `
+  return `${combine}${byClause}(${isCounter ? `rate(${selector}[1m])` : selector})${scale === 1 ? '' : ` * ${scale}`}`
 }
 
 /** Returns a Prometheus rule file. Strings use JSON quoting, which is valid YAML. */
 export function prometheusRules(rules: readonly AlertRule[]): string {
-  const entries = rules
+  const yamlRules = rules
     .filter(({ isEnabled }) => isEnabled)
     .map(({ name, metric, item, comparison, threshold, forMs, severity }) => {
       const query = promqlOf({ metric, by: 'each', item: item || undefined })
@@ -46,5 +52,5 @@ export function prometheusRules(rules: readonly AlertRule[]): string {
         annotations:
           summary: ${JSON.stringify(name)}\n`
     })
-  return `groups:\n  - name: kafka\n    rules:\n${entries.join('')}`
+  return `groups:\n  - name: kafka\n    rules:\n${yamlRules.join('')}`
 }

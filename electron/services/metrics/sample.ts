@@ -2,7 +2,10 @@ import { AppError } from '#contract/errors'
 import { type MetricDefinition, metricDefinitionOf } from '#contract/metric-catalog'
 import type { MetricQuery } from '#contract/metrics'
 
-/** One value of a series. `node` and `item` are empty if the metric does not have them. */
+/**
+ * One value of a metric series. `item` is a topic, consumer group, API or error code. `node` and `item` are empty if
+ * they do not apply to the metric.
+ */
 export interface Sample {
   readonly metric: string
   readonly node: string
@@ -17,14 +20,14 @@ export function seriesKey({ metric, node, item }: Omit<Sample, 'value'>): string
   return `${metric}\n${node}\n${item}`
 }
 
-/** @throws AppError invalid-input. */
+/** @throws AppError with code `invalid-input` if the metric does not exist. */
 export function definitionOf(metric: string): MetricDefinition {
   const definition = metricDefinitionOf(metric)
   if (definition === null) throw new AppError('invalid-input', `The metric ${metric} does not exist.`)
   return definition
 }
 
-export function isSelected(
+export function matchesQuery(
   { metric, nodes, item }: Omit<MetricQuery, 'by'>,
   series: Omit<Sample, 'value'>,
 ): boolean {
@@ -36,7 +39,7 @@ export function isSelected(
 }
 
 /** Returns the `MAX_ITEMS` largest samples of each metric and node. */
-export function largestItems<T extends Sample>(samples: readonly T[]): T[] {
+export function largestSamples<T extends Sample>(samples: readonly T[]): T[] {
   const counts = new Map<string, number>()
   return samples
     .toSorted((a, b) => b.value - a.value)

@@ -5,47 +5,52 @@ import { actionEvents } from './action-events.ts'
 import { AlertChecker } from './alert-checker.ts'
 import { defaultRules } from './metrics-settings.ts'
 import { prometheusRules, promqlOf } from './promql.ts'
-import { largestItems, MAX_ITEMS, type Sample } from './sample.ts'
-import { samplesOf, scrapeOf } from './scrape.ts'
+import { largestSamples, MAX_ITEMS, type Sample } from './sample.ts'
+import { computeSamples, toScrape } from './scrape.ts'
 
 const sample = (metric: string, value: number, item = ''): Sample => ({ metric, value, node: '1', item })
-const after10s = (before: Sample[], after: Sample[]) =>
-  samplesOf(scrapeOf(before, 0), scrapeOf(after, 10_000))
+const samplesAfter10s = (before: Sample[], after: Sample[]) =>
+  computeSamples(toScrape(before, 0), toScrape(after, 10_000))
 const RULES = defaultRules(LOCAL_CONNECTION_ID)
 
-describe('samplesOf and largestItems', () => {
+describe('computeSamples and largestSamples', () => {
   it('convert a counter to a rate, except in the first scrape and after a reset', () => {
-    expect(after10s([sample('bytes_in', 100)], [sample('bytes_in', 600)])).toEqual([sample('bytes_in', 50)])
-    expect(after10s([sample('bytes_in', 900)], [sample('bytes_in', 600)])).toEqual([])
-    expect(after10s([], [sample('bytes_in', 600), sample('heap_used', Number.NaN)])).toEqual([])
+    expect(samplesAfter10s([sample('bytes_in', 100)], [sample('bytes_in', 600)])).toEqual([
+      sample('bytes_in', 50),
+    ])
+    expect(samplesAfter10s([sample('bytes_in', 900)], [sample('bytes_in', 600)])).toEqual([])
+    expect(samplesAfter10s([], [sample('bytes_in', 600), sample('heap_used', Number.NaN)])).toEqual([])
   })
 
   it('include the first occurrence of an error code', () => {
-    const none = sample('request_errors', 5, 'NONE')
-    expect(after10s([none], [none, sample('request_errors', 10, 'X')])).toEqual([
+    const noErrorSample = sample('request_errors', 5, 'NONE')
+    expect(samplesAfter10s([noErrorSample], [noErrorSample, sample('request_errors', 10, 'X')])).toEqual([
       sample('request_errors', 1, 'X'),
     ])
   })
 
   it('omit the percentiles of an API without requests', () => {
     const readings = [sample('requests', 5, 'Produce'), sample('request_time_p99', 2_000, 'Produce')]
-    expect(after10s(readings, readings)).toEqual([sample('requests', 0, 'Produce')])
+    expect(samplesAfter10s(readings, readings)).toEqual([sample('requests', 0, 'Produce')])
   })
 
-  it('keep only the largest MAX_ITEMS of 1,000 topics', () => {
-    const kept = largestItems(
+  it('keep only the `MAX_ITEMS` largest of 1,000 topics', () => {
+    const keptSamples = largestSamples(
       Array.from({ length: 1_000 }, (_, index) => sample('topic_size', index, `t${index}`)),
     )
-    expect(Math.min(...kept.map(({ value }) => value))).toBe(1_000 - MAX_ITEMS)
+    expect(Math.min(...keptSamples.map(({ value }) => value))).toBe(1_000 - MAX_ITEMS)
   })
 })
 
-describe('a rule with a duration of 20 seconds', () => {
-  /** Returns the number of notifications after each value. */
-  const run = (values: readonly (number | null)[], { stepMs = 10_000, silencedUntilMs = 0 } = {}) => {
+describe('an alert rule with a duration of 20 seconds', () => {
+  /**
+   * Runs one check for each value; `null` means that the sample is missing. Returns the notification count of each
+   * check, and the alert history.
+   */
+  const checkValues = (values: readonly (number | null)[], { stepMs = 10_000, silencedUntilMs = 0 } = {}) => {
     const checker = new AlertChecker([])
     const rules = RULES.map((rule) => ({ ...rule, silencedUntilMs }))
-    const counts = values.map(
+    const notificationCounts = values.map(
       (value, index) =>
         checker.check(
           rules,
@@ -53,28 +58,31 @@ describe('a rule with a duration of 20 seconds', () => {
           1e9 + index * stepMs,
         ).length,
     )
-    return { counts, history: checker.history }
+    return { notificationCounts, history: checker.history }
   }
 
-  it('ignores a short peak, fires once, survives a gap, and resolves', () => {
-    expect(run([1, 0, 1, 1, 1, 1, null, 1, 0]).counts).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 1])
+  it('ignores a short peak, fires once, keeps firing when a sample is missing, and resolves', () => {
+    expect(checkValues([1, 0, 1, 1, 1, 1, null, 1, 0]).notificationCounts).toEqual([
+      0, 0, 0, 0, 1, 0, 0, 0, 1,
+    ])
   })
 
   it.each([3_600_000, -3_600_000])('does not fire because of a clock jump of %d ms', (stepMs) => {
-    expect(run([1, 1, 1], { stepMs }).history).toEqual([])
+    expect(checkValues([1, 1, 1], { stepMs }).history).toEqual([])
   })
 
-  it('does not resolve while the affected node has no samples', () => {
+  it('does not resolve the alert while the affected node has no samples', () => {
     const checker = new AlertChecker([])
-    const healthy = { ...sample('under_min_isr', 0), node: '2' }
-    for (const nowMs of [0, 20_000]) checker.check(RULES, [healthy, sample('under_min_isr', 4)], nowMs)
-    for (const nowMs of [30_000, 40_000]) expect(checker.check(RULES, [healthy], nowMs)).toEqual([])
+    const healthyNodeSample = { ...sample('under_min_isr', 0), node: '2' }
+    for (const nowMs of [0, 20_000])
+      checker.check(RULES, [healthyNodeSample, sample('under_min_isr', 4)], nowMs)
+    for (const nowMs of [30_000, 40_000]) expect(checker.check(RULES, [healthyNodeSample], nowMs)).toEqual([])
     expect(checker.check(RULES, [sample('under_min_isr', 0)], 50_000)).toMatchObject([{ endedAtMs: 50_000 }])
   })
 
-  it('has a history but no notifications while it is silenced', () => {
-    expect(run([1, 1, 1], { silencedUntilMs: 2e9 })).toMatchObject({
-      counts: [0, 0, 0],
+  it('records alerts in the history but sends no notifications while it is silenced', () => {
+    expect(checkValues([1, 1, 1], { silencedUntilMs: 2e9 })).toMatchObject({
+      notificationCounts: [0, 0, 0],
       history: [{ subject: 'broker 1', endedAtMs: null }],
     })
   })

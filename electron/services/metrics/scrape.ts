@@ -1,8 +1,8 @@
 /** Converts the raw attribute values that were read from an endpoint to samples. Counters become rates. */
 import { type MBeanSource, METRICS, metricDefinitionOf } from '#contract/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
-import { jolokiaReader } from './jolokia-reader.ts'
-import { prometheusReader } from './prometheus-reader.ts'
+import { createJolokiaReader } from './jolokia-reader.ts'
+import { createPrometheusReader } from './prometheus-reader.ts'
 import { definitionOf, type Sample, seriesKey } from './sample.ts'
 
 /** The raw attribute values from one read of an endpoint. */
@@ -16,14 +16,14 @@ export interface Scrape {
 /** Larger values are treated as invalid, because their sums could overflow. */
 const MAX_VALUE = 1e30
 
-export function readerOf(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
-  return (endpoint.kind === 'jolokia' ? jolokiaReader : prometheusReader)(endpoint, signal)
+export function createEndpointReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
+  return (endpoint.kind === 'jolokia' ? createJolokiaReader : createPrometheusReader)(endpoint, signal)
 }
 
-/** Returns the MBean sources of the built-in metrics and of the attribute ids in `moreIds`. */
-export function sourcesOf(moreIds: readonly string[]): ReadonlyMap<string, MBeanSource> {
+/** Returns the MBean sources of the built-in metrics and of the MBean attribute metrics in `extraMetricIds`. */
+export function mbeanSourcesFor(extraMetricIds: readonly string[]): ReadonlyMap<string, MBeanSource> {
   return new Map(
-    [...Object.keys(METRICS), ...moreIds].flatMap((id) => {
+    [...Object.keys(METRICS), ...extraMetricIds].flatMap((id) => {
       const source = metricDefinitionOf(id)?.source
       return source === undefined ? [] : [[id, source] as const]
     }),
@@ -31,7 +31,7 @@ export function sourcesOf(moreIds: readonly string[]): ReadonlyMap<string, MBean
 }
 
 /** Sums the readings of each series, for example the requests of all versions of an API. */
-export function scrapeOf(samples: readonly Sample[], atMs: number): Scrape {
+export function toScrape(samples: readonly Sample[], atMs: number): Scrape {
   const readings = new Map<string, Sample>()
   for (const sample of samples) {
     const key = seriesKey(sample)
@@ -42,13 +42,13 @@ export function scrapeOf(samples: readonly Sample[], atMs: number): Scrape {
 }
 
 /** Computes samples from two consecutive scrapes. A counter yields no rate in the first scrape or after a reset. */
-export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample[] {
+export function computeSamples(previous: Scrape | undefined, current: Scrape): Sample[] {
   const seconds = (current.atMs - (previous?.atMs ?? current.atMs)) / 1_000
-  const previousKeys = new Set(
+  const previousMetricKeys = new Set(
     [...(previous?.readings.values() ?? [])].map(({ metric, node }) => seriesKey({ metric, node, item: '' })),
   )
   const rateOf = (series: Omit<Sample, 'value'>) => {
-    if (seconds <= 0 || !previousKeys.has(seriesKey({ ...series, item: '' }))) return null
+    if (seconds <= 0 || !previousMetricKeys.has(seriesKey({ ...series, item: '' }))) return null
     const key = seriesKey(series)
     // Treat a missing previous value as 0, because Kafka creates the MBean of a topic or error code on its first event.
     const increase = (current.readings.get(key)?.value ?? 0) - (previous?.readings.get(key)?.value ?? 0)
@@ -62,7 +62,7 @@ export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample
       return []
     const value = source?.isCounter ? rateOf(reading) : reading.value
     if (value === null) return []
-    const scaled = value * (source?.scale ?? 1)
-    return [{ ...reading, value: unit === '%' ? Math.min(100, scaled) : scaled }]
+    const scaledValue = value * (source?.scale ?? 1)
+    return [{ ...reading, value: unit === '%' ? Math.min(100, scaledValue) : scaledValue }]
   })
 }

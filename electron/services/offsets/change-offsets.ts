@@ -6,7 +6,7 @@ import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
-import { rowError } from '../cluster-access.ts'
+import { formatItemError } from '../cluster-access.ts'
 import { COORDINATOR_TIMEOUT_MS } from '../group-offsets.ts'
 import { partitionKey } from '../read-offsets.ts'
 import type { GroupPosition, GroupPositions, TopicPartition } from './group-positions.ts'
@@ -25,70 +25,74 @@ export interface RejectedChange extends TopicPartition {
 type PartitionResult = Omit<OffsetsResult['partitions'][number], 'previousOffset'>
 
 interface ChangedPartition extends PartitionResult {
-  /** True if Kafka has refused the change, because a member has joined the group. */
+  /** True if Kafka has rejected the change, because a member has joined the group. */
   readonly isRejectedAsNonEmpty: boolean
 }
 
-/** @throws AppError broker-error for a group with members: Kafka refuses all changes. */
-export function assertEmpty({ members }: Pick<GroupPositions, 'members'>, groupId: string): void {
+/**
+ * @throws AppError with code `broker-error` if the group has members, because Kafka then rejects all offset changes.
+ */
+export function assertGroupIsEmpty({ members }: Pick<GroupPositions, 'members'>, groupId: string): void {
   if (members.length === 0) return
   const count = members.length === 1 ? '1 member' : `${members.length} members`
-  throw membersError(groupId, `Group ${groupId} has ${count}.`)
+  throw nonEmptyGroupError(groupId, `Group ${groupId} has ${count}.`)
 }
 
-/** The error for a group that has members. */
-export function membersError(
+/** Creates the error for an offset change that is rejected because the group has members. */
+export function nonEmptyGroupError(
   groupId: string,
-  event = `Nothing was changed, because a member has joined group ${groupId}.`,
+  summary = `Nothing was changed, because a member has joined group ${groupId}.`,
 ): AppError {
   return new AppError(
     'broker-error',
-    `${event} Kafka accepts new offsets only while a group is empty. Stop its consumers, or apply the change when the group is empty.`,
+    `${summary} Kafka accepts new offsets only while a group is empty. Stop its consumers, or apply the change when the group is empty.`,
     { detail: { kafkaError: 'NON_EMPTY_GROUP' } },
   )
 }
 
 interface CheckedChanges {
   readonly changes: readonly OffsetChange[]
-  readonly rejected: readonly RejectedChange[]
+  readonly rejectedChanges: readonly RejectedChange[]
 }
 
 /**
- * Checks the changes of a plan before they are made. Rejects the changes of partitions that were deleted, or whose
- * offset is not the one that the user saw. Clamps the new offsets to the log's range, so that `auto.offset.reset` does
- * not decide where the consumers start.
+ * Validates the changes of a reset plan before they are applied. Rejects the changes of partitions that were deleted,
+ * or whose committed offset has changed since the plan was made. Clamps the new offsets to the log's range, so that
+ * `auto.offset.reset` does not decide where the consumers start.
  */
 export function checkPlan(
   positions: GroupPositions,
   offsets: Parameters<AppServices['offsets']['apply']>[0]['offsets'],
 ): CheckedChanges {
-  return checkEach(positions, offsets, (row, position) => {
+  return splitChanges(positions, offsets, (row, position) => {
     const { topic, partition, expectedOffset } = row
-    const committed = position?.committedOffset ?? null
-    const committedOffset = committed === null ? null : int64ToJson(committed)
+    const currentOffset = position?.committedOffset ?? null
+    const committedOffset = currentOffset === null ? null : int64ToJson(currentOffset)
     if (isDeleted(position)) return 'Not changed: the partition was deleted after the plan was made.'
     if (committedOffset !== expectedOffset) {
-      const event = committedOffset === null ? 'was deleted' : `changed to ${committedOffset}`
-      return `Not changed: the committed offset ${event} after the plan was made.`
+      const changeDescription = committedOffset === null ? 'was deleted' : `changed to ${committedOffset}`
+      return `Not changed: the committed offset ${changeDescription} after the plan was made.`
     }
     return { topic, partition, offset: clampToLog(int64FromJson(row.offset), position), metadata: '' }
   })
 }
 
 /**
- * Fails if the group has committed offsets since the reset, because an undo would overwrite that progress. Accepts
- * partitions that an earlier, partial undo has already restored.
- * @throws AppError broker-error.
+ * Fails if the group has committed offsets since the reset that is being undone, because the undo would overwrite that
+ * progress. Accepts partitions that an earlier, partial undo has already restored.
+ * @throws AppError with code `broker-error`.
  */
 export function assertNoNewCommits(
   { positions }: GroupPositions,
-  known: {
+  resetOffsets: {
     readonly saved: readonly SavedOffset[]
     readonly expected: readonly Omit<PartitionResult, 'error'>[]
   },
 ): void {
-  const saved = new Map(known.saved.map((row) => [partitionKey(row), String(row.offset)]))
-  const expected = new Map(known.expected.map((row) => [partitionKey(row), String(row.committedOffset)]))
+  const saved = new Map(resetOffsets.saved.map((row) => [partitionKey(row), String(row.offset)]))
+  const expected = new Map(
+    resetOffsets.expected.map((row) => [partitionKey(row), String(row.committedOffset)]),
+  )
   for (const position of positions) {
     const { topic, partition, committedOffset } = position
     const key = partitionKey(position)
@@ -96,39 +100,45 @@ export function assertNoNewCommits(
     if ([expected.get(key), saved.get(key)].includes(String(committedOffset))) continue
     throw new AppError(
       'broker-error',
-      `The group committed offset ${committedOffset} of ${topic}-${partition} after the reset. To go back anyway, start a new reset with the strategy Snapshot.`,
+      `The group committed offset ${committedOffset} of ${topic}-${partition} after the reset. To restore the old offsets anyway, start a new reset with the strategy Snapshot.`,
     )
   }
 }
 
 /** Checks the offsets of a snapshot before they are restored. Rejects partitions that were deleted. */
-export function checkSnapshot(positions: GroupPositions, saved: readonly SavedOffset[]): CheckedChanges {
-  return checkEach(positions, saved, (row, position) =>
+export function checkSnapshot(
+  positions: GroupPositions,
+  savedOffsets: readonly SavedOffset[],
+): CheckedChanges {
+  return splitChanges(positions, savedOffsets, (row, position) =>
     row.offset !== null && isDeleted(position) ? 'Not restored: the partition was deleted.' : row,
   )
 }
 
-/** `check` returns the change, or the reason why it is rejected. */
-function checkEach<Row extends TopicPartition>(
+/**
+ * Splits `rows` into accepted and rejected changes. `check` returns the change to apply, or the reason for rejecting
+ * the row.
+ */
+function splitChanges<Row extends TopicPartition>(
   { positions }: GroupPositions,
   rows: readonly Row[],
   check: (row: Row, position: GroupPosition | undefined) => OffsetChange | string,
 ): CheckedChanges {
   const positionByKey = new Map(positions.map((position) => [partitionKey(position), position]))
   const changes: OffsetChange[] = []
-  const rejected: RejectedChange[] = []
+  const rejectedChanges: RejectedChange[] = []
   for (const row of rows) {
     const position = positionByKey.get(partitionKey(row))
-    const checked = check(row, position)
-    if (typeof checked !== 'string') changes.push(checked)
+    const changeOrReason = check(row, position)
+    if (typeof changeOrReason !== 'string') changes.push(changeOrReason)
     else {
       const { topic, partition } = row
-      const committed = position?.committedOffset ?? null
-      const committedOffset = committed === null ? null : int64ToJson(committed)
-      rejected.push({ topic, partition, committedOffset, reason: checked })
+      const currentOffset = position?.committedOffset ?? null
+      const committedOffset = currentOffset === null ? null : int64ToJson(currentOffset)
+      rejectedChanges.push({ topic, partition, committedOffset, reason: changeOrReason })
     }
   }
-  return { changes, rejected }
+  return { changes, rejectedChanges }
 }
 
 function isDeleted(position: GroupPosition | undefined): boolean {
@@ -149,18 +159,20 @@ export async function changeOffsets(client: KafkaClient, change: GroupChange): P
   const { changes } = change
   const errors = new Map<string, KafkaError | null>()
   try {
-    for (const { topic, partition, error } of await write(client, change))
+    for (const { topic, partition, error } of await writeOffsets(client, change))
       errors.set(partitionKey({ topic, partition }), error)
   } catch (error) {
     const failure =
       error instanceof KafkaError ? error : new KafkaError('NETWORK_EXCEPTION', describeError(error))
     for (const row of changes) errors.set(partitionKey(row), failure)
   }
-  const current = await readBack(client, change)
-  const positionByKey = new Map(current?.positions.map((position) => [partitionKey(position), position]))
+  const positionsAfterChange = await readBack(client, change)
+  const positionByKey = new Map(
+    positionsAfterChange?.positions.map((position) => [partitionKey(position), position]),
+  )
   return changes.map((row) => {
     const error = errors.get(partitionKey(row)) ?? null
-    return resultOf(row, { error, position: positionByKey.get(partitionKey(row)) })
+    return toChangedPartition(row, { error, position: positionByKey.get(partitionKey(row)) })
   })
 }
 
@@ -173,7 +185,7 @@ export interface GroupChange {
 }
 
 /** Timeout for reading the offsets back after a change. It is long enough for a coordinator failover. */
-const READ_BACK_LIMIT_MS = 30_000
+const READ_BACK_TIMEOUT_MS = 30_000
 const READ_BACK_INTERVAL_MS = 500
 
 /** Returns null if the offsets cannot be read. */
@@ -182,7 +194,7 @@ async function readBack(
   { groupId, changes, clock }: GroupChange,
 ): Promise<GroupPositions | null> {
   const signal = new AbortController().signal // a change that has started is not cancelled
-  const deadlineMs = clock.monotonicMs() + READ_BACK_LIMIT_MS
+  const deadlineMs = clock.monotonicMs() + READ_BACK_TIMEOUT_MS
   for (;;) {
     const positions = await readPositions(client, { groupId, additionalPartitions: changes }, signal).catch(
       () => null,
@@ -192,29 +204,29 @@ async function readBack(
   }
 }
 
-/** Kafka returns these errors for a change of a group that has members. */
-const MEMBER_ERRORS: ReadonlySet<string> = new Set(['UNKNOWN_MEMBER_ID', 'NON_EMPTY_GROUP'])
+/** Kafka returns these errors for an offset change if the group has members. */
+const NON_EMPTY_GROUP_ERRORS: ReadonlySet<string> = new Set(['UNKNOWN_MEMBER_ID', 'NON_EMPTY_GROUP'])
 
-function resultOf(
+function toChangedPartition(
   { topic, partition, offset }: OffsetChange,
   { error, position }: { readonly error: KafkaError | null; readonly position: GroupPosition | undefined },
 ): ChangedPartition {
-  const committed = position?.committedOffset ?? null
+  const currentOffset = position?.committedOffset ?? null
   const result = {
     topic,
     partition,
-    committedOffset: committed === null ? null : int64ToJson(committed),
+    committedOffset: currentOffset === null ? null : int64ToJson(currentOffset),
     isRejectedAsNonEmpty: false,
   }
-  // The change can succeed although its response was lost.
-  if (position !== undefined && committed === offset) return { ...result, error: null }
-  if (error !== null && MEMBER_ERRORS.has(error.errorName))
+  // The change may have succeeded even if its response was lost.
+  if (position !== undefined && currentOffset === offset) return { ...result, error: null }
+  if (error !== null && NON_EMPTY_GROUP_ERRORS.has(error.errorName))
     return { ...result, isRejectedAsNonEmpty: true, error: 'Not changed: a member has joined the group.' }
-  if (error !== null) return { ...result, error: rowError(error) }
+  if (error !== null) return { ...result, error: formatItemError(error) }
   const reason =
     position === undefined
       ? 'The offset was sent, but could not be read back. Check it when the cluster responds.'
-      : `The group has ${committed === null ? 'no offset' : `offset ${committed}`} after the change. Another client may have changed it.`
+      : `The group has ${currentOffset === null ? 'no offset' : `offset ${currentOffset}`} after the change. Another client may have changed it.`
   return { ...result, error: reason }
 }
 
@@ -222,10 +234,10 @@ interface WriteOutcome extends TopicPartition {
   readonly error: KafkaError | null
 }
 
-async function write(client: KafkaClient, change: GroupChange): Promise<readonly WriteOutcome[]> {
+async function writeOffsets(client: KafkaClient, change: GroupChange): Promise<readonly WriteOutcome[]> {
   const { admin } = client
   const { groupId, changes, positions } = change
-  if (positions.isShareGroup) return writeShareGroup(client, change)
+  if (positions.isShareGroup) return writeShareGroupOffsets(client, change)
   const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
   const newOffsets = changes.flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
   const deletions = changes.filter(({ offset }) => offset === null)
@@ -236,7 +248,7 @@ async function write(client: KafkaClient, change: GroupChange): Promise<readonly
 }
 
 /** For a share group, Kafka can delete offsets only per topic, not per partition. */
-async function writeShareGroup(
+async function writeShareGroupOffsets(
   { admin }: KafkaClient,
   { groupId, changes, positions }: GroupChange,
 ): Promise<readonly WriteOutcome[]> {
@@ -246,20 +258,23 @@ async function writeShareGroup(
   )
   const deletions = changes.filter(({ offset }) => offset === null)
   const deletedKeys = new Set(deletions.map(partitionKey))
-  const keptTopics = new Set(
+  const topicsWithRemainingOffsets = new Set(
     positions.positions
       .filter((position) => position.committedOffset !== null && !deletedKeys.has(partitionKey(position)))
       .map(({ topic }) => topic),
   )
-  const topics = [...new Set(deletions.map(({ topic }) => topic))].filter((topic) => !keptTopics.has(topic))
-  const outcomes = topics.length === 0 ? [] : await admin.deleteShareGroupOffsets(groupId, topics, options)
+  const topicsToDelete = [...new Set(deletions.map(({ topic }) => topic))].filter(
+    (topic) => !topicsWithRemainingOffsets.has(topic),
+  )
+  const outcomes =
+    topicsToDelete.length === 0 ? [] : await admin.deleteShareGroupOffsets(groupId, topicsToDelete, options)
   const errorByTopic = new Map(outcomes.map(({ name, error }) => [name, error]))
   return [
     ...(newOffsets.length === 0 ? [] : await admin.alterShareGroupOffsets(groupId, newOffsets, options)),
     ...deletions.map(({ topic, partition }) => ({
       topic,
       partition,
-      error: keptTopics.has(topic)
+      error: topicsWithRemainingOffsets.has(topic)
         ? new KafkaError(
             'INVALID_REQUEST',
             'The offsets of a share group can be deleted only for a whole topic',

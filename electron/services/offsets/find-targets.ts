@@ -1,4 +1,4 @@
-/** Finds the position that a strategy selects in each partition. */
+/** Finds the target offset of each partition for an offset reset strategy. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { clampInt64, type Int64, int64FromJson } from '#broker/base/int64'
@@ -24,13 +24,16 @@ export interface TargetSource {
   readonly scan: AppServices['messages']['scan']
   readonly clock: Clock
   readonly signal: AbortSignal
-  /** The offsets of a snapshot. @throws AppError not-found. */
+  /** Returns the offsets of a snapshot. @throws AppError with code `not-found`. */
   readonly snapshotOffsets: (
     id: string,
   ) => Promise<readonly (TopicPartition & { readonly offset: Int64 | null })[]>
 }
 
-/** Returns the target of each position by `partitionKey`. @throws AppError not-found, timeout; KafkaError. */
+/**
+ * Returns the reset target of each partition, keyed by `partitionKey`. @throws AppError with code `not-found` or
+ * `timeoutController`; KafkaError.
+ */
 export async function findTargets(
   source: TargetSource,
   strategy: ResetStrategy,
@@ -52,11 +55,11 @@ export async function findTargets(
     case 'ago':
       return targetsAtTime(source, source.clock.nowMs() - strategy.durationMs, positions)
     case 'group':
-      return fromOffsets(positions, await committedBy(source, strategy.groupId))
+      return targetsFromOffsets(positions, await fetchCommittedOffsets(source, strategy.groupId))
     case 'snapshot':
-      return fromOffsets(positions, await source.snapshotOffsets(strategy.snapshotId))
+      return targetsFromOffsets(positions, await source.snapshotOffsets(strategy.snapshotId))
     case 'file':
-      return fromOffsets(
+      return targetsFromOffsets(
         positions,
         strategy.offsets.map((row) => ({ ...row, offset: int64FromJson(row.offset) })),
       )
@@ -80,7 +83,7 @@ function toTargets(
   )
 }
 
-function fromOffsets(
+function targetsFromOffsets(
   positions: readonly GroupPosition[],
   offsets: readonly (TopicPartition & { readonly offset: Int64 | null })[],
 ): ReadonlyMap<string, Target> {
@@ -93,10 +96,10 @@ async function targetsAtTime(
   timestampMs: number,
   positions: readonly GroupPosition[],
 ): Promise<ReadonlyMap<string, Target>> {
-  const offsetsAt = (rows: readonly TopicPartition[], timeMs: number) =>
+  const offsetsAt = (partitions: readonly TopicPartition[], timeMs: number) =>
     readOffsets(
       client,
-      rows.map(({ topic, partition }) => ({ topic, partition, timestampMs: timeMs })),
+      partitions.map(({ topic, partition }) => ({ topic, partition, timestampMs: timeMs })),
       signal,
     )
   const rows = await offsetsAt(
@@ -106,13 +109,13 @@ async function targetsAtTime(
   const nonEmptyKeys = new Set(
     positions.filter(({ startOffset, endOffset }) => startOffset !== endOffset).map(partitionKey),
   )
-  const withoutMatch = rows.filter((row) => row.error === null && row.offset < 0)
+  const rowsWithoutMatch = rows.filter((row) => row.error === null && row.offset < 0)
   const firstTimestampedRecords = await offsetsAt(
-    withoutMatch.filter((row) => nonEmptyKeys.has(partitionKey(row))),
+    rowsWithoutMatch.filter((row) => nonEmptyKeys.has(partitionKey(row))),
     0,
   )
-  // If no record has a timestamp, Kafka's tool resets to the log end. Loupe leaves the offset unchanged, because that
-  // would skip all records.
+  // If no record has a timestamp, kafka-consumer-groups.sh resets to the log end offset. This would skip all records,
+  // so Loupe leaves the offset unchanged.
   const keysWithoutTimestamps = new Set(
     firstTimestampedRecords.filter(({ error, offset }) => error === null && offset < 0).map(partitionKey),
   )
@@ -127,7 +130,7 @@ async function targetsAtTime(
   )
 }
 
-async function committedBy({ client, signal }: TargetSource, groupId: string) {
+async function fetchCommittedOffsets({ client, signal }: TargetSource, groupId: string) {
   const [group] = await client.admin.listGroupOffsets([groupId], {
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
@@ -143,46 +146,50 @@ async function targetsOfMatches(
   { filters, predicate, fromMs }: Extract<ResetStrategy, { type: 'match' }>,
   positions: readonly GroupPosition[],
 ): Promise<ReadonlyMap<string, Target>> {
-  const timeout = new AbortController()
+  const timeoutController = new AbortController()
   const cancelTimeout = source.clock.after(MATCH_TIMEOUT_MS, () =>
-    timeout.abort(
+    timeoutController.abort(
       new AppError(
         'timeout',
-        'The search was not finished after a minute. Select fewer partitions, or add a condition such as time ≥ 2 h ago.',
+        'The search did not finish within a minute. Select fewer partitions, or add a condition such as time ≥ 2 h ago.',
       ),
     ),
   )
-  const signal = AbortSignal.any([source.signal, timeout.signal])
+  const signal = AbortSignal.any([source.signal, timeoutController.signal])
   const targets = new Map<string, Target>()
-  const pending: GroupPosition[] = []
+  const searchQueue: GroupPosition[] = []
   for (const position of positions) {
     const { error, startOffset, endOffset } = position
     if (error !== null) continue
     // An empty partition has no match. Use its end offset, which skips nothing.
-    if (startOffset !== endOffset) pending.push(position)
+    if (startOffset !== endOffset) searchQueue.push(position)
     else if (endOffset !== null) targets.set(partitionKey(position), { type: 'offset', offset: endOffset })
   }
-  const search = async () => {
-    for (let next = pending.shift(); next !== undefined; next = pending.shift()) {
+  const runSearchWorker = async () => {
+    for (
+      let nextPosition = searchQueue.shift();
+      nextPosition !== undefined;
+      nextPosition = searchQueue.shift()
+    ) {
       const from: ScanInput['from'] =
         fromMs === null ? { type: 'earliest' } : { type: 'timestamp', timestampMs: fromMs }
-      const record = await findFirstRecord({ ...source, signal }, next, { from, filters, predicate })
+      const record = await findFirstRecord({ ...source, signal }, nextPosition, { from, filters, predicate })
       signal.throwIfAborted()
       targets.set(
-        partitionKey(next),
+        partitionKey(nextPosition),
         record === null ? { type: 'none', note: 'no-match' } : { type: 'offset', offset: record.offset },
       )
     }
   }
   try {
-    await Promise.all(Array.from({ length: MAX_PARALLEL_SEARCHES }, search))
+    await Promise.all(Array.from({ length: MAX_PARALLEL_SEARCHES }, runSearchWorker))
   } finally {
     cancelTimeout()
   }
   return targets
 }
 
-/** The first record of a partition at or after `from` that matches the conditions, or null. */
+/** Returns the first record of a partition at or after `from` that matches the conditions, or null. */
 export async function findFirstRecord(
   { scan, connectionId, signal }: Omit<TargetSource, 'client' | 'clock' | 'snapshotOffsets'>,
   { topic, partition }: TopicPartition,

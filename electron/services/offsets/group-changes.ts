@@ -1,6 +1,6 @@
 /**
  * Changes the offsets of a group: saves a snapshot, writes the offsets, reads them back, and writes the result to the
- * activity log. A change that has started is not cancelled, because its result would be unknown.
+ * activity log. A change that has started cannot be cancelled, because its result would be unknown.
  */
 import type { Clock } from '#broker/base/clock'
 import { type Int64, int64ToJson } from '#broker/base/int64'
@@ -9,7 +9,12 @@ import type { OffsetsResult } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAccess } from '../cluster-access.ts'
 import { partitionKey } from '../read-offsets.ts'
-import { changeOffsets, membersError, type OffsetChange, type RejectedChange } from './change-offsets.ts'
+import {
+  changeOffsets,
+  nonEmptyGroupError,
+  type OffsetChange,
+  type RejectedChange,
+} from './change-offsets.ts'
 import type { GroupPositions } from './group-positions.ts'
 import type { SavedOffset, Snapshots } from './snapshots.ts'
 
@@ -21,7 +26,7 @@ export interface PermittedChange {
   readonly action?: string
   readonly reason: string
   readonly changes: readonly OffsetChange[]
-  readonly rejected: readonly RejectedChange[]
+  readonly rejectedChanges: readonly RejectedChange[]
   readonly positions: GroupPositions
   readonly command: string | null
 }
@@ -44,7 +49,8 @@ export class GroupChanges {
 
   /**
    * Locks the group, calls `prepare` to read the current offsets and build the change, and then applies the change.
-   * @throws AppError broker-error if another change of this group runs, or if the group has members.
+   * @throws AppError with code `broker-error` if another offset change for this group is in progress, or if the group
+   * has members.
    */
   async run(
     { connectionId, groupId }: Pick<PermittedChange, 'connectionId' | 'groupId'>,
@@ -52,7 +58,10 @@ export class GroupChanges {
   ): Promise<OffsetsResult> {
     const key = `${connectionId}/${groupId}`
     if (this.#busyGroups.has(key))
-      throw new AppError('broker-error', `Another change of the offsets of ${groupId} is running. Try again.`)
+      throw new AppError(
+        'broker-error',
+        `Another change to the offsets of ${groupId} is in progress. Try again.`,
+      )
     this.#busyGroups.add(key)
     try {
       return await this.#apply({ connectionId, groupId, ...(await prepare()) })
@@ -62,34 +71,35 @@ export class GroupChanges {
   }
 
   async #apply(change: PermittedChange): Promise<OffsetsResult> {
-    const { connectionId, groupId, reason, changes, rejected, positions } = change
+    const { connectionId, groupId, reason, changes, rejectedChanges, positions } = change
     if (changes.length === 0)
       throw new AppError(
         'broker-error',
-        nothingChangedText(rejected.map((row) => ({ ...row, error: row.reason }))),
+        nothingChangedText(rejectedChanges.map((row) => ({ ...row, error: row.reason }))),
       )
-    const before = savedOffsets(positions, changes)
+    const offsetsBefore = toSavedOffsets(positions, changes)
     const snapshot = await this.#snapshots.save(
       { connectionId, groupId },
-      { reason: `Before: ${reason}`, offsets: before },
+      { reason: `Before: ${reason}`, offsets: offsetsBefore },
     )
     const client = this.#access.client(connectionId)
-    const changed = await changeOffsets(client, { groupId, positions, changes, clock: this.#clock })
-    const previousOffsets = new Map(before.map((row) => [partitionKey(row), row.offset]))
+    const changedPartitions = await changeOffsets(client, { groupId, positions, changes, clock: this.#clock })
+    const previousOffsetByKey = new Map(offsetsBefore.map((row) => [partitionKey(row), row.offset]))
     const partitions = [
-      ...changed.map(({ topic, partition, committedOffset, error }) => {
-        const previous = previousOffsets.get(partitionKey({ topic, partition })) ?? null
+      ...changedPartitions.map(({ topic, partition, committedOffset, error }) => {
+        const previous = previousOffsetByKey.get(partitionKey({ topic, partition })) ?? null
         const previousOffset = previous === null ? null : int64ToJson(previous)
         return { topic, partition, previousOffset, committedOffset, error }
       }),
-      ...rejected.map(({ reason: error, ...row }) => ({
+      ...rejectedChanges.map(({ reason: error, ...row }) => ({
         ...row,
         previousOffset: row.committedOffset,
         error,
       })),
     ]
-    this.#logActivity(change, { before, partitions })
-    if (changed.every(({ isRejectedAsNonEmpty }) => isRejectedAsNonEmpty)) throw membersError(groupId)
+    this.#logActivity(change, { before: offsetsBefore, partitions })
+    if (changedPartitions.every(({ isRejectedAsNonEmpty }) => isRejectedAsNonEmpty))
+      throw nonEmptyGroupError(groupId)
     if (partitions.every((row) => row.error !== null && row.committedOffset === row.previousOffset))
       throw new AppError('broker-error', nothingChangedText(partitions))
     return { appliedAtMs: this.#clock.nowMs(), partitions, snapshotId: snapshot.id }
@@ -105,24 +115,24 @@ export class GroupChanges {
       readonly partitions: readonly { readonly error: string | null }[]
     },
   ): void {
-    const failed = partitions.filter(({ error }) => error !== null)
-    this.#access.record({
+    const failedPartitions = partitions.filter(({ error }) => error !== null)
+    this.#access.recordActivity({
       connectionId,
       action,
       objectName: groupId,
-      before: offsetsText(before),
-      after: `${reason}: ${offsetsText(changes)}`,
+      before: formatOffsets(before),
+      after: `${reason}: ${formatOffsets(changes)}`,
       error:
-        failed.length === 0
+        failedPartitions.length === 0
           ? null
-          : `${failed.length} of ${partitions.length} partitions failed: ${failed[0]?.error}`,
+          : `${failedPartitions.length} of ${partitions.length} partitions failed: ${failedPartitions[0]?.error}`,
       command,
     })
   }
 }
 
-/** The current offsets of the given partitions. */
-export function savedOffsets(
+/** Returns the current offsets of the given partitions, in the form that a snapshot stores. */
+export function toSavedOffsets(
   { positions }: GroupPositions,
   partitions: readonly { readonly topic: string; readonly partition: number }[],
 ): SavedOffset[] {
@@ -149,8 +159,8 @@ function nothingChangedText(
   return `Nothing was changed. ${first.topic}-${first.partition}: ${first.error}`
 }
 
-/** For example `orders-0=12 orders-1=none`. */
-function offsetsText(
+/** Formats offsets for the activity log, for example `orders-0=12 orders-1=none`. */
+function formatOffsets(
   offsets: readonly { readonly topic: string; readonly partition: number; readonly offset: Int64 | null }[],
 ): string {
   return offsets

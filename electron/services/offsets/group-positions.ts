@@ -1,4 +1,4 @@
-/** Reads the committed offset and the log bounds of every partition that a group can read. */
+/** Reads the committed offset and the log start and end offsets of every partition in a group’s topics. */
 import { type GroupDescription, type KafkaClient, KafkaError } from '#broker'
 import type { Int64 } from '#broker/base/int64'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../group-offsets.ts'
@@ -9,9 +9,9 @@ export interface TopicPartition {
   readonly partition: number
 }
 
-/** A partition with the offset of the group. */
+/** The offset of a group in one partition, and the log start and end offsets of that partition. */
 export interface GroupPosition extends TopicPartition {
-  /** The committed offset, or the start offset of a share group; null without one. */
+  /** The committed offset, or the start offset of a share group. Null if the group has no offset for the partition. */
   readonly committedOffset: Int64 | null
   readonly metadata: string
   /** Null when the partition cannot be read; `error` has the reason. */
@@ -28,12 +28,13 @@ export interface GroupPositions {
   readonly positions: readonly GroupPosition[]
 }
 
-/** Kafka reports an unknown group with this error, or with the state Dead. */
-const MISSING_GROUP = 'GROUP_ID_NOT_FOUND'
+/** Kafka reports an unknown group with this error, or with the state `Dead`. */
+const MISSING_GROUP_ERROR = 'GROUP_ID_NOT_FOUND'
 
 /**
- * Returns the group's position in every partition of these topics: those with committed offsets or assignments, those
- * in `topics`, and those in `additionalPartitions`. An unknown group has no members and no offsets.
+ * Returns the group's position in every partition of its topics. A topic is included if the group has committed offsets
+ * or assignments for it, or if it is listed in `topics` or `additionalPartitions`. An unknown group has no members and
+ * no offsets.
  * @throws KafkaError.
  */
 export async function readPositions(
@@ -49,34 +50,35 @@ export async function readPositions(
   },
   signal: AbortSignal,
 ): Promise<GroupPositions> {
-  const [found] = await readGroupsWithOffsets(client, [groupId], {
+  const [groupResult] = await readGroupsWithOffsets(client, [groupId], {
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
-  if (found === undefined) throw new KafkaError('UNKNOWN_SERVER_ERROR')
-  if (found.error !== null && found.error.errorName !== MISSING_GROUP) throw found.error
-  const { members, kind } = found.group
-  const offsetByKey = new Map(found.offsets.map((offset) => [partitionKey(offset), offset]))
+  if (groupResult === undefined) throw new KafkaError('UNKNOWN_SERVER_ERROR')
+  if (groupResult.error !== null && groupResult.error.errorName !== MISSING_GROUP_ERROR)
+    throw groupResult.error
+  const { members, kind } = groupResult.group
+  const offsetByKey = new Map(groupResult.offsets.map((offset) => [partitionKey(offset), offset]))
   const allTopics = new Set([
     ...topics,
-    ...found.offsets.map(({ topic }) => topic),
+    ...groupResult.offsets.map(({ topic }) => topic),
     ...members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
     ...additionalPartitions.map(({ topic }) => topic),
   ])
-  const partitions = await partitionsOf(client, [...allTopics], {
-    known: [...found.offsets, ...additionalPartitions],
+  const partitions = await listPartitions(client, [...allTopics], {
+    knownPartitions: [...groupResult.offsets, ...additionalPartitions],
     signal,
   })
   const bounds = await readBounds(client, partitions, signal)
   const positions = partitions.map(({ topic, partition }, index): GroupPosition => {
-    const committed = offsetByKey.get(partitionKey({ topic, partition }))
+    const offsetEntry = offsetByKey.get(partitionKey({ topic, partition }))
     const { start, end } = bounds[index] ?? {}
-    const error = committed?.error ?? start?.error ?? end?.error ?? null
+    const error = offsetEntry?.error ?? start?.error ?? end?.error ?? null
     return {
       topic,
       partition,
-      committedOffset: committed?.offset ?? null,
-      metadata: committed?.metadata ?? '',
+      committedOffset: offsetEntry?.offset ?? null,
+      metadata: offsetEntry?.metadata ?? '',
       startOffset: start?.error === null ? start.offset : null,
       endOffset: end?.error === null ? end.offset : null,
       error,
@@ -85,24 +87,27 @@ export async function readPositions(
   return { isShareGroup: kind === 'share', members, positions }
 }
 
-/** All partitions of the topics. For a deleted topic, returns only the partitions that are already known. */
-async function partitionsOf(
+/** Returns all partitions of the topics. For a deleted topic, returns only its entries in `knownPartitions`. */
+async function listPartitions(
   client: KafkaClient,
   topics: readonly string[],
-  { known, signal }: { readonly known: readonly TopicPartition[]; readonly signal: AbortSignal },
+  {
+    knownPartitions,
+    signal,
+  }: { readonly knownPartitions: readonly TopicPartition[]; readonly signal: AbortSignal },
 ): Promise<readonly TopicPartition[]> {
   if (topics.length === 0) return []
   const metadata = await client.metadata({ topics, fresh: true, signal })
-  const existing = topics.flatMap((topic) =>
+  const existingPartitions = topics.flatMap((topic) =>
     (metadata.topics.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition })),
   )
-  const byKey = new Map(
-    [...known, ...existing].map(({ topic, partition }) => [
+  const partitionByKey = new Map(
+    [...knownPartitions, ...existingPartitions].map(({ topic, partition }) => [
       partitionKey({ topic, partition }),
       { topic, partition },
     ]),
   )
-  return [...byKey.values()].sort(
+  return [...partitionByKey.values()].sort(
     (a, b) => (a.topic < b.topic ? -1 : a.topic > b.topic ? 1 : 0) || a.partition - b.partition,
   )
 }

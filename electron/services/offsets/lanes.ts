@@ -1,12 +1,12 @@
 /**
  * Finds the offsets of partitions at evenly spaced times. The UI draws each partition as a lane of a timeline. The
- * leaders find the offsets in their indexes; no record is read.
+ * lookups use ListOffsets, so no records are fetched.
  */
 
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import { rowError } from '../cluster-access.ts'
+import { formatItemError } from '../cluster-access.ts'
 import { createTimeLookup, partitionKey, readBounds } from '../read-offsets.ts'
 import type { TopicPartition } from './group-positions.ts'
 
@@ -25,22 +25,24 @@ export async function readLanes(
   const bounds = await readBounds(client, partitions, signal)
   const isReadable = (index: number) =>
     bounds[index]?.start?.error === null && bounds[index]?.end?.error === null
-  const readable = partitions.filter((_, index) => isReadable(index))
-  const lookup = await createTimeLookup(client, readable, signal)
-  const firstTimestampByPartition = new Map((await lookup(0)).map((row) => [partitionKey(row), timeOf(row)]))
-  const end = toMs ?? clock.nowMs()
-  // The cast is safe, because the filter removes null.
+  const readablePartitions = partitions.filter((_, index) => isReadable(index))
+  const lookup = await createTimeLookup(client, readablePartitions, signal)
+  const firstTimestampByPartition = new Map(
+    (await lookup(0)).map((row) => [partitionKey(row), recordTimestampOf(row)]),
+  )
+  const endMs = toMs ?? clock.nowMs()
+  // The cast is safe, because the filter removes `null`.
   const firstTimestamps = [...firstTimestampByPartition.values()].filter(
-    (time) => time !== null && time < end,
+    (time) => time !== null && time < endMs,
   ) as number[]
-  const start = fromMs ?? (firstTimestamps.length === 0 ? end - 1 : Math.min(...firstTimestamps))
+  const startMs = fromMs ?? (firstTimestamps.length === 0 ? endMs - 1 : Math.min(...firstTimestamps))
   const times = Array.from({ length: bucketCount + 1 }, (_, index) =>
-    Math.round(start + ((end - start) * index) / bucketCount),
+    Math.round(startMs + ((endMs - startMs) * index) / bucketCount),
   )
   const offsetsByKey = await offsetsAt(times, lookup)
   return {
-    fromMs: start,
-    toMs: end,
+    fromMs: startMs,
+    toMs: endMs,
     lanes: partitions.map(({ topic, partition }, index) => {
       const key = partitionKey({ topic, partition })
       const startOffset = bounds[index]?.start?.offset ?? 0
@@ -51,8 +53,8 @@ export async function readLanes(
         startOffset,
         endOffset,
         startMs: firstTimestampByPartition.get(key) ?? null,
-        offsets: withoutGaps(offsetsByKey.get(key) ?? [], { startOffset, endOffset }),
-        error: rowError(bounds[index]?.start?.error ?? bounds[index]?.end?.error ?? null),
+        offsets: fillGaps(offsetsByKey.get(key) ?? [], { startOffset, endOffset }),
+        error: formatItemError(bounds[index]?.start?.error ?? bounds[index]?.end?.error ?? null),
       }
     }),
   }
@@ -60,18 +62,23 @@ export async function readLanes(
 
 type Lookup = Awaited<ReturnType<typeof createTimeLookup>>
 
-/** The offset at a time: `end` after the last record, and `unknown` if the leader did not respond in time. */
+/**
+ * The offset at a time: `end` if the time is after the last record, and `unknown` if the leader did not respond in
+ * time.
+ */
 type FoundOffset = number | 'end' | 'unknown'
 
-/** Replaces unknown offsets by the previous one, so that they do not appear as a traffic spike. */
-function withoutGaps(
+/**
+ * Replaces each `unknown` offset with the previous offset, so that a failed lookup does not appear as a traffic spike.
+ */
+function fillGaps(
   offsets: readonly FoundOffset[],
   { startOffset, endOffset }: { readonly startOffset: number; readonly endOffset: number },
 ): number[] {
-  let last = startOffset
+  let previousOffset = startOffset
   return offsets.map((offset) => {
-    if (offset !== 'unknown') last = offset === 'end' ? endOffset : offset
-    return last
+    if (offset !== 'unknown') previousOffset = offset === 'end' ? endOffset : offset
+    return previousOffset
   })
 }
 
@@ -80,20 +87,22 @@ async function offsetsAt(
   times: readonly number[],
   lookup: Lookup,
 ): Promise<ReadonlyMap<string, readonly FoundOffset[]>> {
-  const offsets = new Map<string, FoundOffset[]>()
-  for (let at = 0; at < times.length; at += MAX_PARALLEL_LOOKUPS) {
-    const found = await Promise.all(times.slice(at, at + MAX_PARALLEL_LOOKUPS).map(lookup))
-    for (const row of found.flat()) {
-      const list = offsets.get(partitionKey(row))
+  const offsetsByKey = new Map<string, FoundOffset[]>()
+  for (let chunkStart = 0; chunkStart < times.length; chunkStart += MAX_PARALLEL_LOOKUPS) {
+    const lookupResults = await Promise.all(
+      times.slice(chunkStart, chunkStart + MAX_PARALLEL_LOOKUPS).map(lookup),
+    )
+    for (const row of lookupResults.flat()) {
+      const partitionOffsets = offsetsByKey.get(partitionKey(row))
       const offset = row.error !== null ? 'unknown' : row.offset < 0 ? 'end' : row.offset
-      if (list === undefined) offsets.set(partitionKey(row), [offset])
-      else list.push(offset)
+      if (partitionOffsets === undefined) offsetsByKey.set(partitionKey(row), [offset])
+      else partitionOffsets.push(offset)
     }
   }
-  return offsets
+  return offsetsByKey
 }
 
-/** The timestamp of a found record, or null. */
-function timeOf(row: TopicPartition & Awaited<ReturnType<Lookup>>[number]): number | null {
+/** Returns the timestamp of the record that a lookup found, or null if it found none. */
+function recordTimestampOf(row: TopicPartition & Awaited<ReturnType<Lookup>>[number]): number | null {
   return row.error === null && row.offset >= 0 && row.timestampMs >= 0 ? Number(row.timestampMs) : null
 }

@@ -10,14 +10,14 @@ import { asAppErrors, type ClusterAccess, kafkaCommand } from '../cluster-access
 import type { JobRunner } from '../job-runner.ts'
 import { partitionKey } from '../read-offsets.ts'
 import {
-  assertEmpty,
+  assertGroupIsEmpty,
   assertNoNewCommits,
   checkPlan,
   checkSnapshot,
   type OffsetChange,
 } from './change-offsets.ts'
 import { findFirstRecord, findTargets } from './find-targets.ts'
-import { GroupChanges, savedOffsets } from './group-changes.ts'
+import { GroupChanges, toSavedOffsets } from './group-changes.ts'
 import { type GroupPositions, readPositions } from './group-positions.ts'
 import { readLanes } from './lanes.ts'
 import { planOffset } from './plan-offset.ts'
@@ -31,7 +31,7 @@ type PlanInput = InputOf<'plan'>
 
 export interface OffsetsServiceDependencies {
   readonly clock: Clock
-  /** Reads records. */
+  /** Scans records, for example to find the first record that matches a filter. */
   readonly scan: AppServices['messages']['scan']
   readonly jobs: JobRunner
   readonly snapshots: Snapshots
@@ -110,14 +110,14 @@ async function createPlan(
 ): Promise<Plan> {
   const { connectionId, groupId, strategy, topics, selected, moved: manualOffsets } = input
   const client = access.client(connectionId)
-  const fromFile = strategy.type === 'file' ? strategy.offsets : []
-  const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...fromFile]
+  const fileOffsets = strategy.type === 'file' ? strategy.offsets : []
+  const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...fileOffsets]
   const positions = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
   const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
   const selectedPositions = positions.positions.filter(
     (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
   )
-  const source = {
+  const targetSource = {
     client,
     connectionId,
     scan,
@@ -128,7 +128,7 @@ async function createPlan(
   const manualOffsetByPartition = new Map(
     manualOffsets.map((row) => [partitionKey(row), int64FromJson(row.offset)]),
   )
-  const targets = new Map(await findTargets(source, strategy, selectedPositions))
+  const targets = new Map(await findTargets(targetSource, strategy, selectedPositions))
   for (const position of selectedPositions) {
     const offset = manualOffsetByPartition.get(partitionKey(position))
     if (offset !== undefined) targets.set(partitionKey(position), { type: 'offset', offset })
@@ -146,8 +146,8 @@ async function createPlan(
 }
 
 /**
- * Resolves the topics of a plan that selects all partitions. Call it before the members leave: an empty group without
- * offsets has no topics. Partitions that are added to these topics later are included.
+ * Returns the topics for a plan that selects all partitions. Call it before the members leave the group, because an
+ * empty group without offsets has no topics. The plan also covers partitions that are added to these topics later.
  */
 function resolveTopics(
   access: ClusterAccess,
@@ -181,8 +181,8 @@ async function applyOffsets({ access, groupChanges }: Context, input: InputOf<'a
   return groupChanges.run(input, async () => {
     const client = access.client(connectionId)
     const positions = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
-    assertEmpty(positions, groupId)
-    const command = fileCommand(access, { connectionId, groupId, positions })
+    assertGroupIsEmpty(positions, groupId)
+    const command = resetFromFileCommand(access, { connectionId, groupId, positions })
     return { ...checkPlan(positions, offsets), reason, positions, command }
   })
 }
@@ -202,8 +202,8 @@ async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>
       asAppErrors('Changing offsets', () =>
         groupChanges.run(input, async () => {
           const { positions, partitions, command } = await createPlan(context, plan, signal)
-          assertEmpty(positions, groupId)
-          return { reason, changes: changesOf(partitions), rejected: [], positions, command }
+          assertGroupIsEmpty(positions, groupId)
+          return { reason, changes: toOffsetChanges(partitions), rejectedChanges: [], positions, command }
         }),
       ),
   })
@@ -220,7 +220,7 @@ async function saveSnapshot(
     { groupId, additionalPartitions: [] },
     signal,
   )
-  const offsets = savedOffsets(positions, positions.positions)
+  const offsets = toSavedOffsets(positions, positions.positions)
   if (offsets.every(({ offset }) => offset === null))
     throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
   return snapshots.save({ connectionId, groupId }, { reason, offsets })
@@ -234,14 +234,14 @@ async function restoreSnapshot(
   checkWriteGuard(access, input)
   const { connectionId, groupId, snapshotId } = input
   return groupChanges.run(input, async () => {
-    const saved = await snapshots.offsetsOf({ connectionId, groupId }, snapshotId)
+    const snapshotOffsets = await snapshots.offsetsOf({ connectionId, groupId }, snapshotId)
     const client = access.client(connectionId)
-    const positions = await readPositions(client, { groupId, additionalPartitions: saved }, signal)
-    assertEmpty(positions, groupId)
-    assertNoNewCommits(positions, { saved, expected: input.expected ?? [] })
-    const command = fileCommand(access, { connectionId, groupId, positions })
+    const positions = await readPositions(client, { groupId, additionalPartitions: snapshotOffsets }, signal)
+    assertGroupIsEmpty(positions, groupId)
+    assertNoNewCommits(positions, { saved: snapshotOffsets, expected: input.expected ?? [] })
+    const command = resetFromFileCommand(access, { connectionId, groupId, positions })
     return {
-      ...checkSnapshot(positions, saved),
+      ...checkSnapshot(positions, snapshotOffsets),
       action: 'Restore offsets',
       reason: 'Restore snapshot',
       positions,
@@ -263,7 +263,7 @@ async function deleteTopicOffsets(
       { groupId, additionalPartitions: [] },
       signal,
     )
-    const changes = savedOffsets(
+    const changes = toSavedOffsets(
       positions,
       positions.positions.filter((position) => position.topic === topic && position.committedOffset !== null),
     ).map((saved) => ({ ...saved, offset: null, metadata: '' }))
@@ -275,7 +275,7 @@ async function deleteTopicOffsets(
       action: 'Delete offsets',
       reason: `Delete offsets of ${topic}`,
       changes,
-      rejected: [],
+      rejectedChanges: [],
       positions,
       command,
     }
@@ -286,7 +286,7 @@ async function removeMember({ access }: Context, input: InputOf<'removeMember'>,
   const { connectionId, groupId, memberId, instanceId } = input
   access.guard({ ...input, action: 'remove a member', objectName: groupId })
   await access.client(connectionId).admin.removeGroupMember(groupId, { memberId, instanceId }, { signal })
-  access.record({
+  access.recordActivity({
     connectionId,
     action: 'Remove member',
     objectName: groupId,
@@ -298,19 +298,26 @@ async function removeMember({ access }: Context, input: InputOf<'removeMember'>,
   return {}
 }
 
-/** The partitions whose offset changes. If none changes, returns all, so that the result still lists their offsets. */
-function changesOf(partitions: readonly PlannedOffset[]): readonly OffsetChange[] {
-  const planned = partitions.filter(({ newOffset }) => newOffset !== null)
-  const changed = planned.filter(({ newOffset, committedOffset }) => newOffset !== committedOffset)
-  return (changed.length === 0 ? planned : changed).map(({ topic, partition, newOffset }) => ({
-    topic,
-    partition,
-    offset: newOffset,
-    metadata: '',
-  }))
+/**
+ * Returns the changes for the partitions whose offset differs from the planned offset. If no offset differs, includes
+ * all planned partitions, so that the result still lists their offsets.
+ */
+function toOffsetChanges(partitions: readonly PlannedOffset[]): readonly OffsetChange[] {
+  const plannedPartitions = partitions.filter(({ newOffset }) => newOffset !== null)
+  const changedPartitions = plannedPartitions.filter(
+    ({ newOffset, committedOffset }) => newOffset !== committedOffset,
+  )
+  return (changedPartitions.length === 0 ? plannedPartitions : changedPartitions).map(
+    ({ topic, partition, newOffset }) => ({
+      topic,
+      partition,
+      offset: newOffset,
+      metadata: '',
+    }),
+  )
 }
 
-/** Null when the coordinator does not respond. */
+/** Returns the number of group members, or null if the group cannot be described. */
 async function countMembers(
   client: KafkaClient,
   groupId: string,
@@ -323,10 +330,10 @@ async function countMembers(
 }
 
 /**
- * The command that sets the offsets from a file. Null for share groups, because kafka-share-groups.sh has no
- * --from-file.
+ * Returns the CLI command that sets the offsets from a file. Returns null for share groups, because
+ * kafka-share-groups.sh has no `--from-file` option.
  */
-function fileCommand(
+function resetFromFileCommand(
   access: ClusterAccess,
   group: {
     readonly connectionId: ConnectionId

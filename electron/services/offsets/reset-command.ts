@@ -1,16 +1,18 @@
-/** The Kafka CLI command that makes the same change as a plan. */
+/** Builds the Kafka CLI command that is equivalent to an offset reset plan. */
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
 import { type ClusterAddress, kafkaCommand } from '../cluster-access.ts'
 
 const SECOND_MS = 1_000
 
-/** File name in commands that need one. */
+/** The file name that is passed to `--from-file`. */
 export const OFFSETS_FILE = 'offsets.csv'
 
 export interface ResetCommand {
   /** Null if the tool cannot make this change. */
   readonly command: string | null
-  /** Content of `OFFSETS_FILE`, with lines of topic, partition and offset; null if the command needs none. */
+  /**
+   * Content of `OFFSETS_FILE`, with one `topic,partition,offset` line per partition. Null if the command needs no file.
+   */
   readonly file: string | null
 }
 
@@ -31,22 +33,25 @@ export function resetCommand(
   address: ClusterAddress,
 ): ResetCommand {
   const { groupId, isShareGroup, partitions, hasManualOffsets } = plan
-  const target = hasManualOffsets
+  const strategyOptions = hasManualOffsets
     ? null
     : isShareGroup
       ? shareGroupArguments(plan)
-      : targetArguments(plan.strategy)
-  if (target === null && isShareGroup) return { command: null, file: null }
-  const scope = target === null ? ['--from-file', OFFSETS_FILE] : [...scopeArguments(partitions), ...target]
+      : strategyArguments(plan.strategy)
+  if (strategyOptions === null && isShareGroup) return { command: null, file: null }
+  const scope =
+    strategyOptions === null
+      ? ['--from-file', OFFSETS_FILE]
+      : [...scopeArguments(partitions), ...strategyOptions]
   const options = ['--group', groupId, '--reset-offsets', ...scope, '--execute']
   return {
     command: kafkaCommand(address, [groupTool(plan), ...options]),
-    file: target === null ? toCsv(partitions) : null,
+    file: strategyOptions === null ? toCsv(partitions) : null,
   }
 }
 
-/** Null if the tool has no equivalent strategy. */
-function targetArguments(strategy: ResetStrategy): readonly string[] | null {
+/** Returns the CLI options for a strategy, or null if the tool has no equivalent. */
+function strategyArguments(strategy: ResetStrategy): readonly string[] | null {
   switch (strategy.type) {
     case 'earliest':
       return ['--to-earliest']
@@ -68,7 +73,7 @@ function targetArguments(strategy: ResetStrategy): readonly string[] | null {
   }
 }
 
-/** `kafka-share-groups` has fewer options: earliest, latest, and a time. */
+/** `kafka-share-groups` supports only `--to-earliest`, `--to-latest` and `--to-datetime`. */
 function shareGroupArguments({
   strategy,
   nowMs,
@@ -77,18 +82,21 @@ function shareGroupArguments({
   readonly nowMs: number
 }): readonly string[] | null {
   if (strategy.type === 'ago')
-    return targetArguments({ type: 'time', timestampMs: nowMs - strategy.durationMs })
-  return ['earliest', 'latest', 'time'].includes(strategy.type) ? targetArguments(strategy) : null
+    return strategyArguments({ type: 'time', timestampMs: nowMs - strategy.durationMs })
+  return ['earliest', 'latest', 'time'].includes(strategy.type) ? strategyArguments(strategy) : null
 }
 
-/** `--topic orders` for a whole topic, `--topic orders:0,2` for some of its partitions. */
+/** Returns `--topic orders` for a whole topic, or `--topic orders:0,2` for some of its partitions. */
 function scopeArguments(partitions: readonly PlannedOffset[]): readonly string[] {
   const byTopic = Map.groupBy(partitions, ({ topic }) => topic)
-  return [...byTopic].flatMap(([topic, rows]) => {
-    const selected = rows.filter(({ isSelected }) => isSelected)
-    if (selected.length === 0) return []
-    const isWhole = selected.length === rows.length
-    return ['--topic', isWhole ? topic : `${topic}:${selected.map(({ partition }) => partition).join(',')}`]
+  return [...byTopic].flatMap(([topic, topicPartitions]) => {
+    const selectedPartitions = topicPartitions.filter(({ isSelected }) => isSelected)
+    if (selectedPartitions.length === 0) return []
+    const isWholeTopic = selectedPartitions.length === topicPartitions.length
+    return [
+      '--topic',
+      isWholeTopic ? topic : `${topic}:${selectedPartitions.map(({ partition }) => partition).join(',')}`,
+    ]
   })
 }
 

@@ -1,6 +1,6 @@
 /**
- * Saved offsets of groups, in the embedded database. The snapshots of this session are also kept in memory, so that a
- * change can be undone when the database is not available.
+ * Stores snapshots of group offsets in the embedded database. The snapshots that were saved since the app started are
+ * also kept in memory, so that a change can be undone when the database is not available.
  */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
@@ -23,7 +23,7 @@ export const SNAPSHOTS_SCHEMA = `
 export const MAX_SNAPSHOTS_PER_GROUP = 100
 
 /** Maximum number of snapshots in memory. */
-const MAX_IN_MEMORY = 200
+const MAX_SNAPSHOTS_IN_MEMORY = 200
 
 export interface SavedOffset extends TopicPartition {
   /** Null for a partition without an offset. */
@@ -36,7 +36,7 @@ interface GroupKey {
   readonly groupId: string
 }
 
-interface Entry extends GroupKey, OffsetSnapshot {
+interface SnapshotEntry extends GroupKey, OffsetSnapshot {
   readonly offsets: readonly SavedOffset[]
 }
 
@@ -44,7 +44,7 @@ export class Snapshots {
   readonly #database: Database
   readonly #clock: Clock
   readonly #logger: Logger
-  #recent: readonly Entry[] = []
+  #recentSnapshots: readonly SnapshotEntry[] = []
 
   constructor(options: { readonly database: Database; readonly clock: Clock; readonly logger: Logger }) {
     this.#database = options.database
@@ -52,13 +52,13 @@ export class Snapshots {
     this.#logger = options.logger
   }
 
-  /** Saves offsets. A snapshot that cannot be written to the disk is kept until the app closes. */
+  /** Saves offsets. A snapshot that cannot be written to the disk is kept only in memory. */
   async save(
     group: GroupKey,
     { reason, offsets }: { readonly reason: string; readonly offsets: readonly SavedOffset[] },
   ): Promise<OffsetSnapshot> {
     const savedAtMs = this.#clock.nowMs()
-    const entry: Entry = {
+    const entry: SnapshotEntry = {
       ...group,
       id: randomUUID(),
       savedAtMs,
@@ -66,43 +66,51 @@ export class Snapshots {
       partitionCount: offsets.length,
       offsets,
     }
-    this.#recent = [entry, ...this.#recent].slice(0, MAX_IN_MEMORY)
+    this.#recentSnapshots = [entry, ...this.#recentSnapshots].slice(0, MAX_SNAPSHOTS_IN_MEMORY)
     await this.#write(entry).catch((error: unknown) =>
-      this.#logger.warn('a snapshot of offsets is only in memory', { error: describeError(error) }),
+      this.#logger.warn('failed to store an offset snapshot; it is kept only in memory', {
+        error: describeError(error),
+      }),
     )
     return summaryOf(entry)
   }
 
-  /** Newest first. Without the database, only the snapshots of this session. */
+  /**
+   * Returns the snapshots of a group, newest first. If the database is unavailable, returns only the snapshots that are
+   * in memory.
+   */
   async list({ connectionId, groupId }: GroupKey): Promise<OffsetSnapshot[]> {
-    const recent = this.#recent.filter((one) => one.connectionId === connectionId && one.groupId === groupId)
-    const stored = await this.#database
+    const recentSnapshots = this.#recentSnapshots.filter(
+      (snapshot) => snapshot.connectionId === connectionId && snapshot.groupId === groupId,
+    )
+    const storedRows = await this.#database
       .run(
         `SELECT id, epoch_ms(time)::DOUBLE AS savedAtMs, reason, partitions FROM offset_snapshots
          WHERE connection = $1 AND consumer_group = $2 ORDER BY time DESC LIMIT ${MAX_SNAPSHOTS_PER_GROUP}`,
         [connectionId, groupId],
       )
       .catch(() => [])
-    const recentIds = new Set(recent.map(({ id }) => id))
+    const recentIds = new Set(recentSnapshots.map(({ id }) => id))
     return [
-      ...recent.map(summaryOf),
-      ...stored.map(summaryOfRow).filter(({ id }) => !recentIds.has(id)),
+      ...recentSnapshots.map(summaryOf),
+      ...storedRows.map(summaryOfRow).filter(({ id }) => !recentIds.has(id)),
     ].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
   }
 
-  /** @throws AppError not-found. */
+  /** @throws AppError with code `not-found` if the group has no snapshot with this id. */
   async offsetsOf({ connectionId, groupId }: GroupKey, id: string): Promise<readonly SavedOffset[]> {
-    const recent = this.#recent.find((one) => one.id === id)
-    if (recent?.connectionId === connectionId && recent.groupId === groupId) return recent.offsets
+    const recentSnapshot = this.#recentSnapshots.find((snapshot) => snapshot.id === id)
+    if (recentSnapshot?.connectionId === connectionId && recentSnapshot.groupId === groupId)
+      return recentSnapshot.offsets
     const [row] = await this.#database.run(
       'SELECT offsets FROM offset_snapshots WHERE id = $1 AND connection = $2 AND consumer_group = $3',
       [id, connectionId, groupId],
     )
-    if (row === undefined) throw new AppError('not-found', 'This snapshot does not exist any more.')
+    if (row === undefined) throw new AppError('not-found', 'This snapshot no longer exists.')
     return parseOffsets(String(row['offsets']))
   }
 
-  async #write({ id, savedAtMs, connectionId, groupId, reason, offsets }: Entry): Promise<void> {
+  async #write({ id, savedAtMs, connectionId, groupId, reason, offsets }: SnapshotEntry): Promise<void> {
     const text = JSON.stringify(
       offsets.map(({ topic, partition, offset, metadata }) => [
         topic,
@@ -124,7 +132,7 @@ export class Snapshots {
   }
 }
 
-function summaryOf({ id, savedAtMs, reason, partitionCount }: Entry): OffsetSnapshot {
+function summaryOf({ id, savedAtMs, reason, partitionCount }: SnapshotEntry): OffsetSnapshot {
   return { id, savedAtMs, reason, partitionCount }
 }
 

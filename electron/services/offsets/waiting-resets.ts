@@ -1,4 +1,7 @@
-/** Offset resets that wait until their group is empty. There is at most one for each group; each is a job. */
+/**
+ * Offset resets that wait until their group is empty. A group has at most one waiting reset, which runs as a background
+ * job.
+ */
 import { type Clock, delay } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
@@ -7,7 +10,7 @@ import type { ConnectionId } from '#contract/values'
 import type { JobRunner } from '../job-runner.ts'
 import { watchValue } from '../watch.ts'
 
-/** Time between two checks for members. */
+/** How often a waiting reset checks whether its group is empty. */
 const CHECK_INTERVAL_MS = 1_000
 
 /** Maximum number of results that are kept, so that the UI can show a result after the reset has ended. */
@@ -21,15 +24,15 @@ interface GroupKey {
   readonly groupId: string
 }
 
-/** How to reset one group. */
+/** A group, with the callbacks that its waiting reset needs. */
 export interface WaitingReset extends GroupKey {
-  /** Null when the group cannot be described at the moment. */
+  /** Returns the number of group members, or null if the group cannot be described at the moment. */
   readonly countMembers: (signal: AbortSignal) => Promise<number | null>
   /** @throws AppError, with the Kafka error NON_EMPTY_GROUP if a member has joined. */
   readonly apply: (signal: AbortSignal) => Promise<OffsetsResult>
 }
 
-const NONE: WaitingState = { state: 'none', memberCount: null, result: null, error: null }
+const NO_WAITING_RESET: WaitingState = { state: 'none', memberCount: null, result: null, error: null }
 
 export class WaitingResets {
   readonly #jobs: JobRunner
@@ -45,7 +48,7 @@ export class WaitingResets {
 
   watch(group: GroupKey, signal: AbortSignal): AsyncIterable<WaitingState> {
     return watchValue(
-      () => this.#states.get(keyOf(group)) ?? NONE,
+      () => this.#states.get(keyOf(group)) ?? NO_WAITING_RESET,
       (listener) => {
         this.#listeners.add(listener)
         return () => void this.#listeners.delete(listener)
@@ -61,20 +64,24 @@ export class WaitingResets {
       connectionId: reset.connectionId,
       title: `Reset offsets of ${reset.groupId} when it is empty`,
       run: ({ signal, report }) =>
-        this.#run(key, { reset, signal, onCount: (done) => report({ done, unit: 'members connected' }) }),
+        this.#run(key, {
+          reset,
+          signal,
+          onMemberCount: (done) => report({ done, unit: 'members connected' }),
+        }),
     })
     this.#jobIds.set(key, id)
-    this.#set(key, { ...NONE, state: 'waiting' })
+    this.#setState(key, { ...NO_WAITING_RESET, state: 'waiting' })
   }
 
-  /** Has no effect if the group has no waiting change. */
+  /** Cancels the waiting reset of a group, if there is one. */
   stop(group: GroupKey): void {
     const key = keyOf(group)
     const id = this.#jobIds.get(key)
     if (id === undefined) return
     this.#jobs.cancel(id)
     this.#jobIds.delete(key)
-    this.#set(key, { ...NONE, state: 'stopped' })
+    this.#setState(key, { ...NO_WAITING_RESET, state: 'stopped' })
   }
 
   async #run(
@@ -82,55 +89,56 @@ export class WaitingResets {
     task: {
       readonly reset: WaitingReset
       readonly signal: AbortSignal
-      readonly onCount: (memberCount: number) => void
+      readonly onMemberCount: (memberCount: number) => void
     },
   ): Promise<string> {
-    const { reset, signal, onCount } = task
-    const setIfCurrent = (state: WaitingState) => {
-      if (!signal.aborted) this.#set(key, state)
+    const { reset, signal, onMemberCount } = task
+    const setStateUnlessCancelled = (state: WaitingState) => {
+      if (!signal.aborted) this.#setState(key, state)
     }
     try {
       for (;;) {
         const memberCount = await reset.countMembers(signal)
         signal.throwIfAborted()
         if (memberCount === 0) {
-          const result = await applyUnlessJoined(reset, signal)
+          const result = await applyIfStillEmpty(reset, signal)
           if (result !== null) {
             // Report the result even if the user has just cancelled, because the offsets have already changed.
-            this.#set(key, { state: 'applied', memberCount, result, error: null })
+            this.#setState(key, { state: 'applied', memberCount, result, error: null })
             return summaryOf(result)
           }
         }
-        onCount(memberCount ?? 0)
-        setIfCurrent({ ...NONE, state: 'waiting', memberCount })
+        onMemberCount(memberCount ?? 0)
+        setStateUnlessCancelled({ ...NO_WAITING_RESET, state: 'waiting', memberCount })
         await delay(this.#clock, CHECK_INTERVAL_MS, signal)
       }
     } catch (error) {
-      setIfCurrent({
-        ...NONE,
+      setStateUnlessCancelled({
+        ...NO_WAITING_RESET,
         state: 'failed',
         error: error instanceof Error ? error.message : String(error),
       })
       throw error
     } finally {
       if (!signal.aborted) this.#jobIds.delete(key)
-      else if (this.#states.get(key)?.state === 'waiting' && !this.#jobIds.has(key)) this.#set(key, NONE)
+      else if (this.#states.get(key)?.state === 'waiting' && !this.#jobIds.has(key))
+        this.#setState(key, NO_WAITING_RESET)
     }
   }
 
-  #set(key: string, state: WaitingState): void {
+  #setState(key: string, state: WaitingState): void {
     this.#states.delete(key) // re-inserting the entry marks it as the newest
     this.#states.set(key, state)
-    for (const [oldest, { state: old }] of this.#states) {
+    for (const [oldestKey, { state: oldestState }] of this.#states) {
       if (this.#states.size <= MAX_RESULTS) break
-      if (old !== 'waiting') this.#states.delete(oldest)
+      if (oldestState !== 'waiting') this.#states.delete(oldestKey)
     }
     for (const listener of this.#listeners) listener()
   }
 }
 
 /** Applies the reset. Returns null if a member has joined after the last check. */
-async function applyUnlessJoined(reset: WaitingReset, signal: AbortSignal): Promise<OffsetsResult | null> {
+async function applyIfStillEmpty(reset: WaitingReset, signal: AbortSignal): Promise<OffsetsResult | null> {
   try {
     return await reset.apply(signal)
   } catch (error) {
@@ -141,10 +149,10 @@ async function applyUnlessJoined(reset: WaitingReset, signal: AbortSignal): Prom
 
 function summaryOf({ partitions }: OffsetsResult): string {
   const failedCount = partitions.filter(({ error }) => error !== null).length
-  const total = `${partitions.length} ${partitions.length === 1 ? 'partition' : 'partitions'}`
+  const totalText = `${partitions.length} ${partitions.length === 1 ? 'partition' : 'partitions'}`
   return failedCount === 0
-    ? `Offsets of ${total} were reset.`
-    : `Offsets of ${failedCount} of ${total} were not reset.`
+    ? `Offsets of ${totalText} were reset.`
+    : `Offsets of ${failedCount} of ${totalText} were not reset.`
 }
 
 function keyOf({ connectionId, groupId }: GroupKey): string {

@@ -4,7 +4,7 @@
 
 const BUCKETS_PER_DOUBLING = 16
 
-/** The buckets include durations up to 2^20 ms. */
+/** The buckets cover durations up to 2^20 ms. */
 const BUCKET_COUNT = 20 * BUCKETS_PER_DOUBLING
 
 export class LatencyHistogram {
@@ -24,10 +24,10 @@ export class LatencyHistogram {
    */
   percentile(quantile: number): number | null {
     if (this.#total === 0) return null
-    let remaining = Math.ceil(this.#total * quantile)
+    let remainingCount = Math.ceil(this.#total * quantile)
     const index = this.#counts.findIndex((count) => {
-      remaining -= count
-      return remaining <= 0
+      remainingCount -= count
+      return remainingCount <= 0
     })
     return 2 ** ((index + 0.5) / BUCKETS_PER_DOUBLING) - 1
   }

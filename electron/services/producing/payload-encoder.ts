@@ -11,12 +11,15 @@ import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 
-/** Returns the bytes to produce. Null is a tombstone.  @throws AppError invalid-input with the position in the text. */
+/**
+ * Returns the bytes to produce. Returns null for a null payload, such as a tombstone. @throws AppError with code
+ * `invalid-input`. Its `detail` holds the position of the error in the text.
+ */
 export type PayloadEncoder = (input: PayloadInput) => Buffer | null
 
 /**
  * Loads the schemas that `inputs` use, and returns an encoder for any payload with one of these schemas.
- * @throws AppError unsupported without a registry; the errors of `RegistryClient.schema`.
+ * @throws AppError with code `unsupported` if there is no schema registry; any error of `RegistryClient.schema`.
  */
 export async function openPayloadEncoder(
   inputs: readonly PayloadInput[],
@@ -45,7 +48,7 @@ export async function openPayloadEncoder(
   }
 }
 
-/** @throws AppError unsupported, not-found, invalid-input; the errors of `RegistryClient.schema`. */
+/** @throws AppError with code `unsupported`, `not-found` or `invalid-input`; any error of `RegistryClient.schema`. */
 export async function openCodec(
   encoding: EncodingSchema,
   schemas: SchemaDecoders | null,
@@ -63,7 +66,7 @@ export async function openCodec(
   }
 }
 
-/** Returns the payload, or the problem with its position in the text. */
+/** Returns the encoded payload. If encoding fails, returns the error message and the text range of the error. */
 export function tryEncode(
   codec: SchemaCodec,
   text: string,

@@ -1,13 +1,13 @@
 /**
- * Produces many records at a steady rate. The rate and the total can change during the run, and it can be paused. If
- * the cluster is slow, the rate is lower. The run does not speed up later to compensate.
+ * Produces many records at a steady rate. The user can pause the run, or change its rate and total record count. If the
+ * cluster is slow, the actual rate drops, and the run does not catch up later.
  */
 import type { Producer } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import type { RunInput, RunSample, RunStatus } from '#contract/producing'
 import { LatencyHistogram } from './latency-histogram.ts'
-import type { RunRecords } from './run-records.ts'
+import type { RecordFactory } from './run-records.ts'
 
 /** Time between two bursts of records. */
 const TICK_MS = 10
@@ -16,11 +16,14 @@ const TICK_MS = 10
 const MAX_IN_FLIGHT = 20_000
 
 /** A run fails after this many failures in a row. */
-const MAX_FAILURES = 100
+const MAX_CONSECUTIVE_FAILURES = 100
 
 const SAMPLE_INTERVAL_MS = 1_000
 
-/** Maximum number of samples. When it is reached, pairs are merged and the interval doubles. */
+/**
+ * Maximum number of rate and latency samples. At this limit, adjacent samples are merged in pairs and the sampling
+ * interval doubles.
+ */
 export const MAX_SAMPLES = 600
 
 export interface ProduceRunOptions {
@@ -28,7 +31,7 @@ export interface ProduceRunOptions {
   readonly input: Omit<RunInput, 'confirmation'>
   readonly partitionCount: number
   readonly producer: Producer
-  readonly records: RunRecords
+  readonly createRecord: RecordFactory
   readonly clock: Clock
 }
 
@@ -42,13 +45,13 @@ export class ProduceRun {
   readonly #options: ProduceRunOptions
   readonly #startedAtMs: number
   readonly #partitionCounts: number[]
-  readonly #latency = new LatencyHistogram()
+  readonly #latencyHistogram = new LatencyHistogram()
   #input: ProduceRunOptions['input']
   #state: RunStatus['state'] = 'running'
   #sentCount = 0
   #storedCount = 0
   #failedCount = 0
-  #failuresInRow = 0
+  #consecutiveFailures = 0
   #storedBytes = 0
   #error: string | null = null
   #samples: readonly RunSample[] = []
@@ -76,8 +79,8 @@ export class ProduceRun {
       storedBytes: this.#storedBytes,
       partitionCounts: [...this.#partitionCounts],
       samples: [...this.#samples],
-      latencyP50Ms: this.#latency.percentile(0.5),
-      latencyP99Ms: this.#latency.percentile(0.99),
+      latencyP50Ms: this.#latencyHistogram.percentile(0.5),
+      latencyP99Ms: this.#latencyHistogram.percentile(0.99),
       error: this.#error,
     }
   }
@@ -111,60 +114,65 @@ export class ProduceRun {
   /** Sends all records and waits for their acknowledgements. Stops when `signal` aborts. Never rejects. */
   async run(signal: AbortSignal, onProgress: () => void): Promise<void> {
     const { clock, producer } = this.#options
-    let lastMs = clock.monotonicMs()
+    let lastTickMs = clock.monotonicMs()
     let dueCount = 1 // the first record is sent immediately
-    while (!signal.aborted && this.#sentCount < this.#input.total && this.#failuresInRow < MAX_FAILURES) {
+    while (
+      !signal.aborted &&
+      this.#sentCount < this.#input.total &&
+      this.#consecutiveFailures < MAX_CONSECUTIVE_FAILURES
+    ) {
       const nowMs = clock.monotonicMs()
-      const perTick = this.#input.ratePerSecond * Math.min(1, (nowMs - lastMs) / 1_000)
-      dueCount = this.#state === 'paused' ? 0 : dueCount + perTick
-      lastMs = nowMs
-      while (dueCount >= 1 && this.#sentCount < this.#input.total && this.#inFlight < MAX_IN_FLIGHT) {
+      const newlyDueCount = this.#input.ratePerSecond * Math.min(1, (nowMs - lastTickMs) / 1_000)
+      dueCount = this.#state === 'paused' ? 0 : dueCount + newlyDueCount
+      lastTickMs = nowMs
+      while (dueCount >= 1 && this.#sentCount < this.#input.total && this.#inFlightCount < MAX_IN_FLIGHT) {
         this.#send()
         dueCount -= 1
       }
-      if (this.#inFlight >= MAX_IN_FLIGHT) dueCount = 0
-      this.#sample()
+      if (this.#inFlightCount >= MAX_IN_FLIGHT) dueCount = 0
+      this.#takeSample()
       onProgress()
       await delay(clock, TICK_MS, signal).catch(() => {}) // the loop ends when the signal is aborted
     }
-    await producer.close().catch((error: unknown) => this.#fail(error))
-    this.#sample(true)
-    this.#state = this.#failuresInRow >= MAX_FAILURES ? 'failed' : signal.aborted ? 'stopped' : 'done'
+    await producer.close().catch((error: unknown) => this.#rememberFirstError(error))
+    this.#takeSample(true)
+    this.#state =
+      this.#consecutiveFailures >= MAX_CONSECUTIVE_FAILURES ? 'failed' : signal.aborted ? 'stopped' : 'done'
     onProgress()
   }
 
-  get #inFlight(): number {
+  get #inFlightCount(): number {
     return this.#sentCount - this.#storedCount - this.#failedCount
   }
 
   #send(): void {
-    const { clock, producer, records } = this.#options
-    const record = records(this.#sentCount, clock.nowMs())
-    const sentMs = clock.monotonicMs()
+    const { clock, producer, createRecord } = this.#options
+    const record = createRecord(this.#sentCount, clock.nowMs())
+    const sentAtMs = clock.monotonicMs()
     this.#sentCount += 1
     producer.send(record).then(
       ({ partition }) => {
-        const latencyMs = clock.monotonicMs() - sentMs
-        this.#latency.add(latencyMs)
+        const latencyMs = clock.monotonicMs() - sentAtMs
+        this.#latencyHistogram.add(latencyMs)
         this.#lastSample.latency.add(latencyMs)
         this.#storedCount += 1
-        this.#failuresInRow = 0
+        this.#consecutiveFailures = 0
         this.#storedBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0)
         this.#partitionCounts[partition] = (this.#partitionCounts[partition] ?? 0) + 1
       },
       (error: unknown) => {
         this.#failedCount += 1
-        this.#failuresInRow += 1
-        this.#fail(error)
+        this.#consecutiveFailures += 1
+        this.#rememberFirstError(error)
       },
     )
   }
 
-  #fail(error: unknown): void {
+  #rememberFirstError(error: unknown): void {
     this.#error ??= describeError(error)
   }
 
-  #sample(isLast = false): void {
+  #takeSample(isLast = false): void {
     const nowMs = this.#options.clock.monotonicMs()
     const { atMs, storedCount, latency } = this.#lastSample
     const elapsedMs = nowMs - atMs
@@ -183,19 +191,19 @@ export class ProduceRun {
   }
 }
 
-/** Halves the number of samples. Keeps the higher latencies, so that no peak disappears. */
+/** Merges adjacent samples in pairs. Keeps the higher latency of each pair, so that no peak disappears. */
 function mergePairs(samples: readonly RunSample[]): readonly RunSample[] {
   return samples.flatMap((second, index) => {
     const first = samples[index - 1]
     if (index % 2 === 0 || first === undefined) return []
-    const highest = (a: number | null, b: number | null) =>
+    const maxLatency = (a: number | null, b: number | null) =>
       a === null || b === null ? (a ?? b) : Math.max(a, b)
     return [
       {
         atMs: second.atMs,
         ratePerSecond: (first.ratePerSecond + second.ratePerSecond) / 2,
-        latencyP50Ms: highest(first.latencyP50Ms, second.latencyP50Ms),
-        latencyP99Ms: highest(first.latencyP99Ms, second.latencyP99Ms),
+        latencyP50Ms: maxLatency(first.latencyP50Ms, second.latencyP50Ms),
+        latencyP99Ms: maxLatency(first.latencyP99Ms, second.latencyP99Ms),
       },
     ]
   })

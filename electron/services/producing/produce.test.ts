@@ -17,37 +17,43 @@ const INPUT: ProduceOptions['input'] = {
   timestampMs: null,
 }
 
-/** Advances the clock until the promise resolves or rejects. Returns the result and the duration. */
-async function run(
+/**
+ * Produces one record and advances the clock until the call resolves or rejects. Returns the outcome and the duration.
+ */
+async function produceAndWait(
   send: Send,
-  change: { leaders?: readonly number[]; input?: Partial<ProduceOptions['input']>; cancelAtMs?: number } = {},
+  scenario: {
+    leaderIds?: readonly number[]
+    input?: Partial<ProduceOptions['input']>
+    cancelAtMs?: number
+  } = {},
 ) {
   const clock = new ManualClock()
-  const cancel = new AbortController()
-  const { leaders = [1, 1] } = change
-  const partitions = leaders.map((leaderId, partition) => ({ partition, leaderId }))
+  const abortController = new AbortController()
+  const { leaderIds = [1, 1] } = scenario
+  const partitions = leaderIds.map((leaderId, partition) => ({ partition, leaderId }))
   const options: ProduceOptions = {
     client: {
-      // The tested code uses no other fields.
+      // The cast is safe, because `produceRecord` uses only these fields.
       metadata: async () => ({ topics: new Map([['t', { name: 't', error: null, partitions }]]) }) as never,
     },
     producer: () => ({ send }),
     encode: await openPayloadEncoder([], null),
-    input: { ...INPUT, ...change.input },
+    input: { ...INPUT, ...scenario.input },
     clock,
-    signal: cancel.signal,
+    signal: abortController.signal,
   }
   const startMs = clock.monotonicMs()
   const [outcome] = await Promise.all([
-    Promise.allSettled([produceRecord(options)]).then(([one]) => ({
-      outcome: one,
-      tookMs: clock.monotonicMs() - startMs,
+    Promise.allSettled([produceRecord(options)]).then(([settledResult]) => ({
+      outcome: settledResult,
+      elapsedMs: clock.monotonicMs() - startMs,
     })),
     (async () => {
       for (let turn = 0; turn < 400; turn += 1) {
         await nextTurn()
-        if (clock.monotonicMs() - startMs >= (change.cancelAtMs ?? Number.POSITIVE_INFINITY)) {
-          cancel.abort(new Error('cancelled'))
+        if (clock.monotonicMs() - startMs >= (scenario.cancelAtMs ?? Number.POSITIVE_INFINITY)) {
+          abortController.abort(new Error('cancelled'))
         }
         clock.advance(50)
       }
@@ -56,7 +62,7 @@ async function run(
   return outcome
 }
 
-const neverAcknowledges =
+const sendWithoutAck =
   (mayBeWritten: boolean): Send =>
   (_record, options) =>
     new Promise((_, reject) => {
@@ -65,40 +71,40 @@ const neverAcknowledges =
     })
 
 describe('producing one record', () => {
-  it('fails within seconds and is not sent if its partition has no leader', async () => {
-    const { outcome, tookMs } = await run(() => expect.fail('sent'), { leaders: [1, -1] })
+  it('fails within seconds, without sending the record, if the partition has no leader', async () => {
+    const { outcome, elapsedMs } = await produceAndWait(() => expect.fail('sent'), { leaderIds: [1, -1] })
     expect(outcome).toMatchObject({
       reason: { code: 'broker-error', message: expect.stringContaining('Partition 1 of t has no leader') },
     })
     expect(outcome).toMatchObject({ reason: { message: expect.stringContaining('Nothing was written') } })
-    expect(tookMs).toBeLessThan(6_000)
+    expect(elapsedMs).toBeLessThan(6_000)
   })
 
-  it('names the partition that the key hashes to in the error', async () => {
+  it('fails with an error that names the partition to which the key hashes', async () => {
     const input = { partition: null, key: { type: 'text', text: 'k' } } as const
-    const { outcome } = await run(() => expect.fail('sent'), { leaders: [-1, -1], input })
+    const { outcome } = await produceAndWait(() => expect.fail('sent'), { leaderIds: [-1, -1], input })
     expect(outcome).toMatchObject({
       reason: { message: expect.stringMatching(/^Partition [01] of t has no/) },
     })
   })
 
-  it('times out after 15 s with a message that states whether it may have been written', async () => {
-    const sent = await run(neverAcknowledges(true))
-    expect(sent.tookMs).toBeLessThan(16_000)
-    expect(sent.outcome).toMatchObject({
+  it('times out after 15 s with a message that states whether the record may have been written', async () => {
+    const sentResult = await produceAndWait(sendWithoutAck(true))
+    expect(sentResult.elapsedMs).toBeLessThan(16_000)
+    expect(sentResult.outcome).toMatchObject({
       reason: {
         code: 'timeout',
         message: expect.stringMatching(/^Partition 1 of t.* may have been written/),
       },
     })
-    const unsent = await run(neverAcknowledges(false))
-    expect(unsent.outcome).toMatchObject({
+    const unsentResult = await produceAndWait(sendWithoutAck(false))
+    expect(unsentResult.outcome).toMatchObject({
       reason: { code: 'timeout', message: expect.stringContaining('Nothing was written') },
     })
   })
 
   it('fails with the error message of the broker', async () => {
-    const { outcome } = await run((_record, options) => {
+    const { outcome } = await produceAndWait((_record, options) => {
       options?.onWriteStateChange?.(true)
       options?.onWriteStateChange?.(false)
       return Promise.reject(new KafkaError('NOT_ENOUGH_REPLICAS', 'Too few replicas are in sync'))
@@ -113,25 +119,28 @@ describe('producing one record', () => {
   })
 
   it('can be cancelled while it waits for a leader or for its acknowledgement', async () => {
-    const waiting = await run(() => expect.fail('sent'), { leaders: [1, -1], cancelAtMs: 500 })
-    expect(waiting.outcome).toMatchObject({ reason: { message: 'cancelled' } })
-    expect(waiting.tookMs).toBeLessThan(1_000)
+    const leaderlessResult = await produceAndWait(() => expect.fail('sent'), {
+      leaderIds: [1, -1],
+      cancelAtMs: 500,
+    })
+    expect(leaderlessResult.outcome).toMatchObject({ reason: { message: 'cancelled' } })
+    expect(leaderlessResult.elapsedMs).toBeLessThan(1_000)
     let isAborted = false
-    const sent = await run(
+    const sentResult = await produceAndWait(
       (record, options) => {
         options?.signal?.addEventListener('abort', () => {
           isAborted = true
         })
-        return neverAcknowledges(true)(record, options)
+        return sendWithoutAck(true)(record, options)
       },
       { cancelAtMs: 500 },
     )
-    expect(sent.outcome).toMatchObject({ reason: { message: 'cancelled' } })
+    expect(sentResult.outcome).toMatchObject({ reason: { message: 'cancelled' } })
     expect(isAborted).toBe(true)
   })
 
   it('rejects a partition that does not exist', async () => {
-    const { outcome } = await run(() => expect.fail('sent'), { input: { partition: 7 } })
+    const { outcome } = await produceAndWait(() => expect.fail('sent'), { input: { partition: 7 } })
     expect(outcome).toMatchObject({ reason: { code: 'invalid-input' } })
   })
 })

@@ -1,5 +1,5 @@
 /**
- * Produces one record for the UI. The user waits for the result, so the call fails within seconds. The error message
+ * Produces one record for the UI. The user waits for the result, so the timeouts are short. The error message
  * contains the partition and states whether the record may have been written.
  */
 import { type KafkaClient, KafkaError, type Producer, partitionOfKey, type TopicMetadata } from '#broker'
@@ -9,12 +9,12 @@ import { AppError } from '#contract/errors'
 import type { ProducedRecord, ProduceInput } from '#contract/producing'
 import type { PayloadEncoder } from './payload-encoder.ts'
 
-/** Maximum time from the click to the result. */
+/** Timeout for the whole produce call. */
 export const PRODUCE_TIMEOUT_MS = 15_000
 
 /**
- * The producer's delivery.timeout.ms. It expires before `PRODUCE_TIMEOUT_MS`, so that the user sees the producer's more
- * specific error.
+ * The producer's `delivery.timeout.ms`. It expires before `PRODUCE_TIMEOUT_MS`, so that the user sees the producer's
+ * more specific error.
  */
 export const DELIVERY_TIMEOUT_MS = 12_000
 
@@ -23,7 +23,8 @@ const LEADER_WAIT_MS = 4_000
 const LEADER_POLL_MS = 250
 
 const NOT_WRITTEN = 'Nothing was written.'
-const IN_DOUBT = 'The record was sent and may have been written. Check the topic before you produce it again.'
+const MAYBE_WRITTEN =
+  'The record was sent and may have been written. Check the topic before you produce it again.'
 
 export interface ProduceOptions {
   readonly client: Pick<KafkaClient, 'metadata'>
@@ -34,7 +35,9 @@ export interface ProduceOptions {
   readonly signal: AbortSignal
 }
 
-/** @throws AppError not-found, invalid-input, broker-error, timeout; the signal's reason. */
+/**
+ * @throws AppError with code `not-found`, `invalid-input`, `broker-error` or `timeout`; the abort reason of the signal.
+ */
 export async function produceRecord(options: ProduceOptions): Promise<ProducedRecord> {
   const { input, clock } = options
   const deadlineMs = clock.monotonicMs() + PRODUCE_TIMEOUT_MS
@@ -42,14 +45,14 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
   const value = options.encode(input.value)
   const partition = await findPartition(options, key)
   const sizeBytes = (key?.length ?? 0) + (value?.length ?? 0)
-  const abort = new AbortController()
-  const onCancel = () => abort.abort(options.signal.reason)
+  const abortController = new AbortController()
+  const onCancel = () => abortController.abort(options.signal.reason)
   options.signal.addEventListener('abort', onCancel, { once: true })
-  const stopTimer = clock.after(Math.max(1, deadlineMs - clock.monotonicMs()), () => abort.abort())
+  const stopTimer = clock.after(Math.max(1, deadlineMs - clock.monotonicMs()), () => abortController.abort())
   let mayBeWritten = false
   const startMs = clock.monotonicMs()
   try {
-    const sent = await options.producer().send(
+    const recordMetadata = await options.producer().send(
       {
         topic: input.topic,
         partition,
@@ -59,22 +62,26 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
         timestampMs: int64FromJson(input.timestampMs ?? clock.nowMs()),
       },
       {
-        signal: abort.signal,
-        onWriteStateChange: (doubt) => {
-          mayBeWritten = doubt
+        signal: abortController.signal,
+        onWriteStateChange: (isPossiblyWritten) => {
+          mayBeWritten = isPossiblyWritten
         },
       },
     )
     return {
-      partition: sent.partition,
-      offset: sent.offset,
-      timestampMs: int64ToJson(sent.timestampMs),
+      partition: recordMetadata.partition,
+      offset: recordMetadata.offset,
+      timestampMs: int64ToJson(recordMetadata.timestampMs),
       sizeBytes,
       elapsedMs: clock.monotonicMs() - startMs,
     }
   } catch (error) {
     options.signal.throwIfAborted()
-    throw deliveryError(error, { place: describePartition(input.topic, partition), mayBeWritten, abort })
+    throw deliveryError(error, {
+      partitionLabel: describePartition(input.topic, partition),
+      mayBeWritten,
+      abortController,
+    })
   } finally {
     stopTimer()
     options.signal.removeEventListener('abort', onCancel)
@@ -83,15 +90,19 @@ export async function produceRecord(options: ProduceOptions): Promise<ProducedRe
 
 function deliveryError(
   error: unknown,
-  delivery: { readonly place: string; readonly mayBeWritten: boolean; readonly abort: AbortController },
+  delivery: {
+    readonly partitionLabel: string
+    readonly mayBeWritten: boolean
+    readonly abortController: AbortController
+  },
 ): unknown {
-  const doubt = delivery.mayBeWritten ? IN_DOUBT : NOT_WRITTEN
+  const writeStatusText = delivery.mayBeWritten ? MAYBE_WRITTEN : NOT_WRITTEN
   const detail = { mayBeWritten: delivery.mayBeWritten }
-  if (delivery.abort.signal.aborted) {
+  if (delivery.abortController.signal.aborted) {
     const seconds = PRODUCE_TIMEOUT_MS / 1_000
     return new AppError(
       'timeout',
-      `${delivery.place} did not acknowledge the record within ${seconds} s. ${doubt}`,
+      `${delivery.partitionLabel} did not acknowledge the record within ${seconds} s. ${writeStatusText}`,
       { isRetriable: true, detail, cause: error },
     )
   }
@@ -100,7 +111,7 @@ function deliveryError(
   const reason = error.message.replace(/\.$/, '')
   return new AppError(
     INVALID_RECORD_ERRORS.has(error.errorName) ? 'invalid-input' : code,
-    `${delivery.place} did not accept the record: ${reason} (${error.errorName}). ${doubt}`,
+    `${delivery.partitionLabel} did not accept the record: ${reason} (${error.errorName}). ${writeStatusText}`,
     { isRetriable: error.isRetriable, detail: { ...detail, kafkaError: error.errorName }, cause: error },
   )
 }
@@ -114,7 +125,7 @@ const INVALID_RECORD_ERRORS: ReadonlySet<string> = new Set([
 
 /**
  * Returns the partition of the record and checks that it has a leader. Returns null if the record has neither a
- * partition nor a key, so that the producer chooses.
+ * partition nor a key, so that the producer chooses the partition.
  */
 async function findPartition(options: ProduceOptions, key: Buffer | null): Promise<number | null> {
   const { clock, signal, input } = options
@@ -123,7 +134,7 @@ async function findPartition(options: ProduceOptions, key: Buffer | null): Promi
     const topic = await readTopic({ client: options.client, topic: input.topic, signal, isFresh })
     const partition = partitionFor(input.partition, key, topic)
     const candidates = partition === null ? topic.partitions : [topic.partitions[partition]]
-    if (candidates.some((one) => one !== undefined && one.leaderId >= 0)) return partition
+    if (candidates.some((candidate) => candidate !== undefined && candidate.leaderId >= 0)) return partition
     if (clock.monotonicMs() >= deadlineMs) {
       throw new AppError(
         'broker-error',
@@ -137,7 +148,7 @@ async function findPartition(options: ProduceOptions, key: Buffer | null): Promi
   }
 }
 
-/** @throws AppError not-found; KafkaError. */
+/** @throws AppError with code `not-found`; KafkaError. */
 export async function readTopic({
   client,
   topic: name,

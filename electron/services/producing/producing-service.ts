@@ -1,7 +1,7 @@
 /** The `producing` service: produces one record, or many records from a template (a run). */
 import { type KafkaClient, type Producer, partitionOfKey } from '#broker'
 import type { Clock } from '#broker/base/clock'
-import { SCHEMA_ID_BYTES } from '#broker/serde/schema-frame'
+import { ID_FRAME_BYTES } from '#broker/serde/schema-frame'
 import { sampleText } from '#broker/serde/text-schema'
 import type { AppServices } from '#contract'
 import type { Compression } from '#contract/producing'
@@ -17,17 +17,17 @@ type Producing = AppServices['producing']
 export class ProducingService implements Producing {
   readonly #access: ClusterAccess
   readonly #clock: Clock
-  /** One idempotent producer per client and codec; closing a client closes its producers. */
+  /** One idempotent producer per client and compression codec. Closing a client closes its producers. */
   readonly #producers = new WeakMap<KafkaClient, Map<Compression, Producer>>()
 
   readonly #schemasFor: SchemaCache
   readonly #runs: Runs
 
-  constructor(access: ClusterAccess, parts: { readonly clock: Clock; readonly startJob: StartJob }) {
+  constructor(access: ClusterAccess, dependencies: { readonly clock: Clock; readonly startJob: StartJob }) {
     this.#access = access
-    this.#clock = parts.clock
-    this.#schemasFor = createSchemaCache(parts.clock)
-    this.#runs = new Runs(access, { ...parts, schemasFor: this.#schemasFor })
+    this.#clock = dependencies.clock
+    this.#schemasFor = createSchemaCache(dependencies.clock)
+    this.#runs = new Runs(access, { ...dependencies, schemasFor: this.#schemasFor })
   }
 
   readonly startRun: Producing['startRun'] = (input, { signal }) =>
@@ -39,21 +39,24 @@ export class ProducingService implements Producing {
 
   readonly send: Producing['send'] = (input, { signal }) =>
     asAppErrors(`Producing to ${input.topic}`, async () => {
-      const encode = await openPayloadEncoder([input.key, input.value], this.#schemas(input.connectionId))
+      const encode = await openPayloadEncoder(
+        [input.key, input.value],
+        this.#schemaDecodersFor(input.connectionId),
+      )
       const change: LoggedChange<Awaited<ReturnType<typeof produceRecord>>> = {
         ...input,
         action: 'produce',
         objectName: input.topic,
         log: {
           action: 'Produce',
-          command: null, // kafka-console-producer.sh reads the record from its input
+          command: null, // kafka-console-producer.sh reads records from stdin, so there is no equivalent command
           outcome: ({ partition, offset }) => ({ after: `Partition ${partition}, offset ${offset}` }),
         },
       }
       return makeChange(this.#access, change, () =>
         produceRecord({
           client: this.#access.client(input.connectionId),
-          producer: () => this.#producer(input.connectionId, input.compression),
+          producer: () => this.#getOrCreateProducer(input.connectionId, input.compression),
           encode,
           input,
           clock: this.#clock,
@@ -65,7 +68,7 @@ export class ProducingService implements Producing {
   readonly partitionsOf: Producing['partitionsOf'] = ({ connectionId, topic, keys }, { signal }) =>
     asAppErrors(`Reading the partitions of ${topic}`, async () => {
       const client = this.#access.client(connectionId)
-      const encode = await openPayloadEncoder(keys, this.#schemas(connectionId))
+      const encode = await openPayloadEncoder(keys, this.#schemaDecodersFor(connectionId))
       const { partitions } = await readTopic({ client, topic, signal })
       return keys.map((input) => {
         const key = encode(input)
@@ -74,7 +77,7 @@ export class ProducingService implements Producing {
     })
 
   readonly describeSchema: Producing['describeSchema'] = async ({ connectionId, schema }) => {
-    const codec = await openCodec(schema, this.#schemas(connectionId))
+    const codec = await openCodec(schema, this.#schemaDecodersFor(connectionId))
     const textSchema = codec.describeText()
     return {
       messages: [...codec.messages],
@@ -84,23 +87,23 @@ export class ProducingService implements Producing {
   }
 
   readonly checkText: Producing['checkText'] = async ({ connectionId, schema, text }) => {
-    const result = tryEncode(await openCodec(schema, this.#schemas(connectionId)), text)
+    const result = tryEncode(await openCodec(schema, this.#schemaDecodersFor(connectionId)), text)
     return Buffer.isBuffer(result)
-      ? { sizeBytes: result.length + ('id' in schema ? SCHEMA_ID_BYTES : 0), problem: null }
+      ? { sizeBytes: result.length + ('id' in schema ? ID_FRAME_BYTES : 0), problem: null }
       : { sizeBytes: null, problem: result }
   }
 
-  #schemas(connectionId: ConnectionId): SchemaDecoders | null {
+  #schemaDecodersFor(connectionId: ConnectionId): SchemaDecoders | null {
     return this.#schemasFor(this.#access.address(connectionId))
   }
 
-  #producer(connectionId: ConnectionId, compression: Compression): Producer {
+  #getOrCreateProducer(connectionId: ConnectionId, compression: Compression): Producer {
     const client = this.#access.client(connectionId)
-    const byCodec = this.#producers.get(client) ?? new Map<Compression, Producer>()
-    this.#producers.set(client, byCodec)
+    const producerByCompression = this.#producers.get(client) ?? new Map<Compression, Producer>()
+    this.#producers.set(client, producerByCompression)
     const options = { compression, lingerMs: 0, deliveryTimeoutMs: DELIVERY_TIMEOUT_MS }
-    const producer = byCodec.get(compression) ?? client.producer(options)
-    byCodec.set(compression, producer)
+    const producer = producerByCompression.get(compression) ?? client.producer(options)
+    producerByCompression.set(compression, producer)
     return producer
   }
 }

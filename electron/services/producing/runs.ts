@@ -14,7 +14,7 @@ import { watchValue } from '../watch.ts'
 import { openPayloadEncoder } from './payload-encoder.ts'
 import { readTopic } from './produce.ts'
 import { ProduceRun } from './produce-run.ts'
-import { runRecords } from './run-records.ts'
+import { createRecordFactory } from './run-records.ts'
 
 /** Maximum number of topics whose last run is stored. The oldest finished run is evicted first. */
 const MAX_RUNS = 50
@@ -22,7 +22,7 @@ const MAX_RUNS = 50
 /** The UI receives the state of a run at this interval. */
 const WATCH_INTERVAL_MS = 500
 
-/** The producer's delivery.timeout.ms. */
+/** The producer's `delivery.timeout.ms`. */
 const DELIVERY_TIMEOUT_MS = 30_000
 
 /** Starts a job that the UI shows and can cancel. */
@@ -45,15 +45,15 @@ export class Runs {
 
   constructor(
     access: ClusterAccess,
-    parts: { readonly clock: Clock; readonly startJob: StartJob; readonly schemasFor: SchemaCache },
+    dependencies: { readonly clock: Clock; readonly startJob: StartJob; readonly schemasFor: SchemaCache },
   ) {
     this.#access = access
-    this.#schemasFor = parts.schemasFor
-    this.#clock = parts.clock
-    this.#startJob = parts.startJob
+    this.#schemasFor = dependencies.schemasFor
+    this.#clock = dependencies.clock
+    this.#startJob = dependencies.startJob
   }
 
-  /** @throws AppError read-only, confirmation-required, already-exists, not-found; KafkaError. */
+  /** @throws AppError with code `read-only`, `confirmation-required`, `already-exists` or `not-found`; KafkaError. */
   async start(
     { confirmation, ...input }: RunInput,
     signal: AbortSignal,
@@ -71,8 +71,8 @@ export class Runs {
     if (partition !== null && partition >= partitions.length) {
       throw new AppError('invalid-input', `Topic ${topic} has no partition ${partition}.`)
     }
-    const name = runKeyOf(input)
-    if (this.#runs.get(name)?.run.isActive === true) {
+    const runKey = runKeyOf(input)
+    if (this.#runs.get(runKey)?.run.isActive === true) {
       throw new AppError(
         'already-exists',
         `Records are already being produced to ${topic}. Stop that run first.`,
@@ -83,14 +83,14 @@ export class Runs {
       [input.value],
       this.#schemasFor(this.#access.address(connectionId)),
     )
-    const records = runRecords(input, id, encode)
-    records(0, this.#clock.nowMs()) // a dry run: throws if the template does not match its schema
+    const createRecord = createRecordFactory(input, id, encode)
+    createRecord(0, this.#clock.nowMs()) // create one record to validate the template; throws if it does not match its schema
     const run = new ProduceRun({
       id,
       input,
       partitionCount: partitions.length,
       producer: client.producer({ compression: input.compression, deliveryTimeoutMs: DELIVERY_TIMEOUT_MS }),
-      records,
+      createRecord,
       clock: this.#clock,
     })
     const { id: jobId } = this.#startJob({
@@ -100,34 +100,34 @@ export class Runs {
         await run.run(context.signal, () =>
           context.report({ ...run.progress, unit: 'records', isPaused: run.isPaused }),
         )
-        return resultOf(run)
+        return summarizeRun(run)
       },
       setPaused: (isPaused) => {
         run.change({ isPaused })
-        this.#emit()
+        this.#notifyListeners()
       },
     })
-    this.#runs.delete(name)
-    this.#runs.set(name, { run, jobId })
+    this.#runs.delete(runKey)
+    this.#runs.set(runKey, { run, jobId })
     this.#removeOldRuns()
-    this.#emit()
+    this.#notifyListeners()
     return { id, jobId }
   }
 
-  /** @throws AppError not-found. */
+  /** @throws AppError with code `not-found` if the run does not exist. */
   readonly change: Producing['changeRun'] = async ({ id, ...change }) => {
-    const found = [...this.#runs.values()].find(({ run }) => run.id === id)
-    if (found === undefined) throw new AppError('not-found', 'This run no longer exists.')
-    found.run.change(change)
-    this.#emit()
+    const startedRun = [...this.#runs.values()].find(({ run }) => run.id === id)
+    if (startedRun === undefined) throw new AppError('not-found', 'This run no longer exists.')
+    startedRun.run.change(change)
+    this.#notifyListeners()
     return {}
   }
 
   readonly watch: Producing['watchRun'] = (target, { signal }) =>
     watchValue(
       () => {
-        const started = this.#runs.get(runKeyOf(target))
-        return started === undefined ? null : started.run.status(started.jobId)
+        const startedRun = this.#runs.get(runKeyOf(target))
+        return startedRun === undefined ? null : startedRun.run.status(startedRun.jobId)
       },
       (listener) => {
         let wasActive = true
@@ -147,10 +147,11 @@ export class Runs {
 
   #removeOldRuns(): void {
     const endedRuns = [...this.#runs].filter(([, { run }]) => !run.isActive)
-    for (const [name] of endedRuns.slice(0, Math.max(0, this.#runs.size - MAX_RUNS))) this.#runs.delete(name)
+    for (const [runKey] of endedRuns.slice(0, Math.max(0, this.#runs.size - MAX_RUNS)))
+      this.#runs.delete(runKey)
   }
 
-  #emit(): void {
+  #notifyListeners(): void {
     for (const listener of this.#listeners) listener()
   }
 }
@@ -165,11 +166,11 @@ function runKeyOf({
   return `${connectionId}/${topic}`
 }
 
-/** @throws AppError broker-error when the run failed. */
-function resultOf(run: ProduceRun): string {
+/** Returns the result text of a finished run. @throws AppError with code `broker-error` if the run failed. */
+function summarizeRun(run: ProduceRun): string {
   const { state, id, storedCount, failedCount, error } = run.status('')
   const failures = failedCount === 0 ? '' : ` ${failedCount} failed: ${error}`
-  const result = `${storedCount} records stored with the header run = ${id}.${failures}`
-  if (state === 'failed') throw new AppError('broker-error', result)
-  return result
+  const summary = `${storedCount} records stored with the header run = ${id}.${failures}`
+  if (state === 'failed') throw new AppError('broker-error', summary)
+  return summary
 }

@@ -1,12 +1,14 @@
-/** Checks a draft against all versions of a subject, for all compatibility levels. */
+/**
+ * Checks a draft (a schema that the user is editing) against all versions of a subject, for all compatibility levels.
+ */
 import { checkCompatibility, type VersionProblem } from '#broker/registry/check-compatibility'
 import type { Incompatibility } from '#broker/registry/formats/schema-format'
 import { schemaFormats } from '#broker/registry/formats/schema-formats'
 import {
   CompatibilityLevel,
+  type CompatibilityLevelCheck,
   type CompatibilityProblem,
-  type LevelCheck,
-  MAX_LEVEL_PROBLEMS,
+  MAX_PROBLEMS_PER_LEVEL,
 } from '#contract/schemas'
 import { locateProblem, type ParsedJsonText, tryParseJsonText } from './locate-problem.ts'
 import type { ResolvedSchema } from './parse-schema.ts'
@@ -17,24 +19,27 @@ export interface CheckedVersion extends ResolvedSchema {
   readonly version: number
 }
 
-/** `versions` are ordered from the oldest to the latest. */
-export function checkLevels(
+/**
+ * Returns the incompatibilities of the draft for each compatibility level. `versions` must be ordered from the oldest
+ * to the latest.
+ */
+export function checkCompatibilityLevels(
   draft: ResolvedSchema,
   versions: readonly CheckedVersion[],
-): readonly LevelCheck[] {
+): readonly CompatibilityLevelCheck[] {
   const compare = memoizeComparisons(compareSchemas)
-  const describe = createProblemDescriber(draft, versions)
+  const describeProblem = createProblemDescriber(draft, versions)
   return CompatibilityLevel.options.map((level) => {
     const problems = checkCompatibility(compare, draft, { level, versions })
     return {
       level,
       problemCount: problems.length,
-      problems: problems.slice(0, MAX_LEVEL_PROBLEMS).map(describe),
+      problems: problems.slice(0, MAX_PROBLEMS_PER_LEVEL).map(describeProblem),
     }
   })
 }
 
-/** Uses the same rules as the built-in registry. */
+/** Finds the incompatibilities between two schemas, using the same rules as the built-in registry. */
 function compareSchemas(previous: ResolvedSchema, next: ResolvedSchema): readonly Incompatibility[] {
   if (previous.type !== next.type) {
     const message = `The type was changed from ${previous.type} to ${next.type}.`
@@ -54,7 +59,10 @@ function memoizeComparisons(compare: typeof compareSchemas): typeof compareSchem
   }
 }
 
-/** Adds the position in the draft and a suggested fix to a problem. Cached, because levels share problems. */
+/**
+ * Returns a function that adds a text position and a suggested fix to a problem. Its results are cached, because
+ * several compatibility levels report the same problem.
+ */
 function createProblemDescriber(
   draft: ResolvedSchema,
   versions: readonly CheckedVersion[],
@@ -72,10 +80,10 @@ function createProblemDescriber(
     const key = JSON.stringify([version, direction, type, path, message])
     const cachedProblem = problemsByKey.get(key)
     if (cachedProblem !== undefined) return cachedProblem
-    const registered = versions.find((one) => one.version === version)
-    const [draftParts, registeredParts] = [parsedTextOf(draft), parsedTextOf(registered)]
-    const isAvro = draft.type === 'AVRO' && registered?.type === 'AVRO'
-    const result: CompatibilityProblem = {
+    const registeredVersion = versions.find((candidate) => candidate.version === version)
+    const [draftJson, registeredJson] = [parsedTextOf(draft), parsedTextOf(registeredVersion)]
+    const isAvro = draft.type === 'AVRO' && registeredVersion?.type === 'AVRO'
+    const describedProblem: CompatibilityProblem = {
       version,
       direction,
       kind: type,
@@ -83,21 +91,21 @@ function createProblemDescriber(
       position: locateProblem(problem, {
         schemaType: draft.type,
         draft: draft.text,
-        draftParts,
-        registeredParts,
+        draftJson,
+        registeredJson,
       }),
       message,
       fix:
-        isAvro && draftParts !== null && registeredParts !== null
+        isAvro && draftJson !== null && registeredJson !== null
           ? suggestAvroFix(problem, {
-              draft: draftParts,
+              draft: draftJson,
               references: draft.references,
-              registered: registeredParts,
-              registeredReferences: registered.references,
+              registered: registeredJson,
+              registeredReferences: registeredVersion.references,
             })
           : null,
     }
-    problemsByKey.set(key, result)
-    return result
+    problemsByKey.set(key, describedProblem)
+    return describedProblem
   }
 }

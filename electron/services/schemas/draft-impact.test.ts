@@ -3,14 +3,14 @@ import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { ImpactCounter } from './draft-impact.ts'
 
-const schemaOf = (type: object): SchemaText => ({
+const schemaWithFieldType = (type: object): SchemaText => ({
   type: 'AVRO',
   text: JSON.stringify({ type: 'record', name: 'R', fields: [{ name: 'field', type }] }),
   references: [],
 })
 const decimal = (precision: number, scale: number) =>
-  schemaOf({ type: 'bytes', logicalType: 'decimal', precision, scale })
-const timestamp = (unit: string) => schemaOf({ type: 'long', logicalType: `timestamp-${unit}` })
+  schemaWithFieldType({ type: 'bytes', logicalType: 'decimal', precision, scale })
+const timestamp = (unit: string) => schemaWithFieldType({ type: 'long', logicalType: `timestamp-${unit}` })
 
 it.each([
   ['scale', decimal(10, 2), decimal(10, 4), ['misread']],

@@ -1,6 +1,6 @@
 /**
- * Decodes existing records with a draft schema, and reports the fields that are dropped, filled with a default, missing
- * or misread.
+ * Decodes existing records with a draft (a schema that the user is editing), and reports the fields that are dropped,
+ * filled with a default, missing or misread.
  */
 import { parseExactJson } from '#broker/serde/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
@@ -15,22 +15,25 @@ import type { ListedField } from './fields/field-list.ts'
 import { valueAt } from './fields/value-at.ts'
 import type { RecordPayload } from './newest-payloads.ts'
 
-/** Maximum number of characters of an example. */
+/** Maximum length of the example value that is shown for a field. */
 const MAX_EXAMPLE_CHARACTERS = 100
 
 type FieldEffect = DraftImpact['fields'][number]
 
-/** How the draft reads the records of one schema. */
+/** The differences between one writer schema and the draft, and the functions that decode its records. */
 interface Comparison {
   readonly decode: (bytes: Buffer) => string
   /** Decodes a payload with the draft as the reader schema.  @throws PayloadError. */
   readonly readWithDraft: (bytes: Buffer) => unknown
   /** Fields that exist only in the writer schema. */
-  readonly lost: readonly string[]
-  /** Fields that only the draft has. */
-  readonly added: readonly ListedField[]
-  /** Avro fields with a different scale or time unit. Compatibility rules ignore this, but the values change. */
-  readonly misread?: readonly FieldChange[]
+  readonly lostPaths: readonly string[]
+  /** Fields that exist only in the draft. */
+  readonly addedFields: readonly ListedField[]
+  /**
+   * Avro fields with a different scale or time unit. The compatibility rules allow such a change, but the reader gets
+   * wrong values.
+   */
+  readonly misreadFields?: readonly FieldChange[]
 }
 
 export class ImpactCounter {
@@ -39,10 +42,10 @@ export class ImpactCounter {
   readonly #decoders: Pick<SchemaDecoders, 'load'>
   /** Keyed by writer schema id. A string value explains why these records cannot be read. */
   readonly #comparisons = new Map<SchemaKey | null, Comparison | string>()
-  readonly #fields = new Map<string, FieldEffect>()
+  readonly #fieldEffects = new Map<string, FieldEffect>()
   #readCount = 0
   #failedCount = 0
-  #failure: string | null = null
+  #firstFailure: string | null = null
 
   constructor(draft: SchemaText, decoders: Pick<SchemaDecoders, 'load'>) {
     this.#draft = draft
@@ -55,7 +58,7 @@ export class ImpactCounter {
     this.#comparisons.set(schemaKey, comparison)
     this.#readCount += 1
     if (typeof comparison === 'string') {
-      this.#fail(comparison)
+      this.#countFailure(comparison)
       return
     }
     try {
@@ -63,25 +66,27 @@ export class ImpactCounter {
       comparison.readWithDraft(bytes)
     } catch (error) {
       if (!(error instanceof PayloadError)) throw error
-      this.#fail(error.message)
+      this.#countFailure(error.message)
     }
   }
 
-  /** Fields with the most serious effect come first. */
+  /** Returns the counts so far. Fields with the most serious effect come first. */
   result(topics: readonly string[]): DraftImpact {
-    const order = ['missingWithoutDefault', 'misread', 'lost', 'defaulted']
+    const effectsBySeverity = ['missingWithoutDefault', 'misread', 'lost', 'defaulted']
     return {
       topics: [...topics],
       readCount: this.#readCount,
       failedCount: this.#failedCount,
-      failure: this.#failure,
-      fields: [...this.#fields.values()].sort((a, b) => order.indexOf(a.effect) - order.indexOf(b.effect)),
+      failure: this.#firstFailure,
+      fields: [...this.#fieldEffects.values()].sort(
+        (a, b) => effectsBySeverity.indexOf(a.effect) - effectsBySeverity.indexOf(b.effect),
+      ),
     }
   }
 
-  #fail(reason: string): void {
+  #countFailure(reason: string): void {
     this.#failedCount += 1
-    this.#failure ??= reason
+    this.#firstFailure ??= reason
   }
 
   /** Compares a writer schema with the draft. Returns an error message if none of its records can be read. */
@@ -89,54 +94,56 @@ export class ImpactCounter {
     const draft = this.#draft
     if (key === null)
       return draft.type === 'JSON'
-        ? compareJson(openSchemaCodec(draft), { lost: [], added: this.#draftFields })
-        : 'The records do not contain the id of a schema.'
+        ? createJsonComparison(openSchemaCodec(draft), { lostPaths: [], addedFields: this.#draftFields })
+        : 'The records do not contain a schema id.'
     const decoder = await this.#decoders.load(key)
     if ('reason' in decoder) return decoder.reason
     const { schema, codec } = decoder
     if (schema.type !== draft.type)
-      return `The records have a schema of the type ${schema.type}, and the draft has the type ${draft.type}.`
+      return `The schema type of the records is ${schema.type}, but the type of the draft is ${draft.type}.`
     const changes = compareFields(listFields(schema), this.#draftFields)
-    const pathsWith = (wanted: string) =>
-      withoutNestedPaths(changes.filter(({ change }) => change === wanted).map(({ path }) => path))
+    const pathsWith = (changeType: string) =>
+      withoutNestedPaths(changes.filter(({ change }) => change === changeType).map(({ path }) => path))
     const addedPaths = new Set(pathsWith('added'))
     const fields = {
-      lost: pathsWith('removed'),
-      added: this.#draftFields.filter(({ path }) => addedPaths.has(path)),
+      lostPaths: pathsWith('removed'),
+      addedFields: this.#draftFields.filter(({ path }) => addedPaths.has(path)),
     }
-    if (draft.type === 'JSON') return compareJson(openSchemaCodec(draft), fields)
+    if (draft.type === 'JSON') return createJsonComparison(openSchemaCodec(draft), fields)
     const draftCodec = openSchemaCodec(schema, { reader: draft })
     return {
       decode: (bytes) => codec.decode(bytes),
       readWithDraft: (bytes) => draftCodec.decode(bytes),
-      misread: changes.filter(changesUnit),
+      misreadFields: changes.filter(isUnitChange),
       ...fields,
     }
   }
 
-  #countFields({ lost, added, misread = [] }: Comparison, text: string): void {
-    if (lost.length + added.length + misread.length === 0) return
+  #countFields({ lostPaths, addedFields, misreadFields = [] }: Comparison, text: string): void {
+    if (lostPaths.length + addedFields.length + misreadFields.length === 0) return
     const value = parseExactJson(text)
-    for (const { path, before, after } of misread)
+    for (const { path, before, after } of misreadFields)
       if ((valueAt(value, path) ?? null) !== null)
-        this.#count({ path, effect: 'misread', example: `${before} → ${after}` })
-    for (const path of lost) {
+        this.#countFieldEffect({ path, effect: 'misread', example: `${before} → ${after}` })
+    for (const path of lostPaths) {
       const before = valueAt(value, path)
       if (before !== undefined && before !== null)
-        this.#count({ path, effect: 'lost', example: jsonText(before) })
+        this.#countFieldEffect({ path, effect: 'lost', example: jsonText(before) })
     }
-    for (const { path, defaultValue, isRequired } of added) {
-      const isInRecord = !path.includes('.') || isObject(valueAt(value, path.slice(0, path.lastIndexOf('.'))))
-      if (!isInRecord || valueAt(value, path) !== undefined) continue
-      if (isRequired) this.#count({ path, effect: 'missingWithoutDefault', example: null })
-      else if (defaultValue !== null) this.#count({ path, effect: 'defaulted', example: defaultValue })
+    for (const { path, defaultValue, isRequired } of addedFields) {
+      const hasParentObject =
+        !path.includes('.') || isObject(valueAt(value, path.slice(0, path.lastIndexOf('.'))))
+      if (!hasParentObject || valueAt(value, path) !== undefined) continue
+      if (isRequired) this.#countFieldEffect({ path, effect: 'missingWithoutDefault', example: null })
+      else if (defaultValue !== null)
+        this.#countFieldEffect({ path, effect: 'defaulted', example: defaultValue })
     }
   }
 
-  #count({ path, effect, example }: Omit<FieldEffect, 'records'>): void {
+  #countFieldEffect({ path, effect, example }: Omit<FieldEffect, 'records'>): void {
     const key = `${effect} ${path}`
-    const existingField = this.#fields.get(key)
-    this.#fields.set(key, {
+    const existingField = this.#fieldEffects.get(key)
+    this.#fieldEffects.set(key, {
       path,
       effect,
       records: (existingField?.records ?? 0) + 1,
@@ -145,26 +152,29 @@ export class ImpactCounter {
   }
 }
 
-/** The scale of a decimal, or the unit of a time. */
-const UNIT = /(?<=decimal\(\d+, )\d+|(?<=time(?:stamp)?-)\w+/
+/** Matches the scale of a decimal type or the unit of a time type. */
+const UNIT_PATTERN = /(?<=decimal\(\d+, )\d+|(?<=time(?:stamp)?-)\w+/
 
-function changesUnit({ change, before, after }: FieldChange): boolean {
-  const [from, to] = [before, after].map((type) => UNIT.exec(type ?? '')?.[0])
+function isUnitChange({ change, before, after }: FieldChange): boolean {
+  const [from, to] = [before, after].map((type) => UNIT_PATTERN.exec(type ?? '')?.[0])
   return change === 'type' && from !== undefined && to !== undefined && from !== to
 }
 
 /** JSON payloads need no writer schema. They are validated against the draft. */
-function compareJson(draft: SchemaCodec, fields: Pick<Comparison, 'lost' | 'added'>): Comparison {
+function createJsonComparison(
+  draft: SchemaCodec,
+  fields: Pick<Comparison, 'lostPaths' | 'addedFields'>,
+): Comparison {
   const decode = (bytes: Buffer) => draft.decode(bytes)
   return { decode, readWithDraft: (bytes) => draft.encode(decode(bytes)), ...fields }
 }
 
 /** Removes fields that are nested in another listed field. */
 function withoutNestedPaths(paths: readonly string[]): readonly string[] {
-  const all = new Set(paths)
+  const allPaths = new Set(paths)
   return paths.filter((path) => {
     for (let end = path.lastIndexOf('.'); end > 0; end = path.lastIndexOf('.', end - 1))
-      if (all.has(path.slice(0, end))) return false
+      if (allPaths.has(path.slice(0, end))) return false
     return true
   })
 }

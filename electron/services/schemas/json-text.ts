@@ -9,11 +9,11 @@ export interface JsonNode {
   /** The character range [start, end). */
   readonly start: number
   readonly end: number
-  /** The members by name, or the items by index. Null for other values. */
+  /** The members of an object by name, or the items of an array by index. Null for other values. */
   readonly children: ReadonlyMap<string, JsonNode> | null
 }
 
-/** A syntax error. The message names what is expected. */
+/** A syntax error. The message says which token was expected. */
 export class JsonTextError extends Error {
   override readonly name = 'JsonTextError'
   readonly offset: number
@@ -35,7 +35,7 @@ export function parseJsonText(text: string): JsonNode {
 const WHITE_SPACE = /[ \t\r\n]*/y
 // oxlint-disable-next-line no-control-regex -- a JSON string has no control characters
 const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
-const OTHER_VALUE = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.])/y
+const NUMBER_OR_KEYWORD = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.])/y
 
 class Parser {
   readonly #text: string
@@ -46,31 +46,31 @@ class Parser {
   }
 
   readValue(depth: number): JsonNode {
-    this.#match(WHITE_SPACE)
+    this.#consume(WHITE_SPACE)
     const start = this.#offset
     if (depth > MAX_DEPTH)
       this.#fail(`Objects and arrays must not be nested more than ${MAX_DEPTH} levels deep.`)
-    const first = this.#text[start]
-    if (first === '{' || first === '[') {
-      const children = first === '{' ? this.#readMembers(depth) : this.#readItems(depth)
+    const firstChar = this.#text[start]
+    if (firstChar === '{' || firstChar === '[') {
+      const children = firstChar === '{' ? this.#readMembers(depth) : this.#readItems(depth)
       return { start, end: this.#offset, children }
     }
-    if (this.#match(STRING) === null && this.#match(OTHER_VALUE) === null)
-      this.#fail(first === '"' ? 'This string is not complete.' : 'A value is expected here.')
+    if (this.#consume(STRING) === null && this.#consume(NUMBER_OR_KEYWORD) === null)
+      this.#fail(firstChar === '"' ? 'This string is not complete.' : 'A value is expected here.')
     return { start, end: this.#offset, children: null }
   }
 
   expectEnd(): void {
-    this.#match(WHITE_SPACE)
+    this.#consume(WHITE_SPACE)
     if (this.#offset < this.#text.length) this.#fail('The end of the schema is expected here.')
   }
 
   #readMembers(depth: number): ReadonlyMap<string, JsonNode> {
     const members = new Map<string, JsonNode>()
     this.#readList('}', () => {
-      const name = this.#match(STRING)
+      const name = this.#consume(STRING)
       if (name === null) this.#fail('A name in double quotes is expected here.')
-      this.#match(WHITE_SPACE)
+      this.#consume(WHITE_SPACE)
       if (this.#text[this.#offset] !== ':') this.#fail('A colon is expected here.')
       this.#offset += 1
       members.set(JSON.parse(name) as string, this.readValue(depth + 1)) // the pattern accepts only strings
@@ -84,30 +84,30 @@ class Parser {
     return items
   }
 
-  /** Reads the parts between the brackets. */
-  #readList(end: '}' | ']', readPart: () => void): void {
+  /** Reads a comma-separated list up to the closing bracket `end`. Calls `readElement` for each element. */
+  #readList(end: '}' | ']', readElement: () => void): void {
     this.#offset += 1
-    this.#match(WHITE_SPACE)
+    this.#consume(WHITE_SPACE)
     if (this.#text[this.#offset] === end) {
       this.#offset += 1
       return
     }
     for (;;) {
-      this.#match(WHITE_SPACE)
-      readPart()
-      this.#match(WHITE_SPACE)
-      const next = this.#text[this.#offset]
-      if (next !== ',' && next !== end) this.#fail(`A comma or ${end} is expected here.`)
+      this.#consume(WHITE_SPACE)
+      readElement()
+      this.#consume(WHITE_SPACE)
+      const separator = this.#text[this.#offset]
+      if (separator !== ',' && separator !== end) this.#fail(`A comma or ${end} is expected here.`)
       this.#offset += 1
-      if (next === end) return
+      if (separator === end) return
     }
   }
 
-  #match(pattern: RegExp): string | null {
+  #consume(pattern: RegExp): string | null {
     pattern.lastIndex = this.#offset
-    const found = pattern.exec(this.#text)?.[0] ?? null
-    this.#offset += found?.length ?? 0
-    return found
+    const matchedText = pattern.exec(this.#text)?.[0] ?? null
+    this.#offset += matchedText?.length ?? 0
+    return matchedText
   }
 
   #fail(message: string): never {
@@ -115,13 +115,13 @@ class Parser {
   }
 }
 
-/** Returns the line and the column of an offset. */
+/** Returns the line and the column of a character offset. Both start at 1. */
 export function positionAt(text: string, offset: number): TextPosition {
-  const before = text.slice(0, offset)
-  return { line: before.split('\n').length, column: offset - before.lastIndexOf('\n') }
+  const textBefore = text.slice(0, offset)
+  return { line: textBefore.split('\n').length, column: offset - textBefore.lastIndexOf('\n') }
 }
 
-/** Returns the string of a node, or null for another value. */
+/** Returns the value of a string node, or null if the node is not a string. */
 export function stringAt(text: string, node: JsonNode | undefined): string | null {
   if (node === undefined || text[node.start] !== '"') return null
   return JSON.parse(text.slice(node.start, node.end)) as string // the parser has checked the string

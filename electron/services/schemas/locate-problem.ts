@@ -1,4 +1,4 @@
-/** Finds the positions of problems in the text of a draft. */
+/** Maps compatibility and syntax errors to positions in the text of a draft (the schema that the user is editing). */
 
 import type { VersionProblem } from '#broker/registry/check-compatibility'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
@@ -29,49 +29,52 @@ export function tryParseJsonText(text: string): ParsedJsonText | null {
   }
 }
 
-/** Returns the node at a JSON pointer, or null. Stops at a reference to a named type, which is defined elsewhere. */
+/**
+ * Returns the node at a JSON pointer, or null. If the path passes through a reference to a named type, returns the node
+ * of that reference.
+ */
 export function nodeAt({ text, root }: ParsedJsonText, steps: readonly string[]): JsonNode | null {
   let node = root
   for (const step of steps) {
     if (stringAt(text, node) !== null) return node
-    const next = node.children?.get(step)
-    if (next === undefined) return null
-    node = next
+    const child = node.children?.get(step)
+    if (child === undefined) return null
+    node = child
   }
   return node
 }
 
 /**
  * Translates a path from one Avro schema to another. Matches fields by name, because their indexes can differ. Returns
- * null if the other schema lacks the field.
+ * null if the schema `to` lacks the field.
  */
 export function translateAvroPath(
   path: string,
   from: ParsedJsonText,
   to: ParsedJsonText,
 ): readonly string[] | null {
-  const translated: string[] = []
+  const translatedSteps: string[] = []
   const steps = pointerSteps(path)
   for (const [index, step] of steps.entries()) {
     const isField = steps[index - 1] === 'fields' && /^\d+$/.test(step)
     if (!isField) {
-      translated.push(step)
+      translatedSteps.push(step)
       continue
     }
     const field = nodeAt(from, steps.slice(0, index + 1))
     const name = stringAt(from.text, field?.children?.get('name'))
-    const fields = nodeAt(to, translated)
+    const fields = nodeAt(to, translatedSteps)
     if (name === null || fields === null || fields.children === null) break // the type is defined elsewhere
-    const found = [...fields.children].find(
-      ([, other]) => stringAt(to.text, other.children?.get('name')) === name,
+    const matchingField = [...fields.children].find(
+      ([, candidate]) => stringAt(to.text, candidate.children?.get('name')) === name,
     )
-    if (found === undefined) return null
-    translated.push(found[0])
+    if (matchingField === undefined) return null
+    translatedSteps.push(matchingField[0])
   }
-  return translated
+  return translatedSteps
 }
 
-/** The path of a problem in the reader schema. */
+/** Returns the path segments that locate a problem in the reader schema. */
 export function problemSteps({ type, path }: Pick<VersionProblem, 'type' | 'path'>): readonly string[] {
   const steps = pointerSteps(path)
   // The last step is an index into the writer's union, so it might not exist in the reader schema.
@@ -82,22 +85,22 @@ export interface ProblemTexts {
   readonly schemaType: SchemaType
   readonly draft: string
   /** Null for Protobuf. */
-  readonly draftParts: ParsedJsonText | null
-  readonly registeredParts: ParsedJsonText | null
+  readonly draftJson: ParsedJsonText | null
+  readonly registeredJson: ParsedJsonText | null
 }
 
 /** Returns the position of a problem in the draft, or null if the draft lacks the element. */
 export function locateProblem(problem: VersionProblem, texts: ProblemTexts): TextPosition | null {
-  const { schemaType, draft, draftParts, registeredParts } = texts
+  const { schemaType, draft, draftJson, registeredJson } = texts
   if (schemaType === 'PROTOBUF') {
     const offset = findDeclarationOffset(draft, problem.path)
     return offset === null ? null : positionAt(draft, offset)
   }
-  if (draftParts === null || problem.path.includes('#')) return null // `#`: inside a referenced schema
-  const isTranslated = schemaType === 'AVRO' && problem.direction === 'forward' && registeredParts !== null
+  if (draftJson === null || problem.path.includes('#')) return null // a path with `#` points into a referenced schema
+  const needsTranslation = schemaType === 'AVRO' && problem.direction === 'forward' && registeredJson !== null
   const path = `/${problemSteps(problem).map(escapeStep).join('/')}`
-  const steps = isTranslated ? translateAvroPath(path, registeredParts, draftParts) : pointerSteps(path)
-  const node = steps === null ? null : nodeAt(draftParts, steps)
+  const steps = needsTranslation ? translateAvroPath(path, registeredJson, draftJson) : pointerSteps(path)
+  const node = steps === null ? null : nodeAt(draftJson, steps)
   if (node === null) return null
   return positionAt(draft, (node.children?.get('name') ?? node).start)
 }
@@ -107,7 +110,7 @@ function escapeStep(step: string): string {
 }
 
 /** Returns the message and the position of the error in an invalid draft. */
-export function describeInvalid(
+export function describeSchemaError(
   error: Error,
   { type, text }: { readonly type: SchemaType; readonly text: string },
 ): { readonly message: string; readonly position: TextPosition | null } {

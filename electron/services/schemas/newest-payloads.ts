@@ -8,10 +8,10 @@ import type { SchemaKey } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
 import { findSchemaPayload, type PayloadPart } from '../schema-payload.ts'
 
-/** Maximum time that a leader waits for records. */
+/** The `maxWaitMs` of each fetch request. */
 const FETCH_WAIT_MS = 100
 
-/** A partition that cannot be read for this time is left out. */
+/** A partition that cannot be read for this long is skipped. */
 const MAX_FAILING_MS = 5_000
 
 /** Maximum size of the payloads in one chunk. A single payload can be larger. */
@@ -19,9 +19,9 @@ const MAX_CHUNK_BYTES = 8 * MIB
 
 /** The key or value of a record. */
 export interface RecordPayload {
-  /** The id of its schema; null without a schema. */
+  /** The schema id or GUID, or null if the payload has no schema. */
   readonly schemaKey: SchemaKey | null
-  /** The bytes after the id. */
+  /** The payload without the schema id prefix. */
   readonly bytes: Buffer
 }
 
@@ -29,7 +29,7 @@ export interface NewestPayloadsOptions {
   readonly client: KafkaClient
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly topic: string
-  /** Null reads keys and values. */
+  /** Whether to read keys or values. If null, both are read. */
   readonly part: PayloadPart | null
   /** Maximum number of records, divided evenly among the partitions. */
   readonly recordCount: number
@@ -37,8 +37,8 @@ export interface NewestPayloadsOptions {
 }
 
 /**
- * Yields the payloads in chunks, as they arrive. Records without a key or value are left out.
- * @throws AppError not-found.
+ * Yields the payloads in chunks, as they arrive. Null keys and values are skipped.
+ * @throws AppError with code `not-found` if the topic does not exist.
  */
 export async function* readNewestPayloads(
   options: NewestPayloadsOptions,
@@ -54,7 +54,7 @@ export async function* readNewestPayloads(
   )
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => to > from)
   const recordsPerPartition = Math.max(1, Math.floor(recordCount / Math.max(1, nonEmptyRanges.length)))
-  const changes = new ChangeNotifier()
+  const changeNotifier = new ChangeNotifier()
   const reader = new RecordReader(client, {
     runtime,
     isolation: 'readCommitted',
@@ -62,10 +62,10 @@ export async function* readNewestPayloads(
     fetchTimeoutMs: MAX_FAILING_MS,
     maxFailureMs: MAX_FAILING_MS,
     outOfRange: 'continue',
-    onChange: () => changes.notify(),
+    onChange: () => changeNotifier.notify(),
     onFailure: (partition, { isPermanent }) => {
       if (isPermanent) openReaders.delete(partition)
-      changes.notify()
+      changeNotifier.notify()
     },
   })
   const openReaders = new Set(
@@ -81,9 +81,9 @@ export async function* readNewestPayloads(
   try {
     while (openReaders.size > 0) {
       reader.sendFetches()
-      const part = readChunk(openReaders, options.part)
-      if (part.length > 0) yield part
-      else if (openReaders.size > 0) await changes.wait(runtime.clock, MAX_FAILING_MS, signal)
+      const chunk = readChunk(openReaders, options.part)
+      if (chunk.length > 0) yield chunk
+      else if (openReaders.size > 0) await changeNotifier.wait(runtime.clock, MAX_FAILING_MS, signal)
       signal.throwIfAborted()
     }
   } finally {
@@ -91,21 +91,21 @@ export async function* readNewestPayloads(
   }
 }
 
-type Partitions = Set<ReturnType<RecordReader['open']>>
+type PartitionReaders = Set<ReturnType<RecordReader['open']>>
 
-/** Reads the records that have arrived. Removes partitions that are read completely. */
-function readChunk(open: Partitions, part: PayloadPart | null): readonly RecordPayload[] {
+/** Reads the records that have arrived. Removes fully read partitions from `openReaders`. */
+function readChunk(openReaders: PartitionReaders, part: PayloadPart | null): readonly RecordPayload[] {
   const payloads: RecordPayload[] = []
   let sizeBytes = 0
-  for (const partition of open) {
-    partition.read((record) => {
+  for (const partitionReader of openReaders) {
+    partitionReader.read((record) => {
       for (const payload of payloadsOf(record, part)) {
         payloads.push(payload)
         sizeBytes += payload.bytes.length
       }
       return sizeBytes < MAX_CHUNK_BYTES
     })
-    if (partition.isAtEnd) open.delete(partition)
+    if (partitionReader.isAtEnd) openReaders.delete(partitionReader)
     if (sizeBytes >= MAX_CHUNK_BYTES) break
   }
   return payloads
@@ -114,12 +114,12 @@ function readChunk(open: Partitions, part: PayloadPart | null): readonly RecordP
 /** Returns the key or the value of a record, or both if `part` is null. Leaves out a null key or value. */
 export function payloadsOf(record: RecordView, part: PayloadPart | null): readonly RecordPayload[] {
   const parts: readonly PayloadPart[] = part === null ? ['value', 'key'] : [part]
-  return parts.flatMap((one) => payloadOf(record, one) ?? [])
+  return parts.flatMap((payloadPart) => payloadOf(record, payloadPart) ?? [])
 }
 
 function payloadOf(record: RecordView, part: PayloadPart): RecordPayload | null {
-  const found = findSchemaPayload(record, part)
-  if (found !== null) return { schemaKey: found.key, bytes: found.bytes }
+  const schemaPayload = findSchemaPayload(record, part)
+  if (schemaPayload !== null) return { schemaKey: schemaPayload.key, bytes: schemaPayload.bytes }
   const bytes = part === 'key' ? record.key() : record.value()
   return bytes === null ? null : { schemaKey: null, bytes }
 }

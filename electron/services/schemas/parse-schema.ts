@@ -6,7 +6,7 @@ import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'
 import type { RegistryReader } from '../registry-reader.ts'
 
-/** A schema with the texts of all schemas that it uses. */
+/** A schema with the texts of all schemas that it references. */
 export interface ResolvedSchema {
   readonly type: SchemaText['type']
   readonly text: string
@@ -24,16 +24,19 @@ type SchemaSource = Pick<SchemaText, 'type' | 'text'> & {
   readonly references: Readonly<SchemaText['references']>
 }
 
-/** @throws AppError not-found for a missing reference; invalid-input for an invalid schema; errors of the registry. */
+/**
+ * @throws AppError with code `not-found` for a missing reference, or `invalid-input` for an invalid schema; any error
+ * of a registry request.
+ */
 export async function parseSchema(reader: RegistryReader, schema: SchemaSource): Promise<ResolvedSchema> {
-  const cached = resolvedSchemas.get(schema)
-  if (cached !== undefined) return cached
+  const cachedSchema = resolvedSchemas.get(schema)
+  if (cachedSchema !== undefined) return cachedSchema
   const references = await reader.client.references(schema.references)
   try {
     const { type, text } = schema
-    const resolved = { type, text, references, parsed: schemaFormats[type].parse(text, references) }
-    resolvedSchemas.set(schema, resolved)
-    return resolved
+    const resolvedSchema = { type, text, references, parsed: schemaFormats[type].parse(text, references) }
+    resolvedSchemas.set(schema, resolvedSchema)
+    return resolvedSchema
   } catch (error) {
     if (!(error instanceof InvalidSchemaError)) throw error
     throw new AppError('invalid-input', error.message, { cause: error })

@@ -6,8 +6,8 @@ import { type ProtoToken, protoTokens } from '#broker/serde/protobuf/proto-token
  * oneof name: `#/Order/Address/3`.
  */
 export function findDeclarationOffset(text: string, path: string): number | null {
-  const [last = '', ...outer] = path.split('/').slice(1).reverse()
-  const messages = outer.reverse()
+  const [lastSegment = '', ...outerSegments] = path.split('/').slice(1).reverse()
+  const messageNames = outerSegments.reverse()
   /** The names of the enclosing blocks. Null for blocks other than `message`, such as `oneof`. */
   const enclosingBlocks: (string | null)[] = []
   let statement: ProtoToken[] = []
@@ -15,9 +15,9 @@ export function findDeclarationOffset(text: string, path: string): number | null
     if (token === '}') enclosingBlocks.pop()
     else if (token === '{' || token === ';') {
       const isInTargetMessage =
-        enclosingBlocks.filter((name) => name !== null).join('/') === messages.join('/')
-      const found = isInTargetMessage ? findInStatement(statement, last) : null
-      if (found !== null) return found
+        enclosingBlocks.filter((name) => name !== null).join('/') === messageNames.join('/')
+      const declarationOffset = isInTargetMessage ? findInStatement(statement, lastSegment) : null
+      if (declarationOffset !== null) return declarationOffset
       const [keyword, name] = statement
       if (token === '{') enclosingBlocks.push(keyword?.text === 'message' ? (name?.text ?? null) : null)
     }
@@ -28,10 +28,11 @@ export function findDeclarationOffset(text: string, path: string): number | null
 }
 
 /** Finds `message NAME`, `oneof NAME` or `TYPE NAME = NUMBER`. */
-function findInStatement(statement: readonly ProtoToken[], wanted: string): number | null {
+function findInStatement(statement: readonly ProtoToken[], nameOrNumber: string): number | null {
   const [keyword, name] = statement
-  if ((keyword?.text === 'message' || keyword?.text === 'oneof') && name?.text === wanted) return name.offset
-  const equals = statement.findIndex(({ text }) => text === '=')
-  if (equals < 2 || statement[equals + 1]?.text !== wanted) return null
-  return statement[equals - 1]?.offset ?? null
+  if ((keyword?.text === 'message' || keyword?.text === 'oneof') && name?.text === nameOrNumber)
+    return name.offset
+  const equalsIndex = statement.findIndex(({ text }) => text === '=')
+  if (equalsIndex < 2 || statement[equalsIndex + 1]?.text !== nameOrNumber) return null
+  return statement[equalsIndex - 1]?.offset ?? null
 }

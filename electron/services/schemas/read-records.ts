@@ -9,24 +9,27 @@ import type { DraftImpact } from '#contract/schemas'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import type { ImpactCounter } from './draft-impact.ts'
 import { readNewestPayloads } from './newest-payloads.ts'
-import type { TopicUses } from './topic-uses.ts'
+import type { SubjectTopics } from './subject-topics.ts'
 
-/** Time between two results. */
+/** Minimum time between two partial results of `readImpact`. */
 const RESULT_INTERVAL_MS = 200
 
 /** Number of records from which a schema is inferred. */
-const SAMPLE_RECORDS = 200
+const SAMPLE_RECORD_COUNT = 200
 
-export interface ImpactRead extends TopicUses {
+export interface ReadImpactOptions extends SubjectTopics {
   readonly client: KafkaClient
   readonly recordCount: number
   readonly signal: AbortSignal
 }
 
-/** Yields a partial result several times per second, then the final result. */
+/**
+ * Tests a draft schema against the newest records. Yields a partial result several times per second, then the final
+ * result.
+ */
 export async function* readImpact(
   counter: ImpactCounter,
-  { client, topics, part, versionsByKey, recordCount, signal }: ImpactRead,
+  { client, topics, part, versionsByKey, recordCount, signal }: ReadImpactOptions,
 ): AsyncGenerator<DraftImpact> {
   const { clock } = systemRuntime
   let lastYieldedAtMs = clock.monotonicMs()
@@ -52,7 +55,10 @@ export async function* readImpact(
   yield counter.result(topics)
 }
 
-/** Returns the values that are JSON, or that have a registered schema. @throws AppError not-found if there are none. */
+/**
+ * Returns the newest record values of a topic that are JSON or have a registered schema. @throws AppError with code
+ * `not-found` if there are none.
+ */
 export async function readSampleValues(
   decoders: SchemaDecoders | null,
   options: { readonly client: KafkaClient; readonly topic: string; readonly signal: AbortSignal },
@@ -63,14 +69,14 @@ export async function readSampleValues(
     return decoder !== undefined && 'codec' in decoder ? decoder.codec.decode(bytes) : null
   }
   const values: JsonValue[] = []
-  const parts = readNewestPayloads({
+  const chunks = readNewestPayloads({
     ...options,
     runtime: systemRuntime,
     part: 'value',
-    recordCount: SAMPLE_RECORDS,
+    recordCount: SAMPLE_RECORD_COUNT,
   })
-  for await (const part of parts)
-    for (const { schemaKey, bytes } of part) {
+  for await (const chunk of chunks)
+    for (const { schemaKey, bytes } of chunk) {
       try {
         const text = await decode(schemaKey, bytes)
         if (text !== null) values.push(parseExactJson(text))

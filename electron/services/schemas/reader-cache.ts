@@ -7,7 +7,10 @@ import { RegistryReader } from '../registry-reader.ts'
 /** Maximum number of registries with cached schemas. The least recently used registry is removed first. */
 const MAX_REGISTRIES = 16
 
-/** Keeps one reader per registry. The returned function throws AppError unsupported if there is no registry. */
+/**
+ * Caches one `RegistryReader` per registry. The returned function throws an AppError with code `unsupported` if the
+ * connection has no registry.
+ */
 export function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegistry'>) => RegistryReader {
   const readers = new Map<string, RegistryReader>()
   return ({ schemaRegistry }) => {
@@ -22,8 +25,8 @@ export function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegis
       new RegistryReader(new RegistryClient(schemaRegistry), () => systemRuntime.clock.nowMs())
     readers.delete(key)
     readers.set(key, reader)
-    const [oldest] = readers.keys()
-    if (readers.size > MAX_REGISTRIES && oldest !== undefined) readers.delete(oldest)
+    const [leastRecentKey] = readers.keys()
+    if (readers.size > MAX_REGISTRIES && leastRecentKey !== undefined) readers.delete(leastRecentKey)
     return reader
   }
 }

@@ -10,18 +10,18 @@ const VALUES = [
   '{"id":2,"total":1.5,"note":"x","items":[],"ship-to":{"zip":"10115"}}',
 ].map(parseExactJson)
 
-const draftOf = (type: 'AVRO' | 'JSON' | 'PROTOBUF', values = VALUES) => {
+const inferDraft = (type: 'AVRO' | 'JSON' | 'PROTOBUF', values = VALUES) => {
   const text = schemaFromValues(values, { name: 'shop.orders', type })
   schemaFormats[type].parse(text, []) // throws if the draft is not valid
   return { type, text, references: [] }
 }
 
-const fieldsOf = (type: 'AVRO' | 'JSON' | 'PROTOBUF') =>
-  Object.fromEntries(listFields(draftOf(type)).map((field) => [field.path, field.type]))
+const inferFieldTypes = (type: 'AVRO' | 'JSON' | 'PROTOBUF') =>
+  Object.fromEntries(listFields(inferDraft(type)).map((field) => [field.path, field.type]))
 
-describe('a schema from the values of a topic', () => {
-  it('infers types and optional fields from the values', () => {
-    expect(fieldsOf('AVRO')).toMatchObject({
+describe('a schema that is inferred from record values', () => {
+  it('has the field types and the optional fields that the values imply', () => {
+    expect(inferFieldTypes('AVRO')).toMatchObject({
       id: 'long',
       total: 'double',
       note: 'string or null',
@@ -29,13 +29,13 @@ describe('a schema from the values of a topic', () => {
       'items.count': 'long or null',
       'ship_to.zip': 'string',
     })
-    expect(fieldsOf('JSON')).toMatchObject({
+    expect(inferFieldTypes('JSON')).toMatchObject({
       id: 'integer, required',
       note: 'string or null, required',
       'ship-to': 'object',
       'items.count': 'integer',
     })
-    expect(fieldsOf('PROTOBUF')).toMatchObject({
+    expect(inferFieldTypes('PROTOBUF')).toMatchObject({
       id: 'int64',
       total: 'double',
       'items.sku': 'string',
@@ -43,17 +43,19 @@ describe('a schema from the values of a topic', () => {
     })
   })
 
-  it('accepts the values', () => {
-    const first = '{"id":9007199254740993,"total":1.5,"note":null,"items":[{"sku":"A1","count":null}]}'
-    const avro = openSchemaCodec(draftOf('AVRO', [parseExactJson(first)]))
-    expect(JSON.parse(avro.decode(avro.encode(first)))).toEqual(JSON.parse(first))
-    const json = openSchemaCodec(draftOf('JSON'))
-    expect(() => json.encode('{"id":1,"total":2,"note":"a","items":[]}')).not.toThrow()
-    expect(() => json.encode('{"id":"1","total":2,"note":"a","items":[]}')).toThrow()
+  it('accepts the values from which it was inferred', () => {
+    const valueText = '{"id":9007199254740993,"total":1.5,"note":null,"items":[{"sku":"A1","count":null}]}'
+    const avroCodec = openSchemaCodec(inferDraft('AVRO', [parseExactJson(valueText)]))
+    expect(JSON.parse(avroCodec.decode(avroCodec.encode(valueText)))).toEqual(JSON.parse(valueText))
+    const jsonCodec = openSchemaCodec(inferDraft('JSON'))
+    expect(() => jsonCodec.encode('{"id":1,"total":2,"note":"a","items":[]}')).not.toThrow()
+    expect(() => jsonCodec.encode('{"id":"1","total":2,"note":"a","items":[]}')).toThrow()
   })
 
   it('is valid for values of any kind', () => {
-    const many = Object.fromEntries(Array.from({ length: 200 }, (_, index) => [`id-${index}`, { n: index }]))
+    const objectWithManyFields = Object.fromEntries(
+      Array.from({ length: 200 }, (_, index) => [`id-${index}`, { n: index }]),
+    )
     const values = [
       [],
       {},
@@ -61,11 +63,12 @@ describe('a schema from the values of a topic', () => {
       5,
       null,
       [[1], ['a']],
-      { a: [1, 'b', { c: 1 }], '': 1, 'a b': 1, a_b: 2, many },
+      { a: [1, 'b', { c: 1 }], '': 1, 'a b': 1, a_b: 2, many: objectWithManyFields },
     ]
     for (const value of values)
       for (const type of ['AVRO', 'JSON', 'PROTOBUF'] as const)
-        expect(draftOf(type, [value]).text).not.toBe('')
-    for (const type of ['AVRO', 'JSON', 'PROTOBUF'] as const) expect(draftOf(type, values).text).not.toBe('')
+        expect(inferDraft(type, [value]).text).not.toBe('')
+    for (const type of ['AVRO', 'JSON', 'PROTOBUF'] as const)
+      expect(inferDraft(type, values).text).not.toBe('')
   })
 })

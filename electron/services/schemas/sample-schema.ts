@@ -11,7 +11,7 @@ type Scalar = 'null' | 'boolean' | 'integer' | 'number' | 'string'
 /** The kinds of values found at one field path. */
 interface Shape {
   readonly scalars: ReadonlySet<Scalar>
-  /** Null if no value was a list. */
+  /** The shape of the array items. Null if no value was an array. */
   readonly items: Shape | null
   /** Null if no value was an object. */
   readonly fields: ReadonlyMap<string, SampledField> | null
@@ -19,18 +19,21 @@ interface Shape {
 
 interface SampledField {
   readonly shape: Shape
-  /** True if an object did not have the field. */
+  /** True if the field is missing in at least one object. */
   readonly isOptional: boolean
 }
 
-const EMPTY: Shape = { scalars: new Set(), items: null, fields: null }
+const EMPTY_SHAPE: Shape = { scalars: new Set(), items: null, fields: null }
 
-/** `name` is the name of the record, for example the name of a topic. */
+/**
+ * Returns the text of a schema that describes `values`. The name of the root type is derived from `name`, which is
+ * usually the topic name.
+ */
 export function schemaFromValues(
   values: readonly JsonValue[],
   { name, type }: { readonly name: string; readonly type: SchemaType },
 ): string {
-  const shape = shapeOf(values)
+  const shape = inferShape(values)
   switch (type) {
     case 'AVRO':
       return JSON.stringify(new AvroWriter().typeOf(shape, typeName(name)), null, 2)
@@ -45,23 +48,23 @@ export function schemaFromValues(
   }
 }
 
-function shapeOf(values: readonly JsonValue[]): Shape {
-  if (values.length === 0) return EMPTY
-  const lists = values.filter((value) => Array.isArray(value))
+function inferShape(values: readonly JsonValue[]): Shape {
+  if (values.length === 0) return EMPTY_SHAPE
+  const arrays = values.filter((value) => Array.isArray(value))
   const objects = values.filter(isObject)
   return {
     scalars: new Set(values.flatMap(scalarOf)),
-    items: lists.length === 0 ? null : shapeOf(lists.flat()),
-    fields: objects.length === 0 ? null : fieldsOf(objects),
+    items: arrays.length === 0 ? null : inferShape(arrays.flat()),
+    fields: objects.length === 0 ? null : inferFields(objects),
   }
 }
 
-function fieldsOf(objects: readonly JsonObject[]): ReadonlyMap<string, SampledField> {
+function inferFields(objects: readonly JsonObject[]): ReadonlyMap<string, SampledField> {
   const names = new Set(objects.flatMap((object) => Object.keys(object)))
   return new Map(
     [...names].map((name) => {
       const values = objects.flatMap((object) => (Object.hasOwn(object, name) ? [object[name] ?? null] : []))
-      return [name, { shape: shapeOf(values), isOptional: values.length < objects.length }]
+      return [name, { shape: inferShape(values), isOptional: values.length < objects.length }]
     }),
   )
 }
@@ -69,7 +72,7 @@ function fieldsOf(objects: readonly JsonObject[]): ReadonlyMap<string, SampledFi
 function scalarOf(value: JsonValue): readonly Scalar[] {
   if (value === null) return ['null']
   if (typeof value === 'boolean') return ['boolean']
-  // The parser represents unsafe integers as marked strings. `jsonText` converts them back to digits.
+  // The parser represents unsafe integers as strings with a special prefix. `jsonText` converts them back to digits.
   if (typeof value === 'string') return [jsonText(value).startsWith('"') ? 'string' : 'integer']
   if (typeof value === 'number') return [Number.isInteger(value) ? 'integer' : 'number']
   return []
@@ -81,37 +84,38 @@ function isObject(value: JsonValue): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** True for an object whose keys are data, for example ids. */
+/** Returns true if an object has so many keys that it is probably a map, for example one keyed by id. */
 function isMap(fields: ReadonlyMap<string, SampledField>): boolean {
   return fields.size > MAX_FIELDS
 }
 
-function valuesOfMap(fields: ReadonlyMap<string, SampledField>): Shape {
+function mapValueShape(fields: ReadonlyMap<string, SampledField>): Shape {
   return mergeShapes([...fields.values()].map(({ shape }) => shape))
 }
 
 function mergeShapes(shapes: readonly Shape[]): Shape {
-  const lists = shapes.flatMap(({ items }) => items ?? [])
-  const objects = shapes.flatMap(({ fields }) => fields ?? [])
-  const names = new Set(objects.flatMap((fields) => [...fields.keys()]))
+  const itemShapes = shapes.flatMap(({ items }) => items ?? [])
+  const fieldMaps = shapes.flatMap(({ fields }) => fields ?? [])
+  const names = new Set(fieldMaps.flatMap((fields) => [...fields.keys()]))
   const mergeField = (name: string): SampledField => {
-    const found = objects.flatMap((fields) => fields.get(name) ?? [])
+    const sampledFields = fieldMaps.flatMap((fields) => fields.get(name) ?? [])
     return {
-      shape: mergeShapes(found.map(({ shape }) => shape)),
-      isOptional: found.length < objects.length || found.some(({ isOptional }) => isOptional),
+      shape: mergeShapes(sampledFields.map(({ shape }) => shape)),
+      isOptional:
+        sampledFields.length < fieldMaps.length || sampledFields.some(({ isOptional }) => isOptional),
     }
   }
   return {
     scalars: new Set(shapes.flatMap(({ scalars }) => [...scalars])),
-    items: lists.length === 0 ? null : mergeShapes(lists),
-    fields: objects.length === 0 ? null : new Map([...names].map((name) => [name, mergeField(name)])),
+    items: itemShapes.length === 0 ? null : mergeShapes(itemShapes),
+    fields: fieldMaps.length === 0 ? null : new Map([...names].map((name) => [name, mergeField(name)])),
   }
 }
 
 const AVRO_SCALARS = { null: 'null', boolean: 'boolean', integer: 'long', number: 'double', string: 'string' }
 
 class AvroWriter {
-  readonly #names = new Set<string>()
+  readonly #usedTypeNames = new Set<string>()
 
   typeOf(shape: Shape, name: string): unknown {
     const { items, fields } = shape
@@ -119,15 +123,15 @@ class AvroWriter {
     const types: unknown[] = [
       ...scalars,
       ...(items === null ? [] : [{ type: 'array', items: this.typeOf(items, name) }]),
-      ...(fields === null ? [] : [this.#objectOf(fields, name)]),
+      ...(fields === null ? [] : [this.#recordOrMapType(fields, name)]),
     ]
     if (types.length === 0) return 'null'
     return types.length === 1 ? types[0] : types
   }
 
-  #objectOf(fields: ReadonlyMap<string, SampledField>, name: string): object {
-    if (isMap(fields)) return { type: 'map', values: this.typeOf(valuesOfMap(fields), name) }
-    const recordName = uniqueName(name, this.#names)
+  #recordOrMapType(fields: ReadonlyMap<string, SampledField>, name: string): object {
+    if (isMap(fields)) return { type: 'map', values: this.typeOf(mapValueShape(fields), name) }
+    const recordName = uniqueName(name, this.#usedTypeNames)
     const fieldNames = new Set<string>()
     return {
       type: 'record',
@@ -136,8 +140,10 @@ class AvroWriter {
         const fieldName = uniqueName(fieldNameOf(key), fieldNames)
         const type = this.typeOf(shape, typeName(key))
         if (!isOptional && !shape.scalars.has('null')) return { name: fieldName, type }
-        const others = (Array.isArray(type) ? type : [type]).filter((one: unknown) => one !== 'null')
-        return { name: fieldName, type: ['null', ...others], default: null }
+        const nonNullTypes = (Array.isArray(type) ? type : [type]).filter(
+          (branch: unknown) => branch !== 'null',
+        )
+        return { name: fieldName, type: ['null', ...nonNullTypes], default: null }
       }),
     }
   }
@@ -158,11 +164,11 @@ function jsonSchema(shape: Shape): object {
 }
 
 function jsonObject(fields: ReadonlyMap<string, SampledField>): object {
-  if (isMap(fields)) return { additionalProperties: jsonSchema(valuesOfMap(fields)) }
-  const required = [...fields].filter(([, { isOptional }]) => !isOptional).map(([name]) => name)
+  if (isMap(fields)) return { additionalProperties: jsonSchema(mapValueShape(fields)) }
+  const requiredNames = [...fields].filter(([, { isOptional }]) => !isOptional).map(([name]) => name)
   return {
     properties: Object.fromEntries([...fields].map(([name, { shape }]) => [name, jsonSchema(shape)])),
-    ...(required.length === 0 ? {} : { required }),
+    ...(requiredNames.length === 0 ? {} : { required: requiredNames }),
   }
 }
 
@@ -173,7 +179,7 @@ function widenIntegers(scalars: ReadonlySet<Scalar>): readonly Scalar[] {
 
 const PROTO_SCALARS = { boolean: 'bool', integer: 'int64', number: 'double', string: 'string' }
 
-/** Values with several types, lists of lists, and maps of lists become a `google.protobuf.Value`. */
+/** Values with several types, arrays of arrays, and maps of arrays become a `google.protobuf.Value`. */
 const ANY_VALUE = 'google.protobuf.Value'
 
 function protoFile(shape: Shape, name: string): string {
@@ -183,8 +189,8 @@ function protoFile(shape: Shape, name: string): string {
 }
 
 function protoMessage(fields: ReadonlyMap<string, SampledField>, name: string, indent: string): string {
-  const inner = `${indent}  `
-  const names = new Set<string>([name])
+  const innerIndent = `${indent}  `
+  const usedMessageNames = new Set<string>([name])
   const messages: string[] = []
   const typeOf = (shape: Shape, key: string): string => {
     const { items } = shape
@@ -193,44 +199,44 @@ function protoMessage(fields: ReadonlyMap<string, SampledField>, name: string, i
     if (scalars.length + (items === null ? 0 : 1) + (shape.fields === null ? 0 : 1) !== 1) return ANY_VALUE
     if (scalar !== undefined) return PROTO_SCALARS[scalar]
     if (shape.fields === null) return ANY_VALUE
-    const messageName = uniqueName(typeName(key), names)
-    messages.push(protoMessage(shape.fields, messageName, inner))
+    const messageName = uniqueName(typeName(key), usedMessageNames)
+    messages.push(protoMessage(shape.fields, messageName, innerIndent))
     return messageName
   }
   const fieldNames = new Set<string>()
   const lines = [...fields].map(([key, { shape }], index) => {
     const fieldName = uniqueName(fieldNameOf(key), fieldNames)
     const { items } = shape
-    const onlyList = items !== null && shape.fields === null && shape.scalars.size === 0
+    const isArrayField = items !== null && shape.fields === null && shape.scalars.size === 0
     const isMapField =
       shape.fields !== null && isMap(shape.fields) && items === null && shape.scalars.size === 0
-    const type = onlyList
+    const type = isArrayField
       ? `repeated ${typeOf(items, key)}`
       : isMapField
-        ? `map<string, ${typeOf(valuesOfMap(shape.fields ?? new Map()), key)}>`
+        ? `map<string, ${typeOf(mapValueShape(shape.fields ?? new Map()), key)}>`
         : typeOf(shape, key)
-    return `${inner}${type} ${fieldName} = ${index + 1};\n`
+    return `${innerIndent}${type} ${fieldName} = ${index + 1};\n`
   })
   return `${indent}message ${name} {\n${messages.join('')}${lines.join('')}${indent}}\n`
 }
 
-/** For example `OrderItems` for `order-items`. */
+/** Converts text to a type name, for example `order-items` to `OrderItems`. */
 function typeName(text: string): string {
   const words = text.match(/[A-Za-z0-9]+/g) ?? []
   const name = words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('')
   return /^[A-Za-z]/.test(name) ? name : `Record${name}`
 }
 
-/** Avro and Protobuf allow only letters, digits and underscores. */
+/** Converts a JSON key to a field name. Avro and Protobuf allow only letters, digits and underscores. */
 function fieldNameOf(key: string): string {
   const name = key.replace(/\W/g, '_')
   return /^[A-Za-z]/.test(name) ? name : `field_${name}`
 }
 
-/** Adds a number to a name that is already in use. */
-function uniqueName(name: string, used: Set<string>): string {
-  let result = name
-  for (let number = 2; used.has(result); number += 1) result = `${name}${number}`
-  used.add(result)
-  return result
+/** Returns `name`, with a number appended if it is already in use. Adds the result to `usedNames`. */
+function uniqueName(name: string, usedNames: Set<string>): string {
+  let candidateName = name
+  for (let number = 2; usedNames.has(candidateName); number += 1) candidateName = `${name}${number}`
+  usedNames.add(candidateName)
+  return candidateName
 }

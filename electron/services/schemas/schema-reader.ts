@@ -6,10 +6,10 @@ import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster-access.ts'
 import type { RegisteredVersion, RegistryReader } from '../registry-reader.ts'
 import { createSchemaCache } from '../schema-decoders.ts'
-import { type CheckedVersion, checkLevels } from './check-draft.ts'
+import { type CheckedVersion, checkCompatibilityLevels } from './check-draft.ts'
 import { ImpactCounter } from './draft-impact.ts'
 import { compareFields, listFields } from './fields/compare-fields.ts'
-import { describeInvalid } from './locate-problem.ts'
+import { describeSchemaError } from './locate-problem.ts'
 import { parseSchema, type ResolvedSchema } from './parse-schema.ts'
 import { readImpact, readSampleValues } from './read-records.ts'
 import { createReaderCache } from './reader-cache.ts'
@@ -17,8 +17,8 @@ import { schemaFromValues } from './sample-schema.ts'
 import type { SchemaCall, schemasContract } from './schemas-contract.ts'
 import { searchSubjects } from './search-subjects.ts'
 import { readDetails } from './subject-details.ts'
+import { findSubjectTopics, topicsBySubject } from './subject-topics.ts'
 import { readUsage } from './subject-usage.ts'
-import { findTopicUses, topicsBySubject } from './topic-uses.ts'
 
 type SchemaReader = ImplementsArea<typeof schemasContract.schemas>
 type Check = Awaited<ReturnType<SchemaReader['check']>>
@@ -38,13 +38,13 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const reader = readerFor(address)
       const fieldsOf = async (version: number) =>
         listFields(await parseSchema(reader, await reader.version(input.subject, version)))
-      const [from, to] = await Promise.all([
+      const [oldFields, newFields] = await Promise.all([
         input.from === null ? [] : fieldsOf(input.from),
         fieldsOf(input.to),
       ])
       return {
-        fields: to.map(({ path, type, doc, defaultValue }) => ({ path, type, doc, defaultValue })),
-        changes: [...compareFields(from, to)],
+        fields: newFields.map(({ path, type, doc, defaultValue }) => ({ path, type, doc, defaultValue })),
+        changes: [...compareFields(oldFields, newFields)],
       }
     },
     check: async ({ input, ...address }, { signal }) => checkDraft(readerFor(address), input, signal),
@@ -62,8 +62,8 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       assert(decoders !== null, 'a connection with a reader has a registry')
       const client = clientFor(address)
       const counter = new ImpactCounter(await parseSchema(reader, input.draft), decoders)
-      const uses = await findTopicUses(input.subject, { client, reader, signal })
-      yield* readImpact(counter, { ...uses, client, recordCount: input.recordCount, signal })
+      const subjectTopics = await findSubjectTopics(input.subject, { client, reader, signal })
+      yield* readImpact(counter, { ...subjectTopics, client, recordCount: input.recordCount, signal })
     },
     inferSchema: async ({ input, ...address }, { signal }) => {
       const client = clientFor(address)
@@ -75,16 +75,17 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
 }
 
 async function readVersions(reader: RegistryReader, subject: string, signal: AbortSignal) {
-  const [active, all] = await Promise.all([
+  const [activeVersionNumbers, allVersionNumbers] = await Promise.all([
     reader.versionNumbers(subject, { withDeleted: false, signal }),
     reader.versionNumbers(subject, { withDeleted: true, signal }),
   ])
-  if (all.length === 0) throw new AppError('not-found', `The subject ${subject} does not exist.`)
-  const versions = await reader.versions(subject, all.toReversed())
+  if (allVersionNumbers.length === 0)
+    throw new AppError('not-found', `The subject ${subject} does not exist.`)
+  const versions = await reader.versions(subject, allVersionNumbers.toReversed())
   return versions.map(({ references, guid: _guid, ...version }) => ({
     ...version,
     references: [...references],
-    isDeleted: !active.includes(version.version),
+    isDeleted: !activeVersionNumbers.includes(version.version),
   }))
 }
 
@@ -93,24 +94,24 @@ async function checkDraft(
   { subject, draft: source }: SchemaCall<'check'>['input'],
   signal: AbortSignal,
 ): Promise<Check> {
-  const numbers = await reader.versionNumbers(subject, { withDeleted: false, signal })
-  const versions = await parseVersions(reader, await reader.versions(subject, numbers))
+  const versionNumbers = await reader.versionNumbers(subject, { withDeleted: false, signal })
+  const versions = await parseVersions(reader, await reader.versions(subject, versionNumbers))
   let draft: ResolvedSchema
   try {
     draft = await parseSchema(reader, source)
   } catch (error) {
-    if (!isInvalid(error)) throw error
+    if (!isInvalidSchemaError(error)) throw error
     const cause = error.cause instanceof Error ? error.cause : error
-    return { type: 'invalid', ...describeInvalid(cause, source) }
+    return { type: 'invalid', ...describeSchemaError(cause, source) }
   }
   const identicalVersion = versions.findLast(
-    ({ type, parsed }) => type === draft.type && parsed.identity === draft.parsed.identity,
+    ({ type, parsed }) => type === draft.type && parsed.canonicalKey === draft.parsed.canonicalKey,
   )
   const latest = versions.at(-1)
   return {
     type: 'valid',
     sameAsVersion: identicalVersion?.version ?? null,
-    levels: [...checkLevels(draft, versions)],
+    levels: [...checkCompatibilityLevels(draft, versions)],
     changes: [...compareFields(latest === undefined ? [] : listFields(latest), listFields(draft))],
   }
 }
@@ -119,20 +120,20 @@ async function parseVersions(
   reader: RegistryReader,
   versions: readonly RegisteredVersion[],
 ): Promise<readonly CheckedVersion[]> {
-  const parsed: CheckedVersion[] = []
+  const parsedVersions: CheckedVersion[] = []
   for (const version of versions) {
     try {
-      parsed.push({ ...(await parseSchema(reader, version)), version: version.version })
+      parsedVersions.push({ ...(await parseSchema(reader, version)), version: version.version })
     } catch (error) {
-      if (!isInvalid(error)) throw error
+      if (!isInvalidSchemaError(error)) throw error
       const problem = `Version ${version.version} is not a valid schema, so the draft cannot be compared with it`
       throw new AppError('broker-error', `${problem}: ${error.message}`, { cause: error })
     }
   }
-  return parsed
+  return parsedVersions
 }
 
 /** True for an invalid schema, and for a missing reference. */
-function isInvalid(error: unknown): error is AppError {
+function isInvalidSchemaError(error: unknown): error is AppError {
   return error instanceof AppError && (error.code === 'invalid-input' || error.code === 'not-found')
 }

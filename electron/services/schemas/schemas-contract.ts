@@ -1,6 +1,7 @@
 /**
- * The methods of the `schema-reader` thread. They match the `schemas` service, but also receive the cluster's
- * addresses. The app and the thread have the same version, so the inputs and outputs are not validated.
+ * The methods of the `schema-reader` thread. They match the `schemas` service, but each input includes the broker and
+ * registry addresses of the cluster. The app and the thread come from the same build, so the inputs and outputs are not
+ * validated.
  */
 import { z } from 'zod'
 import type { AppServices } from '#contract'
@@ -16,18 +17,18 @@ export interface SchemaCall<Name extends Method> extends ClusterAddress {
   readonly input: Parameters<Schemas[Name]>[0]
 }
 
-const inputOf = <Name extends Method>(_name: Name) => z.custom<SchemaCall<Name>>()
+const inputSchemaFor = <Name extends Method>(_name: Name) => z.custom<SchemaCall<Name>>()
 const { details, search, versions, compare, usage, check, impact, inferSchema } = schemas
 
 export const schemasContract = {
   schemas: {
-    details: query({ ...details, input: inputOf('details') }),
-    search: query({ ...search, input: inputOf('search') }),
-    versions: query({ ...versions, input: inputOf('versions') }),
-    compare: query({ ...compare, input: inputOf('compare') }),
-    usage: query({ ...usage, input: inputOf('usage') }),
-    check: query({ ...check, input: inputOf('check') }),
-    impact: stream({ ...impact, input: inputOf('impact') }),
-    inferSchema: query({ ...inferSchema, input: inputOf('inferSchema') }),
+    details: query({ ...details, input: inputSchemaFor('details') }),
+    search: query({ ...search, input: inputSchemaFor('search') }),
+    versions: query({ ...versions, input: inputSchemaFor('versions') }),
+    compare: query({ ...compare, input: inputSchemaFor('compare') }),
+    usage: query({ ...usage, input: inputSchemaFor('usage') }),
+    check: query({ ...check, input: inputSchemaFor('check') }),
+    impact: stream({ ...impact, input: inputSchemaFor('impact') }),
+    inferSchema: query({ ...inferSchema, input: inputSchemaFor('inferSchema') }),
   },
 } as const

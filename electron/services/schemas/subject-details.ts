@@ -1,4 +1,4 @@
-/** Reads the rows of the subject list. A subject that cannot be read has an error in its row. */
+/** Reads the rows of the subject list. If a subject cannot be read, its row contains the error. */
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { CompatibilityLevel, SubjectDetails } from '#contract/schemas'
@@ -6,7 +6,7 @@ import { inParallel } from '../in-parallel.ts'
 import type { RegisteredVersion, RegistryReader } from '../registry-reader.ts'
 import { parseSchema } from './parse-schema.ts'
 
-/** Maximum number of subjects that are read in parallel. Each of them has up to 3 parallel requests. */
+/** Maximum number of subjects that are read in parallel. Each subject needs up to 3 parallel requests. */
 const MAX_PARALLEL_SUBJECTS = 8
 
 export interface DetailsContext {
@@ -16,14 +16,14 @@ export interface DetailsContext {
   readonly signal: AbortSignal
 }
 
-/** @throws AppError not-connected, timeout when the registry does not respond. */
+/** @throws AppError with code `not-connected` or `timeout` if the registry does not respond. */
 export async function readDetails(
   subjects: readonly string[],
   context: DetailsContext,
 ): Promise<SubjectDetails[]> {
   const defaultLevel = await context.reader.defaultLevel(context.signal)
   return inParallel(subjects, MAX_PARALLEL_SUBJECTS, async (subject) => {
-    const empty: SubjectDetails = {
+    const defaultDetails: SubjectDetails = {
       subject,
       type: 'AVRO',
       latestVersion: 0,
@@ -37,47 +37,53 @@ export async function readDetails(
       error: null,
     }
     try {
-      return await readSubject(empty, context)
+      return await readSubject(defaultDetails, context)
     } catch (error) {
       if (context.signal.aborted || isUnreachable(error)) throw error
-      return { ...empty, error: describeError(error) }
+      return { ...defaultDetails, error: describeError(error) }
     }
   })
 }
 
 async function readSubject(
-  empty: SubjectDetails,
+  defaultDetails: SubjectDetails,
   { reader, signal }: DetailsContext,
 ): Promise<SubjectDetails> {
-  const { subject } = empty
-  const [active, { level, isInherited }] = await Promise.all([
+  const { subject } = defaultDetails
+  const [activeVersionNumbers, { level, isInherited }] = await Promise.all([
     reader.versionNumbers(subject, { withDeleted: false, signal }),
-    levelOf(subject, { reader, signal, defaultLevel: empty.compatibility }),
+    readCompatibilityLevel(subject, { reader, signal, defaultLevel: defaultDetails.compatibility }),
   ])
-  const isDeleted = active.length === 0
-  const numbers = isDeleted ? await reader.versionNumbers(subject, { withDeleted: true, signal }) : active
-  const last = numbers.at(-1)
-  if (last === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
-  const [latest, referencedBy] = await Promise.all([
-    reader.version(subject, last),
-    reader.referencingIds(subject, last, signal),
+  const isDeleted = activeVersionNumbers.length === 0
+  const versionNumbers = isDeleted
+    ? await reader.versionNumbers(subject, { withDeleted: true, signal })
+    : activeVersionNumbers
+  const latestVersionNumber = versionNumbers.at(-1)
+  if (latestVersionNumber === undefined)
+    throw new AppError('not-found', `The subject ${subject} does not exist.`)
+  const [latest, referencingIds] = await Promise.all([
+    reader.version(subject, latestVersionNumber),
+    reader.referencingIds(subject, latestVersionNumber, signal),
   ])
   return {
-    ...empty,
+    ...defaultDetails,
     type: latest.type,
     latestVersion: latest.version,
     latestId: latest.id,
-    versionCount: numbers.length,
+    versionCount: versionNumbers.length,
     compatibility: level,
     isCompatibilityInherited: isInherited,
-    referencedByCount: referencedBy.length,
+    referencedByCount: referencingIds.length,
     isDeleted,
     error: await findProblem(reader, latest),
   }
 }
 
-/** Subjects of the default context inherit the level of the registry, which is already known. */
-async function levelOf(
+/**
+ * Returns the effective compatibility level of a subject. Subjects in the default context inherit `defaultLevel`, which
+ * saves a request.
+ */
+async function readCompatibilityLevel(
   subject: string,
   {
     reader,

@@ -1,11 +1,14 @@
-/** Where a subject is used: references in both directions, topics and groups. */
+/**
+ * Finds how a subject is used: the schemas that it references, the schemas that reference it, its topics, and their
+ * consumer groups.
+ */
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import type { schemas } from '#contract/schemas'
 import { inParallel } from '../in-parallel.ts'
-import { orNull, type RegistryReader } from '../registry-reader.ts'
-import { type LaggingGroupsOptions, readLaggingGroups } from './groups-behind.ts'
-import { findTopicUses } from './topic-uses.ts'
+import { nullIfNotFound, type RegistryReader } from '../registry-reader.ts'
+import { type LaggingGroupsOptions, readLaggingGroups } from './lagging-groups.ts'
+import { findSubjectTopics } from './subject-topics.ts'
 
 /** Maximum number of parallel requests for references. */
 const MAX_PARALLEL_REQUESTS = 8
@@ -16,25 +19,25 @@ export interface UsageOptions extends Pick<LaggingGroupsOptions, 'client' | 'run
   readonly reader: RegistryReader
 }
 
-/** @throws AppError not-found. */
+/** @throws AppError with code `not-found` if the subject does not exist. */
 export async function readUsage(subject: string, options: UsageOptions): Promise<Usage> {
   const { reader, signal } = options
-  const [active, all] = await Promise.all([
+  const [activeVersions, allVersions] = await Promise.all([
     reader.versionNumbers(subject, { withDeleted: false, signal }),
     reader.versionNumbers(subject, { withDeleted: true, signal }),
   ])
-  const latest = active.at(-1) ?? all.at(-1)
-  if (latest === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
-  const [{ references }, referencedBy, uses] = await Promise.all([
-    reader.version(subject, latest),
-    readReferencedBy(reader, { subject, versions: active, signal }),
-    findTopicUses(subject, options),
+  const latestVersion = activeVersions.at(-1) ?? allVersions.at(-1)
+  if (latestVersion === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
+  const [{ references }, referencedBy, subjectTopics] = await Promise.all([
+    reader.version(subject, latestVersion),
+    readReferencedBy(reader, { subject, versions: activeVersions, signal }),
+    findSubjectTopics(subject, options),
   ])
   return {
     references: [...references],
     referencedBy,
-    topics: [...uses.topics],
-    groups: await readLaggingGroups({ ...options, ...uses }),
+    topics: [...subjectTopics.topics],
+    groups: await readLaggingGroups({ ...options, ...subjectTopics }),
   }
 }
 
@@ -43,18 +46,22 @@ const SubjectVersions = z.array(z.object({ subject: z.string(), version: z.numbe
 /** Returns the schemas that refer to any of these versions, sorted by subject. */
 async function readReferencedBy(
   reader: RegistryReader,
-  wanted: { readonly subject: string; readonly versions: readonly number[]; readonly signal: AbortSignal },
+  options: { readonly subject: string; readonly versions: readonly number[]; readonly signal: AbortSignal },
 ): Promise<Usage['referencedBy']> {
-  const { subject, versions, signal } = wanted
+  const { subject, versions, signal } = options
   const idsByVersion = await inParallel(versions, MAX_PARALLEL_REQUESTS, (version) =>
     reader.referencingIds(subject, version, signal),
   )
   const ids = [...new Set(idsByVersion.flat())]
-  const found = await inParallel(ids, MAX_PARALLEL_REQUESTS, (id) =>
-    orNull(reader.client.request(SubjectVersions, { path: `schemas/ids/${id}/versions`, signal })),
+  const versionsPerId = await inParallel(ids, MAX_PARALLEL_REQUESTS, (id) =>
+    nullIfNotFound(reader.client.request(SubjectVersions, { path: `schemas/ids/${id}/versions`, signal })),
   )
-  const unique = new Map(
-    found.flatMap((some) => some ?? []).map((one) => [`${one.subject} ${one.version}`, one]),
+  const uniqueVersions = new Map(
+    versionsPerId
+      .flatMap((subjectVersions) => subjectVersions ?? [])
+      .map((subjectVersion) => [`${subjectVersion.subject} ${subjectVersion.version}`, subjectVersion]),
   )
-  return [...unique.values()].sort((a, b) => a.subject.localeCompare(b.subject) || b.version - a.version)
+  return [...uniqueVersions.values()].sort(
+    (a, b) => a.subject.localeCompare(b.subject) || b.version - a.version,
+  )
 }

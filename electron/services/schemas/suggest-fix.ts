@@ -1,6 +1,6 @@
 /**
- * Suggests a fix for a compatibility problem in an Avro draft. A fix is offered only if the result is valid and solves
- * the problem.
+ * Suggests a fix for a compatibility problem in an Avro draft (a schema that the user is editing). A fix is offered
+ * only if the result is valid and solves the problem.
  */
 
 import type { VersionProblem } from '#broker/registry/check-compatibility'
@@ -12,9 +12,9 @@ import { positionAt, stringAt } from './json-text.ts'
 import { nodeAt, type ParsedJsonText, problemSteps, translateAvroPath } from './locate-problem.ts'
 
 /** Larger drafts get no suggestions, because verifying a suggestion parses the whole draft again. */
-const MAX_CHARACTERS = 100_000
+const MAX_DRAFT_CHARACTERS = 100_000
 
-/** Replaces the characters between two offsets. */
+/** A text edit that replaces the characters from `start` to `end` with `text`. */
 interface Replacement {
   readonly label: string
   readonly start: number
@@ -31,43 +31,50 @@ export interface AvroTexts {
 
 export function suggestAvroFix(problem: VersionProblem, texts: AvroTexts): CompatibilityProblem['fix'] {
   const { text } = texts.draft
-  if (text.length > MAX_CHARACTERS) return null
+  if (text.length > MAX_DRAFT_CHARACTERS) return null
   const replacement = findReplacement(problem, texts)
   if (replacement === null) return null
-  const { label, start, end, text: inserted } = replacement
-  const corrected = text.slice(0, start) + inserted + text.slice(end)
-  if (hasProblem(corrected, problem, texts)) return null
-  return { label, edit: { start: positionAt(text, start), end: positionAt(text, end), text: inserted } }
+  const { label, start, end, text: insertedText } = replacement
+  const correctedText = text.slice(0, start) + insertedText + text.slice(end)
+  if (hasProblem(correctedText, problem, texts)) return null
+  return { label, edit: { start: positionAt(text, start), end: positionAt(text, end), text: insertedText } }
 }
 
 function findReplacement(problem: VersionProblem, { draft, registered }: AvroTexts): Replacement | null {
   const isBackward = problem.direction === 'backward'
   const [reader, writer] = isBackward ? [draft, registered] : [registered, draft]
   const steps = problemSteps(problem)
-  const part = nodeAt(reader, steps)
-  if (part === null) return null
+  const problemNode = nodeAt(reader, steps)
+  if (problemNode === null) return null
   if (problem.type === 'READER_FIELD_MISSING_DEFAULT_VALUE')
-    return isBackward ? addDefault(draft, part) : restoreField({ draft, registered }, { steps, part })
+    return isBackward
+      ? addDefault(draft, problemNode)
+      : restoreField({ draft, registered }, { steps, problemNode })
   if (problem.type === 'MISSING_ENUM_SYMBOLS' && isBackward) {
-    const before = translateAvroPath(`/${steps.join('/')}`, reader, writer)
-    return restoreSymbols(draft, part, before === null ? null : nodeAt(writer, before), registered)
+    const registeredSymbolsPath = translateAvroPath(`/${steps.join('/')}`, reader, writer)
+    return restoreSymbols(
+      draft,
+      problemNode,
+      registeredSymbolsPath === null ? null : nodeAt(writer, registeredSymbolsPath),
+      registered,
+    )
   }
   return null
 }
 
-/** Adds a default to a field. If its type has no simple default, makes the field nullable with the default null. */
+/** Adds a default to a field. If its type has no simple default, makes the field nullable with the default `null`. */
 function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null {
   const name = stringAt(draft.text, field.children?.get('name'))
   const type = field.children?.get('type')
-  const last = [...(field.children?.values() ?? [])].at(-1)
-  if (name === null || type === undefined || last === undefined) return null
-  const value = simpleDefault(JSON.parse(draft.text.slice(type.start, type.end)))
-  if (value !== null)
+  const lastChild = [...(field.children?.values() ?? [])].at(-1)
+  if (name === null || type === undefined || lastChild === undefined) return null
+  const zeroDefault = simpleDefault(JSON.parse(draft.text.slice(type.start, type.end)))
+  if (zeroDefault !== null)
     return {
       label: `Add a default to ${name}`,
-      start: last.end,
-      end: last.end,
-      text: `, "default": ${JSON.stringify(value.value)}`,
+      start: lastChild.end,
+      end: lastChild.end,
+      text: `, "default": ${JSON.stringify(zeroDefault.value)}`,
     }
   const typeText = draft.text.slice(type.start, type.end)
   return {
@@ -78,15 +85,15 @@ function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null 
   }
 }
 
-/** Returns null for a type without a simple default. */
+/** Returns the zero value of a type, such as `0` or an empty string. Returns null if the type has no such value. */
 function simpleDefault(type: unknown): { readonly value: unknown } | null {
   if (Array.isArray(type)) return simpleDefault(type[0])
   if (typeof type === 'object' && type !== null) {
-    const { type: inner, logicalType, symbols } = type as Readonly<Record<string, unknown>> // a JSON object
-    if (inner === 'enum') return Array.isArray(symbols) ? { value: symbols[0] } : null
+    const { type: innerType, logicalType, symbols } = type as Readonly<Record<string, unknown>> // a JSON object
+    if (innerType === 'enum') return Array.isArray(symbols) ? { value: symbols[0] } : null
     // A decimal is encoded as an unscaled integer, so zero needs one byte.
-    if (logicalType === 'decimal') return inner === 'bytes' ? { value: '\u0000' } : null
-    return logicalType === 'uuid' ? null : simpleDefault(inner)
+    if (logicalType === 'decimal') return innerType === 'bytes' ? { value: '\u0000' } : null
+    return logicalType === 'uuid' ? null : simpleDefault(innerType)
   }
   switch (type) {
     case 'null':
@@ -110,45 +117,46 @@ function simpleDefault(type: unknown): { readonly value: unknown } | null {
   }
 }
 
-/** Adds a removed field again, as the last field of its record. */
+/** Restores a removed field as the last field of its record. */
 function restoreField(
   { draft, registered }: Pick<AvroTexts, 'draft' | 'registered'>,
-  { steps, part }: { readonly steps: readonly string[]; readonly part: JsonNode },
+  { steps, problemNode }: { readonly steps: readonly string[]; readonly problemNode: JsonNode },
 ): Replacement | null {
-  const name = stringAt(registered.text, part.children?.get('name'))
-  const list = translateAvroPath(`/${steps.slice(0, -1).join('/')}`, registered, draft)
-  const fields = list === null ? null : nodeAt(draft, list)
+  const name = stringAt(registered.text, problemNode.children?.get('name'))
+  const fieldsPath = translateAvroPath(`/${steps.slice(0, -1).join('/')}`, registered, draft)
+  const fields = fieldsPath === null ? null : nodeAt(draft, fieldsPath)
   if (name === null || fields === null || fields.children === null) return null
-  const text = registered.text.slice(part.start, part.end)
+  const text = registered.text.slice(problemNode.start, problemNode.end)
   return { label: `Keep the field ${name}`, ...appendItem(fields, text) }
 }
 
 function restoreSymbols(
   draft: ParsedJsonText,
   symbols: JsonNode,
-  before: JsonNode | null,
+  registeredSymbols: JsonNode | null,
   registered: ParsedJsonText,
 ): Replacement | null {
-  if (symbols.children === null || before === null || before.children === null) return null
+  if (symbols.children === null || registeredSymbols === null || registeredSymbols.children === null)
+    return null
   const textsOf = ({ text }: ParsedJsonText, node: JsonNode) =>
     [...(node.children?.values() ?? [])].map(({ start, end }) => text.slice(start, end))
   const draftSymbols = new Set(textsOf(draft, symbols))
-  const missing = textsOf(registered, before).filter((symbol) => !draftSymbols.has(symbol))
-  const names = missing.map((symbol) => symbol.slice(1, -1)).join(', ')
-  return { label: `Keep ${names}`, ...appendItem(symbols, missing.join(', ')) }
+  const missingSymbols = textsOf(registered, registeredSymbols).filter((symbol) => !draftSymbols.has(symbol))
+  const names = missingSymbols.map((symbol) => symbol.slice(1, -1)).join(', ')
+  return { label: `Keep ${names}`, ...appendItem(symbols, missingSymbols.join(', ')) }
 }
 
-/** Inserts an item at the end of a list. */
+/** Returns the text edit that appends an item to a JSON array. */
 function appendItem(list: JsonNode, text: string): Omit<Replacement, 'label'> {
-  const last = [...(list.children?.values() ?? [])].at(-1)
-  const at = last?.end ?? list.start + 1
-  return { start: at, end: at, text: last === undefined ? text : `, ${text}` }
+  const lastChild = [...(list.children?.values() ?? [])].at(-1)
+  const insertOffset = lastChild?.end ?? list.start + 1
+  return { start: insertOffset, end: insertOffset, text: lastChild === undefined ? text : `, ${text}` }
 }
 
 /** True if the corrected draft is invalid or still has the problem. */
-function hasProblem(corrected: string, problem: VersionProblem, texts: AvroTexts): boolean {
+function hasProblem(correctedText: string, problem: VersionProblem, texts: AvroTexts): boolean {
   try {
-    const draft = avroFormat.parse(corrected, texts.references)
+    const draft = avroFormat.parse(correctedText, texts.references)
     const registered = avroFormat.parse(texts.registered.text, texts.registeredReferences)
     const [previous, next] = problem.direction === 'backward' ? [registered, draft] : [draft, registered]
     return avroFormat

@@ -8,20 +8,23 @@ const range = (partition: number, from: number, to: number): UnreadRange => ({
   to,
 })
 
-/** Reads the samples of a partition whose records change to version 2 at offset 1,000. */
-const readAll = (ranges: readonly UnreadRange[]) =>
+/** Returns simulated samples. Records use schema version 1 before offset 1,000, and version 2 from that offset. */
+const simulateSamples = (ranges: readonly UnreadRange[]) =>
   planSamples(ranges).map((sample) => ({ ...sample, version: sample.offset < 1_000 ? 1 : 2 }))
 
-describe('the versions of unread records', () => {
-  it('are estimated for each group from shared samples', () => {
-    const [slow, fast] = [range(0, 0, 4_000), range(0, 3_000, 4_000)]
-    const samples = readAll([slow, fast])
+describe('the schema versions of unread records', () => {
+  it('are estimated for each consumer group from one common set of samples', () => {
+    const [slowGroupRange, fastGroupRange] = [range(0, 0, 4_000), range(0, 3_000, 4_000)]
+    const samples = simulateSamples([slowGroupRange, fastGroupRange])
     expect(samples.length).toBeLessThanOrEqual(100)
-    const [second, first] = estimateVersions({ ranges: [slow], lagRecords: 4_000 }, samples)
-    expect(first?.version).toBe(1)
-    expect(Math.abs((first?.records ?? 0) - 1_000)).toBeLessThan(50)
-    expect((first?.records ?? 0) + (second?.records ?? 0)).toBe(4_000)
-    expect(estimateVersions({ ranges: [fast], lagRecords: 1_000 }, samples)).toEqual([
+    const [v2Estimate, v1Estimate] = estimateVersions(
+      { ranges: [slowGroupRange], lagRecords: 4_000 },
+      samples,
+    )
+    expect(v1Estimate?.version).toBe(1)
+    expect(Math.abs((v1Estimate?.records ?? 0) - 1_000)).toBeLessThan(50)
+    expect((v1Estimate?.records ?? 0) + (v2Estimate?.records ?? 0)).toBe(4_000)
+    expect(estimateVersions({ ranges: [fastGroupRange], lagRecords: 1_000 }, samples)).toEqual([
       { version: 2, records: 1_000 },
     ])
   })
@@ -29,7 +32,7 @@ describe('the versions of unread records', () => {
   it('are exact when all unread records are sampled', () => {
     const ranges = [range(0, 998, 1_004), range(1, 5, 6)]
     expect(planSamples(ranges)).toHaveLength(7)
-    expect(estimateVersions({ ranges, lagRecords: 7 }, readAll(ranges))).toEqual([
+    expect(estimateVersions({ ranges, lagRecords: 7 }, simulateSamples(ranges))).toEqual([
       { version: 2, records: 4 },
       { version: 1, records: 3 },
     ])
@@ -37,7 +40,7 @@ describe('the versions of unread records', () => {
 
   it('are extrapolated to partitions without samples', () => {
     const ranges = Array.from({ length: 500 }, (_, partition) => range(partition, 2_000, 2_010))
-    const samples = readAll(ranges)
+    const samples = simulateSamples(ranges)
     expect(new Set(samples.map(({ partition }) => partition)).size).toBeLessThan(500)
     expect(estimateVersions({ ranges, lagRecords: 5_000 }, samples)).toEqual([{ version: 2, records: 5_000 }])
   })

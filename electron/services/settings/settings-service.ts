@@ -8,7 +8,7 @@ export function createSettingsService(store: SettingsStore): AppServices['settin
   return {
     get: async () => store.value,
     update: async (change) => {
-      if (change.maskingRules !== undefined) void new Masker(change.maskingRules) // rejects invalid patterns
+      if (change.maskingRules !== undefined) void new Masker(change.maskingRules) // the constructor throws if a pattern is invalid
       return store.update(change)
     },
     watch: (_input, { signal }) =>

@@ -1,6 +1,6 @@
 /**
- * Adds the fields of a registered schema to the inferred types (`Shape`). The decoded JSON alone does not show
- * decimals, maps and int64.
+ * Adds the fields of a registered schema to the column types that are inferred from records (`Shape`). Decimal, map and
+ * int64 types cannot be inferred from the decoded JSON alone.
  */
 import protobuf from 'protobufjs'
 import { z } from 'zod'
@@ -11,11 +11,11 @@ import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-pr
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { ProtoSchema } from '#contract/proto-schema'
 import type { SchemaDecoders } from '../schema-decoders.ts'
-import { fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+import { findOrAddField, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 
 /**
- * `message` is the full name of a Protobuf message, or null for the first. For JSON Schema, types are inferred from the
- * values.
+ * Adds the fields of `schema` to `shape`. `message` is the full name of a Protobuf message, or null for the first
+ * message. Ignores a JSON Schema; the column types are then inferred from the values.
  */
 export function declareSchema(shape: Shape, schema: SchemaText, message: string | null): void {
   if (schema.type === 'AVRO') {
@@ -49,15 +49,18 @@ const JsonSchema = z
   })
   .partial()
 
-/** Does not follow `$ref` and combinations such as `oneOf`. Such fields get the type VARCHAR. */
+/**
+ * Adds the fields of a JSON Schema. Does not resolve `$ref` or keywords such as `oneOf`. Such fields get the type
+ * VARCHAR.
+ */
 function declareJson(shape: Shape | null, schema: unknown, depth: number): void {
   if (shape === null || depth >= MAX_TYPED_DEPTH) return
   const { type, format, properties, items } = JsonSchema.safeParse(schema).data ?? {}
-  const name = [type].flat().find((one) => one !== 'null')
+  const name = [type].flat().find((typeName) => typeName !== 'null')
   if (properties !== undefined || name === 'object') {
     shape.kinds |= Kind.object
     for (const [field, value] of Object.entries(properties ?? {}))
-      declareJson(fieldOf(shape, field), value, depth + 1)
+      declareJson(findOrAddField(shape, field), value, depth + 1)
   } else if (name === 'array') declareJson(declareItems(shape, false), items, depth + 1)
   else if (format === 'date' || format === 'date-time')
     shape.kinds |= format === 'date' ? Kind.date : Kind.timestamp
@@ -69,19 +72,19 @@ function declareProtobuf(
   types: readonly protobuf.ReflectionObject[],
   message: string | null,
 ): void {
-  const first = types.find((type) => type instanceof protobuf.Type)
-  if (first !== undefined)
-    declareMessage(shape, message === null ? first : first.root.lookupType(message), [])
+  const firstMessage = types.find((type) => type instanceof protobuf.Type)
+  if (firstMessage !== undefined)
+    declareMessage(shape, message === null ? firstMessage : firstMessage.root.lookupType(message), [])
 }
 
-const SCALARS: readonly (readonly [RegExp, number])[] = [
+const SCALAR_KIND_PATTERNS: readonly (readonly [RegExp, number])[] = [
   [/^bool/, Kind.boolean],
   [/^(float|double|number)$/, Kind.fraction],
   [/^(long|int|integer|[su]?int\d\d|s?fixed\d\d)$/, Kind.integer],
 ]
 
 function declareScalar(shape: Shape, name: string): void {
-  const kind = SCALARS.find(([pattern]) => pattern.test(name))?.[1] ?? Kind.text
+  const kind = SCALAR_KIND_PATTERNS.find(([pattern]) => pattern.test(name))?.[1] ?? Kind.text
   shape.kinds |= kind
   if (kind === Kind.fraction || name.endsWith('64')) shape.hint = 'number'
 }
@@ -95,22 +98,22 @@ function declareItems(shape: Shape, isMap: boolean): Shape {
 function declareAvro(shape: Shape | null, type: AvroType, parents: readonly AvroType[]): void {
   if (shape === null || type.kind === 'null' || parents.includes(type) || parents.length >= MAX_TYPED_DEPTH)
     return
-  const path = [...parents, type]
-  const logical = 'logical' in type ? type.logical : undefined
+  const nestedParents = [...parents, type]
+  const logicalType = 'logical' in type ? type.logical : undefined
   if (type.kind === 'record') {
     shape.kinds |= Kind.object
-    for (const field of type.fields) declareAvro(fieldOf(shape, field.name), field.type, path)
+    for (const field of type.fields) declareAvro(findOrAddField(shape, field.name), field.type, nestedParents)
   } else if (type.kind === 'union') {
     for (const branch of type.branches.filter(({ kind }) => kind !== 'null'))
-      declareAvro(hasWrappers(type) ? fieldOf(shape, nameOfType(branch)) : shape, branch, parents)
-  } else if (type.kind === 'array') declareAvro(declareItems(shape, false), type.items, path)
-  else if (type.kind === 'map') declareAvro(declareItems(shape, true), type.values, path)
-  else if (logical?.name === 'decimal') {
+      declareAvro(hasWrappers(type) ? findOrAddField(shape, nameOfType(branch)) : shape, branch, parents)
+  } else if (type.kind === 'array') declareAvro(declareItems(shape, false), type.items, nestedParents)
+  else if (type.kind === 'map') declareAvro(declareItems(shape, true), type.values, nestedParents)
+  else if (logicalType?.name === 'decimal') {
     shape.kinds |= Kind.fraction | Kind.exact
-    shape.scale = Math.max(shape.scale, logical.scale)
-  } else if (logical?.name === 'time')
+    shape.scale = Math.max(shape.scale, logicalType.scale)
+  } else if (logicalType?.name === 'time')
     shape.kinds |= { date: Kind.date, time: Kind.text, timestamp: Kind.timestamp, local: Kind.timestamp }[
-      logical.kind
+      logicalType.kind
     ]
   else declareScalar(shape, type.kind)
 }
@@ -125,11 +128,11 @@ function declareMessage(shape: Shape, type: protobuf.Type, parents: readonly pro
   if (parents.includes(type) || parents.length >= MAX_TYPED_DEPTH / 2) return
   shape.kinds |= Kind.object
   for (const field of type.fieldsArray) {
-    const column = fieldOf(shape, field.jsonName)
+    const column = findOrAddField(shape, field.jsonName)
     if (column === null) continue
-    const value = field.map || field.repeated ? declareItems(column, field.map) : column
+    const valueShape = field.map || field.repeated ? declareItems(column, field.map) : column
     if (field.resolvedType instanceof protobuf.Type)
-      declareMessage(value, field.resolvedType, [...parents, type])
-    else declareScalar(value, field.resolvedType === null ? field.type : 'enum')
+      declareMessage(valueShape, field.resolvedType, [...parents, type])
+    else declareScalar(valueShape, field.resolvedType === null ? field.type : 'enum')
   }
 }

@@ -1,8 +1,8 @@
-/** A DuckDB instance with limits. It never downloads or loads extensions: JSON, Parquet and ICU are built in. */
+/** A DuckDB instance for SQL queries. It never downloads or loads extensions: JSON, Parquet and ICU are built in. */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
-import { quoteText } from '#contract/sql-text'
+import { quoteStringLiteral } from '#contract/sql-text'
 
 /**
  * DuckDB ignores an interrupt that arrives before a statement starts, so the interrupt is repeated at this interval.
@@ -11,7 +11,7 @@ const INTERRUPT_INTERVAL_MS = 20
 
 export interface SessionOptions {
   readonly file: string
-  /** Settings of DuckDB. */
+  /** DuckDB configuration options. */
   readonly settings: Readonly<Record<string, string>>
 }
 
@@ -24,7 +24,7 @@ export class DuckDbSession {
     this.close = close
   }
 
-  /** @throws AppError unsupported if DuckDB is not installed. */
+  /** @throws AppError with code `unsupported` if DuckDB is not installed. */
   static async open({ file, settings }: SessionOptions): Promise<DuckDbSession> {
     const { DuckDBInstance } = await import('@duckdb/node-api').catch((cause: unknown) => {
       throw new AppError(
@@ -42,14 +42,20 @@ export class DuckDbSession {
       () => instance.connect(),
       () => instance.closeSync(),
     )
-    await session.use(new AbortController().signal, (connection) =>
+    await session.withConnection(new AbortController().signal, (connection) =>
       connection.run("SET GLOBAL TimeZone = 'UTC'"),
     )
     return session
   }
 
-  /** Runs a task with its own connection. An abort interrupts the task, which then rejects with the reason. */
-  async use<T>(signal: AbortSignal, task: (connection: DuckDBConnection) => Promise<T>): Promise<T> {
+  /**
+   * Runs a task on a new connection. If `signal` aborts, the task is interrupted, and the promise rejects with the
+   * abort reason.
+   */
+  async withConnection<T>(
+    signal: AbortSignal,
+    task: (connection: DuckDBConnection) => Promise<T>,
+  ): Promise<T> {
     signal.throwIfAborted()
     const connection = await this.#connect()
     const timer = setInterval(() => {
@@ -67,14 +73,14 @@ export class DuckDbSession {
   }
 
   /** Returns the rows of a statement as strings. */
-  texts(sql: string, signal: AbortSignal): Promise<string[][]> {
-    return this.use(signal, async (connection) =>
+  queryAsStrings(sql: string, signal: AbortSignal): Promise<string[][]> {
+    return this.withConnection(signal, async (connection) =>
       (await connection.runAndReadAll(sql)).getRows().map((row) => row.map(String)),
     )
   }
 }
 
 /** Returns statements that permanently limit the file access of a session to these folders. */
-export function restrictTo(folders: readonly string[]): string {
-  return `SET allowed_directories = [${folders.map(quoteText).join(', ')}]::VARCHAR[]; SET enable_external_access = false; SET lock_configuration = true`
+export function restrictFileAccessSql(folders: readonly string[]): string {
+  return `SET allowed_directories = [${folders.map(quoteStringLiteral).join(', ')}]::VARCHAR[]; SET enable_external_access = false; SET lock_configuration = true`
 }

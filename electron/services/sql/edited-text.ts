@@ -1,31 +1,34 @@
 import type { SqlSpan } from '#contract/sql-text'
 
-/** A rewritten statement. It maps positions back, so that errors point to the text that the user wrote. */
+/**
+ * A rewritten SQL statement. `originalOffset` maps its positions to the original text, so that errors point to what the
+ * user wrote.
+ */
 export interface EditedText {
   readonly text: string
   readonly originalOffset: (offset: number) => number
 }
 
-/** Replaces ranges that do not overlap. */
+/** Applies text edits. The edited ranges must not overlap. */
 export function editText(source: EditedText, edits: readonly SqlSpan[]): EditedText {
-  const sorted = edits.toSorted((a, b) => a.start - b.start)
+  const sortedEdits = edits.toSorted((a, b) => a.start - b.start)
   return {
-    text: sorted.reduceRight(
+    text: sortedEdits.reduceRight(
       (text, edit) => text.slice(0, edit.start) + edit.text + text.slice(edit.end),
       source.text,
     ),
     originalOffset: (offset) => {
-      let at = offset
-      for (const { start, end, text } of sorted) {
-        if (at < start + text.length) return source.originalOffset(Math.min(at, start))
-        at += end - start - text.length
+      let position = offset
+      for (const { start, end, text } of sortedEdits) {
+        if (position < start + text.length) return source.originalOffset(Math.min(position, start))
+        position += end - start - text.length
       }
-      return source.originalOffset(at)
+      return source.originalOffset(position)
     },
   }
 }
 
-/** Converts a position in UTF-8 bytes, as DuckDB reports it, to an index of the text. */
-export function offsetOfByte(text: string, position: number): number {
+/** Converts a position in UTF-8 bytes, as DuckDB reports it, to a character offset in `text`. */
+export function byteToCharOffset(text: string, position: number): number {
   return Buffer.from(text).toString('utf8', 0, position).length
 }

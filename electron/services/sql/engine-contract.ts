@@ -1,4 +1,7 @@
-/** The methods of the `sql-engine` thread. The app and the thread have the same version, so nothing is validated. */
+/**
+ * The methods of the `sql-engine` thread. The app and the thread come from the same build, so the inputs and outputs
+ * are not validated.
+ */
 import { z } from 'zod'
 import { query, stream } from '#contract/define'
 import type { PayloadFormats } from '#contract/messages'
@@ -18,27 +21,27 @@ import type { ClusterAddress } from '../cluster-access.ts'
 import type { Demand, ParsedStatement } from './parse-statement.ts'
 
 export interface SqlLimits {
-  /** DuckDB's memory limit. A query that needs more spills to disk. */
+  /** DuckDB's memory limit. If a query needs more memory, DuckDB spills to disk. */
   readonly memoryBytes: number
-  /** Applies separately to the records of a topic, to spilled data, and to the result. */
+  /** Disk space limit. It applies separately to the records of a topic, to spilled data, and to the result. */
   readonly diskBytes: number
-  /** Maximum total size of all snapshots. With 0, no snapshots are created. */
+  /** Maximum total size of all topic snapshots (local copies of records). If it is 0, no snapshots are created. */
   readonly snapshotBytes: number
   readonly resultRows: number
-  /** Time limit for the statement. It starts after the topics are read. */
+  /** Time limit for the statement. The timer starts after the topics have been read. */
   readonly timeoutMs: number
 }
 
 export interface EngineSettings {
-  /** Contains snapshots, results and temporary files. */
+  /** The working folder, which contains snapshots, results and temporary files. */
   readonly folder: string
-  /** The only folder whose files queries can read. */
+  /** Queries can read files only from this folder. */
   readonly filesFolder: string
   readonly limits: SqlLimits
 }
 
 export interface TopicSource {
-  /** Identifies the snapshot. A recreated topic gets a different key. */
+  /** Identifies the local snapshot of the topic. A recreated topic gets a different key. */
   readonly key: string
   readonly address: ClusterAddress
   readonly topic: string
@@ -68,7 +71,7 @@ export interface RunCall extends EngineSettings {
 export interface StoredResult {
   readonly resultFile: string
   readonly columns: readonly SqlColumn[]
-  /** If the result is truncated, its file contains one row more than this. */
+  /** The number of result rows. If the result is truncated, the result file contains one additional row. */
   readonly rowCount: number
 }
 
@@ -77,19 +80,21 @@ const method = <Input, Output>(doc: string) =>
 
 export const engineContract = {
   engine: {
-    parse: method<SqlStatement, ParsedStatement>('The tables and files of a statement.'),
-    explain: method<{ folder: string; source: TopicSource }, TopicScan>('As sql.explain, for one topic.'),
+    parse: method<SqlStatement, ParsedStatement>('Returns the tables and files that a statement uses.'),
+    explain: method<{ folder: string; source: TopicSource }, TopicScan>(
+      'Same as sql.explain, for one topic.',
+    ),
     run: stream({
-      doc: 'As sql.run.',
+      doc: 'Same as sql.run.',
       input: z.custom<RunCall>(),
       item: z.custom<SqlProgress | SqlResult>(),
       maxUnread: 1,
       errors: [],
     }),
-    rows: method<StoredResult & { offset: number }, SqlRow[]>('As sql.rows.'),
-    export: method<StoredResult & { format: SqlExportFormat; filePath: string }, null>('As sql.export.'),
-    columns: method<TopicSource, SqlColumn[]>('As sql.columns.'),
-    functions: method<null, SqlFunction[]>('As sql.functions.'),
-    deleteSnapshots: method<{ folder: string }, null>('As sql.deleteSnapshots.'),
+    rows: method<StoredResult & { offset: number }, SqlRow[]>('Same as sql.rows.'),
+    export: method<StoredResult & { format: SqlExportFormat; filePath: string }, null>('Same as sql.export.'),
+    columns: method<TopicSource, SqlColumn[]>('Same as sql.columns.'),
+    functions: method<null, SqlFunction[]>('Same as sql.functions.'),
+    deleteSnapshots: method<{ folder: string }, null>('Same as sql.deleteSnapshots.'),
   },
 } as const

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { JsonScanner } from './json-scanner.ts'
-import { emptyShape, typeOf } from './shape.ts'
+import { emptyShape, sqlTypeOf } from './shape.ts'
 
 describe('JsonScanner', () => {
   it.each([
@@ -16,27 +16,32 @@ describe('JsonScanner', () => {
     [['[]', '[{"b":true}]'], 'STRUCT("b" BOOLEAN)[]'],
     [['{"id":1,"ID":2}'], 'JSON'],
     [['1', '"text", invalid'], 'BIGINT'],
-  ])('gives %j the type %s', (values, type) => {
+  ])('scans the values %j and infers the type %s', (values, type) => {
     const shape = emptyShape()
     for (const value of values) new JsonScanner(shape).scan(Buffer.from(`{"a":${value}}`))
-    expect(typeOf(shape)).toBe(`STRUCT("a" ${type})`)
+    expect(sqlTypeOf(shape)).toBe(`STRUCT("a" ${type})`)
   })
 
-  it('agrees with JSON.parse on which corrupted objects are valid', () => {
-    const signs = fc.constantFrom('', ...Array.from('{}[]",:\\-+.e0 \n'))
+  it('accepts a randomly mutated object if and only if `JSON.parse` accepts it', () => {
+    const replacementCharacters = fc.constantFrom('', ...Array.from('{}[]",:\\-+.e0 \n'))
     fc.assert(
-      fc.property(fc.json({ maxDepth: 2 }), fc.nat(), signs, (json, position, sign) => {
-        const at = position % (json.length + 1)
-        const text = `{"a":${json.slice(0, at)}${sign}${json.slice(at + 1)}}`
-        const parse = expect(() => JSON.parse(text))
-        if (new JsonScanner(emptyShape()).scan(Buffer.from(text)) === null) parse.toThrow()
-        else parse.not.toThrow()
-      }),
+      fc.property(
+        fc.json({ maxDepth: 2 }),
+        fc.nat(),
+        replacementCharacters,
+        (json, position, replacement) => {
+          const mutationIndex = position % (json.length + 1)
+          const text = `{"a":${json.slice(0, mutationIndex)}${replacement}${json.slice(mutationIndex + 1)}}`
+          const expectParse = expect(() => JSON.parse(text))
+          if (new JsonScanner(emptyShape()).scan(Buffer.from(text)) === null) expectParse.toThrow()
+          else expectParse.not.toThrow()
+        },
+      ),
       { seed: 1, numRuns: 1_000 },
     )
   })
 
-  it('rejects very deep values without a stack overflow', () => {
+  it('rejects deeply nested values without a stack overflow', () => {
     expect(new JsonScanner(emptyShape()).scan(Buffer.from(`{"a":${'['.repeat(50_000)}`))).toBeNull()
   })
 })

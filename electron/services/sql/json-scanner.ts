@@ -1,8 +1,8 @@
 /**
- * Validates JSON values and infers their types (`Shape`). It reads bytes and creates no objects, so that the types of
- * the columns can come from all records instead of a sample. `JSON.parse` would also round numbers.
+ * Validates JSON values and infers their types (`Shape`). It reads bytes and creates no objects, so it is fast enough
+ * to infer column types from all records instead of a sample. `JSON.parse` would also round numbers.
  */
-import { DOUBLE_DIGITS, fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+import { DOUBLE_DIGITS, findOrAddField, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 import { shapePattern } from './shape-pattern.ts'
 
 const QUOTE = 0x22
@@ -10,42 +10,44 @@ const BACKSLASH = 0x5c
 const COMMA = 0x2c
 const COLON = 0x3a
 const MINUS = 0x2d
-const POINT = 0x2e
+const DECIMAL_POINT = 0x2e
 const ZERO = 0x30
 const SPACE = 0x20
 const OPEN_OBJECT = 0x7b
 const CLOSE_OBJECT = 0x7d
-const OPEN_LIST = 0x5b
-const CLOSE_LIST = 0x5d
+const OPEN_ARRAY = 0x5b
+const CLOSE_ARRAY = 0x5d
 
 /** Returned instead of a position if the JSON is invalid. */
 const INVALID = -1
 const MAX_DEPTH = 200
 /**
- * The scanner builds its fast-path regular expression after this many values, and rebuilds it whenever the count
- * doubles.
+ * As a fast path, a regular expression recognizes values that already fit the inferred types. The scanner builds it
+ * after scanning this many values, and rebuilds it whenever the count doubles.
  */
-const FIRST_PATTERN_SCANS = 256
+const SCANS_BEFORE_FIRST_PATTERN = 256
 /** Larger values skip the fast-path regular expression, whose backtracking would need too much memory. */
-const MAX_MATCHED_BYTES = 64 * 1024
+const MAX_FAST_PATH_BYTES = 64 * 1024
 const MAX_TIME_LENGTH = 35
 const NUMBER = /^-?(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
 const TIME =
   /^(\d{4})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])([T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.(\d{1,9}))?(?:Z|([+-][01]\d:[0-5]\d))?)?$/
-/** DuckDB rejects half of a surrogate pair. */
+/** Matches a JSON escape sequence. It excludes unpaired surrogates, because DuckDB rejects them. */
 const ESCAPE =
   /^\\(?:["\\/bfnrt]|u[dD][89abAB][\da-fA-F]{2}\\u[dD][c-fC-F][\da-fA-F]{2}|u(?![dD][89a-fA-F])[\da-fA-F]{4})/
 const MAX_ESCAPE_LENGTH = 12
 
 export class JsonScanner {
   readonly #shape: Shape
-  /** Inferred types only widen, so an outdated pattern is still correct. */
+  /**
+   * The fast-path regular expression. It stays correct when it is outdated, because inferred types only become wider.
+   */
   #pattern: RegExp | null = null
   #scanCount = 0
-  #nextPatternCount = FIRST_PATTERN_SCANS
+  #nextPatternAtScanCount = SCANS_BEFORE_FIRST_PATTERN
   #bytes: Buffer = Buffer.alloc(0)
   /** The start and end positions of numbers that must be quoted, so that DuckDB does not round them. */
-  #quotes: number[] = []
+  #quotePositions: number[] = []
   #hasLineBreaks = false
   #isValid: boolean | null = null
 
@@ -54,34 +56,34 @@ export class JsonScanner {
   }
 
   /**
-   * Adds a JSON object in UTF-8 to the shape. Returns it in one line, with quotes around numbers that DuckDB would
-   * round. Returns null if the bytes are not a JSON object.
+   * Updates the inferred types with a UTF-8 encoded JSON object. Returns the object as a single line, with quotes
+   * around numbers that DuckDB would round. Returns null if the bytes are not a JSON object.
    */
   scan(bytes: Buffer): Buffer | null {
-    if (bytes.length <= MAX_MATCHED_BYTES && this.#pattern?.test(bytes.toString('latin1'))) return bytes
+    if (bytes.length <= MAX_FAST_PATH_BYTES && this.#pattern?.test(bytes.toString('latin1'))) return bytes
     this.#scanCount += 1
-    if (this.#scanCount === this.#nextPatternCount) {
+    if (this.#scanCount === this.#nextPatternAtScanCount) {
       this.#pattern = shapePattern(this.#shape)
-      this.#nextPatternCount *= 2
+      this.#nextPatternAtScanCount *= 2
     }
     this.#bytes = bytes
-    if (this.#quotes.length > 0) this.#quotes = []
+    if (this.#quotePositions.length > 0) this.#quotePositions = []
     this.#hasLineBreaks = false
     this.#isValid = null
     const start = this.#skipSpace(0)
     if (bytes[start] !== OPEN_OBJECT) return null
-    const end = this.#object(start, this.#shape, 0)
+    const end = this.#scanObject(start, this.#shape, 0)
     if (end === INVALID || this.#skipSpace(end) !== bytes.length) return null
-    if (this.#quotes.length === 0 && !this.#hasLineBreaks) return bytes
-    const parts = [0, ...this.#quotes].map((from, index) =>
-      bytes.toString('latin1', from, this.#quotes[index]),
+    if (this.#quotePositions.length === 0 && !this.#hasLineBreaks) return bytes
+    const segments = [0, ...this.#quotePositions].map((from, index) =>
+      bytes.toString('latin1', from, this.#quotePositions[index]),
     )
-    return Buffer.from(parts.join('"').replace(/[\r\n]/g, ' '), 'latin1')
+    return Buffer.from(segments.join('"').replace(/[\r\n]/g, ' '), 'latin1')
   }
 
   /**
-   * Returns true if the whole value is valid JSON. Only a valid value is allowed to change an inferred type. Such
-   * changes are rare, so few values are parsed twice.
+   * Returns true if the whole input is valid JSON. It is called before an inferred type changes, so that invalid input
+   * cannot affect the types. Type changes are rare, so few values are parsed twice.
    */
   #isValidJson(): boolean {
     if (this.#isValid !== null) return this.#isValid
@@ -100,17 +102,17 @@ export class JsonScanner {
 
   #skipSpace(start: number): number {
     const bytes = this.#bytes
-    let at = start
-    for (; at < bytes.length; at++) {
-      const byte = bytes[at] ?? 0
+    let position = start
+    for (; position < bytes.length; position++) {
+      const byte = bytes[position] ?? 0
       if (byte > SPACE) break
       if (byte === 0x0a || byte === 0x0d) this.#hasLineBreaks = true
       else if (byte !== SPACE && byte !== 0x09) break
     }
-    return at
+    return position
   }
 
-  #value(start: number, shape: Shape | null, depth: number): number {
+  #scanValue(start: number, shape: Shape | null, depth: number): number {
     const byte = this.#bytes[start] ?? 0
     if (byte === QUOTE) {
       const end = stringEnd(this.#bytes, start)
@@ -118,89 +120,102 @@ export class JsonScanner {
         this.#addText(shape, start + 1, end - 1)
       return end
     }
-    if (byte === MINUS || isDigit(byte)) return this.#number(start, shape)
+    if (byte === MINUS || isDigit(byte)) return this.#scanNumber(start, shape)
     if (depth > MAX_DEPTH) return INVALID
-    if (byte === OPEN_OBJECT) return this.#object(start, shape, depth)
-    if (byte === OPEN_LIST) return this.#list(start, shape, depth)
-    if (hasText(this.#bytes, start, 'null')) return start + 4
+    if (byte === OPEN_OBJECT) return this.#scanObject(start, shape, depth)
+    if (byte === OPEN_ARRAY) return this.#scanArray(start, shape, depth)
+    if (hasTextAt(this.#bytes, start, 'null')) return start + 4
     this.#addKinds(shape, Kind.boolean)
-    if (hasText(this.#bytes, start, 'true')) return start + 4
-    return hasText(this.#bytes, start, 'false') ? start + 5 : INVALID
+    if (hasTextAt(this.#bytes, start, 'true')) return start + 4
+    return hasTextAt(this.#bytes, start, 'false') ? start + 5 : INVALID
   }
 
-  #object(start: number, shape: Shape | null, depth: number): number {
+  #scanObject(start: number, shape: Shape | null, depth: number): number {
     const bytes = this.#bytes
     this.#addKinds(shape, Kind.object)
-    let at = this.#skipSpace(start + 1)
-    if (bytes[at] === CLOSE_OBJECT) return at + 1
-    for (let index = 0; bytes[at] === QUOTE; index++) {
-      const keyEnd = stringEnd(bytes, at)
+    let position = this.#skipSpace(start + 1)
+    if (bytes[position] === CLOSE_OBJECT) return position + 1
+    for (let index = 0; bytes[position] === QUOTE; index++) {
+      const keyEnd = stringEnd(bytes, position)
       if (keyEnd === INVALID) break
-      // Most records have their fields in the same order.
+      // Try the field at the same index first, because most records have their fields in the same order.
       let field = shape?.fields[index] ?? null
-      if (field === null || field.name.length !== keyEnd - at - 2 || !hasText(bytes, at + 1, field.name))
-        field = shape === null || depth >= MAX_TYPED_DEPTH ? null : this.#field(shape, at, keyEnd)
-      at = this.#skipSpace(keyEnd)
-      if (bytes[at] !== COLON) break
-      at = this.#value(this.#skipSpace(at + 1), field, depth + 1)
-      if (at === INVALID) break
-      at = this.#skipSpace(at)
-      if (bytes[at] !== COMMA) return bytes[at] === CLOSE_OBJECT ? at + 1 : INVALID
-      at = this.#skipSpace(at + 1)
+      if (
+        field === null ||
+        field.name.length !== keyEnd - position - 2 ||
+        !hasTextAt(bytes, position + 1, field.name)
+      )
+        field =
+          shape === null || depth >= MAX_TYPED_DEPTH ? null : this.#findOrAddField(shape, position, keyEnd)
+      position = this.#skipSpace(keyEnd)
+      if (bytes[position] !== COLON) break
+      position = this.#scanValue(this.#skipSpace(position + 1), field, depth + 1)
+      if (position === INVALID) break
+      position = this.#skipSpace(position)
+      if (bytes[position] !== COMMA) return bytes[position] === CLOSE_OBJECT ? position + 1 : INVALID
+      position = this.#skipSpace(position + 1)
     }
     return INVALID
   }
 
-  #field(shape: Shape, start: number, end: number): Shape | null {
+  #findOrAddField(shape: Shape, start: number, end: number): Shape | null {
     if (shape.hint === 'map') return itemsOf(shape)
     const name = String(JSON.parse(this.#bytes.toString('utf8', start, end)))
     return (
-      shape.fields.find((field) => field.name === name) ?? (this.#isValidJson() ? fieldOf(shape, name) : null)
+      shape.fields.find((field) => field.name === name) ??
+      (this.#isValidJson() ? findOrAddField(shape, name) : null)
     )
   }
 
-  #list(start: number, shape: Shape | null, depth: number): number {
+  #scanArray(start: number, shape: Shape | null, depth: number): number {
     this.#addKinds(shape, Kind.list)
     const items = shape === null || depth >= MAX_TYPED_DEPTH ? null : itemsOf(shape)
-    let at = this.#skipSpace(start + 1)
-    if (this.#bytes[at] === CLOSE_LIST) return at + 1
+    let position = this.#skipSpace(start + 1)
+    if (this.#bytes[position] === CLOSE_ARRAY) return position + 1
     for (;;) {
-      at = this.#value(at, items, depth + 1)
-      if (at === INVALID) return INVALID
-      at = this.#skipSpace(at)
-      if (this.#bytes[at] !== COMMA) return this.#bytes[at] === CLOSE_LIST ? at + 1 : INVALID
-      at = this.#skipSpace(at + 1)
+      position = this.#scanValue(position, items, depth + 1)
+      if (position === INVALID) return INVALID
+      position = this.#skipSpace(position)
+      if (this.#bytes[position] !== COMMA)
+        return this.#bytes[position] === CLOSE_ARRAY ? position + 1 : INVALID
+      position = this.#skipSpace(position + 1)
     }
   }
 
-  #number(start: number, shape: Shape | null): number {
+  #scanNumber(start: number, shape: Shape | null): number {
     const bytes = this.#bytes
-    const first = bytes[start] === MINUS ? start + 1 : start
-    const point = digitsEnd(bytes, first)
-    let end = bytes[point] === POINT ? digitsEnd(bytes, point + 1) : point
-    if (point === first || end === point + 1 || (bytes[first] === ZERO && point > first + 1)) return INVALID
+    const digitsStart = bytes[start] === MINUS ? start + 1 : start
+    const integerEnd = digitsEnd(bytes, digitsStart)
+    let end = bytes[integerEnd] === DECIMAL_POINT ? digitsEnd(bytes, integerEnd + 1) : integerEnd
+    if (
+      integerEnd === digitsStart ||
+      end === integerEnd + 1 ||
+      (bytes[digitsStart] === ZERO && integerEnd > digitsStart + 1)
+    )
+      return INVALID
     const hasExponent = bytes[end] === 0x65 || bytes[end] === 0x45
-    if (!hasExponent && end - first <= DOUBLE_DIGITS) {
-      this.#addKinds(shape, end === point ? Kind.integer : Kind.fraction)
-      if (shape !== null) widen(shape, point - first, end - point - 1)
+    if (!hasExponent && end - digitsStart <= DOUBLE_DIGITS) {
+      this.#addKinds(shape, end === integerEnd ? Kind.integer : Kind.fraction)
+      if (shape !== null) widenPrecision(shape, integerEnd - digitsStart, end - integerEnd - 1)
       return end
     }
     if (hasExponent) end = digitsEnd(bytes, end + 2)
     const kinds = this.#addNumber(shape, bytes.toString('latin1', start, end))
-    if (kinds & Kind.exact && !(kinds & Kind.integer)) this.#quotes.push(start, end)
+    if (kinds & Kind.exact && !(kinds & Kind.integer)) this.#quotePositions.push(start, end)
     return kinds === 0 ? INVALID : end
   }
 
-  /** Returns the `Kind` flags of the number, or 0 if the text is not a number. */
+  /** Widens `shape` to fit the number. Returns the `Kind` flags of the number, or 0 if the text is not a number. */
   #addNumber(shape: Shape | null, text: string): number {
-    const [, whole, fraction = '', exponent = ''] = NUMBER.exec(text) ?? []
-    if (whole === undefined) return 0
+    const [, integerDigits, fraction = '', exponent = ''] = NUMBER.exec(text) ?? []
+    if (integerDigits === undefined) return 0
     let kinds: number = Kind.fraction
     if (fraction === '' && exponent === '')
-      kinds = fitsInt64(whole, text.startsWith('-')) ? Kind.integer : Kind.hugeInteger
+      kinds = fitsInt64(integerDigits, text.startsWith('-')) ? Kind.integer : Kind.hugeInteger
     if (significantDigits(String(Number(text))) !== significantDigits(text)) kinds |= Kind.exact
     this.#addKinds(shape, kinds)
-    if (shape !== null) widen(shape, whole.length + Number(exponent), fraction.length - Number(exponent))
+    if (shape !== null)
+      widenPrecision(shape, integerDigits.length + Number(exponent), fraction.length - Number(exponent))
     return kinds
   }
 
@@ -217,7 +232,7 @@ function fitsInt64(digits: string, isNegative: boolean): boolean {
   return digits.length < limit.length || (digits.length === limit.length && digits <= limit)
 }
 
-function widen(shape: Shape, digits: number, scale: number): void {
+function widenPrecision(shape: Shape, digits: number, scale: number): void {
   if (digits > shape.digits) shape.digits = digits
   if (scale > shape.scale) shape.scale = scale
 }
@@ -232,28 +247,28 @@ function significantDigits(number: string): string {
 function timeKinds(text: string): number {
   const match = TIME.exec(text)
   if (match === null) return Kind.text
-  const [, year = '', month, day = '', time, fraction = '', offset] = match
+  const [, year = '', month, day = '', time, fraction = '', utcOffset] = match
   if (
     day > '28' &&
     new Date(Date.UTC(Number(year), Number(month) - 1, Number(day))).getUTCDate() !== Number(day)
   )
     return Kind.text
   if (time === undefined) return Kind.date
-  const isZoned = offset !== undefined || year < '1678' || year > '2261'
+  const isZoned = utcOffset !== undefined || year < '1678' || year > '2261'
   return (fraction.length > 6 ? Kind.nanoseconds : Kind.timestamp) | (isZoned ? Kind.zoned : 0)
 }
 
 function stringEnd(bytes: Buffer, start: number): number {
   const { length } = bytes
-  for (let at = start + 1; at < length; at++) {
-    const byte = bytes[at] ?? 0
+  for (let position = start + 1; position < length; position++) {
+    const byte = bytes[position] ?? 0
     if (byte > BACKSLASH) continue
-    if (byte === QUOTE) return at + 1
+    if (byte === QUOTE) return position + 1
     if (byte < SPACE) break
     if (byte !== BACKSLASH) continue
-    const sequence = ESCAPE.exec(bytes.toString('latin1', at, at + MAX_ESCAPE_LENGTH))
+    const sequence = ESCAPE.exec(bytes.toString('latin1', position, position + MAX_ESCAPE_LENGTH))
     if (sequence === null) break
-    at += sequence[0].length - 1
+    position += sequence[0].length - 1
   }
   return INVALID
 }
@@ -263,12 +278,12 @@ function isDigit(byte: number): boolean {
 }
 
 function digitsEnd(bytes: Buffer, start: number): number {
-  let at = start
-  while (isDigit(bytes[at] ?? 0)) at++
-  return at
+  let position = start
+  while (isDigit(bytes[position] ?? 0)) position++
+  return position
 }
 
-function hasText(bytes: Buffer, start: number, text: string): boolean {
+function hasTextAt(bytes: Buffer, start: number, text: string): boolean {
   for (let index = 0; index < text.length; index++)
     if (bytes[start + index] !== text.charCodeAt(index)) return false
   return true

@@ -1,4 +1,4 @@
-/** The `kafka.*` tables: the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
+/** The `kafka.*` SQL tables, which expose the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
 
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
@@ -12,7 +12,7 @@ export interface TableContext extends CallContext {
   readonly connectionId: ConnectionId
   readonly nowMs: number
   /** Adds a warning about missing rows to the result. */
-  readonly note: (text: string) => void
+  readonly addWarning: (text: string) => void
 }
 
 type Rows = readonly (readonly unknown[])[]
@@ -20,15 +20,15 @@ type Rows = readonly (readonly unknown[])[]
 export interface KafkaTable {
   readonly name: string
   readonly description: string
-  /** DuckDB types by name. */
+  /** Maps each column name to its DuckDB type. */
   readonly columns: Readonly<Record<string, string>>
   /** Returns JSON values in the order of the columns. A TIMESTAMP is an ISO 8601 string. */
-  readonly read: (context: TableContext) => Promise<Rows>
+  readonly readRows: (context: TableContext) => Promise<Rows>
 }
 
-const PARALLEL_REQUESTS = 8
+const MAX_PARALLEL_REQUESTS = 8
 const NAMES_PER_REQUEST = 200
-const LAG_HISTORY_MS = 24 * 3_600_000
+const HISTORY_WINDOW_MS = 24 * 3_600_000
 const LAG_HISTORY_POINTS = 720
 
 export const KAFKA_TABLES: readonly KafkaTable[] = [
@@ -46,18 +46,18 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       cleanup_policy: 'VARCHAR',
       error: 'VARCHAR',
     },
-    read: async ({ services, connectionId, signal }) =>
-      inBatches(await services.topics.list({ connectionId }, { signal }), async (topics) => {
+    readRows: async ({ services, connectionId, signal }) =>
+      readRowsInBatches(await services.topics.list({ connectionId }, { signal }), async (topics) => {
         const stats = await services.topics.stats(
           { connectionId, names: topics.map(({ name }) => name) },
           { signal },
         )
-        return topics.map((one, index) => [
-          one.name,
-          one.partitionCount,
-          one.replicationFactor,
-          one.isInternal,
-          one.underReplicatedCount,
+        return topics.map((entry, index) => [
+          entry.name,
+          entry.partitionCount,
+          entry.replicationFactor,
+          entry.isInternal,
+          entry.underReplicatedCount,
           stats[index]?.recordCount,
           stats[index]?.sizeBytes,
           stats[index]?.cleanupPolicy,
@@ -79,22 +79,22 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       size_bytes: 'BIGINT',
       error: 'VARCHAR',
     },
-    read: async (context) =>
-      forEachName(context, await topicNames(context), async (name) => {
+    readRows: async (context) =>
+      readRowsPerResource(context, await topicNames(context), async (name) => {
         const { partitions } = await context.services.topics.get(
           { connectionId: context.connectionId, name },
           context,
         )
-        return partitions.map((one) => [
+        return partitions.map((entry) => [
           name,
-          one.partition,
-          one.leaderId,
-          one.replicas,
-          one.inSyncReplicas,
-          one.startOffset,
-          one.endOffset,
-          one.sizeBytes,
-          one.error,
+          entry.partition,
+          entry.leaderId,
+          entry.replicas,
+          entry.inSyncReplicas,
+          entry.startOffset,
+          entry.endOffset,
+          entry.sizeBytes,
+          entry.error,
         ])
       }),
   },
@@ -108,28 +108,28 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       value: 'VARCHAR',
       source: 'VARCHAR',
     },
-    read: async (context) => {
+    readRows: async (context) => {
       const { services, connectionId } = context
       const { brokers } = await services.brokers.summary({ connectionId }, context)
-      const topicRows = await forEachName(context, await topicNames(context), async (name) =>
-        (await services.topics.configs({ connectionId, name }, context)).map((one) => [
+      const topicRows = await readRowsPerResource(context, await topicNames(context), async (name) =>
+        (await services.topics.configs({ connectionId, name }, context)).map((entry) => [
           'topic',
           name,
-          one.name,
-          one.value,
-          one.source,
+          entry.name,
+          entry.value,
+          entry.source,
         ]),
       )
-      const brokerRows = await forEachName(
+      const brokerRows = await readRowsPerResource(
         context,
         brokers.map(({ id }) => String(id)),
         async (id) =>
-          (await services.brokers.configs({ connectionId, brokerId: Number(id) }, context)).map((one) => [
+          (await services.brokers.configs({ connectionId, brokerId: Number(id) }, context)).map((entry) => [
             'broker',
             id,
-            one.name,
-            one.value,
-            one.source,
+            entry.name,
+            entry.value,
+            entry.source,
           ]),
       )
       return [...topicRows, ...brokerRows]
@@ -148,17 +148,17 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       leaders: 'INTEGER',
       size_bytes: 'BIGINT',
     },
-    read: async ({ services, connectionId, signal }) => {
+    readRows: async ({ services, connectionId, signal }) => {
       const { brokers } = await services.brokers.summary({ connectionId }, { signal })
-      return brokers.map((one) => [
-        one.id,
-        one.host,
-        one.port,
-        one.rack,
-        one.isFenced,
-        one.partitionCount,
-        one.leaderCount,
-        one.sizeBytes,
+      return brokers.map((entry) => [
+        entry.id,
+        entry.host,
+        entry.port,
+        entry.rack,
+        entry.isFenced,
+        entry.partitionCount,
+        entry.leaderCount,
+        entry.sizeBytes,
       ])
     },
   },
@@ -173,8 +173,8 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       topics: 'VARCHAR[]',
       lag: 'BIGINT',
     },
-    read: (context) =>
-      forEachGroup(context, async (groupId) => {
+    readRows: (context) =>
+      readRowsPerGroup(context, async (groupId) => {
         const group = await context.services.groups.get(
           { connectionId: context.connectionId, groupId },
           context,
@@ -202,25 +202,26 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       end_offset: 'BIGINT',
       lag: 'BIGINT',
     },
-    read: (context) =>
-      forEachGroup(context, async (groupId) => {
+    readRows: (context) =>
+      readRowsPerGroup(context, async (groupId) => {
         const { partitions } = await context.services.groups.get(
           { connectionId: context.connectionId, groupId },
           context,
         )
-        return partitions.map((one) => [
+        return partitions.map((entry) => [
           groupId,
-          one.topic,
-          one.partition,
-          one.committedOffset,
-          one.endOffset,
-          one.lagRecords,
+          entry.topic,
+          entry.partition,
+          entry.committedOffset,
+          entry.endOffset,
+          entry.lagRecords,
         ])
       }),
   },
   {
     name: 'lag_history',
-    description: 'The lag of each group in the last 24 hours, every 2 minutes while the app was connected.',
+    description:
+      'The lag of each group in the last 24 hours, at 2-minute intervals. Covers only the time when the app was connected.',
     columns: {
       group_id: 'VARCHAR',
       time: 'TIMESTAMP',
@@ -228,15 +229,15 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       read_per_second: 'DOUBLE',
       written_per_second: 'DOUBLE',
     },
-    read: (context) =>
-      forEachGroup(context, async (groupId) => {
+    readRows: (context) =>
+      readRowsPerGroup(context, async (groupId) => {
         const { services, connectionId, nowMs } = context
         const { points } = await services.history.group(
           {
             connectionId,
             groupId,
             partition: null,
-            fromMs: nowMs - LAG_HISTORY_MS,
+            fromMs: nowMs - HISTORY_WINDOW_MS,
             toMs: nowMs,
             pointCount: LAG_HISTORY_POINTS,
           },
@@ -244,19 +245,19 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
         )
         return points
           .filter(({ lagRecords }) => lagRecords !== null)
-          .map((one) => [
+          .map((entry) => [
             groupId,
-            new Date(one.timeMs).toISOString(),
-            one.lagRecords,
-            one.readPerSecond,
-            one.writtenPerSecond,
+            new Date(entry.timeMs).toISOString(),
+            entry.lagRecords,
+            entry.readPerSecond,
+            entry.writtenPerSecond,
           ])
       }),
   },
   {
     name: 'metrics',
     description:
-      'The samples of the Metrics page in the last 24 hours. An item is a topic, a group or an API.',
+      'The samples of the Metrics page in the last 24 hours. The item column holds a topic, group or API name.',
     columns: {
       time: 'TIMESTAMP',
       metric: 'VARCHAR',
@@ -265,12 +266,13 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       value: 'DOUBLE',
       unit: 'VARCHAR',
     },
-    read: async ({ services, connectionId, nowMs, signal, note }) => {
+    readRows: async ({ services, connectionId, nowMs, signal, addWarning }) => {
       const { rows, stepMs } = await services.metrics.samples(
-        { connectionId, fromMs: nowMs - LAG_HISTORY_MS, toMs: nowMs },
+        { connectionId, fromMs: nowMs - HISTORY_WINDOW_MS, toMs: nowMs },
         { signal },
       )
-      if (stepMs !== null) note(`Each row of kafka.metrics is the mean of ${stepMs / 60_000} min.`)
+      if (stepMs !== null)
+        addWarning(`Each row of kafka.metrics is an average over ${stepMs / 60_000} minutes.`)
       return rows.map(([timeMs, metric, node, item, value]) => [
         new Date(timeMs).toISOString(),
         metric,
@@ -293,19 +295,19 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       pattern: 'VARCHAR',
       resource: 'VARCHAR',
     },
-    read: async ({ services, connectionId, signal, note }) => {
+    readRows: async ({ services, connectionId, signal, addWarning }) => {
       const listing = await services.acls.list({ connectionId }, { signal })
       if (listing.state === 'listed')
-        return listing.acls.map((one) => [
-          one.principal,
-          one.host,
-          one.permission,
-          one.operation,
-          one.resourceType,
-          one.pattern,
-          one.resourceName,
+        return listing.acls.map((entry) => [
+          entry.principal,
+          entry.host,
+          entry.permission,
+          entry.operation,
+          entry.resourceType,
+          entry.pattern,
+          entry.resourceName,
         ])
-      note(
+      addWarning(
         listing.state === 'denied'
           ? 'The user of the connection is not allowed to list ACLs.'
           : 'The cluster has no authorizer.',
@@ -325,19 +327,19 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
       compatibility: 'VARCHAR',
       error: 'VARCHAR',
     },
-    read: async ({ services, connectionId, signal }) =>
-      inBatches(
+    readRows: async ({ services, connectionId, signal }) =>
+      readRowsInBatches(
         (await services.schemas.list({ connectionId, withDeleted: false }, { signal })).subjects,
         async (subjects) => {
           const details = await services.schemas.details({ connectionId, subjects }, { signal })
-          return details.map((one) => [
-            one.subject,
-            one.type,
-            one.latestVersion,
-            one.latestId,
-            one.versionCount,
-            one.compatibility,
-            one.error,
+          return details.map((entry) => [
+            entry.subject,
+            entry.type,
+            entry.latestVersion,
+            entry.latestId,
+            entry.versionCount,
+            entry.compatibility,
+            entry.error,
           ])
         },
       ),
@@ -348,45 +350,52 @@ async function topicNames({ services, connectionId, signal }: TableContext): Pro
   return (await services.topics.list({ connectionId }, { signal })).map(({ name }) => name)
 }
 
-async function forEachGroup(context: TableContext, read: (groupId: string) => Promise<Rows>): Promise<Rows> {
+async function readRowsPerGroup(
+  context: TableContext,
+  readRows: (groupId: string) => Promise<Rows>,
+): Promise<Rows> {
   const { groups, unreachable } = await context.services.groups.list(
     { connectionId: context.connectionId },
     context,
   )
   if (unreachable.length > 0)
-    context.note(`Groups may be missing, because these brokers do not respond: ${unreachable.join(', ')}.`)
-  return forEachName(
+    context.addWarning(
+      `Groups may be missing, because these brokers do not respond: ${unreachable.join(', ')}.`,
+    )
+  return readRowsPerResource(
     context,
     groups.map(({ groupId }) => groupId),
-    read,
+    readRows,
   )
 }
 
-/** Skips resources that cannot be read, and adds a warning to the result. */
-async function forEachName(
+/** Reads the rows of each named resource. Skips resources that cannot be read, and adds a warning to the result. */
+async function readRowsPerResource(
   context: TableContext,
   names: readonly string[],
-  read: (name: string) => Promise<Rows>,
+  readRows: (name: string) => Promise<Rows>,
 ): Promise<Rows> {
   const failures: string[] = []
-  const rows = await inParallel(names, PARALLEL_REQUESTS, (name) =>
-    read(name).catch((error: unknown) => {
+  const rows = await inParallel(names, MAX_PARALLEL_REQUESTS, (name) =>
+    readRows(name).catch((error: unknown) => {
       if (context.signal.aborted || !(error instanceof AppError)) throw error
       failures.push(error.message)
       return []
     }),
   )
   if (failures.length > 0)
-    context.note(`The rows for ${failures.length} of ${names.length} names are missing. ${failures[0]}`)
+    context.addWarning(
+      `The rows for ${failures.length} of ${names.length} resources are missing. ${failures[0]}`,
+    )
   return rows.flat()
 }
 
-async function inBatches<Item>(
+async function readRowsInBatches<Item>(
   items: readonly Item[],
-  read: (batch: Item[]) => Promise<Rows>,
+  readRows: (batch: Item[]) => Promise<Rows>,
 ): Promise<Rows> {
   const rows: Rows[number][] = []
-  for (let at = 0; at < items.length; at += NAMES_PER_REQUEST)
-    rows.push(...(await read(items.slice(at, at + NAMES_PER_REQUEST))))
+  for (let batchStart = 0; batchStart < items.length; batchStart += NAMES_PER_REQUEST)
+    rows.push(...(await readRows(items.slice(batchStart, batchStart + NAMES_PER_REQUEST))))
   return rows
 }

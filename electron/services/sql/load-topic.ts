@@ -1,7 +1,10 @@
-/** Makes the records of a topic available as Parquet files: from its snapshot, from Kafka, or from both. */
+/**
+ * Loads the records of a topic into Parquet files for a SQL query. The records come from the topic's snapshot (a local
+ * copy), from Kafka, or from both.
+ */
 import { type OffsetRange, systemRuntime } from '#broker'
-import { NEWEST_RECORDS, type SqlProgress, type SqlScope } from '#contract/sql'
-import { quoteText } from '#contract/sql-text'
+import { NEWEST_RECORD_COUNT, type SqlProgress, type SqlScope } from '#contract/sql'
+import { quoteStringLiteral } from '#contract/sql-text'
 import type { Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { declareSubject } from './declare-schema.ts'
@@ -13,12 +16,18 @@ import { planScan, type ScanPlan, type TopicAccess } from './plan-scan.ts'
 import { countOffsets, newestOffsets, readRanges } from './read-ranges.ts'
 import { RecordLines } from './record-lines.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
-import { columnsOf, emptyContent, notesOf, selectLines, type TopicContent } from './topic-content.ts'
+import {
+  columnsOf,
+  contentWarnings,
+  emptyContent,
+  selectLinesSql,
+  type TopicContent,
+} from './topic-content.ts'
 
-const SAMPLE_RECORDS = 200
+const SAMPLE_RECORD_COUNT = 200
 /** A snapshot is rebuilt when it reaches this many files, because many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
-const PROGRESS_RECORDS = 1_000
+const PROGRESS_INTERVAL_RECORDS = 1_000
 
 export interface TopicReader extends TopicAccess {
   readonly source: TopicSource
@@ -26,7 +35,7 @@ export interface TopicReader extends TopicAccess {
   readonly masker: Masker | null
 }
 
-export interface TopicLoad extends TopicReader {
+export interface LoadTopicOptions extends TopicReader {
   readonly scope: SqlScope
   readonly session: DuckDbSession
   readonly snapshots: SnapshotStore
@@ -45,25 +54,25 @@ export interface LoadedTable {
   readonly snapshotAtMs?: number
 }
 
-export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
-  const { source, topic, scope } = load
-  const snapshot = load.snapshots.find(source.key)
+export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable> {
+  const { source, topic, scope } = options
+  const snapshot = options.snapshots.find(source.key)
   if (scope === 'snapshot' && snapshot !== null)
     return { ...snapshotTable(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
-  const plan = await planScan(load, source.demand)
-  const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORDS
-  const { base, recordCount } = chooseRead(source, plan, snapshot)
+  const plan = await planScan(options, source.demand)
+  const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORD_COUNT
+  const { base, recordCount } = chooseReadStrategy(source, plan, snapshot)
   const needsValues = source.demand.fields?.length !== 0
   const readsWholeTopic = recordCount >= countOffsets(plan.log) && plan.keys === null && needsValues
-  const canSave = load.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isLimitedToNewest
-  if (canSave && (base !== null || readsWholeTopic))
-    return snapshotTable(topic, await refresh(load, plan.log, base))
+  const canSaveSnapshot = options.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isLimitedToNewest
+  if (canSaveSnapshot && (base !== null || readsWholeTopic))
+    return snapshotTable(topic, await refreshSnapshot(options, plan.log, base))
 
   // The selected records may lack some fields, so also infer columns from the newest records.
-  const sample = needsValues ? await sampleContent(load, plan.log) : emptyContent()
+  const sample = needsValues ? await sampleContent(options, plan.log) : emptyContent()
   const content = { ...emptyContent(), shape: sample.shape }
-  const ranges = isLimitedToNewest ? newestOffsets(plan.ranges, NEWEST_RECORDS) : plan.ranges
-  const files = await readToFiles(load, {
+  const ranges = isLimitedToNewest ? newestOffsets(plan.ranges, NEWEST_RECORD_COUNT) : plan.ranges
+  const files = await readToFiles(options, {
     ...source.demand,
     ranges,
     content,
@@ -72,14 +81,14 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   })
   const truncationNotes = isLimitedToNewest
     ? [
-        `Only the newest ${NEWEST_RECORDS.toLocaleString('en')} of ${countOffsets(plan.ranges).toLocaleString('en')} records of ${topic} were used.`,
+        `Only the newest ${NEWEST_RECORD_COUNT.toLocaleString('en')} of ${countOffsets(plan.ranges).toLocaleString('en')} records of ${topic} were used.`,
       ]
     : []
   return {
     select: selectFiles(files),
     files,
     columnNames: columnsOf(content).map(({ name }) => name),
-    notes: [...truncationNotes, ...plan.notes, ...notesOf(topic, content)],
+    notes: [...truncationNotes, ...plan.notes, ...contentWarnings(topic, content)],
   }
 }
 
@@ -87,38 +96,44 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
  * Chooses between refreshing the snapshot and scanning the topic directly, whichever reads fewer records. `base` is the
  * snapshot to refresh, or null for a direct scan.
  */
-export function chooseRead(
+export function chooseReadStrategy(
   source: TopicSource,
   plan: ScanPlan,
   snapshot: Snapshot | null,
 ): { readonly base: Snapshot | null; readonly recordCount: number } {
-  const direct = {
+  const directScan = {
     base: null,
     recordCount: Math.min(countOffsets(plan.ranges), source.demand.limit ?? Number.POSITIVE_INFINITY),
   }
-  // The snapshot can be outdated: compaction removes records, and a missing schema may have become available.
-  if (snapshot === null || source.mayBeCompacted || snapshot.content.undecodedCount > 0) return direct
-  const isTruncated = snapshot.log.some(({ partition, to }) => to > (plan.log[partition]?.to ?? -1))
-  const recordCount = countOffsets(newerOffsets(plan.log, snapshot))
-  return isTruncated || snapshot.files.length >= MAX_SNAPSHOT_FILES || recordCount > direct.recordCount
-    ? direct
+  // Do not reuse a snapshot that may be outdated: compaction may have removed records, or a missing schema may have
+  // become available.
+  if (snapshot === null || source.mayBeCompacted || snapshot.content.undecodedCount > 0) return directScan
+  const wasLogTruncated = snapshot.log.some(({ partition, to }) => to > (plan.log[partition]?.to ?? -1))
+  const recordCount = countOffsets(rangesAfterSnapshot(plan.log, snapshot))
+  return wasLogTruncated ||
+    snapshot.files.length >= MAX_SNAPSHOT_FILES ||
+    recordCount > directScan.recordCount
+    ? directScan
     : { base: snapshot, recordCount }
 }
 
-export function newerOffsets(log: readonly OffsetRange[], snapshot: Snapshot | null): OffsetRange[] {
+export function rangesAfterSnapshot(log: readonly OffsetRange[], snapshot: Snapshot | null): OffsetRange[] {
   return log.map((range) => ({
     ...range,
     from: Math.max(range.from, snapshot?.log[range.partition]?.to ?? 0),
   }))
 }
 
-/** Infers the columns from the newest records. If the topic has no values, uses its registered schema. */
+/**
+ * Infers the columns from the newest records. If these records have no values, uses the registered schema of the topic
+ * instead.
+ */
 export async function sampleContent(reader: TopicReader, log: readonly OffsetRange[]): Promise<TopicContent> {
   const content = emptyContent()
   const lines = new RecordLines({ ...reader, content, keys: null, needsValues: true, write: () => {} })
   await readRanges({
     ...reader,
-    ranges: newestOffsets(log, Math.max(SAMPLE_RECORDS, 2 * log.length)),
+    ranges: newestOffsets(log, Math.max(SAMPLE_RECORD_COUNT, 2 * log.length)),
     visit: (record, partition) => lines.add(record, partition),
   })
   if (content.shape.fields.length + content.textCount === 0 && reader.schemas !== null)
@@ -126,75 +141,81 @@ export async function sampleContent(reader: TopicReader, log: readonly OffsetRan
   return content
 }
 
-async function refresh(
-  load: TopicLoad,
+async function refreshSnapshot(
+  options: LoadTopicOptions,
   log: readonly OffsetRange[],
   base: Snapshot | null,
 ): Promise<Snapshot> {
   const takenAtMs = systemRuntime.clock.nowMs()
   const content = base === null ? emptyContent() : structuredClone(base.content)
-  const ranges = newerOffsets(log, base)
-  const isCurrent = base !== null && countOffsets(ranges) === 0
-  const files = isCurrent ? [] : await readToFiles(load, { ranges, content, keys: null, fields: null })
+  const ranges = rangesAfterSnapshot(log, base)
+  const isUpToDate = base !== null && countOffsets(ranges) === 0
+  const files = isUpToDate ? [] : await readToFiles(options, { ranges, content, keys: null, fields: null })
   // All files of a snapshot must have the same columns.
   if (base !== null && JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(base.content)))
-    return refresh(load, log, null)
-  return load.snapshots.save(load.source.key, { takenAtMs, log, content, files: base?.files ?? [] }, files)
+    return refreshSnapshot(options, log, null)
+  return options.snapshots.save(
+    options.source.key,
+    { takenAtMs, log, content, files: base?.files ?? [] },
+    files,
+  )
 }
 
 function snapshotTable(topic: string, snapshot: Snapshot): LoadedTable {
   const files = snapshot.files.map((file) => file.path)
   // Retention may have deleted records since the first file was written.
-  const starts = snapshot.log.map(({ from }) => from)
-  const filter = starts.some((from) => from > 0)
-    ? ` WHERE _offset >= [${starts.join(', ')}][_partition + 1]`
+  const logStartOffsets = snapshot.log.map(({ from }) => from)
+  const filter = logStartOffsets.some((from) => from > 0)
+    ? ` WHERE _offset >= [${logStartOffsets.join(', ')}][_partition + 1]`
     : ''
   return {
     select: selectFiles(files) + filter,
     files,
     columnNames: columnsOf(snapshot.content).map(({ name }) => name),
-    notes: notesOf(topic, snapshot.content),
+    notes: contentWarnings(topic, snapshot.content),
   }
 }
 
 function selectFiles(files: readonly string[]): string {
-  return `FROM read_parquet([${files.map(quoteText).join(', ')}], hive_partitioning = false)`
+  return `FROM read_parquet([${files.map(quoteStringLiteral).join(', ')}], hive_partitioning = false)`
 }
 
-interface FileRead extends Pick<ScanPlan, 'ranges' | 'keys'>, Pick<Demand, 'fields' | 'limit'> {
+interface ReadToFilesOptions extends Pick<ScanPlan, 'ranges' | 'keys'>, Pick<Demand, 'fields' | 'limit'> {
   readonly content: TopicContent
-  /** Adds the column `_value` even if these records do not need it. */
+  /**
+   * Adds the column `_value` for values that are not JSON objects, even if the records being read have no such values.
+   */
   readonly hasText?: boolean
 }
 
-async function readToFiles(load: TopicLoad, read: FileRead): Promise<string[]> {
-  const { topic, totals } = load
-  const { content, fields } = read
+async function readToFiles(options: LoadTopicOptions, readOptions: ReadToFilesOptions): Promise<string[]> {
+  const { topic, totals } = options
+  const { content, fields } = readOptions
   const report = progressReporter(
-    load,
-    Math.min(countOffsets(read.ranges), read.limit ?? Number.POSITIVE_INFINITY),
+    options,
+    Math.min(countOffsets(readOptions.ranges), readOptions.limit ?? Number.POSITIVE_INFINITY),
   )
   const writer = new ParquetWriter({
-    ...load,
+    ...options,
     buildSelectSql: (part) =>
-      selectLines(read.hasText ? { ...content, textCount: 1 } : content, part, fields),
+      selectLinesSql(readOptions.hasText ? { ...content, textCount: 1 } : content, part, fields),
   })
   const lines = new RecordLines({
-    ...load,
-    ...read,
+    ...options,
+    ...readOptions,
     needsValues: fields?.length !== 0,
     write: (bytes, lineCount) => writer.write(bytes, lineCount),
   })
   let doneRecords = 0
   try {
     await readRanges({
-      ...load,
-      ranges: read.ranges,
-      maxRecords: read.limit,
+      ...options,
+      ranges: readOptions.ranges,
+      maxRecords: readOptions.limit,
       visit: (record, partition) => {
-        const loading = lines.add(record, partition)
-        if (loading !== null) return loading
-        if (doneRecords % PROGRESS_RECORDS === 0) report(doneRecords)
+        const pendingSchemaLoad = lines.add(record, partition)
+        if (pendingSchemaLoad !== null) return pendingSchemaLoad
+        if (doneRecords % PROGRESS_INTERVAL_RECORDS === 0) report(doneRecords)
         doneRecords += 1
         if (record.keyStart >= 0) totals.readBytes += record.keyEnd - record.keyStart
         if (record.valueStart >= 0) totals.readBytes += record.valueEnd - record.valueStart
@@ -203,14 +224,17 @@ async function readToFiles(load: TopicLoad, read: FileRead): Promise<string[]> {
     })
     lines.flush()
     totals.readRecords += doneRecords
-    load.report({ step: `Converting ${topic} to columns`, doneRecords: 0, totalRecords: 0 })
+    options.report({ step: `Converting ${topic} to columns`, doneRecords: 0, totalRecords: 0 })
     return await writer.finish()
   } finally {
     await writer.close()
   }
 }
 
-function progressReporter({ topic, report }: TopicLoad, totalRecords: number): (doneRecords: number) => void {
+function progressReporter(
+  { topic, report }: LoadTopicOptions,
+  totalRecords: number,
+): (doneRecords: number) => void {
   const { clock } = systemRuntime
   const startMs = clock.monotonicMs()
   return (doneRecords) => {

@@ -8,18 +8,24 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { MIB } from '#broker/base/units'
 import { AppError } from '#contract/errors'
-import { quoteText } from '#contract/sql-text'
+import { quoteStringLiteral } from '#contract/sql-text'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits } from './engine-contract.ts'
-import { OVER_LIMIT } from './sql-errors.ts'
+import { OVER_LIMIT_MESSAGE } from './sql-errors.ts'
 
 const MIN_PART_BYTES = 16 * MIB
-/** Minimum size of a part, as a fraction of all bytes written so far. 16 GiB then need about 50 files. */
+/**
+ * Minimum size of a part, as a fraction of all bytes written so far. Parts therefore grow, and 16 GiB of data needs
+ * only about 50 files.
+ */
 const MIN_PART_FRACTION = 1 / 8
 /** Target size of a Parquet row group. Each DuckDB thread buffers one row group in memory. */
 const ROW_GROUP_BYTES = 16 * MIB
 const MAX_ROW_GROUP_ROWS = 122_880
-/** DuckDB converts a small part on one thread, which is slower than reading it from Kafka. */
+/**
+ * Number of parts that are converted in parallel. DuckDB converts a small part on a single thread, which alone cannot
+ * keep up with reading from Kafka.
+ */
 const PARALLEL_CONVERSIONS = 2
 
 interface Part {
@@ -27,7 +33,7 @@ interface Part {
   sizeBytes: number
   lineCount: number
   maxLineBytes: number
-  /** The query of the last successful conversion. */
+  /** The SELECT statement of the last successful conversion, or null if the part has not been converted. */
   select: string | null
 }
 
@@ -36,41 +42,42 @@ interface WriterOptions {
   readonly workFolder: string
   readonly limits: SqlLimits
   readonly signal: AbortSignal
-  /** Returns the query for the lines of a part, with the current types. */
+  /** Returns the SELECT statement that reads a part with the currently inferred column types. */
   readonly buildSelectSql: (part: Pick<Part, 'file' | 'maxLineBytes'>) => string
 }
 
 export class ParquetWriter {
   readonly #options: WriterOptions
-  readonly #closing = new AbortController()
+  readonly #closeController = new AbortController()
   readonly #parts: Part[] = []
-  #current: Part | null = null
-  /** The most recently queued conversions. A new conversion starts when the oldest of them has ended. */
+  #currentPart: Part | null = null
+  /** The most recently queued conversions. A new conversion starts when the oldest of these conversions has ended. */
   readonly #conversions: Promise<unknown>[] = Array.from({ length: PARALLEL_CONVERSIONS }, () =>
     Promise.resolve(),
   )
-  #sizeBytes = 0
+  #totalBytes = 0
 
   constructor(options: WriterOptions) {
     this.#options = options
   }
 
-  /** Appends complete lines. @throws AppError invalid-input at the disk limit. */
+  /** Appends complete lines. @throws AppError with code `invalid-input` if the disk limit is exceeded. */
   write(bytes: Buffer, lineCount: number): void {
-    this.#sizeBytes += bytes.length
-    if (this.#sizeBytes > this.#options.limits.diskBytes) throw new AppError('invalid-input', OVER_LIMIT)
-    const part = this.#current ?? this.#startPart()
+    this.#totalBytes += bytes.length
+    if (this.#totalBytes > this.#options.limits.diskBytes)
+      throw new AppError('invalid-input', OVER_LIMIT_MESSAGE)
+    const part = this.#currentPart ?? this.#startPart()
     fs.appendFileSync(part.file, bytes)
     part.sizeBytes += bytes.length
     part.lineCount += lineCount
     part.maxLineBytes = Math.max(part.maxLineBytes, bytes.length)
-    if (part.sizeBytes < Math.max(MIN_PART_BYTES, this.#sizeBytes * MIN_PART_FRACTION)) return
+    if (part.sizeBytes < Math.max(MIN_PART_BYTES, this.#totalBytes * MIN_PART_FRACTION)) return
     this.#queueConversion(part)
   }
 
-  /** Returns the Parquet files in the order of their lines. */
+  /** Completes all conversions and returns the Parquet files in the order in which they were written. */
   async finish(): Promise<string[]> {
-    if (this.#current !== null) this.#queueConversion(this.#current)
+    if (this.#currentPart !== null) this.#queueConversion(this.#currentPart)
     await Promise.all(this.#conversions)
     for (const part of this.#parts) {
       await this.#convert(part)
@@ -81,22 +88,22 @@ export class ParquetWriter {
 
   /** Stops the conversions. Call it before the session closes. */
   async close(): Promise<void> {
-    this.#closing.abort()
+    this.#closeController.abort()
     await Promise.all(this.#conversions)
   }
 
   #queueConversion(part: Part): void {
-    this.#current = null
-    const oldest = this.#conversions.shift() ?? Promise.resolve()
+    this.#currentPart = null
+    const oldestConversion = this.#conversions.shift() ?? Promise.resolve()
     // `finish` retries a failed conversion, and reports its error.
-    this.#conversions.push(oldest.then(() => this.#convert(part)).catch(() => {}))
+    this.#conversions.push(oldestConversion.then(() => this.#convert(part)).catch(() => {}))
   }
 
   #startPart(): Part {
     const file = path.join(this.#options.workFolder, randomUUID())
-    this.#current = { file, sizeBytes: 0, lineCount: 0, maxLineBytes: MIB, select: null }
-    this.#parts.push(this.#current)
-    return this.#current
+    this.#currentPart = { file, sizeBytes: 0, lineCount: 0, maxLineBytes: MIB, select: null }
+    this.#parts.push(this.#currentPart)
+    return this.#currentPart
   }
 
   async #convert(part: Part): Promise<void> {
@@ -107,9 +114,9 @@ export class ParquetWriter {
       MAX_ROW_GROUP_ROWS,
       1 + Math.floor((ROW_GROUP_BYTES * part.lineCount) / (part.sizeBytes + 1)),
     )
-    await session.texts(
-      `COPY (${select}) TO ${quoteText(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${rowsPerRowGroup})`,
-      AbortSignal.any([signal, this.#closing.signal]),
+    await session.queryAsStrings(
+      `COPY (${select}) TO ${quoteStringLiteral(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${rowsPerRowGroup})`,
+      AbortSignal.any([signal, this.#closeController.signal]),
     )
     part.select = select
   }

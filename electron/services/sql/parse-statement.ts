@@ -1,33 +1,36 @@
 /** Parses a statement with DuckDB, and finds the tables and files that it reads. */
 import { AppError } from '#contract/errors'
 import type { SqlStatement } from '#contract/sql'
-import { quoteText, type SqlSpan, sqlParameters, sqlStatements, sqlTokens } from '#contract/sql-text'
+import { quoteStringLiteral, type SqlSpan, sqlParameters, sqlStatements, sqlTokens } from '#contract/sql-text'
 import type { DuckDbSession } from './duckdb-session.ts'
-import { type EditedText, editText, offsetOfByte } from './edited-text.ts'
+import { byteToCharOffset, type EditedText, editText } from './edited-text.ts'
 import { errorAt, syntaxError } from './sql-errors.ts'
 import {
   allNodes,
   type Condition,
-  conditionsOf,
-  fieldsOf,
-  limitOf,
+  findPushdownConditions,
+  findPushdownLimit,
   type SyntaxNode,
   tableNodes,
+  usedValueFields,
 } from './syntax-tree.ts'
 
 /** A table reference. The positions refer to the text after `bindParameters`. */
-export interface TableUse {
-  /** For example `['kafka', 'topics']`. */
+export interface TableReference {
+  /** The parts of the qualified table name, for example `['kafka', 'topics']`. */
   readonly names: readonly string[]
   readonly start: number
   readonly end: number
   readonly hasAlias: boolean
-  /** True for a name in single quotes. */
+  /** True if the table name is written in single quotes. */
   readonly isString: boolean
   readonly demand: Demand
 }
 
-/** The records of a topic that a statement needs. Timestamps are in ms. */
+/**
+ * Describes which records and fields of a topic a statement needs, so that filters can be pushed down to the scan.
+ * Timestamps are in ms.
+ */
 export interface Demand {
   readonly conditions: readonly Condition<string>[]
   readonly limit?: number | undefined
@@ -38,7 +41,7 @@ export interface Demand {
 }
 
 export interface ParsedStatement {
-  readonly tables: readonly TableUse[]
+  readonly tables: readonly TableReference[]
   /** The paths in calls such as `read_csv('a.csv')`. */
   readonly files: readonly SqlSpan[]
 }
@@ -56,24 +59,27 @@ interface Parser {
 }
 
 /**
- * Replaces parameters with literals, and SHOW TABLES with a query. A value is a number if it looks like one, unless it has
- * single quotes.
+ * Replaces parameters with literals, and SHOW TABLES with a query. A numeric parameter value becomes a number literal,
+ * unless it is enclosed in single quotes.
  */
 export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' | 'parameters'>): EditedText {
-  const [statement, second] = sqlStatements(text)
+  const [statement, secondStatement] = sqlStatements(text)
   if (statement === undefined)
     throw new AppError('invalid-input', 'The query is empty. Write a SELECT statement.')
-  if (second !== undefined) throw errorAt(second.start, 'Run one statement at a time.')
+  if (secondStatement !== undefined) throw errorAt(secondStatement.start, 'Run one statement at a time.')
   if (text.includes('\0')) throw errorAt(text.indexOf('\0'), 'The query contains a NUL character.')
-  const edits = sqlParameters(statement.text).map((use) => {
-    const value = Object.hasOwn(parameters, use.text) ? parameters[use.text] : undefined
+  const edits = sqlParameters(statement.text).map((parameterSpan) => {
+    const value = Object.hasOwn(parameters, parameterSpan.text) ? parameters[parameterSpan.text] : undefined
     if (value === undefined)
-      throw errorAt(statement.start + use.start, `The parameter :${use.text} needs a value.`)
+      throw errorAt(
+        statement.start + parameterSpan.start,
+        `The parameter :${parameterSpan.text} needs a value.`,
+      )
     return {
-      ...use,
+      ...parameterSpan,
       text: /^-?(0|[1-9]\d*)(\.\d+)?$/.test(value)
         ? `(${value})`
-        : quoteText(value.replace(/^'(.*)'$/s, '$1')),
+        : quoteStringLiteral(value.replace(/^'(.*)'$/s, '$1')),
     }
   })
   if (/^show\s+(all\s+)?(tables|topics)$/i.test(statement.text))
@@ -81,38 +87,39 @@ export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' |
   return editText({ text: statement.text, originalOffset: (offset) => statement.start + offset }, edits)
 }
 
-/** @throws AppError invalid-input for a syntax error, and for every statement but SELECT. */
+/** @throws AppError with code `invalid-input` for a syntax error, and for any statement other than SELECT. */
 export async function parseStatement(statement: EditedText, parser: Parser): Promise<ParsedStatement> {
   const { text } = statement
-  const parsed = await serialize(text, parser)
-  if (parsed.error_type === 'parser') {
-    // The parser counts code points.
+  const serializedStatement = await serialize(text, parser)
+  if (serializedStatement.error_type === 'parser') {
+    // DuckDB reports the position in code points, so convert it to a string index.
     const offset = Array.from(text)
-      .slice(0, Number(parsed.position ?? 0))
+      .slice(0, Number(serializedStatement.position ?? 0))
       .join('').length
-    throw syntaxError(statement, offset, parsed.error_message ?? '')
+    throw syntaxError(statement, offset, serializedStatement.error_message ?? '')
   }
-  const root = parsed.statements?.length === 1 ? parsed.statements[0]?.node : undefined
+  const root =
+    serializedStatement.statements?.length === 1 ? serializedStatement.statements[0]?.node : undefined
   if (root === undefined)
     throw errorAt(
       statement.originalOffset(0),
       /\bpivot\b/i.test(text)
-        ? "PIVOT needs its values, for example ON city IN ('Gent', 'Wien')."
+        ? "PIVOT needs an explicit list of values, for example ON city IN ('Gent', 'Wien')."
         : 'Only SELECT, DESCRIBE and SUMMARIZE can run. To write a result, export it or produce it to a topic.',
     )
   checkSources(root, statement)
   const tokens = sqlTokens(text)
   const spanOf = (node: SyntaxNode, tokenCount: number) => {
-    const start = offsetOfByte(text, node.query_location ?? 0)
+    const start = byteToCharOffset(text, node.query_location ?? 0)
     return { start, end: tokens.filter(({ end }) => end > start)[tokenCount - 1]?.end ?? start }
   }
-  const tables: TableUse[] = []
+  const tables: TableReference[] = []
   for (const node of tableNodes(root)) {
     const names = [node.catalog_name ?? '', node.schema_name ?? '', node.table_name ?? ''].filter(Boolean)
     const span = spanOf(node, 2 * names.length - 1)
-    // The parser copies some expressions, such as the operand of CASE.
+    // Skip duplicates: the parser copies some expressions, such as the operand of CASE.
     if (tables.some(({ start }) => start === span.start)) continue
-    const demand = await demandOf(node, { root, statement }, parser)
+    const demand = await analyzeDemand(node, { root, statement }, parser)
     const hasAlias =
       Boolean(node.alias) ||
       /^(describe|desc|summarize|show|table)$/i.test(
@@ -133,72 +140,80 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
   return { tables, files }
 }
 
-async function demandOf(
+async function analyzeDemand(
   table: SyntaxNode,
   { root, statement }: { readonly root: SyntaxNode; readonly statement: EditedText },
   parser: Parser,
 ): Promise<Demand> {
   const conditions: Condition<string>[] = []
-  for (const condition of conditionsOf(root, table)) conditions.push(...(await evaluate(condition, parser)))
-  const limit = limitOf(root, table)
+  for (const condition of findPushdownConditions(root, table))
+    conditions.push(...(await evaluateOperands(condition, parser)))
+  const limit = findPushdownLimit(root, table)
   const location = conditions.at(-1)?.location ?? limit?.node.query_location
   return {
     conditions,
-    limit: limit && (await areScalar(limit.functions, parser)) ? limit.count : undefined,
-    fields: fieldsOf(root),
-    textOffset: location && statement.originalOffset(offsetOfByte(statement.text, location)),
+    limit: limit && (await areAllScalarFunctions(limit.functions, parser)) ? limit.count : undefined,
+    fields: usedValueFields(root),
+    textOffset: location && statement.originalOffset(byteToCharOffset(statement.text, location)),
   }
 }
 
 /** Caches the names of scalar functions, because `duckdb_functions()` is slow. */
 const scalarFunctions = new WeakMap<DuckDbSession, readonly string[]>()
 
-async function areScalar(names: readonly string[], { session, signal }: Parser): Promise<boolean> {
+async function areAllScalarFunctions(
+  names: readonly string[],
+  { session, signal }: Parser,
+): Promise<boolean> {
   if (names.length === 0) return true
   const query =
     "SELECT function_name FROM duckdb_functions() GROUP BY 1 HAVING bool_and(function_type = 'scalar')"
-  const scalarNames = scalarFunctions.get(session) ?? (await session.texts(query, signal)).flat()
+  const scalarNames = scalarFunctions.get(session) ?? (await session.queryAsStrings(query, signal)).flat()
   scalarFunctions.set(session, scalarNames)
   return names.every((name) => scalarNames.includes(name))
 }
 
 /**
- * The allowed table functions. Others can reconfigure DuckDB or run further SQL. For example, `enable_logging` can
- * crash the process.
+ * The allowed table functions. Other table functions can reconfigure DuckDB or run further SQL. For example,
+ * `enable_logging` can crash the process.
  */
-const TABLE_FUNCTIONS =
+const ALLOWED_TABLE_FUNCTIONS =
   /^(range|generate_series|unnest|repeat|glob|json_(each|tree)|sniff_csv|read_(csv|json|ndjson|parquet|text|blob)\w*|parquet_(scan|schema|metadata)|duckdb_(functions|keywords|types)|pg_timezone_names)$/i
 
 function checkSources(root: SyntaxNode, statement: EditedText): void {
   for (const node of allNodes(root)) {
-    const reject = (message: string) =>
-      errorAt(statement.originalOffset(offsetOfByte(statement.text, node.query_location ?? 0)), message)
+    const errorAtNode = (message: string) =>
+      errorAt(statement.originalOffset(byteToCharOffset(statement.text, node.query_location ?? 0)), message)
     const name = node.function?.function_name ?? ''
-    if (node.type === 'TABLE_FUNCTION' && !TABLE_FUNCTIONS.test(name))
-      throw reject(`The table function ${name} is not available. Use a topic, a file, range or unnest.`)
-    if (node.type === 'SHOW_REF' && !node.query) throw reject('To list the topics, run SHOW TABLES.')
+    if (node.type === 'TABLE_FUNCTION' && !ALLOWED_TABLE_FUNCTIONS.test(name))
+      throw errorAtNode(`The table function ${name} is not available. Use a topic, a file, range or unnest.`)
+    if (node.type === 'SHOW_REF' && !node.query) throw errorAtNode('To list the topics, run SHOW TABLES.')
   }
 }
 
 async function serialize(text: string, { session, signal }: Parser): Promise<SerializedStatement> {
-  const rows = await session.texts(`SELECT json_serialize_sql(${quoteText(text)})`, signal)
+  const rows = await session.queryAsStrings(`SELECT json_serialize_sql(${quoteStringLiteral(text)})`, signal)
   // DuckDB reports an unknown location as 2^64 - 1, which JavaScript would round.
   const json = (rows[0]?.[0] ?? '{}').replace(/"query_location":\d{20}/g, '"query_location":0')
   return JSON.parse(json) as SerializedStatement // safe: the DuckDB version is pinned, and tests cover each property
 }
 
 /**
- * SQL that casts the operand `v` for each column. It yields NULL if DuckDB and `planScan` would compare differently.
+ * For each column, the SQL expression that casts a condition operand `v` to the column type. The expression yields NULL
+ * for a value that `planScan` cannot compare in the same way as DuckDB.
  */
-const OPERANDS: Readonly<Record<string, string>> = {
+const OPERAND_CAST_BY_COLUMN: Readonly<Record<string, string>> = {
   _key: "CASE WHEN typeof(v) = 'VARCHAR' THEN v END",
   _partition: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
   _offset: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
   _timestamp: 'epoch_ms(v::TIMESTAMP)',
 }
 
-/** Evaluates operands such as `now() - INTERVAL 1 HOUR`. Returns no condition if this fails. */
-async function evaluate(condition: Condition<SyntaxNode>, parser: Parser): Promise<Condition<string>[]> {
+/** Evaluates operands such as `now() - INTERVAL 1 HOUR`. Returns an empty list if the evaluation fails. */
+async function evaluateOperands(
+  condition: Condition<SyntaxNode>,
+  parser: Parser,
+): Promise<Condition<string>[]> {
   const { session, signal } = parser
   const template = (await serialize('SELECT 1', parser)).statements?.[0]?.node
   const values: string[] = []
@@ -208,9 +223,12 @@ async function evaluate(condition: Condition<SyntaxNode>, parser: Parser): Promi
         error: false,
         statements: [{ node: { ...template, select_list: [operand] } }],
       })
-      const [select] = await session.texts(`SELECT json_deserialize_sql(${quoteText(tree)})`, signal)
-      const [row] = await session.texts(
-        `SELECT ${OPERANDS[condition.column] ?? 'NULL'} AS r FROM (${select?.[0]}) t(v) WHERE r IS NOT NULL`,
+      const [select] = await session.queryAsStrings(
+        `SELECT json_deserialize_sql(${quoteStringLiteral(tree)})`,
+        signal,
+      )
+      const [row] = await session.queryAsStrings(
+        `SELECT ${OPERAND_CAST_BY_COLUMN[condition.column] ?? 'NULL'} AS r FROM (${select?.[0]}) t(v) WHERE r IS NOT NULL`,
         signal,
       )
       if (row === undefined) return []

@@ -7,7 +7,10 @@ const MAX_FILES = 1_000
 const MAX_QUERY_BYTES = 400_000
 const PARALLEL_READS = 8
 
-/** Returns sorted relative paths with slashes. Creates the folder, so that the user can find it. */
+/**
+ * Returns the sorted relative paths of the files that match `pattern`, with `/` as the separator. Creates the folder if
+ * it is missing, so that the user can find it.
+ */
 export async function listFiles(folder: string, pattern: RegExp): Promise<string[]> {
   await fs.mkdir(folder, { recursive: true, mode: 0o700 })
   const names = await fs.readdir(folder, { recursive: true })
@@ -29,7 +32,7 @@ export async function readQueries(folder: string): Promise<{ name: string; text:
   return queries.flat()
 }
 
-/** Null deletes the query. */
+/** Saves a query, or deletes it if `text` is null. */
 export async function writeQuery(
   folder: string,
   { name, text }: { readonly name: string; readonly text: string | null },

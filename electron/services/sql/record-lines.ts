@@ -28,7 +28,7 @@ export interface LineOptions {
   /** The record keys to include, or null for all keys. */
   readonly keys: readonly string[] | null
   readonly needsValues: boolean
-  /** The bytes are valid only during the call. */
+  /** Receives a block of complete lines. `bytes` is reused, so it is valid only during the call. */
   readonly write: (bytes: Buffer, lineCount: number) => void
 }
 
@@ -37,7 +37,7 @@ export class RecordLines {
   readonly #scanner: JsonScanner
   readonly #declaredSchemas = new Set<string>()
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
-  #length = 0
+  #bufferedBytes = 0
   #lineCount = 0
 
   constructor(options: LineOptions) {
@@ -47,91 +47,103 @@ export class RecordLines {
     if (options.needsValues && typeof format === 'object') declareProtoFiles(options.content.shape, format)
   }
 
-  /** Adds a record. If it returns a promise, a schema is loading: add the record again afterwards. */
+  /**
+   * Adds a record. Returns a promise if a schema must be loaded first. The caller must then add the record again after
+   * the promise resolves.
+   */
   add(record: RecordView, partition: number): Promise<unknown> | null {
     const { keys, needsValues, masker, formats } = this.#options
     const keyPayload = formats.key === 'auto' ? findSchemaPayload(record, 'key') : null
-    const payload = needsValues && formats.value === 'auto' ? findSchemaPayload(record, 'value') : null
-    const loading = this.#load(keyPayload?.key) ?? this.#load(payload?.key)
-    if (loading !== null) return loading
-    const key = this.#keyOf(record, keyPayload)
+    const valuePayload = needsValues && formats.value === 'auto' ? findSchemaPayload(record, 'value') : null
+    const pendingSchemaLoad =
+      this.#loadSchemaIfMissing(keyPayload?.key) ?? this.#loadSchemaIfMissing(valuePayload?.key)
+    if (pendingSchemaLoad !== null) return pendingSchemaLoad
+    const key = this.#decodeKey(record, keyPayload)
     if (keys !== null && (key === null || !keys.includes(key))) return null
-    let head = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
+    let linePrefix = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
     if (record.headerCount > 0)
-      head += `,"h":${JSON.stringify(Object.fromEntries(record.headers().map((header) => [header.key, masker?.hidesField(header.key) ? MASK : textOf(header.value, masker)])))}`
-    let value = needsValues ? this.#valueOf(record, payload) : null
+      linePrefix += `,"h":${JSON.stringify(Object.fromEntries(record.headers().map((header) => [header.key, masker?.hidesField(header.key) ? MASK : toTextOrHex(header.value, masker)])))}`
+    let value = needsValues ? this.#decodeValue(record, valuePayload) : null
     if (masker !== null && Buffer.isBuffer(value)) value = Buffer.from(masker.mask(value.toString()))
     const { content } = this.#options
-    if (value === null) this.#append(head, null)
+    if (value === null) this.#append(linePrefix, null)
     else if ('reason' in value) {
       content.undecodedCount += 1
       content.firstFailure ??= `Partition ${partition}, offset ${record.offset}: ${value.reason}`
-      this.#append(head, null)
+      this.#append(linePrefix, null)
     } else {
-      const object = this.#scanner.scan(value)
-      if (object === null) content.textCount += 1
+      const jsonObjectBytes = this.#scanner.scan(value)
+      if (jsonObjectBytes === null) content.textCount += 1
       this.#append(
-        object === null ? `${head},"x":${JSON.stringify(value.toString())}` : `${head},"v":`,
-        object,
+        jsonObjectBytes === null
+          ? `${linePrefix},"x":${JSON.stringify(value.toString())}`
+          : `${linePrefix},"v":`,
+        jsonObjectBytes,
       )
     }
     return null
   }
 
   flush(): void {
-    this.#options.write(this.#buffer.subarray(0, this.#length), this.#lineCount)
+    this.#options.write(this.#buffer.subarray(0, this.#bufferedBytes), this.#lineCount)
     this.#lineCount = 0
-    this.#length = 0
+    this.#bufferedBytes = 0
   }
 
-  #load(key: SchemaKey | undefined): Promise<unknown> | null {
+  #loadSchemaIfMissing(key: SchemaKey | undefined): Promise<unknown> | null {
     const { schemas } = this.#options
     return key === undefined || schemas === null || schemas.find(key) !== undefined ? null : schemas.load(key)
   }
 
-  #keyOf(record: RecordView, payload: SchemaPayload | null): string | null {
+  #decodeKey(record: RecordView, payload: SchemaPayload | null): string | null {
     const { masker, formats } = this.#options
     const bytes = record.key()
-    const decoded =
+    const decodeResult =
       bytes !== null && formats.key !== 'auto'
         ? decodeWithFormat(bytes, formats.key, masker)
         : payload && decodeWithSchema(payload, this.#options.schemas?.find(payload.key) ?? NO_REGISTRY)
-    if (decoded === null || 'reason' in decoded) return textOf(bytes, masker)
+    if (decodeResult === null || 'reason' in decodeResult) return toTextOrHex(bytes, masker)
     const text =
-      payload !== null && decoded.text.startsWith('"') ? String(JSON.parse(decoded.text)) : decoded.text
+      payload !== null && decodeResult.text.startsWith('"')
+        ? String(JSON.parse(decodeResult.text))
+        : decodeResult.text
     return masker?.mask(text) ?? text
   }
 
-  #valueOf(record: RecordView, payload: SchemaPayload | null): Buffer | { readonly reason: string } | null {
+  #decodeValue(
+    record: RecordView,
+    payload: SchemaPayload | null,
+  ): Buffer | { readonly reason: string } | null {
     if (payload === null) {
       const bytes = record.value()
       const { formats, masker } = this.#options
       if (bytes === null) return null
       if (formats.value === 'auto') return isUtf8(bytes) ? bytes : NO_SCHEMA_ID
-      const selected = decodeWithFormat(bytes, formats.value, masker)
-      return 'text' in selected ? Buffer.from(selected.text) : selected
+      const formatResult = decodeWithFormat(bytes, formats.value, masker)
+      return 'text' in formatResult ? Buffer.from(formatResult.text) : formatResult
     }
     const decoder = this.#options.schemas?.find(payload.key) ?? NO_REGISTRY
     if ('reason' in decoder) return decoder
-    const decoded = decodeWithSchema(payload, decoder)
-    if ('reason' in decoded) return decoded
-    const message = decoder.codec.messageOf?.(payload.bytes) ?? null
-    const name = `${payload.key} ${message}`
-    if (!this.#declaredSchemas.has(name)) declareSchema(this.#options.content.shape, decoder.schema, message)
-    this.#declaredSchemas.add(name)
-    return Buffer.from(decoded.text)
+    const decodeResult = decodeWithSchema(payload, decoder)
+    if ('reason' in decodeResult) return decodeResult
+    const message = decoder.codec.messageNameOf?.(payload.bytes) ?? null
+    const declarationKey = `${payload.key} ${message}`
+    if (!this.#declaredSchemas.has(declarationKey))
+      declareSchema(this.#options.content.shape, decoder.schema, message)
+    this.#declaredSchemas.add(declarationKey)
+    return Buffer.from(decodeResult.text)
   }
 
-  #append(head: string, value: Buffer | null): void {
-    const maxBytes = 3 * head.length + (value?.length ?? 0) + 2
-    if (this.#length + maxBytes > this.#buffer.length) this.flush()
+  #append(linePrefix: string, value: Buffer | null): void {
+    const maxBytes = 3 * linePrefix.length + (value?.length ?? 0) + 2
+    if (this.#bufferedBytes + maxBytes > this.#buffer.length) this.flush()
     if (maxBytes > this.#buffer.length) this.#buffer = Buffer.allocUnsafe(maxBytes)
-    this.#length += this.#buffer.write(head, this.#length)
+    this.#bufferedBytes += this.#buffer.write(linePrefix, this.#bufferedBytes)
     if (value !== null) {
-      this.#buffer.set(value, this.#length)
-      this.#length += value.length
+      this.#buffer.set(value, this.#bufferedBytes)
+      this.#bufferedBytes += value.length
     }
-    this.#length = this.#buffer.writeUInt16BE(0x7d0a, this.#length) // `}` and a line break
+    this.#bufferedBytes = this.#buffer.writeUInt16BE(0x7d0a, this.#bufferedBytes) // `}` and a line break
     this.#lineCount += 1
   }
 }
@@ -142,17 +154,20 @@ function decodeWithFormat(
   masker: Masker | null,
 ): { readonly text: string } | { readonly reason: string } {
   if (typeof format === 'object') return decodeProtobuf(bytes, format)
-  const text = format === 'hex' ? hexOf(bytes, masker) : decodeAs(bytes, format)
+  const text = format === 'hex' ? toHex(bytes, masker) : decodeAs(bytes, format)
   return text === null ? { reason: `The value does not have the selected format ${format}.` } : { text }
 }
 
-function textOf(bytes: Buffer | null, masker: Masker | null): string | null {
+function toTextOrHex(bytes: Buffer | null, masker: Masker | null): string | null {
   if (bytes === null) return null
   if (bytes[0] !== 0 && isUtf8(bytes)) return masker?.mask(bytes.toString()) ?? bytes.toString()
-  return hexOf(bytes, masker)
+  return toHex(bytes, masker)
 }
 
-/** Binary data becomes `0x…`, which SQL can cast to an integer. Masking hides it completely. */
-function hexOf(bytes: Buffer, masker: Masker | null): string {
+/**
+ * Formats binary data as hex digits with the prefix `0x`, which SQL can cast to an integer. If masking is enabled, the
+ * data is hidden completely.
+ */
+function toHex(bytes: Buffer, masker: Masker | null): string {
   return masker === null ? `0x${bytes.toString('hex')}` : MASK
 }

@@ -1,11 +1,11 @@
 /** Resolves each table name in a statement to a topic, a `kafka.*` table or a file. */
 import path from 'node:path'
 import type { CallContext } from '#contract/define'
-import { quoteName, quoteText, type SqlSpan } from '#contract/sql-text'
+import { quoteIdentifier, quoteStringLiteral, type SqlSpan } from '#contract/sql-text'
 import { ConnectionId } from '#contract/values'
 import type { EditedText } from './edited-text.ts'
 import { KAFKA_TABLES, type KafkaTable, type TableContext } from './kafka-tables.ts'
-import type { Demand, ParsedStatement, TableUse } from './parse-statement.ts'
+import type { Demand, ParsedStatement, TableReference } from './parse-statement.ts'
 import { errorAt, suggestName } from './sql-errors.ts'
 
 export const DATA_FILE = /\.(parquet|csv|tsv|json|jsonl|ndjson)(\.(gz|zst))?$/i
@@ -23,82 +23,95 @@ interface Resolver extends CallContext, Pick<TableContext, 'services' | 'connect
   readonly filesFolder: string
 }
 
-/** Returns the tables by the name of their view. @throws AppError invalid-input for an unknown table. */
+/**
+ * Returns the tables, keyed by the name of the temporary view that replaces them, and the text edits for the statement.
+ * @throws AppError with code `invalid-input` for an unknown table.
+ */
 export async function resolveTables(
   parsed: ParsedStatement,
   resolver: Resolver,
 ): Promise<{ readonly tables: ReadonlyMap<string, Table>; readonly edits: readonly SqlSpan[] }> {
   // Paths need no check here, because DuckDB enforces `allowed_directories`.
-  const pathOf = (file: string) =>
-    quoteText(file.includes('://') ? file : path.resolve(resolver.filesFolder, file))
-  const edits = parsed.files.map((file) => ({ ...file, text: pathOf(file.text) }))
+  const toPathLiteral = (file: string) =>
+    quoteStringLiteral(file.includes('://') ? file : path.resolve(resolver.filesFolder, file))
+  const edits = parsed.files.map((file) => ({ ...file, text: toPathLiteral(file.text) }))
   const tables = new Map<string, Table>()
-  for (const use of parsed.tables) {
-    const { start, end } = use
-    const name = use.names.at(-1) ?? ''
-    if (use.isString && (DATA_FILE.test(name) || name.includes('/'))) {
-      edits.push({ start, end, text: pathOf(name) })
+  for (const tableReference of parsed.tables) {
+    const { start, end } = tableReference
+    const name = tableReference.names.at(-1) ?? ''
+    if (tableReference.isString && (DATA_FILE.test(name) || name.includes('/'))) {
+      edits.push({ start, end, text: toPathLiteral(name) })
       continue
     }
-    const table = await findTable(use, resolver)
-    const existingEntry = [...tables].find(([, other]) => identityOf(other) === identityOf(table))?.[0]
-    const view = existingEntry ?? `loupe_table_${tables.size}`
+    const table = await findTable(tableReference, resolver)
+    const existingView = [...tables].find(([, knownTable]) => tableKey(knownTable) === tableKey(table))?.[0]
+    const view = existingView ?? `loupe_table_${tables.size}`
     // All references to a topic share one scan, so the conditions of a single reference cannot be pushed down.
     tables.set(
       view,
-      existingEntry === undefined
+      existingView === undefined
         ? table
-        : { ...table, demand: { conditions: [], fields: use.demand.fields } },
+        : { ...table, demand: { conditions: [], fields: tableReference.demand.fields } },
     )
-    edits.push({ start, end, text: use.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteName(name)} ` })
+    edits.push({
+      start,
+      end,
+      text: tableReference.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteIdentifier(name)} `,
+    })
   }
   return { tables, edits }
 }
 
-function identityOf(table: Table): string {
+function tableKey(table: Table): string {
   return `${table.connectionId} ${'state' in table ? `kafka ${table.state.name}` : table.topic}`
 }
 
-async function findTable(use: TableUse, resolver: Resolver): Promise<Table> {
+async function findTable(tableReference: TableReference, resolver: Resolver): Promise<Table> {
   const { services } = resolver
-  const [first = '', ...rest] = use.names
+  const [first = '', ...rest] = tableReference.names
   const connections =
-    rest.length === 0 || findKafkaTable(use.names) !== undefined
+    rest.length === 0 || findKafkaTable(tableReference.names) !== undefined
       ? []
       : await services.connections.list({}, resolver)
-  const namedConnection = findNamed(connections, first) ?? connections.find(({ id }) => id === first)
+  const namedConnection = findByName(connections, first) ?? connections.find(({ id }) => id === first)
   const connectionId = ConnectionId.parse(namedConnection?.id ?? resolver.connectionId)
-  const names = namedConnection === undefined ? use.names : rest
+  const names = namedConnection === undefined ? tableReference.names : rest
   const state = findKafkaTable(names)
   if (state !== undefined) return { connectionId, state }
   const name = names.join('.')
   const topics = await services.topics.list({ connectionId }, resolver)
-  const topic = findNamed(topics, name)
+  const topic = findByName(topics, name)
   if (topic !== undefined)
-    return { connectionId, topic: topic.name, topicId: topic.topicId, demand: use.demand }
-  const tableNames = [...topics.map((one) => one.name), ...KAFKA_TABLES.map((one) => `kafka.${one.name}`)]
+    return { connectionId, topic: topic.name, topicId: topic.topicId, demand: tableReference.demand }
+  const tableNames = [
+    ...topics.map((candidate) => candidate.name),
+    ...KAFKA_TABLES.map((candidate) => `kafka.${candidate.name}`),
+  ]
   const suggestion =
     suggestName(name, tableNames) ||
     (namedConnection === undefined
       ? suggestName(
           first,
-          connections.map((one) => one.name),
+          connections.map((candidate) => candidate.name),
         )
       : '')
   throw errorAt(
-    resolver.statement.originalOffset(use.start),
+    resolver.statement.originalOffset(tableReference.start),
     `The ${first === 'kafka' ? 'table' : 'topic'} ${name} does not exist.${suggestion}`,
   )
 }
 
-function findKafkaTable([schema, name, more]: readonly string[]): KafkaTable | undefined {
-  return schema?.toLowerCase() === 'kafka' && more === undefined
-    ? findNamed(KAFKA_TABLES, name ?? '')
+function findKafkaTable([schema, name, extraPart]: readonly string[]): KafkaTable | undefined {
+  return schema?.toLowerCase() === 'kafka' && extraPart === undefined
+    ? findByName(KAFKA_TABLES, name ?? '')
     : undefined
 }
 
-/** SQL ignores case, but Kafka does not. The exact name has priority. */
-function findNamed<Item extends { readonly name: string }>(
+/**
+ * Finds an item by name, ignoring case as SQL does. An exact match has priority, because Kafka names are
+ * case-sensitive.
+ */
+function findByName<Item extends { readonly name: string }>(
   items: readonly Item[],
   name: string,
 ): Item | undefined {

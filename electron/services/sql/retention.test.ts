@@ -14,7 +14,7 @@ afterAll(() => fs.rmSync(folder, { recursive: true }))
 
 it('deletes the least recently used snapshot, and ignores a damaged snapshot', () => {
   const store = new SnapshotStore(path.join(folder, 'snapshots'))
-  const [used = ''] = ['used', 'unused'].map((key, index) => {
+  const [usedFile = ''] = ['used', 'unused'].map((key, index) => {
     fs.writeFileSync(path.join(folder, key), Buffer.alloc(10_000))
     const file =
       store.save(key, { takenAtMs: 0, log: [], content: emptyContent(), files: [] }, [path.join(folder, key)])
@@ -26,11 +26,11 @@ it('deletes the least recently used snapshot, and ignores a damaged snapshot', (
   store.shrinkTo(15_000)
   expect(store.find('unused')).toBeNull()
   expect(store.find('used')).not.toBeNull()
-  fs.truncateSync(used, 10)
+  fs.truncateSync(usedFile, 10)
   expect(store.find('used')).toBeNull()
 })
 
-it('deletes old results, but keeps pinned results after a restart', () => {
+it('deletes old results, and keeps pinned results even after a restart', () => {
   const history = new RunHistory(folder, silentLogger)
   fs.mkdirSync(path.join(folder, 'results'))
   const result = {
@@ -42,9 +42,9 @@ it('deletes old results, but keeps pinned results after a restart', () => {
     snapshotAtMs: null,
     notes: [],
   }
-  const [pinned = '', old = ''] = Array.from({ length: 32 }, (_, index) => {
+  const [pinnedRunId = '', oldRunId = ''] = Array.from({ length: 32 }, (_, index) => {
     const id = randomUUID()
-    fs.writeFileSync(history.fileOf(id), '')
+    fs.writeFileSync(history.resultFilePath(id), '')
     history.add({
       id,
       connectionId: LOCAL_CONNECTION_ID,
@@ -59,8 +59,8 @@ it('deletes old results, but keeps pinned results after a restart', () => {
     })
     return id
   })
-  expect(fs.existsSync(history.fileOf(old))).toBe(false)
-  const restarted = new RunHistory(folder, silentLogger)
-  expect(fs.existsSync(restarted.resultOf(pinned).resultFile)).toBe(true)
-  expect(() => restarted.resultOf(old)).toThrow('no longer stored')
+  expect(fs.existsSync(history.resultFilePath(oldRunId))).toBe(false)
+  const restartedHistory = new RunHistory(folder, silentLogger)
+  expect(fs.existsSync(restartedHistory.resultOf(pinnedRunId).resultFile)).toBe(true)
+  expect(() => restartedHistory.resultOf(oldRunId)).toThrow('no longer stored')
 })

@@ -1,4 +1,4 @@
-/** The history of runs, and the files of their results. */
+/** Stores the history of SQL query runs and manages their result files. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
@@ -9,7 +9,7 @@ import { JsonStore } from '../../store/json-store.ts'
 import type { StoredResult } from './engine-contract.ts'
 
 const MAX_RUNS = 200
-const MAX_PINNED = 50
+const MAX_PINNED_RESULTS = 50
 /** Limits for results that are not pinned. The newest result is always kept. */
 const MAX_RESULTS = 30
 const MAX_RESULTS_BYTES = 1024 ** 3
@@ -23,7 +23,7 @@ export class RunHistory {
     this.#store = new JsonStore({
       file: path.join(folder, 'history.json'),
       schema: z.array(SqlRun),
-      initial: [],
+      initialValue: [],
       migrations: [],
       logger,
     })
@@ -37,11 +37,11 @@ export class RunHistory {
     return this.#store.value
   }
 
-  fileOf(runId: string): string {
+  resultFilePath(runId: string): string {
     return path.join(this.#folder, `${runId}.duckdb`)
   }
 
-  /** @throws AppError not-found. */
+  /** @throws AppError with code `not-found` if the result is no longer stored. */
   resultOf(runId: string): StoredResult {
     const result = this.runs.find(({ id, hasRows }) => id === runId && hasRows)?.result
     if (!result)
@@ -49,31 +49,34 @@ export class RunHistory {
         'not-found',
         'This result is no longer stored. Run the query again, and pin a result to keep it.',
       )
-    return { resultFile: this.fileOf(runId), columns: result.columns, rowCount: result.rowCount }
+    return { resultFile: this.resultFilePath(runId), columns: result.columns, rowCount: result.rowCount }
   }
 
-  add(added: SqlRun): void {
-    let count = 0
+  add(newRun: SqlRun): void {
+    let unpinnedResultCount = 0
     let sizeBytes = 0
-    const runs = [added, ...this.runs].map((run, index) => {
+    const runs = [newRun, ...this.runs].map((run, index) => {
       if (run.isPinned || !run.hasRows) return run
-      count += 1
-      sizeBytes += fs.statSync(this.fileOf(run.id), { throwIfNoEntry: false })?.size ?? 0
-      if (index < MAX_RUNS && (count === 1 || (count <= MAX_RESULTS && sizeBytes <= MAX_RESULTS_BYTES)))
+      unpinnedResultCount += 1
+      sizeBytes += fs.statSync(this.resultFilePath(run.id), { throwIfNoEntry: false })?.size ?? 0
+      if (
+        index < MAX_RUNS &&
+        (unpinnedResultCount === 1 || (unpinnedResultCount <= MAX_RESULTS && sizeBytes <= MAX_RESULTS_BYTES))
+      )
         return run
-      fs.rmSync(this.fileOf(run.id), { force: true })
+      fs.rmSync(this.resultFilePath(run.id), { force: true })
       return { ...run, hasRows: false }
     })
     this.#store.save(runs.filter((run, index) => run.isPinned || index < MAX_RUNS))
   }
 
-  /** @throws AppError not-found, invalid-input. */
+  /** @throws AppError with code `not-found`, or `invalid-input` if too many results are pinned. */
   pin(runId: string, isPinned: boolean): void {
     this.resultOf(runId)
-    if (isPinned && this.runs.filter((run) => run.isPinned).length >= MAX_PINNED)
+    if (isPinned && this.runs.filter((run) => run.isPinned).length >= MAX_PINNED_RESULTS)
       throw new AppError(
         'invalid-input',
-        `At most ${MAX_PINNED} results can be pinned. Unpin a result in the history.`,
+        `At most ${MAX_PINNED_RESULTS} results can be pinned. Unpin a result in the history.`,
       )
     this.#store.save(this.runs.map((run) => (run.id === runId ? { ...run, isPinned } : run)))
   }

@@ -1,26 +1,26 @@
-/** Runs one statement in its own DuckDB instance. The file of this instance stores the result. */
+/** Runs one statement in its own DuckDB instance. The result is stored in the database file of that instance. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
 import type { SqlResult, SqlRow } from '#contract/sql'
-import { quoteName, quoteText } from '#contract/sql-text'
-import { DuckDbSession, restrictTo } from './duckdb-session.ts'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
+import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
 import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
-import { type LoadedTable, loadTopic, type TopicLoad, type TopicReader } from './load-topic.ts'
+import { type LoadedTable, type LoadTopicOptions, loadTopic, type TopicReader } from './load-topic.ts'
 import { bindParameters } from './parse-statement.ts'
-import { OVER_LIMIT, statementError } from './sql-errors.ts'
+import { OVER_LIMIT_MESSAGE, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 
 /** More threads could exceed the memory limit, because each DuckDB thread has its own buffers. */
 const MAX_THREADS = 4
 const SIZE_CHECK_INTERVAL_MS = 250
 
-export interface RunDependencies extends Pick<TopicLoad, 'snapshots' | 'signal' | 'report'> {
+export interface RunDependencies extends Pick<LoadTopicOptions, 'snapshots' | 'signal' | 'report'> {
   readonly readerFor: (source: TopicSource) => TopicReader
-  /** Called when all topics are loaded, with the number of records and the time that it took. */
+  /** Called when all topics are loaded, with the number of records read and the loading time. */
   readonly onLoaded: (recordCount: number, elapsedMs: number) => void
   readonly onFirstRows: (rows: SqlRow[]) => void
 }
@@ -41,10 +41,10 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
   })
   let result: SqlResult | undefined
   try {
-    await session.texts(`SET max_temp_directory_size = '${limits.diskBytes}B'`, dependencies.signal)
+    await session.queryAsStrings(`SET max_temp_directory_size = '${limits.diskBytes}B'`, dependencies.signal)
     const startMs = clock.monotonicMs()
     const totals = { readRecords: 0, readBytes: 0 }
-    const shared = {
+    const sharedOptions = {
       ...dependencies,
       scope: call.scope,
       session,
@@ -58,15 +58,15 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
         view,
         'rows' in source
           ? loadRows(source, path.join(workFolder, view))
-          : await loadTopic({ ...shared, ...dependencies.readerFor(source) }),
+          : await loadTopic({ ...sharedOptions, ...dependencies.readerFor(source) }),
       )
     dependencies.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
     dependencies.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
-    const times = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
+    const snapshotTimesMs = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
     result = {
-      ...(await execute(call, tables, shared)),
+      ...(await execute(call, tables, sharedOptions)),
       ...totals,
-      snapshotAtMs: times.length === 0 ? null : Math.min(...times),
+      snapshotAtMs: snapshotTimesMs.length === 0 ? null : Math.min(...snapshotTimesMs),
       notes: [...tables.values()].flatMap(({ notes }) => notes),
     }
     return result
@@ -79,14 +79,17 @@ export async function runStatement(call: RunCall, dependencies: RunDependencies)
 }
 
 function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTable {
-  const types = Object.entries(columns)
+  const columnTypes = Object.entries(columns)
   const lines = rows.map(
-    (row) => `${JSON.stringify(Object.fromEntries(types.map(([name], index) => [name, row[index]])))}\n`,
+    (row) =>
+      `${JSON.stringify(Object.fromEntries(columnTypes.map(([name], index) => [name, row[index]])))}\n`,
   )
   fs.writeFileSync(file, lines.join(''))
-  const struct = types.map(([name, type]) => `${quoteName(name)}: ${quoteText(type)}`).join(', ')
+  const struct = columnTypes
+    .map(([name, type]) => `${quoteIdentifier(name)}: ${quoteStringLiteral(type)}`)
+    .join(', ')
   return {
-    select: `FROM read_json(${quoteText(file)}, format = 'newline_delimited', columns = {${struct}})`,
+    select: `FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', columns = {${struct}})`,
     files: [file],
     columnNames: Object.keys(columns),
     notes,
@@ -96,20 +99,20 @@ function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTabl
 async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
-  { session, signal, onFirstRows }: RunDependencies & Pick<TopicLoad, 'session'>,
+  { session, signal, onFirstRows }: RunDependencies & Pick<LoadTopicOptions, 'session'>,
 ): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
-  const inner = editText(bindParameters(call.statement), call.edits)
-  const end = inner.text.length
-  const statement = editText(inner, [
+  const userStatement = editText(bindParameters(call.statement), call.edits)
+  const end = userStatement.text.length
+  const statement = editText(userStatement, [
     { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
     { start: end, end, text: `\n) LIMIT ${resultRows + 1}` },
   ])
-  const limit = new AbortController()
-  const timers = [
+  const limitController = new AbortController()
+  const timerCancellers = [
     clock.after(timeoutMs, () =>
-      limit.abort(
+      limitController.abort(
         new AppError(
           'timeout',
           `The query was stopped at its time limit of ${timeoutMs / 1_000} s. Check that each join has a condition.`,
@@ -118,30 +121,33 @@ async function execute(
     ),
     clock.every(SIZE_CHECK_INTERVAL_MS, () => {
       if ((fs.statSync(call.resultFile, { throwIfNoEntry: false })?.size ?? 0) > diskBytes)
-        limit.abort(new AppError('invalid-input', OVER_LIMIT))
+        limitController.abort(new AppError('invalid-input', OVER_LIMIT_MESSAGE))
     }),
   ]
   try {
-    return await session.use(AbortSignal.any([signal, limit.signal]), async (connection) => {
-      for (const [view, { select }] of tables) await connection.run(`CREATE TEMP VIEW ${view} AS ${select}`)
-      const folders = [...tables.values()].flatMap(({ files }) => files.map((file) => path.dirname(file)))
-      await connection.run(
-        `SET errors_as_json = true; ${restrictTo([call.filesFolder, ...new Set(folders)])}`,
-      )
-      const count = Number((await connection.runAndReadAll(statement.text)).getRows()[0]?.[0])
-      const columns = (await connection.runAndReadAll('DESCRIBE result'))
-        .getRows()
-        .map(([name, type]) => ({ name: String(name), type: String(type) }))
-      const rowCount = Math.min(count, resultRows)
-      onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
-      return { columns, rowCount, isTruncated: count > resultRows }
-    })
+    return await session.withConnection(
+      AbortSignal.any([signal, limitController.signal]),
+      async (connection) => {
+        for (const [view, { select }] of tables) await connection.run(`CREATE TEMP VIEW ${view} AS ${select}`)
+        const folders = [...tables.values()].flatMap(({ files }) => files.map((file) => path.dirname(file)))
+        await connection.run(
+          `SET errors_as_json = true; ${restrictFileAccessSql([call.filesFolder, ...new Set(folders)])}`,
+        )
+        const storedRowCount = Number((await connection.runAndReadAll(statement.text)).getRows()[0]?.[0])
+        const columns = (await connection.runAndReadAll('DESCRIBE result'))
+          .getRows()
+          .map(([name, type]) => ({ name: String(name), type: String(type) }))
+        const rowCount = Math.min(storedRowCount, resultRows)
+        onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
+        return { columns, rowCount, isTruncated: storedRowCount > resultRows }
+      },
+    )
   } catch (error) {
     throw statementError(error, statement, {
       ...call,
       columnNames: [...tables.values()].flatMap((table) => table.columnNames),
     })
   } finally {
-    for (const cancel of timers) cancel()
+    for (const cancel of timerCancellers) cancel()
   }
 }

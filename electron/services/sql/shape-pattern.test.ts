@@ -11,14 +11,14 @@ it.each([
   new JsonScanner(shape).scan(Buffer.from(text))
   const pattern = shapePattern(shape)
   expect(pattern?.test(text)).toBe(true)
-  const before = JSON.stringify(shape)
-  const variants = ['', ...Array.from('{}[]",:\\-+.e02469 \n')].flatMap((sign) =>
-    Array.from(text).flatMap((_, at) =>
-      [at, at + 1].map((end) => text.slice(0, at) + sign + text.slice(end)),
+  const shapeBefore = JSON.stringify(shape)
+  const variants = ['', ...Array.from('{}[]",:\\-+.e02469 \n')].flatMap((character) =>
+    Array.from(text).flatMap((_, position) =>
+      [position, position + 1].map((end) => text.slice(0, position) + character + text.slice(end)),
     ),
   )
-  for (const variant of variants.filter((one) => pattern?.test(one))) {
+  for (const variant of variants.filter((candidate) => pattern?.test(candidate))) {
     expect(new JsonScanner(shape).scan(Buffer.from(variant))?.toString()).toBe(variant)
-    expect(JSON.stringify(shape), variant).toBe(before)
+    expect(JSON.stringify(shape), variant).toBe(shapeBefore)
   }
 })

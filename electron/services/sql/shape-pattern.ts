@@ -1,11 +1,11 @@
 /**
  * Builds a regular expression that matches valid JSON objects whose fields fit the inferred types. Most values of a
- * topic are such objects, and V8 matches them several times faster than `JsonScanner` reads them. Each text can match
- * in only one way, which limits backtracking.
+ * topic are such objects, and matching them is several times faster than parsing them with `JsonScanner`. Each input
+ * can match in only one way, which limits backtracking.
  */
 import { DOUBLE_DIGITS, Kind, type Shape } from './shape.ts'
 
-/** V8 does not optimize much longer patterns. */
+/** V8 does not optimize patterns that are much longer than this. */
 const MAX_PATTERN_LENGTH = 16_000
 const CHARACTERS = String.raw`[^"\\\x00-\x1f]*`
 const TEXT = String.raw`"${CHARACTERS}(?:\\["\\/bfnrt]${CHARACTERS})*"`
@@ -14,8 +14,8 @@ const DAY = String.raw`(?:19|20)\d\d-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1
 const TIME = String.raw`[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,6})?Z?`
 
 /**
- * The pattern does not match unusual values, such as long numbers or reordered fields. Returns null if it would be too
- * long.
+ * Returns the pattern for a shape. It does not match unusual values, such as long numbers or reordered fields. Returns
+ * null if the pattern would be too long.
  */
 export function shapePattern(shape: Shape): RegExp | null {
   const source = objectPattern(shape)
@@ -37,11 +37,11 @@ function valuePattern(shape: Shape): string {
   const digits = Math.min(shape.digits, DOUBLE_DIGITS)
   const scale = Math.min(shape.scale, DOUBLE_DIGITS - digits - 1)
   const integerPattern = String.raw`-?(?:0|[1-9]\d{0,${digits - 1}})`
-  const hasTimes = !(kinds & Kind.text) && hint !== 'number'
-  const choices = [
+  const matchesTimes = !(kinds & Kind.text) && hint !== 'number'
+  const alternatives = [
     kinds & Kind.text && TEXT,
-    kinds & Kind.timestamp && hasTimes && `"${DAY}${TIME}"`,
-    kinds & Kind.date && hasTimes && `"${DAY}"`,
+    kinds & Kind.timestamp && matchesTimes && `"${DAY}${TIME}"`,
+    kinds & Kind.date && matchesTimes && `"${DAY}"`,
     kinds & Kind.fraction && digits > 0 && scale > 0 && String.raw`${integerPattern}\.\d{1,${scale}}`,
     kinds & Kind.integer && digits > 0 && integerPattern,
     kinds & Kind.boolean && 'true|false',
@@ -49,5 +49,5 @@ function valuePattern(shape: Shape): string {
     kinds & Kind.list && items && String.raw`\[(?:${valuePattern(items)}(?:, ?(?!\])|(?=\])))*\]`,
     'null',
   ]
-  return `(?:${choices.filter(Boolean).join('|')})`
+  return `(?:${alternatives.filter(Boolean).join('|')})`
 }

@@ -1,5 +1,5 @@
 /** Type inference. The shape of a field records which kinds of values occur in it, and determines its column type. */
-import { quoteName } from '#contract/sql-text'
+import { quoteIdentifier } from '#contract/sql-text'
 
 /** Bits of `Shape.kinds`. */
 export const Kind = {
@@ -19,19 +19,19 @@ export const Kind = {
   object: 2_048,
 } as const
 
-const NUMBERS = Kind.integer | Kind.hugeInteger | Kind.fraction | Kind.exact
-const TEXTS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
-const FAMILIES = Object.entries({
+const NUMBER_KINDS = Kind.integer | Kind.hugeInteger | Kind.fraction | Kind.exact
+const TEXT_KINDS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
+const TYPE_FAMILIES = Object.entries({
   booleans: Kind.boolean,
-  numbers: NUMBERS,
-  text: TEXTS,
+  numbers: NUMBER_KINDS,
+  text: TEXT_KINDS,
   lists: Kind.list,
   objects: Kind.object,
 })
 
 /** Maximum number of fields of an object. */
 const MAX_FIELDS = 500
-/** Values nested deeper than this keep the type JSON. */
+/** Values that are nested deeper than this get the column type `JSON`. */
 export const MAX_TYPED_DEPTH = 12
 /** Number of significant digits that DOUBLE always preserves. */
 export const DOUBLE_DIGITS = 15
@@ -49,7 +49,10 @@ export interface Shape {
   /** Maximum number of digits before and after the decimal point. */
   digits: number
   scale: number
-  /** Set by a schema: strings contain numbers, or the object is a map. */
+  /**
+   * A hint from a registered schema. `number` means that string values contain numbers, and `map` means that the object
+   * is a map.
+   */
   hint: 'number' | 'map' | null
   readonly fields: Shape[]
   /** The items of a list, or the values of a map. */
@@ -68,13 +71,13 @@ export function itemsOf(shape: Shape): Shape {
 }
 
 /**
- * Finds or adds a field. Returns null if the name is empty or differs from another only in case, which a STRUCT does
- * not allow.
+ * Finds or adds a field. Returns null if the object has too many fields, or if a STRUCT does not allow the name, for
+ * example because it is empty or differs from another name only in case.
  */
-export function fieldOf(shape: Shape, name: string): Shape | null {
+export function findOrAddField(shape: Shape, name: string): Shape | null {
   const { fields } = shape
-  const found = fields.find((field) => field.name === name)
-  if (found !== undefined) return found
+  const existingField = fields.find((field) => field.name === name)
+  if (existingField !== undefined) return existingField
   if (
     fields.length >= MAX_FIELDS ||
     name === '' ||
@@ -84,45 +87,45 @@ export function fieldOf(shape: Shape, name: string): Shape | null {
     shape.hasOtherFields = true
     return null
   }
-  const added = emptyShape(name)
-  fields.push(added)
-  return added
+  const newField = emptyShape(name)
+  fields.push(newField)
+  return newField
 }
 
 /**
- * Returns the type of a column. If `use` is 'reading', returns the type for `read_json` instead: decimals and times are
- * read as text, because it would round them.
+ * Returns the type of a column. If `purpose` is `reading`, returns the type to pass to `read_json` instead. Decimals
+ * and times are then read as text, because `read_json` would round them.
  */
-export function typeOf(shape: Shape, use: 'column' | 'reading' = 'column'): string {
+export function sqlTypeOf(shape: Shape, purpose: 'column' | 'reading' = 'column'): string {
   if (familiesOf(shape).length !== 1) return 'VARCHAR'
-  const itemType = () => (shape.items === null ? 'JSON' : typeOf(shape.items, use))
+  const itemType = () => (shape.items === null ? 'JSON' : sqlTypeOf(shape.items, purpose))
   if (shape.kinds === Kind.list) return `${itemType()}[]`
   if (shape.kinds === Kind.object) {
     if (shape.hint === 'map') return shape.fields.length === 0 ? `MAP(VARCHAR, ${itemType()})` : 'JSON'
-    return shape.hasOtherFields || shape.fields.length === 0 ? 'JSON' : structOf(shape, use)
+    return shape.hasOtherFields || shape.fields.length === 0 ? 'JSON' : structTypeOf(shape, purpose)
   }
-  const type = shape.kinds & NUMBERS ? numberType(shape) : otherType(shape)
-  return use === 'reading' && /^(DECIMAL|DATE|TIMESTAMP)/.test(type) ? 'VARCHAR' : type
+  const type = shape.kinds & NUMBER_KINDS ? numberType(shape) : nonNumericScalarType(shape)
+  return purpose === 'reading' && /^(DECIMAL|DATE|TIMESTAMP)/.test(type) ? 'VARCHAR' : type
 }
 
-export function structOf({ fields }: Shape, use: 'column' | 'reading'): string {
-  return `STRUCT(${fields.map((field) => `${quoteName(field.name)} ${typeOf(field, use)}`).join(', ')})`
+export function structTypeOf({ fields }: Shape, purpose: 'column' | 'reading'): string {
+  return `STRUCT(${fields.map((field) => `${quoteIdentifier(field.name)} ${sqlTypeOf(field, purpose)}`).join(', ')})`
 }
 
-/** Describes each field whose values do not fit one type. */
-export function conflictsOf(shape: Shape, path: string): string[] {
+/** Returns a warning for each field whose values do not fit one type. */
+export function typeConflictWarnings(shape: Shape, path: string): string[] {
   const families = familiesOf(shape)
   if (families.length > 1) return [`${path} contains ${families.join(' and ')}, so its type is text.`]
-  if (shape.kinds & NUMBERS && typeOf(shape) === 'VARCHAR')
+  if (shape.kinds & NUMBER_KINDS && sqlTypeOf(shape) === 'VARCHAR')
     return [`The numbers of ${path} need more than ${MAX_DECIMAL_DIGITS} digits, so its type is text.`]
   return [
-    ...shape.fields.flatMap((field) => conflictsOf(field, `${path}.${field.name}`)),
-    ...(shape.items === null ? [] : conflictsOf(shape.items, `${path}[]`)),
+    ...shape.fields.flatMap((field) => typeConflictWarnings(field, `${path}.${field.name}`)),
+    ...(shape.items === null ? [] : typeConflictWarnings(shape.items, `${path}[]`)),
   ]
 }
 
 function familiesOf({ kinds }: Shape): string[] {
-  return FAMILIES.filter(([, bits]) => kinds & bits).map(([name]) => name)
+  return TYPE_FAMILIES.filter(([, bits]) => kinds & bits).map(([name]) => name)
 }
 
 function numberType({ kinds, digits, scale }: Shape): string {
@@ -132,7 +135,7 @@ function numberType({ kinds, digits, scale }: Shape): string {
   return `DECIMAL(${digits + scale > SHORT_DECIMAL_DIGITS ? MAX_DECIMAL_DIGITS : SHORT_DECIMAL_DIGITS},${scale})`
 }
 
-function otherType({ kinds }: Shape): string {
+function nonNumericScalarType({ kinds }: Shape): string {
   if (kinds === Kind.boolean) return 'BOOLEAN'
   if (kinds === Kind.date) return 'DATE'
   if (kinds & Kind.text) return 'VARCHAR'

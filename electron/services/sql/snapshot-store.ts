@@ -1,4 +1,7 @@
-/** Snapshots of whole topics on disk. Each is a folder with Parquet files and a manifest, which is written last. */
+/**
+ * Snapshots of whole topics on disk. Each snapshot is a folder that contains Parquet files and a manifest. The manifest
+ * is written last.
+ */
 import { createHash, randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -6,14 +9,14 @@ import type { OffsetRange } from '#broker'
 import type { TopicContent } from './topic-content.ts'
 
 /** The number in the file name is the format version. */
-const MANIFEST = 'manifest-1.json'
+const MANIFEST_FILE = 'manifest-1.json'
 
 export interface Snapshot {
   readonly takenAtMs: number
   /** The offset range of each partition when the snapshot was taken. */
   readonly log: readonly OffsetRange[]
   readonly content: TopicContent
-  /** Absolute paths. The sizes are used to detect incomplete files. */
+  /** The Parquet files of the snapshot, as absolute paths. The sizes are used to detect incomplete files. */
   readonly files: readonly { readonly path: string; readonly sizeBytes: number }[]
 }
 
@@ -27,9 +30,9 @@ export class SnapshotStore {
   /** Returns null if the snapshot is missing or damaged. */
   find(key: string): Snapshot | null {
     try {
-      // Only `save` writes this file.
+      // The cast is safe, because only `save` writes this file.
       const snapshot = JSON.parse(
-        fs.readFileSync(path.join(this.#folderOf(key), MANIFEST), 'utf8'),
+        fs.readFileSync(path.join(this.#folderOf(key), MANIFEST_FILE), 'utf8'),
       ) as Snapshot
       fs.utimesSync(this.#folderOf(key), new Date(), new Date())
       return snapshot.files.every((file) => fs.statSync(file.path).size === file.sizeBytes) ? snapshot : null
@@ -38,7 +41,10 @@ export class SnapshotStore {
     }
   }
 
-  /** Replaces a snapshot. Moves `addedFiles` into it, and deletes the files that it does not list. */
+  /**
+   * Replaces a snapshot. Moves `addedFiles` into the snapshot folder, and deletes old files that are not in
+   * `snapshot.files`.
+   */
   save(key: string, snapshot: Snapshot, addedFiles: readonly string[]): Snapshot {
     const folder = this.#folderOf(key)
     fs.mkdirSync(folder, { recursive: true })
@@ -48,18 +54,19 @@ export class SnapshotStore {
       fs.renameSync(addedFile, target)
       files.push({ path: target, sizeBytes: fs.statSync(target).size })
     }
-    for (const file of entriesOf(folder)) if (!files.some((kept) => kept.path === file)) fs.rmSync(file)
-    fs.writeFileSync(path.join(folder, MANIFEST), JSON.stringify({ ...snapshot, files }))
+    for (const file of listPaths(folder))
+      if (!files.some((keptFile) => keptFile.path === file)) fs.rmSync(file)
+    fs.writeFileSync(path.join(folder, MANIFEST_FILE), JSON.stringify({ ...snapshot, files }))
     return { ...snapshot, files }
   }
 
-  /** Keeps the most recently used snapshots that fit in `maxBytes`. */
+  /** Deletes snapshots so that the total size is at most `maxBytes`. The most recently used snapshots have priority. */
   shrinkTo(maxBytes: number): void {
     let totalBytes = 0
-    for (const folder of entriesOf(this.#folder).sort(
+    for (const folder of listPaths(this.#folder).sort(
       (a, b) => fs.statSync(b).mtimeMs - fs.statSync(a).mtimeMs,
     )) {
-      const sizeBytes = entriesOf(folder).reduce((sum, file) => sum + fs.statSync(file).size, 0)
+      const sizeBytes = listPaths(folder).reduce((sum, file) => sum + fs.statSync(file).size, 0)
       if (totalBytes + sizeBytes > maxBytes) fs.rmSync(folder, { recursive: true, force: true })
       else totalBytes += sizeBytes
     }
@@ -70,7 +77,7 @@ export class SnapshotStore {
   }
 }
 
-function entriesOf(folder: string): string[] {
+function listPaths(folder: string): string[] {
   return fs.statSync(folder, { throwIfNoEntry: false })?.isDirectory()
     ? fs.readdirSync(folder).map((name) => path.join(folder, name))
     : []

@@ -1,6 +1,6 @@
 /**
- * The SQL engine, which runs in its own thread. Statements run one after the other, so that the limits apply to the
- * whole app and no statement deletes a snapshot that another one reads.
+ * The SQL engine, which runs in its own thread. Statements run sequentially. As a result, the memory and disk limits
+ * apply to the whole app, and a statement cannot delete a snapshot while another statement reads it.
  */
 import path from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -11,9 +11,9 @@ import type { SqlProgress, SqlResult, SqlRow, TopicScan } from '#contract/sql'
 import { ClientCache } from '../client-cache.ts'
 import { Masker } from '../masker.ts'
 import { createSchemaCache } from '../schema-decoders.ts'
-import { DuckDbSession, restrictTo } from './duckdb-session.ts'
+import { DuckDbSession, restrictFileAccessSql } from './duckdb-session.ts'
 import type { engineContract, RunCall, TopicSource } from './engine-contract.ts'
-import { chooseRead, newerOffsets, sampleContent, type TopicReader } from './load-topic.ts'
+import { chooseReadStrategy, rangesAfterSnapshot, sampleContent, type TopicReader } from './load-topic.ts'
 import { bindParameters, parseStatement } from './parse-statement.ts'
 import { planScan } from './plan-scan.ts'
 import { countOffsets } from './read-ranges.ts'
@@ -25,72 +25,74 @@ import { columnsOf } from './topic-content.ts'
 
 const PROGRESS_INTERVAL_MS = 100
 const MAX_WAITING_RUNS = 32
-/** Smaller reads are too short to measure the read speed. */
+/** The read speed is measured only when a query reads at least this many records. */
 const MIN_MEASURED_RECORDS = 10_000
-/** The speed for estimates before the first large read. */
+/** The read speed that duration estimates assume until the real speed has been measured. */
 const ASSUMED_RECORDS_PER_MS = 300
 const ASSUMED_BYTES_PER_MS = 30_000
-const FUNCTIONS = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')
+const LIST_FUNCTIONS_SQL = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')
   FROM duckdb_functions() WHERE function_name SIMILAR TO '[a-z]\\w*' AND function_type <> 'pragma'
   AND function_name NOT SIMILAR TO '(icu|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
 
 export class SqlEngine {
   readonly #clients = new ClientCache('loupe-sql')
   readonly #schemasFor = createSchemaCache(systemRuntime.clock)
-  readonly #closing = new AbortController()
-  /** The running calls. Ending the thread during a DuckDB call would crash the process. */
-  readonly #calls = new Set<Promise<unknown>>()
-  #parser: Promise<DuckDbSession> | null = null
+  readonly #closeController = new AbortController()
+  /** `close` waits for these calls, because terminating the thread during a DuckDB call would crash the process. */
+  readonly #runningCalls = new Set<Promise<unknown>>()
+  #parserSession: Promise<DuckDbSession> | null = null
   #queue: Promise<unknown> = Promise.resolve()
   #waitingCount = 0
-  /** Caches the first page of the last result, because opening its file takes as long as a small query. */
+  /** Caches the first page of the last result, because opening the result file takes as long as a small query. */
   #firstPage: { readonly resultFile: string; readonly rows: SqlRow[] } | null = null
   #msPerRecord: number | null = null
 
   readonly service: Implements<typeof engineContract>['engine'] = {
-    parse: this.#method('Parsing the query', async (statement, signal) =>
-      parseStatement(bindParameters(statement), { session: await this.#openParser(), signal }),
+    parse: this.#wrapMethod('Parsing the query', async (statement, signal) =>
+      parseStatement(bindParameters(statement), { session: await this.#getParserSession(), signal }),
     ),
-    explain: this.#method('Reading the offsets', ({ folder, source }, signal) =>
+    explain: this.#wrapMethod('Reading the offsets', ({ folder, source }, signal) =>
       this.#explain(this.#readerFor(source, signal), folder),
     ),
     run: (call, context) => this.#run(call, context),
-    rows: this.#method('Reading the result', async (result, signal) =>
+    rows: this.#wrapMethod('Reading the result', async (result, signal) =>
       result.offset === 0 && result.resultFile === this.#firstPage?.resultFile
         ? this.#firstPage.rows
         : readRows(result, signal),
     ),
-    export: this.#method('The export', exportResult),
-    columns: this.#method('Reading the columns', async (source, signal) => {
+    export: this.#wrapMethod('The export', exportResult),
+    columns: this.#wrapMethod('Reading the columns', async (source, signal) => {
       const reader = this.#readerFor(source, signal)
       const content = await sampleContent(reader, (await planScan(reader, source.demand)).log)
       return columnsOf(content).map(({ name, type }) => ({ name, type }))
     }),
-    functions: this.#method('Listing the functions', async (_, signal) => {
-      const rows = await (await this.#openParser()).texts(FUNCTIONS, signal)
+    functions: this.#wrapMethod('Listing the functions', async (_, signal) => {
+      const rows = await (await this.#getParserSession()).queryAsStrings(LIST_FUNCTIONS_SQL, signal)
       return rows.map(([name = '', signature = '', description = '']) => ({ name, signature, description }))
     }),
-    deleteSnapshots: this.#method('Deleting the snapshots', ({ folder }) =>
+    deleteSnapshots: this.#wrapMethod('Deleting the snapshots', ({ folder }) =>
       this.#enqueue(async () => {
-        snapshotsIn(folder).shrinkTo(0)
+        openSnapshotStore(folder).shrinkTo(0)
         return null
       }),
     ),
   }
 
   async close(): Promise<void> {
-    this.#closing.abort()
-    await Promise.allSettled(this.#calls)
-    const parser = await this.#parser?.catch(() => null)
+    this.#closeController.abort()
+    await Promise.allSettled(this.#runningCalls)
+    const parser = await this.#parserSession?.catch(() => null)
     parser?.close()
     await this.#clients.close()
   }
 
-  #method<Input, Output>(activity: string, task: (input: Input, signal: AbortSignal) => Promise<Output>) {
+  #wrapMethod<Input, Output>(activity: string, task: (input: Input, signal: AbortSignal) => Promise<Output>) {
     return (input: Input, { signal }: { readonly signal: AbortSignal }): Promise<Output> => {
-      const call = withSqlErrors(activity, () => task(input, AbortSignal.any([signal, this.#closing.signal])))
-      this.#calls.add(call)
-      return call.finally(() => this.#calls.delete(call))
+      const call = withSqlErrors(activity, () =>
+        task(input, AbortSignal.any([signal, this.#closeController.signal])),
+      )
+      this.#runningCalls.add(call)
+      return call.finally(() => this.#runningCalls.delete(call))
     }
   }
 
@@ -110,15 +112,15 @@ export class SqlEngine {
     context: { readonly signal: AbortSignal },
   ): AsyncGenerator<SqlProgress | SqlResult> {
     let progress: SqlProgress = { step: 'Waiting for another query', doneRecords: 0, totalRecords: 0 }
-    const start = (signal: AbortSignal) => {
+    const startRun = (signal: AbortSignal) => {
       signal.throwIfAborted()
       progress = { ...progress, step: 'Reading the offsets' }
       return runStatement(call, {
         signal,
-        snapshots: snapshotsIn(call.folder),
+        snapshots: openSnapshotStore(call.folder),
         readerFor: (source) => this.#readerFor(source, signal),
-        report: (next) => {
-          progress = next
+        report: (newProgress) => {
+          progress = newProgress
         },
         onFirstRows: (rows) => {
           this.#firstPage = { resultFile: call.resultFile, rows }
@@ -128,13 +130,12 @@ export class SqlEngine {
         },
       })
     }
-    const running = this.#method('The query', (_: null, signal) => this.#enqueue(() => start(signal)))(
-      null,
-      context,
-    )
+    const pendingResult = this.#wrapMethod('The query', (_: null, signal) =>
+      this.#enqueue(() => startRun(signal)),
+    )(null, context)
     let lastSentProgress: SqlProgress | null = null
     for (;;) {
-      const result = await Promise.race([running, setTimeout(PROGRESS_INTERVAL_MS, null)])
+      const result = await Promise.race([pendingResult, setTimeout(PROGRESS_INTERVAL_MS, null)])
       if (result === null && lastSentProgress === progress) continue
       lastSentProgress = progress
       yield result ?? progress
@@ -145,8 +146,8 @@ export class SqlEngine {
   async #explain(reader: TopicReader, folder: string): Promise<TopicScan> {
     const { source, topic } = reader
     const plan = await planScan(reader, source.demand)
-    const snapshot = snapshotsIn(folder).find(source.key)
-    const { base, recordCount } = chooseRead(source, plan, snapshot)
+    const snapshot = openSnapshotStore(folder).find(source.key)
+    const { base, recordCount } = chooseReadStrategy(source, plan, snapshot)
     const totalCount = countOffsets(plan.log)
     const sizeBytes =
       source.sizeBytes && Math.round((source.sizeBytes * recordCount) / Math.max(1, totalCount))
@@ -154,7 +155,7 @@ export class SqlEngine {
       topic,
       partitionCount: plan.ranges.length,
       recordCount,
-      skippedCount: Math.max(0, totalCount - chooseRead(source, plan, null).recordCount),
+      skippedCount: Math.max(0, totalCount - chooseReadStrategy(source, plan, null).recordCount),
       textOffset: source.demand.textOffset ?? null,
       isExact: base !== null || plan.notes.length === 0,
       sizeBytes,
@@ -164,7 +165,7 @@ export class SqlEngine {
           : recordCount * this.#msPerRecord,
       snapshot: snapshot && {
         takenAtMs: snapshot.takenAtMs,
-        newerCount: countOffsets(newerOffsets(plan.log, snapshot)),
+        newerCount: countOffsets(rangesAfterSnapshot(plan.log, snapshot)),
       },
     }
   }
@@ -182,18 +183,18 @@ export class SqlEngine {
   }
 
   /** The parser session also evaluates user expressions, so it must not have file access. */
-  #openParser(): Promise<DuckDbSession> {
-    this.#parser ??= DuckDbSession.open({
+  #getParserSession(): Promise<DuckDbSession> {
+    this.#parserSession ??= DuckDbSession.open({
       file: ':memory:',
       settings: { threads: '1', memory_limit: '128MiB', temp_directory: '' },
     }).then(async (session) => {
-      await session.texts(restrictTo([]), this.#closing.signal)
+      await session.queryAsStrings(restrictFileAccessSql([]), this.#closeController.signal)
       return session
     })
-    return this.#parser
+    return this.#parserSession
   }
 }
 
-function snapshotsIn(folder: string): SnapshotStore {
+function openSnapshotStore(folder: string): SnapshotStore {
   return new SnapshotStore(path.join(folder, 'snapshots'))
 }

@@ -1,10 +1,10 @@
-/** Messages for invalid statements. */
+/** Builds the error messages for invalid SQL statements. */
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { sqlTokens } from '#contract/sql-text'
 import { toAppError } from '../cluster-access.ts'
-import { type EditedText, offsetOfByte } from './edited-text.ts'
+import { byteToCharOffset, type EditedText } from './edited-text.ts'
 
 const MAX_MESSAGE_LENGTH = 600
 
@@ -13,7 +13,10 @@ export function errorAt(offset: number, message: string): AppError {
   return new AppError('invalid-input', message, { detail: { offset } })
 }
 
-/** DuckDB's parser does not report what it expected. In common cases, the previous token implies it. */
+/**
+ * Maps the token before a syntax error to a description of what must follow. DuckDB's parser does not report which
+ * token it expected.
+ */
 const EXPECTATIONS: readonly (readonly [RegExp, string])[] = [
   [/^$/, 'SELECT, FROM, WITH, DESCRIBE or SUMMARIZE'],
   [/^(from|join)$/i, 'a topic, a file or a subquery'],
@@ -27,24 +30,24 @@ const EXPECTATIONS: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-const CLAUSES = ['SELECT', 'FROM', 'WHERE', 'GROUP', 'HAVING', 'ORDER', 'LIMIT', 'JOIN']
+const CLAUSE_KEYWORDS = ['SELECT', 'FROM', 'WHERE', 'GROUP', 'HAVING', 'ORDER', 'LIMIT', 'JOIN']
 
 export function syntaxError(statement: EditedText, offset: number, message: string): AppError {
   const originalOffset = statement.originalOffset(offset)
   if (!message.startsWith('syntax error'))
     return errorAt(originalOffset, `Syntax error: ${message.slice(0, MAX_MESSAGE_LENGTH)}.`)
   const tokens = sqlTokens(statement.text)
-  const before = tokens.filter(({ end }) => end <= offset).map(({ text }) => text)
-  const unexpectedToken = tokens[before.length]?.text
-  const start = `Syntax error at ${unexpectedToken === undefined ? 'the end of the statement' : `“${unexpectedToken}”`}.`
+  const precedingTokens = tokens.filter(({ end }) => end <= offset).map(({ text }) => text)
+  const unexpectedToken = tokens[precedingTokens.length]?.text
+  const messagePrefix = `Syntax error at ${unexpectedToken === undefined ? 'the end of the statement' : `“${unexpectedToken}”`}.`
   if (unexpectedToken === '-')
     return errorAt(
       originalOffset,
-      `${start} A name with a dash needs double quotes, for example "dead-letters".`,
+      `${messagePrefix} A name with a dash needs double quotes, for example "dead-letters".`,
     )
-  // The parser reads a misspelled keyword as an alias, and fails at the next token.
-  for (const token of tokens.slice(Math.max(0, before.length - 1), before.length + 1)) {
-    const keyword = CLAUSES.find((clause) => isMisspelled(token.text.toUpperCase(), clause))
+  // DuckDB's parser reads a misspelled keyword as an alias, and fails at the next token.
+  for (const token of tokens.slice(Math.max(0, precedingTokens.length - 1), precedingTokens.length + 1)) {
+    const keyword = CLAUSE_KEYWORDS.find((clause) => isMisspelled(token.text.toUpperCase(), clause))
     if (
       keyword !== undefined &&
       tokens.at(-1) !== token &&
@@ -55,21 +58,23 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
         `Syntax error at “${token.text}”. Did you mean ${keyword}?`,
       )
   }
-  const count = (sign: string) => before.filter((text) => text === sign).length
-  const other = `a comma, an operator or ${count('(') > count(')') ? 'a closing parenthesis' : 'the next clause'} after “${before.at(-1)}”`
+  const countTokens = (token: string) => precedingTokens.filter((text) => text === token).length
+  const defaultExpectation = `a comma, an operator or ${countTokens('(') > countTokens(')') ? 'a closing parenthesis' : 'the next clause'} after “${precedingTokens.at(-1)}”`
   return errorAt(
     originalOffset,
-    `${start} Expected ${EXPECTATIONS.find(([pattern]) => pattern.test(before.at(-1) ?? ''))?.[1] ?? other}.`,
+    `${messagePrefix} Expected ${EXPECTATIONS.find(([pattern]) => pattern.test(precedingTokens.at(-1) ?? ''))?.[1] ?? defaultExpectation}.`,
   )
 }
 
-/** True if one letter is missing, or two letters are swapped. */
+/** True if `word` is `keyword` with one missing letter or two swapped letters. */
 function isMisspelled(word: string, keyword: string): boolean {
   return (
     word !== keyword &&
-    Array.from(keyword).some((letter, at) => {
-      const start = keyword.slice(0, at) + keyword.charAt(at + 1)
-      return [start, start + letter].some((changed) => word === changed + keyword.slice(at + 2))
+    Array.from(keyword).some((letter, index) => {
+      const prefix = keyword.slice(0, index) + keyword.charAt(index + 1)
+      return [prefix, prefix + letter].some(
+        (misspelledPrefix) => word === misspelledPrefix + keyword.slice(index + 2),
+      )
     })
   )
 }
@@ -83,7 +88,7 @@ const DuckDbError = z.object({
   candidates: z.string().optional(),
 })
 
-/** Converts a DuckDB error in the `errors_as_json` format. */
+/** Converts a DuckDB error from the `errors_as_json` format to an `AppError`. Returns other errors unchanged. */
 export function statementError(
   error: unknown,
   statement: EditedText,
@@ -97,22 +102,22 @@ export function statementError(
     .replace(/"\n+/g, '". ')
     .replace(/\s+/g, ' ')
     .slice(0, MAX_MESSAGE_LENGTH)
-  // DuckDB suggests no columns for a view with an alias.
+  // DuckDB does not suggest similar column names if the view has an alias, so add a suggestion here.
   message = message.replace(
     /^Values list "(.*)" does not have a column named "(.*)"$/,
     (_, table: string, column: string) =>
       `The column ${table}.${column} does not exist.${suggestName(column, columnNames)}`,
   )
-  if (type === 'Out of Memory') message = OVER_LIMIT
+  if (type === 'Out of Memory') message = OVER_LIMIT_MESSAGE
   if (type === 'Permission' || /requires the extension/.test(message))
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
     message = `The column ${name} does not exist.${suggestName(name, [...candidates.split(','), ...columnNames]) || ' A topic has only the columns that its records have.'}`
   if (position === undefined) return new AppError('invalid-input', message, { cause: error })
-  return errorAt(statement.originalOffset(offsetOfByte(statement.text, Number(position))), message)
+  return errorAt(statement.originalOffset(byteToCharOffset(statement.text, Number(position))), message)
 }
 
-export const OVER_LIMIT =
+export const OVER_LIMIT_MESSAGE =
   'The query needs more memory or disk space than its limit allows. Add a condition, use the newest records, or check that each join has a condition.'
 
 /** Runs a task, and converts the errors of Kafka, DuckDB and the disk to messages for the user. */
@@ -126,7 +131,7 @@ export async function withSqlErrors<T>(activity: string, task: () => Promise<T>)
     throw new AppError(
       'invalid-input',
       reason.includes('Out of Memory')
-        ? OVER_LIMIT
+        ? OVER_LIMIT_MESSAGE
         : `${activity} failed: ${reason.slice(0, MAX_MESSAGE_LENGTH)}`,
       { cause },
     )
@@ -136,27 +141,27 @@ export async function withSqlErrors<T>(activity: string, task: () => Promise<T>)
 /** Returns ` Did you mean …?`, or an empty string if no name is similar. */
 export function suggestName(name: string, names: readonly string[]): string {
   let best = { name: '', distance: Math.max(3, name.length / 2) }
-  for (const other of names) {
-    if (Math.abs(other.length - name.length) >= best.distance) continue
-    const distance = editDistance(name.toLowerCase(), other.toLowerCase())
-    if (distance < best.distance) best = { name: other, distance }
+  for (const candidate of names) {
+    if (Math.abs(candidate.length - name.length) >= best.distance) continue
+    const distance = editDistance(name.toLowerCase(), candidate.toLowerCase())
+    if (distance < best.distance) best = { name: candidate, distance }
   }
   return best.name === '' ? '' : ` Did you mean ${best.name}?`
 }
 
 function editDistance(left: string, right: string): number {
   let row = Array.from({ length: right.length + 1 }, (_, index) => index)
-  for (let line = 0; line < left.length; line++) {
-    const next = [line + 1]
-    for (let at = 0; at < right.length; at++)
-      next.push(
+  for (let leftIndex = 0; leftIndex < left.length; leftIndex++) {
+    const nextRow = [leftIndex + 1]
+    for (let rightIndex = 0; rightIndex < right.length; rightIndex++)
+      nextRow.push(
         Math.min(
-          (next[at] ?? 0) + 1,
-          (row[at + 1] ?? 0) + 1,
-          (row[at] ?? 0) + Number(left[line] !== right[at]),
+          (nextRow[rightIndex] ?? 0) + 1,
+          (row[rightIndex + 1] ?? 0) + 1,
+          (row[rightIndex] ?? 0) + Number(left[leftIndex] !== right[rightIndex]),
         ),
       )
-    row = next
+    row = nextRow
   }
   return row.at(-1) ?? 0
 }

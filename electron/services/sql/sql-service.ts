@@ -33,14 +33,14 @@ import {
 } from './engine-contract.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { bindParameters } from './parse-statement.ts'
-import { produceResult } from './produce-result.ts'
+import { produceQueryRows } from './produce-query-rows.ts'
 import { listFiles, readQueries, writeQuery } from './query-files.ts'
 import { DATA_FILE, resolveTables, type TopicTable } from './resolve-tables.ts'
 import { RunHistory } from './run-history.ts'
 import { withSqlErrors } from './sql-errors.ts'
 
 const GIB = 1024 ** 3
-const LIMITS: SqlLimits = {
+const DEFAULT_LIMITS: SqlLimits = {
   memoryBytes: GIB,
   diskBytes: 16 * GIB,
   snapshotBytes: 4 * GIB,
@@ -66,7 +66,7 @@ export interface SqlServiceDependencies extends SqlOptions {
   readonly access: ClusterAccess
   /** Stores the payload formats that the user has selected in the message browser. */
   readonly workspace: Pick<WorkspaceStore, 'read'>
-  /** Undefined while masking is off. */
+  /** Returns the current masking rules, or `undefined` while masking is off. */
   readonly masking: () => MaskingRules | undefined
   /** Returns the other services. The `kafka.*` tables use them. */
   readonly services: () => Omit<AppServices, 'sql'>
@@ -87,7 +87,7 @@ export class SqlService {
     this.#settings = {
       folder,
       filesFolder: path.join(folder, 'files'),
-      limits: { ...LIMITS, ...dependencies.limits },
+      limits: { ...DEFAULT_LIMITS, ...dependencies.limits },
     }
     this.#thread = new ServiceThread({
       entry: 'sql-engine',
@@ -99,7 +99,7 @@ export class SqlService {
 
   get service(): AppServices['sql'] {
     const { folder, filesFolder } = this.#settings
-    const queries = path.join(folder, 'queries')
+    const queriesFolder = path.join(folder, 'queries')
     return {
       explain: (statement, context) => this.#explain(statement, context),
       run: ({ scope, ...statement }, context) => this.run(statement, { scope, filesFolder }, context),
@@ -113,7 +113,11 @@ export class SqlService {
       produce: (input, context) => this.#produce(input, context),
       columns: async (input, context) =>
         (await this.#engine()).columns(
-          await this.#sourceOf({ ...input, topicId: null, demand: { conditions: [], fields: null } }),
+          await this.#createTopicSource({
+            ...input,
+            topicId: null,
+            demand: { conditions: [], fields: null },
+          }),
           context,
         ),
       catalog: async () => ({
@@ -126,17 +130,21 @@ export class SqlService {
         files: await listFiles(filesFolder, DATA_FILE),
       }),
       functions: async (_, context) => (await this.#engine()).functions(null, context),
-      // Masking also hides errors, because a failed cast quotes the value.
+      // Hide the error of a run that did not use the current masking rules, because the message of a failed cast
+      // contains the value.
       history: async () =>
         this.#history.runs.map((run) =>
-          run.error === null || this.#isVisible(run) ? run : { ...run, error: 'Masking hides this error.' },
+          run.error === null || this.#isRunVisible(run)
+            ? run
+            : { ...run, error: 'Masking hides this error.' },
         ),
       pin: async ({ runId, isPinned }) => {
         this.#history.pin(runId, isPinned)
         return {}
       },
-      saved: () => readQueries(queries),
-      save: (query) => withSqlErrors('Saving the query', () => writeQuery(queries, query)).then(() => ({})),
+      saved: () => readQueries(queriesFolder),
+      save: (query) =>
+        withSqlErrors('Saving the query', () => writeQuery(queriesFolder, query)).then(() => ({})),
       deleteSnapshots: async (_, context) =>
         (await this.#engine()).deleteSnapshots({ folder }, context).then(() => ({})),
     }
@@ -151,17 +159,20 @@ export class SqlService {
     return rules && createHash('sha256').update(JSON.stringify(rules)).digest('hex')
   }
 
-  /** A stored result cannot be masked afterwards, because the statement can rename and change values. */
+  /**
+   * Returns the stored result of a run. Throws if masking is on and the run did not use the current rules. A stored
+   * result cannot be masked afterwards, because the statement can rename and change values.
+   */
   #resultOf(runId: string) {
     const result = this.#history.resultOf(runId)
-    if (this.#isVisible(this.#history.runs.find(({ id }) => id === runId))) return result
+    if (this.#isRunVisible(this.#history.runs.find(({ id }) => id === runId))) return result
     throw new AppError(
       'invalid-input',
       'This result was created without the current masking rules. Run the query again.',
     )
   }
 
-  #isVisible(run: SqlRun | undefined): boolean {
+  #isRunVisible(run: SqlRun | undefined): boolean {
     return [undefined, run?.maskingId].includes(this.#maskingId())
   }
 
@@ -169,9 +180,9 @@ export class SqlService {
     return (await this.#thread.client()).engine
   }
 
-  async #resolve(statement: SqlStatement, filesFolder: string, { signal }: CallContext) {
-    const parsed = await (await this.#engine()).parse(statement, { signal })
-    return resolveTables(parsed, {
+  async #resolveTables(statement: SqlStatement, filesFolder: string, { signal }: CallContext) {
+    const parsedStatement = await (await this.#engine()).parse(statement, { signal })
+    return resolveTables(parsedStatement, {
       signal,
       services: this.#dependencies.services(),
       connectionId: statement.connectionId,
@@ -180,9 +191,9 @@ export class SqlService {
     })
   }
 
-  async #sourceOf({ connectionId, topic, topicId, demand }: TopicTable): Promise<TopicSource> {
-    const stored = await this.#dependencies.workspace.read(formatsKey(connectionId, topic))
-    const formats = PayloadFormats.safeParse(JSON.parse(stored ?? 'null')).data ?? AUTOMATIC_FORMATS
+  async #createTopicSource({ connectionId, topic, topicId, demand }: TopicTable): Promise<TopicSource> {
+    const storedFormats = await this.#dependencies.workspace.read(formatsKey(connectionId, topic))
+    const formats = PayloadFormats.safeParse(JSON.parse(storedFormats ?? 'null')).data ?? AUTOMATIC_FORMATS
     const address = this.#dependencies.access.address(connectionId)
     return {
       key: JSON.stringify([connectionId, topic, topicId, address.masking, formats]),
@@ -195,14 +206,14 @@ export class SqlService {
     }
   }
 
-  async #sourceWithStats(table: TopicTable, context: CallContext): Promise<TopicSource> {
+  async #createTopicSourceWithStats(table: TopicTable, context: CallContext): Promise<TopicSource> {
     const [stats] = await this.#dependencies
       .services()
       .topics.stats({ connectionId: table.connectionId, names: [table.topic] }, context)
-    // Without topic ids, a recreated topic cannot be detected. Treat the topic as compacted, so that it is always
-    // reread.
+    // Without topic ids, a recreated topic cannot be detected. Treat the topic as compacted, so that its snapshot is
+    // not reused and the topic is read again.
     return {
-      ...(await this.#sourceOf(table)),
+      ...(await this.#createTopicSource(table)),
       mayBeCompacted: stats?.cleanupPolicy !== 'delete' || table.topicId === null,
       sizeBytes: stats?.sizeBytes ?? null,
     }
@@ -211,33 +222,33 @@ export class SqlService {
   async #explain(statement: SqlStatement, context: CallContext): Promise<TopicScan[]> {
     const scans: TopicScan[] = []
     for (const table of (
-      await this.#resolve(statement, this.#settings.filesFolder, context)
+      await this.#resolveTables(statement, this.#settings.filesFolder, context)
     ).tables.values()) {
       if ('state' in table) continue
-      const source = await this.#sourceWithStats(table, context)
+      const source = await this.#createTopicSourceWithStats(table, context)
       scans.push(await (await this.#engine()).explain({ folder: this.#settings.folder, source }, context))
     }
     return scans
   }
 
-  /** Implements `sql.run`. `npm run sql` passes its own folder and limits. */
+  /** Implements `sql.run`. It is public because `npm run sql` calls it with its own folder and limits. */
   async *run(
     statement: SqlStatement,
     { scope, filesFolder, limits }: RunOptions,
     context: CallContext,
   ): AsyncGenerator<SqlProgress | SqlRun> {
     const { clock, services, logger } = this.#dependencies
-    const started = {
+    const runInfo = {
       ...statement,
       id: randomUUID(),
       startedAtMs: clock.nowMs(),
       isPinned: false,
       maskingId: this.#maskingId(),
     }
-    const finish = (result: SqlResult | null, error: string | null): SqlRun => {
+    const saveRunToHistory = (result: SqlResult | null, error: string | null): SqlRun => {
       const run = {
-        ...started,
-        elapsedMs: clock.nowMs() - started.startedAtMs,
+        ...runInfo,
+        elapsedMs: clock.nowMs() - runInfo.startedAtMs,
         result,
         error,
         hasRows: result !== null,
@@ -245,33 +256,35 @@ export class SqlService {
       try {
         this.#history.add(run)
       } catch (cause) {
-        logger.warn('the history was not saved', { error: describeError(cause) }) // must not hide the error of the run
+        logger.warn('the history was not saved', { error: describeError(cause) }) // Rethrowing would hide the query's own error.
       }
       return run
     }
     let failure: string | null = 'The query was stopped.'
     try {
-      const { tables, edits } = await this.#resolve(statement, filesFolder, context)
+      const { tables, edits } = await this.#resolveTables(statement, filesFolder, context)
       const sources: Record<string, TopicSource | RowSource> = {}
       for (const [view, table] of tables) {
         if ('state' in table) {
           const notes: string[] = []
-          const note = (text: string) => void notes.push(`kafka.${table.state.name}: ${text}`)
-          const rows = await table.state.read({
+          const addWarning = (text: string) => void notes.push(`kafka.${table.state.name}: ${text}`)
+          const rows = await table.state.readRows({
             ...context,
             services: services(),
             connectionId: table.connectionId,
             nowMs: clock.nowMs(),
-            note,
+            addWarning,
           })
           sources[view] = { columns: table.state.columns, rows, notes }
         } else
           sources[view] =
-            scope === 'snapshot' ? await this.#sourceOf(table) : await this.#sourceWithStats(table, context)
+            scope === 'snapshot'
+              ? await this.#createTopicSource(table)
+              : await this.#createTopicSourceWithStats(table, context)
       }
-      if (started.maskingId !== this.#maskingId())
+      if (runInfo.maskingId !== this.#maskingId())
         throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
-      const maskingNotes = started.maskingId === undefined ? [] : [MASKING_NOTE]
+      const maskingNotes = runInfo.maskingId === undefined ? [] : [MASKING_NOTE]
       const call = {
         folder: this.#settings.folder,
         filesFolder,
@@ -280,18 +293,23 @@ export class SqlService {
         scope,
         sources,
         edits,
-        resultFile: this.#history.fileOf(started.id),
+        resultFile: this.#history.resultFilePath(runInfo.id),
       }
-      for await (const item of (await this.#engine()).run(call, context)) {
-        if ('columns' in item) failure = null
-        yield 'columns' in item ? finish({ ...item, notes: [...maskingNotes, ...item.notes] }, null) : item
+      for await (const progressOrResult of (await this.#engine()).run(call, context)) {
+        if ('columns' in progressOrResult) failure = null
+        yield 'columns' in progressOrResult
+          ? saveRunToHistory(
+              { ...progressOrResult, notes: [...maskingNotes, ...progressOrResult.notes] },
+              null,
+            )
+          : progressOrResult
       }
     } catch (error) {
       if (context.signal.aborted) return
       failure = describeError(error)
       throw error
     } finally {
-      if (failure !== null) finish(null, failure)
+      if (failure !== null) saveRunToHistory(null, failure)
     }
   }
 
@@ -307,13 +325,13 @@ export class SqlService {
         'invalid-input',
         'This result can contain masked values. Turn masking off and run the query again.',
       )
-    await services().topics.get({ connectionId, name: topic }, context) // a typo must not create a topic
+    await services().topics.get({ connectionId, name: topic }, context) // Throws for a mistyped name, so that no topic is auto-created.
     const engine = await this.#engine()
     const { id } = jobs.start({
       connectionId,
       title: `Produce a SQL result to ${topic}`,
       run: (job) =>
-        produceResult(result, {
+        produceQueryRows(result, {
           ...job,
           client: access.client(connectionId),
           topic,

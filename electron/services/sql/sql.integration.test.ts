@@ -9,7 +9,7 @@ import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { formatsKey } from '#contract/messages'
 import { readLocalAddress } from '../../platform/local-address.ts'
-import { CALL, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
+import { CALL_CONTEXT, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { readRanges } from './read-ranges.ts'
 
@@ -18,9 +18,13 @@ const EVENT_COUNT = 12_000
 
 let cluster: RunningCluster
 let app: SqlFixture
-const rowsOf = async (text: string) => (await app.run(text)).rows
+const queryRows = async (text: string) => (await app.run(text)).rows
 
-async function fill(topic: string, records: Parameters<SqlFixture['produce']>[1], partitionCount = 1) {
+async function createTopicWithRecords(
+  topic: string,
+  records: Parameters<SqlFixture['produce']>[1],
+  partitionCount = 1,
+) {
   await app.createTopic(topic, partitionCount)
   await app.produce(topic, records)
 }
@@ -28,8 +32,8 @@ async function fill(topic: string, records: Parameters<SqlFixture['produce']>[1]
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, schemaRegistry: true })
   app = await openSqlFixture(cluster, { limits: { resultRows: 15_000 } })
-  await fill('orders', ['{"id":1,"city":"Gent"}', '{"id":2,"city":"Wien, \\"AT\\""}'])
-  await fill(
+  await createTopicWithRecords('orders', ['{"id":1,"city":"Gent"}', '{"id":2,"city":"Wien, \\"AT\\""}'])
+  await createTopicWithRecords(
     'events',
     Array.from({ length: EVENT_COUNT }, (_, n) => ({
       key: Buffer.from(`k${n % 100}`),
@@ -45,9 +49,10 @@ afterAll(async () => {
   await cluster.stop()
 })
 
-describe('types', () => {
-  // DuckDB generates the rows. The expected results come from a Parquet file that Loupe has not touched.
-  const SOURCE = `SELECT i AS id, [9223372036854775807, -9223372036854775808, 9007199254740993, 0][i % 4 + 1]::BIGINT AS big,
+describe('column types', () => {
+  // DuckDB generates the rows. The expected results come from a Parquet file that DuckDB writes directly, without
+  // Loupe.
+  const SOURCE_QUERY = `SELECT i AS id, [9223372036854775807, -9223372036854775808, 9007199254740993, 0][i % 4 + 1]::BIGINT AS big,
     ['99999999999999999999.999999999', '-0.000000001', '19.99'][i % 3 + 1]::DECIMAL(38,9) AS amount, i / 8 AS ratio, i % 2 = 0 AS paid,
     ['Zürich', 'a"b\\', '', '🙂', NULL][i % 5 + 1] AS city, TIMESTAMP '2024-02-28' + to_microseconds(i * 7654321123) AS placed,
     range(i % 4) AS sizes, {'zip': i % 7, 'street': 's' || i} AS address FROM range(60) r(i)`
@@ -67,12 +72,12 @@ describe('types', () => {
     'WITH w AS (SELECT id, ratio FROM t WHERE paid) FROM w WHERE ratio > (SELECT avg(ratio) FROM t)',
     'SELECT id FROM t EXCEPT SELECT list_sum(sizes) FROM t',
   ]
-  const record = (name: string, fields: object) => ({
+  const avroRecord = (name: string, fields: object) => ({
     type: 'record',
     name,
     fields: Object.entries(fields).map(([field, type]: [string, unknown]) => ({ name: field, type })),
   })
-  const AVRO = record('Row', {
+  const AVRO_SCHEMA = avroRecord('Row', {
     id: 'int',
     big: 'long',
     amount: { type: 'bytes', logicalType: 'decimal', precision: 38, scale: 9 },
@@ -81,14 +86,14 @@ describe('types', () => {
     city: ['null', 'string'],
     placed: { type: 'long', logicalType: 'timestamp-micros' },
     sizes: { type: 'array', items: 'long' },
-    address: record('Address', { zip: 'int', street: 'string' }),
+    address: avroRecord('Address', { zip: 'int', street: 'string' }),
   })
-  const PROTOBUF = `syntax = "proto3"; import "google/protobuf/timestamp.proto";
+  const PROTOBUF_SCHEMA = `syntax = "proto3"; import "google/protobuf/timestamp.proto";
     message Row { int32 id = 1; sint64 big = 2; string amount = 3; double ratio = 4; bool paid = 5; optional string city = 6;
       google.protobuf.Timestamp placed = 7; repeated int64 sizes = 8; Address address = 9; }
     message Address { int32 zip = 1; string street = 2; }`
 
-  async function encode(
+  async function registerAndEncode(
     topic: string,
     { type, text }: { type: 'AVRO' | 'PROTOBUF' | 'JSON'; text: string },
     lines: readonly string[],
@@ -105,85 +110,97 @@ describe('types', () => {
 
   it.each([
     ['plain', null],
-    ['avro', { type: 'AVRO', text: JSON.stringify(AVRO) }],
-    ['proto', { type: 'PROTOBUF', text: PROTOBUF }],
+    ['avro', { type: 'AVRO', text: JSON.stringify(AVRO_SCHEMA) }],
+    ['proto', { type: 'PROTOBUF', text: PROTOBUF_SCHEMA }],
   ] as const)(
     'returns the same results for the topic %s as DuckDB does for a Parquet file',
     async (topic, schema) => {
       const instance = await DuckDBInstance.create()
       const duckdb = await instance.connect()
-      const direct = async (text: string) => (await duckdb.runAndReadAll(text)).getRows()
-      const original = path.join(app.dataDirectory, `${topic}.parquet`)
-      await direct(`COPY (${SOURCE}) TO '${original}'`)
+      const queryDuckDb = async (text: string) => (await duckdb.runAndReadAll(text)).getRows()
+      const originalFile = path.join(app.dataDirectory, `${topic}.parquet`)
+      await queryDuckDb(`COPY (${SOURCE_QUERY}) TO '${originalFile}'`)
       const lines = (
-        await direct(
-          `SELECT to_json(r) FROM (SELECT * REPLACE (strftime(placed, '%Y-%m-%dT%H:%M:%S.%fZ') AS placed ${topic === 'proto' ? ', amount::VARCHAR AS amount' : ''}) FROM '${original}') r`,
+        await queryDuckDb(
+          `SELECT to_json(r) FROM (SELECT * REPLACE (strftime(placed, '%Y-%m-%dT%H:%M:%S.%fZ') AS placed ${topic === 'proto' ? ', amount::VARCHAR AS amount' : ''}) FROM '${originalFile}') r`,
         )
       ).map(String)
-      await fill(topic, schema === null ? lines : await encode(topic, schema, lines), 2)
+      await createTopicWithRecords(
+        topic,
+        schema === null ? lines : await registerAndEncode(topic, schema, lines),
+        2,
+      )
       const { runId, notes } = await app.run(`FROM ${topic}`)
       expect(notes).toEqual([])
-      const exported = await app.services.sql.export(
+      const exportResult = await app.services.sql.export(
         { runId, format: 'parquet', file: `${topic}.parquet` },
-        CALL,
+        CALL_CONTEXT,
       )
       for (const query of QUERIES) {
-        const on = (table: string) =>
+        const queryForTable = (table: string) =>
           `SELECT COLUMNS(*)::VARCHAR FROM (${query.replace(/\bt\b/g, table)}) ORDER BY ALL`
-        const { rows } = await app.run(on(topic), { scope: 'snapshot' })
+        const { rows } = await app.run(queryForTable(topic), { scope: 'snapshot' })
         expect(rows.length, query).toBeGreaterThan(0)
-        for (const file of [original, exported.filePath])
-          expect(rows, query).toEqual(await direct(on(`'${file}'`)))
+        for (const file of [originalFile, exportResult.filePath])
+          expect(rows, query).toEqual(await queryDuckDb(queryForTable(`'${file}'`)))
       }
       duckdb.closeSync()
       instance.closeSync()
     },
   )
 
-  it('uses the maps, decimals and unsigned integers of schemas', async () => {
-    const avro = record('M', {
+  it('preserves the map, decimal and unsigned integer types that a schema declares', async () => {
+    const avro = avroRecord('M', {
       tags: { type: 'map', values: 'double' },
       price: { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 },
       none: ['null', 'long'],
     })
-    await fill('maps', [
-      ...(await encode('maps', { type: 'AVRO', text: JSON.stringify(avro) }, [
+    await createTopicWithRecords('maps', [
+      ...(await registerAndEncode('maps', { type: 'AVRO', text: JSON.stringify(avro) }, [
         '{"tags":{"a":"NaN"},"price":0.10,"none":null}',
       ])),
-      ...(await encode(
+      ...(await registerAndEncode(
         'unsigned',
         { type: 'PROTOBUF', text: 'syntax = "proto3"; message U { uint64 u = 1; }' },
         ['{"u":"18446744073709551615"}'],
       )),
     ])
-    expect(await rowsOf('SELECT tags[\'a\'], price * 3, typeof("none"), u - 1 FROM maps')).toEqual([
+    expect(await queryRows('SELECT tags[\'a\'], price * 3, typeof("none"), u - 1 FROM maps')).toEqual([
       ['nan', '0.30', 'BIGINT', null],
       [null, null, 'BIGINT', '18446744073709551614'],
     ])
   })
 
   it.each([
-    ['AVRO', JSON.stringify(AVRO)],
-    ['PROTOBUF', PROTOBUF],
+    ['AVRO', JSON.stringify(AVRO_SCHEMA)],
+    ['PROTOBUF', PROTOBUF_SCHEMA],
     ['JSON', '{"properties":{"sizes":{"type":"array","items":{"type":["null","integer"]}}}}'],
-  ] as const)('gives an empty topic the columns of its %s subject', async (type, text) => {
-    await fill(`empty_${type}`, await encode(`empty_${type}`, { type, text }, []))
-    expect(await app.run(`SELECT sizes FROM empty_${type}`)).toMatchObject({
-      rows: [],
-      columns: [{ type: 'BIGINT[]' }],
-    })
-  })
+  ] as const)(
+    'derives the columns of an empty topic from its %s schema in the registry',
+    async (type, text) => {
+      await createTopicWithRecords(
+        `empty_${type}`,
+        await registerAndEncode(`empty_${type}`, { type, text }, []),
+      )
+      expect(await app.run(`SELECT sizes FROM empty_${type}`)).toMatchObject({
+        rows: [],
+        columns: [{ type: 'BIGINT[]' }],
+      })
+    },
+  )
 
-  it('uses the formats and .proto files of the message browser', async () => {
-    await fill('own', [{ key: Buffer.from([0, 0, 1, 0]), value: Buffer.from([0x10, 0x81, 0x01]) }])
+  it('decodes records with the formats and .proto files selected in the message browser', async () => {
+    await createTopicWithRecords('own', [
+      { key: Buffer.from([0, 0, 1, 0]), value: Buffer.from([0x10, 0x81, 0x01]) },
+    ])
     expect((await app.run('FROM own')).notes.join()).toContain('Select its format')
     const formats = {
       key: 'int32',
-      value: { files: [{ name: 'row.proto', text: PROTOBUF }], message: 'Row' },
+      value: { files: [{ name: 'row.proto', text: PROTOBUF_SCHEMA }], message: 'Row' },
     }
     await app.services.workspace.write(
       { values: { [formatsKey(app.connectionId, 'own')]: JSON.stringify(formats) } },
-      CALL,
+      CALL_CONTEXT,
     )
     expect(await app.run('SELECT _key, big + 1 FROM own', { scope: 'snapshot' })).toMatchObject({
       rows: [['256', '-64']],
@@ -191,27 +208,30 @@ describe('types', () => {
     })
   })
 
-  it('converts the fields that a statement uses', async () => {
-    await fill('wide', ['{}', '{"Id":1,"a":{"b":"x"},"c":2,"_key":3}'])
+  it('loads every field that a statement refers to, directly or indirectly', async () => {
+    await createTopicWithRecords('wide', ['{}', '{"Id":1,"a":{"b":"x"},"c":2,"_key":3}'])
     for (const [select, expected] of [
       ['a.b || c.abs() FROM wide w', 'x2'],
       ['w.ID + "value._key" FROM wide w', '4'],
       ["to_json(w) ->> 'c' FROM wide w", '2'],
       ['count(*) FROM wide w JOIN (SELECT 2 AS c) USING (c)', '1'],
     ] as const)
-      expect(await rowsOf(`SELECT ${select} WHERE w._offset = 1`), select).toEqual([[expected]])
+      expect(await queryRows(`SELECT ${select} WHERE w._offset = 1`), select).toEqual([[expected]])
   })
 
   it('converts earlier records again if the last record of a large topic changes a column type', async () => {
     const value = `{"n":1,"text":"${'x'.repeat(900_000)}"}`
-    await fill('large', [...Array.from({ length: 24 }, () => value), '{"n":0.5,"last":true}'])
-    expect(await rowsOf('SELECT sum(n), count("last"), count(text) FROM large')).toEqual([
+    await createTopicWithRecords('large', [
+      ...Array.from({ length: 24 }, () => value),
+      '{"n":0.5,"last":true}',
+    ])
+    expect(await queryRows('SELECT sum(n), count("last"), count(text) FROM large')).toEqual([
       ['24.5', '1', '24'],
     ])
   })
 
-  it('widens types, keeps invalid records, and reports both', async () => {
-    await fill('mixed.v1', [
+  it('widens conflicting column types, keeps undecodable records as rows, and adds a note for both', async () => {
+    await createTopicWithRecords('mixed.v1', [
       '{"a":1,"b":1,"_key":7}',
       '{"a":"x",\n"b":1.5,"b":1.5,"t":"2024-01-01T02:00:00+02:00"}',
       '{"b":"cut',
@@ -236,7 +256,7 @@ describe('types', () => {
   })
 })
 
-describe('reading', () => {
+describe('reading topics', () => {
   it.each([
     ['SELECT count(n) FROM events e WHERE e._partition IN (0, 2) AND _offset BETWEEN 5 AND 9', '10', 10],
     ['SELECT count(n) FROM events WHERE 3 > _offset AND _partition > 0', '6', 6],
@@ -256,7 +276,7 @@ describe('reading', () => {
     expect(await app.run(text)).toMatchObject({ rows: [[count]], readRecords })
   })
 
-  it('reads only the partition of a key', async () => {
+  it('reads only one partition if the query filters by key', async () => {
     const result = await app.run('SELECT count(n) FROM events WHERE _key = :key', {
       parameters: { key: 'k7' },
     })
@@ -264,7 +284,7 @@ describe('reading', () => {
     expect(result.readRecords).toBeLessThan(EVENT_COUNT / 2)
   })
 
-  it('ends the read after a time range, unless the timestamps are out of order', async () => {
+  it('stops reading at the end of the time range, unless the timestamps are out of order', async () => {
     const text = "SELECT count(*) FROM events WHERE _timestamp < '2024-01-01 00:01:00'"
     expect(await app.run(text)).toMatchObject({
       rows: [['60']],
@@ -272,7 +292,7 @@ describe('reading', () => {
       notes: [expect.stringContaining('arrived later')],
     })
     expect(
-      await app.services.sql.explain({ connectionId: app.connectionId, text, parameters: {} }, CALL),
+      await app.services.sql.explain({ connectionId: app.connectionId, text, parameters: {} }, CALL_CONTEXT),
     ).toMatchObject([
       { skippedCount: EVENT_COUNT - 360, isExact: false, textOffset: text.indexOf('_timestamp') },
     ])
@@ -280,7 +300,7 @@ describe('reading', () => {
       readRecords: EVENT_COUNT,
       notes: [],
     })
-    await fill(
+    await createTopicWithRecords(
       'late',
       Array.from({ length: EVENT_COUNT }, (_, n) => ({
         timestampMs: START_MS + ((n + 1) % EVENT_COUNT) * 1_000,
@@ -289,20 +309,20 @@ describe('reading', () => {
     expect(await app.run(text.replace('events', 'late'))).toMatchObject({ rows: [['60']], notes: [] })
   })
 
-  it('reports that only the newest records were used', async () => {
+  it('adds a note if the scope `newest` reads only part of the topic', async () => {
     expect(await app.run('SELECT count(*), max(n) FROM events', { scope: 'newest' })).toMatchObject({
       rows: [['10000', '11999']],
       notes: [expect.stringContaining('10,000 of 12,000')],
     })
   })
 
-  it('refreshes a snapshot after new records, new types, deleted records and a recreated topic', async () => {
+  it('refreshes a snapshot when records are added, a column type changes, records are deleted or the topic is recreated', async () => {
     const text = 'SELECT sum(n) FROM growing'
-    await fill('growing', ['{"n":1}', '{"n":2}'])
+    await createTopicWithRecords('growing', ['{"n":1}', '{"n":2}'])
     await app.run(text)
     await app.produce('growing', ['{"n":4}'])
     expect(
-      await app.services.sql.explain({ connectionId: app.connectionId, text, parameters: {} }, CALL),
+      await app.services.sql.explain({ connectionId: app.connectionId, text, parameters: {} }, CALL_CONTEXT),
     ).toMatchObject([{ recordCount: 1, snapshot: { newerCount: 1 } }])
     expect(await app.run(text, { scope: 'snapshot' })).toMatchObject({
       rows: [['3']],
@@ -311,100 +331,100 @@ describe('reading', () => {
     })
     expect(await app.run(text)).toMatchObject({ rows: [['7']], readRecords: 1, readBytes: 7 })
     await app.produce('growing', ['{"n":0.5}'])
-    expect(await rowsOf(text)).toEqual([['7.5']])
+    expect(await queryRows(text)).toEqual([['7.5']])
     await app.client.admin.deleteRecords('growing', [{ partition: 0, offset: 2 }])
-    expect(await rowsOf(text)).toEqual([['4.5']])
+    expect(await queryRows(text)).toEqual([['4.5']])
     await app.client.admin.deleteTopics(['growing'])
     await app.createTopic('growing')
     expect((await app.run('FROM growing', { scope: 'snapshot' })).rows).toEqual([])
   })
 
   it('fails if the topic is deleted during the read', async () => {
-    await fill(
+    await createTopicWithRecords(
       'deleted',
       Array.from({ length: 8 }, () => 'x'.repeat(700_000)),
     )
     let isDeleted = false
-    const remove = async () => {
+    const recreateTopic = async () => {
       await app.client.admin.deleteTopics(['deleted'])
       await app.createTopic('deleted')
       isDeleted = true
     }
     await expect(
       readRanges({
-        ...CALL,
+        ...CALL_CONTEXT,
         client: app.client,
         topic: 'deleted',
         ranges: [{ partition: 0, from: 0, to: 8 }],
-        visit: () => (isDeleted ? null : remove()),
+        visit: () => (isDeleted ? null : recreateTopic()),
       }),
     ).rejects.toThrow('was deleted while')
   })
 
   it('exposes cluster metadata as tables', async () => {
-    await app.services.metrics.status({ connectionId: app.connectionId }, CALL) // waits for the first sample
+    await app.services.metrics.status({ connectionId: app.connectionId }, CALL_CONTEXT) // waits for the first sample
     expect(
-      await rowsOf("SELECT DISTINCT value::INT, unit FROM kafka.metrics WHERE metric = 'brokers'"),
+      await queryRows("SELECT DISTINCT value::INT, unit FROM kafka.metrics WHERE metric = 'brokers'"),
     ).toEqual([['1', 'count']])
-    const counts = await rowsOf(
+    const hasRowsByTable = await queryRows(
       KAFKA_TABLES.map(({ name }) => `SELECT '${name}', count(t) > 0 FROM kafka.${name} t`).join(
         ' UNION ALL ',
       ),
     )
-    expect(Object.fromEntries(counts)).toMatchObject({
+    expect(Object.fromEntries(hasRowsByTable)).toMatchObject({
       topics: 'true',
       configs: 'true',
       brokers: 'true',
       acls: 'false',
     })
-    expect(await rowsOf("SELECT sum(end_offset) FROM kafka.partitions WHERE topic = 'events'")).toEqual([
+    expect(await queryRows("SELECT sum(end_offset) FROM kafka.partitions WHERE topic = 'events'")).toEqual([
       ['12000'],
     ])
   })
 
-  it('distinguishes topics from CTE names, and describes topics', async () => {
+  it('distinguishes topics from CTE names, and supports SHOW TABLES and DESCRIBE', async () => {
     expect(
-      await rowsOf(
+      await queryRows(
         'WITH RECURSIVE r(n) AS (SELECT 1 UNION SELECT n + 1 FROM r WHERE n < 2) FROM (WITH orders AS (FROM Orders WHERE id = 2) SELECT n FROM orders JOIN r ON id = n); -- end',
       ),
     ).toEqual([['2']])
-    expect((await rowsOf('show tables;')).flat()).toContain('orders')
-    expect((await rowsOf('DESCRIBE orders'))[0]?.slice(0, 2)).toEqual(['id', 'BIGINT'])
+    expect((await queryRows('show tables;')).flat()).toContain('orders')
+    expect((await queryRows('DESCRIBE orders'))[0]?.slice(0, 2)).toEqual(['id', 'BIGINT'])
   })
 })
 
 describe('results', () => {
-  it('exports exact values, and joins files and connections', async () => {
+  it('exports large integers without rounding, and joins files with a topic of another connection', async () => {
     await app.connect('Other shop', 'open')
     const { runId } = await app.run('SELECT 1 AS id, 9007199254740993::HUGEINT AS total')
     for (const format of ['csv', 'json', 'ndjson', 'parquet'] as const)
-      await app.services.sql.export({ runId, format, file: `out.${format}` }, CALL)
+      await app.services.sql.export({ runId, format, file: `out.${format}` }, CALL_CONTEXT)
     expect(
-      await rowsOf(
+      await queryRows(
         `SELECT city, total FROM "Other shop".orders NATURAL JOIN 'out.parquet' NATURAL JOIN read_csv('out.csv') NATURAL JOIN 'out.json' a NATURAL JOIN 'out.ndjson' b`,
       ),
     ).toEqual([['Gent', '9007199254740993']])
     await expect(
-      app.services.sql.export({ runId, format: 'csv', file: 'out.csv' }, CALL),
+      app.services.sql.export({ runId, format: 'csv', file: 'out.csv' }, CALL_CONTEXT),
     ).rejects.toMatchObject({ code: 'already-exists' })
   })
 
-  it('produces a result, but not on a read-only connection', async () => {
+  it('produces the result rows to a topic, unless the connection is read-only', async () => {
     await app.createTopic('copy')
     const { runId } = await app.run("SELECT 'k' AS _key, [9007199254740993] AS ids")
     await expect(
       app.services.sql.produce(
         { runId, topic: 'copy', connectionId: await app.connect('Locked', 'readOnly') },
-        CALL,
+        CALL_CONTEXT,
       ),
     ).rejects.toMatchObject({ code: 'read-only' })
-    await app.services.sql.produce({ runId, topic: 'copy', connectionId: app.connectionId }, CALL)
-    await expect.poll(() => rowsOf('SELECT _key, ids FROM "copy"')).toEqual([['k', '[9007199254740993]']])
+    await app.services.sql.produce({ runId, topic: 'copy', connectionId: app.connectionId }, CALL_CONTEXT)
+    await expect.poll(() => queryRows('SELECT _key, ids FROM "copy"')).toEqual([['k', '[9007199254740993]']])
   })
 
   it('applies masking to records, snapshots and stored results', async () => {
     const { settings, sql } = app.services
-    await fill('people', [
+    await createTopicWithRecords('people', [
       {
         key: Buffer.from('a@example.com'),
         value: Buffer.from('{"id":1,"phone":"123"}'),
@@ -414,22 +434,27 @@ describe('results', () => {
     const text = "SELECT id, reverse(phone), _key, _headers['token'] FROM people"
     const { runId, rows } = await app.run(text)
     expect(rows).toEqual([['1', '321', 'a@example.com', 't']])
-    await settings.update({ isMasking: true }, CALL)
-    const masked = await app.run(text, { scope: 'snapshot' })
-    expect(masked).toMatchObject({
+    await settings.update({ isMasking: true }, CALL_CONTEXT)
+    const maskedResult = await app.run(text, { scope: 'snapshot' })
+    expect(maskedResult).toMatchObject({
       rows: [['1', '••••', '••••', '••••']],
       notes: [expect.stringContaining('Masking')],
     })
-    await expect(sql.rows({ runId, offset: 0 }, CALL)).rejects.toThrow('masking')
-    await expect(sql.export({ runId, format: 'csv', file: 'people.csv' }, CALL)).rejects.toThrow('masking')
-    await settings.update({ isMasking: false }, CALL)
+    await expect(sql.rows({ runId, offset: 0 }, CALL_CONTEXT)).rejects.toThrow('masking')
+    await expect(sql.export({ runId, format: 'csv', file: 'people.csv' }, CALL_CONTEXT)).rejects.toThrow(
+      'masking',
+    )
+    await settings.update({ isMasking: false }, CALL_CONTEXT)
     await expect(
-      sql.produce({ runId: masked.runId, connectionId: app.connectionId, topic: 'people' }, CALL),
+      sql.produce(
+        { runId: maskedResult.runId, connectionId: app.connectionId, topic: 'people' },
+        CALL_CONTEXT,
+      ),
     ).rejects.toThrow('masked values')
-    expect(await rowsOf(text)).toEqual(rows)
+    expect(await queryRows(text)).toEqual(rows)
   })
 
-  it('prints only the result in a terminal', async () => {
+  it('prints only the result rows to stdout when run from the command line', async () => {
     const args = [
       'electron/sql.ts',
       'SELECT id, city FROM orders',
@@ -444,7 +469,7 @@ describe('results', () => {
   })
 
   it('runs a command-line query in the running app, but only with the app token', async () => {
-    await app.serveTerminal()
+    await app.openSqlEndpoint()
     const text = "SELECT city, repeat('é', 100000) FROM orders JOIN 'ids.csv' USING (id)"
     fs.writeFileSync(path.join(app.dataDirectory, 'ids.csv'), 'id\n1\n')
     const env = { ...process.env, INIT_CWD: app.dataDirectory, LOUPE_HOME: app.dataDirectory }
@@ -452,14 +477,14 @@ describe('results', () => {
     expect((await promisify(execFile)(process.execPath, args, { env })).stdout).toBe(
       `Gent,${'é'.repeat(100_000)}\n`,
     )
-    expect((await app.services.sql.history({}, CALL))[0]?.text).toBe(text)
+    expect((await app.services.sql.history({}, CALL_CONTEXT))[0]?.text).toBe(text)
     const url = `http://127.0.0.1:${readLocalAddress(app.dataDirectory)?.sqlPort?.port}/sql`
     expect((await fetch(url, { method: 'POST' })).status).toBe(401)
   })
 })
 
 describe('bad input', () => {
-  // ^ marks the position of the error.
+  // In each statement, `^` marks the expected position of the error.
   it.each([
     ["SELECT '🙂é' FROM ^WHERE", 'Expected a topic'],
     ['SELECT (1 + 2^', 'closing parenthesis'],
@@ -475,56 +500,63 @@ describe('bad input', () => {
     ["^COPY (SELECT 1) TO 'x.csv'", 'Only SELECT'],
     ['SELECT 1; ^INSTALL httpfs', 'one statement'],
   ])('%s', async (text, message) => {
-    const run = app.run(text.replace('^', ''), { parameters: { p: "it's long" } })
-    await expect(run).rejects.toThrow(message)
-    await expect(run).rejects.toMatchObject({ detail: { offset: text.indexOf('^') } })
-    expect((await app.services.sql.history({}, CALL))[0]?.error).toContain(message)
+    const runPromise = app.run(text.replace('^', ''), { parameters: { p: "it's long" } })
+    await expect(runPromise).rejects.toThrow(message)
+    await expect(runPromise).rejects.toMatchObject({ detail: { offset: text.indexOf('^') } })
+    expect((await app.services.sql.history({}, CALL_CONTEXT))[0]?.error).toContain(message)
   })
 
-  it('rejects files outside of the folder', async () => {
-    const secret = path.join(app.dataDirectory, 'connections.json')
-    fs.symlinkSync(secret, path.join((await app.services.sql.catalog({}, CALL)).filesFolder, 'link.json'))
+  it('refuses to read files outside the SQL files folder', async () => {
+    const secretFile = path.join(app.dataDirectory, 'connections.json')
+    fs.symlinkSync(
+      secretFile,
+      path.join((await app.services.sql.catalog({}, CALL_CONTEXT)).filesFolder, 'link.json'),
+    )
     for (const table of [
       "'../../connections.json'",
       "'link.json'",
-      `read_text('' || '${secret}')`,
+      `read_text('' || '${secretFile}')`,
       "'http://127.0.0.1:1/a.csv'",
     ])
       await expect(app.run(`FROM ${table}`), table).rejects.toThrow('can only read files in')
   })
 
-  const ENDLESS = 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b'
+  const ENDLESS_QUERY = 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b'
 
   it('cancels a query, and truncates a cross join at the row limit', async () => {
-    const stop = new AbortController()
+    const abortController = new AbortController()
     await expect(
-      app.run(ENDLESS, {
-        signal: stop.signal,
-        onProgress: ({ step }) => step === 'Running the query' && stop.abort(),
+      app.run(ENDLESS_QUERY, {
+        signal: abortController.signal,
+        onProgress: ({ step }) => step === 'Running the query' && abortController.abort(),
       }),
     ).rejects.toMatchObject({ code: 'cancelled' })
     const result = await app.run('SELECT a.n FROM events a, events b, events c')
     expect(result).toMatchObject({ rowCount: 15_000, isTruncated: true })
-    expect(await app.services.sql.rows({ runId: result.runId, offset: 14_998 }, CALL)).toHaveLength(2)
+    expect(await app.services.sql.rows({ runId: result.runId, offset: 14_998 }, CALL_CONTEXT)).toHaveLength(2)
   })
 
-  it('spills to disk at the memory limit, and reports a query that does not fit', async () => {
+  it('spills to disk at the memory limit, and fails if the query still needs too much memory or disk space', async () => {
     const memoryBytes = 32 * 1024 ** 2
-    const large =
+    const largeQuery =
       'WITH t AS MATERIALIZED (SELECT range AS n FROM range(6000000)) SELECT max(n), (SELECT min(n) FROM t) FROM t'
-    const withDisk = await openSqlFixture(cluster, { limits: { memoryBytes } })
-    await expect(withDisk.run('SELECT list(range) FROM range(50000000)')).rejects.toThrow('more memory')
-    expect((await withDisk.run(large)).rows).toEqual([['5999999', '0']])
-    await withDisk.close()
-    const withoutDisk = await openSqlFixture(cluster, { limits: { memoryBytes, diskBytes: 1_000_000 } })
-    await expect(withoutDisk.run(large)).rejects.toThrow('more memory')
-    await withoutDisk.close()
+    const appWithDiskSpace = await openSqlFixture(cluster, { limits: { memoryBytes } })
+    await expect(appWithDiskSpace.run('SELECT list(range) FROM range(50000000)')).rejects.toThrow(
+      'more memory',
+    )
+    expect((await appWithDiskSpace.run(largeQuery)).rows).toEqual([['5999999', '0']])
+    await appWithDiskSpace.close()
+    const appWithLittleDiskSpace = await openSqlFixture(cluster, {
+      limits: { memoryBytes, diskBytes: 1_000_000 },
+    })
+    await expect(appWithLittleDiskSpace.run(largeQuery)).rejects.toThrow('more memory')
+    await appWithLittleDiskSpace.close()
   })
 
-  it('stops at the limits for time and disk space', async () => {
-    const limited = await openSqlFixture(cluster, { limits: { timeoutMs: 200, diskBytes: 100_000 } })
-    await expect(limited.run(ENDLESS)).rejects.toThrow('time limit')
-    await expect(limited.run('FROM events')).rejects.toThrow('disk space')
-    await limited.close()
+  it('fails a query that exceeds the time limit or the disk space limit', async () => {
+    const limitedApp = await openSqlFixture(cluster, { limits: { timeoutMs: 200, diskBytes: 100_000 } })
+    await expect(limitedApp.run(ENDLESS_QUERY)).rejects.toThrow('time limit')
+    await expect(limitedApp.run('FROM events')).rejects.toThrow('disk space')
+    await limitedApp.close()
   })
 })

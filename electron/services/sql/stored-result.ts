@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { AppError } from '#contract/errors'
 import type { SqlColumn, SqlExportFormat, SqlRow } from '#contract/sql'
-import { kindOfType, quoteName, quoteText } from '#contract/sql-text'
+import { classifySqlType, quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
 import { DuckDbSession } from './duckdb-session.ts'
 import type { StoredResult } from './engine-contract.ts'
 
@@ -21,7 +21,7 @@ export function readRows(
   result: StoredResult & { readonly offset: number },
   signal: AbortSignal,
 ): Promise<SqlRow[]> {
-  return withResult(result, signal, (connection) => selectRows(connection, result))
+  return withResultConnection(result, signal, (connection) => selectRows(connection, result))
 }
 
 /** Returns one page of the table `result`. */
@@ -29,39 +29,39 @@ export async function selectRows(
   connection: DuckDBConnection,
   result: Omit<StoredResult, 'resultFile'> & { readonly offset: number },
 ): Promise<SqlRow[]> {
-  const count = Math.max(0, Math.min(MAX_PAGE_ROWS, result.rowCount - result.offset))
+  const pageRowCount = Math.max(0, Math.min(MAX_PAGE_ROWS, result.rowCount - result.offset))
   const stream = await connection.stream(
-    `SELECT ${result.columns.map(asText).join(', ')} FROM (FROM result LIMIT ${count} OFFSET ${result.offset})`,
+    `SELECT ${result.columns.map(textExpression).join(', ')} FROM (FROM result LIMIT ${pageRowCount} OFFSET ${result.offset})`,
   )
   const rows: SqlRow[] = []
-  let characters = 0
+  let characterCount = 0
   for await (const chunk of stream) {
-    for (let index = 0; index < chunk.rowCount && characters < MAX_PAGE_CHARACTERS; index++) {
+    for (let index = 0; index < chunk.rowCount && characterCount < MAX_PAGE_CHARACTERS; index++) {
       const row = chunk.getRowValues(index).map((value) => (value === null ? null : String(value)))
-      characters += row.reduce((sum, value) => sum + (value?.length ?? 0) + 4, 0)
+      characterCount += row.reduce((sum, value) => sum + (value?.length ?? 0) + 4, 0)
       rows.push(row)
     }
   }
   return rows
 }
 
-/** @throws AppError already-exists. */
+/** Writes the result to a new file. Throws an `already-exists` error if the file exists. */
 export async function exportResult(
   result: StoredResult & { readonly format: SqlExportFormat; readonly filePath: string },
   signal: AbortSignal,
 ): Promise<null> {
   const { format, filePath } = result
   if (fs.existsSync(filePath))
-    throw new AppError('already-exists', `${filePath} exists already. Enter another name.`)
+    throw new AppError('already-exists', `${filePath} already exists. Enter another name.`)
   fs.mkdirSync(path.dirname(filePath), { recursive: true })
   const columns =
     format === 'csv' || format === 'parquet'
-      ? result.columns.map(format === 'csv' ? asText : forParquet).join(', ')
+      ? result.columns.map(format === 'csv' ? textExpression : parquetExpression).join(', ')
       : '*'
   try {
-    await withResult(result, signal, (connection) =>
+    await withResultConnection(result, signal, (connection) =>
       connection.run(
-        `COPY (SELECT ${columns} FROM result LIMIT ${result.rowCount}) TO ${quoteText(filePath)} (${COPY_OPTIONS[format]})`,
+        `COPY (SELECT ${columns} FROM result LIMIT ${result.rowCount}) TO ${quoteStringLiteral(filePath)} (${COPY_OPTIONS[format]})`,
       ),
     )
     return null
@@ -71,19 +71,22 @@ export async function exportResult(
   }
 }
 
-function asText({ name, type }: SqlColumn): string {
-  const column = quoteName(name)
-  return `${kindOfType(type) === 'nested' ? `to_json(${column})` : column}::VARCHAR AS ${column}`
+function textExpression({ name, type }: SqlColumn): string {
+  const column = quoteIdentifier(name)
+  return `${classifySqlType(type) === 'nested' ? `to_json(${column})` : column}::VARCHAR AS ${column}`
 }
 
-/** A sum of integers is a HUGEINT, which DuckDB writes to Parquet as a rounded DOUBLE. */
-function forParquet({ name, type }: SqlColumn): string {
-  const column = quoteName(name)
-  const exact = type.replace(/\bU?HUGEINT(?=$|[,)[])/g, 'DECIMAL(38,0)')
-  return exact === type ? column : `CAST(${column} AS ${exact}) AS ${column}`
+/**
+ * Casts HUGEINT columns, such as sums of integers, to DECIMAL. Without the cast, DuckDB writes them to Parquet as
+ * DOUBLE and loses precision.
+ */
+function parquetExpression({ name, type }: SqlColumn): string {
+  const column = quoteIdentifier(name)
+  const exactType = type.replace(/\bU?HUGEINT(?=$|[,)[])/g, 'DECIMAL(38,0)')
+  return exactType === type ? column : `CAST(${column} AS ${exactType}) AS ${column}`
 }
 
-async function withResult<T>(
+async function withResultConnection<T>(
   { resultFile }: StoredResult,
   signal: AbortSignal,
   task: (connection: DuckDBConnection) => Promise<T>,
@@ -93,7 +96,7 @@ async function withResult<T>(
     settings: { access_mode: 'READ_ONLY', threads: '1', memory_limit: '1GiB' },
   })
   try {
-    return await session.use(signal, task)
+    return await session.withConnection(signal, task)
   } finally {
     session.close()
   }

@@ -1,7 +1,7 @@
 /** Finds tables and their conditions in the syntax tree of DuckDB's `json_serialize_sql`. */
 import { RECORD_COLUMNS } from './topic-content.ts'
 
-/** The properties of nodes that Loupe reads. */
+/** A node of the syntax tree. Only the properties that Loupe reads are declared. */
 export interface SyntaxNode {
   readonly type?: unknown
   readonly class?: string
@@ -53,7 +53,10 @@ export interface Condition<Value> {
   readonly location: number
 }
 
-/** Each operator, and its equivalent when the operands are swapped. */
+/**
+ * Maps a DuckDB comparison type to two operators. The first applies if the column is on the left side, and the second
+ * if it is on the right side.
+ */
 const COMPARISONS = new Map<unknown, readonly [Operator, Operator]>([
   ['COMPARE_EQUAL', ['in', 'in']],
   ['COMPARE_LESSTHAN', ['<', '>']],
@@ -72,21 +75,27 @@ export function allNodes(node: object): SyntaxNode[] {
   return [node, ...childrenOf(node).flatMap(allNodes)]
 }
 
-/** Returns the table references. Names that a WITH clause defines are not tables. */
-export function tableNodes(node: SyntaxNode, defined: readonly string[] = []): SyntaxNode[] {
+/** Returns the table references. References to CTEs (names defined in a WITH clause) are excluded. */
+export function tableNodes(node: SyntaxNode, cteNames: readonly string[] = []): SyntaxNode[] {
   if (node.type === 'BASE_TABLE')
-    return !node.schema_name && defined.includes(node.table_name?.toLowerCase() ?? '') ? [] : [node]
-  const names = [...defined, ...(node.cte_name === undefined ? [] : [node.cte_name.toLowerCase()])]
+    return !node.schema_name && cteNames.includes(node.table_name?.toLowerCase() ?? '') ? [] : [node]
+  const visibleCteNames = [...cteNames, ...(node.cte_name === undefined ? [] : [node.cte_name.toLowerCase()])]
   const tables: SyntaxNode[] = []
   for (const { key, value } of node.cte_map?.map ?? []) {
-    tables.push(...tableNodes(value, names))
-    names.push(key.toLowerCase())
+    tables.push(...tableNodes(value, visibleCteNames))
+    visibleCteNames.push(key.toLowerCase())
   }
-  return [...tables, ...childrenOf({ ...node, cte_map: null }).flatMap((child) => tableNodes(child, names))]
+  return [
+    ...tables,
+    ...childrenOf({ ...node, cte_map: null }).flatMap((child) => tableNodes(child, visibleCteNames)),
+  ]
 }
 
-/** Returns the lower-case names of the value fields that the statement might use. Null if it might use any field. */
-export function fieldsOf(root: SyntaxNode): string[] | null {
+/**
+ * Returns the lower-case names of the record value fields that the statement might use, or null if it might use all
+ * fields.
+ */
+export function usedValueFields(root: SyntaxNode): string[] | null {
   const aliases = tableNodes(root).map(aliasOf)
   const fields = new Set<string>()
   for (const node of allNodes(root)) {
@@ -103,50 +112,62 @@ export function fieldsOf(root: SyntaxNode): string[] | null {
       node.type === 'PIVOT'
     )
       return null
-    if (aliases.some((alias) => recordColumn(node, alias, true) !== null)) continue
+    if (aliases.some((alias) => recordColumnName(node, alias, true) !== null)) continue
     for (const name of [...path, ...(node.using_columns ?? [])]) fields.add(name.toLowerCase())
   }
   return [...fields]
 }
 
 /** Returns the conditions of the WHERE clause on `_key`, `_offset` and the other record metadata columns. */
-export function conditionsOf(root: SyntaxNode, table: SyntaxNode): Condition<SyntaxNode>[] {
-  const select = allNodes(root).find((node) => joinedTables(node.from_table).includes(table))
+export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Condition<SyntaxNode>[] {
+  const select = allNodes(root).find((node) => pushdownTables(node.from_table).includes(table))
   if (!select?.where_clause || select.sample || table.column_name_alias?.length) return []
-  const compare = (
+  const toConditions = (
     operand: SyntaxNode | undefined,
     operator: Operator,
     operands: readonly (SyntaxNode | undefined)[],
   ) => {
-    const column = operand && recordColumn(operand, aliasOf(table), select.from_table === table)
+    const column = operand && recordColumnName(operand, aliasOf(table), select.from_table === table)
     const values = operands.filter((value) => value !== undefined)
     return column && values.every(isConstant)
       ? [{ column, operator, values, location: operand.query_location ?? 0 }]
       : []
   }
-  const find = (node: SyntaxNode): Condition<SyntaxNode>[] => {
+  const findConditions = (node: SyntaxNode): Condition<SyntaxNode>[] => {
     const { type, children = [] } = node
-    if (type === 'CONJUNCTION_AND') return children.flatMap(find)
-    if (type === 'COMPARE_IN') return compare(children[0], 'in', children.slice(1))
+    if (type === 'CONJUNCTION_AND') return children.flatMap(findConditions)
+    if (type === 'COMPARE_IN') return toConditions(children[0], 'in', children.slice(1))
     if (type === 'COMPARE_BETWEEN')
-      return [...compare(node.input, '>=', [node.lower]), ...compare(node.input, '<=', [node.upper])]
+      return [
+        ...toConditions(node.input, '>=', [node.lower]),
+        ...toConditions(node.input, '<=', [node.upper]),
+      ]
     const operators = COMPARISONS.get(type)
     return operators === undefined
       ? []
-      : [...compare(node.left, operators[0], [node.right]), ...compare(node.right, operators[1], [node.left])]
+      : [
+          ...toConditions(node.left, operators[0], [node.right]),
+          ...toConditions(node.right, operators[1], [node.left]),
+        ]
   }
-  return find(select.where_clause)
+  return findConditions(select.where_clause)
 }
 
-/** The number of records that a LIMIT needs. It applies only if all `functions` are scalar functions. */
+/**
+ * A LIMIT clause that may be pushed down, so that the scan reads only `count` records. The caller must first check that
+ * all `functions` are scalar functions.
+ */
 export interface Limit {
   readonly count: number
   readonly functions: readonly string[]
   readonly node: SyntaxNode
 }
 
-/** Returns undefined if the statement filters, groups or sorts the records before its LIMIT. */
-export function limitOf(root: SyntaxNode, table: SyntaxNode): Limit | undefined {
+/**
+ * Returns the LIMIT clause that applies to `table`. Returns `undefined` if the statement filters, groups or sorts the
+ * records before its LIMIT.
+ */
+export function findPushdownLimit(root: SyntaxNode, table: SyntaxNode): Limit | undefined {
   const select = allNodes(root).find((node) => node.from_table === table)
   const [modifier] = select?.modifiers ?? []
   if (select === undefined || modifier?.type !== 'LIMIT_MODIFIER' || !modifier.limit) return undefined
@@ -162,22 +183,23 @@ export function limitOf(root: SyntaxNode, table: SyntaxNode): Limit | undefined 
 }
 
 /**
- * Returns the tables to which WHERE conditions can be pushed down. Outer joins are safe, because the conditions reject
- * NULL. ASOF and POSITIONAL joins are not: removing rows would change which rows match.
+ * Returns the tables to which WHERE conditions can be pushed down. Pushdown is safe for outer joins, because each
+ * pushed-down condition filters out rows in which its column is NULL. It is not safe for ASOF and POSITIONAL joins:
+ * removing rows would change which rows match.
  */
-function joinedTables(node: SyntaxNode | undefined): SyntaxNode[] {
+function pushdownTables(node: SyntaxNode | undefined): SyntaxNode[] {
   if (node === undefined || node.sample) return []
   if (node.type !== 'JOIN') return [node]
   return node.ref_type === 'ASOF' || node.ref_type === 'POSITIONAL'
     ? []
-    : [node.left, node.right].flatMap(joinedTables)
+    : [node.left, node.right].flatMap(pushdownTables)
 }
 
 function aliasOf(table: SyntaxNode): string {
   return (table.alias || table.table_name || '').toLowerCase()
 }
 
-function recordColumn(node: SyntaxNode, alias: string, isOnlyTable: boolean): string | null {
+function recordColumnName(node: SyntaxNode, alias: string, isOnlyTable: boolean): string | null {
   const path = node.column_names?.join('.').toLowerCase()
   return (
     RECORD_COLUMNS.find(({ name }) => path === `${alias}.${name}` || (isOnlyTable && path === name))?.name ??

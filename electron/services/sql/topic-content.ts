@@ -1,21 +1,26 @@
-/** The columns of a topic, and the SQL that converts the lines of `RecordLines` to these columns. */
+/**
+ * Defines the SQL columns of a topic, and builds the query that loads them from the NDJSON lines that `RecordLines`
+ * writes.
+ */
 import type { SqlColumn } from '#contract/sql'
-import { quoteName, quoteText } from '#contract/sql-text'
-import { conflictsOf, emptyShape, type Shape, structOf, typeOf } from './shape.ts'
+import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
+import { emptyShape, type Shape, sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 
-/** The inferred types and counts of the values that were read. */
+/**
+ * Describes the record values that were read: their inferred field types, and how many of them are not JSON objects.
+ */
 export interface TopicContent {
   readonly shape: Shape
-  /** Values that are text, but not JSON objects. */
+  /** The number of values that are text, but not JSON objects. */
   textCount: number
   undecodedCount: number
   /** The location and error of the first value that could not be decoded. */
   firstFailure: string | null
 }
 
-/** The last millisecond of the year 9999. Larger timestamps are not in milliseconds. */
+/** The last millisecond of the year 9999. A larger timestamp is probably not in milliseconds, so it becomes NULL. */
 const MAX_TIMESTAMP_MS = 253_402_300_799_999
-const MAX_CONFLICTS = 10
+const MAX_TYPE_CONFLICT_WARNINGS = 10
 
 /** The columns that every topic has. */
 export const RECORD_COLUMNS = [
@@ -40,48 +45,51 @@ export function columnsOf({ shape, textCount }: TopicContent): (SqlColumn & { re
     [...RECORD_COLUMNS, TEXT_COLUMN].some((column) => column.name === name.toLowerCase())
   const fields = shape.fields.map((field) => ({
     name: isReserved(field.name) ? `value.${field.name}` : field.name,
-    type: typeOf(field),
-    source: `v.${quoteName(field.name)}`,
+    type: sqlTypeOf(field),
+    source: `v.${quoteIdentifier(field.name)}`,
   }))
   return [...fields, ...(textCount > 0 || fields.length === 0 ? [TEXT_COLUMN] : []), ...RECORD_COLUMNS]
 }
 
 /**
- * Returns a query for the lines in a file. The query converts only the value fields in `fields`, or all if it is null.
+ * Returns a query that reads an NDJSON file. The query converts only the value fields listed in `fields`, or all fields
+ * if `fields` is null.
  */
-export function selectLines(
+export function selectLinesSql(
   content: TopicContent,
   { file, maxLineBytes }: { readonly file: string; readonly maxLineBytes: number },
   fields: readonly string[] | null,
 ): string {
-  const all = columnsOf(content)
+  const allColumns = columnsOf(content)
   const isUsed = (_: unknown, index: number) =>
     fields === null ||
     index >= content.shape.fields.length ||
-    fields.includes(all[index]?.name.toLowerCase() ?? '')
-  const columns = all
+    fields.includes(allColumns[index]?.name.toLowerCase() ?? '')
+  const columns = allColumns
     .filter(isUsed)
-    .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteName(name)}`)
+    .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteIdentifier(name)}`)
   const shape = { ...content.shape, fields: content.shape.fields.filter(isUsed) }
-  const value = shape.fields.length === 0 ? 'JSON' : structOf(shape, 'reading')
-  // The scanner has validated the lines. `ignore_errors` is needed only for objects with duplicate keys.
-  return `SELECT ${columns.join(', ')} FROM read_json(${quoteText(file)}, format = 'newline_delimited', ignore_errors = true,
+  const valueType = shape.fields.length === 0 ? 'JSON' : structTypeOf(shape, 'reading')
+  // The JSON in this file has already been validated. `ignore_errors` is needed only for objects with duplicate keys.
+  return `SELECT ${columns.join(', ')} FROM read_json(${quoteStringLiteral(file)}, format = 'newline_delimited', ignore_errors = true,
     maximum_object_size = ${maxLineBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',
-    h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', v: ${quoteText(value)}})`
+    h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', v: ${quoteStringLiteral(valueType)}})`
 }
 
-export function notesOf(
+export function contentWarnings(
   topic: string,
   { shape, textCount, undecodedCount, firstFailure }: TopicContent,
 ): string[] {
-  const notes = conflictsOf(shape, topic).slice(0, MAX_CONFLICTS)
-  const values = (count: number) =>
+  const notes = typeConflictWarnings(shape, topic).slice(0, MAX_TYPE_CONFLICT_WARNINGS)
+  const describeValueCount = (count: number) =>
     `${count.toLocaleString('en')} ${count === 1 ? 'value' : 'values'} of ${topic}`
   if (undecodedCount > 0)
-    notes.push(`${values(undecodedCount)} cannot be decoded. The columns are NULL. ${firstFailure}`)
+    notes.push(
+      `${describeValueCount(undecodedCount)} cannot be decoded. The columns are NULL. ${firstFailure}`,
+    )
   if (textCount > 0 && shape.fields.length > 0)
     notes.push(
-      `${values(textCount)} cannot be read as a JSON object. The columns are NULL, and _value has the text.`,
+      `${describeValueCount(textCount)} cannot be read as a JSON object. The columns are NULL, and the _value column contains the text.`,
     )
   if (shape.hasOtherFields)
     notes.push(

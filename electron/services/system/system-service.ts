@@ -1,4 +1,4 @@
-/** The `system` service: the version, the machine and the changelog. */
+/** The `system` service. It returns version and platform information and the changelog, and opens external links. */
 import zlib from 'node:zlib'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'

@@ -3,8 +3,8 @@ import type { Clock } from '#broker/base/clock'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { RateSamples } from './topic-stats.ts'
 
-/** A clock with a fixed time. */
-function fixedClock() {
+/** Creates a clock that advances only when the test calls `advanceTime`. */
+function createManualClock() {
   let ms = 0
   const clock: Clock = {
     nowMs: () => ms,
@@ -12,31 +12,31 @@ function fixedClock() {
     after: () => () => {},
     every: () => () => {},
   }
-  return { clock, pass: (passedMs: number) => void (ms += passedMs) }
+  return { clock, advanceTime: (elapsedMs: number) => void (ms += elapsedMs) }
 }
 
 describe('RateSamples', () => {
   it('returns the rate between two samples of the same partitions', () => {
-    const { clock, pass } = fixedClock()
+    const { clock, advanceTime } = createManualClock()
     const samples = new RateSamples(clock)
-    expect(samples.rate(LOCAL_CONNECTION_ID, 'orders', { sum: 100, partitions: [0, 1] })).toBeNull()
-    pass(2_000)
-    expect(samples.rate(LOCAL_CONNECTION_ID, 'orders', { sum: 120, partitions: [0, 1] })).toBe(10)
+    expect(samples.updateRate(LOCAL_CONNECTION_ID, 'orders', { sum: 100, partitions: [0, 1] })).toBeNull()
+    advanceTime(2_000)
+    expect(samples.updateRate(LOCAL_CONNECTION_ID, 'orders', { sum: 120, partitions: [0, 1] })).toBe(10)
   })
 
-  it('returns no rate if the partitions have changed', () => {
-    const { clock, pass } = fixedClock()
+  it('returns no rate if the set of partitions has changed', () => {
+    const { clock, advanceTime } = createManualClock()
     const samples = new RateSamples(clock)
-    samples.rate(LOCAL_CONNECTION_ID, 'orders', { sum: 50, partitions: [0] })
-    pass(1_000)
-    expect(samples.rate(LOCAL_CONNECTION_ID, 'orders', { sum: 5_000, partitions: [0, 1] })).toBeNull()
+    samples.updateRate(LOCAL_CONNECTION_ID, 'orders', { sum: 50, partitions: [0] })
+    advanceTime(1_000)
+    expect(samples.updateRate(LOCAL_CONNECTION_ID, 'orders', { sum: 5_000, partitions: [0, 1] })).toBeNull()
   })
 
   it('returns no rate if the topic cannot be read', () => {
-    const { clock, pass } = fixedClock()
+    const { clock, advanceTime } = createManualClock()
     const samples = new RateSamples(clock)
-    samples.rate(LOCAL_CONNECTION_ID, 'orders', { sum: 0, partitions: [] })
-    pass(1_000)
-    expect(samples.rate(LOCAL_CONNECTION_ID, 'orders', { sum: 0, partitions: [] })).toBeNull()
+    samples.updateRate(LOCAL_CONNECTION_ID, 'orders', { sum: 0, partitions: [] })
+    advanceTime(1_000)
+    expect(samples.updateRate(LOCAL_CONNECTION_ID, 'orders', { sum: 0, partitions: [] })).toBeNull()
   })
 })

@@ -1,13 +1,13 @@
 /** Finds the groups that read a topic: groups with committed offsets or with assigned partitions. */
 import type { KafkaClient } from '#broker'
 import type { TopicConsumer } from '#contract/topics'
-import { lagAt, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
+import { computeLag, readGroupsWithOffsets, sumOfLags } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
 
 /** Maximum number of groups to check. */
 const MAX_GROUPS = 1_000
 
-/** Returns the groups of a topic. The group with the highest lag is first. */
+/** Returns the groups that consume a topic, sorted by lag in descending order. */
 export async function readTopicConsumers(
   client: KafkaClient,
   topic: string,
@@ -19,15 +19,19 @@ export async function readTopicConsumers(
   const groupsWithOffsets = await readGroupsWithOffsets(client, groupIds, { signal })
   const candidates = groupsWithOffsets.map(({ group, offsets }) => ({
     group,
-    mine: offsets.filter((one) => one.topic === topic && one.offset !== null),
+    topicOffsets: offsets.filter(
+      (topicPartition) => topicPartition.topic === topic && topicPartition.offset !== null,
+    ),
   }))
   const committedOffsets = candidates
     .filter(({ group }) => group.kind !== 'share')
-    .flatMap(({ mine: topicOffsets }) => topicOffsets)
-  const endOf = await readEndOffsets(client, committedOffsets, signal)
+    .flatMap(({ topicOffsets }) => topicOffsets)
+  const endOffsets = await readEndOffsets(client, committedOffsets, signal)
   return candidates
-    .flatMap(({ group, mine: topicOffsets }): TopicConsumer[] => {
-      const isAssigned = group.members.some(({ assignment }) => assignment.some((one) => one.topic === topic))
+    .flatMap(({ group, topicOffsets }): TopicConsumer[] => {
+      const isAssigned = group.members.some(({ assignment }) =>
+        assignment.some((topicPartition) => topicPartition.topic === topic),
+      )
       if (topicOffsets.length === 0 && !isAssigned) return []
       return [
         {
@@ -35,7 +39,7 @@ export async function readTopicConsumers(
           state: group.state,
           ...sumOfLags(
             topicOffsets.map((groupOffset) =>
-              lagAt(group, groupOffset, endOf.get(partitionKey(groupOffset)) ?? null),
+              computeLag(group, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
             ),
           ),
           memberCount: group.members.length,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { worstLags } from './topic-lags.ts'
+import { highestLagPerTopic } from './topic-lags.ts'
 
-describe('worstLags', () => {
+describe('highestLagPerTopic', () => {
   it('returns the group with the highest lag and the number of groups for each topic', () => {
     expect(
-      worstLags([
+      highestLagPerTopic([
         { topic: 'orders', groupId: 'billing', lagRecords: 3 },
         { topic: 'orders', groupId: 'search', lagRecords: 40 },
         { topic: 'orders', groupId: 'mails', lagRecords: null },
@@ -17,7 +17,7 @@ describe('worstLags', () => {
   })
 
   it('returns a lag of null when no group has a known lag', () => {
-    expect(worstLags([{ topic: 'orders', groupId: 'billing', lagRecords: null }])).toEqual([
+    expect(highestLagPerTopic([{ topic: 'orders', groupId: 'billing', lagRecords: null }])).toEqual([
       { topic: 'orders', groupCount: 1, groupId: 'billing', lagRecords: null },
     ])
   })

@@ -1,13 +1,13 @@
-/** Finds the group that is furthest behind on each topic. */
+/** Finds the group with the highest lag on each topic. */
 import type { KafkaClient } from '#broker'
 import type { TopicLag } from '#contract/topics'
-import { lagAt, readOffsetsOfGroups, sumOfLags } from '../group-offsets.ts'
+import { computeLag, readOffsetsOfGroups, sumOfLags } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
 
 /** Maximum number of groups to read. */
 const MAX_GROUPS = 20_000
 
-/** The lag of one group on one topic. Null if the lag is unknown. */
+/** The lag of one group on one topic. `lagRecords` is null if the lag is unknown. */
 export interface GroupLag {
   readonly topic: string
   readonly groupId: string
@@ -19,38 +19,40 @@ export async function readTopicLags(
   client: KafkaClient,
   signal: AbortSignal,
 ): Promise<{ readonly lags: TopicLag[]; readonly isPartial: boolean }> {
-  const { groups, failed } = await client.admin.listGroups({ signal })
+  const { groups, failedBrokers } = await client.admin.listGroups({ signal })
   const checkedGroups = groups.slice(0, MAX_GROUPS)
-  const idsOf = (isShare: boolean) =>
+  const groupIdsOfType = (isShare: boolean) =>
     checkedGroups.filter(({ groupType }) => isShareType(groupType) === isShare).map(({ groupId }) => groupId)
   const groupOffsets = await readOffsetsOfGroups(
     client,
-    { committed: idsOf(false), shared: idsOf(true) },
+    { consumerGroups: groupIdsOfType(false), shareGroups: groupIdsOfType(true) },
     { signal },
   )
-  const known = [...groupOffsets].flatMap(([groupId, { offsets }]) =>
-    offsets.filter(({ offset }) => offset !== null).map((one) => ({ groupId, ...one })),
+  const committedOffsets = [...groupOffsets].flatMap(([groupId, { offsets }]) =>
+    offsets.filter(({ offset }) => offset !== null).map((groupOffset) => ({ groupId, ...groupOffset })),
   )
-  const endOf = await readEndOffsets(
+  const endOffsets = await readEndOffsets(
     client,
-    known.filter(({ reportedLag }) => reportedLag === null),
+    committedOffsets.filter(({ reportedLag }) => reportedLag === null),
     signal,
   )
-  const kinds = new Map(checkedGroups.map(({ groupId, groupType }) => [groupId, groupType]))
-  const byGroupAndTopic = Map.groupBy(known, ({ groupId, topic }) => `${groupId}\n${topic}`)
-  const lags = [...byGroupAndTopic.values()].flatMap((offsets): GroupLag[] => {
+  const groupTypes = new Map(checkedGroups.map(({ groupId, groupType }) => [groupId, groupType]))
+  const offsetsByGroupAndTopic = Map.groupBy(committedOffsets, ({ groupId, topic }) => `${groupId}\n${topic}`)
+  const lags = [...offsetsByGroupAndTopic.values()].flatMap((offsets): GroupLag[] => {
     const [first] = offsets
     if (first === undefined) return []
-    const kind = isShareType(kinds.get(first.groupId) ?? '') ? 'share' : 'classic'
+    const kind = isShareType(groupTypes.get(first.groupId) ?? '') ? 'share' : 'classic'
     const { lagRecords } = sumOfLags(
-      offsets.map((one) => lagAt({ kind }, one, endOf.get(partitionKey(one)) ?? null)),
+      offsets.map((groupOffset) =>
+        computeLag({ kind }, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
+      ),
     )
     return [{ topic: first.topic, groupId: first.groupId, lagRecords }]
   })
-  const hasFailed = [...groupOffsets.values()].some(({ error }) => error !== null)
+  const hasFailedGroup = [...groupOffsets.values()].some(({ error }) => error !== null)
   return {
-    lags: worstLags(lags),
-    isPartial: failed.length > 0 || hasFailed || groups.length > MAX_GROUPS,
+    lags: highestLagPerTopic(lags),
+    isPartial: failedBrokers.length > 0 || hasFailedGroup || groups.length > MAX_GROUPS,
   }
 }
 
@@ -59,15 +61,17 @@ function isShareType(groupType: string): boolean {
 }
 
 /** Returns one entry for each topic, with the highest known lag. */
-export function worstLags(lags: readonly GroupLag[]): TopicLag[] {
+export function highestLagPerTopic(lags: readonly GroupLag[]): TopicLag[] {
   const highestLags = new Map<string, TopicLag>()
   for (const { topic, groupId, lagRecords } of lags) {
-    const known = highestLags.get(topic)
-    const isWorse = known === undefined || (lagRecords ?? -1) > (known.lagRecords ?? -1)
+    const highestSoFar = highestLags.get(topic)
+    const isHigher = highestSoFar === undefined || (lagRecords ?? -1) > (highestSoFar.lagRecords ?? -1)
     highestLags.set(topic, {
       topic,
-      groupCount: (known?.groupCount ?? 0) + 1,
-      ...(isWorse ? { groupId, lagRecords } : { groupId: known.groupId, lagRecords: known.lagRecords }),
+      groupCount: (highestSoFar?.groupCount ?? 0) + 1,
+      ...(isHigher
+        ? { groupId, lagRecords }
+        : { groupId: highestSoFar.groupId, lagRecords: highestSoFar.lagRecords }),
     })
   }
   return [...highestLags.values()]

@@ -1,6 +1,7 @@
 /**
- * Estimates the rate of topics over the last hour without reading records. The broker returns the first offset for a
- * timestamp, so the offsets at two times give the number of records between them.
+ * Estimates the produce rate of topics over the last hour without reading records. ListOffsets returns the first offset
+ * at or after a timestamp, so the difference between the offsets for two timestamps is the number of records in that
+ * interval.
  */
 import type { KafkaClient } from '#broker'
 import { RATE_POINTS, type TopicRates } from '#contract/topics'
@@ -11,7 +12,7 @@ const HOUR_MS = 3_600_000
 /** Maximum number of partitions to read for each topic. The other partitions are assumed to have the same rate. */
 const MAX_SAMPLED_PARTITIONS = 4
 
-/** Maximum number of requests that a leader receives at the same time. */
+/** Maximum number of concurrent ListOffsets requests per leader. */
 const MAX_PARALLEL_LOOKUPS = 5
 
 interface SampledPartition {
@@ -19,7 +20,7 @@ interface SampledPartition {
   readonly partition: number
 }
 
-/** Returns one row per name, in the requested order. The rates are null if the offsets could not be read. */
+/** Returns one entry per topic name, in the requested order. The rates are null if the offsets could not be read. */
 export async function readTopicRates(
   client: KafkaClient,
   names: readonly string[],
@@ -30,64 +31,80 @@ export async function readTopicRates(
   const metadata = await client.metadata({ topics: names, signal })
   const topics = names.map((name) => {
     const partitions = metadata.topics.get(name)?.partitions.filter(({ leaderId }) => leaderId >= 0) ?? []
-    const sampled = partitions
+    const sampledPartitions = partitions
       .slice(0, MAX_SAMPLED_PARTITIONS)
       .map(({ partition }): SampledPartition => ({ topic: name, partition }))
-    return { name, sampled, factor: partitions.length / Math.max(1, sampled.length) }
+    return { name, sampledPartitions, scaleFactor: partitions.length / Math.max(1, sampledPartitions.length) }
   })
   const offsetsAt = async (timestampMs: number, partitions: readonly SampledPartition[]) => {
-    const found = await client.admin.listOffsets(
-      partitions.map((one) => ({ ...one, timestampMs })),
+    const listedOffsets = await client.admin.listOffsets(
+      partitions.map((topicPartition) => ({ ...topicPartition, timestampMs })),
       { signal, timeoutMs: STATS_TIMEOUT_MS },
     )
     return new Map(
-      found.flatMap(({ topic, partition, offset, error }) =>
+      listedOffsets.flatMap(({ topic, partition, offset, error }) =>
         error === null ? [[partitionKey({ topic, partition }), offset] as const] : [],
       ),
     )
   }
-  const all = topics.flatMap(({ sampled }) => sampled)
-  const [first, last] = await Promise.all([offsetsAt(nowMs - HOUR_MS, all), offsetsAt(LATEST, all)])
+  const allPartitions = topics.flatMap(({ sampledPartitions }) => sampledPartitions)
+  const [hourAgoOffsets, endOffsets] = await Promise.all([
+    offsetsAt(nowMs - HOUR_MS, allPartitions),
+    offsetsAt(LATEST, allPartitions),
+  ])
   // Most topics of a large cluster are idle, so skip their intermediate offset lookups.
-  const active = all.filter(({ topic, partition }) => {
+  const activePartitions = allPartitions.filter(({ topic, partition }) => {
     const key = partitionKey({ topic, partition })
-    return offsetOrEnd(first.get(key), last.get(key)) !== last.get(key)
+    return offsetOrEnd(hourAgoOffsets.get(key), endOffsets.get(key)) !== endOffsets.get(key)
   })
-  const between: ReadonlyMap<string, number>[] = []
+  const intermediateOffsets: ReadonlyMap<string, number>[] = []
   for (let point = 1; point < RATE_POINTS; point += MAX_PARALLEL_LOOKUPS) {
-    const count = active.length === 0 ? 0 : Math.min(MAX_PARALLEL_LOOKUPS, RATE_POINTS - point)
+    const lookupCount =
+      activePartitions.length === 0 ? 0 : Math.min(MAX_PARALLEL_LOOKUPS, RATE_POINTS - point)
     const times = Array.from(
-      { length: count },
+      { length: lookupCount },
       (_, index) => nowMs - HOUR_MS + ((point + index) * HOUR_MS) / RATE_POINTS,
     )
-    between.push(...(await Promise.all(times.map((timeMs) => offsetsAt(timeMs, active)))))
+    intermediateOffsets.push(
+      ...(await Promise.all(times.map((timeMs) => offsetsAt(timeMs, activePartitions)))),
+    )
   }
-  return topics.map(({ name, sampled, factor }) => {
-    const partitionOffsets = sampled.flatMap(({ partition }) => {
+  return topics.map(({ name, sampledPartitions, scaleFactor }) => {
+    const partitionOffsets = sampledPartitions.flatMap(({ partition }) => {
       const key = partitionKey({ topic: name, partition })
-      const end = last.get(key)
-      if (end === undefined || !first.has(key)) return []
-      return [[first, ...between].map((offsets) => offsetOrEnd(offsets.get(key), end)).concat(end)]
+      const endOffset = endOffsets.get(key)
+      if (endOffset === undefined || !hourAgoOffsets.has(key)) return []
+      return [
+        [hourAgoOffsets, ...intermediateOffsets]
+          .map((offsets) => offsetOrEnd(offsets.get(key), endOffset))
+          .concat(endOffset),
+      ]
     })
-    return { name, recordsPerSec: partitionOffsets.length === 0 ? null : ratesOf(partitionOffsets, factor) }
+    return {
+      name,
+      recordsPerSec: partitionOffsets.length === 0 ? null : ratesOf(partitionOffsets, scaleFactor),
+    }
   })
-}
-
-/** The broker returns -1 when no record has this timestamp or a later one. */
-function offsetOrEnd(offset: number | undefined, end: number | undefined): number {
-  return offset === undefined || offset < 0 ? (end ?? -1) : offset
 }
 
 /**
- * Returns the records per second between the offsets. `partitionOffsets` has the offsets of each partition at regular
- * intervals.
+ * Returns `offset`, or the end offset if `offset` is missing or -1. ListOffsets returns -1 if there is no record at or
+ * after the requested timestamp.
  */
-export function ratesOf(partitionOffsets: readonly (readonly number[])[], factor: number): number[] {
-  const seconds = HOUR_MS / 1_000 / RATE_POINTS
+function offsetOrEnd(offset: number | undefined, endOffset: number | undefined): number {
+  return offset === undefined || offset < 0 ? (endOffset ?? -1) : offset
+}
+
+/**
+ * Returns the records per second for each interval. `partitionOffsets` contains the offsets of each sampled partition
+ * at the interval boundaries.
+ */
+export function ratesOf(partitionOffsets: readonly (readonly number[])[], scaleFactor: number): number[] {
+  const intervalSeconds = HOUR_MS / 1_000 / RATE_POINTS
   return Array.from({ length: RATE_POINTS }, (_, point) => {
     const counts = partitionOffsets.map((offsets) =>
       Math.max(0, (offsets[point + 1] ?? offsets.at(-1) ?? 0) - (offsets[point] ?? offsets.at(-1) ?? 0)),
     )
-    return (factor * counts.reduce((sum, count) => sum + count, 0)) / seconds
+    return (scaleFactor * counts.reduce((sum, count) => sum + count, 0)) / intervalSeconds
   })
 }

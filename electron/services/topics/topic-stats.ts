@@ -5,20 +5,23 @@ import type { Clock } from '#broker/base/clock'
 import { int64ToJson, maxInt64 } from '#broker/base/int64'
 import type { TopicStats } from '#contract/topics'
 import type { ConnectionId } from '#contract/values'
-import { rowError } from '../cluster-access.ts'
+import { formatItemError } from '../cluster-access.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
 
-const NEWEST_TIMESTAMP = -3
+const MAX_TIMESTAMP = -3
 
-const WANTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replicas'] as const
+const REQUESTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replicas'] as const
 
 /** Maximum number of topics in the LRU cache of end offset samples. */
 const MAX_SAMPLES = 20_000
 
 /** Minimum time between two samples. */
-const MIN_SAMPLE_AGE_MS = 400
+const MIN_SAMPLE_INTERVAL_MS = 400
 
-/** The end offsets of a topic. Partitions that could not be read are left out. */
+/**
+ * The sum of a topic's end offsets, and the partitions included in the sum. Partitions that could not be read are
+ * excluded.
+ */
 export interface EndOffsets {
   readonly sum: number
   readonly partitions: readonly number[]
@@ -27,12 +30,12 @@ export interface EndOffsets {
 interface OffsetSample {
   readonly atMs: number
   readonly endOffsets: number
-  /** The partitions that `endOffsets` includes. A rate needs two samples of the same partitions. */
+  /** The partitions that `endOffsets` includes. A rate can be computed only from two samples of the same partitions. */
   readonly partitions: string
   readonly recordsPerSec: number | null
 }
 
-/** Stores end offsets between calls to compute rates. */
+/** Stores the latest end offsets of each topic, so that the next call can compute the produce rate. */
 export class RateSamples {
   readonly #clock: Clock
   readonly #samples = new Map<string, OffsetSample>()
@@ -42,31 +45,36 @@ export class RateSamples {
   }
 
   /**
-   * Returns the records per second since the last sample of the same partitions. Returns null for the first sample or
-   * if there are no partitions.
+   * Stores a sample and returns the records per second since the previous sample. Returns null if `ends` has no
+   * partitions, or if there is no previous sample of the same partitions.
    */
-  rate(connectionId: ConnectionId, topic: string, ends: EndOffsets): number | null {
+  updateRate(connectionId: ConnectionId, topic: string, ends: EndOffsets): number | null {
     if (ends.partitions.length === 0) return null
     const key = `${connectionId}/${topic}`
     const endOffsets = ends.sum
     const partitions = ends.partitions.join()
     const nowMs = this.#clock.monotonicMs()
-    const before = this.#samples.get(key)
-    if (before !== undefined && nowMs - before.atMs < MIN_SAMPLE_AGE_MS) return before.recordsPerSec
+    const previousSample = this.#samples.get(key)
+    if (previousSample !== undefined && nowMs - previousSample.atMs < MIN_SAMPLE_INTERVAL_MS)
+      return previousSample.recordsPerSec
     const isComparable =
-      before !== undefined && before.partitions === partitions && endOffsets >= before.endOffsets
+      previousSample !== undefined &&
+      previousSample.partitions === partitions &&
+      endOffsets >= previousSample.endOffsets
     const recordsPerSec = isComparable
-      ? ((endOffsets - before.endOffsets) * 1_000) / (nowMs - before.atMs)
+      ? ((endOffsets - previousSample.endOffsets) * 1_000) / (nowMs - previousSample.atMs)
       : null
     this.#samples.delete(key)
     this.#samples.set(key, { atMs: nowMs, endOffsets, partitions, recordsPerSec })
-    const oldest = this.#samples.keys().next().value
-    if (this.#samples.size > MAX_SAMPLES && oldest !== undefined) this.#samples.delete(oldest)
+    const oldestKey = this.#samples.keys().next().value
+    if (this.#samples.size > MAX_SAMPLES && oldestKey !== undefined) this.#samples.delete(oldestKey)
     return recordsPerSec
   }
 }
 
-/** Returns one row per name, in the requested order. A topic that could not be read has an error in its row. */
+/**
+ * Returns one entry per topic name, in the requested order. If a topic cannot be read, its entry contains the error.
+ */
 export async function readTopicStats(
   client: KafkaClient,
   options: {
@@ -86,50 +94,57 @@ export async function readTopicStats(
       .map(({ partition }) => ({ topic: topic.name, partition })),
   )
   const brokerIds = metadata.brokers.map(({ brokerId }) => brokerId)
-  const at = (timestampMs: number) => partitionsWithLeader.map((one) => ({ ...one, timestampMs }))
-  const limits = { signal, timeoutMs: STATS_TIMEOUT_MS }
-  const [starts, ends, newest, configs, logDirs, producers] = await Promise.all([
-    client.admin.listOffsets(at(EARLIEST), limits),
-    client.admin.listOffsets(at(LATEST), limits),
-    client.admin.listOffsets(at(NEWEST_TIMESTAMP), limits),
+  const offsetQueries = (timestampMs: number) =>
+    partitionsWithLeader.map((entry) => ({ ...entry, timestampMs }))
+  const requestOptions = { signal, timeoutMs: STATS_TIMEOUT_MS }
+  const [startOffsetResults, ends, maxTimestampOffsets, configs, logDirs, producers] = await Promise.all([
+    client.admin.listOffsets(offsetQueries(EARLIEST), requestOptions),
+    client.admin.listOffsets(offsetQueries(LATEST), requestOptions),
+    client.admin.listOffsets(offsetQueries(MAX_TIMESTAMP), requestOptions),
     client.admin.describeConfigs(
-      existingTopics.map(({ name }) => ({ type: 'topic' as const, name, keys: WANTED_CONFIGS })),
+      existingTopics.map(({ name }) => ({ type: 'topic' as const, name, keys: REQUESTED_CONFIGS })),
       { signal },
     ),
-    client.admin.describeLogDirs(brokerIds, { ...limits, partitions: partitionsWithLeader }),
-    client.admin.describeProducers(partitionsWithLeader, limits),
+    client.admin.describeLogDirs(brokerIds, { ...requestOptions, partitions: partitionsWithLeader }),
+    client.admin.describeProducers(partitionsWithLeader, requestOptions),
   ])
-  const transactional = topicsWithTransactions(producers)
+  const transactionalTopics = topicsWithTransactions(producers)
   const sizes = leaderSizes(existingTopics, logDirs)
   const configsByName = new Map(configs.map((config) => [config.name, config]))
   return names.map((name): TopicStats => {
     const topic = metadata.topics.get(name)
     if (topic === undefined || topic.error !== null) {
-      return { ...NOTHING_KNOWN, name, error: rowError(topic?.error ?? null) ?? 'The topic does not exist.' }
+      return {
+        ...UNKNOWN_STATS,
+        name,
+        error: formatItemError(topic?.error ?? null) ?? 'The topic does not exist.',
+      }
     }
     const configResult = configsByName.get(name)
-    const records = countRecords(name, starts, ends)
-    const cleanupPolicy = valueOf(configResult?.configs, 'cleanup.policy')
-    const newestTimes = newest.filter((one) => one.topic === name).map((one) => one.timestampMs)
-    const lastWriteMs = newestTimes.reduce(maxInt64, -1)
+    const records = countRecords(name, startOffsetResults, ends)
+    const cleanupPolicy = configValue(configResult?.configs, 'cleanup.policy')
+    const maxTimestampsMs = maxTimestampOffsets
+      .filter((entry) => entry.topic === name)
+      .map((entry) => entry.timestampMs)
+    const lastWriteMs = maxTimestampsMs.reduce(maxInt64, -1)
     return {
       name,
       recordCount: records.ends.partitions.length === 0 ? null : records.count,
       isRecordCountExact:
-        cleanupPolicy !== null && !cleanupPolicy.includes('compact') && !transactional.has(name),
+        cleanupPolicy !== null && !cleanupPolicy.includes('compact') && !transactionalTopics.has(name),
       isPartial: records.ends.partitions.length < topic.partitions.length,
       sizeBytes: sizes.get(name) ?? null,
       cleanupPolicy,
-      retentionMs: numberOf(configResult?.configs, 'retention.ms'),
-      minInSyncReplicas: numberOf(configResult?.configs, 'min.insync.replicas'),
-      recordsPerSec: options.samples.rate(options.connectionId, name, records.ends),
+      retentionMs: numericConfigValue(configResult?.configs, 'retention.ms'),
+      minInSyncReplicas: numericConfigValue(configResult?.configs, 'min.insync.replicas'),
+      recordsPerSec: options.samples.updateRate(options.connectionId, name, records.ends),
       lastWriteMs: lastWriteMs >= 0 ? int64ToJson(lastWriteMs) : null,
-      error: rowError(configResult?.error ?? null),
+      error: formatItemError(configResult?.error ?? null),
     }
   })
 }
 
-const NOTHING_KNOWN: Omit<TopicStats, 'name' | 'error'> = {
+const UNKNOWN_STATS: Omit<TopicStats, 'name' | 'error'> = {
   recordCount: null,
   isRecordCountExact: false,
   isPartial: true,
@@ -148,19 +163,22 @@ interface OffsetResult {
   readonly error: unknown
 }
 
-/** Counts the records of partitions with known start and end offsets. */
+/** Counts the records of a topic. Partitions whose start or end offset is unknown are skipped. */
 function countRecords(
   topic: string,
-  starts: readonly OffsetResult[],
+  startOffsetResults: readonly OffsetResult[],
   ends: readonly OffsetResult[],
 ): { readonly count: number; readonly ends: EndOffsets } {
-  const isKnown = (one: OffsetResult) => one.topic === topic && one.error === null && one.offset >= 0
-  const startOf = new Map(starts.filter(isKnown).map(({ partition, offset }) => [partition, offset]))
+  const isReadableOffset = (entry: OffsetResult) =>
+    entry.topic === topic && entry.error === null && entry.offset >= 0
+  const startOffsets = new Map(
+    startOffsetResults.filter(isReadableOffset).map(({ partition, offset }) => [partition, offset]),
+  )
   let count = 0
   let sum = 0
   const partitions: number[] = []
-  for (const { partition, offset } of ends.filter(isKnown)) {
-    const start = startOf.get(partition)
+  for (const { partition, offset } of ends.filter(isReadableOffset)) {
+    const start = startOffsets.get(partition)
     if (start === undefined) continue
     count += Math.max(0, offset - start)
     sum += offset
@@ -171,8 +189,9 @@ function countRecords(
 
 /**
  * Returns the topics with transactions. In these topics, some offsets are transaction markers instead of records.
- * Leaders keep producer state for a day (`producer.id.expiration.ms`). To be safe, the result also includes topics for
- * which DescribeProducers fails, as it does before Kafka 2.8.
+ * Only recent transactions are detected, because leaders keep producer state for one day by default
+ * (`producer.id.expiration.ms`). To be safe, the result also includes topics for which DescribeProducers fails.
+ * DescribeProducers always fails on brokers older than Kafka 2.8.
  */
 function topicsWithTransactions(
   partitions: Awaited<ReturnType<KafkaClient['admin']['describeProducers']>>,
@@ -183,7 +202,8 @@ function topicsWithTransactions(
         ({ error, producers }) =>
           error !== null ||
           producers.some(
-            ({ coordinatorEpoch, openSinceOffset }) => coordinatorEpoch >= 0 || openSinceOffset >= 0,
+            ({ coordinatorEpoch, transactionStartOffset }) =>
+              coordinatorEpoch >= 0 || transactionStartOffset >= 0,
           ),
       )
       .map(({ topic }) => topic),
@@ -210,11 +230,11 @@ function leaderSizes(
   return sizes
 }
 
-function valueOf(configs: readonly ConfigDescription[] | undefined, name: string): string | null {
+function configValue(configs: readonly ConfigDescription[] | undefined, name: string): string | null {
   return configs?.find((config) => config.name === name)?.value ?? null
 }
 
-function numberOf(configs: readonly ConfigDescription[] | undefined, name: string): number | null {
-  const value = valueOf(configs, name)
+function numericConfigValue(configs: readonly ConfigDescription[] | undefined, name: string): number | null {
+  const value = configValue(configs, name)
   return value === null || !Number.isFinite(Number(value)) ? null : Number(value)
 }

@@ -11,9 +11,9 @@ import type { CreateTopicInput, PartitionDetail, TopicDetail, TopicSummary } fro
 import {
   asAppErrors,
   type ClusterAccess,
+  formatItemError,
   type LoggedChange,
   makeChange,
-  rowError,
 } from '../cluster-access.ts'
 import { toConfigEntries } from '../config-entries.ts'
 import { EARLIEST, LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
@@ -26,9 +26,9 @@ import { RateSamples, readTopicStats } from './topic-stats.ts'
 /** Maximum number of topics in the list. */
 const MAX_TOPICS = 50_000
 
-type Topics = AppServices['topics']
+type TopicsService = AppServices['topics']
 
-export function createTopicsService(access: ClusterAccess, clock: Clock): Topics {
+export function createTopicsService(access: ClusterAccess, clock: Clock): TopicsService {
   const samples = new RateSamples(clock)
   return {
     list: ({ connectionId }, { signal }) =>
@@ -37,7 +37,7 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
         return [...metadata.topics.values()]
           .sort((a, b) => (a.name < b.name ? -1 : 1))
           .slice(0, MAX_TOPICS)
-          .map(summaryOf)
+          .map(toTopicSummary)
       }),
     stats: ({ connectionId, names }, { signal }) =>
       asAppErrors('Reading topic statistics', () =>
@@ -68,8 +68,14 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
   }
 }
 
-/** The methods that change the cluster immediately. For staged operations, see the `changes` service. */
-function createWriteMethods(access: ClusterAccess, clock: Clock): Pick<Topics, 'create' | 'deleteRecords'> {
+/**
+ * The methods that change the cluster immediately. For changes that the user stages and applies later, see the
+ * `changes` service.
+ */
+function createWriteMethods(
+  access: ClusterAccess,
+  clock: Clock,
+): Pick<TopicsService, 'create' | 'deleteRecords'> {
   return {
     create: (input, { signal }) =>
       asAppErrors(`Creating topic ${input.name}`, () =>
@@ -89,17 +95,17 @@ function createWriteMethods(access: ClusterAccess, clock: Clock): Pick<Topics, '
     deleteRecords: (input, { signal }) =>
       asAppErrors(`Deleting records of ${input.name}`, () =>
         makeChange(access, toRecordDeletionChange(input), async () => {
-          const before = input.partitions.map(({ partition, beforeOffset }) => ({
+          const deleteBeforeOffsets = input.partitions.map(({ partition, beforeOffset }) => ({
             partition,
             offset: beforeOffset,
           }))
           const results = await access
             .client(input.connectionId)
-            .admin.deleteRecords(input.name, before, { signal })
+            .admin.deleteRecords(input.name, deleteBeforeOffsets, { signal })
           return results.map(({ partition, lowWatermark, error }) => ({
             partition,
             startOffset: error === null ? lowWatermark : null,
-            error: rowError(error),
+            error: formatItemError(error),
           }))
         }),
       ),
@@ -108,7 +114,7 @@ function createWriteMethods(access: ClusterAccess, clock: Clock): Pick<Topics, '
 
 function toCreationChange(input: CreateTopicInput): LoggedChange<unknown> {
   const { name, partitionCount, replicationFactor, configs } = input
-  const options = Object.entries(configs).flatMap(([config, value]) => ['--config', `${config}=${value}`])
+  const configArgs = Object.entries(configs).flatMap(([config, value]) => ['--config', `${config}=${value}`])
   const partitionAndReplicaArgs = [
     '--partitions',
     String(partitionCount),
@@ -121,14 +127,14 @@ function toCreationChange(input: CreateTopicInput): LoggedChange<unknown> {
     objectName: name,
     log: {
       action: 'Create topic',
-      command: ['kafka-topics.sh', '--create', '--topic', name, ...partitionAndReplicaArgs, ...options],
+      command: ['kafka-topics.sh', '--create', '--topic', name, ...partitionAndReplicaArgs, ...configArgs],
       outcome: () => ({ after: partitionCount === 1 ? '1 partition' : `${partitionCount} partitions` }),
     },
   }
 }
 
 function toRecordDeletionChange(
-  input: Parameters<Topics['deleteRecords']>[0],
+  input: Parameters<TopicsService['deleteRecords']>[0],
 ): LoggedChange<readonly { readonly error: string | null }[]> {
   return {
     ...input,
@@ -136,7 +142,7 @@ function toRecordDeletionChange(
     objectName: input.name,
     log: {
       action: 'Delete records',
-      command: null, // kafka-delete-records.sh reads the offsets from a file
+      command: null, // No equivalent one-line command exists, because kafka-delete-records.sh needs a JSON file.
       outcome: (results) => ({
         after: `${results.filter(({ error }) => error === null).length} of ${results.length} partitions`,
         error: results.find(({ error }) => error !== null)?.error ?? null,
@@ -145,7 +151,7 @@ function toRecordDeletionChange(
   }
 }
 
-function summaryOf(topic: TopicMetadata): TopicSummary {
+function toTopicSummary(topic: TopicMetadata): TopicSummary {
   return {
     name: topic.name,
     topicId: topic.topicId,
@@ -182,7 +188,7 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
     ),
     client.admin.describeConfigs([{ type: 'topic', name, keys: ['cleanup.policy'] }], options),
   ])
-  const sizes = new Map(
+  const sizeByReplica = new Map(
     logDirs.flatMap(({ brokerId, replicas }) =>
       replicas
         .filter((replica) => replica.topic === name)
@@ -198,8 +204,8 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
     partitions: [...topic.partitions]
       .sort((a, b) => a.partition - b.partition)
       .map((partition): PartitionDetail => {
-        const start = starts.find((one) => one.partition === partition.partition)
-        const end = ends.find((one) => one.partition === partition.partition)
+        const start = starts.find((listedOffset) => listedOffset.partition === partition.partition)
+        const end = ends.find((listedOffset) => listedOffset.partition === partition.partition)
         const error = partition.error ?? start?.error ?? end?.error ?? null
         return {
           partition: partition.partition,
@@ -210,8 +216,8 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
           offlineReplicas: [...partition.offlineReplicas],
           startOffset: start?.error === null ? start.offset : null,
           endOffset: end?.error === null ? end.offset : null,
-          sizeBytes: sizes.get(`${partition.leaderId}/${partition.partition}`) ?? null,
-          error: rowError(error),
+          sizeBytes: sizeByReplica.get(`${partition.leaderId}/${partition.partition}`) ?? null,
+          error: formatItemError(error),
         }
       }),
   }

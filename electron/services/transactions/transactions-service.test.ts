@@ -1,4 +1,4 @@
-/** Tests transactions of a real producer, and the detection of hanging transactions. */
+/** Tests listing and aborting the transactions of a real producer, and the detection of hanging transactions. */
 import { Kafka, logLevel } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { KafkaClient, KafkaError, type RunningCluster, startCluster, systemRuntime } from '#broker'
@@ -10,10 +10,10 @@ const { clock } = systemRuntime
 const connectionId = LOCAL_CONNECTION_ID
 const context = { signal: new AbortController().signal }
 
-describe('the transactions of a cluster', () => {
+describe('the transactions service with a real cluster', () => {
   let cluster: RunningCluster
   let client: KafkaClient
-  const changes: GuardedChange[] = []
+  const guardedChanges: GuardedChange[] = []
   beforeAll(async () => {
     cluster = await startCluster({ brokers: 1, logLevel: 'error' })
     client = new KafkaClient({
@@ -28,13 +28,13 @@ describe('the transactions of a cluster', () => {
     await cluster.stop()
   })
 
-  it('include an open transaction with its producer, which can be aborted once', async () => {
+  it('lists an open transaction and its producer, aborts the transaction, and rejects a second abort', async () => {
     const service = createTransactionsService(
       {
         client: () => client,
         address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
-        guard: (change) => void changes.push(change),
-        record: () => {},
+        guard: (change) => void guardedChanges.push(change),
+        recordActivity: () => {},
       },
       clock,
     )
@@ -55,39 +55,44 @@ describe('the transactions of a cluster', () => {
     ])
     expect(transactions[0]?.partitions).toEqual([{ topic: 'orders', partition: 1 }])
     expect(transactions[0]?.startedAtMs).toBeGreaterThan(0)
-    const [open] = producers
-    expect(open).toMatchObject({
+    const [openProducer] = producers
+    expect(openProducer).toMatchObject({
       topic: 'orders',
       partition: 1,
       transactionalId: 'copy-1',
       openSinceOffset: 0,
       isHanging: false,
     })
-    const target = { connectionId, topic: 'orders', partition: 1, producerId: open?.producerId ?? -1 }
-    await service.abort(target, context)
-    expect(changes).toMatchObject([{ objectName: 'orders-1' }])
+    const abortInput = {
+      connectionId,
+      topic: 'orders',
+      partition: 1,
+      producerId: openProducer?.producerId ?? -1,
+    }
+    await service.abort(abortInput, context)
+    expect(guardedChanges).toMatchObject([{ objectName: 'orders-1' }])
     await expect
       .poll(async () => (await service.overview({ connectionId }, context)).producers[0]?.openSinceOffset)
       .toBeNull()
-    await expect(service.abort(target, context)).rejects.toMatchObject({ code: 'not-found' })
+    await expect(service.abort(abortInput, context)).rejects.toMatchObject({ code: 'not-found' })
     await producer.disconnect()
   })
 })
 
 describe('a transaction', () => {
-  const open = {
+  const openProducer = {
     producerId: 7,
     producerEpoch: 1,
     lastSequence: 3,
     lastTimestampMs: 5,
     coordinatorEpoch: 2,
-    openSinceOffset: 40,
+    transactionStartOffset: 40,
   }
-  type Described = Awaited<ReturnType<KafkaClient['admin']['listTransactions']>>
+  type TransactionListing = Awaited<ReturnType<KafkaClient['admin']['listTransactions']>>
 
-  const overviewOf = (options: {
-    readonly listing: Described
-    /** The start offset of the producer's open transaction in each response. */
+  const readOverview = (options: {
+    readonly listing: TransactionListing
+    /** The start offset of the producer's open transaction in each successive DescribeProducers response. */
     readonly openOffsets: readonly number[]
   }) => {
     const openOffsets = [...options.openOffsets]
@@ -101,7 +106,7 @@ describe('a transaction', () => {
             topic: 'orders',
             partition: 0,
             error: null,
-            producers: [{ ...open, openSinceOffset: openOffsets.shift() ?? -1 }],
+            producers: [{ ...openProducer, transactionStartOffset: openOffsets.shift() ?? -1 }],
           },
         ],
       },
@@ -111,14 +116,14 @@ describe('a transaction', () => {
       client: () => client as unknown as KafkaClient,
       address: () => ({ bootstrapServers: [], access: null, schemaRegistry: null }),
       guard: () => {},
-      record: () => {},
+      recordActivity: () => {},
     } satisfies ClusterAccess
     return createTransactionsService(access, { ...clock, nowMs: () => 1_000_000 }).overview(
       { connectionId },
       context,
     )
   }
-  const known = (change: Partial<Described['transactions'][number]> = {}) => ({
+  const describedTransaction = (overrides: Partial<TransactionListing['transactions'][number]> = {}) => ({
     transactionalId: 'copy-1',
     state: 'Ongoing',
     coordinatorId: 1,
@@ -127,45 +132,45 @@ describe('a transaction', () => {
     timeoutMs: 60_000,
     startedAtMs: 990_000,
     partitions: [{ topic: 'orders', partition: 0 }],
-    ...change,
+    ...overrides,
   })
 
-  it('is hanging if no coordinator knows it and it remains open', async () => {
-    const { producers } = await overviewOf({
-      listing: { transactions: [], failed: [] },
+  it('is hanging if no coordinator lists it and it remains open', async () => {
+    const { producers } = await readOverview({
+      listing: { transactions: [], failedBrokers: [] },
       openOffsets: [40, 40],
     })
     expect(producers).toMatchObject([{ isHanging: true, transactionalId: null }])
   })
 
   it.each([
-    ['ended in the meantime', { transactions: [], failed: [] }, [40, -1]],
-    ['was followed by another', { transactions: [], failed: [] }, [40, 52]],
-    ['is known to its coordinator', { transactions: [known()], failed: [] }, [40, 40]],
+    ['ended between the two DescribeProducers requests', { transactions: [], failedBrokers: [] }, [40, -1]],
+    ['ended and the producer started a new transaction', { transactions: [], failedBrokers: [] }, [40, 52]],
+    ['is known to its coordinator', { transactions: [describedTransaction()], failedBrokers: [] }, [40, 40]],
     [
       'may be known to a coordinator that does not respond',
-      { transactions: [], failed: [{ brokerId: 2, error: new KafkaError('NETWORK_EXCEPTION') }] },
+      { transactions: [], failedBrokers: [{ brokerId: 2, error: new KafkaError('NETWORK_EXCEPTION') }] },
       [40, 40],
     ],
   ])('is not hanging if it %s', async (_what, listing, openOffsets) => {
-    const { producers } = await overviewOf({ listing, openOffsets })
+    const { producers } = await readOverview({ listing, openOffsets })
     expect(producers).toMatchObject([{ isHanging: false }])
   })
 
   it('is not shown as open after it has ended, although the coordinator still returns its start time', async () => {
-    const listing = { transactions: [known({ state: 'CompleteCommit' })], failed: [] }
-    expect((await overviewOf({ listing, openOffsets: [-1] })).transactions).toMatchObject([
+    const listing = { transactions: [describedTransaction({ state: 'CompleteCommit' })], failedBrokers: [] }
+    expect((await readOverview({ listing, openOffsets: [-1] })).transactions).toMatchObject([
       { startedAtMs: null },
     ])
   })
 
-  it('is overdue if it is open much longer than its timeout', async () => {
-    const overdue = async (startedAtMs: number) => {
-      const listing = { transactions: [known({ startedAtMs })], failed: [] }
-      return (await overviewOf({ listing, openOffsets: [40, 40] })).transactions[0]?.isOverdue
+  it('is overdue if it is still open more than 15 seconds after its timeout', async () => {
+    const isOverdueIfStartedAt = async (startedAtMs: number) => {
+      const listing = { transactions: [describedTransaction({ startedAtMs })], failedBrokers: [] }
+      return (await readOverview({ listing, openOffsets: [40, 40] })).transactions[0]?.isOverdue
     }
-    expect(await overdue(990_000)).toBe(false)
-    expect(await overdue(1_000_000 - 74_000)).toBe(false)
-    expect(await overdue(1_000_000 - 76_000)).toBe(true)
+    expect(await isOverdueIfStartedAt(990_000)).toBe(false)
+    expect(await isOverdueIfStartedAt(1_000_000 - 74_000)).toBe(false)
+    expect(await isOverdueIfStartedAt(1_000_000 - 76_000)).toBe(true)
   })
 })

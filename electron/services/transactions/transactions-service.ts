@@ -9,8 +9,8 @@ import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/transactions'
 import { asAppErrors, type ClusterAccess, type LoggedChange, makeChange } from '../cluster-access.ts'
 
 /**
- * Coordinators abort expired transactions only periodically, so a transaction is overdue only this long after its
- * timeout.
+ * How long a transaction can stay open after its timeout before it counts as overdue. The grace period is needed
+ * because coordinators abort expired transactions only periodically.
  */
 const OVERDUE_GRACE_MS = 15 * SECOND_MS
 
@@ -25,17 +25,21 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
       asAppErrors('Reading the transactions', async () => {
         const client = access.client(connectionId)
         const { producers, unreadCount } = await readProducers(client, signal)
-        const { transactions, failed } = await client.admin.listTransactions({ signal })
-        const known = joinTransactions(producers, transactions)
-        const suspects = failed.length > 0 ? [] : known.filter(isUnknownToCoordinators)
-        const hanging = await findStillOpen(client, suspects, signal)
+        const { transactions, failedBrokers } = await client.admin.listTransactions({ signal })
+        const joinedProducers = joinTransactions(producers, transactions)
+        const hangingCandidates =
+          failedBrokers.length > 0 ? [] : joinedProducers.filter(isUnknownToCoordinators)
+        const hangingKeys = await findHangingTransactions(client, hangingCandidates, signal)
         const nowMs = clock.nowMs()
         return {
           transactions: transactions
-            .map((each) => toTransaction(each, nowMs))
+            .map((entry) => toTransaction(entry, nowMs))
             .sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)),
-          producers: known.map((producer) => ({ ...producer, isHanging: hanging.has(keyOf(producer)) })),
-          unreachable: failed.map(({ brokerId }) => brokerId),
+          producers: joinedProducers.map((producer) => ({
+            ...producer,
+            isHanging: hangingKeys.has(transactionKey(producer)),
+          })),
+          unreachable: failedBrokers.map(({ brokerId }) => brokerId),
           unreadCount,
         }
       }),
@@ -44,10 +48,12 @@ export function createTransactionsService(access: ClusterAccess, clock: Clock): 
         makeChange(access, toAbortChange(input), async () => {
           const { topic, partition, producerId } = input
           const { admin } = access.client(input.connectionId)
-          const [described] = await admin.describeProducers([{ topic, partition }], { signal })
-          if (described?.error) throw described.error
-          const producer = described?.producers.find((each) => each.producerId === int64FromJson(producerId))
-          if (producer === undefined || producer.openSinceOffset < 0) {
+          const [partitionResult] = await admin.describeProducers([{ topic, partition }], { signal })
+          if (partitionResult?.error) throw partitionResult.error
+          const producer = partitionResult?.producers.find(
+            (entry) => entry.producerId === int64FromJson(producerId),
+          )
+          if (producer === undefined || producer.transactionStartOffset < 0) {
             throw new AppError(
               'not-found',
               `Producer ${producerId} no longer has an open transaction in ${topic}-${partition}.`,
@@ -67,7 +73,7 @@ function toAbortChange(input: Parameters<AppServices['transactions']['abort']>[0
     objectName: `${input.topic}-${input.partition}`,
     log: {
       action: 'Abort transaction',
-      command: null, // kafka-transactions.sh needs the start offset of the transaction
+      command: null, // No command is logged, because kafka-transactions.sh needs the start offset, which is not in the input.
       outcome: () => ({ after: `producer ${input.producerId}` }),
     },
   }
@@ -81,14 +87,17 @@ async function readProducers(
 ): Promise<{ readonly producers: readonly ProducerState[]; readonly unreadCount: number }> {
   const { topics } = await client.metadata({ fresh: true, signal })
   const sortedTopics = [...topics.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
-  const all = sortedTopics.flatMap(({ name, partitions }) =>
+  const allPartitions = sortedTopics.flatMap(({ name, partitions }) =>
     partitions.filter(({ leaderId }) => leaderId >= 0).map(({ partition }) => ({ topic: name, partition })),
   )
-  const described = await client.admin.describeProducers(all.slice(0, MAX_PRODUCER_PARTITIONS), { signal })
-  const unread = described.filter(({ error }) => error !== null).length
+  const partitionProducers = await client.admin.describeProducers(
+    allPartitions.slice(0, MAX_PRODUCER_PARTITIONS),
+    { signal },
+  )
+  const failedCount = partitionProducers.filter(({ error }) => error !== null).length
   return {
-    unreadCount: unread + Math.max(0, all.length - MAX_PRODUCER_PARTITIONS),
-    producers: described.flatMap(({ topic, partition, producers }) =>
+    unreadCount: failedCount + Math.max(0, allPartitions.length - MAX_PRODUCER_PARTITIONS),
+    producers: partitionProducers.flatMap(({ topic, partition, producers }) =>
       producers.map(
         (producer): ProducerState => ({
           topic,
@@ -98,7 +107,7 @@ async function readProducers(
           coordinatorEpoch: producer.coordinatorEpoch,
           lastSequence: producer.lastSequence,
           lastWriteMs: producer.lastTimestampMs < 0 ? null : int64ToJson(producer.lastTimestampMs),
-          openSinceOffset: producer.openSinceOffset < 0 ? null : producer.openSinceOffset,
+          openSinceOffset: producer.transactionStartOffset < 0 ? null : producer.transactionStartOffset,
         }),
       ),
     ),
@@ -107,66 +116,78 @@ async function readProducers(
 
 interface ProducerWithTransaction extends ProducerState {
   readonly transactionalId: string | null
-  readonly isPartitionKnown: boolean
+  readonly isPartitionInTransaction: boolean
 }
 
 function joinTransactions(
   producers: readonly ProducerState[],
   transactions: readonly DescribedTransaction[],
 ): readonly ProducerWithTransaction[] {
-  const byProducer = new Map(transactions.map((each) => [int64ToJson(each.producerId), each]))
+  const transactionsByProducerId = new Map(
+    transactions.map((transaction) => [int64ToJson(transaction.producerId), transaction]),
+  )
   return producers.map((producer) => {
-    const transaction = byProducer.get(producer.producerId)
-    const isPartitionKnown =
+    const transaction = transactionsByProducerId.get(producer.producerId)
+    const isPartitionInTransaction =
       transaction?.partitions.some(
         ({ topic, partition }) => topic === producer.topic && partition === producer.partition,
       ) ?? false
-    return { ...producer, transactionalId: transaction?.transactionalId ?? null, isPartitionKnown }
+    return { ...producer, transactionalId: transaction?.transactionalId ?? null, isPartitionInTransaction }
   })
 }
 
-function isUnknownToCoordinators({ openSinceOffset, isPartitionKnown }: ProducerWithTransaction): boolean {
-  return openSinceOffset !== null && !isPartitionKnown
+function isUnknownToCoordinators({
+  openSinceOffset,
+  isPartitionInTransaction,
+}: ProducerWithTransaction): boolean {
+  return openSinceOffset !== null && !isPartitionInTransaction
 }
 
 /**
- * Returns the suspects that are really hanging. A transaction can be missing from ListTransactions just because it
- * ended between the two requests, so this asks the partition leaders again whether it is still open.
+ * Returns the keys of the candidate transactions that are really hanging. A transaction can be missing from
+ * ListTransactions just because it ended between the two requests, so this function sends DescribeProducers again to
+ * check that the transaction is still open.
  */
-async function findStillOpen(
+async function findHangingTransactions(
   client: KafkaClient,
-  suspects: readonly ProducerWithTransaction[],
+  hangingCandidates: readonly ProducerWithTransaction[],
   signal: AbortSignal,
 ): Promise<ReadonlySet<string>> {
-  if (suspects.length === 0) return new Set()
-  const current = await client.admin.describeProducers(
-    suspects.map(({ topic, partition }) => ({ topic, partition })),
+  if (hangingCandidates.length === 0) return new Set()
+  const currentProducers = await client.admin.describeProducers(
+    hangingCandidates.map(({ topic, partition }) => ({ topic, partition })),
     { signal },
   )
   const openTransactionKeys = new Set(
-    current.flatMap(({ topic, partition, producers }) =>
-      producers.map(({ producerId, openSinceOffset }) =>
-        keyOf({ topic, partition, producerId: int64ToJson(producerId), openSinceOffset }),
+    currentProducers.flatMap(({ topic, partition, producers }) =>
+      producers.map(({ producerId, transactionStartOffset }) =>
+        transactionKey({
+          topic,
+          partition,
+          producerId: int64ToJson(producerId),
+          openSinceOffset: transactionStartOffset,
+        }),
       ),
     ),
   )
-  return new Set(suspects.map(keyOf).filter((key) => openTransactionKeys.has(key)))
+  return new Set(hangingCandidates.map(transactionKey).filter((key) => openTransactionKeys.has(key)))
 }
 
-function keyOf(
+function transactionKey(
   producer: Pick<ProducerState, 'topic' | 'partition' | 'producerId' | 'openSinceOffset'>,
 ): string {
   return `${producer.topic}/${producer.partition}/${producer.producerId}/${producer.openSinceOffset}`
 }
 
-function toTransaction(described: DescribedTransaction, nowMs: number) {
-  const { startedAtMs, timeoutMs, partitions } = described
-  const isOpen = OPEN_STATES.has(described.state) // Kafka still returns the start time after a transaction has ended
+function toTransaction(transaction: DescribedTransaction, nowMs: number) {
+  const { startedAtMs, timeoutMs, partitions } = transaction
+  const isOpen = OPEN_STATES.has(transaction.state) // Kafka still returns the start time after a transaction has ended
   return {
-    ...described,
-    producerId: int64ToJson(described.producerId),
+    ...transaction,
+    producerId: int64ToJson(transaction.producerId),
     partitions: [...partitions],
     startedAtMs: isOpen ? startedAtMs : null,
-    isOverdue: isOpen && described.state === 'Ongoing' && nowMs - startedAtMs > timeoutMs + OVERDUE_GRACE_MS,
+    isOverdue:
+      isOpen && transaction.state === 'Ongoing' && nowMs - startedAtMs > timeoutMs + OVERDUE_GRACE_MS,
   }
 }

@@ -20,7 +20,8 @@ export function CommandPalette({ isOpen, onClose, shellActions }: CommandPalette
       size={600}
       yOffset="10vh"
       classNames={{ content: 'palette', body: 'palette-body' }}
-      // During a transition the input has no focus, so the first typed letters would be lost.
+      // The opening animation is disabled: the input has no focus while it runs, so the user's first keystrokes would
+      // be lost.
       transitionProps={{ duration: 0 }}
     >
       <Modal.Overlay />
@@ -31,18 +32,18 @@ export function CommandPalette({ isOpen, onClose, shellActions }: CommandPalette
   )
 }
 
-const focusNow = (input: HTMLInputElement | null) => input?.focus()
+const focusOnMount = (input: HTMLInputElement | null) => input?.focus()
 
 function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'isOpen'>) {
-  const { query, rows, active, command, setQuery, setActive, choose, onKeyDown } = usePalette(
+  const { query, rows, activeIndex, command, setQuery, setActiveIndex, choose, onKeyDown } = usePalette(
     shellActions,
     onClose,
   )
   const listId = useId()
-  const list = useRef<HTMLDivElement>(null)
+  const listRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    list.current?.children[active]?.scrollIntoView({ block: 'nearest' })
-  }, [active])
+    listRef.current?.children[activeIndex]?.scrollIntoView({ block: 'nearest' })
+  }, [activeIndex])
   return (
     <>
       <div className="palette-head">
@@ -53,12 +54,12 @@ function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'is
           // While the user picks the target of an action, Escape returns to the action list. Without this attribute,
           // Mantine would close the dialog instead.
           data-mantine-stop-propagation={command !== null}
-          ref={focusNow}
+          ref={focusOnMount}
           role="combobox"
           aria-label={command === null ? 'Go to anything' : command.title}
           aria-expanded="true"
           aria-controls={listId}
-          aria-activedescendant={rows.length > 0 ? `${listId}-${active}` : undefined}
+          aria-activedescendant={rows.length > 0 ? `${listId}-${activeIndex}` : undefined}
           placeholder={command === null ? 'Go to topic, group or page; > for actions' : 'Type a name'}
           spellCheck={false}
           autoComplete="off"
@@ -67,14 +68,14 @@ function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'is
           onKeyDown={onKeyDown}
         />
       </div>
-      <div ref={list} className="palette-list" role="listbox" id={listId} aria-label="Results">
+      <div ref={listRef} className="palette-list" role="listbox" id={listId} aria-label="Results">
         {rows.map((row, index) => (
           <PaletteOption
             key={`${row.kind}:${row.id}`}
             id={`${listId}-${index}`}
             row={row}
-            isActive={index === active}
-            onPoint={() => setActive(index)}
+            isActive={index === activeIndex}
+            onHover={() => setActiveIndex(index)}
             onChoose={() => choose(row)}
           />
         ))}

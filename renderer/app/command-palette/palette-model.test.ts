@@ -12,51 +12,53 @@ const topic = (name: string): PaletteTarget => ({
 const sources: TargetSources = {
   pages: [{ id: 'page:topics', label: 'Topics', kind: 'Page', target: routes.topics('local') }],
   resources: [topic('orders'), topic('order-lines'), topic('payments')],
-  recent: [],
+  recentIds: [],
 }
 const commands: readonly Command[] = [
-  { id: 'kill', title: 'Kill broker 1', isForOneObject: true, run: () => {} },
+  { id: 'kill', title: 'Kill broker 1', isForOneResource: true, run: () => {} },
   { id: 'create', title: 'Create topic', run: () => {} },
   { id: 'theme', title: 'Use dark theme', keywords: 'night', run: () => {} },
 ]
-const targets = (query: string, more: Partial<TargetSources> = {}) =>
-  targetRows(query, { ...sources, ...more }).map(({ label }) => label)
-const actions = (query: string) => commandRows(query, commands).map(({ label }) => label)
+const targetLabels = (query: string, overrides: Partial<TargetSources> = {}) =>
+  targetRows(query, { ...sources, ...overrides }).map(({ label }) => label)
+const commandLabels = (query: string) => commandRows(query, commands).map(({ label }) => label)
 
 describe('targetRows', () => {
   it('shows recent entries and pages while the query is empty', () => {
-    expect(targets('', { recent: ['payments', 'gone'] })).toEqual(['payments', 'Topics'])
+    expect(targetLabels('', { recentIds: ['payments', 'gone'] })).toEqual(['payments', 'Topics'])
   })
 
   it('lists recent entries before other matches', () => {
-    expect(targets('order')[0]).toBe('orders')
-    expect(targets('order', { recent: ['order-lines'] })[0]).toBe('order-lines')
+    expect(targetLabels('order')[0]).toBe('orders')
+    expect(targetLabels('order', { recentIds: ['order-lines'] })[0]).toBe('order-lines')
   })
 
   it('returns no rows when nothing matches or the query starts with ">"', () => {
-    expect(targets('zzzz')).toEqual([])
-    expect(targets('>orders')).toEqual([])
+    expect(targetLabels('zzzz')).toEqual([])
+    expect(targetLabels('>orders')).toEqual([])
   })
 })
 
 describe('commandRows', () => {
   it('finds commands by their title and keywords', () => {
-    expect(actions('topic')).toEqual(['Create topic'])
-    expect(actions('night')).toEqual(['Use dark theme'])
+    expect(commandLabels('topic')).toEqual(['Create topic'])
+    expect(commandLabels('night')).toEqual(['Use dark theme'])
   })
 
   it('lists all commands for the query ">", and none for an empty query', () => {
-    expect(actions('>')).toEqual(['Create topic', 'Use dark theme', 'Kill broker 1'])
-    expect(actions('> night')).toEqual(['Use dark theme'])
-    expect(actions('')).toEqual([])
+    expect(commandLabels('>')).toEqual(['Create topic', 'Use dark theme', 'Kill broker 1'])
+    expect(commandLabels('> night')).toEqual(['Use dark theme'])
+    expect(commandLabels('')).toEqual([])
   })
 })
 
 describe('splitAtHighlights', () => {
   it('groups adjacent characters into highlighted and plain parts', () => {
     expect(
-      splitAtHighlights('orders', [0, 1, 4]).map(({ part, isMarked }) => (isMarked ? `[${part}]` : part)),
+      splitAtHighlights('orders', [0, 1, 4]).map(({ part, isHighlighted }) =>
+        isHighlighted ? `[${part}]` : part,
+      ),
     ).toEqual(['[or]', 'de', '[r]', 's'])
-    expect(splitAtHighlights('orders', [])).toEqual([{ start: 0, part: 'orders', isMarked: false }])
+    expect(splitAtHighlights('orders', [])).toEqual([{ start: 0, part: 'orders', isHighlighted: false }])
   })
 })

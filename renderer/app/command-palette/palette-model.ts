@@ -1,13 +1,13 @@
-/** The rows of the command palette for a query. */
+/** Computes the rows that the command palette shows for a search query. */
 import { fuzzyMatch, fuzzyRank } from '../../lib/fuzzy.ts'
 import type { Command, PaletteTarget } from '../../navigation/feature.ts'
 
 export interface PaletteRow {
   readonly id: string
   readonly label: string
-  /** The type of the row as text, for example `Topic` or `Action`. */
+  /** The category that the row displays, for example `Topic` or `Action`. */
   readonly kind: string
-  /** The name of the connection. Undefined for the current connection. */
+  /** The name of the connection that the row belongs to. Undefined for the current connection. */
   readonly connectionName?: string
   /** Indexes of the characters in the label that match the query. */
   readonly positions: readonly number[]
@@ -18,36 +18,39 @@ export interface PaletteRow {
 }
 
 export interface TargetSources {
-  /** Shown while the query is empty. */
+  /** The pages of the app. They are listed even if the query is empty. */
   readonly pages: readonly PaletteTarget[]
   readonly resources: readonly PaletteTarget[]
-  /** Ids of recent entries, newest first. */
-  readonly recent: readonly string[]
+  /** Ids of the pages and resources that the user opened recently, newest first. */
+  readonly recentIds: readonly string[]
 }
 
 /** Maximum number of rows. */
 const MAX_ROWS = 60
-/** Maximum number of commands below the matching pages and objects. */
+/** Maximum number of commands that are listed below the matching pages and resources. */
 const MAX_COMMANDS = 5
 const MAX_RECENT_ROWS = 8
 
-/** Added to the score of recent entries. */
+/** Added to the match score of recently opened pages and resources, so that they rank higher. */
 const RECENT_BONUS = 30
 
 const COMMAND_PREFIX = '>'
 
-/** Returns the pages and objects that match the query. Without a query, returns recent objects and all pages. */
+/**
+ * Returns the pages and resources that match the query. For an empty query, returns the recently opened resources and
+ * all pages.
+ */
 export function targetRows(query: string, sources: TargetSources): readonly PaletteRow[] {
   const { pages, resources } = sources
   if (query.startsWith(COMMAND_PREFIX)) return []
-  const recent = new Set(sources.recent)
+  const recentIds = new Set(sources.recentIds)
   const text = query.trim()
   if (text === '') {
-    const byId = new Map(resources.map((object) => [object.id, object]))
-    const recentObjects = sources.recent.flatMap((id) => byId.get(id) ?? []).slice(0, MAX_RECENT_ROWS)
-    return [...recentObjects, ...pages].slice(0, MAX_ROWS).map((item) => targetRow(item, []))
+    const byId = new Map(resources.map((resource) => [resource.id, resource]))
+    const recentResources = sources.recentIds.flatMap((id) => byId.get(id) ?? []).slice(0, MAX_RECENT_ROWS)
+    return [...recentResources, ...pages].slice(0, MAX_ROWS).map((item) => targetRow(item, []))
   }
-  const bonus = (item: PaletteTarget) => (recent.has(item.id) ? RECENT_BONUS : 0)
+  const bonus = (item: PaletteTarget) => (recentIds.has(item.id) ? RECENT_BONUS : 0)
   return fuzzyRank([...pages, ...resources], { query: text, limit: MAX_ROWS, textOf: (item) => item.label })
     .toSorted((left, right) => right.match.score + bonus(right.item) - left.match.score - bonus(left.item))
     .map(({ item, match }) => targetRow(item, match.positions))
@@ -55,21 +58,21 @@ export function targetRows(query: string, sources: TargetSources): readonly Pale
 
 /** Returns the commands that match the query. A query that starts with `>` searches only commands. */
 export function commandRows(query: string, commands: readonly Command[]): readonly PaletteRow[] {
-  const isPrefixed = query.startsWith(COMMAND_PREFIX)
-  const text = (isPrefixed ? query.slice(COMMAND_PREFIX.length) : query).trim()
-  if (text === '' && !isPrefixed) return []
+  const hasCommandPrefix = query.startsWith(COMMAND_PREFIX)
+  const text = (hasCommandPrefix ? query.slice(COMMAND_PREFIX.length) : query).trim()
+  if (text === '' && !hasCommandPrefix) return []
   return commands
     .flatMap((command) => {
       const match = fuzzyMatch(text, command.title)
-      const byKeyword =
+      const matchesKeyword =
         match === null && command.keywords?.toLowerCase().includes(text.toLowerCase()) === true
-      if (match === null && !byKeyword) return []
+      if (match === null && !matchesKeyword) return []
       return [{ command, score: match?.score ?? 0, positions: match?.positions ?? [] }]
     })
     .sort(
       (left, right) => right.score - left.score || tieBreakRank(left.command) - tieBreakRank(right.command),
     )
-    .slice(0, isPrefixed ? MAX_ROWS : MAX_COMMANDS)
+    .slice(0, hasCommandPrefix ? MAX_ROWS : MAX_COMMANDS)
     .map(({ command, positions }) => ({
       id: command.id,
       label: command.title,
@@ -81,15 +84,15 @@ export function commandRows(query: string, commands: readonly Command[]): readon
     }))
 }
 
-function tieBreakRank({ isForOneObject }: Command): number {
-  return isForOneObject === true ? 1 : 0
+function tieBreakRank({ isForOneResource }: Command): number {
+  return isForOneResource === true ? 1 : 0
 }
 
 export interface TextPart {
-  /** Index of the first character in the text. */
+  /** The index in the full text at which this part starts. */
   readonly start: number
   readonly part: string
-  readonly isMarked: boolean
+  readonly isHighlighted: boolean
 }
 
 /** Splits a text into highlighted and plain parts. */
@@ -97,9 +100,9 @@ export function splitAtHighlights(text: string, positions: readonly number[]): r
   const matchPositions = new Set(positions)
   const parts: TextPart[] = []
   for (let start = 0, end = 1; start < text.length; start = end, end += 1) {
-    const isMarked = matchPositions.has(start)
-    while (end < text.length && matchPositions.has(end) === isMarked) end += 1
-    parts.push({ start, part: text.slice(start, end), isMarked })
+    const isHighlighted = matchPositions.has(start)
+    while (end < text.length && matchPositions.has(end) === isHighlighted) end += 1
+    parts.push({ start, part: text.slice(start, end), isHighlighted })
   }
   return parts
 }

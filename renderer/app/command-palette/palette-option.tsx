@@ -6,14 +6,14 @@ interface PaletteOptionProps {
   readonly id: string
   readonly row: PaletteRow
   readonly isActive: boolean
-  readonly onPoint: () => void
+  readonly onHover: () => void
   readonly onChoose: () => void
 }
 
-/** Kinds whose labels use the normal font. Other labels use the monospaced font. */
-const PROSE_KINDS: ReadonlySet<string> = new Set(['Action', 'Page', 'Setting', 'Connection'])
+/** The kinds of rows whose labels use the proportional font. All other labels use the monospaced font. */
+const PROPORTIONAL_FONT_KINDS: ReadonlySet<string> = new Set(['Action', 'Page', 'Setting', 'Connection'])
 
-export function PaletteOption({ id, row, isActive, onPoint, onChoose }: PaletteOptionProps) {
+export function PaletteOption({ id, row, isActive, onHover, onChoose }: PaletteOptionProps) {
   const isDisabled = (row.disabledReason ?? null) !== null
   return (
     <div
@@ -22,10 +22,10 @@ export function PaletteOption({ id, row, isActive, onPoint, onChoose }: PaletteO
       aria-selected={isActive}
       aria-disabled={isDisabled}
       className={cx('palette-row', isActive && 'palette-row--active')}
-      onPointerMove={isActive ? undefined : onPoint}
+      onPointerMove={isActive ? undefined : onHover}
       onClick={onChoose}
     >
-      <span className={cx('truncate', 'fill', !PROSE_KINDS.has(row.kind) && 'mono')}>
+      <span className={cx('truncate', 'fill', !PROPORTIONAL_FONT_KINDS.has(row.kind) && 'mono')}>
         <HighlightedText text={row.label} positions={row.positions} />
       </span>
       {isDisabled && <span className="palette-kind truncate">{row.disabledReason}</span>}
@@ -45,7 +45,7 @@ function HighlightedText({
   readonly text: string
   readonly positions: readonly number[]
 }) {
-  return splitAtHighlights(text, positions).map(({ start, part, isMarked }) =>
-    isMarked ? <b key={start}>{part}</b> : part,
+  return splitAtHighlights(text, positions).map(({ start, part, isHighlighted }) =>
+    isHighlighted ? <b key={start}>{part}</b> : part,
   )
 }

@@ -20,9 +20,9 @@ export function usePaletteSources(): PaletteSources {
   const openPage = useOpenPage()
   // The list of features is constant, so the hooks always run in the same order.
   const commands = features.flatMap((feature) => feature.useCommands?.({ connectionId, openPage }) ?? [])
-  const lists = features.map((feature) => feature.usePaletteTargets?.(connectionId) ?? NO_TARGETS)
-  const resources = useMemo(() => lists.flat(), lists)
-  const connections = useMemo(
+  const targetsPerFeature = features.map((feature) => feature.usePaletteTargets?.(connectionId) ?? NO_TARGETS)
+  const resources = useMemo(() => targetsPerFeature.flat(), targetsPerFeature)
+  const connectionTargets = useMemo(
     () =>
       profiles
         .filter(({ id }) => id !== connectionId)
@@ -42,9 +42,9 @@ export function usePaletteSources(): PaletteSources {
         kind: 'Page',
         target: item.target(connectionId),
       })),
-      ...connections,
+      ...connectionTargets,
     ],
-    [connectionId, connections],
+    [connectionId, connectionTargets],
   )
   return { pages, resources, commands }
 }

@@ -1,29 +1,32 @@
 import { type KeyboardEvent, useMemo, useState } from 'react'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
-import type { Command, ObjectChoice } from '../../navigation/feature.ts'
+import type { Command, ResourceChoice } from '../../navigation/feature.ts'
 import { useSwitchToPage } from '../../navigation/navigation.tsx'
 import { commandRows, type PaletteRow, targetRows } from './palette-model.ts'
 import { usePaletteSources } from './use-palette-sources.ts'
 import { type ShellActions, useShellCommands } from './use-shell-commands.ts'
 
-/** Maximum number of recent entries for each connection. */
+/** Maximum number of recently opened pages and resources that are stored for each connection. */
 const MAX_RECENT = 20
 
 const NO_TARGETS = [] as const
 
 interface PendingCommand {
   readonly title: string
-  readonly choice: ObjectChoice
+  readonly choice: ResourceChoice
 }
 
-/** The query, rows and key handling of the palette. `command` is set while the user selects the target of an action. */
+/**
+ * Manages the search query, rows and keyboard input of the command palette. `command` is set while the user selects the
+ * target of an action.
+ */
 export function usePalette(shellActions: ShellActions, onClose: () => void) {
   const connectionId = useConnectionId()
-  const recentKey = `palette.recent.${connectionId}`
-  const [recent] = useState(() => readStored(recentKey, asStringList) ?? [])
+  const recentIdsStorageKey = `palette.recent.${connectionId}`
+  const [recentIds] = useState(() => readStored(recentIdsStorageKey, asStringList) ?? [])
   const [query, setQuery] = useState('')
-  const [active, setActive] = useState(0)
+  const [activeIndex, setActiveIndex] = useState(0)
   const [command, setCommand] = useState<PendingCommand | null>(null)
   const { pages, resources, commands } = usePaletteSources()
   const shellCommands = useShellCommands(shellActions)
@@ -32,14 +35,16 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
   const candidates = useMemo(
     () =>
       kind === undefined
-        ? { pages, resources, recent }
+        ? { pages, resources, recentIds }
         : {
             // When the user picks the target of an action, list all candidates, even for an empty query.
-            pages: resources.filter((object) => object.kind === kind && object.connectionName === undefined),
+            pages: resources.filter(
+              (resource) => resource.kind === kind && resource.connectionName === undefined,
+            ),
             resources: NO_TARGETS,
-            recent,
+            recentIds,
           },
-    [kind, pages, resources, recent],
+    [kind, pages, resources, recentIds],
   )
   // Memoized, so that moving the selection does not repeat the search, which can take longer than a frame.
   const targets = useMemo(() => targetRows(query, candidates), [query, candidates])
@@ -48,9 +53,9 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
 
   const search = (text: string) => {
     setQuery(text)
-    setActive(0)
+    setActiveIndex(0)
   }
-  const startChoice = (next: PendingCommand | null) => {
+  const changePendingCommand = (next: PendingCommand | null) => {
     setCommand(next)
     search(next === null ? '>' : '')
   }
@@ -58,23 +63,26 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
     if (row === undefined || (row.disabledReason ?? null) !== null) return
     if ('run' in row.item) return runCommand(row.item)
     onClose()
-    writeStored(recentKey, [row.id, ...recent.filter((id) => id !== row.id)].slice(0, MAX_RECENT))
+    writeStored(
+      recentIdsStorageKey,
+      [row.id, ...recentIds.filter((id) => id !== row.id)].slice(0, MAX_RECENT),
+    )
     if (command === null) switchToPage(row.item.target)
     else command.choice.onChoose(row.label)
   }
   const runCommand = ({ title, run }: Command) => {
-    if (typeof run !== 'function') return startChoice({ title, choice: run })
+    if (typeof run !== 'function') return changePendingCommand({ title, choice: run })
     onClose()
     run()
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     const isBack = event.key === 'Escape' || (event.key === 'Backspace' && query === '')
-    if (step !== 0 && rows.length > 0) setActive((active + step + rows.length) % rows.length)
-    else if (event.key === 'Enter') choose(rows[active])
-    else if (isBack && command !== null) startChoice(null)
+    if (step !== 0 && rows.length > 0) setActiveIndex((activeIndex + step + rows.length) % rows.length)
+    else if (event.key === 'Enter') choose(rows[activeIndex])
+    else if (isBack && command !== null) changePendingCommand(null)
     else return
     event.preventDefault()
   }
-  return { query, rows, active, command, setQuery: search, setActive, choose, onKeyDown }
+  return { query, rows, activeIndex, command, setQuery: search, setActiveIndex, choose, onKeyDown }
 }

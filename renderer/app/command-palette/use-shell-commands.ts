@@ -5,7 +5,7 @@ import { usePlan } from '../../domain/plan-context.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import type { Command } from '../../navigation/feature.ts'
 
-/** Opens and closes parts of the window. */
+/** Callbacks that open and close the panels and dialogs of the main window. */
 export interface ShellActions {
   readonly openHelp: () => void
   readonly toggleSideBar: () => void
@@ -13,20 +13,20 @@ export interface ShellActions {
   readonly toggleChangesPanel: () => void
 }
 
-/** Commands that control the window. The features provide all other commands. */
+/** Commands that control the window. All other commands come from the feature modules. */
 export function useShellCommands(shellActions: ShellActions): readonly Command[] {
   const scheme = useComputedColorScheme('light')
   const { settings, update } = useSettings()
   const { changes } = usePlan()
-  const queries = useQueryClient()
-  const theme = scheme === 'dark' ? 'light' : 'dark'
-  const density = settings.density === 'compact' ? 'comfortable' : 'compact'
+  const queryClient = useQueryClient()
+  const otherTheme = scheme === 'dark' ? 'light' : 'dark'
+  const otherDensity = settings.density === 'compact' ? 'comfortable' : 'compact'
   return [
     {
       id: 'refresh',
       title: 'Refresh all data',
       keywords: 'reload update',
-      run: () => void queries.invalidateQueries(),
+      run: () => void queryClient.invalidateQueries(),
     },
     {
       id: 'plan',
@@ -44,15 +44,15 @@ export function useShellCommands(shellActions: ShellActions): readonly Command[]
     },
     {
       id: 'theme',
-      title: `Use ${theme} theme`,
+      title: `Use ${otherTheme} theme`,
       keywords: 'switch dark light mode appearance colours',
-      run: () => void update({ theme }),
+      run: () => void update({ theme: otherTheme }),
     },
     {
       id: 'density',
-      title: `Use ${density} rows`,
+      title: `Use ${otherDensity} rows`,
       keywords: 'density compact comfortable height',
-      run: () => void update({ density }),
+      run: () => void update({ density: otherDensity }),
     },
     {
       id: 'inspector',

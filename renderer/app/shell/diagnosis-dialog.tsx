@@ -31,7 +31,7 @@ export function DiagnosisDialog({ onClose }: { readonly onClose: () => void }) {
       title={`Brokers of ${name}`}
       width={680}
       onClose={onClose}
-      result={error === null ? summaryOf(latest, state === 'open') : errorMessage(error)}
+      result={error === null ? summarizeDiagnoses(latest, state === 'open') : errorMessage(error)}
       footer={
         <>
           <span className="fill" />
@@ -66,7 +66,7 @@ export function DiagnosisDialog({ onClose }: { readonly onClose: () => void }) {
 
 function BrokerRows({ diagnosis }: { readonly diagnosis: BrokerDiagnosis }) {
   const { brokerId, address, steps, isRunning } = diagnosis
-  const failed = steps.find(({ outcome }) => outcome === 'failed')
+  const failedStep = steps.find(({ outcome }) => outcome === 'failed')
   return (
     <tbody>
       <tr>
@@ -76,24 +76,34 @@ function BrokerRows({ diagnosis }: { readonly diagnosis: BrokerDiagnosis }) {
           <td key={name}>
             <StepResult
               step={steps.find(({ step }) => step === name)}
-              isNext={isRunning && index === steps.length}
+              isInProgress={isRunning && index === steps.length}
             />
           </td>
         ))}
       </tr>
-      {failed !== undefined && (
+      {failedStep !== undefined && (
         <tr className="diagnosis-problem">
           <td />
-          <td colSpan={STEPS.length + 1}>{failed.detail}</td>
+          <td colSpan={STEPS.length + 1}>{failedStep.detail}</td>
         </tr>
       )}
     </tbody>
   )
 }
 
-function StepResult({ step, isNext }: { readonly step: TestStep | undefined; readonly isNext: boolean }) {
+function StepResult({
+  step,
+  isInProgress,
+}: {
+  readonly step: TestStep | undefined
+  readonly isInProgress: boolean
+}) {
   if (step === undefined) {
-    return isNext ? <StateDot tone="busy" label="Checking" /> : <span className="muted">not checked</span>
+    return isInProgress ? (
+      <StateDot tone="busy" label="Checking" />
+    ) : (
+      <span className="muted">not checked</span>
+    )
   }
   return (
     <span title={step.detail}>
@@ -105,7 +115,7 @@ function StepResult({ step, isNext }: { readonly step: TestStep | undefined; rea
   )
 }
 
-function summaryOf(diagnoses: readonly BrokerDiagnosis[], isRunning: boolean): string {
+function summarizeDiagnoses(diagnoses: readonly BrokerDiagnosis[], isRunning: boolean): string {
   if (isRunning) return 'Checking all brokers.'
   const respondingCount = diagnoses.filter(({ steps }) =>
     steps.every(({ outcome }) => outcome === 'ok'),

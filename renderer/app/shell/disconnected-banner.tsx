@@ -1,10 +1,10 @@
 import { useBackendConnection } from '../../bridge/client-context.tsx'
 import { Button } from '../../ui/button.tsx'
 
-/** After this many failed attempts, the back end has probably restarted with a new access token. */
+/** After this many failed attempts to reconnect, the back end has probably restarted with a new access token. */
 const RESTART_HINT_ATTEMPTS = 4
 
-/** A notice while the back end is not reachable. The pages keep their old data. */
+/** Shown while the back end is not reachable. The pages continue to show the data that they loaded last. */
 export function DisconnectedBanner() {
   const { state, failedAttempts, authError, retry } = useBackendConnection()
   if (state !== 'lost') return null
@@ -21,7 +21,7 @@ export function DisconnectedBanner() {
   return (
     <div className="strip" role="alert">
       <span className="fill">
-        <strong>Disconnected.</strong> Loupe does not respond. This page shows old data;{' '}
+        <strong>Disconnected.</strong> Loupe is not responding. This page shows old data;{' '}
         {failedAttempts > 1 ? `reconnecting, attempt ${failedAttempts}.` : 'reconnecting.'}
         {failedAttempts >= RESTART_HINT_ATTEMPTS &&
           ' If you restarted Loupe, open the address that it printed.'}

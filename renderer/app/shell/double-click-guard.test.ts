@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { createDoubleClickGuard, type Press } from './double-click-guard.ts'
+import { createDoubleClickGuard, type MousePress } from './double-click-guard.ts'
 
-const press = (clickCount: number, path: string, isOnLinkOrRow = true): Press => ({
+const mousePress = (clickCount: number, path: string, isOnLinkOrRow = true): MousePress => ({
   clickCount,
   path,
   isOnLinkOrRow,
@@ -10,27 +10,27 @@ const press = (clickCount: number, path: string, isOnLinkOrRow = true): Press =>
 describe('createDoubleClickGuard', () => {
   it('ignores the second click of a double click if the first click opened another page', () => {
     const guard = createDoubleClickGuard()
-    expect(guard.isForPreviousPage(press(1, '/topics'))).toBe(false)
-    expect(guard.isForPreviousPage(press(2, '/topics/orders'))).toBe(true)
-    expect(guard.isForPreviousPage(press(3, '/topics/orders'))).toBe(true)
+    expect(guard.isForPreviousPage(mousePress(1, '/topics'))).toBe(false)
+    expect(guard.isForPreviousPage(mousePress(2, '/topics/orders'))).toBe(true)
+    expect(guard.isForPreviousPage(mousePress(3, '/topics/orders'))).toBe(true)
   })
 
   it('accepts the second click of a double click on the same page', () => {
     const guard = createDoubleClickGuard()
-    guard.isForPreviousPage(press(1, '/topics'))
-    expect(guard.isForPreviousPage(press(2, '/topics'))).toBe(false)
+    guard.isForPreviousPage(mousePress(1, '/topics'))
+    expect(guard.isForPreviousPage(mousePress(2, '/topics'))).toBe(false)
   })
 
   it('accepts the second click if the first click hit a button, such as the close button of a tab', () => {
     const guard = createDoubleClickGuard()
-    guard.isForPreviousPage(press(1, '/topics', false))
-    expect(guard.isForPreviousPage(press(2, '/topics/orders', false))).toBe(false)
+    guard.isForPreviousPage(mousePress(1, '/topics', false))
+    expect(guard.isForPreviousPage(mousePress(2, '/topics/orders', false))).toBe(false)
   })
 
   it('accepts a single click on the new page', () => {
     const guard = createDoubleClickGuard()
-    guard.isForPreviousPage(press(1, '/topics'))
-    expect(guard.isForPreviousPage(press(1, '/topics/orders'))).toBe(false)
-    expect(guard.isForPreviousPage(press(2, '/topics/orders'))).toBe(false)
+    guard.isForPreviousPage(mousePress(1, '/topics'))
+    expect(guard.isForPreviousPage(mousePress(1, '/topics/orders'))).toBe(false)
+    expect(guard.isForPreviousPage(mousePress(2, '/topics/orders'))).toBe(false)
   })
 })

@@ -1,8 +1,8 @@
 /** A press of the mouse button. */
-export interface Press {
+export interface MousePress {
   /** 1 for a single click, 2 for the second click of a double click. */
   readonly clickCount: number
-  /** True on a link or a table row, which can open another page. */
+  /** True if the click hit a link or a table row. Such a click can open another page. */
   readonly isOnLinkOrRow: boolean
   /** Path of the current page. */
   readonly path: string
@@ -10,12 +10,12 @@ export interface Press {
 
 interface DoubleClickGuard {
   /** Returns true for the second click of a double click whose first click opened another page. */
-  isForPreviousPage(press: Press): boolean
+  isForPreviousPage(press: MousePress): boolean
 }
 
 /**
- * Detects double clicks on links. The first click opens a page; without this guard, the second would select text or
- * press a button there.
+ * Detects double clicks on links. The first click opens a page; without this guard, the second click would select text
+ * or press a button on the new page.
  */
 export function createDoubleClickGuard(): DoubleClickGuard {
   let firstClickPath: string | null = null

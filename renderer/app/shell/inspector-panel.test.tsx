@@ -3,12 +3,12 @@ import { renderWidget } from '../../testing/render-widget.tsx'
 import { Inspector, setInspectorOpen, useInspector } from '../../ui/slots.tsx'
 import { InspectorPanel } from './inspector-panel.tsx'
 
-function Frame({ hasContent }: { readonly hasContent: boolean }) {
-  const { isOpen, isUsed } = useInspector()
+function TestPage({ hasContent }: { readonly hasContent: boolean }) {
+  const { isOpen, hasPageContent } = useInspector()
   return (
     <>
       {hasContent && <Inspector title="orders">12 partitions</Inspector>}
-      {isOpen && isUsed && <InspectorPanel />}
+      {isOpen && hasPageContent && <InspectorPanel />}
     </>
   )
 }
@@ -17,7 +17,7 @@ beforeEach(() => setInspectorOpen(true))
 
 describe('InspectorPanel', () => {
   it('shows the content from the page until the user closes the inspector', async () => {
-    const screen = await renderWidget(<Frame hasContent />)
+    const screen = await renderWidget(<TestPage hasContent />)
     const panel = screen.getByRole('complementary', { name: 'Inspector' })
     await expect.element(panel.getByRole('heading', { name: 'orders' })).toBeVisible()
     await expect.element(panel).toMatchTextContent(/12 partitions/)
@@ -26,7 +26,7 @@ describe('InspectorPanel', () => {
   })
 
   it('is hidden if the page has no content for the inspector', async () => {
-    const screen = await renderWidget(<Frame hasContent={false} />)
+    const screen = await renderWidget(<TestPage hasContent={false} />)
     await expect.element(screen.getByRole('complementary')).not.toBeInTheDocument()
   })
 })

@@ -2,7 +2,9 @@ import { X } from 'lucide-react'
 import { IconButton } from '../../ui/button.tsx'
 import { slotRefs, useInspector } from '../../ui/slots.tsx'
 
-/** The panel for details. The current page renders its content with `Inspector`. */
+/**
+ * The side panel that shows details of the selected row. The current page fills the panel by rendering an `Inspector`.
+ */
 export function InspectorPanel() {
   const { setOpen } = useInspector()
   return (

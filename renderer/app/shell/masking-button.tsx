@@ -6,17 +6,19 @@ import { HAS_RECORDS, MASKING_SHORTCUT, useMasking, useMaskingKey } from '../../
 import { Badge } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'
 
-/** Turns masking on and off, and removes the cached records after each change. */
+/**
+ * Turns the masking of sensitive data on and off. Clears the cached Kafka records whenever the masking settings change.
+ */
 export function MaskingButton() {
   const { isMasking, toggle } = useMasking()
-  const queries = useQueryClient()
-  const key = useMaskingKey()
-  const cachedKey = useRef(key)
+  const queryClient = useQueryClient()
+  const maskingKey = useMaskingKey()
+  const previousMaskingKey = useRef(maskingKey)
   useLayoutEffect(() => {
-    if (cachedKey.current !== key)
-      void queries.resetQueries({ predicate: ({ meta }) => meta === HAS_RECORDS })
-    cachedKey.current = key
-  }, [key, queries])
+    if (previousMaskingKey.current !== maskingKey)
+      void queryClient.resetQueries({ predicate: ({ meta }) => meta === HAS_RECORDS })
+    previousMaskingKey.current = maskingKey
+  }, [maskingKey, queryClient])
   useHotkeys([[MASKING_SHORTCUT, toggle]], [], true)
   return (
     <>

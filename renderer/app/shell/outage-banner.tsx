@@ -10,16 +10,16 @@ import { formatAgo } from '../../lib/format-duration.ts'
 import { nowMs } from '../../lib/now.ts'
 import { Button } from '../../ui/button.tsx'
 
-/** Refresh interval of the displayed duration of the outage. */
+/** How often the banner updates the outage duration. */
 const TICK_MS = 1_000
 
 export interface OutageBannerProps {
   readonly outage: Outage
-  /** Shows why the brokers do not respond. */
+  /** Opens the dialog that diagnoses why the brokers do not respond. */
   readonly onDiagnose: () => void
 }
 
-/** Reports that the cluster does not respond. The pages keep their old data. */
+/** Reports that the cluster does not respond. The pages continue to show the data that they loaded last. */
 export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
   const { name } = useConnection()
   return (
@@ -35,7 +35,7 @@ export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
         <StartButton />
       ) : (
         <>
-          <NextCheck atMs={outage.nextCheckMs} />
+          <NextCheckCountdown atMs={outage.nextCheckMs} />
           <Button isSmall onClick={onDiagnose}>
             Diagnose
           </Button>
@@ -48,14 +48,17 @@ export function OutageBanner({ outage, onDiagnose }: OutageBannerProps) {
 
 function OutageText({ name, outage }: { readonly name: string; readonly outage: Outage }) {
   const { isStopped, sinceMs } = outage
-  const now = useSeconds()
+  const now = useCurrentTimeMs()
   if (sinceMs === null) return `${name} ${isStopped ? 'is not running' : 'does not respond'}`
   return `${name} stopped${isStopped ? '' : ' responding'} ${formatAgo(now - sinceMs)}`
 }
 
-/** `Next check in 3 s`. Hidden from screen readers, which would read the alert every second. */
-function NextCheck({ atMs }: { readonly atMs: number | null }) {
-  const now = useSeconds()
+/**
+ * Shows a countdown such as `Next check in 3 s`. It is hidden from screen readers, which would otherwise repeat the
+ * alert every second.
+ */
+function NextCheckCountdown({ atMs }: { readonly atMs: number | null }) {
+  const now = useCurrentTimeMs()
   if (atMs === null) return null
   const seconds = Math.ceil((atMs - now) / 1_000)
   return (
@@ -66,7 +69,7 @@ function NextCheck({ atMs }: { readonly atMs: number | null }) {
 }
 
 /** The current time, updated every second. */
-function useSeconds(): number {
+function useCurrentTimeMs(): number {
   const [now, setNow] = useState(nowMs)
   useEffect(() => {
     const timer = setInterval(() => setNow(nowMs()), TICK_MS)
@@ -77,12 +80,12 @@ function useSeconds(): number {
 
 function RetryButton() {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const { id } = useConnection()
   const retry = useMutation({
     mutationFn: () => client.connections.retry({ connectionId: id }),
     onSuccess: ({ state }) => {
-      if (state === 'connected') void queries.invalidateQueries({ queryKey: connectionKey(id) })
+      if (state === 'connected') void queryClient.invalidateQueries({ queryKey: connectionKey(id) })
     },
   })
   return (

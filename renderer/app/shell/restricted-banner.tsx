@@ -5,21 +5,21 @@ import { useConnections } from '../../domain/connection-context.tsx'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { pageRoutes } from '../../navigation/routes.ts'
 
-const SIZES_NOTICE = 'Sizes need the operation Describe on the cluster.'
+const SIZES_NOTICE = 'Showing sizes requires the Describe permission on the cluster.'
 const NOTICES: Readonly<Record<string, string>> = {
   [pageRoutes.overview.path]:
     `You see only the topics and groups that your user may describe. ${SIZES_NOTICE}`,
   [pageRoutes.topics.path]: `You see only the topics that your user may describe. ${SIZES_NOTICE}`,
   [pageRoutes.groups.path]:
-    'You see only the groups that your user may describe. Listing all groups needs the operation Describe on the cluster.',
+    'You see only the groups that your user may describe. Listing all groups requires the Describe permission on the cluster.',
   [pageRoutes.brokers.path]: SIZES_NOTICE,
 }
 
 const CHECK_INTERVAL_MS = 5 * 60_000
 
 /**
- * Warns that lists may be incomplete, because brokers silently omit unauthorized resources. A user who is not allowed
- * to list ACLs counts as restricted.
+ * Warns that lists may be incomplete, because brokers silently omit resources that the user is not authorized to
+ * describe. The banner is shown if the user is not authorized to list ACLs.
  */
 export function RestrictedBanner() {
   const { current, currentId } = useConnections()

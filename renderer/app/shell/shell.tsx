@@ -1,6 +1,6 @@
 /**
- * The window: title bar, side bar, tabs, page, inspector and status bar. Handles the global keyboard shortcuts and
- * provides the current connection.
+ * The layout of the main window: title bar, side bar, tabs, page, inspector and status bar. Handles the global keyboard
+ * shortcuts and provides the current connection.
  */
 import { Outlet } from '@tanstack/react-router'
 import { type CSSProperties, useContext, useEffect, useState } from 'react'
@@ -27,7 +27,7 @@ import { SplitPane } from '../../ui/split-pane.tsx'
 import { OutageContext, StaleContext } from '../../ui/stale-context.ts'
 import { CommandPalette } from '../command-palette/command-palette.tsx'
 import type { ShellActions } from '../command-palette/use-shell-commands.ts'
-import { messagesTab, offsetReset, pageAt, pageNamed } from '../features.ts'
+import { findPageByName, findPageByPath, messagesTab, offsetReset } from '../features.ts'
 import { TabStrip } from '../tabs/tab-strip.tsx'
 import { DiagnosisDialog } from './diagnosis-dialog.tsx'
 import { DisconnectedBanner } from './disconnected-banner.tsx'
@@ -42,18 +42,20 @@ import { useDoubleClickGuard } from './use-double-click-guard.ts'
 import { useShellKeys } from './use-shell-keys.ts'
 import './shell.css'
 
-/** Storage key of the last used connection. */
+/** The storage key for the id of the most recently used connection. */
 const LAST_CONNECTION_KEY = 'connection.last'
 
 export function Shell() {
   const { params } = useCurrentPage()
-  const [lastId, setLastId] = useState(() => readStored(LAST_CONNECTION_KEY, asText) ?? 'local')
-  const connectionId = params['connectionId'] ?? lastId
+  const [lastConnectionId, setLastConnectionId] = useState(
+    () => readStored(LAST_CONNECTION_KEY, asText) ?? 'local',
+  )
+  const connectionId = params['connectionId'] ?? lastConnectionId
   // While the back end is disconnected, all displayed data may be stale.
   const isDisconnected = useBackendConnection().state === 'lost'
-  loadTabs(connectionId, (name) => pageNamed(name) !== undefined)
+  loadTabs(connectionId, (name) => findPageByName(name) !== undefined)
   useEffect(() => {
-    setLastId(connectionId)
+    setLastConnectionId(connectionId)
     writeStored(LAST_CONNECTION_KEY, connectionId)
   }, [connectionId])
   return (
@@ -81,14 +83,14 @@ function ShellLayout() {
   const { current } = useConnections()
   const { pathPattern } = useCurrentPage()
   const [overlay, setOverlay] = useState<Overlay>(null)
-  const [isNavFolded, setIsNavFolded] = useState(() => readStored('nav.folded', asBoolean) ?? false)
+  const [isNavCollapsed, setIsNavCollapsed] = useState(() => readStored('nav.folded', asBoolean) ?? false)
   const inspector = useInspector()
   const isWide = !useIsInspectorBelow()
   const stagedChanges = usePlan()
   const isChangesPanelVisible = useIsChangesPanelVisible()
   const toggleSideBar = () => {
-    setIsNavFolded(!isNavFolded)
-    writeStored('nav.folded', !isNavFolded)
+    setIsNavCollapsed(!isNavCollapsed)
+    writeStored('nav.folded', !isNavCollapsed)
   }
   const shellActions: ShellActions = {
     openHelp: () => setOverlay('help'),
@@ -99,9 +101,11 @@ function ShellLayout() {
   useShellKeys({
     ...shellActions,
     openPalette: () => setOverlay('palette'),
-    closeInspector: () => {
-      const isCovered = document.querySelector('[role="dialog"], [role="menu"]') !== null
-      return inspector.isOpen && inspector.isUsed && !isCovered ? () => inspector.setOpen(false) : null
+    getCloseInspectorAction: () => {
+      const isDialogOrMenuOpen = document.querySelector('[role="dialog"], [role="menu"]') !== null
+      return inspector.isOpen && inspector.hasPageContent && !isDialogOrMenuOpen
+        ? () => inspector.setOpen(false)
+        : null
     },
   })
   const scrollPositions = useScrollPositions()
@@ -110,26 +114,26 @@ function ShellLayout() {
   const isProduction = current?.environment === 'production'
   useProductionColor(isProduction ? connectionColor(current) : null)
   const outage = useOutage()
-  const isConnectionPage = pageAt(pathPattern) !== undefined && pathPattern.startsWith('/c/')
+  const isConnectionPage = findPageByPath(pathPattern) !== undefined && pathPattern.startsWith('/c/')
   const isDisconnected = useContext(StaleContext)
-  const shownOutage = isConnectionPage && !isDisconnected ? outage : null
-  const isOutage = isDisconnected || shownOutage !== null
+  const displayedOutage = isConnectionPage && !isDisconnected ? outage : null
+  const isOutage = isDisconnected || displayedOutage !== null
   return (
     <div
       className="shell"
       data-production={isProduction}
-      data-nav={isNavFolded ? 'folded' : 'open'}
+      data-nav={isNavCollapsed ? 'folded' : 'open'}
       style={connectionColorStyle(connectionColor(current))}
     >
       <a className="skip-link" href="#main" onClick={skipToMain}>
         Skip to content
       </a>
       <TitleBar onOpenPalette={() => setOverlay('palette')} onOpenHelp={() => setOverlay('help')} />
-      <SideNav isFolded={isNavFolded} onFold={toggleSideBar} />
+      <SideNav isCollapsed={isNavCollapsed} onToggleCollapse={toggleSideBar} />
       <div className="shell-center">
         <DisconnectedBanner />
-        {shownOutage !== null && (
-          <OutageBanner outage={shownOutage} onDiagnose={() => setOverlay('diagnosis')} />
+        {displayedOutage !== null && (
+          <OutageBanner outage={displayedOutage} onDiagnose={() => setOverlay('diagnosis')} />
         )}
         {pathPattern !== pageRoutes.welcome.path && <TabStrip />}
         <SplitPane
@@ -159,20 +163,20 @@ function ShellLayout() {
                   </OutageContext>
                 </main>
               }
-              side={inspector.isOpen && inspector.isUsed ? <InspectorPanel /> : null}
+              side={inspector.isOpen && inspector.hasPageContent ? <InspectorPanel /> : null}
             />
           }
           side={isChangesPanelVisible ? <ChangesPanel /> : null}
         />
       </div>
-      <StatusBar scopeRef={slotRefs.status} />
+      <StatusBar summaryRef={slotRefs.status} />
       <CommandPalette
         isOpen={overlay === 'palette'}
         onClose={() => setOverlay(null)}
         shellActions={shellActions}
       />
       <ShortcutHelp isOpen={overlay === 'help'} onClose={() => setOverlay(null)} />
-      {/* The dialog stays open when the cluster responds again. */}
+      {/* Rendered outside the outage banner, so that the dialog stays open when the outage ends. */}
       {overlay === 'diagnosis' && <DiagnosisDialog onClose={() => setOverlay(null)} />}
       <ConnectionDialogHost />
       <NodeActionDialogHost />

@@ -10,7 +10,7 @@ export function ShortcutHelp({
   readonly onClose: () => void
 }) {
   return (
-    <Dialog isOpen={isOpen} title="Keyboard shortcuts" onClose={onClose} width={760} isText>
+    <Dialog isOpen={isOpen} title="Keyboard shortcuts" onClose={onClose} width={760} isTextOnly>
       <div className="shortcut-columns">
         {SHORTCUTS.map((group) => (
           <section key={group.title}>

@@ -7,37 +7,52 @@ import type { PageRoute } from '../../navigation/routes.ts'
 import { tabStore } from '../../navigation/tab-store.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
-import { type NavEntry, navEntries, pageAt } from '../features.ts'
+import { findPageByPath, type NavEntry, navEntries } from '../features.ts'
 
-export function SideNav({ isFolded, onFold }: { readonly isFolded: boolean; readonly onFold: () => void }) {
-  const global = navEntries.filter(({ isGlobal }) => isGlobal === true)
+export function SideNav({
+  isCollapsed,
+  onToggleCollapse,
+}: {
+  readonly isCollapsed: boolean
+  readonly onToggleCollapse: () => void
+}) {
+  const globalEntries = navEntries.filter(({ isGlobal }) => isGlobal === true)
   const connectionEntries = navEntries.filter(({ isGlobal }) => isGlobal !== true)
   return (
     <nav className="side-nav" aria-label="Main">
-      <NavList items={connectionEntries} isFolded={isFolded} />
+      <NavList items={connectionEntries} isCollapsed={isCollapsed} />
       <div className="side-line" />
-      <NavList items={global} isFolded={isFolded} />
+      <NavList items={globalEntries} isCollapsed={isCollapsed} />
       <div className="fill" />
       <div className="side-fold">
         <IconButton
-          label={isFolded ? 'Expand side bar' : 'Collapse side bar'}
+          label={isCollapsed ? 'Expand side bar' : 'Collapse side bar'}
           shortcut="mod+b"
-          icon={isFolded ? <ChevronsRight size={15} /> : <ChevronsLeft size={15} />}
-          onClick={onFold}
+          icon={isCollapsed ? <ChevronsRight size={15} /> : <ChevronsLeft size={15} />}
+          onClick={onToggleCollapse}
         />
       </div>
     </nav>
   )
 }
 
-function NavList({ items, isFolded }: { readonly items: readonly NavEntry[]; readonly isFolded: boolean }) {
+function NavList({
+  items,
+  isCollapsed,
+}: {
+  readonly items: readonly NavEntry[]
+  readonly isCollapsed: boolean
+}) {
   const connectionId = useConnectionId()
-  const page = pageAt(useCurrentPage().pathPattern)
+  const page = findPageByPath(useCurrentPage().pathPattern)
   const router = useRouter()
-  /** Switch to the open tab, because following the plain link would reset its filter and view. */
-  const showOpenTab = (event: MouseEvent, { name }: PageRoute) => {
+  /**
+   * If the page is already open in a tab, switches to that tab. Following the link would reset the tab's filter and
+   * view settings.
+   */
+  const switchToExistingTab = (event: MouseEvent, { name }: PageRoute) => {
     const { tabs, activePath } = tabStore.get()
-    const tab = tabs.find((open) => open.page === name)
+    const tab = tabs.find((openTab) => openTab.page === name)
     const hasModifier = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey
     if (tab === undefined || tab.path === activePath || hasModifier) return
     event.preventDefault()
@@ -53,7 +68,7 @@ function NavList({ items, isFolded }: { readonly items: readonly NavEntry[]; rea
             aria-label={item.label}
             aria-current={isCurrent ? 'page' : undefined}
             to={item.target(connectionId)}
-            onClick={(event) => showOpenTab(event, item.target(connectionId).route)}
+            onClick={(event) => switchToExistingTab(event, item.target(connectionId).route)}
           >
             {item.icon}
             <span className="side-label truncate" aria-hidden="true">
@@ -66,7 +81,7 @@ function NavList({ items, isFolded }: { readonly items: readonly NavEntry[]; rea
             )}
           </PageLink>
         )
-        return <li key={item.label}>{isFolded ? <Tooltip label={item.label}>{link}</Tooltip> : link}</li>
+        return <li key={item.label}>{isCollapsed ? <Tooltip label={item.label}>{link}</Tooltip> : link}</li>
       })}
     </ul>
   )

@@ -5,13 +5,13 @@ import { useBrokerCount } from '../../domain/use-cluster-summary.ts'
 import { StateDot } from '../../ui/badge.tsx'
 
 /** Shows the current page's summary on the left, and the connection and its protection mode on the right. */
-export function StatusBar({ scopeRef }: { readonly scopeRef: (element: HTMLElement | null) => void }) {
+export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLElement | null) => void }) {
   const { state, profile, guard } = useConnection()
   const brokers = useBrokerCount()
   const indicator = connectionIndicator(state)
   return (
     <footer className="status-bar">
-      <div className="status-scope" ref={scopeRef} />
+      <div className="status-scope" ref={summaryRef} />
       {profile !== undefined && (
         <>
           {typeof state?.kafkaVersion === 'string' && <span>Kafka {state.kafkaVersion}</span>}

@@ -41,8 +41,8 @@ export function TitleBar({ onOpenPalette, onOpenHelp }: TitleBarProps) {
           label={inspector.isOpen ? 'Close inspector' : 'Open inspector'}
           shortcut="mod+i"
           icon={<PanelRight size={15} />}
-          aria-pressed={inspector.isOpen && inspector.isUsed}
-          disabledReason={inspector.isUsed ? undefined : 'Select a row first'}
+          aria-pressed={inspector.isOpen && inspector.hasPageContent}
+          disabledReason={inspector.hasPageContent ? undefined : 'Select a row first'}
           onClick={inspector.toggle}
         />
         <ThemeButton />
@@ -60,12 +60,12 @@ export function TitleBar({ onOpenPalette, onOpenHelp }: TitleBarProps) {
 function ThemeButton() {
   const scheme = useComputedColorScheme('light')
   const { update } = useSettings()
-  const next = scheme === 'dark' ? 'light' : 'dark'
+  const nextTheme = scheme === 'dark' ? 'light' : 'dark'
   return (
     <IconButton
-      label={`Use ${next} theme`}
+      label={`Use ${nextTheme} theme`}
       icon={scheme === 'dark' ? <Sun size={15} /> : <Moon size={15} />}
-      onClick={() => void update({ theme: next })}
+      onClick={() => void update({ theme: nextTheme })}
     />
   )
 }

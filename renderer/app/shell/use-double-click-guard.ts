@@ -8,14 +8,15 @@ export function useDoubleClickGuard(): void {
   useEffect(() => {
     const guard = createDoubleClickGuard()
     let isForPreviousPage = false
-    const onPress = (event: MouseEvent) => {
+    const onMouseDown = (event: MouseEvent) => {
       const linkOrRow = event.target instanceof Element ? event.target.closest(LINKS_AND_ROWS) : null
       isForPreviousPage = guard.isForPreviousPage({
         clickCount: event.detail,
         isOnLinkOrRow: linkOrRow !== null,
         path: window.location.hash.split('?')[0] ?? '',
       })
-      // Also prevent the default action while the next page is loading. Otherwise the double click selects a word.
+      // The second click can arrive while the linked page is still loading. Prevent the default action in that case
+      // too, so that the double click does not select a word.
       if (isForPreviousPage || (event.detail > 1 && linkOrRow instanceof HTMLAnchorElement))
         event.preventDefault()
     }
@@ -24,11 +25,11 @@ export function useDoubleClickGuard(): void {
       event.preventDefault()
       event.stopPropagation()
     }
-    document.addEventListener('mousedown', onPress, true)
+    document.addEventListener('mousedown', onMouseDown, true)
     document.addEventListener('click', onClick, true)
     document.addEventListener('dblclick', onClick, true)
     return () => {
-      document.removeEventListener('mousedown', onPress, true)
+      document.removeEventListener('mousedown', onMouseDown, true)
       document.removeEventListener('click', onClick, true)
       document.removeEventListener('dblclick', onClick, true)
     }

@@ -4,69 +4,69 @@ import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { closeOpenTab, reopenTab, tabStore } from '../../navigation/tab-store.ts'
 import type { ShellActions } from '../command-palette/use-shell-commands.ts'
-import { isKey, isTyping } from '../shortcuts.ts'
+import { isTyping, matchesShortcut } from '../shortcuts.ts'
 
-export interface ShellKeys extends ShellActions {
+export interface ShellKeyHandlers extends ShellActions {
   readonly openPalette: () => void
   /**
    * Returns a function that closes the inspector; null if the inspector is closed, or covered by a dialog or menu.
    */
-  readonly closeInspector: () => (() => void) | null
+  readonly getCloseInspectorAction: () => (() => void) | null
 }
 
 /** Handles the global keyboard shortcuts. */
-export function useShellKeys(keys: ShellKeys): void {
-  const latest = useRef(keys)
+export function useShellKeys(handlers: ShellKeyHandlers): void {
+  const handlersRef = useRef(handlers)
   const router = useRouter()
   const openPage = useOpenPage()
   useLayoutEffect(() => {
-    latest.current = keys
-  }, [keys])
+    handlersRef.current = handlers
+  }, [handlers])
   // A layout effect registers the listeners before the first paint. With `useEffect`, a busy machine could miss the
   // first key press.
   useLayoutEffect(() => {
-    const show = (href: string) => router.history.push(href)
-    const closeActive = () => {
+    const navigate = (href: string) => router.history.push(href)
+    const closeActiveTab = () => {
       const { activePath, connectionId } = tabStore.get()
-      const next = activePath === null ? undefined : closeOpenTab(activePath)
-      if (next !== undefined && next !== null) show(next.href)
-      else if (next === null) openPage(routes.overview(connectionId))
+      const nextTab = activePath === null ? undefined : closeOpenTab(activePath)
+      if (nextTab !== undefined && nextTab !== null) navigate(nextTab.href)
+      else if (nextTab === null) openPage(routes.overview(connectionId))
     }
     const actions: readonly (readonly [string, () => void])[] = [
-      ['mod+shift+p', () => latest.current.toggleChangesPanel()],
+      ['mod+shift+p', () => handlersRef.current.toggleChangesPanel()],
       ['mod+j', () => openPage(routes.activity())],
-      ['mod+k', () => latest.current.openPalette()],
-      ['mod+p', () => latest.current.openPalette()],
-      ['mod+b', () => latest.current.toggleSideBar()],
-      ['mod+i', () => latest.current.toggleInspector()],
-      ['mod+w', closeActive],
-      ['alt+w', closeActive],
+      ['mod+k', () => handlersRef.current.openPalette()],
+      ['mod+p', () => handlersRef.current.openPalette()],
+      ['mod+b', () => handlersRef.current.toggleSideBar()],
+      ['mod+i', () => handlersRef.current.toggleInspector()],
+      ['mod+w', closeActiveTab],
+      ['alt+w', closeActiveTab],
       [
         'mod+shift+t',
         () => {
           const tab = reopenTab()
-          if (tab !== null) show(tab.href)
+          if (tab !== null) navigate(tab.href)
         },
       ],
       ...Array.from({ length: 9 }, (_, index) => {
         const showTab = () => {
           const tab = tabStore.get().tabs[index]
-          if (tab !== undefined) show(tab.href)
+          if (tab !== undefined) navigate(tab.href)
         }
         return [`alt+${index + 1}`, showTab] as const
       }),
     ]
-    // An open dialog is already gone when Escape bubbles up to the window. Check for it in the capture phase, so that
-    // the same key press does not also close the inspector.
-    let isForDialog = false
+    // Escape closes an open dialog before the event bubbles up to the window. Check for a dialog in the capture phase,
+    // so that the same key press does not also close the inspector.
+    let ignoresEscape = false
     const onKeyDownCapture = (event: KeyboardEvent) => {
-      isForDialog = event.key === 'Escape' && latest.current.closeInspector() === null
+      ignoresEscape = event.key === 'Escape' && handlersRef.current.getCloseInspectorAction() === null
     }
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || isForDialog) return
+      if (event.defaultPrevented || ignoresEscape) return
       const action =
-        actions.find(([shortcut]) => isKey(event, shortcut))?.[1] ??
-        actionForUnmodifiedKey(event, latest.current)
+        actions.find(([shortcut]) => matchesShortcut(event, shortcut))?.[1] ??
+        actionForUnmodifiedKey(event, handlersRef.current)
       if (action === null || action === undefined) return
       event.preventDefault()
       action()
@@ -80,11 +80,11 @@ export function useShellKeys(keys: ShellKeys): void {
   }, [router, openPage])
 }
 
-/** Handles shortcuts without Ctrl, Alt or Cmd. Does nothing while the user types in a text field. */
-function actionForUnmodifiedKey(event: KeyboardEvent, keys: ShellKeys): (() => void) | null {
+/** Returns the action for a shortcut without Ctrl, Alt or Cmd. Returns null while the user types in a text field. */
+function actionForUnmodifiedKey(event: KeyboardEvent, handlers: ShellKeyHandlers): (() => void) | null {
   if (isTyping(event) || event.ctrlKey || event.metaKey || event.altKey) return null
-  if (event.key === '?') return keys.openHelp
-  if (event.key === 'Escape') return keys.closeInspector()
+  if (event.key === '?') return handlers.openHelp
+  if (event.key === 'Escape') return handlers.getCloseInspectorAction()
   if (event.key !== '/') return null
   const input = document.querySelector<HTMLInputElement>('[data-filter-box] input')
   if (input === null) return null

@@ -10,12 +10,12 @@ import type { OpenTab } from '../../navigation/tab-model.ts'
 import { closeOpenTab, deactivateTab, keepTabOpen, tabStore, visitPage } from '../../navigation/tab-store.ts'
 import { ContextMenu, type MenuEntry } from '../../ui/menu.tsx'
 import { MiddleText } from '../../ui/middle-text.tsx'
-import { pageAt, pageNamed } from '../features.ts'
+import { findPageByName, findPageByPath } from '../features.ts'
 import './tab-strip.css'
 
 /**
  * The tabs of the open pages. A tab with an italic name is a preview: opening another resource, such as a topic,
- * replaces it. Double-clicking its name makes the tab permanent.
+ * replaces it. Double-clicking the name of a preview tab makes the tab permanent.
  */
 export function TabStrip() {
   const { tabs, activePath, connectionId } = useStore(tabStore)
@@ -23,11 +23,11 @@ export function TabStrip() {
   const router = useRouter()
   const openPage = useOpenPage()
   useTrackVisitedPages()
-  const show = (tab: OpenTab) => router.history.push(tab.href)
+  const showTab = (tab: OpenTab) => router.history.push(tab.href)
   const closeAndShowNext = (tab: OpenTab) => {
-    const next = closeOpenTab(tab.path)
-    if (next === null) openPage(routes.overview(connectionId))
-    else if (next !== undefined) show(next)
+    const nextTab = closeOpenTab(tab.path)
+    if (nextTab === null) openPage(routes.overview(connectionId))
+    else if (nextTab !== undefined) showTab(nextTab)
   }
   return (
     <div className="tab-strip" role="navigation" aria-label="Open pages">
@@ -37,7 +37,7 @@ export function TabStrip() {
             key={tab.path}
             tab={tab}
             isActive={tab.path === activePath}
-            onShow={() => show(tab)}
+            onShow={() => showTab(tab)}
             onClose={() => closeAndShowNext(tab)}
             onMenu={(at) => setMenu({ at, tab })}
           />
@@ -46,7 +46,7 @@ export function TabStrip() {
       <ContextMenu
         at={menu?.at ?? null}
         label="Tab"
-        entries={menu === null ? [] : tabEntries(menu.tab, tabs, closeAndShowNext)}
+        entries={menu === null ? [] : tabMenuEntries(menu.tab, tabs, closeAndShowNext)}
         onClose={() => setMenu(null)}
       />
     </div>
@@ -62,15 +62,15 @@ interface TabProps {
 }
 
 function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
-  const element = useRef<HTMLLIElement>(null)
-  const page = pageNamed(tab.page)
+  const elementRef = useRef<HTMLLIElement>(null)
+  const page = findPageByName(tab.page)
   const title = page?.title(tab.params) ?? tab.path
   useEffect(() => {
-    if (isActive) element.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    if (isActive) elementRef.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [isActive])
   return (
     <li
-      ref={element}
+      ref={elementRef}
       className={cx('page-tab', isActive && 'page-tab--active', tab.isPreview && 'page-tab--preview')}
       onContextMenu={(event) => {
         event.preventDefault()
@@ -100,23 +100,23 @@ function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
   )
 }
 
-/** Adds each visited page to the tabs. */
+/** Opens or activates a tab for each page that the user visits. */
 function useTrackVisitedPages(): void {
   const { pathPattern, params, href, path, isSettled } = useCurrentPage()
   useEffect(() => {
-    const page = pageAt(pathPattern)
+    const page = findPageByPath(pathPattern)
     if (page === undefined) return deactivateTab()
     if (!isSettled || page.route === pageRoutes.welcome) return
-    visitPage({ page: page.route.name, params, href, path }, page.isObject === true)
+    visitPage({ page: page.route.name, params, href, path }, page.isDetailPage === true)
   }, [pathPattern, params, href, path, isSettled])
 }
 
-function tabEntries(
+function tabMenuEntries(
   tab: OpenTab,
   tabs: readonly OpenTab[],
   closeAndShowNext: (tab: OpenTab) => void,
 ): readonly MenuEntry[] {
-  const others = tabs.filter(({ path }) => path !== tab.path)
+  const otherTabs = tabs.filter(({ path }) => path !== tab.path)
   return [
     {
       id: 'keep',
@@ -127,7 +127,7 @@ function tabEntries(
     { id: 'copy', label: 'Copy link', onSelect: () => void copyText(`#${tab.href}`) },
     'divider',
     { id: 'close', label: 'Close', shortcut: 'mod+w', onSelect: () => closeAndShowNext(tab) },
-    { id: 'others', label: 'Close others', onSelect: () => others.forEach(closeAndShowNext) },
-    { id: 'all', label: 'Close all', onSelect: () => [...others, tab].forEach(closeAndShowNext) },
+    { id: 'others', label: 'Close others', onSelect: () => otherTabs.forEach(closeAndShowNext) },
+    { id: 'all', label: 'Close all', onSelect: () => [...otherTabs, tab].forEach(closeAndShowNext) },
   ]
 }

@@ -5,9 +5,9 @@ import { Badge, type Tone } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { errorMessage } from '../describe-error.tsx'
-import { humanValue, rawValue, typedValueHint } from './config-text.ts'
+import { conversionHint, readableConfigValue, toRawConfigValue } from './config-text.ts'
 
-const SOURCES: Readonly<Record<ConfigSource, readonly [word: string, tone: Tone]>> = {
+const SOURCE_BADGES: Readonly<Record<ConfigSource, readonly [word: string, tone: Tone]>> = {
   topic: ['Topic', 'accent'],
   group: ['Group', 'accent'],
   broker: ['Broker', 'accent'],
@@ -19,58 +19,64 @@ const SOURCES: Readonly<Record<ConfigSource, readonly [word: string, tone: Tone]
 
 export interface ConfigRowProps {
   readonly config: ConfigEntry
-  /** Undefined if the config is read-only. */
+  /** Sets the value, or removes the override if `value` is null. Undefined if the config is read-only. */
   readonly onChange?: (name: string, value: string | null) => Promise<void>
-  /** Adds the value to the staged changes. */
+  /** Stages the new value instead of applying it. */
   readonly onStage?: (name: string, value: string | null) => Promise<void>
 }
 
 type EditState = { readonly draft: string; readonly isBusy: boolean; readonly problem: string | null }
 
 export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
-  const [editing, setEditing] = useState<EditState | null>(null)
-  const button = useRef<HTMLButtonElement>(null)
+  const [editState, setEditState] = useState<EditState | null>(null)
+  const valueButtonRef = useRef<HTMLButtonElement>(null)
   const canEdit = onChange !== undefined && !config.isReadOnly
-  const [sourceLabel, sourceTone] = SOURCES[config.source]
+  const [sourceLabel, sourceTone] = SOURCE_BADGES[config.source]
   const isOverridden = config.source === 'topic' || config.source === 'broker' || config.source === 'group'
   const stopEditing = () => {
-    setEditing(null)
-    requestAnimationFrame(() => button.current?.focus())
+    setEditState(null)
+    requestAnimationFrame(() => valueButtonRef.current?.focus())
   }
-  const apply = async (value: string | null, send = onChange) => {
-    if (send === undefined) return
-    setEditing((current) => ({ draft: current?.draft ?? '', isBusy: true, problem: null }))
+  const apply = async (value: string | null, changeOrStage = onChange) => {
+    if (changeOrStage === undefined) return
+    setEditState((current) => ({ draft: current?.draft ?? '', isBusy: true, problem: null }))
     try {
-      await send(config.name, value)
+      await changeOrStage(config.name, value)
       stopEditing()
     } catch (error) {
-      setEditing((current) => ({ draft: current?.draft ?? '', isBusy: false, problem: errorMessage(error) }))
+      setEditState((current) => ({
+        draft: current?.draft ?? '',
+        isBusy: false,
+        problem: errorMessage(error),
+      }))
     }
   }
   return (
-    <tr className={editing === null ? 'config-row' : 'config-row config-row--editing'}>
+    <tr className={editState === null ? 'config-row' : 'config-row config-row--editing'}>
       <th scope="row">
         <span className="mono config-name" title={config.documentation}>
           {config.name}
         </span>
-        {editing !== null && <p className="config-help">{config.documentation}</p>}
+        {editState !== null && <p className="config-help">{config.documentation}</p>}
       </th>
       <td>
-        {editing === null ? (
+        {editState === null ? (
           <ConfigValue
             config={config}
             canEdit={canEdit}
-            buttonRef={button}
-            onEdit={() => setEditing({ draft: config.value ?? '', isBusy: false, problem: null })}
+            buttonRef={valueButtonRef}
+            onEdit={() => setEditState({ draft: config.value ?? '', isBusy: false, problem: null })}
           />
         ) : (
           <ConfigEditor
             name={config.name}
-            editing={editing}
-            onDraft={(draft) => setEditing({ ...editing, draft, problem: null })}
-            onSave={() => void apply(rawValue(config.name, editing.draft))}
+            editState={editState}
+            onDraftChange={(draft) => setEditState({ ...editState, draft, problem: null })}
+            onSave={() => void apply(toRawConfigValue(config.name, editState.draft))}
             onStage={
-              onStage === undefined ? null : () => void apply(rawValue(config.name, editing.draft), onStage)
+              onStage === undefined
+                ? null
+                : () => void apply(toRawConfigValue(config.name, editState.draft), onStage)
             }
             onCancel={stopEditing}
           />
@@ -80,7 +86,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
         <Badge tone={sourceTone}>{sourceLabel}</Badge>
       </td>
       <td className="config-actions">
-        {canEdit && isOverridden && editing === null && (
+        {canEdit && isOverridden && editState === null && (
           <IconButton
             isSmall
             label={`Reset ${config.name} to ${config.defaultValue ?? 'its default'}`}
@@ -101,16 +107,16 @@ interface ConfigValueProps {
 }
 
 function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
-  const human = humanValue(config.name, config.value)
-  const raw = config.isSensitive
+  const readableValue = readableConfigValue(config.name, config.value)
+  const rawText = config.isSensitive
     ? '••••••••'
     : config.value === null || config.value === ''
       ? '(empty)'
       : config.value
   const content = (
     <>
-      {human !== null && <span className="config-human">{human}</span>}
-      <span className={human === null ? 'mono config-raw' : 'mono config-raw muted'}>{raw}</span>
+      {readableValue !== null && <span className="config-human">{readableValue}</span>}
+      <span className={readableValue === null ? 'mono config-raw' : 'mono config-raw muted'}>{rawText}</span>
     </>
   )
   if (!canEdit) {
@@ -132,7 +138,7 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
       ref={buttonRef}
       type="button"
       className="config-value config-value--button"
-      aria-label={`Edit ${config.name}: ${human === null ? '' : human}${raw}`}
+      aria-label={`Edit ${config.name}: ${readableValue === null ? '' : readableValue}${rawText}`}
       onClick={onEdit}
     >
       {content}
@@ -142,14 +148,14 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
 
 interface ConfigEditorProps {
   readonly name: string
-  readonly editing: EditState
-  readonly onDraft: (draft: string) => void
+  readonly editState: EditState
+  readonly onDraftChange: (draft: string) => void
   readonly onSave: () => void
   readonly onStage: (() => void) | null
   readonly onCancel: () => void
 }
 
-function ConfigEditor({ name, editing, onDraft, onSave, onStage, onCancel }: ConfigEditorProps) {
+function ConfigEditor({ name, editState, onDraftChange, onSave, onStage, onCancel }: ConfigEditorProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter') onSave()
     else if (event.key === 'Escape') {
@@ -161,18 +167,18 @@ function ConfigEditor({ name, editing, onDraft, onSave, onStage, onCancel }: Con
     <div className="config-editor">
       <TextField
         ariaLabel={name}
-        value={editing.draft}
-        onChange={onDraft}
+        value={editState.draft}
+        onChange={onDraftChange}
         onKeyDown={onKeyDown}
         inputRef={(input) => {
-          if (input !== null && document.activeElement !== input && !editing.isBusy) input.focus()
+          if (input !== null && document.activeElement !== input && !editState.isBusy) input.focus()
         }}
-        help={typedValueHint(name, editing.draft) ?? '\u00a0'}
-        error={editing.problem}
+        help={conversionHint(name, editState.draft) ?? '\u00a0'}
+        error={editState.problem}
         isData
         className="fill"
       />
-      <Button variant="primary" isBusy={editing.isBusy} onClick={onSave}>
+      <Button variant="primary" isBusy={editState.isBusy} onClick={onSave}>
         Save
       </Button>
       {onStage !== null && <Button onClick={onStage}>Stage</Button>}

@@ -11,14 +11,14 @@ import { compareCategories, configCategory } from './config-text.ts'
 import './config-table.css'
 
 export interface ConfigTableProps {
-  /** The topic or broker, for example `topic shop.orders`. */
+  /** Names the resource that the configs belong to, for example `topic shop.orders`. */
   readonly label: string
   readonly configs: readonly ConfigEntry[] | undefined
   readonly error: unknown
   readonly onRetry: () => void
   /**
-   * Sets a value; null removes the override. Resolves after the change, or when the user cancels. Undefined if the
-   * configs are read-only.
+   * Sets a value; null removes the override. Resolves when the change has been applied, or when the user cancels it.
+   * Undefined if the configs are read-only.
    */
   readonly onChange?: (name: string, value: string | null) => Promise<void>
   /** Adds the value to the staged changes instead of setting it. */
@@ -27,16 +27,16 @@ export interface ConfigTableProps {
 }
 
 /**
- * A table of all configs of a topic or broker, by category, with formatted and raw values. The user edits values in the
- * table.
+ * An editable table of all configs of a topic or broker, grouped by category. It shows each value both formatted and
+ * raw.
  */
 export function ConfigTable(props: ConfigTableProps) {
   const { label, configs, error, onRetry, onChange, onStage, readOnlyReason } = props
   const [filter, setFilter] = useState('')
-  const [group, setGroup] = useState<string | null>(null)
+  const [category, setCategory] = useState<string | null>(null)
   const [isOverridesOnly, setIsOverridesOnly] = useState(false)
-  const isWaiting = useDelayed(configs === undefined && error === null)
-  const matching = useMemo(
+  const showsSkeleton = useDelayed(configs === undefined && error === null)
+  const matchingConfigs = useMemo(
     () =>
       (configs ?? []).filter(
         (config) =>
@@ -44,11 +44,13 @@ export function ConfigTable(props: ConfigTableProps) {
       ),
     [configs, filter, isOverridesOnly],
   )
-  const groups = useMemo(() => groupCounts(configs ?? []), [configs])
+  const categoryCounts = useMemo(() => countByCategory(configs ?? []), [configs])
   const visibleConfigs =
-    group === null ? matching : matching.filter(({ name }) => configCategory(name) === group)
-  const scroller = useRef<HTMLDivElement>(null)
-  useScrollMemory(scroller, 'configs')
+    category === null
+      ? matchingConfigs
+      : matchingConfigs.filter(({ name }) => configCategory(name) === category)
+  const scrollContainerRef = useRef<HTMLDivElement>(null)
+  useScrollMemory(scrollContainerRef, 'configs')
   if (error !== null && configs === undefined)
     return <Failure what="The configuration" error={error} onRetry={onRetry} />
   return (
@@ -66,17 +68,22 @@ export function ConfigTable(props: ConfigTableProps) {
         {readOnlyReason && <span className="muted">{readOnlyReason}</span>}
       </div>
       <div className="config-frame">
-        <GroupList groups={groups} total={configs?.length ?? 0} selected={group} onSelect={setGroup} />
+        <CategoryList
+          categoryCounts={categoryCounts}
+          total={configs?.length ?? 0}
+          selectedCategory={category}
+          onSelect={setCategory}
+        />
         <div
-          ref={scroller}
+          ref={scrollContainerRef}
           className="config-scroll"
           tabIndex={0}
           role="group"
           aria-label={`Configs of ${label}`}
         >
-          {isWaiting && <ConfigSkeleton />}
+          {showsSkeleton && <ConfigSkeleton />}
           {configs !== undefined && visibleConfigs.length === 0 && (
-            <EmptyState title={isOverridesOnly ? 'No override found' : 'No config has this name'}>
+            <EmptyState title={isOverridesOnly ? 'No override found' : 'No config matches this filter'}>
               {isOverridesOnly
                 ? 'Turn off “Overrides only” or clear the filter to see more.'
                 : 'Clear the filter to see all.'}
@@ -94,16 +101,16 @@ export function ConfigTable(props: ConfigTableProps) {
                   </th>
                 </tr>
               </thead>
-              {groupedRows(visibleConfigs).map(([name, entries]) => (
+              {groupByCategory(visibleConfigs).map(([name, categoryConfigs]) => (
                 <tbody key={name}>
-                  {group === null && (
+                  {category === null && (
                     <tr className="config-group">
                       <th colSpan={4} scope="rowgroup">
                         {name}
                       </th>
                     </tr>
                   )}
-                  {entries.map((config) => (
+                  {categoryConfigs.map((config) => (
                     <ConfigRow
                       key={config.name}
                       config={config}
@@ -125,23 +132,23 @@ export function isOverride({ source }: ConfigEntry): boolean {
   return source !== 'default' && source !== 'unknown'
 }
 
-interface GroupListProps {
-  readonly groups: readonly (readonly [string, number])[]
+interface CategoryListProps {
+  readonly categoryCounts: readonly (readonly [string, number])[]
   readonly total: number
-  readonly selected: string | null
-  readonly onSelect: (group: string | null) => void
+  readonly selectedCategory: string | null
+  readonly onSelect: (category: string | null) => void
 }
 
-function GroupList({ groups, total, selected, onSelect }: GroupListProps) {
-  const entries: readonly (readonly [string | null, string, number])[] = [
+function CategoryList({ categoryCounts, total, selectedCategory, onSelect }: CategoryListProps) {
+  const categoryOptions: readonly (readonly [string | null, string, number])[] = [
     [null, 'All', total],
-    ...groups.map(([name, count]) => [name, name, count] as const),
+    ...categoryCounts.map(([name, count]) => [name, name, count] as const),
   ]
   return (
     <ul className="config-groups" aria-label="Categories of configs">
-      {entries.map(([value, label, count]) => (
+      {categoryOptions.map(([value, label, count]) => (
         <li key={label}>
-          <button type="button" aria-pressed={selected === value} onClick={() => onSelect(value)}>
+          <button type="button" aria-pressed={selectedCategory === value} onClick={() => onSelect(value)}>
             <span className="truncate fill">{label}</span>
             <span className="muted">{count}</span>
           </button>
@@ -164,11 +171,11 @@ function ConfigSkeleton() {
   )
 }
 
-function groupCounts(configs: readonly ConfigEntry[]): readonly (readonly [string, number])[] {
-  return groupedRows(configs).map(([name, entries]) => [name, entries.length] as const)
+function countByCategory(configs: readonly ConfigEntry[]): readonly (readonly [string, number])[] {
+  return groupByCategory(configs).map(([name, categoryConfigs]) => [name, categoryConfigs.length] as const)
 }
 
-function groupedRows(
+function groupByCategory(
   configs: readonly ConfigEntry[],
 ): readonly (readonly [string, readonly ConfigEntry[]])[] {
   return [...Map.groupBy(configs, ({ name }) => configCategory(name))].sort(([left], [right]) =>

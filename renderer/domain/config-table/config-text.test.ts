@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { configCategory, humanValue, rawValue, typedValueHint } from './config-text.ts'
+import { configCategory, conversionHint, readableConfigValue, toRawConfigValue } from './config-text.ts'
 
-describe('humanValue', () => {
+describe('readableConfigValue', () => {
   it.each([
     ['retention.ms', '604800000', '7 d'],
     ['retention.ms', '-1', 'no limit'],
     ['segment.bytes', '1073741824', '1.0 GiB'],
     ['flush.ms', '9223372036854775807', 'never'],
     ['offsets.retention.minutes', '10080', '7 d'],
-  ])('formats %s=%s as %s', (name, value, human) => {
-    expect(humanValue(name, value)).toBe(human)
+  ])('formats %s=%s as %s', (name, value, expectedText) => {
+    expect(readableConfigValue(name, value)).toBe(expectedText)
   })
 
   it.each([
@@ -19,11 +19,11 @@ describe('humanValue', () => {
     ['compression.gzip.level', '-1'],
     ['cleanup.policy', 'compact'],
   ])('returns null for %s=%s', (name, value) => {
-    expect(humanValue(name, value)).toBeNull()
+    expect(readableConfigValue(name, value)).toBeNull()
   })
 })
 
-describe('rawValue', () => {
+describe('toRawConfigValue', () => {
   it.each([
     ['retention.ms', ' 2 d ', '172800000'],
     ['retention.ms', 'no limit', '-1'],
@@ -32,7 +32,7 @@ describe('rawValue', () => {
     ['log.retention.hours', '1 week', '168'],
     ['retention.ms', '9223372036854775807', '9223372036854775807'],
   ])('converts %s=%j to %s', (name, text, value) => {
-    expect(rawValue(name, text)).toBe(value)
+    expect(toRawConfigValue(name, text)).toBe(value)
   })
 
   it.each([
@@ -42,17 +42,17 @@ describe('rawValue', () => {
     ['min.insync.replicas', '2 d'],
     ['cleanup.policy', 'no limit'],
   ])('does not change %s=%j', (name, text) => {
-    expect(rawValue(name, text)).toBe(text)
+    expect(toRawConfigValue(name, text)).toBe(text)
   })
 })
 
-describe('typedValueHint', () => {
+describe('conversionHint', () => {
   it('converts input with a unit to the raw value, and a raw number to readable units', () => {
-    expect(typedValueHint('retention.ms', '2 d')).toBe('= 172800000 ms')
-    expect(typedValueHint('segment.bytes', '1 GiB')).toBe('= 1073741824 B')
-    expect(typedValueHint('retention.ms', 'forever')).toBe('= -1')
-    expect(typedValueHint('retention.ms', '172800000')).toBe('2 d')
-    expect(typedValueHint('retention.ms', 'soon')).toBeNull()
+    expect(conversionHint('retention.ms', '2 d')).toBe('= 172800000 ms')
+    expect(conversionHint('segment.bytes', '1 GiB')).toBe('= 1073741824 B')
+    expect(conversionHint('retention.ms', 'forever')).toBe('= -1')
+    expect(conversionHint('retention.ms', '172800000')).toBe('2 d')
+    expect(conversionHint('retention.ms', 'soon')).toBeNull()
   })
 })
 
@@ -64,7 +64,7 @@ describe('configCategory', () => {
     ['segment.ms', 'Segments'],
     ['ssl.keystore.password', 'Security'],
     ['something.else', 'Other'],
-  ])('returns the category of %s: %s', (name, group) => {
-    expect(configCategory(name)).toBe(group)
+  ])('returns the category of %s: %s', (name, category) => {
+    expect(configCategory(name)).toBe(category)
   })
 })

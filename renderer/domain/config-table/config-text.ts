@@ -1,4 +1,4 @@
-/** Formats config values, and sorts configs into the categories of the table. */
+/** Formats and parses config values, and assigns each config to a category for the config table. */
 import { formatBytes, parseBytes } from '../../lib/format-bytes.ts'
 import { formatDuration, parseDuration } from '../../lib/format-duration.ts'
 
@@ -15,7 +15,7 @@ const CONFIGS_ALLOWING_UNLIMITED = new Set([
   'log.retention.bytes',
 ])
 
-/** The unit of a config's value: a duration in units of `ms` milliseconds, or bytes. */
+/** The unit of a config value: either bytes or a time unit. `ms` is the length of the time unit in milliseconds. */
 type ConfigUnit = { readonly ms: number; readonly symbol: string } | 'bytes'
 
 const DURATION_UNITS: readonly (readonly [suffix: string, unit: ConfigUnit])[] = [
@@ -25,14 +25,14 @@ const DURATION_UNITS: readonly (readonly [suffix: string, unit: ConfigUnit])[] =
   ['.hours', { ms: 3_600_000, symbol: 'h' }],
 ]
 
-/** Kafka config names end with their unit. Returns null for a config without a unit. */
+/** Derives the unit from the suffix of the config name. Returns null for a config without a unit. */
 function unitOf(name: string): ConfigUnit | null {
   if (/(^|\.)(bytes|buffer\.size|buffer\.bytes)$/.test(name)) return 'bytes'
   return DURATION_UNITS.find(([suffix]) => name.endsWith(suffix))?.[1] ?? null
 }
 
 /** Returns the value in readable units, or null if the raw value is already readable. */
-export function humanValue(name: string, value: string | null): string | null {
+export function readableConfigValue(name: string, value: string | null): string | null {
   if (value === null) return null
   if (value === LONG_MAX) return 'never'
   if (value === '-1') return CONFIGS_ALLOWING_UNLIMITED.has(name) ? 'no limit' : null
@@ -48,22 +48,23 @@ export function humanValue(name: string, value: string | null): string | null {
  * Converts user input to the value that Kafka expects: `172800000` for `2 d`, and `-1` for `no limit`. Other input is
  * only trimmed; the broker validates it.
  */
-export function rawValue(name: string, text: string): string {
-  const typed = text.trim()
-  if (CONFIGS_ALLOWING_UNLIMITED.has(name) && /^(no limit|unlimited|forever)$/i.test(typed)) return '-1'
+export function toRawConfigValue(name: string, text: string): string {
+  const trimmedText = text.trim()
+  if (CONFIGS_ALLOWING_UNLIMITED.has(name) && /^(no limit|unlimited|forever)$/i.test(trimmedText)) return '-1'
   const unit = unitOf(name)
-  if (unit === null || /^-?\d*$/.test(typed)) return typed
-  const amount = unit === 'bytes' ? parseBytes(typed) : (parseDuration(typed) ?? Number.NaN) / unit.ms
-  return amount !== null && Number.isSafeInteger(amount) ? String(amount) : typed
+  if (unit === null || /^-?\d*$/.test(trimmedText)) return trimmedText
+  const amount =
+    unit === 'bytes' ? parseBytes(trimmedText) : (parseDuration(trimmedText) ?? Number.NaN) / unit.ms
+  return amount !== null && Number.isSafeInteger(amount) ? String(amount) : trimmedText
 }
 
 /**
- * Returns the hint below the input: `= 172800000 ms` for `2 d`, and `2 d` for `172800000`. Null if no conversion
- * applies.
+ * Returns the hint to show below the input field: `= 172800000 ms` for `2 d`, and `2 d` for `172800000`. Null if no
+ * conversion applies.
  */
-export function typedValueHint(name: string, text: string): string | null {
-  const value = rawValue(name, text)
-  if (value === text.trim()) return humanValue(name, value)
+export function conversionHint(name: string, text: string): string | null {
+  const value = toRawConfigValue(name, text)
+  if (value === text.trim()) return readableConfigValue(name, value)
   const unit = unitOf(name)
   const symbol = unit === null || value === '-1' ? '' : ` ${unit === 'bytes' ? 'B' : unit.symbol}`
   return `= ${value}${symbol}`
@@ -88,8 +89,8 @@ export function configCategory(name: string): string {
   return CATEGORIES.find(([, pattern]) => pattern.test(name))?.[0] ?? 'Other'
 }
 
-const ORDER = [...CATEGORIES.map(([name]) => name), 'Other']
+const CATEGORY_ORDER = [...CATEGORIES.map(([name]) => name), 'Other']
 
 export function compareCategories(left: string, right: string): number {
-  return ORDER.indexOf(left) - ORDER.indexOf(right)
+  return CATEGORY_ORDER.indexOf(left) - CATEGORY_ORDER.indexOf(right)
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Condition, conditionText, filterOf, parseCondition, textCondition } from './condition.ts'
+import { type Condition, conditionText, parseCondition, textCondition, toRecordFilter } from './condition.ts'
 
 const field = (...path: string[]) => ({ type: 'field', path }) as const
 
@@ -41,9 +41,9 @@ describe('a condition entered as text', () => {
     'note contains x y',
     '≠ staff',
     'partition = 3',
-  ])('is formatted as %s, which can be parsed again', (text) => {
-    const parsed = parseCondition(text)
-    expect(parsed === null ? null : conditionText(parsed)).toBe(text)
+  ])('returns the same text after parsing and formatting %s', (text) => {
+    const condition = parseCondition(text)
+    expect(condition === null ? null : conditionText(condition)).toBe(text)
   })
 
   it('formats a text search with quotation marks if its text looks like a condition', () => {
@@ -51,21 +51,23 @@ describe('a condition entered as text', () => {
   })
 })
 
-describe('filterOf', () => {
+describe('toRecordFilter', () => {
   const context = { isCaseSensitive: false, timeZone: 'utc', nowMs: Date.UTC(2026, 2, 1, 12) } as const
   // Every text in these tests is a complete condition.
-  const filter = (text: string) => filterOf(parseCondition(text) as Condition, context)
+  const parseFilter = (text: string) => toRecordFilter(parseCondition(text) as Condition, context)
 
   it('converts a time to epoch milliseconds', () => {
-    expect(filter('time >= 2026-03-01 09:15')).toMatchObject({ value: String(Date.UTC(2026, 2, 1, 9, 15)) })
-    expect(filter('time < 2 h ago')).toMatchObject({ value: String(Date.UTC(2026, 2, 1, 10)) })
+    expect(parseFilter('time >= 2026-03-01 09:15')).toMatchObject({
+      value: String(Date.UTC(2026, 2, 1, 9, 15)),
+    })
+    expect(parseFilter('time < 2 h ago')).toMatchObject({ value: String(Date.UTC(2026, 2, 1, 10)) })
   })
 
   it.each([
     ['time > soon', 'is not a time'],
     ['offset > x', 'is not a number'],
-    ['note ~ [a', 'regular expression cannot be read'],
-  ])('returns a description of the problem with %s', (text, problem) => {
-    expect(filter(text)).toContain(problem)
+    ['note ~ [a', 'regular expression is invalid'],
+  ])('returns an error message for the invalid condition %s', (text, problem) => {
+    expect(parseFilter(text)).toContain(problem)
   })
 })

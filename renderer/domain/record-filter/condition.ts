@@ -3,8 +3,8 @@
  * Examples:
  *
  * `totalCents >= 100`, `header source != test`, `key = c-1`, `voucher exists`, `note ~ ^A`. The left-hand side is
- * called the subject. A condition without a subject searches the text of key, value and headers: `staff-40`, `!=
- * staff-40`, `~ staff-\d+`.
+ * called the subject (unrelated to schema registry subjects). A condition without a subject searches the text of key,
+ * value and headers: `staff-40`, `!= staff-40`, `~ staff-\d+`.
  */
 import { z } from 'zod'
 import { FilterOperator, FilterTarget, type RecordFilter } from '#contract/messages'
@@ -23,34 +23,42 @@ export type Condition = z.infer<typeof Condition>
 type Comparison = Pick<Condition, 'operator' | 'isNegated'>
 
 /**
- * The symbols of each comparison. The user can type any of the forms; the UI displays the first. Longer symbols come
- * first, so that `!=` is not parsed as `=`.
+ * The comparisons that are written as symbols. The user can type any symbol in `forms`; the UI displays the first one.
+ * Longer symbols come first, so that `!=` is not parsed as `=`.
  */
-const SYMBOLS: readonly { readonly forms: readonly string[]; readonly test: Comparison }[] = [
-  { forms: ['≠', '!='], test: { operator: 'equals', isNegated: true } },
-  { forms: ['≥', '>='], test: { operator: 'atLeast', isNegated: false } },
-  { forms: ['≤', '<='], test: { operator: 'atMost', isNegated: false } },
-  { forms: ['!~'], test: { operator: 'matches', isNegated: true } },
-  { forms: ['~'], test: { operator: 'matches', isNegated: false } },
-  { forms: ['='], test: { operator: 'equals', isNegated: false } },
-  { forms: ['>'], test: { operator: 'greater', isNegated: false } },
-  { forms: ['<'], test: { operator: 'less', isNegated: false } },
-]
+const SYMBOL_COMPARISONS: readonly { readonly forms: readonly string[]; readonly comparison: Comparison }[] =
+  [
+    { forms: ['≠', '!='], comparison: { operator: 'equals', isNegated: true } },
+    { forms: ['≥', '>='], comparison: { operator: 'atLeast', isNegated: false } },
+    { forms: ['≤', '<='], comparison: { operator: 'atMost', isNegated: false } },
+    { forms: ['!~'], comparison: { operator: 'matches', isNegated: true } },
+    { forms: ['~'], comparison: { operator: 'matches', isNegated: false } },
+    { forms: ['='], comparison: { operator: 'equals', isNegated: false } },
+    { forms: ['>'], comparison: { operator: 'greater', isNegated: false } },
+    { forms: ['<'], comparison: { operator: 'less', isNegated: false } },
+  ]
 
-/** The comparisons that are written as words. Only `contains` has a value. */
-const WORDS: Readonly<Record<string, Comparison>> = {
+/** The comparisons that are written as words. Only `contains` is followed by a value. */
+const COMPARISONS_BY_WORD: Readonly<Record<string, Comparison>> = {
   exists: { operator: 'exists', isNegated: false },
   missing: { operator: 'exists', isNegated: true },
   contains: { operator: 'contains', isNegated: false },
 }
 
-/** Names that refer to parts of the record. To address a JSON field with such a name, write `value.key`. */
-const RESERVED = new Set(['key', 'value', 'partition', 'offset', 'time', 'header'])
+/**
+ * Names that refer to parts of the record. To refer to a JSON field with such a name, add the prefix `value.`, as in
+ * `value.key`.
+ */
+const RESERVED_NAMES = new Set(['key', 'value', 'partition', 'offset', 'time', 'header'])
 
-const SUBJECT = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~≠≥≤:{}]+)+`
-const COMPARISON = new RegExp(String.raw`^(${SUBJECT})\s*(!=|≠|>=|≥|<=|≤|!~|~|=|>|<)\s*([^]*)$`)
-const WORD_COMPARISON = new RegExp(String.raw`^(${SUBJECT})\s+(exists|missing|contains)(?:\s+([^]*))?$`)
-const TEXT_COMPARISON = /^(!=|≠|!~|~)\s*([^]+)$/
+const SUBJECT_PATTERN = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~≠≥≤:{}]+)+`
+const SYMBOL_COMPARISON_PATTERN = new RegExp(
+  String.raw`^(${SUBJECT_PATTERN})\s*(!=|≠|>=|≥|<=|≤|!~|~|=|>|<)\s*([^]*)$`,
+)
+const WORD_COMPARISON_PATTERN = new RegExp(
+  String.raw`^(${SUBJECT_PATTERN})\s+(exists|missing|contains)(?:\s+([^]*))?$`,
+)
+const TEXT_SEARCH_PATTERN = /^(!=|≠|!~|~)\s*([^]+)$/
 
 /** A condition that the user is still typing. Its value may be empty. */
 export interface ConditionDraft extends Comparison {
@@ -58,33 +66,33 @@ export interface ConditionDraft extends Comparison {
   readonly value: string
 }
 
-/** Parses a condition with a subject or a comparison. Returns null for other text. */
+/** Parses text that contains a comparison operator, with or without a subject. Returns null for any other text. */
 export function parseCondition(text: string): ConditionDraft | null {
-  const trimmed = text.trim()
-  const [, word, name, rest = ''] = WORD_COMPARISON.exec(trimmed) ?? []
-  if (word !== undefined && name !== undefined) {
-    const target = parseSubject(word)
-    const test = WORDS[name]
-    if (target === null || test === undefined) return null
-    return { target, ...test, value: test.operator === 'exists' ? '' : unquote(rest) }
+  const trimmedText = text.trim()
+  const [, wordSubject, operatorWord, rest = ''] = WORD_COMPARISON_PATTERN.exec(trimmedText) ?? []
+  if (wordSubject !== undefined && operatorWord !== undefined) {
+    const target = parseSubject(wordSubject)
+    const comparison = COMPARISONS_BY_WORD[operatorWord]
+    if (target === null || comparison === undefined) return null
+    return { target, ...comparison, value: comparison.operator === 'exists' ? '' : unquote(rest) }
   }
-  const [, subject, symbol = '', value = ''] = COMPARISON.exec(trimmed) ?? []
+  const [, subject, symbol = '', value = ''] = SYMBOL_COMPARISON_PATTERN.exec(trimmedText) ?? []
   if (subject !== undefined) {
     const target = parseSubject(subject)
-    return target === null ? null : { target, ...testOf(symbol), value: unquote(value) }
+    return target === null ? null : { target, ...comparisonForSymbol(symbol), value: unquote(value) }
   }
-  const [, textSymbol, searchTerm = ''] = TEXT_COMPARISON.exec(trimmed) ?? []
+  const [, textSymbol, searchTerm = ''] = TEXT_SEARCH_PATTERN.exec(trimmedText) ?? []
   if (textSymbol === undefined) return null
-  const test = testOf(textSymbol)
-  const operator = test.operator === 'equals' ? 'contains' : test.operator
-  return { target: { type: 'any' }, operator, isNegated: test.isNegated, value: unquote(searchTerm) }
+  const comparison = comparisonForSymbol(textSymbol)
+  const operator = comparison.operator === 'equals' ? 'contains' : comparison.operator
+  return { target: { type: 'any' }, operator, isNegated: comparison.isNegated, value: unquote(searchTerm) }
 }
 
 export function isComplete({ operator, value }: ConditionDraft): boolean {
   return operator === 'exists' || value !== ''
 }
 
-/** The condition that searches a text in the key, value and headers. */
+/** Returns a condition that searches the key, value and headers for `text`. */
 export function textCondition(text: string): Condition {
   return { target: { type: 'any' }, operator: 'contains', value: text, isNegated: false }
 }
@@ -98,7 +106,7 @@ export function isTextSearch({ target, isNegated }: Condition): boolean {
   return target.type === 'any' && !isNegated
 }
 
-/** Returns the subject as the user types it; empty for a text search. */
+/** Returns the left-hand side of a condition in the form that the user types; empty for a text search. */
 export function subjectText(target: FilterTarget): string {
   switch (target.type) {
     case 'any':
@@ -115,14 +123,21 @@ export function subjectText(target: FilterTarget): string {
 /** Returns the path as text, such as `lines.0.sku`. Names with special characters are in quotation marks. */
 export function pathText(path: readonly string[]): string {
   const text = path.map(quoteIfNeeded).join('.')
-  return RESERVED.has(path[0] ?? '') ? `value.${text}` : text
+  return RESERVED_NAMES.has(path[0] ?? '') ? `value.${text}` : text
 }
 
 /** Returns the symbol or word of the comparison; empty for a text search. */
 export function comparisonText({ target, operator, isNegated }: Omit<ConditionDraft, 'value'>): string {
   if (operator === 'contains' && target.type === 'any') return isNegated ? '≠' : ''
-  const word = Object.entries(WORDS).find(([, test]) => isSame(test, { operator, isNegated }))?.[0]
-  return word ?? SYMBOLS.find(({ test }) => isSame(test, { operator, isNegated }))?.forms[0] ?? '='
+  const word = Object.entries(COMPARISONS_BY_WORD).find(([, comparison]) =>
+    isSameComparison(comparison, { operator, isNegated }),
+  )?.[0]
+  return (
+    word ??
+    SYMBOL_COMPARISONS.find(({ comparison }) => isSameComparison(comparison, { operator, isNegated }))
+      ?.forms[0] ??
+    '='
+  )
 }
 
 /** Formats a condition as text that `parseCondition` can parse. */
@@ -134,13 +149,19 @@ export function conditionText(condition: Condition): string {
 }
 
 /** Converts a condition to a record filter. Returns an error message if the condition is invalid. */
-export function filterOf(
+export function toRecordFilter(
   { target, operator, value, isNegated }: Condition,
   context: { readonly isCaseSensitive: boolean; readonly timeZone: TimeZone; readonly nowMs: number },
 ): RecordFilter | string {
   // Key equality is always case-sensitive: `a` and `A` are different keys, and can be in different partitions.
-  const isKey = target.type === 'key' && operator === 'equals'
-  const filter = { target, operator, value, isNegated, isCaseSensitive: isKey || context.isCaseSensitive }
+  const isKeyEquality = target.type === 'key' && operator === 'equals'
+  const filter = {
+    target,
+    operator,
+    value,
+    isNegated,
+    isCaseSensitive: isKeyEquality || context.isCaseSensitive,
+  }
   if (target.type === 'time' && operator !== 'exists') {
     const timestampMs = parseTime(value, context)
     return timestampMs === null
@@ -150,16 +171,16 @@ export function filterOf(
   if ((target.type === 'partition' || target.type === 'offset') && !/^\d{1,19}$/.test(value)) {
     return `“${value}” is not a number. Enter ${target.type} ${comparisonText({ target, operator, isNegated })} 12.`
   }
-  return operator === 'matches' ? (patternProblem(value) ?? filter) : filter
+  return operator === 'matches' ? (validateRegex(value) ?? filter) : filter
 }
 
-function patternProblem(source: string): string | null {
+function validateRegex(source: string): string | null {
   try {
     RegExp(source, 'u')
     return null
   } catch (error) {
     const reason = error instanceof Error ? error.message.replace(/^Invalid regular expression: /, '') : ''
-    return `The regular expression cannot be read: ${reason}`
+    return `The regular expression is invalid: ${reason}`
   }
 }
 
@@ -182,10 +203,10 @@ function parseSubject(text: string): FilterTarget | null {
 }
 
 function parsePath(text: string): string[] {
-  const parts = text
+  const segments = text
     .replaceAll(/\[(\d+)\]/g, '.$1')
     .match(/(?:"(?:[^"\\]|\\.)*"|[^."])+|(?<=[.])(?=[.]|$)|^(?=[.])/g)
-  return (parts ?? []).map(unquote)
+  return (segments ?? []).map(unquote)
 }
 
 function quoteIfNeeded(name: string): string {
@@ -201,10 +222,15 @@ function unquote(text: string): string {
   }
 }
 
-function testOf(symbol: string): Comparison {
-  return SYMBOLS.find(({ forms }) => forms.includes(symbol))?.test ?? { operator: 'equals', isNegated: false }
+function comparisonForSymbol(symbol: string): Comparison {
+  return (
+    SYMBOL_COMPARISONS.find(({ forms }) => forms.includes(symbol))?.comparison ?? {
+      operator: 'equals',
+      isNegated: false,
+    }
+  )
 }
 
-function isSame(left: Comparison, right: Comparison): boolean {
+function isSameComparison(left: Comparison, right: Comparison): boolean {
   return left.operator === right.operator && left.isNegated === right.isNegated
 }

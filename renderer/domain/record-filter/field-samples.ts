@@ -1,10 +1,13 @@
-/** Collects the JSON fields of the loaded records and their most common values, for suggestions. */
-import { type JsonSpan, jsonChildren, jsonRoot, jsonText } from '#contract/json-outline'
+/**
+ * Collects the JSON fields of the loaded records and the most common values of each field. The filter input offers them
+ * as suggestions.
+ */
+import { type JsonSpan, jsonChildren, jsonRoot, jsonScalarText } from '#contract/json-outline'
 import type { RecordPreview } from '#contract/messages'
 
 export interface FieldSample {
   readonly path: readonly string[]
-  /** The most common values first. */
+  /** The values of the field, most common first. */
   readonly values: readonly { readonly text: string; readonly count: number }[]
   /** Number of records that have the field. */
   readonly count: number
@@ -13,7 +16,7 @@ export interface FieldSample {
 export interface Samples {
   /** Number of examined records. */
   readonly recordCount: number
-  /** The most common fields first. */
+  /** The fields, most common first. */
   readonly fields: readonly FieldSample[]
 }
 
@@ -34,11 +37,12 @@ interface FieldCounts {
   count: number
 }
 
-export function sampleFields(rows: readonly RecordPreview[]): Samples {
+export function sampleFields(recordPreviews: readonly RecordPreview[]): Samples {
   const fields = new Map<string, FieldCounts>()
-  const records = rows.filter(({ value }) => value.kind === 'json').slice(0, MAX_RECORDS)
-  for (const { value } of records) collect(fields, { text: value.text, span: jsonRoot(value.text), path: [] })
-  const found = [...fields.values()].map(({ path, values, count }) => ({
+  const jsonRecords = recordPreviews.filter(({ value }) => value.kind === 'json').slice(0, MAX_RECORDS)
+  for (const { value } of jsonRecords)
+    collectFields(fields, { text: value.text, span: jsonRoot(value.text), path: [] })
+  const fieldSamples = [...fields.values()].map(({ path, values, count }) => ({
     path,
     count,
     values: [...values]
@@ -46,7 +50,10 @@ export function sampleFields(rows: readonly RecordPreview[]): Samples {
       .sort((left, right) => right.count - left.count)
       .slice(0, MAX_SUGGESTED_VALUES),
   }))
-  return { recordCount: records.length, fields: found.sort((left, right) => right.count - left.count) }
+  return {
+    recordCount: jsonRecords.length,
+    fields: fieldSamples.sort((left, right) => right.count - left.count),
+  }
 }
 
 interface JsonLocation {
@@ -55,15 +62,18 @@ interface JsonLocation {
   readonly path: readonly string[]
 }
 
-/** Ignores the elements of arrays, because a condition can compare only one element, by its index. */
-function collect(fields: Map<string, FieldCounts>, { text, span, path }: JsonLocation): void {
+/**
+ * Adds the scalar fields of a JSON object to `fields`. Skips arrays, because a condition can only compare a single
+ * array element at a fixed index.
+ */
+function collectFields(fields: Map<string, FieldCounts>, { text, span, path }: JsonLocation): void {
   if (span.type !== 'object') return
   for (const child of jsonChildren(text, span, MAX_FIELDS).children) {
     const childPath = [...path, child.name]
     if (child.type === 'object' && childPath.length < MAX_DEPTH) {
-      collect(fields, { text, span: child, path: childPath })
+      collectFields(fields, { text, span: child, path: childPath })
     } else if (child.type !== 'object' && child.type !== 'array') {
-      count(fields, childPath, jsonText(text, child))
+      count(fields, childPath, jsonScalarText(text, child))
     }
   }
 }

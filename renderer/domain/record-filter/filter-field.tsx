@@ -1,4 +1,7 @@
-/** One field for all conditions on records. Each condition is a chip. A record must match all conditions. */
+/**
+ * The input field in which the user filters records. Each condition is shown as a chip. A record must match all
+ * conditions.
+ */
 import { Search, X } from 'lucide-react'
 import { useId, useState } from 'react'
 import { flushSync } from 'react-dom'
@@ -35,11 +38,14 @@ const parseCode = (stored: unknown) => (typeof stored === 'string' ? stored : nu
 
 export function FilterField(props: FilterFieldProps) {
   const { conditions, isCaseSensitive, predicate, problem, onChange, onFocusRows } = props
-  /** The draft of the JavaScript condition, which survives a reload. Null while its editor is closed. */
+  /**
+   * The JavaScript condition that the user is editing. The text survives a page reload. Null while the editor is
+   * closed.
+   */
   const [code, setCode] = usePageState<string | null>('filter.code', null, parseCode)
   const isEditingCode = code !== null
   const [isFocused, setFocused] = useState(false)
-  const id = useId()
+  const suggestionListId = useId()
   const input = useFilterInput({
     conditions,
     predicate,
@@ -48,11 +54,11 @@ export function FilterField(props: FilterFieldProps) {
     onChange,
     onFocusRows,
   })
-  const closeCode = () => {
+  const closeCodeEditor = () => {
     flushSync(() => setCode(null))
-    input.input.current?.focus()
+    input.inputRef.current?.focus()
   }
-  const isOpen = isFocused && !isEditingCode && input.suggestions.length > 0
+  const showsSuggestions = isFocused && !isEditingCode && input.suggestions.length > 0
   return (
     <div
       className={cx('filter-field', problem !== null && 'filter-field--problem')}
@@ -69,9 +75,9 @@ export function FilterField(props: FilterFieldProps) {
           onChange={setCode}
           onSubmit={(scope) => {
             onChange({ predicate: code.trim(), scope })
-            closeCode()
+            closeCodeEditor()
           }}
-          onCancel={closeCode}
+          onCancel={closeCodeEditor}
         />
       ) : (
         <div className="filter-conditions">
@@ -79,9 +85,9 @@ export function FilterField(props: FilterFieldProps) {
             <Chip
               key={conditionText(condition)}
               condition={condition}
-              isEdited={index === input.editingIndex}
-              onEdit={() => input.edit(index)}
-              onRemove={() => input.remove(index)}
+              isBeingEdited={index === input.editingIndex}
+              onEdit={() => input.editCondition(index)}
+              onRemove={() => input.removeCondition(index)}
             />
           ))}
           {predicate !== '' && (
@@ -92,7 +98,7 @@ export function FilterField(props: FilterFieldProps) {
             />
           )}
           <ConditionInput
-            listId={isOpen ? id : null}
+            listId={showsSuggestions ? suggestionListId : null}
             input={input}
             placeholder={
               conditions.length === 0 && predicate === '' ? 'Search, or add a filter' : 'Add a filter'
@@ -114,7 +120,7 @@ export function FilterField(props: FilterFieldProps) {
       >
         {'{ }'}
       </Toggle>
-      {isOpen && <SuggestionList id={id} input={input} texts={props.texts} />}
+      {showsSuggestions && <SuggestionList id={suggestionListId} input={input} texts={props.texts} />}
     </div>
   )
 }
@@ -129,7 +135,7 @@ interface ConditionInputProps {
 function ConditionInput({ input, listId, placeholder }: ConditionInputProps) {
   return (
     <input
-      ref={input.input}
+      ref={input.inputRef}
       className="filter-input"
       role="combobox"
       aria-label="Filter records"
@@ -149,18 +155,23 @@ function ConditionInput({ input, listId, placeholder }: ConditionInputProps) {
 
 interface ChipProps {
   readonly condition: Condition
-  readonly isEdited: boolean
+  readonly isBeingEdited: boolean
   readonly onEdit: () => void
   readonly onRemove: () => void
 }
 
-function Chip({ condition, isEdited, onEdit, onRemove }: ChipProps) {
+function Chip({ condition, isBeingEdited, onEdit, onRemove }: ChipProps) {
   const text = conditionText(condition)
   const comparison = comparisonText(condition)
   return (
-    <span className={cx('chip', isTextSearch(condition) && 'chip--text', isEdited && 'chip--edited')}>
-      <button type="button" className="chip-text" title={`${text}. Click to change it.`} onClick={onEdit}>
-        <Subject condition={condition} />
+    <span className={cx('chip', isTextSearch(condition) && 'chip--text', isBeingEdited && 'chip--edited')}>
+      <button
+        type="button"
+        className="chip-text"
+        title={`${text}. Click to edit this condition.`}
+        onClick={onEdit}
+      >
+        <ConditionSubject condition={condition} />
         {comparison !== '' && <b>{comparison}</b>}
         {condition.value !== '' && <span className="truncate">{condition.value}</span>}
       </button>
@@ -169,7 +180,7 @@ function Chip({ condition, isEdited, onEdit, onRemove }: ChipProps) {
   )
 }
 
-function Subject({ condition: { target } }: { readonly condition: Condition }) {
+function ConditionSubject({ condition: { target } }: { readonly condition: Condition }) {
   if (target.type === 'any') return null
   if (target.type !== 'header') return <span>{subjectText(target)}</span>
   return (

@@ -15,10 +15,12 @@ const EXAMPLES = [
   'headers.source !== "load-test" && partition < 3',
 ]
 
-/** The JavaScript condition. The Enter key starts the search. Shift+Enter adds a line. */
+/**
+ * The editor for a JavaScript filter condition. Pressing Enter starts the search, and Shift+Enter inserts a line break.
+ */
 export function PredicateInput({ value, onChange, onSubmit, onCancel }: PredicateInputProps) {
-  const input = useRef<HTMLTextAreaElement>(null)
-  useEffect(() => input.current?.focus(), [])
+  const textAreaRef = useRef<HTMLTextAreaElement>(null)
+  useEffect(() => textAreaRef.current?.focus(), [])
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing || event.shiftKey) return
     if (event.key === 'Escape') {
@@ -32,7 +34,7 @@ export function PredicateInput({ value, onChange, onSubmit, onCancel }: Predicat
   return (
     <>
       <textarea
-        ref={input}
+        ref={textAreaRef}
         className="predicate-input mono"
         aria-label="JavaScript condition"
         rows={1}
@@ -54,7 +56,7 @@ export function PredicateInput({ value, onChange, onSubmit, onCancel }: Predicat
           </button>
         ))}
         <p className="predicate-keys">
-          <KeyHint keys="Enter" /> newest records <KeyHint keys="mod+Enter" /> all of the range{' '}
+          <KeyHint keys="Enter" /> newest records <KeyHint keys="mod+Enter" /> whole range{' '}
           <KeyHint keys="shift+Enter" /> new line
         </p>
       </div>

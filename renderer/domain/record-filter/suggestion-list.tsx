@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { cx } from '../../lib/cx.ts'
 import { formatPercent } from '../../lib/format-number.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
-import { ShareBar } from '../../ui/progress.tsx'
+import { RatioBar } from '../../ui/progress.tsx'
 import { comparisonText, subjectText } from './condition.ts'
 import type { Suggestion } from './suggestions.ts'
 import type { FilterInput } from './use-filter-input.ts'
@@ -11,9 +11,9 @@ import type { FilterInput } from './use-filter-input.ts'
 export interface SearchTexts {
   /** Label of the option that searches only the newest records. Null if that option is not offered. */
   readonly newest: string | null
-  /** Label of the option that searches the whole range, and its estimated cost. */
-  readonly all: string
-  readonly allCost: string
+  /** Label of the option that searches the whole selected offset range, and its estimated cost. */
+  readonly wholeRange: string
+  readonly wholeRangeCost: string
 }
 
 export interface SuggestionListProps {
@@ -22,18 +22,18 @@ export interface SuggestionListProps {
   readonly texts: SearchTexts
 }
 
-/** The suggestions below the filter field. The field keeps the focus. */
+/** The dropdown list of suggestions below the filter field. The keyboard focus stays in the field. */
 export function SuggestionList({ id, input, texts }: SuggestionListProps) {
   const { groups, suggestions, activeIndex, accept } = input
-  const list = useRef<HTMLDivElement>(null)
+  const listRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
+    listRef.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
   }, [activeIndex])
-  const firstField = suggestions.findIndex(({ type }) => type !== 'search')
+  const tabSuggestionIndex = suggestions.findIndex(({ type }) => type !== 'search')
   let index = -1
   return (
     <div
-      ref={list}
+      ref={listRef}
       id={id}
       role="listbox"
       aria-label="Suggestions"
@@ -41,12 +41,12 @@ export function SuggestionList({ id, input, texts }: SuggestionListProps) {
       // Keep the focus in the field, because losing it would close the list.
       onMouseDown={(event) => event.preventDefault()}
     >
-      {groups.map(({ title, suggestions: members }) => (
+      {groups.map(({ title, suggestions: groupSuggestions }) => (
         <div key={title} role="group" aria-label={title} className="suggestion-group">
           <div className="suggestion-title" aria-hidden="true">
             {title}
           </div>
-          {members.map((suggestion) => {
+          {groupSuggestions.map((suggestion) => {
             index += 1
             const optionIndex = index
             return (
@@ -59,7 +59,7 @@ export function SuggestionList({ id, input, texts }: SuggestionListProps) {
                 onClick={() => accept(suggestion)}
               >
                 <SuggestionText suggestion={suggestion} texts={texts} />
-                {optionIndex === firstField && <KeyHint keys="Tab" />}
+                {optionIndex === tabSuggestionIndex && <KeyHint keys="Tab" />}
               </div>
             )
           })}
@@ -78,23 +78,23 @@ function SuggestionText({
 }) {
   if (suggestion.type === 'complete') return <span className="mono">{suggestion.label}</span>
   if (suggestion.type === 'search') {
-    const isWhole = suggestion.scope === 'all'
+    const isWholeRange = suggestion.scope === 'all'
     return (
       <>
-        <span className="fill truncate">{isWhole ? texts.all : texts.newest}</span>
-        <span className="muted nowrap">{isWhole ? texts.allCost : ''}</span>
-        <KeyHint keys={isWhole && texts.newest !== null ? 'mod+Enter' : 'Enter'} />
+        <span className="fill truncate">{isWholeRange ? texts.wholeRange : texts.newest}</span>
+        <span className="muted nowrap">{isWholeRange ? texts.wholeRangeCost : ''}</span>
+        <KeyHint keys={isWholeRange && texts.newest !== null ? 'mod+Enter' : 'Enter'} />
       </>
     )
   }
-  const { condition, share } = suggestion
+  const { condition, frequency } = suggestion
   return (
     <>
       <span className="fill truncate mono">
         <b>{subjectText(condition.target)}</b> {comparisonText(condition)} {condition.value}
       </span>
-      <ShareBar ratio={share} />
-      <span className="suggestion-share muted">{formatPercent(share)}</span>
+      <RatioBar ratio={frequency} />
+      <span className="suggestion-share muted">{formatPercent(frequency)}</span>
     </>
   )
 }

@@ -4,21 +4,22 @@ import { conditionText } from './condition.ts'
 import { sampleFields } from './field-samples.ts'
 import { type Suggestion, suggest } from './suggestions.ts'
 
-const rowOf = (value: string) => ({ value: { kind: 'json', text: value } }) as RecordPreview // samples use only the value
+const recordWithValue = (value: string) => ({ value: { kind: 'json', text: value } }) as RecordPreview // `sampleFields` reads only the value
 
 const samples = sampleFields([
-  rowOf('{"currency":"EUR","customer":{"id":9007199254740993},"lines":[{"sku":"a"}]}'),
-  rowOf('{"currency":"EUR","customer":{"id":1}}'),
-  rowOf('{"currency":"SEK","current":true}'),
-  rowOf('{"currency":"GB'),
+  recordWithValue('{"currency":"EUR","customer":{"id":9007199254740993},"lines":[{"sku":"a"}]}'),
+  recordWithValue('{"currency":"EUR","customer":{"id":1}}'),
+  recordWithValue('{"currency":"SEK","current":true}'),
+  recordWithValue('{"currency":"GB'),
 ])
 
 const textOf = (suggestion: Suggestion) =>
   suggestion.type === 'complete' ? suggestion.text : conditionText(suggestion.condition)
-const offered = (text: string) => suggest(text, samples).flatMap(({ suggestions }) => suggestions.map(textOf))
+const suggestionTexts = (text: string) =>
+  suggest(text, samples).flatMap(({ suggestions }) => suggestions.map(textOf))
 
 describe('field samples', () => {
-  it('count the values of nested fields exactly, and do not include arrays', () => {
+  it('include nested fields, preserve large integers, and skip arrays', () => {
     const id = samples.fields.find(({ path }) => path.join('.') === 'customer.id')
     expect(id?.values.map(({ text }) => text)).toContain('9007199254740993')
     expect(samples.fields.some(({ path }) => path[0] === 'lines')).toBe(false)
@@ -30,28 +31,28 @@ describe('suggestions', () => {
   it('contain the text search first, and then the most common values of the field', () => {
     const [search, field] = suggest('cur', samples)
     expect(search?.suggestions).toMatchObject([{ scope: 'newest' }, { scope: 'all' }])
-    expect(field?.suggestions[0]).toMatchObject({ type: 'value', share: 0.5 })
-    expect(offered('cur').slice(0, 4)).toEqual(['cur', 'cur', 'currency = EUR', 'currency = SEK'])
+    expect(field?.suggestions[0]).toMatchObject({ type: 'value', frequency: 0.5 })
+    expect(suggestionTexts('cur').slice(0, 4)).toEqual(['cur', 'cur', 'currency = EUR', 'currency = SEK'])
   })
 
-  it('contain only one search if the field offers only one scope', () => {
+  it('contain only the search with scope `all` if `offersNewestSearch` is false', () => {
     const [search] = suggest('currency = SEK', samples, { offersNewestSearch: false })
     expect(search?.suggestions).toMatchObject([{ scope: 'all' }])
   })
 
   it('complete a value, and list the condition before the text search', () => {
-    expect(offered('currency = E')).toEqual([
+    expect(suggestionTexts('currency = E')).toEqual([
       'currency = E',
       'currency = E',
       '"currency = E"',
       'currency = EUR',
     ])
-    expect(offered('currency =')[0]).toBe('currency = EUR')
+    expect(suggestionTexts('currency =')[0]).toBe('currency = EUR')
   })
 
-  it('include offset, header and the other parts of a record', () => {
-    expect(offered('off')).toContain('offset = ')
-    expect(offered('hea')).toContain('header ')
+  it('include record attributes such as `offset` and `header`', () => {
+    expect(suggestionTexts('off')).toContain('offset = ')
+    expect(suggestionTexts('hea')).toContain('header ')
   })
 
   it('treat quoted text as a text search, even if it looks like a condition', () => {
@@ -59,7 +60,7 @@ describe('suggestions', () => {
     expect(group?.suggestions[0]).toMatchObject({ condition: { value: 'a = b', operator: 'contains' } })
   })
 
-  it('are empty without a text', () => {
+  it('are empty if the input is blank', () => {
     expect(suggest('  ', samples)).toEqual([])
   })
 })

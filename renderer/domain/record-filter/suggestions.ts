@@ -1,4 +1,4 @@
-/** Creates the suggestions for a text in the filter field. */
+/** Creates suggestions for the text that the user has typed into the filter field. */
 import {
   type Condition,
   type ConditionDraft,
@@ -10,15 +10,15 @@ import {
 } from './condition.ts'
 import type { FieldSample, Samples } from './field-samples.ts'
 
-/** The part of the range that a search reads. `newest` reads only the newest records. */
+/** Whether a search reads only the newest records or the whole selected offset range. */
 export type SearchScope = 'newest' | 'all'
 
 export type Suggestion =
   /** Adds a condition and starts the search. */
   | { readonly type: 'search'; readonly condition: Condition; readonly scope: SearchScope }
-  /** Suggests a field value. `share` is the fraction of the sampled records that have it. */
-  | { readonly type: 'value'; readonly condition: Condition; readonly share: number }
-  /** Completes the text. The user then enters a value. */
+  /** Suggests a field value. `frequency` is the fraction of the sampled records that have this value. */
+  | { readonly type: 'value'; readonly condition: Condition; readonly frequency: number }
+  /** Replaces the input with `text`, such as a field name and an operator. The user then enters a value. */
   | { readonly type: 'complete'; readonly label: string; readonly text: string }
 
 export interface SuggestionGroup {
@@ -32,7 +32,7 @@ const MAX_VALUES = 3
 /** The comparisons that are suggested for a field. */
 const COMPARISONS = ['≠', '≥', '≤', '~', 'exists', 'missing'] as const
 
-/** Subjects that are not JSON fields. */
+/** The record attributes that can be the left-hand side of a condition, in addition to JSON fields. */
 const RECORD_SUBJECTS = ['key', 'value', 'header', 'partition', 'offset', 'time'] as const
 
 export function suggest(
@@ -40,69 +40,72 @@ export function suggest(
   samples: Samples,
   { offersNewestSearch = true }: { readonly offersNewestSearch?: boolean } = {},
 ): readonly SuggestionGroup[] {
-  const typed = text.trim()
-  if (typed === '') return []
-  const draft = parseCondition(typed)
+  const inputText = text.trim()
+  if (inputText === '') return []
+  const draft = parseCondition(inputText)
   const scopes: readonly SearchScope[] = offersNewestSearch ? ['newest', 'all'] : ['all']
-  const groups = [...searchGroups(typed, draft, scopes), ...fieldGroups(typed, draft, samples)]
+  const groups = [...searchGroups(inputText, draft, scopes), ...fieldGroups(inputText, draft, samples)]
   return groups.filter(({ suggestions }) => suggestions.length > 0)
 }
 
 /** Returns the search text. Removes quotation marks that only prevent the text from being parsed as a condition. */
-function searchedText(typed: string): string {
-  const inner = /^"(.+)"$/s.exec(typed)?.[1]
-  return inner !== undefined && parseCondition(inner) !== null ? inner : typed
+function extractSearchText(inputText: string): string {
+  const unquotedText = /^"(.+)"$/s.exec(inputText)?.[1]
+  return unquotedText !== undefined && parseCondition(unquotedText) !== null ? unquotedText : inputText
 }
 
 function searchGroups(
-  typed: string,
+  inputText: string,
   draft: ConditionDraft | null,
   scopes: readonly SearchScope[],
 ): readonly SuggestionGroup[] {
-  const searchesOf = (condition: Condition) =>
+  const searchSuggestions = (condition: Condition) =>
     scopes.map((scope): Suggestion => ({ type: 'search', condition, scope }))
-  const text = searchedText(typed)
-  const asText = {
+  const text = extractSearchText(inputText)
+  const textSearchGroup = {
     title: `Text “${shorten(text)}” in key, value and headers`,
-    suggestions: searchesOf(textCondition(text)),
+    suggestions: searchSuggestions(textCondition(text)),
   }
-  if (draft === null) return [asText]
+  if (draft === null) return [textSearchGroup]
   if (!isComplete(draft)) return []
-  const condition = { title: `Records with ${shorten(typed)}`, suggestions: searchesOf(draft) }
+  const conditionGroup = {
+    title: `Records with ${shorten(inputText)}`,
+    suggestions: searchSuggestions(draft),
+  }
   return draft.target.type === 'any'
-    ? [condition]
-    : [condition, { ...asText, suggestions: asText.suggestions.slice(0, 1) }]
+    ? [conditionGroup]
+    : [conditionGroup, { ...textSearchGroup, suggestions: textSearchGroup.suggestions.slice(0, 1) }]
 }
 
 function fieldGroups(
-  typed: string,
+  inputText: string,
   draft: ConditionDraft | null,
   samples: Samples,
 ): readonly SuggestionGroup[] {
-  const title = `Field, shares from ${samples.recordCount} samples`
+  const title = `Field values in ${samples.recordCount} sampled records`
   if (draft !== null) {
     const subject = subjectText(draft.target)
     const field = samples.fields.find(({ path }) => pathText(path) === subject)
-    const isValue = draft.operator === 'equals' && field !== undefined
-    return isValue ? [{ title, suggestions: valuesOf(field, samples, draft) }] : []
+    const canSuggestValues = draft.operator === 'equals' && field !== undefined
+    return canSuggestValues ? [{ title, suggestions: valueSuggestions(field, samples, draft) }] : []
   }
-  const subject = typed.toLowerCase()
-  const names = RECORD_SUBJECTS.filter((name) => name.startsWith(subject))
+  const subject = inputText.toLowerCase()
+  const recordAttributes = RECORD_SUBJECTS.filter((name) => name.startsWith(subject))
   const fields = matchingFields(subject, samples)
-  const [best, ...others] = fields
+  const [bestField, ...otherFields] = fields
   return [
     {
       title,
       suggestions:
-        best === undefined
+        bestField === undefined
           ? []
           : [
-              ...valuesOf(best, samples),
-              ...comparisons(pathText(best.path)),
-              ...others.map(({ path }) => completion(pathText(path))),
+              ...valueSuggestions(bestField, samples),
+              ...comparisonSuggestions(pathText(bestField.path)),
+              ...otherFields.map(({ path }) => completion(pathText(path))),
             ],
     },
-    { title: 'Record', suggestions: names.map(completion) },
+    { title: 'Record', suggestions: recordAttributes.map(completion) },
   ]
 }
 
@@ -119,7 +122,7 @@ function matchingFields(subject: string, { fields }: Samples): readonly FieldSam
     .slice(0, MAX_FIELDS)
 }
 
-function valuesOf(
+function valueSuggestions(
   { path, values }: FieldSample,
   samples: Samples,
   draft?: ConditionDraft,
@@ -136,11 +139,11 @@ function valuesOf(
         value: text,
         isNegated: draft?.isNegated ?? false,
       },
-      share: count / Math.max(1, samples.recordCount),
+      frequency: count / Math.max(1, samples.recordCount),
     }))
 }
 
-function comparisons(subject: string): readonly Suggestion[] {
+function comparisonSuggestions(subject: string): readonly Suggestion[] {
   return COMPARISONS.map((comparison, index) => ({
     type: 'complete',
     label: index === 0 ? `${subject} ${comparison}` : comparison,

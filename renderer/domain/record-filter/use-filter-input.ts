@@ -1,6 +1,6 @@
 /**
- * The state and the key handling of the filter field: the typed text, the chip that is being edited, and the chosen
- * suggestion.
+ * Handles keyboard input in the record filter field and manages its state: the input text, the condition that is being
+ * edited, and the selected suggestion.
  */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
@@ -11,9 +11,12 @@ import { type SearchScope, type Suggestion, type SuggestionGroup, suggest } from
 
 export interface FilterInputOptions {
   readonly conditions: readonly Condition[]
-  /** Returns sample fields and values for suggestions. Called again while the result is empty. */
+  /** Returns sample fields and values for suggestions. If it returns no samples, the hook calls it again later. */
   readonly getSamples: () => Samples
-  /** Offers a search of the newest records, besides the search of the whole range. */
+  /**
+   * If true, the suggestions offer to search only the newest records, as an alternative to searching the whole offset
+   * range.
+   */
   readonly offersNewestSearch: boolean
   readonly predicate: string
   readonly onChange: (change: {
@@ -21,7 +24,7 @@ export interface FilterInputOptions {
     readonly predicate?: string
     readonly scope?: SearchScope
   }) => void
-  /** Moves the focus to the rows. */
+  /** Moves the focus to the list of records. */
   readonly onFocusRows: () => void
 }
 
@@ -30,21 +33,21 @@ export interface FilterInput {
   readonly setText: (text: string) => void
   /** Index of the condition that is being edited, or null. */
   readonly editingIndex: number | null
-  readonly edit: (index: number) => void
-  readonly remove: (index: number) => void
+  readonly editCondition: (index: number) => void
+  readonly removeCondition: (index: number) => void
   readonly groups: readonly SuggestionGroup[]
   readonly suggestions: readonly Suggestion[]
   readonly activeIndex: number
   readonly accept: (suggestion: Suggestion) => void
   readonly onKeyDown: (event: KeyboardEvent<HTMLInputElement>) => void
-  readonly input: React.RefObject<HTMLInputElement | null>
+  readonly inputRef: React.RefObject<HTMLInputElement | null>
 }
 
 /** The text in the input, and the index of the condition that it replaces. Both survive a reload. */
 const InputState = z.object({ text: z.string(), editingIndex: z.number().nullable() })
 type InputState = z.infer<typeof InputState>
 
-const NOTHING_TYPED: InputState = { text: '', editingIndex: null }
+const EMPTY_INPUT_STATE: InputState = { text: '', editingIndex: null }
 
 const parseInputState = (stored: unknown) => InputState.safeParse(stored).data ?? null
 
@@ -56,8 +59,12 @@ export function useFilterInput({
   onChange,
   onFocusRows,
 }: FilterInputOptions): FilterInput {
-  const input = useRef<HTMLInputElement>(null)
-  const [{ text, editingIndex }, setTyped] = usePageState('filter.typed', NOTHING_TYPED, parseInputState)
+  const inputRef = useRef<HTMLInputElement>(null)
+  const [{ text, editingIndex }, setInputState] = usePageState(
+    'filter.typed',
+    EMPTY_INPUT_STATE,
+    parseInputState,
+  )
   const [activeIndex, setActiveIndex] = useState(0)
   const [samples, setSamples] = useState(NO_SAMPLES)
   const groups = useMemo(
@@ -72,16 +79,18 @@ export function useFilterInput({
     else setSamples(NO_SAMPLES)
   }, [isTyping, getSamples])
 
-  const setText = (next: string) => {
-    setTyped({ text: next, editingIndex: next === '' ? null : editingIndex })
+  const setText = (newText: string) => {
+    setInputState({ text: newText, editingIndex: newText === '' ? null : editingIndex })
     setActiveIndex(0)
   }
   const saveCondition = (condition: Condition, scope?: SearchScope) => {
     const otherConditions = conditions.filter((_, index) => index !== editingIndex)
     const insertIndex = editingIndex ?? otherConditions.length
-    const isDuplicate = otherConditions.some((one) => conditionText(one) === conditionText(condition))
-    const next = isDuplicate ? otherConditions : otherConditions.toSpliced(insertIndex, 0, condition)
-    onChange({ conditions: next, ...(scope === undefined ? {} : { scope }) })
+    const isDuplicate = otherConditions.some(
+      (candidate) => conditionText(candidate) === conditionText(condition),
+    )
+    const newConditions = isDuplicate ? otherConditions : otherConditions.toSpliced(insertIndex, 0, condition)
+    onChange({ conditions: newConditions, ...(scope === undefined ? {} : { scope }) })
     setText('')
   }
   const accept = (suggestion: Suggestion) => {
@@ -92,29 +101,29 @@ export function useFilterInput({
       if (draft !== null && isComplete(draft)) saveCondition(draft)
       else setText(suggestion.text)
     }
-    input.current?.focus()
+    inputRef.current?.focus()
   }
-  const remove = (index: number) => {
+  const removeCondition = (index: number) => {
     onChange({ conditions: conditions.toSpliced(index, 1) })
-    input.current?.focus()
+    inputRef.current?.focus()
   }
-  const edit = (index: number) => {
+  const editCondition = (index: number) => {
     const condition = conditions[index]
     if (condition === undefined) return
-    setTyped({ text: conditionText(condition), editingIndex: index })
+    setInputState({ text: conditionText(condition), editingIndex: index })
     setActiveIndex(0)
-    input.current?.focus()
+    inputRef.current?.focus()
   }
-  const onKeyDown = keyHandler({
+  const onKeyDown = createKeyHandler({
     text,
     suggestions,
     activeIndex,
     setActiveIndex,
     accept,
     clear: () => setText(''),
-    removeLast: () => {
+    removeLastChip: () => {
       if (predicate !== '') onChange({ predicate: '' })
-      else if (conditions.length > 0) remove(conditions.length - 1)
+      else if (conditions.length > 0) removeCondition(conditions.length - 1)
     },
     onFocusRows,
   })
@@ -122,14 +131,14 @@ export function useFilterInput({
     text,
     setText,
     editingIndex,
-    edit,
-    remove,
+    editCondition,
+    removeCondition,
     groups,
     suggestions,
     activeIndex,
     accept,
     onKeyDown,
-    input,
+    inputRef,
   }
 }
 
@@ -140,21 +149,21 @@ interface KeyActions {
   readonly setActiveIndex: (index: number) => void
   readonly accept: (suggestion: Suggestion) => void
   readonly clear: () => void
-  readonly removeLast: () => void
+  readonly removeLastChip: () => void
   readonly onFocusRows: () => void
 }
 
 /**
- * Handles the keys of the field: the arrow keys select a suggestion, Enter accepts it, Ctrl+Enter searches the whole
- * range, Tab accepts the first value, and Escape clears the text.
+ * Creates the keyboard handler of the filter field: the arrow keys select a suggestion, Enter accepts it, Ctrl+Enter
+ * searches the whole range, Tab accepts the first suggested value or completion, and Escape clears the text.
  */
-function keyHandler(actions: KeyActions): (event: KeyboardEvent<HTMLInputElement>) => void {
+function createKeyHandler(actions: KeyActions): (event: KeyboardEvent<HTMLInputElement>) => void {
   const { text, suggestions, activeIndex } = actions
-  const move = (step: number) =>
+  const moveSelection = (step: number) =>
     actions.setActiveIndex((activeIndex + step + suggestions.length) % suggestions.length)
   return (event) => {
     if (event.nativeEvent.isComposing) return
-    if (event.key === 'Backspace' && text === '') actions.removeLast()
+    if (event.key === 'Backspace' && text === '') actions.removeLastChip()
     else if (event.key === 'Escape' && text !== '') {
       event.stopPropagation()
       actions.clear()
@@ -163,17 +172,17 @@ function keyHandler(actions: KeyActions): (event: KeyboardEvent<HTMLInputElement
       event.preventDefault()
       if (text.trim() === '') actions.onFocusRows()
     } else {
-      const chosen = chosenSuggestion(event, suggestions, activeIndex)
-      if (chosen !== undefined) actions.accept(chosen)
-      else if (event.key === 'ArrowDown') move(1)
-      else if (event.key === 'ArrowUp') move(-1)
+      const acceptedSuggestion = suggestionForKeyPress(event, suggestions, activeIndex)
+      if (acceptedSuggestion !== undefined) actions.accept(acceptedSuggestion)
+      else if (event.key === 'ArrowDown') moveSelection(1)
+      else if (event.key === 'ArrowUp') moveSelection(-1)
       else return
       event.preventDefault()
     }
   }
 }
 
-function chosenSuggestion(
+function suggestionForKeyPress(
   { key, ctrlKey, metaKey, shiftKey }: KeyboardEvent,
   suggestions: readonly Suggestion[],
   activeIndex: number,
@@ -181,5 +190,8 @@ function chosenSuggestion(
   if (key === 'Tab' && !shiftKey) return suggestions.find(({ type }) => type !== 'search')
   if (key !== 'Enter') return undefined
   if (!ctrlKey && !metaKey) return suggestions[activeIndex]
-  return suggestions.find((one) => one.type === 'search' && one.scope === 'all') ?? suggestions[activeIndex]
+  return (
+    suggestions.find((candidate) => candidate.type === 'search' && candidate.scope === 'all') ??
+    suggestions[activeIndex]
+  )
 }

@@ -16,7 +16,7 @@ import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { type AclRow, matchingAclRows, toAclRows } from './acl-row.ts'
 import { aclColumns } from './columns.tsx'
 import { DecisionSteps } from './decision-steps.tsx'
@@ -24,7 +24,7 @@ import { DeleteDialog } from './delete-dialog.tsx'
 import { AclMatrix } from './matrix/acl-matrix.tsx'
 import { checkFormFromAcl, EMPTY_CHECK_FORM, parseCheckForm } from './permission-check.ts'
 import { PermissionCheckBar } from './permission-check-bar.tsx'
-import { reversalOf } from './reversal.ts'
+import { findReversal } from './reversal.ts'
 import { ReversalButton } from './reversal-button.tsx'
 import { SelectionActions } from './selection-actions.tsx'
 
@@ -40,42 +40,45 @@ export interface AclListProps {
   readonly updatedAtMs: number
 }
 
-/** Shows the permission check, and the ACLs as a matrix or as a list by principal or resource. */
+/**
+ * Shows a form that checks a permission, and below it the ACLs. They are shown either as a matrix or as a list ordered
+ * by principal or resource.
+ */
 export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListProps) {
   const acls = listing?.acls
   const [order, setOrder] = usePageState<keyof typeof aclColumns>('order', 'principal')
   const [filter, setFilter] = useFilterText()
-  const [selected, setSelected] = usePageState('selected', NO_SELECTION)
+  const [selectedKeys, setSelectedKeys] = usePageState('selected', NO_SELECTION)
   const [aclsToDelete, setAclsToDelete] = useState(NO_ACLS)
-  const [draft, setDraft] = usePageState('question', EMPTY_CHECK_FORM)
-  const [debouncedDraft] = useDebouncedValue(draft, CHECK_DEBOUNCE_MS)
-  const question = parseCheckForm(debouncedDraft)
+  const [checkForm, setCheckForm] = usePageState('question', EMPTY_CHECK_FORM)
+  const [debouncedCheckForm] = useDebouncedValue(checkForm, CHECK_DEBOUNCE_MS)
+  const checkRequest = parseCheckForm(debouncedCheckForm)
   const checkQuery = useQuery({
-    ...aclQueries.ask(useClient(), useConnectionId(), question),
-    placeholderData: (before) => before,
+    ...aclQueries.checkAccess(useClient(), useConnectionId(), checkRequest),
+    placeholderData: (previousData) => previousData,
   })
-  const result = question === null ? undefined : checkQuery.data
+  const checkResult = checkRequest === null ? undefined : checkQuery.data
   const { readOnlyReason } = useGuardedAction()
-  const table = useRef<DataTableHandle>(null)
-  const all = useMemo(() => toAclRows(acls ?? NO_ACLS), [acls])
-  const rows = useMemo(() => matchingAclRows(all, filter), [all, filter])
-  const selectedAcls = rows.filter(({ key }) => selected.has(key)).flatMap((row) => row.acls)
-  const reversal = result === undefined ? null : reversalOf(result.question, result.answer)
+  const tableRef = useRef<DataTableHandle>(null)
+  const allRows = useMemo(() => toAclRows(acls ?? NO_ACLS), [acls])
+  const rows = useMemo(() => matchingAclRows(allRows, filter), [allRows, filter])
+  const selectedAcls = rows.filter(({ key }) => selectedKeys.has(key)).flatMap((row) => row.acls)
+  const reversal = checkResult === undefined ? null : findReversal(checkResult.question, checkResult.answer)
 
   return (
     <>
       <PermissionCheckBar
-        draft={draft}
-        onChange={setDraft}
+        draft={checkForm}
+        onChange={setCheckForm}
         principals={principals}
-        result={result}
-        problem={question !== null && checkQuery.isError ? errorMessage(checkQuery.error) : null}
+        result={checkResult}
+        problem={checkRequest !== null && checkQuery.isError ? errorMessage(checkQuery.error) : null}
       >
         <ReversalButton reversal={reversal} />
       </PermissionCheckBar>
       <div className="acl-panes">
         {isMatrix && listing !== undefined && listing.acls.length > 0 ? (
-          <AclMatrix listing={listing} draft={draft} onAsk={setDraft} onDelete={setAclsToDelete} />
+          <AclMatrix listing={listing} draft={checkForm} onCheck={setCheckForm} onDelete={setAclsToDelete} />
         ) : (
           <div className="acl-table">
             <div className="list-head">
@@ -86,7 +89,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                   width={240}
                   value={filter}
                   onChange={setFilter}
-                  onFocusRows={() => table.current?.focus()}
+                  onFocusRows={() => tableRef.current?.focus()}
                 />
                 {selectedAcls.length === 0 ? (
                   <Segmented
@@ -102,14 +105,14 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                   <SelectionActions
                     acls={selectedAcls}
                     onDelete={() => setAclsToDelete(selectedAcls)}
-                    onClear={() => setSelected(NO_SELECTION)}
+                    onClear={() => setSelectedKeys(NO_SELECTION)}
                   />
                 )}
               </div>
             </div>
             <DataTable
               key={order}
-              ref={table}
+              ref={tableRef}
               label="ACLs"
               rows={rows}
               rowKey={({ key }) => key}
@@ -118,12 +121,12 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
               defaultSort={{ columnId: order, isDescending: false }}
               isLoading={acls === undefined}
               empty={<NoAcls isFiltered={filter !== ''} onClear={() => setFilter('')} />}
-              onOpen={(row) => setDraft(checkFormFromAcl(row.acls[0]))}
+              onOpen={(row) => setCheckForm(checkFormFromAcl(row.acls[0]))}
               rowMenu={(row) => [
                 {
                   id: 'ask',
                   label: 'Check this permission',
-                  onSelect: () => setDraft(checkFormFromAcl(row.acls[0])),
+                  onSelect: () => setCheckForm(checkFormFromAcl(row.acls[0])),
                 },
                 'divider',
                 {
@@ -134,20 +137,26 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                   onSelect: () => setAclsToDelete(row.acls),
                 },
               ]}
-              selection={{ selected, onChange: setSelected }}
+              selection={{ selected: selectedKeys, onChange: setSelectedKeys }}
             />
           </div>
         )}
-        {result !== undefined && <DecisionSteps {...result} acls={acls ?? NO_ACLS} reversal={reversal} />}
+        {checkResult !== undefined && (
+          <DecisionSteps {...checkResult} acls={acls ?? NO_ACLS} reversal={reversal} />
+        )}
       </div>
       {updatedAtMs > 0 && (
-        <StatusBarSummary shown={isMatrix ? all : rows} all={all} updatedAtMs={updatedAtMs} />
+        <StatusBarSummary
+          visibleRows={isMatrix ? allRows : rows}
+          allRows={allRows}
+          updatedAtMs={updatedAtMs}
+        />
       )}
       {aclsToDelete.length > 0 && (
         <DeleteDialog
           acls={aclsToDelete}
           onClose={() => setAclsToDelete(NO_ACLS)}
-          onDeleted={() => setSelected(NO_SELECTION)}
+          onDeleted={() => setSelectedKeys(NO_SELECTION)}
         />
       )}
     </>
@@ -155,22 +164,22 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
 }
 
 function StatusBarSummary(props: {
-  readonly shown: readonly AclRow[]
-  readonly all: readonly AclRow[]
+  readonly visibleRows: readonly AclRow[]
+  readonly allRows: readonly AclRow[]
   readonly updatedAtMs: number
 }) {
-  const countOf = (rows: readonly AclRow[]) => rows.reduce((sum, { acls }) => sum + acls.length, 0)
-  const total = countOf(props.all)
-  const visibleCount = countOf(props.shown)
+  const countAcls = (rows: readonly AclRow[]) => rows.reduce((sum, { acls }) => sum + acls.length, 0)
+  const total = countAcls(props.allRows)
+  const visibleCount = countAcls(props.visibleRows)
   return (
-    <StatusScope>
+    <StatusBarText>
       <span>
         {visibleCount === total
           ? plural(total, 'ACL')
           : `${formatInteger(visibleCount)} of ${plural(total, 'ACL')}`}
       </span>
       <Age atMs={props.updatedAtMs} />
-    </StatusScope>
+    </StatusBarText>
   )
 }
 

@@ -1,4 +1,4 @@
-import { type Acl, aclKey, aclText, kafkaName } from '#contract/acls'
+import { type Acl, aclKey, aclText, toKafkaCliName } from '#contract/acls'
 
 /** The ACLs that a dialog adds or deletes. */
 export function AclPreview({ label, acls }: { readonly label: string; readonly acls: readonly Acl[] }) {
@@ -7,7 +7,7 @@ export function AclPreview({ label, acls }: { readonly label: string; readonly a
       <ul>
         {acls.map((acl) => (
           <li key={aclKey(acl)}>
-            <span className="mono">{acl.principal}</span>: {kafkaName(acl.permission)} {aclText(acl)}
+            <span className="mono">{acl.principal}</span>: {toKafkaCliName(acl.permission)} {aclText(acl)}
           </li>
         ))}
       </ul>

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Acl } from '#contract/acls'
 import { matchingAclRows, operationsText, toAclRows } from './acl-row.ts'
 
-const acl = (change: Partial<Acl>): Acl => ({
+const acl = (overrides: Partial<Acl>): Acl => ({
   principal: 'User:billing',
   host: '*',
   permission: 'ALLOW',
@@ -10,7 +10,7 @@ const acl = (change: Partial<Acl>): Acl => ({
   resourceType: 'TOPIC',
   pattern: 'LITERAL',
   resourceName: 'orders',
-  ...change,
+  ...overrides,
 })
 
 it('puts ACLs into one row if they differ only in their operation', () => {
@@ -24,7 +24,7 @@ it('puts ACLs into one row if they differ only in their operation', () => {
   expect(rows.map(operationsText)).toEqual(['Read, DescribeConfigs', 'Read', 'Read', 'Read'])
 })
 
-it('finds rows by all words of the filter, in any column', () => {
+it('matches a row if every word of the filter occurs in one of its columns', () => {
   const rows = toAclRows([acl({}), acl({ principal: 'User:web' }), acl({ pattern: 'PREFIXED' })])
   expect(matchingAclRows(rows, ' BILLING read ')).toHaveLength(2)
   expect(matchingAclRows(rows, 'billing orders*')).toHaveLength(1)

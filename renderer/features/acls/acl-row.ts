@@ -1,25 +1,25 @@
 /** The rows of the ACL list. ACLs that differ only in their operation share a row. */
-import { type Acl, aclKey, kafkaName, resourceText } from '#contract/acls'
+import { type Acl, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 
 export interface AclRow {
   readonly key: string
-  /** At least one ACL. They differ only in their operation. */
+  /** One or more ACLs that differ only in their operation. */
   readonly acls: readonly [Acl, ...Acl[]]
 }
 
 export function toAclRows(acls: readonly Acl[]): readonly AclRow[] {
-  const rows = new Map<string, [Acl, ...Acl[]]>()
+  const aclsByRowKey = new Map<string, [Acl, ...Acl[]]>()
   for (const acl of acls) {
     const key = aclKey({ ...acl, operation: 'ALL' })
-    const row = rows.get(key)
-    if (row === undefined) rows.set(key, [acl])
-    else row.push(acl)
+    const existingAcls = aclsByRowKey.get(key)
+    if (existingAcls === undefined) aclsByRowKey.set(key, [acl])
+    else existingAcls.push(acl)
   }
-  return [...rows].map(([key, rowAcls]) => ({ key, acls: rowAcls }))
+  return [...aclsByRowKey].map(([key, rowAcls]) => ({ key, acls: rowAcls }))
 }
 
 export function operationsText({ acls }: AclRow): string {
-  return acls.map(({ operation }) => kafkaName(operation)).join(', ')
+  return acls.map(({ operation }) => toKafkaCliName(operation)).join(', ')
 }
 
 /** Returns the rows that contain every word of the filter. */

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
-import { type ListedAcls, principalsOf } from '#contract/acls'
+import { type ListedAcls, listPrincipals } from '#contract/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acl-queries.ts'
-import { WithoutAuthorizer, WithoutPermission } from '../../domain/acl-states.tsx'
+import { MissingPermissionNotice, NoAuthorizerNotice } from '../../domain/acl-states.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
@@ -31,17 +31,17 @@ const ADD_LABELS = { matrix: 'Add ACLs', acls: 'Add ACLs', users: 'Add user', qu
 export function AclsPage() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const list = useQuery(aclQueries.list(client, connectionId))
-  const users = useQuery(aclQueries.users(client, connectionId))
-  const quotas = useQuery(aclQueries.quotas(client, connectionId))
+  const aclsQuery = useQuery(aclQueries.list(client, connectionId))
+  const usersQuery = useQuery(aclQueries.users(client, connectionId))
+  const quotasQuery = useQuery(aclQueries.quotas(client, connectionId))
   const [{ view, dialog }, setSearch] = useSearchState(Search)
   const { readOnlyReason } = useGuardedAction()
-  const listed = list.data?.state === 'listed' ? list.data : undefined
-  const principals = listed === undefined ? [] : principalsOf(listed)
+  const aclListing = aclsQuery.data?.state === 'listed' ? aclsQuery.data : undefined
+  const principals = aclListing === undefined ? [] : listPrincipals(aclListing)
   const closeDialog = () => setSearch({ dialog: undefined })
-  const activeQuery = { matrix: list, acls: list, users, quotas }[view]
+  const activeQuery = { matrix: aclsQuery, acls: aclsQuery, users: usersQuery, quotas: quotasQuery }[view]
   const showsAcls = view === 'matrix' || view === 'acls'
-  const canAdd = showsAcls ? listed !== undefined : Array.isArray(activeQuery.data)
+  const canAdd = showsAcls ? aclListing !== undefined : Array.isArray(activeQuery.data)
   return (
     <Page
       title="ACLs"
@@ -53,16 +53,24 @@ export function AclsPage() {
           onChange={(next) => setSearch({ view: next })}
           options={[
             { value: 'matrix', label: 'Matrix' },
-            { value: 'acls', label: 'List', ...(listed === undefined ? {} : { count: listed.acls.length }) },
-            { value: 'users', label: 'Users', ...(users.data ? { count: users.data.length } : {}) },
-            { value: 'quotas', label: 'Quotas', ...(quotas.data ? { count: quotas.data.length } : {}) },
+            {
+              value: 'acls',
+              label: 'List',
+              ...(aclListing === undefined ? {} : { count: aclListing.acls.length }),
+            },
+            { value: 'users', label: 'Users', ...(usersQuery.data ? { count: usersQuery.data.length } : {}) },
+            {
+              value: 'quotas',
+              label: 'Quotas',
+              ...(quotasQuery.data ? { count: quotasQuery.data.length } : {}),
+            },
           ]}
         />
       }
       readAtMs={activeQuery.dataUpdatedAt}
       summary={
         showsAcls &&
-        listed !== undefined && <AclsSummary listing={listed} principalCount={principals.length} />
+        aclListing !== undefined && <AclsSummary listing={aclListing} principalCount={principals.length} />
       }
       actions={
         canAdd && (
@@ -74,33 +82,33 @@ export function AclsPage() {
             >
               {ADD_LABELS[view]}
             </Button>
-            {showsAcls && listed !== undefined && <TransferMenu acls={listed.acls} />}
+            {showsAcls && aclListing !== undefined && <TransferMenu acls={aclListing.acls} />}
           </>
         )
       }
     >
       <TabPanel id={TABS_ID} value={view}>
         {view === 'quotas' ? (
-          <QuotaList isAdding={dialog === 'add'} onAdded={closeDialog} />
+          <QuotaList isAdding={dialog === 'add'} onAddDialogClose={closeDialog} />
         ) : view === 'users' ? (
-          <UserList acls={listed?.acls} isAdding={dialog === 'add'} onAdded={closeDialog} />
-        ) : list.data === undefined && list.isError ? (
-          <Failure what="ACLs" error={list.error} onRetry={() => void list.refetch()} />
-        ) : list.data?.state === 'denied' ? (
-          <WithoutPermission what="ACLs" />
-        ) : list.data?.state === 'no-authorizer' ? (
-          <WithoutAuthorizer />
+          <UserList acls={aclListing?.acls} isAdding={dialog === 'add'} onAdded={closeDialog} />
+        ) : aclsQuery.data === undefined && aclsQuery.isError ? (
+          <Failure what="ACLs" error={aclsQuery.error} onRetry={() => void aclsQuery.refetch()} />
+        ) : aclsQuery.data?.state === 'denied' ? (
+          <MissingPermissionNotice resourceLabel="ACLs" />
+        ) : aclsQuery.data?.state === 'no-authorizer' ? (
+          <NoAuthorizerNotice />
         ) : (
           <AclList
-            listing={listed}
+            listing={aclListing}
             isMatrix={view === 'matrix'}
             principals={principals}
-            updatedAtMs={list.dataUpdatedAt}
+            updatedAtMs={aclsQuery.dataUpdatedAt}
           />
         )}
       </TabPanel>
-      {showsAcls && dialog === 'add' && listed !== undefined && (
-        <AddDialog existing={listed.acls} principals={principals} onClose={closeDialog} />
+      {showsAcls && dialog === 'add' && aclListing !== undefined && (
+        <AddDialog existingAcls={aclListing.acls} principals={principals} onClose={closeDialog} />
       )}
     </Page>
   )
@@ -119,7 +127,9 @@ function AclsSummary(props: { readonly listing: ListedAcls; readonly principalCo
         </span>
       )}
       {allowsWithoutAcl === true && (
-        <span title="allow.everyone.if.no.acl.found is true">Everybody may use resources without ACLs</span>
+        <span title="allow.everyone.if.no.acl.found is true">
+          Resources without ACLs are open to all users
+        </span>
       )}
     </>
   )

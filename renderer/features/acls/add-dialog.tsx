@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { type Acl, ANY_NAME, aclKey, kafkaName, resourceText } from '#contract/acls'
+import { ACL_WILDCARD, type Acl, aclKey, resourceText, toKafkaCliName } from '#contract/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { ChangeDialog } from '../../domain/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
@@ -14,36 +14,38 @@ import { EMPTY_RULE, type RuleDraft, SingleRuleFields, toRules } from './single-
 import { type Rule, TEMPLATES, type Template } from './templates.ts'
 
 export interface AddDialogProps {
-  readonly existing: readonly Acl[]
+  readonly existingAcls: readonly Acl[]
   readonly principals: readonly string[]
   readonly onClose: () => void
 }
 
-const SINGLE = 'single'
+const SINGLE_ACL = 'single'
 
-/** Creates the ACLs that a client needs, or a single ACL. */
-export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
-  const [kind, setKind] = useState<Template['id'] | typeof SINGLE>(TEMPLATES[0].id)
+/** A dialog that creates either a single ACL or, from a template, all ACLs that a type of client needs. */
+export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps) {
+  const [kind, setKind] = useState<Template['id'] | typeof SINGLE_ACL>(TEMPLATES[0].id)
   const [principal, setPrincipal] = useState('')
   const [host, setHost] = useState('')
-  const [texts, setTexts] = useState<Readonly<Record<string, string>>>({})
+  const [fieldValues, setFieldValues] = useState<Readonly<Record<string, string>>>({})
   const [singleRule, setSingleRule] = useState<RuleDraft>(EMPTY_RULE)
   const template = TEMPLATES.find(({ id }) => id === kind)
-  const textOf = (fieldId: string) => texts[fieldId] ?? ''
-  const selectedRules = template === undefined ? toRules(singleRule) : template.rulesFor(textOf)
-  const missing = template?.fields.find(({ id, isRequired }) => isRequired && textOf(id).trim() === '')
+  const getFieldText = (fieldId: string) => fieldValues[fieldId] ?? ''
+  const selectedRules = template === undefined ? toRules(singleRule) : template.rulesFor(getFieldText)
+  const missingField = template?.fields.find(
+    ({ id, isRequired }) => isRequired && getFieldText(id).trim() === '',
+  )
   const permission = template === undefined ? singleRule.permission : 'ALLOW'
-  const existingKeys = new Set(existing.map(aclKey))
+  const existingKeys = new Set(existingAcls.map(aclKey))
   const acls = selectedRules.map(
     (rule): Acl => ({
       ...rule,
       principal: toPrincipal(principal),
-      host: host.trim() || ANY_NAME,
+      host: host.trim() || ACL_WILDCARD,
       permission,
     }),
   )
   const newAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
-  const problem = problemOf({ principal, missing: missing?.label, acls, added: newAcls })
+  const problem = validateForm({ principal, missingField: missingField?.label, acls, newAcls })
   return (
     <ChangeDialog
       title="Add ACLs"
@@ -58,7 +60,7 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
         onChange={setKind}
         options={[
           ...TEMPLATES.map(({ id, label }) => ({ value: id, label })),
-          { value: SINGLE, label: 'Single ACL' },
+          { value: SINGLE_ACL, label: 'Single ACL' },
         ]}
       />
       <SuggestField
@@ -74,8 +76,8 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
       ) : (
         <TemplateFields
           template={template}
-          textOf={textOf}
-          onChange={(id, text) => setTexts({ ...texts, [id]: text })}
+          getFieldText={getFieldText}
+          onChange={(id, text) => setFieldValues({ ...fieldValues, [id]: text })}
         />
       )}
       <TextField
@@ -85,30 +87,30 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
         value={host}
         onChange={setHost}
       />
-      <RuleList rules={acls} known={existingKeys} />
+      <NewAclList acls={acls} existingKeys={existingKeys} />
     </ChangeDialog>
   )
 }
 
-function problemOf(input: {
+function validateForm(input: {
   readonly principal: string
-  readonly missing: string | undefined
+  readonly missingField: string | undefined
   readonly acls: readonly Rule[]
-  readonly added: readonly Rule[]
+  readonly newAcls: readonly Rule[]
 }): string | null {
   if (input.principal.trim() === '') return 'Enter a principal.'
-  if (input.missing !== undefined) return `Fill in the field “${input.missing}”.`
+  if (input.missingField !== undefined) return `Fill in the field “${input.missingField}”.`
   if (input.acls.length === 0) return 'Enter the name of a resource.'
-  return input.added.length === 0 ? 'All of these ACLs exist already.' : null
+  return input.newAcls.length === 0 ? 'All of these ACLs already exist.' : null
 }
 
 interface TemplateFieldsProps {
   readonly template: Template
-  readonly textOf: (fieldId: string) => string
+  readonly getFieldText: (fieldId: string) => string
   readonly onChange: (fieldId: string, text: string) => void
 }
 
-function TemplateFields({ template, textOf, onChange }: TemplateFieldsProps) {
+function TemplateFields({ template, getFieldText, onChange }: TemplateFieldsProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   const topics = useQuery(topicQueries.list(client, connectionId))
@@ -117,30 +119,36 @@ function TemplateFields({ template, textOf, onChange }: TemplateFieldsProps) {
     topics: topics.data?.map(({ name }) => name) ?? [],
     groups: groups.data?.groups.map(({ groupId }) => groupId) ?? [],
   }
-  return template.fields.map(({ id, label, placeholder, suggests, isRequired }, index) => (
+  return template.fields.map(({ id, label, placeholder, suggestionSource, isRequired }, index) => (
     <SuggestField
       key={id}
       label={isRequired ? label : `${label} (optional)`}
       placeholder={placeholder}
       {...(index === 0 ? { help: 'Separate names by commas. A trailing * matches a prefix.' } : {})}
-      value={textOf(id)}
-      suggestions={suggests === undefined ? [] : suggestions[suggests]}
+      value={getFieldText(id)}
+      suggestions={suggestionSource === undefined ? [] : suggestions[suggestionSource]}
       onChange={(text) => onChange(id, text)}
     />
   ))
 }
 
-/** The ACLs that the dialog creates. */
-function RuleList({ rules, known }: { readonly rules: readonly Acl[]; readonly known: ReadonlySet<string> }) {
-  if (rules.length === 0) return null
+/** Lists the ACLs that the dialog will create, and marks those that already exist. */
+function NewAclList({
+  acls,
+  existingKeys,
+}: {
+  readonly acls: readonly Acl[]
+  readonly existingKeys: ReadonlySet<string>
+}) {
+  if (acls.length === 0) return null
   return (
     <ul className="acl-preview" aria-label="ACLs to create">
-      {rules.map((acl) => {
+      {acls.map((acl) => {
         const key = aclKey(acl)
         return (
-          <li key={key} className={known.has(key) ? 'muted' : undefined}>
-            {kafkaName(acl.permission)} {kafkaName(acl.operation)} on {resourceText(acl)}
-            {known.has(key) && ' (exists)'}
+          <li key={key} className={existingKeys.has(key) ? 'muted' : undefined}>
+            {toKafkaCliName(acl.permission)} {toKafkaCliName(acl.operation)} on {resourceText(acl)}
+            {existingKeys.has(key) && ' (exists)'}
           </li>
         )
       })}

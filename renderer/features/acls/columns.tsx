@@ -1,4 +1,4 @@
-import { type Acl, ANY_NAME, resourceNoun, resourceText } from '#contract/acls'
+import { ACL_WILDCARD, type Acl, resourceNoun, resourceText } from '#contract/acls'
 import { Badge } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { type AclRow, operationsText } from './acl-row.ts'
@@ -10,7 +10,7 @@ const principalColumn: Column<AclRow> = {
   minWidth: 140,
   isFlexible: true,
   isPinned: true,
-  sortBy: ({ acls: [acl] }) => `${acl.principal} ${sortKeyOf(acl)}`,
+  sortBy: ({ acls: [acl] }) => `${acl.principal} ${resourceSortKey(acl)}`,
   cell: ({ acls: [{ principal }] }) => (
     <span className="mono truncate" title={principal}>
       {principal}
@@ -26,7 +26,7 @@ const resourceColumn: Column<AclRow> = {
   minWidth: 160,
   isFlexible: true,
   isPinned: true,
-  sortBy: ({ acls: [acl] }) => `${sortKeyOf(acl)} ${acl.principal}`,
+  sortBy: ({ acls: [acl] }) => `${resourceSortKey(acl)} ${acl.principal}`,
   cell: ({ acls: [acl] }) => <ResourceCell acl={acl} />,
 }
 
@@ -56,17 +56,17 @@ const otherColumns: readonly Column<AclRow>[] = [
     width: 110,
     sortBy: ({ acls: [{ host }] }) => host,
     cell: ({ acls: [{ host }] }) =>
-      host === ANY_NAME ? <span className="muted">any</span> : <span className="mono">{host}</span>,
+      host === ACL_WILDCARD ? <span className="muted">any</span> : <span className="mono">{host}</span>,
   },
 ]
 
-/** The columns of the list by principal and of the list by resource. */
+/** The columns of the ACL list for each sort order: by principal and by resource. */
 export const aclColumns = {
   principal: [principalColumn, resourceColumn, ...otherColumns],
   resource: [resourceColumn, principalColumn, ...otherColumns],
 } as const
 
-function sortKeyOf({ resourceType, resourceName }: Acl): string {
+function resourceSortKey({ resourceType, resourceName }: Acl): string {
   return `${resourceNoun(resourceType)} ${resourceName}`
 }
 

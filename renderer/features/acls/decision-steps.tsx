@@ -1,66 +1,76 @@
-import { type AccessAnswer, type AccessQuestion, type Acl, aclCommand } from '#contract/acls'
+import { type AccessCheckRequest, type AccessCheckResult, type Acl, aclCommand } from '#contract/acls'
 import { securityFolderOf } from '#contract/connections'
-import { commandConfigOf, shellCommand } from '#contract/shell-command'
+import { commandConfigArgs, shellCommand } from '#contract/shell-command'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { readableGroups, stepsOf } from './permission-check.ts'
+import { decisionSteps, readableGroups } from './permission-check.ts'
 import type { Reversal } from './reversal.ts'
 
 const MAX_LISTED_GROUPS = 3
 
 interface DecisionStepsProps {
-  readonly question: AccessQuestion
-  readonly answer: AccessAnswer
+  readonly question: AccessCheckRequest
+  readonly answer: AccessCheckResult
   readonly acls: readonly Acl[]
   readonly reversal: Reversal | null
 }
 
 /** Shows the authorizer's checks in order, and highlights the one that allows or denies the access. */
 export function DecisionSteps({ question, answer, acls, reversal }: DecisionStepsProps) {
-  const isConsumer = question.resourceType === 'TOPIC' && question.operation === 'READ' && !answer.isSuperUser
+  const needsGroupAccess =
+    question.resourceType === 'TOPIC' && question.operation === 'READ' && !answer.isSuperUser
   return (
     <aside className="acl-decision" aria-label="How it is decided">
       <h2>How it is decided</h2>
       <ol>
-        {stepsOf(question, answer).map(({ id, title, text }) => {
+        {decisionSteps(question, answer).map(({ id, title, text }) => {
           const isDeciding = id === answer.decidedBy
           return (
             <li key={id} data-verdict={isDeciding ? (answer.isAllowed ? 'yes' : 'no') : undefined}>
               <h3>{title}</h3>
               <p>
                 {text}
-                {isDeciding && ' This decides.'}
+                {isDeciding && '  This step decides the result.'}
               </p>
             </li>
           )
         })}
       </ol>
-      {isConsumer && (
-        <ReadableGroups groups={readableGroups(acls, question)} isOpen={answer.allowsWithoutAcl === true} />
+      {needsGroupAccess && (
+        <ReadableGroups
+          groups={readableGroups(acls, question)}
+          allowsWithoutAcl={answer.allowsWithoutAcl === true}
+        />
       )}
       {reversal !== null && <CliCommand {...reversal} />}
     </aside>
   )
 }
 
-/** Lists the groups that the principal may read. `isOpen` is the value of allow.everyone.if.no.acl.found. */
+/**
+ * Lists the groups on which the principal has the Read permission. `allowsWithoutAcl` is the value of
+ * `allow.everyone.if.no.acl.found`.
+ */
 function ReadableGroups({
   groups,
-  isOpen,
+  allowsWithoutAcl,
 }: {
   readonly groups: readonly string[]
-  readonly isOpen: boolean
+  readonly allowsWithoutAcl: boolean
 }) {
-  const names = isOpen ? [...groups, 'groups without ACLs'] : groups
-  const more = names.length > MAX_LISTED_GROUPS ? ` and ${names.length - MAX_LISTED_GROUPS} more` : ''
+  const names = allowsWithoutAcl ? [...groups, 'groups without ACLs'] : groups
+  const overflowText = names.length > MAX_LISTED_GROUPS ? ` and ${names.length - MAX_LISTED_GROUPS} more` : ''
   return (
     <>
       <h2>A consumer also needs Read on its group</h2>
       {names.length === 0 ? (
-        <StateDot tone="notice" label="No ACL allows it on any group" />
+        <StateDot tone="notice" label="No ACL allows Read on any group" />
       ) : (
-        <StateDot tone="good" label={`Allowed on ${names.slice(0, MAX_LISTED_GROUPS).join(', ')}${more}`} />
+        <StateDot
+          tone="good"
+          label={`Allowed on ${names.slice(0, MAX_LISTED_GROUPS).join(', ')}${overflowText}`}
+        />
       )}
     </>
   )
@@ -70,16 +80,16 @@ function CliCommand({ type, acl }: Reversal) {
   const { profile } = useConnection()
   const isCreation = type === 'createAcl'
   const [tool = '', ...options] = aclCommand(isCreation ? '--add' : '--remove', acl)
-  const access = [
+  const connectionArgs = [
     '--bootstrap-server',
     profile?.bootstrapServers ?? '',
-    ...commandConfigOf(securityFolderOf(profile)),
+    ...commandConfigArgs(securityFolderOf(profile)),
   ]
   return (
     <>
       <h2>
-        {isCreation ? 'Command that allows it' : 'Command that deletes the ACL'}
-        <CopyButton isSmall text={shellCommand([tool, ...access, ...options])} what="command" />
+        {isCreation ? 'Command that allows this access' : 'Command that deletes the ACL'}
+        <CopyButton isSmall text={shellCommand([tool, ...connectionArgs, ...options])} what="command" />
       </h2>
       <p className="acl-command mono">
         {[tool, '…', ...options].map((word, index) => (

@@ -10,12 +10,12 @@ export interface DeleteDialogProps {
 }
 
 export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
-  const what = acls.length === 1 ? 'ACL' : plural(acls.length, 'ACL')
+  const aclCountText = acls.length === 1 ? 'ACL' : plural(acls.length, 'ACL')
   const hasAllowAcl = acls.some(({ permission }) => permission === 'ALLOW')
   return (
     <ChangeDialog
-      title={`Delete ${what}`}
-      confirmLabel={`Delete ${what}`}
+      title={`Delete ${aclCountText}`}
+      confirmLabel={`Delete ${aclCountText}`}
       changes={acls.map((acl) => ({ type: 'deleteAcl', acl }))}
       onClose={onClose}
       onDone={onDeleted}

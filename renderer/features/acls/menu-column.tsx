@@ -3,10 +3,13 @@ import { IconButton } from '../../ui/button.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 
-/** A column with a menu button in each row. Users and quotas need it, because they have no detail page with actions. */
+/**
+ * A column with a menu button in each row. The user and quota lists use it, because their rows have no detail page that
+ * could offer the actions.
+ */
 export function menuColumn<Row>(
   nameOf: (row: Row) => string,
-  menuOf: (row: Row) => readonly MenuEntry[],
+  menuEntriesOf: (row: Row) => readonly MenuEntry[],
 ): Column<Row> {
   return {
     id: 'menu',
@@ -14,7 +17,7 @@ export function menuColumn<Row>(
     width: 72,
     isPinned: true,
     cell: (row) => (
-      <MenuButton entries={menuOf(row)}>
+      <MenuButton entries={menuEntriesOf(row)}>
         <IconButton isSmall label={`Actions for ${nameOf(row)}`} icon={<Ellipsis size={15} />} />
       </MenuButton>
     ),

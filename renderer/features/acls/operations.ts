@@ -2,13 +2,13 @@ import {
   type Acl,
   type AclOperation,
   AclResourceType,
-  kafkaName,
-  OPERATIONS,
+  OPERATIONS_BY_RESOURCE_TYPE,
   resourceNoun,
+  toKafkaCliName,
 } from '#contract/acls'
 
 export function toOperationOptions<T extends Acl['operation']>(operations: readonly T[]) {
-  return operations.map((value) => ({ value, label: kafkaName(value) }))
+  return operations.map((value) => ({ value, label: toKafkaCliName(value) }))
 }
 
 export const RESOURCE_OPTIONS = AclResourceType.options.map((value) => ({
@@ -17,8 +17,10 @@ export const RESOURCE_OPTIONS = AclResourceType.options.map((value) => ({
 }))
 
 /** Returns the operation if the resource type supports it, or else the first supported operation. */
-export function operationFor(type: AclResourceType, operation: AclOperation): AclOperation {
-  return OPERATIONS[type].includes(operation) ? operation : OPERATIONS[type][0]
+export function supportedOperation(type: AclResourceType, operation: AclOperation): AclOperation {
+  return OPERATIONS_BY_RESOURCE_TYPE[type].includes(operation)
+    ? operation
+    : OPERATIONS_BY_RESOURCE_TYPE[type][0]
 }
 
 /** Adds the prefix `User:` if the name has no principal type. */

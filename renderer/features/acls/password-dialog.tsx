@@ -21,9 +21,11 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
   const [password, setPassword] = useState('')
   const name = user?.name ?? typedName.trim()
   const title = user === null ? 'Add user' : 'Change password'
-  const isTaken = user === null && users.some((existing) => existing.name === name)
-  const missing = name === '' ? 'Enter a name.' : password === '' ? 'Enter a password.' : null
-  const problem = isTaken ? `${name} already exists. Select “Change password” in its menu.` : missing
+  const isNameTaken = user === null && users.some((existingUser) => existingUser.name === name)
+  const missingInputMessage = name === '' ? 'Enter a name.' : password === '' ? 'Enter a password.' : null
+  const problem = isNameTaken
+    ? `${name} already exists. Select “Change password” in its menu.`
+    : missingInputMessage
   return (
     <ChangeDialog
       title={title}
@@ -44,8 +46,8 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
         />
       ) : (
         <p className="secondary">
-          Clients of <span className="mono">{name}</span> need the new password the next time they connect.
-          You cannot undo this, because Kafka does not return passwords.
+          Clients that authenticate as <span className="mono">{name}</span> need the new password the next
+          time they connect. You cannot undo this, because Kafka does not return passwords.
         </p>
       )}
       <SelectField

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
-import type { AccessAnswer, AccessQuestion, AclResourceType } from '#contract/acls'
-import { OPERATIONS } from '#contract/acls'
+import type { AccessCheckRequest, AccessCheckResult, AclResourceType } from '#contract/acls'
+import { OPERATIONS_BY_RESOURCE_TYPE } from '#contract/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
@@ -9,14 +9,14 @@ import { StateDot } from '../../ui/badge.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { operationFor, RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
-import { type PermissionCheckForm, reasonOf } from './permission-check.ts'
+import { RESOURCE_OPTIONS, supportedOperation, toOperationOptions } from './operations.ts'
+import { explainDecision, type PermissionCheckForm } from './permission-check.ts'
 
 export interface PermissionCheckBarProps {
   readonly draft: PermissionCheckForm
   readonly onChange: (draft: PermissionCheckForm) => void
   readonly principals: readonly string[]
-  readonly result: { readonly question: AccessQuestion; readonly answer: AccessAnswer } | undefined
+  readonly result: { readonly question: AccessCheckRequest; readonly answer: AccessCheckResult } | undefined
   /** The error message if the permission check failed, or null. */
   readonly problem: string | null
   /** A button next to the result, such as “Delete this ACL”. */
@@ -33,7 +33,8 @@ export function PermissionCheckBar({
   children,
 }: PermissionCheckBarProps) {
   const { principal, operation, resourceType, resourceName, host } = draft
-  const change = (changed: Partial<PermissionCheckForm>) => onChange({ ...draft, ...changed })
+  const updateDraft = (changedFields: Partial<PermissionCheckForm>) =>
+    onChange({ ...draft, ...changedFields })
   const names = useResourceNames(resourceType)
   return (
     <section className="acl-ask" aria-label="Check a permission">
@@ -45,14 +46,14 @@ export function PermissionCheckBar({
           width={190}
           value={principal}
           suggestions={principals}
-          onChange={(text) => change({ principal: text })}
+          onChange={(text) => updateDraft({ principal: text })}
         />
         <SelectField
           ariaLabel="Operation"
           width={140}
           value={operation}
-          options={toOperationOptions(OPERATIONS[resourceType])}
-          onChange={(next) => change({ operation: next })}
+          options={toOperationOptions(OPERATIONS_BY_RESOURCE_TYPE[resourceType])}
+          onChange={(next) => updateDraft({ operation: next })}
         />
         <SelectField
           ariaLabel="Type of resource"
@@ -60,7 +61,11 @@ export function PermissionCheckBar({
           value={resourceType}
           options={RESOURCE_OPTIONS}
           onChange={(next) =>
-            change({ resourceType: next, operation: operationFor(next, operation), resourceName: '' })
+            updateDraft({
+              resourceType: next,
+              operation: supportedOperation(next, operation),
+              resourceName: '',
+            })
           }
         />
         {resourceType !== 'CLUSTER' && (
@@ -70,7 +75,7 @@ export function PermissionCheckBar({
             width={190}
             value={resourceName}
             suggestions={names}
-            onChange={(text) => change({ resourceName: text })}
+            onChange={(text) => updateDraft({ resourceName: text })}
           />
         )}
         from
@@ -80,7 +85,7 @@ export function PermissionCheckBar({
             placeholder="any host"
             isData
             value={host}
-            onChange={(text) => change({ host: text })}
+            onChange={(text) => updateDraft({ host: text })}
           />
         </span>
         ?
@@ -98,8 +103,8 @@ export function PermissionCheckBar({
                 label={result.answer.isAllowed ? 'Yes' : 'No'}
               />
             </span>
-            <span className="truncate fill" title={reasonOf(result.question, result.answer)}>
-              {reasonOf(result.question, result.answer)}
+            <span className="truncate fill" title={explainDecision(result.question, result.answer)}>
+              {explainDecision(result.question, result.answer)}
             </span>
             {children}
           </>

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import type { AccessAnswer, Acl } from '#contract/acls'
+import type { AccessCheckResult, Acl } from '#contract/acls'
 import {
   checkFormFromAcl,
+  decisionSteps,
   EMPTY_CHECK_FORM,
+  explainDecision,
   parseCheckForm,
   readableGroups,
-  reasonOf,
-  stepsOf,
 } from './permission-check.ts'
-import { reversalOf } from './reversal.ts'
+import { findReversal } from './reversal.ts'
 
 const acl: Acl = {
   principal: 'User:billing',
@@ -21,7 +21,7 @@ const acl: Acl = {
 }
 
 describe('the permission check form', () => {
-  it('is complete with a principal and a resource', () => {
+  it('is valid only if it has both a principal and a resource name', () => {
     expect(parseCheckForm(EMPTY_CHECK_FORM)).toBeNull()
     expect(parseCheckForm({ ...EMPTY_CHECK_FORM, principal: 'billing' })).toBeNull()
     expect(parseCheckForm({ ...EMPTY_CHECK_FORM, principal: ' billing ', resourceName: 'orders' })).toEqual({
@@ -33,7 +33,7 @@ describe('the permission check form', () => {
     })
   })
 
-  it('needs no name for the cluster', () => {
+  it('needs no resource name if the resource type is `CLUSTER`', () => {
     const draft = checkFormFromAcl({
       ...acl,
       resourceType: 'CLUSTER',
@@ -44,8 +44,8 @@ describe('the permission check form', () => {
   })
 })
 
-it('explains the decision, and says what the cluster does not report', () => {
-  const answer: AccessAnswer = {
+it('explains why access is denied, even if the cluster does not report its super users', () => {
+  const checkResult: AccessCheckResult = {
     isAllowed: false,
     decidedBy: 'deny',
     isSuperUser: null,
@@ -55,25 +55,25 @@ it('explains the decision, and says what the cluster does not report', () => {
     allowsWithoutAcl: null,
   }
   const question = { ...EMPTY_CHECK_FORM, principal: 'User:billing' }
-  expect(reasonOf(question, answer)).toBe('An ACL denies Read on topics orders*, from any host.')
-  expect(reasonOf(question, { ...answer, denying: { ...acl, principal: 'User:*' } })).toMatch(
+  expect(explainDecision(question, checkResult)).toBe('An ACL denies Read on topics orders*, from any host.')
+  expect(explainDecision(question, { ...checkResult, denying: { ...acl, principal: 'User:*' } })).toMatch(
     /^An ACL for all users denies/,
   )
-  expect(stepsOf(question, answer).map(({ text }) => text)).toEqual([
-    'The cluster does not report them. They may do everything.',
+  expect(decisionSteps(question, checkResult).map(({ text }) => text)).toEqual([
+    'The cluster does not report its super users. Super users have all permissions.',
     'Read on topics orders*, from any host.',
     'None applies.',
     'Denied, because the resource has ACLs.',
   ])
-  expect(reversalOf(question, answer)).toEqual({ type: 'deleteAcl', acl })
-  expect(reversalOf(question, { ...answer, decidedBy: 'super-user' })).toBeNull()
-  expect(reversalOf(question, { ...answer, decidedBy: 'default', denying: null })).toEqual({
+  expect(findReversal(question, checkResult)).toEqual({ type: 'deleteAcl', acl })
+  expect(findReversal(question, { ...checkResult, decidedBy: 'super-user' })).toBeNull()
+  expect(findReversal(question, { ...checkResult, decidedBy: 'default', denying: null })).toEqual({
     type: 'createAcl',
     acl: { ...question, permission: 'ALLOW', pattern: 'LITERAL' },
   })
 })
 
-it('lists the groups that a consumer may use', () => {
+it('lists the groups that a principal is authorized to read', () => {
   const allow: Acl = { ...acl, resourceType: 'GROUP', permission: 'ALLOW' }
   const acls: Acl[] = [
     allow,

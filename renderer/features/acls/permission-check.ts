@@ -1,19 +1,19 @@
-/** The input of the permission check, and the text of its result. */
+/** Parses the form that checks whether a principal has a permission, and explains the result of the check. */
 import {
-  type AccessAnswer,
-  AccessQuestion,
+  ACL_WILDCARD,
+  AccessCheckRequest,
+  type AccessCheckResult,
   type Acl,
-  ANY_NAME,
   aclText,
   CLUSTER_RESOURCE,
   resourceNoun,
   resourceText,
 } from '#contract/acls'
-import { ALL_USERS, overrides } from './matrix/findings.ts'
-import { operationFor, toPrincipal } from './operations.ts'
+import { ALL_USERS, fullyOverrides } from './matrix/findings.ts'
+import { supportedOperation, toPrincipal } from './operations.ts'
 
 /** The values of the form fields. An empty host means any host. */
-export type PermissionCheckForm = AccessQuestion
+export type PermissionCheckForm = AccessCheckRequest
 
 export const EMPTY_CHECK_FORM: PermissionCheckForm = {
   principal: '',
@@ -23,18 +23,18 @@ export const EMPTY_CHECK_FORM: PermissionCheckForm = {
   resourceName: '',
 }
 
-/** Returns null if the draft has no principal or no resource yet. */
-export function parseCheckForm(draft: PermissionCheckForm): AccessQuestion | null {
-  const parsed = AccessQuestion.safeParse({
+/** Converts the form values to a request. Returns null if the principal or the resource name is still missing. */
+export function parseCheckForm(draft: PermissionCheckForm): AccessCheckRequest | null {
+  const parseResult = AccessCheckRequest.safeParse({
     ...draft,
     principal: toPrincipal(draft.principal),
-    host: draft.host.trim() || ANY_NAME,
+    host: draft.host.trim() || ACL_WILDCARD,
     resourceName: draft.resourceType === 'CLUSTER' ? CLUSTER_RESOURCE : draft.resourceName.trim(),
   })
-  return parsed.success ? parsed.data : null
+  return parseResult.success ? parseResult.data : null
 }
 
-/** Returns form values for a permission check that matches this ACL. */
+/** Returns form values that check the access that this ACL allows or denies. */
 export function checkFormFromAcl({
   principal,
   host,
@@ -44,14 +44,17 @@ export function checkFormFromAcl({
 }: Acl): PermissionCheckForm {
   return {
     principal,
-    host: host === ANY_NAME ? '' : host,
-    operation: operationFor(resourceType, operation === 'ALL' ? 'DESCRIBE' : operation),
+    host: host === ACL_WILDCARD ? '' : host,
+    operation: supportedOperation(resourceType, operation === 'ALL' ? 'DESCRIBE' : operation),
     resourceType,
     resourceName: resourceType === 'CLUSTER' ? '' : resourceName,
   }
 }
 
-export function reasonOf({ principal, resourceType }: AccessQuestion, answer: AccessAnswer): string {
+export function explainDecision(
+  { principal, resourceType }: AccessCheckRequest,
+  answer: AccessCheckResult,
+): string {
   const noun = resourceNoun(resourceType)
   switch (answer.decidedBy) {
     case 'super-user':
@@ -65,9 +68,10 @@ export function reasonOf({ principal, resourceType }: AccessQuestion, answer: Ac
         ? ''
         : `An ACL${allUsersSuffix(answer.allowing)} allows ${aclText(answer.allowing)}.`
     case 'default':
-      if (answer.isAllowed) return `This ${noun} has no ACLs, and everybody may use resources without ACLs.`
+      if (answer.isAllowed)
+        return `This ${noun} has no ACLs, and resources without ACLs are open to all users.`
       return answer.hasAcls
-        ? `The ACLs of this ${noun} do not allow it.`
+        ? `The ACLs of this ${noun} do not allow this access.`
         : `No ACL applies to this ${noun}, so only super users may use it.`
   }
 }
@@ -77,31 +81,37 @@ function allUsersSuffix({ principal }: Acl): string {
 }
 
 /** Returns the groups on which an ACL allows Read for this principal and host, for example `groups billing*`. */
-export function readableGroups(acls: readonly Acl[], { principal, host }: AccessQuestion): readonly string[] {
-  const applicable = acls
+export function readableGroups(
+  acls: readonly Acl[],
+  { principal, host }: AccessCheckRequest,
+): readonly string[] {
+  const applicableAcls = acls
     .filter(
       (acl) =>
         acl.resourceType === 'GROUP' &&
         ['READ', 'ALL'].includes(acl.operation) &&
         [principal, ALL_USERS].includes(acl.principal) &&
-        [host, ANY_NAME].includes(acl.host),
+        [host, ACL_WILDCARD].includes(acl.host),
     )
     .map((acl): Acl => ({ ...acl, principal, host, operation: 'READ' }))
-  const denyAcls = applicable.filter(({ permission }) => permission === 'DENY')
-  const allowAcls = applicable.filter(
-    (acl) => acl.permission === 'ALLOW' && !denyAcls.some((deny) => overrides(deny, acl)),
+  const denyAcls = applicableAcls.filter(({ permission }) => permission === 'DENY')
+  const allowAcls = applicableAcls.filter(
+    (acl) => acl.permission === 'ALLOW' && !denyAcls.some((deny) => fullyOverrides(deny, acl)),
   )
   return [...new Set(allowAcls.map(resourceText))]
 }
 
 export interface DecisionStep {
-  readonly id: AccessAnswer['decidedBy']
+  readonly id: AccessCheckResult['decidedBy']
   readonly title: string
   readonly text: string
 }
 
-/** The steps of the decision, in the order in which the broker checks them. */
-export function stepsOf({ principal }: AccessQuestion, answer: AccessAnswer): readonly DecisionStep[] {
+/** Returns the steps of the authorization decision, in the order in which the broker evaluates them. */
+export function decisionSteps(
+  { principal }: AccessCheckRequest,
+  answer: AccessCheckResult,
+): readonly DecisionStep[] {
   const { isSuperUser, denying, allowing, hasAcls, allowsWithoutAcl } = answer
   return [
     {
@@ -109,7 +119,7 @@ export function stepsOf({ principal }: AccessQuestion, answer: AccessAnswer): re
       title: 'Super users',
       text:
         isSuperUser === null
-          ? 'The cluster does not report them. They may do everything.'
+          ? 'The cluster does not report its super users. Super users have all permissions.'
           : `${principal} is ${isSuperUser ? 'a' : 'not a'} super user.`,
     },
     {

@@ -1,4 +1,4 @@
-import type { AccessAnswer, AccessQuestion, Acl } from '#contract/acls'
+import type { AccessCheckRequest, AccessCheckResult, Acl } from '#contract/acls'
 
 /** The ACL change that Loupe offers for reversing the result of a permission check. */
 export interface Reversal {
@@ -8,12 +8,12 @@ export interface Reversal {
 
 /**
  * Returns the change that deletes the matching Deny or Allow ACL, or adds the missing Allow ACL. Returns null if the
- * access is allowed by super.users or allow.everyone.if.no.acl.found.
+ * access is allowed by `super.users` or `allow.everyone.if.no.acl.found`.
  */
-export function reversalOf(question: AccessQuestion, answer: AccessAnswer): Reversal | null {
+export function findReversal(question: AccessCheckRequest, answer: AccessCheckResult): Reversal | null {
   if (answer.decidedBy === 'super-user') return null
-  const deciding = answer.denying ?? answer.allowing
-  if (deciding !== null) return { type: 'deleteAcl', acl: deciding }
+  const decidingAcl = answer.denying ?? answer.allowing
+  if (decidingAcl !== null) return { type: 'deleteAcl', acl: decidingAcl }
   if (answer.isAllowed) return null
   return { type: 'createAcl', acl: { ...question, permission: 'ALLOW', pattern: 'LITERAL' } }
 }

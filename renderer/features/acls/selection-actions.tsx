@@ -16,7 +16,7 @@ export interface SelectionActionsProps {
   readonly onClear: () => void
 }
 
-/** The actions on the selected ACLs. */
+/** The toolbar buttons that act on the selected ACLs. */
 export function SelectionActions({ acls, onDelete, onClear }: SelectionActionsProps) {
   const { readOnlyReason } = useGuardedAction()
   const copy = useCopyCommands()
@@ -45,7 +45,9 @@ export function SelectionActions({ acls, onDelete, onClear }: SelectionActionsPr
   )
 }
 
-/** Copies the commands that create ACLs, for example in another cluster. */
+/**
+ * Copies `kafka-acls.sh` commands to the clipboard. The user can run them to create the same ACLs in another cluster.
+ */
 function useCopyCommands() {
   const client = useClient()
   const connectionId = useConnectionId()

@@ -1,11 +1,11 @@
-import { type Acl, type AclResourceType, CLUSTER_RESOURCE, OPERATIONS } from '#contract/acls'
+import { type Acl, type AclResourceType, CLUSTER_RESOURCE, OPERATIONS_BY_RESOURCE_TYPE } from '#contract/acls'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
-import { type Rule, rules } from './templates.ts'
+import { createRules, type Rule } from './templates.ts'
 
-/** The fields of a single ACL. */
+/** The form fields for entering a single ACL without a template. */
 export interface RuleDraft {
   readonly permission: Acl['permission']
   readonly operation: Acl['operation']
@@ -21,7 +21,7 @@ export const EMPTY_RULE: RuleDraft = {
 }
 
 export function toRules({ operation, resourceType, names }: RuleDraft): readonly Rule[] {
-  return rules([operation], resourceType, resourceType === 'CLUSTER' ? CLUSTER_RESOURCE : names)
+  return createRules([operation], resourceType, resourceType === 'CLUSTER' ? CLUSTER_RESOURCE : names)
 }
 
 export function SingleRuleFields(props: {
@@ -29,7 +29,7 @@ export function SingleRuleFields(props: {
   readonly onChange: (draft: RuleDraft) => void
 }) {
   const { draft, onChange } = props
-  const operations: readonly Acl['operation'][] = ['ALL', ...OPERATIONS[draft.resourceType]]
+  const operations: readonly Acl['operation'][] = ['ALL', ...OPERATIONS_BY_RESOURCE_TYPE[draft.resourceType]]
   return (
     <>
       <Segmented
@@ -47,7 +47,7 @@ export function SingleRuleFields(props: {
           value={draft.resourceType}
           options={RESOURCE_OPTIONS}
           onChange={(resourceType) =>
-            onChange({ ...draft, resourceType, operation: OPERATIONS[resourceType][0] })
+            onChange({ ...draft, resourceType, operation: OPERATIONS_BY_RESOURCE_TYPE[resourceType][0] })
           }
         />
         <SelectField

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { kafkaName, resourceText } from '#contract/acls'
-import { rules, TEMPLATES } from './templates.ts'
+import { resourceText, toKafkaCliName } from '#contract/acls'
+import { createRules, TEMPLATES } from './templates.ts'
 
-function textsOf(id: string, texts: Readonly<Record<string, string>>): readonly string[] {
+function describeTemplateRules(id: string, texts: Readonly<Record<string, string>>): readonly string[] {
   const template = TEMPLATES.find((candidate) => candidate.id === id)
-  const created = template?.rulesFor((field) => texts[field] ?? '') ?? []
-  return created.map((rule) => `${kafkaName(rule.operation)} ${resourceText(rule)}`)
+  const createdRules = template?.rulesFor((field) => texts[field] ?? '') ?? []
+  return createdRules.map((rule) => `${toKafkaCliName(rule.operation)} ${resourceText(rule)}`)
 }
 
 describe('templates', () => {
   it('give a consumer access to its topics and its group', () => {
-    expect(textsOf('consumer', { topics: 'orders, shop.*', groups: 'billing' })).toEqual([
+    expect(describeTemplateRules('consumer', { topics: 'orders, shop.*', groups: 'billing' })).toEqual([
       'Read topic orders',
       'Read topics shop.*',
       'Read group billing',
@@ -18,7 +18,9 @@ describe('templates', () => {
   })
 
   it('give a Streams application access to its internal topics', () => {
-    expect(textsOf('streams', { application: 'totals', inputs: 'orders', outputs: 'sums' })).toEqual([
+    expect(
+      describeTemplateRules('streams', { application: 'totals', inputs: 'orders', outputs: 'sums' }),
+    ).toEqual([
       'Read topic orders',
       'Write topic sums',
       'All topics totals-*',
@@ -27,13 +29,13 @@ describe('templates', () => {
     ])
   })
 
-  it('have no rule for an empty field', () => {
-    for (const { id } of TEMPLATES) expect(textsOf(id, {}), id).toEqual([])
+  it('create no rules if all fields are empty', () => {
+    for (const { id } of TEMPLATES) expect(describeTemplateRules(id, {}), id).toEqual([])
   })
 })
 
-it('a single star means all resources, not a prefix', () => {
-  expect(rules(['READ'], 'TOPIC', ' * ')).toEqual([
+it('treats a lone `*` as the wildcard for all resources, not as a prefix', () => {
+  expect(createRules(['READ'], 'TOPIC', ' * ')).toEqual([
     { operation: 'READ', resourceType: 'TOPIC', pattern: 'LITERAL', resourceName: '*' },
   ])
 })

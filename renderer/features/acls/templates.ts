@@ -1,14 +1,14 @@
-/** Sets of ACLs for common clients. Each template grants only the permissions that the client needs. */
-import { type Acl, ANY_NAME } from '#contract/acls'
+/** ACL templates for common types of clients. Each template grants only the permissions that the client needs. */
+import { ACL_WILDCARD, type Acl } from '#contract/acls'
 
-/** What an ACL allows, without the principal. */
+/** The operation and the resource pattern of an ACL, without its principal, host and permission type. */
 export type Rule = Pick<Acl, 'operation' | 'resourceType' | 'pattern' | 'resourceName'>
 
 export interface TemplateField {
   readonly id: string
   readonly label: string
   readonly placeholder: string
-  readonly suggests?: 'topics' | 'groups'
+  readonly suggestionSource?: 'topics' | 'groups'
   /** False if the field can be empty. */
   readonly isRequired: boolean
 }
@@ -17,41 +17,46 @@ export interface Template {
   readonly id: 'producer' | 'transactional' | 'consumer' | 'streams' | 'connect'
   readonly label: string
   readonly fields: readonly TemplateField[]
-  /** Builds the rules. `textOf` returns the text that the user entered in a field. */
-  readonly rulesFor: (textOf: (fieldId: string) => string) => readonly Rule[]
+  /** Builds the rules. `getFieldText` returns the text that the user entered in a field. */
+  readonly rulesFor: (getFieldText: (fieldId: string) => string) => readonly Rule[]
 }
 
-const topics = { id: 'topics', label: 'Topics', placeholder: 'orders, shop.*', suggests: 'topics' } as const
+const topicsField = {
+  id: 'topics',
+  label: 'Topics',
+  placeholder: 'orders, shop.*',
+  suggestionSource: 'topics',
+} as const
 
 export const TEMPLATES: readonly [Template, ...Template[]] = [
   {
     id: 'producer',
     label: 'Producer',
-    fields: [{ ...topics, isRequired: true }],
-    rulesFor: (textOf) => rules(['WRITE'], 'TOPIC', textOf('topics')),
+    fields: [{ ...topicsField, isRequired: true }],
+    rulesFor: (getFieldText) => createRules(['WRITE'], 'TOPIC', getFieldText('topics')),
   },
   {
     id: 'transactional',
     label: 'Transactional producer',
     fields: [
-      { ...topics, isRequired: true },
+      { ...topicsField, isRequired: true },
       { id: 'ids', label: 'Transactional ids', placeholder: 'billing-*', isRequired: true },
     ],
-    rulesFor: (textOf) => [
-      ...rules(['WRITE'], 'TOPIC', textOf('topics')),
-      ...rules(['WRITE'], 'TRANSACTIONAL_ID', textOf('ids')),
+    rulesFor: (getFieldText) => [
+      ...createRules(['WRITE'], 'TOPIC', getFieldText('topics')),
+      ...createRules(['WRITE'], 'TRANSACTIONAL_ID', getFieldText('ids')),
     ],
   },
   {
     id: 'consumer',
     label: 'Consumer',
     fields: [
-      { ...topics, isRequired: true },
-      { id: 'groups', label: 'Groups', placeholder: 'billing', suggests: 'groups', isRequired: true },
+      { ...topicsField, isRequired: true },
+      { id: 'groups', label: 'Groups', placeholder: 'billing', suggestionSource: 'groups', isRequired: true },
     ],
-    rulesFor: (textOf) => [
-      ...rules(['READ'], 'TOPIC', textOf('topics')),
-      ...rules(['READ'], 'GROUP', textOf('groups')),
+    rulesFor: (getFieldText) => [
+      ...createRules(['READ'], 'TOPIC', getFieldText('topics')),
+      ...createRules(['READ'], 'GROUP', getFieldText('groups')),
     ],
   },
   {
@@ -59,19 +64,19 @@ export const TEMPLATES: readonly [Template, ...Template[]] = [
     label: 'Kafka Streams',
     fields: [
       { id: 'application', label: 'Application id', placeholder: 'order-totals', isRequired: true },
-      { ...topics, id: 'inputs', label: 'Input topics', isRequired: true },
-      { ...topics, id: 'outputs', label: 'Output topics', isRequired: false },
+      { ...topicsField, id: 'inputs', label: 'Input topics', isRequired: true },
+      { ...topicsField, id: 'outputs', label: 'Output topics', isRequired: false },
     ],
-    rulesFor: (textOf) => {
-      const application = textOf('application').trim()
+    rulesFor: (getFieldText) => {
+      const applicationId = getFieldText('application').trim()
       // The names of internal topics and transactional ids start with the application id.
-      const internal = application === '' ? '' : `${application}-*`
+      const internalNamePattern = applicationId === '' ? '' : `${applicationId}-*`
       return [
-        ...rules(['READ'], 'TOPIC', textOf('inputs')),
-        ...rules(['WRITE'], 'TOPIC', textOf('outputs')),
-        ...rules(['ALL'], 'TOPIC', internal),
-        ...rules(['READ'], 'GROUP', application),
-        ...rules(['WRITE'], 'TRANSACTIONAL_ID', internal),
+        ...createRules(['READ'], 'TOPIC', getFieldText('inputs')),
+        ...createRules(['WRITE'], 'TOPIC', getFieldText('outputs')),
+        ...createRules(['ALL'], 'TOPIC', internalNamePattern),
+        ...createRules(['READ'], 'GROUP', applicationId),
+        ...createRules(['WRITE'], 'TRANSACTIONAL_ID', internalNamePattern),
       ]
     },
   },
@@ -86,17 +91,17 @@ export const TEMPLATES: readonly [Template, ...Template[]] = [
         placeholder: 'connect-*',
         isRequired: true,
       },
-      { ...topics, id: 'sources', label: 'Topics that source connectors write', isRequired: false },
-      { ...topics, id: 'sinks', label: 'Topics that sink connectors read', isRequired: false },
+      { ...topicsField, id: 'sources', label: 'Topics that source connectors write', isRequired: false },
+      { ...topicsField, id: 'sinks', label: 'Topics that sink connectors read', isRequired: false },
     ],
-    rulesFor: (textOf) => [
-      ...rules(['READ'], 'GROUP', textOf('group')),
-      // Connect creates these topics and checks their cleanup.policy.
-      ...rules(['READ', 'WRITE', 'CREATE', 'DESCRIBE_CONFIGS'], 'TOPIC', textOf('internal')),
-      ...rules(['WRITE'], 'TOPIC', textOf('sources')),
-      ...rules(['READ'], 'TOPIC', textOf('sinks')),
+    rulesFor: (getFieldText) => [
+      ...createRules(['READ'], 'GROUP', getFieldText('group')),
+      // Connect creates these topics and checks their `cleanup.policy`.
+      ...createRules(['READ', 'WRITE', 'CREATE', 'DESCRIBE_CONFIGS'], 'TOPIC', getFieldText('internal')),
+      ...createRules(['WRITE'], 'TOPIC', getFieldText('sources')),
+      ...createRules(['READ'], 'TOPIC', getFieldText('sinks')),
       // A sink connector uses the consumer group `connect-<connector name>`.
-      ...(textOf('sinks').trim() === '' ? [] : rules(['READ'], 'GROUP', 'connect-*')),
+      ...(getFieldText('sinks').trim() === '' ? [] : createRules(['READ'], 'GROUP', 'connect-*')),
     ],
   },
 ]
@@ -105,7 +110,7 @@ export const TEMPLATES: readonly [Template, ...Template[]] = [
  * Returns a rule for each operation and each name. Names are separated by commas or spaces. A trailing `*` makes the
  * name a prefix.
  */
-export function rules(
+export function createRules(
   operations: readonly Rule['operation'][],
   resourceType: Rule['resourceType'],
   names: string,
@@ -114,7 +119,7 @@ export function rules(
     .split(/[\s,]+/)
     .filter((name) => name !== '')
     .flatMap((name) => {
-      const isPrefix = name !== ANY_NAME && name.endsWith('*')
+      const isPrefix = name !== ACL_WILDCARD && name.endsWith('*')
       const resource = isPrefix
         ? ({ pattern: 'PREFIXED', resourceName: name.slice(0, -1) } as const)
         : ({ pattern: 'LITERAL', resourceName: name } as const)

@@ -4,7 +4,7 @@ import type { Acl } from '#contract/acls'
 import type { ScramUser } from '#contract/users'
 import { useClient } from '../../bridge/client-context.tsx'
 import { aclQueries } from '../../domain/acl-queries.ts'
-import { WithoutPermission } from '../../domain/acl-states.tsx'
+import { MissingPermissionNotice } from '../../domain/acl-states.tsx'
 import { ChangeDialog } from '../../domain/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
@@ -73,14 +73,14 @@ export interface UserListProps {
 
 /** The users that authenticate with SCRAM. */
 export function UserList({ acls, isAdding, onAdded }: UserListProps) {
-  const users = useQuery(aclQueries.users(useClient(), useConnectionId()))
+  const usersQuery = useQuery(aclQueries.users(useClient(), useConnectionId()))
   const [editedUser, setEditedUser] = useState<ScramUser | null>(null)
   const { readOnlyReason } = useGuardedAction()
   const [userToDelete, setUserToDelete] = useState<string | null>(null)
-  if (users.data === undefined && users.isError)
-    return <Failure what="Users" error={users.error} onRetry={() => void users.refetch()} />
-  if (users.data === null) return <WithoutPermission what="users" />
-  const menuOf = (user: ScramUser): readonly MenuEntry[] => [
+  if (usersQuery.data === undefined && usersQuery.isError)
+    return <Failure what="Users" error={usersQuery.error} onRetry={() => void usersQuery.refetch()} />
+  if (usersQuery.data === null) return <MissingPermissionNotice resourceLabel="users" />
+  const menuEntriesOf = (user: ScramUser): readonly MenuEntry[] => [
     {
       id: 'password',
       label: 'Change password…',
@@ -100,25 +100,25 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
     <>
       <DataTable
         label="Users"
-        rows={(users.data ?? []).map((user) => ({
+        rows={(usersQuery.data ?? []).map((user) => ({
           ...user,
           aclCount: acls?.filter(({ principal }) => principal === `User:${user.name}`).length,
         }))}
         rowKey={({ name }) => name}
-        columns={[...columns, menuColumn(({ name }) => name, menuOf)]}
+        columns={[...columns, menuColumn(({ name }) => name, menuEntriesOf)]}
         storageKey="users"
         defaultSort={{ columnId: 'name', isDescending: false }}
-        isLoading={users.isPending}
+        isLoading={usersQuery.isPending}
         empty={
           <EmptyState title="No users">
-            Users that authenticate with SCRAM appear here. Users with certificates, OAuth or PLAIN are not
-            stored in the cluster.
+            Users that authenticate with SCRAM appear here. The cluster does not store users that authenticate
+            with certificates, OAuth or PLAIN.
           </EmptyState>
         }
-        rowMenu={menuOf}
+        rowMenu={menuEntriesOf}
       />
       {editedUser !== null && (
-        <PasswordDialog user={editedUser} users={users.data ?? []} onClose={() => setEditedUser(null)} />
+        <PasswordDialog user={editedUser} users={usersQuery.data ?? []} onClose={() => setEditedUser(null)} />
       )}
       {userToDelete !== null && (
         <ChangeDialog
@@ -128,12 +128,12 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
           onClose={() => setUserToDelete(null)}
         >
           <p className="secondary">
-            Clients of <span className="mono">{userToDelete}</span> can no longer connect. The ACLs of the
-            user remain. You cannot undo this, because Kafka does not return passwords.
+            Clients that authenticate as <span className="mono">{userToDelete}</span> can no longer connect.
+            The ACLs of the user remain. You cannot undo this, because Kafka does not return passwords.
           </p>
         </ChangeDialog>
       )}
-      {isAdding && <PasswordDialog user={null} users={users.data ?? []} onClose={onAdded} />}
+      {isAdding && <PasswordDialog user={null} users={usersQuery.data ?? []} onClose={onAdded} />}
     </>
   )
 }

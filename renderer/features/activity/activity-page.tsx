@@ -16,7 +16,7 @@ import { FilterBox } from '../../ui/filter-box.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { StatusScope, setInspectorOpen } from '../../ui/slots.tsx'
+import { StatusBarText, setInspectorOpen } from '../../ui/slots.tsx'
 import { activityColumns } from './columns.tsx'
 import { dayHeading } from './day-heading.ts'
 import { EntryInspector } from './entry-inspector.tsx'
@@ -24,7 +24,7 @@ import { JobRows } from './job-rows.tsx'
 import './activity.css'
 
 const DAY_MS = 86_400_000
-/** Debounce delay, because each search reads the whole activity log. */
+/** The search is debounced by this delay, because each search reads the whole activity log. */
 const SEARCH_DELAY_MS = 150
 
 const PERIODS = [
@@ -41,24 +41,24 @@ const ALL_CONNECTIONS = 'all'
 const parseEntryKind = (value: unknown) => ActivityFilter.shape.show.safeParse(value).data ?? null
 const asPeriod = (value: unknown) => PERIODS.find((period) => period.value === value)?.value ?? null
 
-/** Running jobs, and below them the log of all changes and ended jobs. */
+/** Shows the running jobs and, below them, a log of all cluster changes and finished jobs. */
 export function ActivityPage() {
   const { profiles } = useConnections()
   const { timeZone } = useSettings().settings
   const [search, setSearch] = usePageState('search', '', asText)
-  const [show, setShow] = usePageState<ActivityFilter['show']>('show', 'all', parseEntryKind)
-  const [connection, setConnection] = usePageState('connection', ALL_CONNECTIONS, asText)
+  const [show, setEntryKind] = usePageState<ActivityFilter['show']>('show', 'all', parseEntryKind)
+  const [selectedConnectionId, setSelectedConnectionId] = usePageState('connection', ALL_CONNECTIONS, asText)
   const [period, setPeriod] = usePageState<Period>('period', '7', asPeriod)
   const [activeId, setActiveId] = useState<number | null>(null)
-  const table = useRef<DataTableHandle>(null)
-  const connectionId = profiles.find(({ id }) => id === connection)?.id ?? null
+  const tableRef = useRef<DataTableHandle>(null)
+  const connectionId = profiles.find(({ id }) => id === selectedConnectionId)?.id ?? null
   const [debouncedSearch] = useDebouncedValue(search, SEARCH_DELAY_MS)
-  const log = useActivity({ search: debouncedSearch, show, connectionId, period })
-  const entries = log.latest?.entries ?? []
-  const failedCount = log.latest?.failedCount ?? 0
-  const active = entries.find(({ id }) => id === activeId)
-  const showEntry = (id: number) =>
-    entries.some((entry) => entry.id === id) ? () => table.current?.activate(String(id)) : null
+  const activityLog = useActivity({ search: debouncedSearch, show, connectionId, period })
+  const entries = activityLog.latest?.entries ?? []
+  const failedCount = activityLog.latest?.failedCount ?? 0
+  const activeEntry = entries.find(({ id }) => id === activeId)
+  const getSelectEntryAction = (id: number) =>
+    entries.some((entry) => entry.id === id) ? () => tableRef.current?.activate(String(id)) : null
   return (
     <Page title="Activity" summary="Changes that Loupe made, and jobs">
       <JobRows />
@@ -73,7 +73,7 @@ export function ActivityPage() {
         <Segmented
           label="Entries"
           value={show}
-          onChange={setShow}
+          onChange={setEntryKind}
           options={[
             { value: 'all', label: 'All' },
             { value: 'changes', label: 'Changes' },
@@ -85,7 +85,7 @@ export function ActivityPage() {
           ariaLabel="Connection"
           width={160}
           value={connectionId ?? ALL_CONNECTIONS}
-          onChange={setConnection}
+          onChange={setSelectedConnectionId}
           options={[
             { value: ALL_CONNECTIONS, label: 'All connections' },
             ...profiles.map(({ id, name }) => ({ value: id as string, label: name })),
@@ -94,36 +94,44 @@ export function ActivityPage() {
         <SelectField ariaLabel="Period" width={120} value={period} onChange={setPeriod} options={PERIODS} />
       </div>
       <DataTable
-        ref={table}
+        ref={tableRef}
         label="Activity log"
         rows={entries}
         rowKey={({ id }) => String(id)}
         columns={activityColumns}
         headingOf={({ timeMs }) => dayHeading(timeMs, { nowMs: nowMs(), timeZone })}
         storageKey="activity"
-        isLoading={log.latest === undefined && log.error === null}
+        isLoading={activityLog.latest === undefined && activityLog.error === null}
         error={
-          log.error !== null && log.latest === undefined ? (
-            <Failure what="The activity log" error={log.error} onRetry={log.restart} />
+          activityLog.error !== null && activityLog.latest === undefined ? (
+            <Failure what="The activity log" error={activityLog.error} onRetry={activityLog.restart} />
           ) : undefined
         }
-        empty={<EmptyState title="No entry">Changes to clusters and ended jobs are listed here.</EmptyState>}
+        empty={
+          <EmptyState title="No entry">Changes to clusters and finished jobs are listed here.</EmptyState>
+        }
         copyText={({ command, objectName }) => command ?? objectName}
         onActiveChange={(entry) => {
           setActiveId(entry?.id ?? null)
           if (entry !== null) setInspectorOpen(true)
         }}
       />
-      {active !== undefined && <EntryInspector key={active.id} entry={active} onShow={showEntry} />}
-      {log.latest !== undefined && (
-        <StatusScope>
+      {activeEntry !== undefined && (
+        <EntryInspector
+          key={activeEntry.id}
+          entry={activeEntry}
+          getSelectEntryAction={getSelectEntryAction}
+        />
+      )}
+      {activityLog.latest !== undefined && (
+        <StatusBarText>
           <span>
-            {entries.length < log.latest.matchCount
-              ? `Newest ${formatInteger(entries.length)} of ${formatInteger(log.latest.matchCount)} entries`
+            {entries.length < activityLog.latest.matchCount
+              ? `Newest ${formatInteger(entries.length)} of ${formatInteger(activityLog.latest.matchCount)} entries`
               : plural(entries.length, 'entry', 'entries')}
           </span>
           <span>Kept on this computer</span>
-        </StatusScope>
+        </StatusBarText>
       )}
     </Page>
   )

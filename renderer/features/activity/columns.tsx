@@ -4,7 +4,7 @@ import { Timestamp } from '../../domain/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { MiddleText } from '../../ui/middle-text.tsx'
-import { propertyValues } from './property-values.ts'
+import { parsePropertyValues } from './property-values.ts'
 import { UndoCell } from './undo-cell.tsx'
 
 export const activityColumns: readonly Column<ActivityEntry>[] = [
@@ -28,17 +28,17 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
       </span>
     ),
   },
-  { id: 'values', header: 'Before and after', width: 300, cell: (entry) => <Values entry={entry} /> },
+  { id: 'values', header: 'Before and after', width: 300, cell: (entry) => <ValuesCell entry={entry} /> },
   {
     id: 'result',
     header: 'Result',
     width: 200,
-    cell: (entry) => <Result entry={entry} />,
+    cell: (entry) => <ResultCell entry={entry} />,
   },
   { id: 'undo', header: 'Undo', width: 76, cell: (entry) => <UndoCell entry={entry} /> },
 ]
 
-function Result({ entry: { error, undoneBy } }: { readonly entry: ActivityEntry }) {
+function ResultCell({ entry: { error, undoneBy } }: { readonly entry: ActivityEntry }) {
   if (undoneBy !== null)
     return (
       <span className="muted">
@@ -52,8 +52,8 @@ function Result({ entry: { error, undoneBy } }: { readonly entry: ActivityEntry 
   )
 }
 
-function Values({ entry }: { readonly entry: ActivityEntry }) {
-  const { property, before, after } = propertyValues(entry)
+function ValuesCell({ entry }: { readonly entry: ActivityEntry }) {
+  const { property, before, after } = parsePropertyValues(entry)
   if (property === null) return <span className="truncate">{after ?? before}</span>
   return (
     <span className="row truncate">

@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react'
 import type { ActivityEntry } from '#contract/activity'
-import { humanValue } from '../../domain/config-table/config-text.ts'
+import { readableConfigValue } from '../../domain/config-table/config-text.ts'
 import { useConnections } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { useUndo } from '../../domain/use-undo.ts'
@@ -9,22 +9,22 @@ import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Properties } from '../../ui/page.tsx'
 import { Inspector } from '../../ui/slots.tsx'
-import { propertyValues } from './property-values.ts'
+import { parsePropertyValues } from './property-values.ts'
 
 export interface EntryInspectorProps {
   readonly entry: ActivityEntry
   /** Returns a function that selects the entry with this id, or null if the list does not contain the entry. */
-  readonly onShow: (id: number) => (() => void) | null
+  readonly getSelectEntryAction: (id: number) => (() => void) | null
 }
 
 /** Shows an entry's exact values and equivalent CLI command, and an Undo button if the change is reversible. */
-export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
+export function EntryInspector({ entry, getSelectEntryAction }: EntryInspectorProps) {
   const { current, profiles } = useConnections()
   const undo = useUndo()
-  const { undo: change, command, error, undoneBy } = entry
-  const showUndo = undoneBy === null ? null : onShow(undoneBy.id)
-  const connection = profiles.find(({ id }) => id === entry.connectionId)?.name ?? entry.connectionId
-  const isCurrent = current?.id === entry.connectionId
+  const { undo: undoChange, command, error, undoneBy } = entry
+  const selectUndoEntry = undoneBy === null ? null : getSelectEntryAction(undoneBy.id)
+  const connectionName = profiles.find(({ id }) => id === entry.connectionId)?.name ?? entry.connectionId
+  const isCurrentConnection = current?.id === entry.connectionId
   return (
     <Inspector
       title={
@@ -37,7 +37,7 @@ export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
         <Properties
           items={[
             ['Time', <Timestamp key="time" ms={entry.timeMs} form="full" />],
-            ['Connection', connection],
+            ['Connection', connectionName],
             ...(entry.before === null
               ? []
               : [['Before', <ExactValue key="before" text={entry.before} />] as const]),
@@ -56,17 +56,17 @@ export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
             <CopyButton isSmall text={command} what="command" />
           </div>
         )}
-        {showUndo !== null && (
-          <Button isSmall onClick={showUndo}>
+        {selectUndoEntry !== null && (
+          <Button isSmall onClick={selectUndoEntry}>
             Show the change that undid this change
           </Button>
         )}
-        {change !== null && undoneBy === null && (
+        {undoChange !== null && undoneBy === null && (
           <Button
             icon={<Undo2 size={13} />}
             isBusy={undo.isPending}
-            disabledReason={isCurrent ? null : `Open ${connection} to undo this change`}
-            onClick={() => undo.mutate(change)}
+            disabledReason={isCurrentConnection ? null : `Open ${connectionName} to undo this change`}
+            onClick={() => undo.mutate(undoChange)}
           >
             Undo
           </Button>
@@ -79,14 +79,14 @@ export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
   )
 }
 
-/** The exact value, and the value in readable units. */
+/** Shows the exact value, followed by the same value in readable units. */
 function ExactValue({ text }: { readonly text: string }) {
-  const { property, after } = propertyValues({ before: null, after: text })
-  const human = property === null ? null : humanValue(property, after)
+  const { property, after } = parsePropertyValues({ before: null, after: text })
+  const readableValue = property === null ? null : readableConfigValue(property, after)
   return (
     <>
       <span className="mono activity-exact">{text}</span>
-      {human !== null && <span className="secondary"> ({human})</span>}
+      {readableValue !== null && <span className="secondary"> ({readableValue})</span>}
     </>
   )
 }

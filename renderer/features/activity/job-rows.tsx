@@ -9,9 +9,9 @@ import { nowMs } from '../../lib/now.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
-import { ratioOf } from './jobs-button.tsx'
+import { progressRatioOf } from './jobs-button.tsx'
 
-/** The running jobs, and failed jobs until the user dismisses them. */
+/** Lists the running and failed jobs. A failed job stays in the list until the user dismisses it. */
 export function JobRows() {
   const visibleJobs = useJobs().filter(({ state }) => state === 'running' || state === 'failed')
   if (visibleJobs.length === 0) return null
@@ -31,7 +31,7 @@ function JobRow({ job }: { readonly job: Job }) {
     mutationFn: () => client.jobs.pause({ id: job.id, isPaused: !job.isPaused }),
   })
   const dismiss = useMutation({ mutationFn: () => client.jobs.dismiss({ id: job.id }) })
-  const ratio = ratioOf(job)
+  const ratio = progressRatioOf(job)
   const isRunning = job.state === 'running'
   return (
     <li className="job-row">
@@ -47,7 +47,9 @@ function JobRow({ job }: { readonly job: Job }) {
         <>
           <Progress ratio={ratio} label={`Progress of ${job.title}`} />
           <strong className="job-percent">{ratio > 0 && formatPercent(ratio)}</strong>
-          <span className="secondary job-time">{job.isPaused ? 'Paused' : timeLeft(job, ratio)}</span>
+          <span className="secondary job-time">
+            {job.isPaused ? 'Paused' : remainingTimeText(job, ratio)}
+          </span>
         </>
       )}
       <span className="job-actions">
@@ -72,15 +74,15 @@ function JobRow({ job }: { readonly job: Job }) {
 
 function progressText({ progress }: Job): string {
   if (progress === null) return 'Starting'
-  const amount = (value: number) =>
+  const formatAmount = (value: number) =>
     progress.unit === 'bytes' ? formatBytes(value) : formatInteger(Math.round(value))
   const unit = progress.unit === 'bytes' ? '' : ` ${progress.unit}`
-  const total = progress.total === null ? '' : ` of ${amount(progress.total)}`
-  return [`${amount(progress.done)}${total}${unit}`, progress.text].filter(Boolean).join(' · ')
+  const total = progress.total === null ? '' : ` of ${formatAmount(progress.total)}`
+  return [`${formatAmount(progress.done)}${total}${unit}`, progress.text].filter(Boolean).join(' · ')
 }
 
 /** Estimates the remaining time from the average speed since the start. */
-function timeLeft({ startedAtMs }: Job, ratio: number): string {
+function remainingTimeText({ startedAtMs }: Job, ratio: number): string {
   const elapsedMs = nowMs() - startedAtMs
   return ratio > 0 && elapsedMs > 1_000 ? `${formatDuration((elapsedMs * (1 - ratio)) / ratio)} left` : ''
 }

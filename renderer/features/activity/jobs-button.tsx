@@ -14,23 +14,23 @@ const CIRCUMFERENCE = 2 * Math.PI * RADIUS
 export function JobsButton() {
   const openPage = useOpenPage()
   const isActive = useCurrentPage().pathPattern === pageRoutes.activity.path
-  const running = useJobs().filter(({ state }) => state === 'running')
-  const open = () => openPage(routes.activity())
-  if (running.length === 0) {
+  const runningJobs = useJobs().filter(({ state }) => state === 'running')
+  const openActivityPage = () => openPage(routes.activity())
+  if (runningJobs.length === 0) {
     return (
       <IconButton
         label="Activity"
         shortcut="mod+j"
         icon={<History size={15} />}
         aria-pressed={isActive}
-        onClick={open}
+        onClick={openActivityPage}
       />
     )
   }
-  const ratio = running.reduce((sum, job) => sum + ratioOf(job), 0) / running.length
+  const ratio = runningJobs.reduce((sum, job) => sum + progressRatioOf(job), 0) / runningJobs.length
   return (
     <Tooltip label="Activity" shortcut="mod+j">
-      <button type="button" className="title-button" aria-pressed={isActive} onClick={open}>
+      <button type="button" className="title-button" aria-pressed={isActive} onClick={openActivityPage}>
         <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
           <circle cx="7" cy="7" r={RADIUS} className="jobs-ring" />
           <circle
@@ -42,14 +42,14 @@ export function JobsButton() {
             transform="rotate(-90 7 7)"
           />
         </svg>
-        {plural(running.length, 'job')}
+        {plural(runningJobs.length, 'job')}
       </button>
     </Tooltip>
   )
 }
 
 /** Returns the progress from 0 to 1, or 0 if the total is unknown. */
-export function ratioOf({ progress }: Job): number {
+export function progressRatioOf({ progress }: Job): number {
   if (progress === null || progress.total === null || progress.total <= 0) return 0
   return Math.min(1, progress.done / progress.total)
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { propertyValues } from './property-values.ts'
+import { parsePropertyValues } from './property-values.ts'
 
 it.each([
   ['retention.ms=604800000', 'retention.ms=60000', ['retention.ms', '604800000', '60000']],
@@ -11,6 +11,6 @@ it.each([
 ] as const)(
   'returns the property and its values for a change from %j to %j',
   (before, after, [property, ...values]) => {
-    expect(propertyValues({ before, after })).toEqual({ property, before: values[0], after: values[1] })
+    expect(parsePropertyValues({ before, after })).toEqual({ property, before: values[0], after: values[1] })
   },
 )

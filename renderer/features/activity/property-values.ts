@@ -1,6 +1,6 @@
 import type { ActivityEntry } from '#contract/activity'
 
-const PROPERTY = /^([\w.-]+)=([\s\S]*)$/
+const PROPERTY_PATTERN = /^([\w.-]+)=([\s\S]*)$/
 
 export interface PropertyValues {
   /** Null if the values have no property name. */
@@ -9,12 +9,18 @@ export interface PropertyValues {
   readonly after: string | null
 }
 
-/** Splits before and after values of the form `retention.ms=60000` into the property name and the two values. */
-export function propertyValues({ before, after }: Pick<ActivityEntry, 'before' | 'after'>): PropertyValues {
-  const left = before === null ? null : PROPERTY.exec(before)
-  const right = after === null ? null : PROPERTY.exec(after)
-  const property = left?.[1] ?? right?.[1] ?? null
-  const isSame = property !== null && (after === null || right?.[1] === property)
-  if (!isSame) return { property: null, before, after }
-  return { property, before: left?.[2] ?? null, after: right?.[2] ?? null }
+/**
+ * Extracts the property name and its old and new value from `before` and `after`, which have the form
+ * `retention.ms=60000`.
+ */
+export function parsePropertyValues({
+  before,
+  after,
+}: Pick<ActivityEntry, 'before' | 'after'>): PropertyValues {
+  const beforeMatch = before === null ? null : PROPERTY_PATTERN.exec(before)
+  const afterMatch = after === null ? null : PROPERTY_PATTERN.exec(after)
+  const property = beforeMatch?.[1] ?? afterMatch?.[1] ?? null
+  const isSameProperty = property !== null && (after === null || afterMatch?.[1] === property)
+  if (!isSameProperty) return { property: null, before, after }
+  return { property, before: beforeMatch?.[2] ?? null, after: afterMatch?.[2] ?? null }
 }

@@ -1,4 +1,7 @@
-/** The state of a broker, with details from the supervisor if the broker is part of the local cluster. */
+/**
+ * The displayed state of a broker. `Frozen` and `Fenced` are reported only for the local cluster, where Loupe knows the
+ * state of each process.
+ */
 import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
 import type { StateTone } from '../../ui/badge.tsx'
@@ -9,8 +12,8 @@ export interface BrokerStatus {
 }
 
 /**
- * Returns the state of a broker. `node` is the same broker in the status of the local cluster; undefined for other
- * clusters.
+ * Returns the state of a broker. For the local cluster, `node` is the status of the broker's process. For other
+ * clusters, it is undefined.
  */
 export function brokerStatus(
   { isFenced }: Pick<Broker, 'isFenced'>,

@@ -21,7 +21,7 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Page } from '../../ui/page.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { brokerColumns } from './columns.tsx'
@@ -45,19 +45,20 @@ export function BrokersPage() {
   const connectionId = useConnectionId()
   const { query, summary } = useClusterSummary()
   const [search, setSearch] = useSearchState(Search)
-  const table = useRef<DataTableHandle>(null)
+  const tableRef = useRef<DataTableHandle>(null)
   const brokers = summary?.brokers ?? NO_BROKERS
   const upCount = brokers.filter(({ isFenced }) => !isFenced).length
-  const controller = summary === undefined ? null : controllerText(summary)
+  const controllerDescription = summary === undefined ? null : controllerText(summary)
   const nodes = useLocalNodes()
   const columns = useMemo(() => brokerColumns(nodes), [nodes])
   const selectedBroker = brokers.find(({ id }) => id === search.broker)
-  const isMissing = summary !== undefined && search.broker !== undefined && selectedBroker === undefined
-  const close = () => {
+  const isSelectedBrokerMissing =
+    summary !== undefined && search.broker !== undefined && selectedBroker === undefined
+  const closeConfigs = () => {
     setSearch({ broker: undefined })
-    table.current?.focus()
+    tableRef.current?.focus()
   }
-  const { latest: map } = useClusterMap(connectionId, search.view === 'map')
+  const { latest: clusterMap } = useClusterMap(connectionId, search.view === 'map')
   const actions = useBrokerActions()
   return (
     <Page
@@ -67,7 +68,7 @@ export function BrokersPage() {
         summary !== undefined && (
           <span>
             {brokerCountText(upCount, brokers.length)}
-            {controller !== null && `, ${controller}`}
+            {controllerDescription !== null && `, ${controllerDescription}`}
           </span>
         )
       }
@@ -88,16 +89,16 @@ export function BrokersPage() {
         />
       }
     >
-      {actions.result}
+      {actions.bannersAndDialogs}
       <TabPanel id="brokers" value={search.view}>
-        {search.view === 'map' && <ReplicaMapView map={map} />}
+        {search.view === 'map' && <ReplicaMapView map={clusterMap} />}
         {search.view === 'transactions' && <TransactionsView />}
         {search.view === 'quorum' && <QuorumView />}
         {search.view === 'events' && <EventFeed connectionId={connectionId} />}
-        {search.view === 'brokers' && isMissing && (
+        {search.view === 'brokers' && isSelectedBrokerMissing && (
           <div className="strip" role="status">
             <span className="fill">There is no broker {search.broker} in this cluster.</span>
-            <Button isSmall onClick={close}>
+            <Button isSmall onClick={closeConfigs}>
               Dismiss
             </Button>
           </div>
@@ -112,7 +113,7 @@ export function BrokersPage() {
             maxSize={900}
             main={
               <DataTable
-                ref={table}
+                ref={tableRef}
                 label="Brokers"
                 rows={brokers}
                 rowKey={brokerKey}
@@ -120,7 +121,7 @@ export function BrokersPage() {
                 storageKey="brokers"
                 isLoading={query.isPending}
                 onOpen={({ id }) => setSearch({ broker: id })}
-                onPreview={({ id }) => (search.broker === id ? close() : setSearch({ broker: id }))}
+                onPreview={({ id }) => (search.broker === id ? closeConfigs() : setSearch({ broker: id }))}
                 onActiveChange={(row) => {
                   if (search.broker !== undefined && row !== null) setSearch({ broker: row.id })
                 }}
@@ -128,7 +129,7 @@ export function BrokersPage() {
                 rowMenu={({ id, host, port }) => [
                   { id: 'configs', label: 'Configuration', onSelect: () => setSearch({ broker: id }) },
                   { id: 'copy', label: 'Copy address', onSelect: () => void copyText(`${host}:${port}`) },
-                  ...actions.entriesOf(id),
+                  ...actions.brokerMenuEntries(id),
                 ]}
                 copyText={({ host, port }) => `${host}:${port}`}
                 error={
@@ -141,17 +142,17 @@ export function BrokersPage() {
             }
             side={
               selectedBroker === undefined ? null : (
-                <BrokerConfigs key={selectedBroker.id} broker={selectedBroker} onClose={close} />
+                <BrokerConfigs key={selectedBroker.id} broker={selectedBroker} onClose={closeConfigs} />
               )
             }
           />
         )}
       </TabPanel>
       {search.view === 'brokers' && summary !== undefined && (
-        <StatusScope>
+        <StatusBarText>
           <span>{brokerCountText(upCount, brokers.length)}</span>
           <Age atMs={query.dataUpdatedAt} />
-        </StatusScope>
+        </StatusBarText>
       )}
     </Page>
   )
@@ -160,7 +161,7 @@ export function BrokersPage() {
 function BrokerConfigs({ broker, onClose }: { readonly broker: Broker; readonly onClose: () => void }) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const configs = useQuery(brokerQueries.configs(client, connectionId, broker.id))
+  const configsQuery = useQuery(brokerQueries.configs(client, connectionId, broker.id))
   return (
     <section
       className="broker-configs"
@@ -184,9 +185,9 @@ function BrokerConfigs({ broker, onClose }: { readonly broker: Broker; readonly 
       </header>
       <ConfigTable
         label={`broker ${broker.id}`}
-        configs={configs.data}
-        error={configs.error}
-        onRetry={() => void configs.refetch()}
+        configs={configsQuery.data}
+        error={configsQuery.error}
+        onRetry={() => void configsQuery.refetch()}
       />
     </section>
   )

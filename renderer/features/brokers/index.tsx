@@ -6,7 +6,7 @@ import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { BrokersPage } from './brokers-page.tsx'
 
-/** The brokers of the connection and their configuration. */
+/** The page that shows the brokers of the current cluster and their configuration. */
 export const brokersFeature: Feature = {
   pages: [{ route: pageRoutes.brokers, component: BrokersPage, title: () => 'Brokers', icon: <Server /> }],
   navItem: {
@@ -19,8 +19,8 @@ export const brokersFeature: Feature = {
 }
 
 const BROKER_TARGETS: PaletteTargetSource<ClusterSummary> = {
-  queryOf: brokerQueries.summary,
-  targetsOf: ({ brokers }, connectionId) =>
+  queryOptionsFor: brokerQueries.summary,
+  toTargets: ({ brokers }, connectionId) =>
     brokers.map(({ id, host, port }) => ({
       id: `broker:${id}`,
       label: `Broker ${id} ${host}:${port}`,

@@ -15,7 +15,7 @@ describe('quorumProblem', () => {
     expect(quorumProblem([controller(101, 'frozen')], null)).toContain('no leader')
   })
 
-  it('returns null while a majority of the controllers runs', () => {
+  it('returns null only if a majority of the controllers is running', () => {
     const controllers = [controller(101, 'stopped'), controller(102), controller(103)]
     expect(quorumProblem(controllers, null)).toBeNull()
     expect(
@@ -23,7 +23,7 @@ describe('quorumProblem', () => {
     ).toBe('Controllers 101, 104 are down: the quorum has no leader.')
   })
 
-  it('returns the error of the last request if all controllers run or are unknown', () => {
+  it('returns the error of the last request if no controller is known to be down', () => {
     expect(quorumProblem([], new AppError('timeout', 'The controller does not respond.'))).toBe(
       'The controller does not respond.',
     )

@@ -12,13 +12,13 @@ import { Badge, StateDot } from '../../ui/badge.tsx'
 import { ErrorState } from '../../ui/empty-state.tsx'
 import { PageScroll, Stat } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { quorumProblem } from './quorum-problem.ts'
 
-/** A replica is shown as behind if it last caught up with the leader longer ago than this. */
+/** A replica is shown as `Behind` if it has not caught up with the leader for longer than this. */
 const BEHIND_AFTER_MS = 10_000
 
-/** The metadata quorum: leader, voters and observers with their lag, and feature levels. */
+/** Shows the leader of the metadata quorum, the lag of each voter and observer, and the feature levels. */
 export function QuorumView() {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -27,7 +27,11 @@ export function QuorumView() {
   const problem = quorumProblem(useLocalNodes(), useLastError(query))
   if (problem !== null && data === undefined) {
     return (
-      <ErrorState title="The quorum failed to load" message={problem} onRetry={() => void query.refetch()} />
+      <ErrorState
+        title="The quorum state failed to load"
+        message={problem}
+        onRetry={() => void query.refetch()}
+      />
     )
   }
   return (
@@ -104,21 +108,21 @@ export function QuorumView() {
         </div>
       </PageScroll>
       {data !== undefined && (
-        <StatusScope>
+        <StatusBarText>
           <span>
             {plural(votersOf(data).length, 'voter')},{' '}
             {plural(data.replicas.length - votersOf(data).length, 'observer')}
           </span>
           <Age atMs={query.dataUpdatedAt} />
-        </StatusScope>
+        </StatusBarText>
       )}
     </>
   )
 }
 
 /**
- * Returns the error of the last finished request. This state is necessary because the query clears its error when a
- * retry starts.
+ * Returns the error of the last finished request. The error is stored in React state, because the query clears its own
+ * error when a retry starts.
  */
 function useLastError({
   error,
@@ -127,10 +131,10 @@ function useLastError({
   readonly error: unknown
   readonly isSuccess: boolean
 }): unknown {
-  const [last, setLast] = useState<unknown>(null)
-  const next = isSuccess ? null : (error ?? last)
-  if (next !== last) setLast(next)
-  return next
+  const [storedError, setStoredError] = useState<unknown>(null)
+  const currentError = isSuccess ? null : (error ?? storedError)
+  if (currentError !== storedError) setStoredError(currentError)
+  return currentError
 }
 
 function leaderText({ leaderId }: Quorum, isOutdated: boolean): string {
@@ -143,17 +147,17 @@ function votersOf({ replicas }: Quorum): readonly QuorumReplica[] {
 }
 
 /**
- * Returns a label such as `voters, 1 can fail`. The number is how many voters can fail before the quorum loses its
+ * Returns a label such as `voters, 1 can fail`. The number is how many voters can fail while the quorum still has a
  * majority.
  */
-function votersLabel(count: number): string {
-  const allowedFailures = Math.ceil(count / 2) - 1
-  return `${count === 1 ? 'voter' : 'voters'}, ${allowedFailures === 0 ? 'none' : allowedFailures} can fail`
+function votersLabel(voterCount: number): string {
+  const allowedFailures = Math.ceil(voterCount / 2) - 1
+  return `${voterCount === 1 ? 'voter' : 'voters'}, ${allowedFailures === 0 ? 'none' : allowedFailures} can fail`
 }
 
 /**
- * A row of the table. `isOutdated` is true if the latest request failed, so that the values are from an earlier
- * request.
+ * The table row for one replica of the metadata log. `isOutdated` is true if the latest request failed and the values
+ * come from an earlier request.
  */
 function ReplicaRow({
   replica,
@@ -163,12 +167,12 @@ function ReplicaRow({
   readonly isOutdated: boolean
 }) {
   const { nodeId, role, logEndOffset, lagRecords, lastFetchMs, lastCaughtUpMs } = replica
-  const mark = stateOf(replica)
+  const indicator = replicaIndicator(replica)
   return (
     <tr>
       <td className="mono">{nodeId}</td>
       <td>{role === 'leader' ? <Badge tone="accent">leader</Badge> : role}</td>
-      <td>{isOutdated ? <Missing /> : <StateDot tone={mark.tone} label={mark.label} />}</td>
+      <td>{isOutdated ? <Missing /> : <StateDot tone={indicator.tone} label={indicator.label} />}</td>
       <td data-numeric>{logEndOffset < 0 ? <Missing /> : <Count value={logEndOffset} />}</td>
       <td data-numeric>
         <Count value={lagRecords} />
@@ -187,7 +191,7 @@ function Ago({ atMs }: { readonly atMs: number | null }) {
   return atMs === null ? <Missing reason="no fetch in this epoch" /> : <Age atMs={atMs} prefix="" />
 }
 
-function stateOf({ role, lagRecords, lastCaughtUpMs, lastFetchMs }: QuorumReplica) {
+function replicaIndicator({ role, lagRecords, lastCaughtUpMs, lastFetchMs }: QuorumReplica) {
   if (role === 'leader') return { tone: 'good', label: 'Leader' } as const
   if (lastFetchMs === null) return { tone: 'bad', label: 'No fetch' } as const
   const caughtUpMs = lastCaughtUpMs ?? 0

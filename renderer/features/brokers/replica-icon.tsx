@@ -11,8 +11,8 @@ const ROLE_LABELS: Readonly<Record<ReplicaRole, string>> = {
 }
 
 /**
- * The role of a broker for a partition, shown as a shape: a square for the leader, a disc for in sync, a ring for out
- * of sync, a cross for offline.
+ * The role of a broker for a partition, shown as a shape: a square for the leader, a filled circle for an in-sync
+ * replica, a ring for an out-of-sync replica, and a cross for an offline replica.
  */
 export function ReplicaIcon({ brokerId, cell }: { readonly brokerId: number; readonly cell: ReplicaCell }) {
   const { role, isPreferred, isDownLeader } = cell

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import type { ClusterMap, MapBroker } from '#contract/cluster-map'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { TopicLink } from '../../domain/topic-link.tsx'
-import { UnavailabilityLine } from '../../domain/unavailability-line.tsx'
+import { UnavailabilityBanner } from '../../domain/unavailability-banner.tsx'
 import { Missing } from '../../domain/values.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
@@ -12,27 +12,27 @@ import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { ReplicaIcon, ReplicaLegend } from './replica-icon.tsx'
-import { cellOf, type MapRow, mapRows, mapTotals } from './replica-map.ts'
+import { cellOf, type ReplicaMapRow, replicaMapRows, replicaMapTotals } from './replica-map.ts'
 
-const rowKey = ({ key }: MapRow): string => key
+const rowKey = ({ key }: ReplicaMapRow): string => key
 
 /** A table with one row per partition and one column per broker. It is updated continuously. */
 export function ReplicaMapView({ map }: { readonly map: ClusterMap | undefined }) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const [text, setText] = useState('')
-  const [showsOnlyProblems, setOnlyProblems] = useState(false)
-  const [includesInternal, setInternal] = useState(true)
+  const [text, setFilterText] = useState('')
+  const [showsOnlyProblems, setShowsOnlyProblems] = useState(false)
+  const [includesInternal, setIncludesInternal] = useState(true)
   const rows = useMemo(
-    () => (map === undefined ? [] : mapRows(map, { text, showsOnlyProblems, includesInternal })),
+    () => (map === undefined ? [] : replicaMapRows(map, { text, showsOnlyProblems, includesInternal })),
     [map, text, showsOnlyProblems, includesInternal],
   )
-  const totals = useMemo(() => mapTotals(rows), [rows])
+  const totals = useMemo(() => replicaMapTotals(rows), [rows])
   const brokers = map?.brokers
-  const columns = useMemo(() => mapColumns(brokers ?? []), [brokers])
+  const columns = useMemo(() => replicaMapColumns(brokers ?? []), [brokers])
   return (
     <>
       <div className="page-toolbar">
@@ -41,14 +41,14 @@ export function ReplicaMapView({ map }: { readonly map: ClusterMap | undefined }
           placeholder="Filter topics"
           width={220}
           value={text}
-          onChange={setText}
+          onChange={setFilterText}
         />
-        <Switch label="Only problems" isChecked={showsOnlyProblems} onChange={setOnlyProblems} />
-        <Switch label="Internal topics" isChecked={includesInternal} onChange={setInternal} />
+        <Switch label="Only problems" isChecked={showsOnlyProblems} onChange={setShowsOnlyProblems} />
+        <Switch label="Internal topics" isChecked={includesInternal} onChange={setIncludesInternal} />
         <span className="fill" />
         <ReplicaLegend />
       </div>
-      {map !== undefined && <UnavailabilityLine map={map} />}
+      {map !== undefined && <UnavailabilityBanner map={map} />}
       <DataTable
         label="Replicas by broker"
         rows={rows}
@@ -84,18 +84,18 @@ export function ReplicaMapView({ map }: { readonly map: ClusterMap | undefined }
           )
         }
       />
-      <StatusScope>
+      <StatusBarText>
         <span>
           {plural(totals.partitionCount, 'partition')}, {formatInteger(totals.leaderlessCount)} without
           leader, {formatInteger(totals.outOfSyncCount)} out of sync,{' '}
           {formatInteger(totals.ledByOtherReplicaCount)} not led by the preferred replica
         </span>
-      </StatusScope>
+      </StatusBarText>
     </>
   )
 }
 
-function mapColumns(brokers: readonly MapBroker[]): readonly Column<MapRow>[] {
+function replicaMapColumns(brokers: readonly MapBroker[]): readonly Column<ReplicaMapRow>[] {
   return [
     {
       id: 'topic',
@@ -105,8 +105,8 @@ function mapColumns(brokers: readonly MapBroker[]): readonly Column<MapRow>[] {
       isFlexible: true,
       maxWidth: 300,
       isPinned: true,
-      cell: ({ topic, isFirst }) =>
-        isFirst ? (
+      cell: ({ topic, isFirstRowOfTopic }) =>
+        isFirstRowOfTopic ? (
           <TopicLink name={topic} tab="partitions" />
         ) : (
           <span className="mono map-again">{topic}</span>
@@ -121,7 +121,7 @@ function mapColumns(brokers: readonly MapBroker[]): readonly Column<MapRow>[] {
       cell: ({ partition }) => <span className="mono">{partition}</span>,
     },
     ...brokers.map(
-      ({ id, isDown, rack }): Column<MapRow> => ({
+      ({ id, isDown, rack }): Column<ReplicaMapRow> => ({
         id: `broker-${id}`,
         header: isDown ? `${id} ×` : String(id),
         hint: `Broker ${id}${isDown ? ', down' : ''}${rack === null ? '' : `, rack ${rack}`}`,
@@ -157,7 +157,7 @@ function mapColumns(brokers: readonly MapBroker[]): readonly Column<MapRow>[] {
   ]
 }
 
-function RowState({ row }: { readonly row: MapRow }) {
+function RowState({ row }: { readonly row: ReplicaMapRow }) {
   if (row.problem !== null)
     return <span className={row.isLeaderless ? 'broker-bad' : 'broker-notice'}>{row.problem}</span>
   return <span className="muted">{row.isLedByOtherReplica ? 'Not led by the preferred replica' : ''}</span>

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterMap } from '#contract/cluster-map'
-import { cellOf, mapRows, mapTotals } from './replica-map.ts'
+import { cellOf, replicaMapRows, replicaMapTotals } from './replica-map.ts'
 
 const ALL_PARTITIONS = { text: '', showsOnlyProblems: false, includesInternal: true }
 
-const map = (down: number | null): ClusterMap => ({
+const createClusterMap = (downBrokerId: number | null): ClusterMap => ({
   atMs: 0,
-  brokers: [1, 2, 3].map((id) => ({ id, rack: null, isDown: id === down })),
+  brokers: [1, 2, 3].map((id) => ({ id, rack: null, isDown: id === downBrokerId })),
   topics: [
     {
       name: 'orders',
@@ -27,8 +27,8 @@ const map = (down: number | null): ClusterMap => ({
 })
 
 describe('replica map', () => {
-  it('returns the role of each broker for a partition, or "none" without a replica', () => {
-    const [first, second] = mapRows(map(null), ALL_PARTITIONS)
+  it('returns the role of each broker for a partition, or `none` if the broker has no replica', () => {
+    const [first, second] = replicaMapRows(createClusterMap(null), ALL_PARTITIONS)
     if (first === undefined || second === undefined) return expect.unreachable()
     expect([1, 2, 3].map((id) => cellOf(first, id).role)).toEqual(['leader', 'inSync', 'none'])
     expect([1, 2, 3].map((id) => cellOf(second, id).role)).toEqual(['none', 'outOfSync', 'leader'])
@@ -37,7 +37,7 @@ describe('replica map', () => {
   })
 
   it('reports a partition as leaderless when its leader is down and not fenced yet', () => {
-    const [first] = mapRows(map(1), ALL_PARTITIONS)
+    const [first] = replicaMapRows(createClusterMap(1), ALL_PARTITIONS)
     if (first === undefined) return expect.unreachable()
     expect(cellOf(first, 1)).toEqual({ role: 'offline', isPreferred: true, isDownLeader: true })
     expect(first).toMatchObject({
@@ -48,16 +48,16 @@ describe('replica map', () => {
     })
   })
 
-  it('filters partitions by problem, topic name and internal topics', () => {
-    const keys = (filter: Partial<typeof ALL_PARTITIONS>) =>
-      mapRows(map(null), { ...ALL_PARTITIONS, ...filter }).map(({ key }) => key)
-    expect(keys({ showsOnlyProblems: true })).toEqual(['orders/1', '__consumer_offsets/0'])
-    expect(keys({ text: 'ORD' })).toEqual(['orders/0', 'orders/1'])
-    expect(keys({ includesInternal: false })).toEqual(['orders/0', 'orders/1'])
+  it('can filter by topic name, hide healthy partitions, and hide internal topics', () => {
+    const filteredRowKeys = (filter: Partial<typeof ALL_PARTITIONS>) =>
+      replicaMapRows(createClusterMap(null), { ...ALL_PARTITIONS, ...filter }).map(({ key }) => key)
+    expect(filteredRowKeys({ showsOnlyProblems: true })).toEqual(['orders/1', '__consumer_offsets/0'])
+    expect(filteredRowKeys({ text: 'ORD' })).toEqual(['orders/0', 'orders/1'])
+    expect(filteredRowKeys({ includesInternal: false })).toEqual(['orders/0', 'orders/1'])
   })
 
   it('counts the partitions by problem', () => {
-    expect(mapTotals(mapRows(map(null), ALL_PARTITIONS))).toEqual({
+    expect(replicaMapTotals(replicaMapRows(createClusterMap(null), ALL_PARTITIONS))).toEqual({
       partitionCount: 3,
       leaderlessCount: 1,
       outOfSyncCount: 1,

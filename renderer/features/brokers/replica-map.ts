@@ -10,22 +10,22 @@ export interface ReplicaCell {
   readonly isDownLeader: boolean
 }
 
-export interface MapRow {
+export interface ReplicaMapRow {
   readonly key: string
   readonly topic: string
   readonly isInternal: boolean
   readonly partition: number
   /** True for the first visible row of a topic. */
-  readonly isFirst: boolean
+  readonly isFirstRowOfTopic: boolean
   readonly cells: ReadonlyMap<number, ReplicaCell>
   readonly leaderId: number
   readonly leaderEpoch: number
   readonly inSyncCount: number
   readonly replicaCount: number
-  /** The problem of the partition, or null. */
+  /** Describes why the partition is unhealthy, for example `No leader`. Null if it is healthy. */
   readonly problem: string | null
   readonly isLeaderless: boolean
-  /** True if a replica other than the preferred leader is the leader. */
+  /** True if the current leader is not the preferred replica. */
   readonly isLedByOtherReplica: boolean
 }
 
@@ -38,75 +38,75 @@ export interface MapFilter {
 
 const NO_REPLICA: ReplicaCell = { role: 'none', isPreferred: false, isDownLeader: false }
 
-export function cellOf(row: MapRow, brokerId: number): ReplicaCell {
+export function cellOf(row: ReplicaMapRow, brokerId: number): ReplicaCell {
   return row.cells.get(brokerId) ?? NO_REPLICA
 }
 
 /** Returns the rows that match the filter, sorted by topic and partition. Internal topics are last. */
-export function mapRows(map: ClusterMap, filter: MapFilter): readonly MapRow[] {
-  const down = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
+export function replicaMapRows(map: ClusterMap, filter: MapFilter): readonly ReplicaMapRow[] {
+  const downBrokerIds = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
   const searchText = filter.text.trim().toLowerCase()
-  const rows: MapRow[] = []
+  const rows: ReplicaMapRow[] = []
   const sortedTopics = [...map.topics].sort(
     (left, right) => Number(left.isInternal) - Number(right.isInternal),
   )
   for (const topic of sortedTopics) {
     if (topic.isInternal && !filter.includesInternal) continue
     if (searchText !== '' && !topic.name.toLowerCase().includes(searchText)) continue
-    let isFirst = true
+    let isFirstRowOfTopic = true
     for (const partition of topic.partitions) {
-      const row = rowOf(topic, partition, { down, isFirst })
+      const row = toReplicaMapRow(topic, partition, { downBrokerIds, isFirstRowOfTopic })
       if (filter.showsOnlyProblems && row.problem === null) continue
       rows.push(row)
-      isFirst = false
+      isFirstRowOfTopic = false
     }
   }
   return rows
 }
 
-function rowOf(
+function toReplicaMapRow(
   topic: { readonly name: string; readonly isInternal: boolean },
   partition: MapPartition,
-  context: { readonly down: ReadonlySet<number>; readonly isFirst: boolean },
-): MapRow {
-  const { down } = context
+  context: { readonly downBrokerIds: ReadonlySet<number>; readonly isFirstRowOfTopic: boolean },
+): ReplicaMapRow {
+  const { downBrokerIds } = context
   const { leaderId, replicas } = partition
-  const inSync = partition.inSync.filter((id) => !down.has(id))
-  const isLeaderless = leaderId < 0 || down.has(leaderId)
-  const [preferred] = replicas
+  const inSyncIds = partition.inSync.filter((id) => !downBrokerIds.has(id))
+  const isLeaderless = leaderId < 0 || downBrokerIds.has(leaderId)
+  const [preferredReplicaId] = replicas
   return {
     key: `${topic.name}/${partition.partition}`,
     topic: topic.name,
     isInternal: topic.isInternal,
     partition: partition.partition,
-    isFirst: context.isFirst,
+    isFirstRowOfTopic: context.isFirstRowOfTopic,
     cells: new Map(
       replicas.map((id) => [
         id,
         {
-          role: down.has(id)
+          role: downBrokerIds.has(id)
             ? 'offline'
             : id === leaderId
               ? 'leader'
-              : inSync.includes(id)
+              : inSyncIds.includes(id)
                 ? 'inSync'
                 : 'outOfSync',
-          isPreferred: id === preferred,
-          isDownLeader: id === leaderId && down.has(id),
+          isPreferred: id === preferredReplicaId,
+          isDownLeader: id === leaderId && downBrokerIds.has(id),
         },
       ]),
     ),
     leaderId,
     leaderEpoch: partition.leaderEpoch,
-    inSyncCount: inSync.length,
+    inSyncCount: inSyncIds.length,
     replicaCount: replicas.length,
     problem: isLeaderless
       ? 'No leader'
-      : inSync.length < replicas.length
-        ? `${replicas.length - inSync.length} of ${replicas.length} out of sync`
+      : inSyncIds.length < replicas.length
+        ? `${replicas.length - inSyncIds.length} of ${replicas.length} out of sync`
         : null,
     isLeaderless,
-    isLedByOtherReplica: !isLeaderless && preferred !== undefined && leaderId !== preferred,
+    isLedByOtherReplica: !isLeaderless && preferredReplicaId !== undefined && leaderId !== preferredReplicaId,
   }
 }
 
@@ -117,7 +117,7 @@ export interface MapTotals {
   readonly ledByOtherReplicaCount: number
 }
 
-export function mapTotals(rows: readonly MapRow[]): MapTotals {
+export function replicaMapTotals(rows: readonly ReplicaMapRow[]): MapTotals {
   return {
     partitionCount: rows.length,
     leaderlessCount: rows.filter(({ isLeaderless }) => isLeaderless).length,

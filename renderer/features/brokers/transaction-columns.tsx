@@ -32,7 +32,7 @@ export const transactionColumns: readonly Column<Transaction>[] = [
         {isOverdue && (
           <Badge
             tone="notice"
-            title="The transaction is open for longer than its timeout. Its coordinator knows it and should abort it."
+            title="The transaction has been open for longer than its timeout. Its coordinator still tracks the transaction and should abort it."
           >
             overdue
           </Badge>
@@ -152,7 +152,7 @@ function OpenTransaction({ producer }: { readonly producer: Producer }) {
   const { openSinceOffset, isHanging, transactionalId } = producer
   if (isHanging)
     return (
-      <Badge tone="bad" title="No coordinator knows this transaction, so it will not end automatically">
+      <Badge tone="bad" title="No coordinator tracks this transaction, so it will not end automatically">
         hanging
       </Badge>
     )

@@ -15,17 +15,17 @@ import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { producerColumns, transactionColumns } from './transaction-columns.tsx'
 
-const INTERVAL_MS = 2_000
+const REFETCH_INTERVAL_MS = 2_000
 
 const overviewQuery = (client: AppClient, id: ConnectionId) =>
   queryOptions({
     queryKey: [...connectionKey(id), 'transactions'],
     queryFn: ({ signal }) => client.transactions.overview({ connectionId: id }, { signal }),
-    refetchInterval: INTERVAL_MS,
+    refetchInterval: REFETCH_INTERVAL_MS,
   })
 
 const transactionKey = ({ transactionalId }: Transaction): string => transactionalId
@@ -41,10 +41,13 @@ export function TransactionsView() {
   const connectionId = useConnectionId()
   const query = useQuery(overviewQuery(client, connectionId))
   const [kind, setKind] = useState<'transactions' | 'producers'>('transactions')
-  const [text, setText] = useState('')
-  const [isOnlyOpen, setOnlyOpen] = useState(false)
+  const [text, setFilterText] = useState('')
+  const [showsOnlyOpen, setShowsOnlyOpen] = useState(false)
   const { data } = query
-  const filteredOverview = useMemo(() => filterOverview(data, text, isOnlyOpen), [data, text, isOnlyOpen])
+  const filteredOverview = useMemo(
+    () => filterOverview(data, text, showsOnlyOpen),
+    [data, text, showsOnlyOpen],
+  )
   const hangingCount = data?.producers.filter(({ isHanging }) => isHanging).length ?? 0
   const abort = useAbortTransaction()
   const tableProps = {
@@ -71,11 +74,11 @@ export function TransactionsView() {
           placeholder="Filter"
           width={220}
           value={text}
-          onChange={setText}
+          onChange={setFilterText}
         />
-        <Switch label="Only open" isChecked={isOnlyOpen} onChange={setOnlyOpen} />
+        <Switch label="Only open" isChecked={showsOnlyOpen} onChange={setShowsOnlyOpen} />
       </div>
-      {abort.problem}
+      {abort.errorBanner}
       {data !== undefined && data.unreachable.length > 0 && (
         <div className="notice-strip" role="status">
           {`No response from broker ${data.unreachable.join(', ')}. Transactions that it coordinates are missing, and hanging transactions cannot be detected.`}
@@ -113,7 +116,7 @@ export function TransactionsView() {
           columns={producerColumns}
           storageKey="producers"
           rowTone={({ isHanging }) => (isHanging ? 'bad' : undefined)}
-          rowMenu={(producer) => [abort.entryOf(producer)]}
+          rowMenu={(producer) => [abort.menuEntryOf(producer)]}
           empty={
             <EmptyState title={data?.producers.length === 0 ? 'No producers' : 'Nothing matches this filter'}>
               {data?.producers.length === 0 && 'Idempotent and transactional producers appear here.'}
@@ -127,7 +130,7 @@ export function TransactionsView() {
   )
 }
 
-/** No coordinator knows a hanging transaction, so it appears only in the list of producers. */
+/** Warns about hanging transactions. No coordinator tracks them, so they appear only in the list of producers. */
 function HangingTransactionsBanner({
   count,
   onShow,
@@ -151,24 +154,24 @@ function HangingTransactionsBanner({
 
 function useAbortTransaction() {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   const { readOnlyReason, confirm } = useGuardedAction()
   const abort = useMutation({
     mutationFn: (input: Pick<Producer, 'topic' | 'partition' | 'producerId'> & { confirmation?: string }) =>
       client.transactions.abort({ connectionId, ...input }),
-    onSettled: () => queries.invalidateQueries({ queryKey: connectionKey(connectionId) }),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
-  const ask = async ({ topic, partition, producerId, isHanging }: Producer) => {
+  const confirmAndAbort = async ({ topic, partition, producerId, isHanging }: Producer) => {
     const objectName = `${topic}-${partition}`
     const answer = await confirm({
       title: 'Abort transaction',
       description: (
         <p className="secondary">
-          {`The records of producer ${producerId} in its open transaction on ${objectName} are marked as aborted: consumers with isolation.level=read_committed skip them. `}
+          {`This aborts the open transaction of producer ${producerId} on ${objectName}. Consumers with isolation.level=read_committed will skip its records. `}
           {isHanging
-            ? 'No coordinator knows this transaction, so it will not end automatically.'
-            : 'The coordinator still knows this transaction and may end it. The abort marker is written without the coordinator.'}
+            ? 'No coordinator tracks this transaction, so it will not end automatically.'
+            : 'The coordinator still tracks this transaction and may complete it. Loupe writes the abort marker directly, bypassing the coordinator.'}
         </p>
       ),
       confirmLabel: 'Abort transaction',
@@ -178,7 +181,7 @@ function useAbortTransaction() {
     if (answer !== null) abort.mutate({ topic, partition, producerId, ...answer })
   }
   return {
-    entryOf: (producer: Producer) => ({
+    menuEntryOf: (producer: Producer) => ({
       id: 'abort',
       label: 'Abort transaction…',
       isDanger: true,
@@ -187,9 +190,9 @@ function useAbortTransaction() {
         (producer.openSinceOffset === null
           ? 'The producer has no open transaction in this partition.'
           : null),
-      onSelect: () => void ask(producer),
+      onSelect: () => void confirmAndAbort(producer),
     }),
-    problem: abort.isError && (
+    errorBanner: abort.isError && (
       <div className="strip strip--bad" role="alert">
         <span className="fill">{errorMessage(abort.error)}</span>
         <Button isSmall onClick={abort.reset}>
@@ -205,7 +208,7 @@ function StatusBarSummary(props: { readonly data: TransactionOverview; readonly 
   const openCount = data.transactions.filter(({ startedAtMs }) => startedAtMs !== null).length
   const overdueCount = data.transactions.filter(({ isOverdue }) => isOverdue).length
   return (
-    <StatusScope>
+    <StatusBarText>
       <span>
         {plural(data.transactions.length, 'transactional id')}, {formatInteger(openCount)} open,{' '}
         {overdueCount > 0 && `${formatInteger(overdueCount)} overdue, `}
@@ -213,13 +216,13 @@ function StatusBarSummary(props: { readonly data: TransactionOverview; readonly 
         {plural(data.producers.length, 'producer entry', 'producer entries')}
         {data.unreadCount > 0 && `, ${plural(data.unreadCount, 'partition')} not read`}
       </span>
-    </StatusScope>
+    </StatusBarText>
   )
 }
 
-function filterOverview(data: TransactionOverview | undefined, text: string, isOnlyOpen: boolean) {
+function filterOverview(data: TransactionOverview | undefined, text: string, showsOnlyOpen: boolean) {
   const searchText = text.trim().toLowerCase()
-  const matches = (...texts: readonly (string | number | null)[]) =>
+  const matchesSearchText = (...texts: readonly (string | number | null)[]) =>
     searchText === '' ||
     texts.some((text) =>
       String(text ?? '')
@@ -229,11 +232,11 @@ function filterOverview(data: TransactionOverview | undefined, text: string, isO
   return {
     transactions: (data?.transactions ?? []).filter(
       ({ transactionalId, producerId, startedAtMs }) =>
-        matches(transactionalId, producerId) && (!isOnlyOpen || startedAtMs !== null),
+        matchesSearchText(transactionalId, producerId) && (!showsOnlyOpen || startedAtMs !== null),
     ),
     producers: (data?.producers ?? []).filter(
       ({ topic, producerId, transactionalId, openSinceOffset }) =>
-        matches(topic, producerId, transactionalId) && (!isOnlyOpen || openSinceOffset !== null),
+        matchesSearchText(topic, producerId, transactionalId) && (!showsOnlyOpen || openSinceOffset !== null),
     ),
   }
 }

@@ -17,50 +17,50 @@ import { plural } from '../../lib/format-number.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 
-/** Returns the menus for the cluster and, in the local cluster, for its nodes. */
+/** Returns the menu of cluster actions. For the local cluster, also provides menu entries for each broker. */
 export function useBrokerActions(): {
   readonly menu: ReactNode
-  readonly entriesOf: (brokerId: number) => readonly MenuEntry[]
-  /** The result of the last action, and the open dialog. */
-  readonly result: ReactNode
+  readonly brokerMenuEntries: (brokerId: number) => readonly MenuEntry[]
+  /** Content that the caller must render: banners with the result of the last action, and the dialog that is open. */
+  readonly bannersAndDialogs: ReactNode
 } {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const connectionId = useConnectionId()
-  const local = useLocalCluster()
+  const localCluster = useLocalCluster()
   const isLocal = connectionId === LOCAL_CONNECTION_ID
   const { readOnlyReason, confirm } = useGuardedAction()
   const nodeActions = useNodeActions()
-  const rollingRestart = useRollingRestart(local)
+  const rollingRestart = useRollingRestart(localCluster)
   const elect = useMutation({
     mutationFn: (answer: { readonly confirmation?: string }) =>
       client.brokers.electPreferred({ connectionId, ...answer }),
-    onSettled: () => queries.invalidateQueries({ queryKey: connectionKey(connectionId) }),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
-  const askToElect = async () => {
+  const confirmAndElect = async () => {
     const answer = await confirm(PREFERRED_LEADERS_REQUEST)
     if (answer !== null) elect.mutate(answer)
   }
-  const entries: readonly MenuEntry[] = [
+  const clusterMenuEntries: readonly MenuEntry[] = [
     {
       id: 'elect',
       label: 'Elect preferred leaders…',
       disabledReason: readOnlyReason,
-      onSelect: () => void askToElect(),
+      onSelect: () => void confirmAndElect(),
     },
     ...(isLocal ? [rollingRestart.entry] : []),
   ]
   return {
     menu: (
-      <MenuButton position="bottom-end" label="Cluster actions" entries={entries}>
+      <MenuButton position="bottom-end" label="Cluster actions" entries={clusterMenuEntries}>
         <IconButton label="Cluster actions" icon={<Ellipsis size={16} />} />
       </MenuButton>
     ),
-    entriesOf: (brokerId) => {
-      const node = isLocal ? local?.nodes.find(({ id }) => id === brokerId) : undefined
-      return node === undefined ? [] : ['divider', ...nodeActions.entriesOf(node)]
+    brokerMenuEntries: (brokerId) => {
+      const node = isLocal ? localCluster?.nodes.find(({ id }) => id === brokerId) : undefined
+      return node === undefined ? [] : ['divider', ...nodeActions.menuEntriesOf(node)]
     },
-    result: (
+    bannersAndDialogs: (
       <>
         {(elect.isSuccess || elect.isError) && (
           <div className={elect.isError ? 'strip strip--bad' : 'strip'} role="status">
@@ -72,7 +72,7 @@ export function useBrokerActions(): {
             </Button>
           </div>
         )}
-        {isLocal && <ClusterBanners status={local} />}
+        {isLocal && <ClusterBanners status={localCluster} />}
         {nodeActions.dialog}
         {rollingRestart.dialog}
       </>
@@ -85,7 +85,7 @@ function electionText({ electedCount, failed }: ElectionResult): string {
     electedCount === 0 && failed.length === 0
       ? 'The preferred replica already leads every partition.'
       : `${plural(electedCount, 'partition')} moved to the preferred leader.`
-  const [first] = failed
-  if (first === undefined) return electedText
-  return `${electedText} The election failed for ${plural(failed.length, 'partition')}. First error, for ${first.topic}-${first.partition}: ${first.error}`
+  const [firstFailure] = failed
+  if (firstFailure === undefined) return electedText
+  return `${electedText} The election failed for ${plural(failed.length, 'partition')}. First error, for ${firstFailure.topic}-${firstFailure.partition}: ${firstFailure.error}`
 }

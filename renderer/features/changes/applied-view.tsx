@@ -6,34 +6,34 @@ import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { ChangeLine } from './change-line.tsx'
 import { editableValue } from './change-value.ts'
-import { Commands } from './commands.tsx'
-import { type AppliedLine, appliedStore, editedTargetStore } from './queries.ts'
+import { CliCommands } from './commands.tsx'
+import { type AppliedLine, applyResultsStore, editedTargetStore } from './queries.ts'
 
-/** The result of each change. Failed changes stay staged. */
+/** Shows the result of each applied change. Changes that failed remain staged. */
 export function AppliedView({ lines }: { readonly lines: readonly AppliedLine[] }) {
-  const [undone, setUndone] = useState<ReadonlySet<string>>(new Set())
+  const [undoneChangeTargets, setUndoneChangeTargets] = useState<ReadonlySet<string>>(new Set())
   const undo = useUndo()
-  const done = lines.filter(({ result }) => result.state === 'done')
+  const succeededLines = lines.filter(({ result }) => result.state === 'done')
   const undoLine = ({ result }: AppliedLine) => {
     if (result.undo === null) return
     undo.mutate(result.undo, {
       onSuccess: (isUndone) => {
-        if (isUndone) setUndone((current) => new Set([...current, result.target]))
+        if (isUndone) setUndoneChangeTargets((current) => new Set([...current, result.target]))
       },
     })
   }
   const editLine = ({ result }: AppliedLine) => {
-    appliedStore.set(null)
+    applyResultsStore.set(null)
     editedTargetStore.set(result.target)
   }
   return (
     <div className="changes-body">
       <header className="changes-header">
         <h2 role="status">
-          {done.length} of {plural(lines.length, 'change')} applied
+          {succeededLines.length} of {plural(lines.length, 'change')} applied
         </h2>
         <span className="fill" />
-        <Button onClick={() => appliedStore.set(null)}>Done</Button>
+        <Button onClick={() => applyResultsStore.set(null)}>Done</Button>
       </header>
       {undo.isError && (
         <p className="changes-problem" role="alert">
@@ -44,13 +44,13 @@ export function AppliedView({ lines }: { readonly lines: readonly AppliedLine[] 
         {lines.map((line) => {
           const { preview, result } = line
           const isDone = result.state === 'done'
-          const isUndone = undone.has(result.target)
+          const isUndone = undoneChangeTargets.has(result.target)
           return (
             <ChangeLine
               key={result.target}
               preview={preview}
               isMuted={isUndone}
-              leading={
+              leadingContent={
                 <StateDot isLabelHidden tone={isDone ? 'good' : 'bad'} label={isDone ? 'Done' : 'Failed'} />
               }
               note={
@@ -74,7 +74,7 @@ export function AppliedView({ lines }: { readonly lines: readonly AppliedLine[] 
           )
         })}
       </ul>
-      <Commands lines={done} />
+      <CliCommands lines={succeededLines} />
     </div>
   )
 }

@@ -6,8 +6,8 @@ import { StateDot } from '../../ui/badge.tsx'
 
 export interface ChangeLineProps {
   readonly preview: ChangePreview
-  /** On the left: a check box or the result. */
-  readonly leading: ReactNode
+  /** The content at the start of the line: a check box, or an icon for the result. */
+  readonly leadingContent: ReactNode
   /** Text after the values: the expected effect, the result or an error. */
   readonly note: string
   readonly tone: 'notice' | 'bad' | null
@@ -18,13 +18,13 @@ export interface ChangeLineProps {
   readonly children?: ReactNode
 }
 
-/** One change, with its object, property, values and consequence. */
+/** Shows one change: the affected resource, the property, the old and new values, and the expected effect. */
 export function ChangeLine(props: ChangeLineProps) {
-  const { preview, leading, note, tone, isMuted, editor, children } = props
+  const { preview, leadingContent, note, tone, isMuted, editor, children } = props
   const isDeletion = preview.after === null
   return (
     <li className={cx('change-line', isMuted === true && 'muted')}>
-      {leading}
+      {leadingContent}
       <span className="mono truncate" title={preview.objectName}>
         {preview.objectName}
       </span>

@@ -1,10 +1,10 @@
 import type { ClusterChange } from '#contract/changes'
-import { rawValue } from '../../domain/config-table/config-text.ts'
+import { toRawConfigValue } from '../../domain/config-table/config-text.ts'
 
-/** Maximum number of partitions, as in the contract. */
+/** The maximum partition count. It equals the limit that the back-end API enforces. */
 const MAX_PARTITIONS = 10_000
 
-/** The value of a change as text; null if the change has no value to edit. */
+/** Returns the value of a change as text, or null if the change has no editable value. */
 export function editableValue(change: ClusterChange): string | null {
   switch (change.type) {
     case 'topicConfig':
@@ -16,9 +16,9 @@ export function editableValue(change: ClusterChange): string | null {
   }
 }
 
-/** The change with another value; null if the text is not valid. */
+/** Parses `text` and returns a copy of the change with that value. Returns null if the text is not valid. */
 export function withValue(change: ClusterChange, text: string): ClusterChange | null {
-  if (change.type === 'topicConfig') return { ...change, value: rawValue(change.config, text) }
+  if (change.type === 'topicConfig') return { ...change, value: toRawConfigValue(change.config, text) }
   if (change.type !== 'addPartitions' || !/^\d+$/.test(text.trim())) return null
   const partitionCount = Number(text)
   return partitionCount >= 1 && partitionCount <= MAX_PARTITIONS ? { ...change, partitionCount } : null

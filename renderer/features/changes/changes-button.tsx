@@ -2,7 +2,7 @@ import { ListChecks } from 'lucide-react'
 import { usePlan } from '../../domain/plan-context.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
 
-/** The button in the title bar for the staged changes. It is hidden if there are none. */
+/** The title bar button that opens the panel of staged changes. It is hidden if no changes are staged. */
 export function ChangesButton() {
   const { changes, isOpen, setOpen } = usePlan()
   if (changes.length === 0) return null

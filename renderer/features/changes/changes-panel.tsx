@@ -3,12 +3,12 @@ import { PlanView } from './plan-view.tsx'
 import { useApplyResults } from './use-apply-results.ts'
 import './changes.css'
 
-/** The staged changes of the connection, or the results after they were applied. */
+/** Shows the staged changes of the current connection. After the user applies them, shows the results instead. */
 export function ChangesPanel() {
-  const applied = useApplyResults()
+  const applyResults = useApplyResults()
   return (
     <section className="changes" aria-label="Staged changes">
-      {applied === null ? <PlanView /> : <AppliedView lines={applied} />}
+      {applyResults === null ? <PlanView /> : <AppliedView lines={applyResults} />}
     </section>
   )
 }

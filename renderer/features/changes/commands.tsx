@@ -1,14 +1,14 @@
 import { CopyButton } from '../../ui/copy-button.tsx'
 import type { PlanLine } from './queries.ts'
 
-/** The Kafka CLI commands that make the same changes. */
-export function Commands({ lines }: { readonly lines: readonly PlanLine[] }) {
+/** Shows the Kafka CLI commands that are equivalent to the given changes. */
+export function CliCommands({ lines }: { readonly lines: readonly PlanLine[] }) {
   if (lines.length === 0) return null
   const text = lines.map(({ preview }) => preview.command).join('\n')
   return (
     <div className="changes-commands">
       <header>
-        <h3 className="fill">Commands that do the same</h3>
+        <h3 className="fill">Equivalent CLI commands</h3>
         <CopyButton isSmall text={text} what="commands" />
       </header>
       <pre tabIndex={0}>{text}</pre>

@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { type KeyboardEvent, useState } from 'react'
 import type { ClusterChange } from '#contract/changes'
-import { typedValueHint } from '../../domain/config-table/config-text.ts'
+import { conversionHint } from '../../domain/config-table/config-text.ts'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { usePlan } from '../../domain/plan-context.tsx'
 import { TextField } from '../../ui/text-field.tsx'
@@ -14,23 +14,23 @@ export interface EditValueProps {
   readonly onClose: () => void
 }
 
-/** A field for the value of a staged change. Enter saves the new value, and Escape keeps the old value. */
+/** A field for the value of a staged change. Pressing Enter saves the new value, and pressing Escape discards it. */
 export function EditValue({ change, label, onClose }: EditValueProps) {
   const { stage } = usePlan()
   const [text, setText] = useState(editableValue(change) ?? '')
-  const next = withValue(change, text)
+  const editedChange = withValue(change, text)
   const save = useMutation({
     mutationFn: async () => {
-      if (next !== null) await stage([next])
+      if (editedChange !== null) await stage([editedChange])
     },
     onSuccess: onClose,
   })
-  const problem = next === null ? 'Enter a number' : save.isError ? errorMessage(save.error) : null
+  const problem = editedChange === null ? 'Enter a number' : save.isError ? errorMessage(save.error) : null
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== 'Escape') return
-    event.stopPropagation() // otherwise Ctrl+Enter would apply all changes, and Escape would close the inspector
+    event.stopPropagation() // otherwise Ctrl+Enter would apply the staged changes, and Escape would close the inspector
     if (event.key === 'Escape') onClose()
-    else if (next !== null) save.mutate()
+    else if (editedChange !== null) save.mutate()
   }
   return (
     <TextField
@@ -39,7 +39,7 @@ export function EditValue({ change, label, onClose }: EditValueProps) {
       autoFocus
       value={text}
       error={problem}
-      help={change.type === 'topicConfig' ? typedValueHint(change.config, text) : undefined}
+      help={change.type === 'topicConfig' ? conversionHint(change.config, text) : undefined}
       onChange={setText}
       onKeyDown={onKeyDown}
     />

@@ -9,13 +9,13 @@ import { editedTargetStore, type PlanLine, useUnstage } from './queries.ts'
 
 export interface PlanLinesProps {
   readonly lines: readonly PlanLine[]
-  /** The selected, valid changes that Apply will send. */
-  readonly ready: readonly PlanLine[]
-  readonly onTick: (target: string, isTicked: boolean) => void
+  /** The changes that are both selected and valid. The Apply button applies only these changes. */
+  readonly readyLines: readonly PlanLine[]
+  readonly onCheckedChange: (target: string, isChecked: boolean) => void
 }
 
-/** The staged changes. Each value can be edited in its line. */
-export function PlanLines({ lines, ready, onTick }: PlanLinesProps) {
+/** Lists the staged changes. The user can edit each value inline. */
+export function PlanLines({ lines, readyLines, onCheckedChange }: PlanLinesProps) {
   const unstage = useUnstage()
   const editedTarget = useStore(editedTargetStore)
   return (
@@ -24,28 +24,28 @@ export function PlanLines({ lines, ready, onTick }: PlanLinesProps) {
         const { change, preview } = line
         const { target, problem } = preview
         const name = `${preview.property} of ${preview.objectName}`
-        const isEdited = editedTarget === target && editableValue(change) !== null
+        const isBeingEdited = editedTarget === target && editableValue(change) !== null
         return (
           <ChangeLine
             key={target}
             preview={preview}
-            isMuted={problem !== null && !isEdited}
-            leading={
+            isMuted={problem !== null && !isBeingEdited}
+            leadingContent={
               <Checkbox
                 ariaLabel={`Apply ${preview.action} on ${preview.objectName}`}
-                isChecked={ready.includes(line)}
-                onChange={(isTicked) => onTick(target, isTicked)}
+                isChecked={readyLines.includes(line)}
+                onChange={(isChecked) => onCheckedChange(target, isChecked)}
               />
             }
             editor={
-              isEdited && (
+              isBeingEdited && (
                 <EditValue change={change} label={name} onClose={() => editedTargetStore.set(null)} />
               )
             }
             note={problem ?? preview.consequence}
             tone={problem !== null ? 'bad' : preview.isPermanent ? 'notice' : null}
           >
-            {editableValue(change) !== null && !isEdited && (
+            {editableValue(change) !== null && !isBeingEdited && (
               <Button
                 isSmall
                 variant="quiet"

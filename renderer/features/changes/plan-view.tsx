@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { type KeyboardEvent, useRef, useState } from 'react'
-import { confirmationNameOf, isDeletion } from '#contract/changes'
+import { confirmationNameOf, isPermanentDeletion } from '#contract/changes'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
@@ -8,26 +8,31 @@ import { usePlan } from '../../domain/plan-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { Commands } from './commands.tsx'
+import { CliCommands } from './commands.tsx'
 import { PlanLines } from './plan-lines.tsx'
 import { type PlanLine, useApply, usePreviews, useUnstage } from './queries.ts'
 
 const NO_LINES: readonly PlanLine[] = []
 
-/** The staged changes. Apply includes only the selected changes. */
+/** Shows the staged changes. The Apply button applies only the selected changes. */
 export function PlanView() {
   const { changes, setOpen } = usePlan()
-  const previews = usePreviews(changes)
-  const lines = previews.data ?? NO_LINES
-  const [unticked, setUnticked] = useState<ReadonlySet<string>>(new Set())
+  const previewsQuery = usePreviews(changes)
+  const lines = previewsQuery.data ?? NO_LINES
+  const [uncheckedTargets, setUncheckedTargets] = useState<ReadonlySet<string>>(new Set())
   const unstage = useUnstage()
-  const ready = lines.filter(({ preview }) => preview.problem === null && !unticked.has(preview.target))
-  const { apply, error, isBusy, nameField, readOnlyReason } = useApplyPlan(ready)
-  const toggle = (target: string, isTicked: boolean) =>
-    setUnticked(
-      (current) => new Set(isTicked ? [...current].filter((one) => one !== target) : [...current, target]),
+  const readyLines = lines.filter(
+    ({ preview }) => preview.problem === null && !uncheckedTargets.has(preview.target),
+  )
+  const { apply, error, isBusy, nameField, readOnlyReason } = useApplyPlan(readyLines)
+  const setChecked = (target: string, isChecked: boolean) =>
+    setUncheckedTargets(
+      (current) =>
+        new Set(
+          isChecked ? [...current].filter((otherTarget) => otherTarget !== target) : [...current, target],
+        ),
     )
-  const hasDeletion = ready.some(({ change }) => isDeletion(change))
+  const hasDeletion = readyLines.some(({ change }) => isPermanentDeletion(change))
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
@@ -38,7 +43,7 @@ export function PlanView() {
       <header className="changes-header">
         <h2>{plural(isBusy ? lines.length : changes.length, 'staged change')}</h2>
         <span className="fill secondary truncate">
-          {ready.length} ready{hasDeletion && ready.length > 1 && ', deletions come last'}
+          {readyLines.length} ready{hasDeletion && readyLines.length > 1 && ', deletions are applied last'}
         </span>
         {nameField}
         <Button onClick={() => unstage.mutate(lines.map(({ preview }) => preview.target))}>
@@ -47,53 +52,56 @@ export function PlanView() {
         <Button
           variant="primary"
           isBusy={isBusy}
-          disabledReason={readOnlyReason ?? (ready.length === 0 ? 'No change is ready' : null)}
+          disabledReason={readOnlyReason ?? (readyLines.length === 0 ? 'No change is ready' : null)}
           onClick={() => void apply()}
         >
-          Apply {ready.length}
+          Apply {readyLines.length}
         </Button>
         <IconButton label="Close staged changes" icon={<X size={14} />} onClick={() => setOpen(false)} />
       </header>
-      {(error ?? previews.error) !== null && (
+      {(error ?? previewsQuery.error) !== null && (
         <p className="changes-problem" role="alert">
-          {typeof error === 'string' ? error : errorMessage(error ?? previews.error)}
+          {typeof error === 'string' ? error : errorMessage(error ?? previewsQuery.error)}
         </p>
       )}
-      <PlanLines lines={lines} ready={ready} onTick={toggle} />
-      <Commands lines={ready} />
+      <PlanLines lines={lines} readyLines={readyLines} onCheckedChange={setChecked} />
+      <CliCommands lines={readyLines} />
     </div>
   )
 }
 
-/** Applies the selected changes. Asks for confirmation first if the connection mode or a deletion requires it. */
-function useApplyPlan(ready: readonly PlanLine[]) {
+/**
+ * Applies the selected changes. Asks for confirmation first if the protection mode of the connection requires it, or if
+ * one of the changes is a deletion.
+ */
+function useApplyPlan(readyLines: readonly PlanLine[]) {
   const { name, guard } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()
-  const application = useApply()
-  const [typed, setTyped] = useState('')
+  const applyMutation = useApply()
+  const [typedName, setTypedName] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
-  const input = useRef<HTMLInputElement>(null)
-  const changes = ready.map(({ change }) => change)
+  const nameInputRef = useRef<HTMLInputElement>(null)
+  const changes = readyLines.map(({ change }) => change)
   const objectName = confirmationNameOf(changes, name)
-  const needsTypedName = ready.length > 0 && (guard === 'typed' || changes.some(isDeletion))
+  const needsTypedName = readyLines.length > 0 && (guard === 'typed' || changes.some(isPermanentDeletion))
   const apply = async () => {
-    if (ready.length === 0 || readOnlyReason !== null || application.isPending) return
-    if (needsTypedName && typed !== objectName) {
+    if (readyLines.length === 0 || readOnlyReason !== null || applyMutation.isPending) return
+    if (needsTypedName && typedName !== objectName) {
       setProblem(`To apply, type ${objectName}.`)
-      input.current?.focus()
+      nameInputRef.current?.focus()
       return
     }
     setProblem(null)
     const answer = needsTypedName
       ? { confirmation: objectName }
       : await confirm({
-          title: `Apply ${plural(ready.length, 'change')}`,
+          title: `Apply ${plural(readyLines.length, 'change')}`,
           description: `The changes are made on ${name}.`,
           confirmLabel: 'Apply',
           objectName,
         })
     if (answer === null) return
-    application.mutate({ lines: ready, ...answer })
+    applyMutation.mutate({ lines: readyLines, ...answer })
   }
   const nameField = needsTypedName && readOnlyReason === null && (
     <label className="changes-name">
@@ -101,10 +109,10 @@ function useApplyPlan(ready: readonly PlanLine[]) {
       <TextField
         ariaLabel={`Type ${objectName} to apply`}
         isData
-        inputRef={input}
-        value={typed}
+        inputRef={nameInputRef}
+        value={typedName}
         onChange={(text) => {
-          setTyped(text)
+          setTypedName(text)
           setProblem(null)
         }}
       />
@@ -114,7 +122,7 @@ function useApplyPlan(ready: readonly PlanLine[]) {
     apply,
     nameField,
     readOnlyReason,
-    isBusy: application.isPending,
-    error: problem ?? application.error,
+    isBusy: applyMutation.isPending,
+    error: problem ?? applyMutation.error,
   }
 }

@@ -9,7 +9,7 @@ import { createStore } from '../../lib/create-store.ts'
 /** The mutation key for applying changes. */
 export const APPLY_KEY = ['changes', 'apply'] as const
 
-/** A staged change with its description. */
+/** A staged change together with its preview from the back end. */
 export interface PlanLine {
   readonly change: ClusterChange
   readonly preview: ChangePreview
@@ -19,7 +19,7 @@ export interface AppliedLine extends PlanLine {
   readonly result: ChangeResult
 }
 
-/** Reads the current values of the staged changes. */
+/** Loads a preview of each staged change, which includes the current value in the cluster. */
 export function usePreviews(changes: readonly ClusterChange[]) {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -33,25 +33,25 @@ export function usePreviews(changes: readonly ClusterChange[]) {
       })
     },
     enabled: changes.length > 0,
-    placeholderData: (before) => before,
+    placeholderData: (previousData) => previousData,
   })
 }
 
-interface Applied {
+interface ApplyResults {
   readonly connectionId: ConnectionId
   readonly lines: readonly AppliedLine[]
 }
 
-/** The staged change that the user is editing. */
+/** The `target` of the staged change that the user is editing, or null. */
 export const editedTargetStore = createStore<string | null>(null)
 
-/** The results of the last Apply, until the user closes them. */
-export const appliedStore = createStore<Applied | null>(null)
+/** The results of the most recently applied changes. They are kept until the user closes the results view. */
+export const applyResultsStore = createStore<ApplyResults | null>(null)
 
 export function useApply() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   return useMutation({
     mutationKey: APPLY_KEY,
     mutationFn: async (input: {
@@ -68,8 +68,8 @@ export function useApply() {
         return result === undefined ? [] : [{ ...line, result }]
       })
     },
-    onSuccess: (lines) => appliedStore.set({ connectionId, lines }),
-    onSettled: () => queries.invalidateQueries({ queryKey: connectionKey(connectionId) }),
+    onSuccess: (lines) => applyResultsStore.set({ connectionId, lines }),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: connectionKey(connectionId) }),
   })
 }
 

@@ -2,19 +2,19 @@ import { useIsMutating } from '@tanstack/react-query'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { usePlan } from '../../domain/plan-context.tsx'
 import { useStore } from '../../lib/create-store.ts'
-import { APPLY_KEY, type AppliedLine, appliedStore } from './queries.ts'
+import { APPLY_KEY, type AppliedLine, applyResultsStore } from './queries.ts'
 
-/** The results of the last Apply on this connection, or null. */
+/** Returns the results of the most recently applied changes on the current connection, or null. */
 export function useApplyResults(): readonly AppliedLine[] | null {
   const connectionId = useConnectionId()
-  const applied = useStore(appliedStore)
-  return applied?.connectionId === connectionId ? applied.lines : null
+  const applyResults = useStore(applyResultsStore)
+  return applyResults?.connectionId === connectionId ? applyResults.lines : null
 }
 
-/** Whether the panel is open and has content. */
+/** Returns whether the panel of staged changes is open and has something to show. */
 export function useIsChangesPanelVisible(): boolean {
   const { changes, isOpen } = usePlan()
-  const applied = useApplyResults()
+  const applyResults = useApplyResults()
   const isApplying = useIsMutating({ mutationKey: APPLY_KEY }) > 0
-  return isOpen && (changes.length > 0 || applied !== null || isApplying)
+  return isOpen && (changes.length > 0 || applyResults !== null || isApplying)
 }

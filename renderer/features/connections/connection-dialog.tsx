@@ -19,11 +19,11 @@ import { TextField } from '../../ui/text-field.tsx'
 import { ColorPicker } from './color-picker.tsx'
 import {
   type ConnectionDraft,
-  draftOf,
+  createDraft,
   type LastAction,
-  problemsOf,
-  shownProblems,
-  withPasted,
+  mergePastedSettings,
+  validateDraft,
+  visibleProblems,
 } from './connection-form.ts'
 import { type TestedSettings, TestResult, useConnectionTest } from './connection-test.tsx'
 import { NetworkFields } from './network-fields.tsx'
@@ -35,9 +35,9 @@ import { SecurityFields, type SecurityFieldsProps } from './security-fields.tsx'
 
 /** Shows the connection dialog when it is open. */
 export function ConnectionDialogHost() {
-  const request = useStore(connectionDialogStore)
-  if (request === null) return null
-  return <ConnectionDialog profile={request.profile} onClose={() => connectionDialogStore.set(null)} />
+  const dialogState = useStore(connectionDialogStore)
+  if (dialogState === null) return null
+  return <ConnectionDialog profile={dialogState.profile} onClose={() => connectionDialogStore.set(null)} />
 }
 
 interface ConnectionDialogProps {
@@ -46,44 +46,45 @@ interface ConnectionDialogProps {
 }
 
 function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
-  const [draft, setDraft] = useState(() => draftOf(profile))
+  const [draft, setDraft] = useState(() => createDraft(profile))
   const [lastAction, setLastAction] = useState<LastAction>('nothing')
-  const [tested, setTested] = useState<TestedSettings | null>(null)
-  const form = useRef<HTMLDivElement>(null)
-  const test = useConnectionTest(tested)
+  const [testedSettings, setTestedSettings] = useState<TestedSettings | null>(null)
+  const formRef = useRef<HTMLDivElement>(null)
+  const test = useConnectionTest(testedSettings)
   const save = useSaveConnection()
   const openPage = useOpenPage()
-  const problems = shownProblems(draft, lastAction)
-  const change = (part: Partial<ConnectionDraft>) => setDraft((current) => ({ ...current, ...part }))
-  const startTest = (next: ConnectionDraft) => {
+  const problems = visibleProblems(draft, lastAction)
+  const updateDraft = (changedFields: Partial<ConnectionDraft>) =>
+    setDraft((current) => ({ ...current, ...changedFields }))
+  const startTest = (newDraft: ConnectionDraft) => {
     if (lastAction === 'nothing') setLastAction('test')
-    const isValid = Object.keys(shownProblems(next, 'test')).length === 0
-    setTested(isValid ? { ...next, ...(profile === null ? {} : { id: profile.id }) } : null)
+    const isValid = Object.keys(visibleProblems(newDraft, 'test')).length === 0
+    setTestedSettings(isValid ? { ...newDraft, ...(profile === null ? {} : { id: profile.id }) } : null)
   }
   const submit = () => {
     flushSync(() => setLastAction('save'))
     // The form is longer than the dialog, so focus the first invalid field to scroll it into view.
-    form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
-    if (Object.keys(problemsOf(draft)).length > 0) return
+    formRef.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
+    if (Object.keys(validateDraft(draft)).length > 0) return
     save.mutate(profile === null ? draft : { ...draft, id: profile.id }, {
-      onSuccess: (saved) => {
+      onSuccess: (savedProfile) => {
         onClose()
-        if (profile === null) openPage(routes.overview(saved.id))
+        if (profile === null) openPage(routes.overview(savedProfile.id))
       },
     })
   }
-  const onRead = (settings: PastedSettings) => {
-    const next = withPasted(draft, settings)
-    setDraft(next)
-    startTest(next)
+  const onSettingsPasted = (settings: PastedSettings) => {
+    const newDraft = mergePastedSettings(draft, settings)
+    setDraft(newDraft)
+    startTest(newDraft)
   }
   const onUseAddress = (advertised: string, address: string) => {
     const addresses = { ...draft.security.addresses, [advertised]: address }
-    const next = { ...draft, security: { ...draft.security, addresses } }
-    setDraft(next)
-    startTest(next)
+    const newDraft = { ...draft, security: { ...draft.security, addresses } }
+    setDraft(newDraft)
+    startTest(newDraft)
   }
-  const fields = { draft, problems, savedSecrets: profile?.savedSecrets ?? [], onChange: change }
+  const fieldProps = { draft, problems, savedSecrets: profile?.savedSecrets ?? [], onChange: updateDraft }
   return (
     <Dialog
       isOpen
@@ -99,7 +100,9 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
           onCancel={onClose}
           aside={
             <div className="row">
-              <Button onClick={() => startTest(draft)}>{tested === null ? 'Test' : 'Test again'}</Button>
+              <Button onClick={() => startTest(draft)}>
+                {testedSettings === null ? 'Test' : 'Test again'}
+              </Button>
               {profile === null ? (
                 <span className="muted">Nothing is saved yet</span>
               ) : (
@@ -111,12 +114,12 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
       }
     >
       <div className="connection-columns">
-        <div className="connection-form" ref={form}>
-          {profile === null && <PasteField onRead={onRead} />}
+        <div className="connection-form" ref={formRef}>
+          {profile === null && <PasteField onSettingsPasted={onSettingsPasted} />}
           <TextField
             label="Bootstrap servers"
             value={draft.bootstrapServers}
-            onChange={(bootstrapServers) => change({ bootstrapServers })}
+            onChange={(bootstrapServers) => updateDraft({ bootstrapServers })}
             placeholder="broker-1.example.org:9092,broker-2.example.org:9092"
             error={problems.bootstrapServers}
             isData
@@ -126,29 +129,29 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
             <TextField
               label="Name"
               value={draft.name}
-              onChange={(name) => change({ name })}
+              onChange={(name) => updateDraft({ name })}
               error={problems.name}
               maxLength={80}
             />
-            <ColorPicker value={draft.color} onChange={(color) => change({ color })} />
+            <ColorPicker value={draft.color} onChange={(color) => updateDraft({ color })} />
           </div>
-          <SecurityFields {...fields} />
-          <NetworkFields {...fields} />
-          <SafetyFields {...fields} />
+          <SecurityFields {...fieldProps} />
+          <NetworkFields {...fieldProps} />
+          <SafetyFields {...fieldProps} />
         </div>
-        {tested === null ? (
+        {testedSettings === null ? (
           <Presets
-            onSelect={(security) => change({ security: { ...NO_CONNECTION_SECURITY, ...security } })}
+            onSelect={(security) => updateDraft({ security: { ...NO_CONNECTION_SECURITY, ...security } })}
           />
         ) : (
-          <TestResult test={test} settings={tested} onUseAddress={onUseAddress} />
+          <TestResult test={test} settings={testedSettings} onUseAddress={onUseAddress} />
         )}
       </div>
     </Dialog>
   )
 }
 
-/** The environment and the protection mode. */
+/** The fields for the environment and for the protection mode, which controls whether changes need a confirmation. */
 function SafetyFields({ draft, onChange }: Pick<SecurityFieldsProps, 'draft' | 'onChange'>) {
   return (
     <div className="form-columns">
@@ -180,7 +183,9 @@ function SafetyFields({ draft, onChange }: Pick<SecurityFieldsProps, 'draft' | '
   )
 }
 
-/** Removes the connection after a second click. Does not change the cluster. */
+/**
+ * Removes the saved connection from Loupe; the cluster is not affected. The user must click a second time to confirm.
+ */
 function RemoveButton({
   profile,
   onRemoved,

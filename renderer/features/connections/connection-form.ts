@@ -9,7 +9,7 @@ export type DraftProblems = Readonly<
   Partial<Record<keyof ConnectionDraft | keyof ConnectionDraft['security'], string>>
 >
 
-export function draftOf(profile: ConnectionProfile | null): ConnectionDraft {
+export function createDraft(profile: ConnectionProfile | null): ConnectionDraft {
   return {
     name: profile?.name ?? '',
     bootstrapServers: profile?.bootstrapServers ?? '',
@@ -22,12 +22,12 @@ export function draftOf(profile: ConnectionProfile | null): ConnectionDraft {
   }
 }
 
-/** Returns the problems by field. The result is empty if all values are valid. */
-export function problemsOf(draft: ConnectionDraft): DraftProblems {
-  const parsed = ConnectionInput.safeParse(draft)
-  if (parsed.success) return {}
-  const entries = parsed.error.issues.map((issue) => [fieldOf(issue.path), issue.message] as const)
-  return Object.fromEntries(entries.toReversed())
+/** Returns the validation error of each invalid field. The result is empty if all values are valid. */
+export function validateDraft(draft: ConnectionDraft): DraftProblems {
+  const parseResult = ConnectionInput.safeParse(draft)
+  if (parseResult.success) return {}
+  const fieldErrors = parseResult.error.issues.map((issue) => [fieldOf(issue.path), issue.message] as const)
+  return Object.fromEntries(fieldErrors.toReversed())
 }
 
 /** Maps a validation path to its form field. Each nested security setting has its own field. */
@@ -36,13 +36,13 @@ function fieldOf([first, second]: readonly PropertyKey[]): string {
 }
 
 /** Merges pasted settings into the draft. */
-export function withPasted(draft: ConnectionDraft, pasted: PastedSettings): ConnectionDraft {
+export function mergePastedSettings(draft: ConnectionDraft, pastedSettings: PastedSettings): ConnectionDraft {
   return {
     ...draft,
-    bootstrapServers: pasted.bootstrapServers ?? draft.bootstrapServers,
-    schemaRegistry: pasted.schemaRegistry ?? draft.schemaRegistry,
-    security: { ...draft.security, ...pasted.security },
-    secrets: { ...draft.secrets, ...pasted.secrets },
+    bootstrapServers: pastedSettings.bootstrapServers ?? draft.bootstrapServers,
+    schemaRegistry: pastedSettings.schemaRegistry ?? draft.schemaRegistry,
+    security: { ...draft.security, ...pastedSettings.security },
+    secrets: { ...draft.secrets, ...pastedSettings.secrets },
   }
 }
 
@@ -50,11 +50,12 @@ export function withPasted(draft: ConnectionDraft, pasted: PastedSettings): Conn
 export type LastAction = 'nothing' | 'test' | 'save'
 
 /**
- * Returns the problems to show after the last action. A test needs all fields except the name.
+ * Returns the validation errors to show after the user's last action. A connection test does not need a name, so errors
+ * in the name are shown only after the user tries to save.
  */
-export function shownProblems(draft: ConnectionDraft, lastAction: LastAction): DraftProblems {
+export function visibleProblems(draft: ConnectionDraft, lastAction: LastAction): DraftProblems {
   if (lastAction === 'nothing') return {}
-  const problems = problemsOf(draft)
+  const problems = validateDraft(draft)
   if (lastAction === 'save') return problems
   return Object.fromEntries(Object.entries(problems).filter(([field]) => field !== 'name'))
 }

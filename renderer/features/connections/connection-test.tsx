@@ -9,7 +9,7 @@ import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import type { ConnectionDraft } from './connection-form.ts'
-import { rowsOf, STEP_LABELS, summaryOf, type TestRow, type TestSummary } from './test-rows.ts'
+import { buildTestRows, STEP_LABELS, summarizeTest, type TestRow, type TestSummary } from './test-rows.ts'
 
 const TONES = {
   ok: 'good',
@@ -44,18 +44,20 @@ export function useConnectionTest(settings: TestedSettings | null): ConnectionTe
 export interface TestResultProps {
   readonly test: ConnectionTestView
   readonly settings: TestedSettings
-  /** Replaces an advertised address, and tests the connection again. */
+  /** Overrides an advertised address, and tests the connection again. */
   readonly onUseAddress: (advertised: string, address: string) => void
 }
 
-/** The result of a connection test, and each step with its time. */
+/** Shows the overall result of a connection test, and the outcome and duration of each step. */
 export function TestResult({ test, settings, onUseAddress }: TestResultProps) {
   const { items, state, error } = test
   const { protocol } = settings.security
   const isRunning = state === 'idle' || state === 'open'
   const summary: TestSummary =
-    error === null ? summaryOf(items) : { tone: 'bad', text: 'The test cannot run', effect: error.message }
-  const rows = rowsOf(items, { protocol, isRunning, hasRegistry: settings.schemaRegistry !== null })
+    error === null
+      ? summarizeTest(items)
+      : { tone: 'bad', text: 'The test cannot run', effect: error.message }
+  const rows = buildTestRows(items, { protocol, isRunning, hasRegistry: settings.schemaRegistry !== null })
   return (
     <section className="test-result" aria-label="Connection test">
       <div className="test-summary" aria-live="polite">
@@ -66,18 +68,18 @@ export function TestResult({ test, settings, onUseAddress }: TestResultProps) {
       </div>
       <ul className="test-steps" aria-label="Steps of the test">
         {rows.map((row) => (
-          <Row key={`${row.step} ${'target' in row ? row.target : ''}`} row={row}>
+          <StepRow key={`${row.step} ${'target' in row ? row.target : ''}`} row={row}>
             {row.outcome === 'failed' && row.broker !== null && (
               <AddressFix step={row} onUse={(address) => onUseAddress(row.target, address)} />
             )}
-          </Row>
+          </StepRow>
         ))}
       </ul>
     </section>
   )
 }
 
-function Row({ row, children }: { readonly row: TestRow; readonly children: ReactNode }) {
+function StepRow({ row, children }: { readonly row: TestRow; readonly children: ReactNode }) {
   const step = 'target' in row ? row : null
   const label = step?.broker ? `Broker ${step.broker.id}` : STEP_LABELS.get(row.step)
   const showsTarget = step?.outcome === 'failed' && !step.detail.includes(step.target.replace(/:\d+$/, ''))
@@ -95,8 +97,8 @@ function Row({ row, children }: { readonly row: TestRow; readonly children: Reac
 }
 
 /**
- * Offers two fixes for an unreachable advertised address: override it in Loupe, or change advertised.listeners. The
- * user can edit the override, for example to enter the local port of a tunnel.
+ * Offers two fixes for an unreachable advertised address: override it in Loupe, or change `advertised.listeners` on the
+ * broker. The user can edit the suggested address, for example to enter the local port of a tunnel.
  */
 function AddressFix({ step, onUse }: { readonly step: TestStep; readonly onUse: (address: string) => void }) {
   const [text, setText] = useState(step.suggestedAddress ?? '')
@@ -105,8 +107,8 @@ function AddressFix({ step, onUse }: { readonly step: TestStep; readonly onUse: 
     <>
       <p className="test-hint">
         {step.suggestedAddress === null
-          ? 'Enter an address that reaches this broker, or use an SSH tunnel.'
-          : 'The broker also responds at one of your bootstrap servers:'}
+          ? 'Enter an address at which this broker is reachable, or use an SSH tunnel.'
+          : 'This broker is reachable at one of your bootstrap addresses:'}
       </p>
       <div className="test-fix">
         <span>Change here</span>

@@ -3,12 +3,15 @@ import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { SecretField, type SecurityFieldsProps } from './security-fields.tsx'
 
-/** The schema registry, the proxy and address overrides. Rarely used fields are behind a button. */
+/**
+ * The fields for the schema registry, the proxy and address overrides. Rarely used fields are hidden until the user
+ * clicks a button.
+ */
 export function NetworkFields(props: SecurityFieldsProps) {
   const { draft, problems, onChange } = props
   const { schemaRegistry, security } = draft
-  const hasOptions = security.proxy !== '' || Object.keys(security.addresses).length > 0
-  const [isExpanded, setIsExpanded] = useState(hasOptions)
+  const hasProxyOrOverrides = security.proxy !== '' || Object.keys(security.addresses).length > 0
+  const [isExpanded, setIsExpanded] = useState(hasProxyOrOverrides)
   return (
     <>
       <TextField
@@ -31,7 +34,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
           <SecretField {...props} name="registryPassword" label="Registry password or token" />
         </div>
       )}
-      {isExpanded || hasOptions ? (
+      {isExpanded || hasProxyOrOverrides ? (
         <>
           <div className="form-columns">
             <TextField
@@ -45,14 +48,14 @@ export function NetworkFields(props: SecurityFieldsProps) {
             />
             {/^ssh:/i.test(security.proxy) ? (
               <p className="muted">
-                Loupe runs ssh with your keys, your agent and ~/.ssh/config. It reaches every broker through
-                this server.
+                Loupe runs ssh with your keys, your agent and ~/.ssh/config. It connects to every broker
+                through this SSH server.
               </p>
             ) : (
               <SecretField {...props} name="proxyPassword" label="Proxy password" />
             )}
           </div>
-          <AddressList {...props} />
+          <AddressOverrideList {...props} />
         </>
       ) : (
         <div className="row">
@@ -65,14 +68,17 @@ export function NetworkFields(props: SecurityFieldsProps) {
   )
 }
 
-/** Overrides for advertised addresses. The connection test suggests them. */
-function AddressList({ draft, onChange }: SecurityFieldsProps) {
+/**
+ * Lists the addresses that Loupe uses instead of the advertised ones. The user adds these overrides in the result of
+ * the connection test.
+ */
+function AddressOverrideList({ draft, onChange }: SecurityFieldsProps) {
   const { security } = draft
-  const entries = Object.entries(security.addresses)
-  if (entries.length === 0) return null
+  const addressOverrides = Object.entries(security.addresses)
+  if (addressOverrides.length === 0) return null
   return (
     <ul className="address-list" aria-label="Replaced addresses">
-      {entries.map(([advertised, address]) => (
+      {addressOverrides.map(([advertised, address]) => (
         <li key={advertised}>
           <span className="mono">
             {advertised} → {address}
@@ -80,7 +86,7 @@ function AddressList({ draft, onChange }: SecurityFieldsProps) {
           <Button
             variant="quiet"
             onClick={() => {
-              const addresses = Object.fromEntries(entries.filter(([name]) => name !== advertised))
+              const addresses = Object.fromEntries(addressOverrides.filter(([name]) => name !== advertised))
               onChange({ security: { ...security, addresses } })
             }}
           >

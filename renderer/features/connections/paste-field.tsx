@@ -2,41 +2,45 @@ import { useState } from 'react'
 import { StateDot } from '../../ui/badge.tsx'
 import { TextArea } from '../../ui/text-field.tsx'
 import { NOT_NEEDED, type PastedSettings, readSettings } from './paste/read-settings.ts'
-import { understoodNames } from './paste/understood-names.ts'
+import { recognizedSettingNames } from './paste/recognized-setting-names.ts'
 
 /** Maximum number of unused settings to list. */
-const MAX_LISTED = 6
+const MAX_LISTED_SETTINGS = 6
 
 /**
  * Fills the form from a pasted configuration. The field is cleared after parsing, because the text can contain
  * passwords.
  */
-export function PasteField({ onRead }: { readonly onRead: (settings: PastedSettings) => void }) {
+export function PasteField({
+  onSettingsPasted,
+}: {
+  readonly onSettingsPasted: (settings: PastedSettings) => void
+}) {
   const [text, setText] = useState('')
-  const [result, setResult] = useState<PasteResultProps | null>(null)
-  const read = (next: string) => {
-    const settings = readSettings(next)
-    setText(settings === null ? next : '')
-    setResult(settings && { understood: understoodNames(settings), unused: settings.unused })
-    if (settings !== null) onRead(settings)
+  const [pasteResult, setPasteResult] = useState<PasteResultProps | null>(null)
+  const parsePastedText = (newText: string) => {
+    const settings = readSettings(newText)
+    setText(settings === null ? newText : '')
+    setPasteResult(settings && { understood: recognizedSettingNames(settings), unused: settings.unused })
+    if (settings !== null) onSettingsPasted(settings)
   }
   return (
     <div className="paste-field">
       <TextArea
         label="Paste any client configuration"
         value={text}
-        onChange={(next) => {
-          // Parse only after a paste, which is detected as growth by more than one character.
-          if (next.length > text.length + 1) read(next)
-          else setText(next)
+        onChange={(newText) => {
+          // Parse the text only after a paste. Assume a paste if the text grew by more than one character.
+          if (newText.length > text.length + 1) parsePastedText(newText)
+          else setText(newText)
         }}
         placeholder="client.properties, application.yml, kcat, docker-compose.yml, a connection string…"
         rows={3}
         isData
       />
       <div aria-live="polite">
-        {result !== null && <PasteResult {...result} />}
-        {result === null && text.length > 1 && (
+        {pasteResult !== null && <PasteResult {...pasteResult} />}
+        {pasteResult === null && text.length > 1 && (
           <StateDot tone="notice" label="This text contains no bootstrap servers." />
         )}
       </div>
@@ -50,27 +54,27 @@ interface PasteResultProps extends Pick<PastedSettings, 'unused'> {
 
 function PasteResult({ understood, unused }: PasteResultProps) {
   const problems = unused.filter(({ reason }) => reason !== NOT_NEEDED)
-  const notNeeded = unused.filter(({ reason }) => reason === NOT_NEEDED).map(({ name }) => name)
+  const unneededNames = unused.filter(({ reason }) => reason === NOT_NEEDED).map(({ name }) => name)
   const moreText = ({ length }: readonly unknown[]) =>
-    length > MAX_LISTED && ` and ${length - MAX_LISTED} more`
+    length > MAX_LISTED_SETTINGS && ` and ${length - MAX_LISTED_SETTINGS} more`
   return (
     <dl className="paste-result">
       <dt>Understood</dt>
       <dd>{understood.join(', ')}</dd>
       {problems.length > 0 && <dt>Not used</dt>}
-      {problems.slice(0, MAX_LISTED).map(({ name, reason }) => (
+      {problems.slice(0, MAX_LISTED_SETTINGS).map(({ name, reason }) => (
         <dd key={name}>
           <StateDot tone="notice" label="Warning" isLabelHidden /> <span className="mono">{name}</span>,{' '}
           {reason}
         </dd>
       ))}
-      {problems.length > MAX_LISTED && <dd>{moreText(problems)}</dd>}
-      {notNeeded.length > 0 && (
+      {problems.length > MAX_LISTED_SETTINGS && <dd>{moreText(problems)}</dd>}
+      {unneededNames.length > 0 && (
         <>
           <dt>Not needed</dt>
-          <dd className="secondary" title={notNeeded.join(', ')}>
-            <span className="mono">{notNeeded.slice(0, MAX_LISTED).join(', ')}</span>
-            {moreText(notNeeded)}
+          <dd className="secondary" title={unneededNames.join(', ')}>
+            <span className="mono">{unneededNames.slice(0, MAX_LISTED_SETTINGS).join(', ')}</span>
+            {moreText(unneededNames)}
           </dd>
         </>
       )}

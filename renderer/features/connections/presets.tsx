@@ -48,7 +48,7 @@ export function Presets({
 }) {
   return (
     <section className="presets" aria-label="Presets">
-      <h3>Start with the settings of a service</h3>
+      <h3>Start with the defaults of a managed service</h3>
       <ul>
         {PRESETS.map(({ name, description, security }) => (
           <li key={name}>
@@ -60,8 +60,8 @@ export function Presets({
         ))}
       </ul>
       <p className="muted">
-        Select Test to see each step here: DNS, TCP, TLS, SASL, every broker, permissions and the clock.
-        Nothing is saved.
+        Click “Test” to see the result of each step here: DNS, TCP, TLS, SASL, every broker, permissions and
+        the clock. Nothing is saved.
       </p>
     </section>
   )

@@ -22,35 +22,36 @@ export interface SecurityFieldsProps {
   /** The secrets that are already stored. Their fields can stay empty. */
   readonly savedSecrets: readonly SecretName[]
   readonly problems: DraftProblems
-  readonly onChange: (change: Partial<ConnectionDraft>) => void
+  readonly onChange: (changedFields: Partial<ConnectionDraft>) => void
 }
 
 /** The fields for TLS and SASL. Only the fields of the selected protocol are visible. */
 export function SecurityFields(props: SecurityFieldsProps) {
   const { security } = props.draft
-  const change = (part: Partial<ConnectionSecurity>) => props.onChange({ security: { ...security, ...part } })
+  const updateSecurity = (changedFields: Partial<ConnectionSecurity>) =>
+    props.onChange({ security: { ...security, ...changedFields } })
   return (
     <>
       <SelectField<SecurityProtocol>
         label="Security"
         value={security.protocol}
         options={SecurityProtocol.options.map((value) => ({ value, label: PROTOCOL_LABELS[value] }))}
-        onChange={(protocol) => change({ protocol })}
+        onChange={(protocol) => updateSecurity({ protocol })}
       />
-      {security.protocol.startsWith('SASL') && <LoginFields {...props} change={change} />}
+      {security.protocol.startsWith('SASL') && <SaslFields {...props} onSecurityChange={updateSecurity} />}
       {(security.protocol.endsWith('SSL') || /^https:/i.test(props.draft.schemaRegistry ?? '')) && (
-        <TlsFields {...props} change={change} />
+        <TlsFields {...props} onSecurityChange={updateSecurity} />
       )}
     </>
   )
 }
 
 type FieldGroupProps = SecurityFieldsProps & {
-  readonly change: (part: Partial<ConnectionSecurity>) => void
+  readonly onSecurityChange: (changedFields: Partial<ConnectionSecurity>) => void
 }
 
-function LoginFields(props: FieldGroupProps) {
-  const { draft, problems, change } = props
+function SaslFields(props: FieldGroupProps) {
+  const { draft, problems, onSecurityChange } = props
   const { mechanism, username, tokenUrl, scope, region } = draft.security
   return (
     <>
@@ -58,14 +59,14 @@ function LoginFields(props: FieldGroupProps) {
         label="SASL mechanism"
         value={mechanism}
         options={SaslMechanism.options.map((value) => ({ value, label: value }))}
-        onChange={(next) => change({ mechanism: next })}
+        onChange={(next) => onSecurityChange({ mechanism: next })}
       />
       {mechanism === 'OAUTHBEARER' && (
         <>
           <TextField
             label="Token endpoint URL"
             value={tokenUrl}
-            onChange={(value) => change({ tokenUrl: value.trim() })}
+            onChange={(value) => onSecurityChange({ tokenUrl: value.trim() })}
             placeholder="https://login.example.org/token"
             error={problems.tokenUrl}
             isData
@@ -75,14 +76,14 @@ function LoginFields(props: FieldGroupProps) {
               label="Scope"
               placeholder="None"
               value={scope}
-              onChange={(value) => change({ scope: value })}
+              onChange={(value) => onSecurityChange({ scope: value })}
               isData
             />
             <TextField
               label="Extensions"
               placeholder="name=value"
               value={draft.security.extensions ?? ''}
-              onChange={(extensions) => change({ extensions })}
+              onChange={(extensions) => onSecurityChange({ extensions })}
               error={problems.extensions}
               isData
             />
@@ -94,7 +95,7 @@ function LoginFields(props: FieldGroupProps) {
           <TextField
             label="AWS region"
             value={region}
-            onChange={(value) => change({ region: value.trim() })}
+            onChange={(value) => onSecurityChange({ region: value.trim() })}
             placeholder="eu-central-1"
             isData
           />
@@ -107,7 +108,7 @@ function LoginFields(props: FieldGroupProps) {
           help="Loupe uses your current ticket. Get one with kinit."
           placeholder="kafka"
           value={draft.security.serviceName ?? ''}
-          onChange={(value) => change({ serviceName: value.trim() })}
+          onChange={(value) => onSecurityChange({ serviceName: value.trim() })}
           isData
         />
       ) : (
@@ -115,7 +116,7 @@ function LoginFields(props: FieldGroupProps) {
           <TextField
             label={LOGIN_LABELS[mechanism][0]}
             value={username}
-            onChange={(value) => change({ username: value })}
+            onChange={(value) => onSecurityChange({ username: value })}
             error={problems.username}
             isData
           />
@@ -127,7 +128,7 @@ function LoginFields(props: FieldGroupProps) {
 }
 
 function TlsFields(props: FieldGroupProps) {
-  const { draft, problems, change } = props
+  const { draft, problems, onSecurityChange } = props
   const { trustStore, keyStore, keyFile = '', checksHostName } = draft.security
   const hasPastedKey = 'clientKey' in draft.secrets || props.savedSecrets.includes('clientKey')
   return (
@@ -136,7 +137,7 @@ function TlsFields(props: FieldGroupProps) {
         <TextField
           label="Trusted certificates"
           value={trustStore}
-          onChange={(value) => change({ trustStore: value })}
+          onChange={(value) => onSecurityChange({ trustStore: value })}
           placeholder="Public authorities"
           help="Path of a PEM, PKCS #12 or JKS file"
           error={problems.trustStore}
@@ -148,7 +149,7 @@ function TlsFields(props: FieldGroupProps) {
         <TextField
           label="Client certificate"
           value={keyStore}
-          onChange={(value) => change({ keyStore: value })}
+          onChange={(value) => onSecurityChange({ keyStore: value })}
           placeholder={hasPastedKey ? 'Pasted certificate' : 'None'}
           help="Path of a PEM, PKCS #12 or JKS file"
           error={problems.keyStore}
@@ -160,15 +161,15 @@ function TlsFields(props: FieldGroupProps) {
         <TextField
           label="Client key"
           value={keyFile}
-          onChange={(value) => change({ keyFile: value })}
-          placeholder="In the file of the certificate"
+          onChange={(value) => onSecurityChange({ keyFile: value })}
+          placeholder="Included in the certificate file"
           error={problems.keyFile}
           isData
         />
       )}
       <Switch
         isChecked={checksHostName}
-        onChange={(isChecked) => change({ checksHostName: isChecked })}
+        onChange={(isChecked) => onSecurityChange({ checksHostName: isChecked })}
         label="Check the host name in the certificate"
       />
     </>
@@ -183,13 +184,13 @@ export function SecretField({
   name,
   label,
 }: SecurityFieldsProps & { readonly name: SecretName; readonly label: string }) {
-  const { [name]: value = '', ...others } = draft.secrets
+  const { [name]: value = '', ...otherSecrets } = draft.secrets
   return (
     <TextField
       label={label}
       value={value}
       onChange={(next) => {
-        const secrets: ConnectionSecrets = next === '' ? others : { ...others, [name]: next }
+        const secrets: ConnectionSecrets = next === '' ? otherSecrets : { ...otherSecrets, [name]: next }
         onChange({ secrets })
       }}
       placeholder={savedSecrets.includes(name) ? 'Saved' : ''}

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { TestStep } from '#contract/connections'
-import { rowsOf, summaryOf } from './test-rows.ts'
+import { buildTestRows, summarizeTest } from './test-rows.ts'
 
-function result(step: TestStep['step'], change: Partial<TestStep> = {}): TestStep {
+function stepResult(step: TestStep['step'], overrides: Partial<TestStep> = {}): TestStep {
   return {
     step,
     target: 'a:1',
@@ -11,31 +11,34 @@ function result(step: TestStep['step'], change: Partial<TestStep> = {}): TestSte
     detail: '',
     suggestedAddress: null,
     broker: null,
-    ...change,
+    ...overrides,
   }
 }
 
 const outcomesOf = (steps: readonly TestStep[], isRunning: boolean) =>
-  rowsOf(steps, { protocol: 'SASL_PLAINTEXT', hasRegistry: false, isRunning })
+  buildTestRows(steps, { protocol: 'SASL_PLAINTEXT', hasRegistry: false, isRunning })
     .map(({ outcome }) => outcome)
     .join(' ')
 
-it('lists all steps from the start, and marks the steps after a failure as skipped', () => {
-  const steps = [result('resolve'), result('connect')]
+it('lists every step even before it has run, and marks the steps after a failure as skipped', () => {
+  const steps = [stepResult('resolve'), stepResult('connect')]
   expect(outcomesOf(steps, true)).toBe(
     'ok ok skipped running waiting waiting waiting waiting waiting skipped',
   )
-  expect(outcomesOf([...steps, result('sasl', { outcome: 'failed' })], false)).toBe(
+  expect(outcomesOf([...steps, stepResult('sasl', { outcome: 'failed' })], false)).toBe(
     `ok ok skipped failed${' skipped'.repeat(6)}`,
   )
 })
 
-it('lists each broker, but additional bootstrap servers only if they have a problem', () => {
+it('lists every broker, but lists bootstrap servers after the first only if they have a problem', () => {
   const steps = [
-    ...['a:1', 'b:1'].flatMap((target) => [result('resolve', { target }), result('advertised', { target })]),
-    result('resolve', { target: 'c:1', outcome: 'failed' }),
+    ...['a:1', 'b:1'].flatMap((target) => [
+      stepResult('resolve', { target }),
+      stepResult('advertised', { target }),
+    ]),
+    stepResult('resolve', { target: 'c:1', outcome: 'failed' }),
   ]
-  const rows = rowsOf(steps, { protocol: 'SSL', hasRegistry: true, isRunning: false })
+  const rows = buildTestRows(steps, { protocol: 'SSL', hasRegistry: true, isRunning: false })
   expect(rows.flatMap((row) => ('target' in row ? `${row.step} ${row.target}` : []))).toEqual([
     'resolve a:1',
     'resolve c:1',
@@ -44,11 +47,13 @@ it('lists each broker, but additional bootstrap servers only if they have a prob
   ])
 })
 
-it('says how many partitions an unreachable broker leads', () => {
+it('reports how many partitions an unreachable broker leads', () => {
   const broker = { id: 2, leaderCount: 41, partitionCount: 123 }
-  expect(summaryOf([result('metadata'), result('advertised', { outcome: 'failed', broker })])).toEqual({
+  expect(
+    summarizeTest([stepResult('metadata'), stepResult('advertised', { outcome: 'failed', broker })]),
+  ).toEqual({
     tone: 'bad',
     text: 'Connected, but broker 2 cannot be reached',
-    effect: 'It leads 41 of 123 partitions. You cannot read or write them from here.',
+    effect: 'It leads 41 of 123 partitions. You cannot read or write these partitions from this machine.',
   })
 })

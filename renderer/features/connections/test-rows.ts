@@ -1,10 +1,10 @@
-/** The rows and the summary of a connection test. */
+/** Builds the table rows and the summary that show the result of a connection test. */
 import type { ConnectionSecurity, TestStep } from '#contract/connections'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 
 type StepName = TestStep['step']
 
-/** A finished step, or a step without a result. */
+/** The result of a finished step, or a placeholder for a step that is running, waiting or skipped. */
 export type TestRow =
   | TestStep
   | { readonly step: StepName; readonly outcome: 'running' | 'waiting' | 'skipped'; readonly detail: string }
@@ -31,25 +31,26 @@ export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
 
 /**
  * Returns at least one row for each step, even before it has run, so that rows do not move during the test. Each broker
- * has a row. With several bootstrap servers, a step shows its first success and all its problems.
+ * has its own row. If there are several bootstrap servers, a step has one row for the first successful server and one
+ * row for each problem.
  */
-export function rowsOf(steps: readonly TestStep[], plan: TestPlan): readonly TestRow[] {
-  const names = [...STEP_LABELS.keys()]
-  const lastIndex = Math.max(-1, ...steps.map(({ step }) => names.indexOf(step)))
-  const running = names.find((name, index) => index > lastIndex && unusedReason(name, plan) === null)
-  return names.flatMap((name, index): readonly TestRow[] => {
+export function buildTestRows(steps: readonly TestStep[], plan: TestPlan): readonly TestRow[] {
+  const stepNames = [...STEP_LABELS.keys()]
+  const lastIndex = Math.max(-1, ...steps.map(({ step }) => stepNames.indexOf(step)))
+  const runningStep = stepNames.find((name, index) => index > lastIndex && skipReason(name, plan) === null)
+  return stepNames.flatMap((name, index): readonly TestRow[] => {
     const results = steps.filter(({ step }) => step === name)
     const firstSuccess = results.find(({ outcome }) => outcome === 'ok')
     if (results.length > 0)
       return results.filter((step) => name === 'advertised' || step.outcome !== 'ok' || step === firstSuccess)
-    const reason = unusedReason(name, plan)
+    const reason = skipReason(name, plan)
     if (reason !== null || !plan.isRunning || index < lastIndex)
       return [{ step: name, outcome: 'skipped', detail: reason ?? 'Not tested' }]
-    return [{ step: name, outcome: name === running ? 'running' : 'waiting', detail: '' }]
+    return [{ step: name, outcome: name === runningStep ? 'running' : 'waiting', detail: '' }]
   })
 }
 
-function unusedReason(step: StepName, { protocol, hasRegistry }: TestPlan): string | null {
+function skipReason(step: StepName, { protocol, hasRegistry }: TestPlan): string | null {
   if (step === 'tls' && !protocol.endsWith('SSL')) return 'Not used'
   if (step === 'sasl' && !protocol.startsWith('SASL')) return 'Not used'
   return step === 'registry' && !hasRegistry ? 'Not set' : null
@@ -62,42 +63,42 @@ export interface TestSummary {
   readonly effect: string
 }
 
-const FAILURES: Readonly<Partial<Record<StepName, string>>> = {
+const FAILURE_MESSAGES: Readonly<Partial<Record<StepName, string>>> = {
   tls: 'The port is open, but TLS failed',
   sasl: 'The port is open, but the login failed',
   apiVersions: 'The port is open, but the first request failed',
 }
 
-export function summaryOf(steps: readonly TestStep[]): TestSummary {
+export function summarizeTest(steps: readonly TestStep[]): TestSummary {
   const failedSteps = steps.filter(({ outcome }) => outcome === 'failed')
   if (!steps.some(({ step, outcome }) => step === 'metadata' && outcome !== 'failed')) {
-    const reason = failedSteps.map(({ step }) => FAILURES[step]).find(Boolean)
+    const reason = failedSteps.map(({ step }) => FAILURE_MESSAGES[step]).find(Boolean)
     return {
       tone: 'bad',
       text: reason ?? 'The cluster is not reachable from this machine',
-      effect: 'Change the setting and test again. You can also save the connection as it is.',
+      effect: 'Change the settings and test again. You can also save the connection as it is.',
     }
   }
-  const brokers = failedSteps.flatMap(({ broker }) => broker ?? [])
-  const [first] = brokers
-  if (first !== undefined) {
-    const leaderCount = brokers.reduce((sum, broker) => sum + broker.leaderCount, 0)
-    const isOne = brokers.length === 1
-    const leaderText = `${isOne ? 'It leads' : 'They lead'} ${formatInteger(leaderCount)} of ${plural(first.partitionCount, 'partition')}.`
+  const unreachableBrokers = failedSteps.flatMap(({ broker }) => broker ?? [])
+  const [firstBroker] = unreachableBrokers
+  if (firstBroker !== undefined) {
+    const leaderCount = unreachableBrokers.reduce((sum, broker) => sum + broker.leaderCount, 0)
+    const isSingleBroker = unreachableBrokers.length === 1
+    const leaderText = `${isSingleBroker ? 'It leads' : 'They lead'} ${formatInteger(leaderCount)} of ${plural(firstBroker.partitionCount, 'partition')}.`
     return {
       tone: 'bad',
-      text: `Connected, but ${isOne ? `broker ${first.id}` : `${brokers.length} brokers`} cannot be reached`,
+      text: `Connected, but ${isSingleBroker ? `broker ${firstBroker.id}` : `${unreachableBrokers.length} brokers`} cannot be reached`,
       effect:
         leaderCount === 0
-          ? `You cannot use new partitions on ${isOne ? 'it' : 'them'} from here.`
-          : `${leaderText} You cannot read or write them from here.`,
+          ? `You cannot use new partitions on ${isSingleBroker ? 'it' : 'them'} from here.`
+          : `${leaderText} You cannot read or write these partitions from this machine.`,
     }
   }
   if (failedSteps.length > 0)
     return {
       tone: 'notice',
       text: `Connected, but ${plural(failedSteps.length, 'step')} failed`,
-      effect: 'The connection works with the parts that Loupe can reach.',
+      effect: 'The connection works, but only with the servers that Loupe can reach.',
     }
   const warningCount = steps.filter(({ outcome }) => outcome === 'warning').length
   return {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { assignmentStatuses } from './assignment-changes.ts'
 
-const NOTHING_ELSE = { memberEpoch: 3, isClassic: false, subscribedTopics: ['a'], subscribedRegex: null }
+const MEMBER_DEFAULTS = { memberEpoch: 3, isClassic: false, subscribedTopics: ['a'], subscribedRegex: null }
 
 describe('assignmentStatuses', () => {
   it('marks partitions that the target assignment adds or removes', () => {
     const modern = {
-      ...NOTHING_ELSE,
+      ...MEMBER_DEFAULTS,
       target: [
         { topic: 'b', partitions: [1] },
         { topic: 'a', partitions: [1, 2] },
@@ -16,12 +16,12 @@ describe('assignmentStatuses', () => {
       {
         topic: 'a',
         partitions: [
-          { partition: 0, mark: 'revoking' },
-          { partition: 1, mark: 'assigned' },
-          { partition: 2, mark: 'pending' },
+          { partition: 0, status: 'revoking' },
+          { partition: 1, status: 'assigned' },
+          { partition: 2, status: 'pending' },
         ],
       },
-      { topic: 'b', partitions: [{ partition: 1, mark: 'pending' }] },
+      { topic: 'b', partitions: [{ partition: 1, status: 'pending' }] },
     ])
   })
 
@@ -34,8 +34,8 @@ describe('assignmentStatuses', () => {
       {
         topic: 'a',
         partitions: [
-          { partition: 0, mark: 'assigned' },
-          { partition: 1, mark: 'assigned' },
+          { partition: 0, status: 'assigned' },
+          { partition: 1, status: 'assigned' },
         ],
       },
     ])

@@ -2,14 +2,14 @@
 import type { GroupMember } from '#contract/groups'
 
 /**
- * `assigned`: the member keeps the partition. `revoking`: the member must revoke it. `pending`: the member receives
- * it after another member has revoked it.
+ * `assigned`: the member keeps the partition. `revoking`: the member must release the partition. `pending`: the member
+ * receives the partition after its current owner has released it.
  */
 export type AssignmentStatus = 'assigned' | 'revoking' | 'pending'
 
 export interface TopicWithStatuses {
   readonly topic: string
-  readonly partitions: readonly { readonly partition: number; readonly mark: AssignmentStatus }[]
+  readonly partitions: readonly { readonly partition: number; readonly status: AssignmentStatus }[]
 }
 
 /**
@@ -23,18 +23,18 @@ export function assignmentStatuses({
   const currentByTopic = partitionsByTopic(assignments)
   const targetByTopic = modern === null ? currentByTopic : partitionsByTopic(modern.target)
   return [...new Set([...currentByTopic.keys(), ...targetByTopic.keys()])].sort().flatMap((topic) => {
-    const current = currentByTopic.get(topic) ?? NONE
-    const target = targetByTopic.get(topic) ?? NONE
+    const current = currentByTopic.get(topic) ?? NO_PARTITIONS
+    const target = targetByTopic.get(topic) ?? NO_PARTITIONS
     const partitionNumbers = [...new Set([...current, ...target])].sort((left, right) => left - right)
     const partitions = partitionNumbers.map((partition) => ({
       partition,
-      mark: statusOf(partition, current, target),
+      status: statusOf(partition, current, target),
     }))
     return partitions.length === 0 ? [] : [{ topic, partitions }]
   })
 }
 
-const NONE: ReadonlySet<number> = new Set()
+const NO_PARTITIONS: ReadonlySet<number> = new Set()
 
 function statusOf(
   partition: number,

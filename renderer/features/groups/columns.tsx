@@ -29,7 +29,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   {
     id: 'lag',
     header: 'Lag',
-    hint: 'Log end offsets minus committed offsets, over all partitions. For share groups: the number of unprocessed records',
+    hint: 'Log end offsets minus committed offsets, summed over all partitions. For share groups: the number of unprocessed records',
     width: 84,
     isNumeric: true,
     sortBy: lagOfRow,
@@ -42,20 +42,20 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   {
     id: 'behind',
     header: 'Behind',
-    hint: 'Age of the oldest unread record in the partition with the largest lag, estimated from the samples',
+    hint: 'Age of the oldest unread record in the partition with the largest lag, estimated from the sampled offsets',
     width: 84,
     isNumeric: true,
-    sortBy: ({ sampled }) => sampled?.behind?.seconds ?? null,
-    cell: ({ sampled }) => <LagAge age={sampled?.behind ?? null} />,
+    sortBy: ({ sampledStats }) => sampledStats?.behind?.seconds ?? null,
+    cell: ({ sampledStats }) => <LagAge age={sampledStats?.behind ?? null} />,
   },
   {
     id: 'catch-up',
     header: 'Caught up in',
-    hint: 'Time until the lag is 0 at the rates of the last minute',
+    hint: 'Estimated time until the lag is 0, based on the read and write rates of the last minute',
     width: 100,
     isNumeric: true,
-    sortBy: ({ sampled }) => sampled?.zeroInSeconds ?? null,
-    cell: ({ sampled }) => <CatchUpTime stats={sampled} />,
+    sortBy: ({ sampledStats }) => sampledStats?.zeroInSeconds ?? null,
+    cell: ({ sampledStats }) => <CatchUpTime stats={sampledStats} />,
   },
   {
     id: 'read',
@@ -63,8 +63,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     hint: 'Records that the group reads per second',
     width: 74,
     isNumeric: true,
-    sortBy: ({ sampled }) => sampled?.readPerSecond ?? null,
-    cell: ({ sampled }) => <RateNumber value={sampled?.readPerSecond ?? null} />,
+    sortBy: ({ sampledStats }) => sampledStats?.readPerSecond ?? null,
+    cell: ({ sampledStats }) => <RateNumber value={sampledStats?.readPerSecond ?? null} />,
   },
   {
     id: 'written',
@@ -72,8 +72,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     hint: 'Records that are written per second to the partitions of the group',
     width: 88,
     isNumeric: true,
-    sortBy: ({ sampled }) => sampled?.writtenPerSecond ?? null,
-    cell: ({ sampled }) => <RateNumber value={sampled?.writtenPerSecond ?? null} />,
+    sortBy: ({ sampledStats }) => sampledStats?.writtenPerSecond ?? null,
+    cell: ({ sampledStats }) => <RateNumber value={sampledStats?.writtenPerSecond ?? null} />,
   },
   {
     id: 'state',
@@ -87,7 +87,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     header: 'Members',
     width: 82,
     isNumeric: true,
-    sortBy: ({ summary, sampled }) => sampled?.memberCount ?? summary?.memberCount ?? null,
+    sortBy: ({ summary, sampledStats }) => sampledStats?.memberCount ?? summary?.memberCount ?? null,
     cell: (row) => <StatsCell row={row}>{({ memberCount }) => <Count value={memberCount} />}</StatsCell>,
   },
   {
@@ -97,7 +97,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     width: 260,
     minWidth: 140,
     isFlexible: true,
-    sortBy: ({ summary, sampled }) => (sampled ?? summary)?.topics.join(' ') ?? null,
+    sortBy: ({ summary, sampledStats }) => (sampledStats ?? summary)?.topics.join(' ') ?? null,
     cell: (row) => <StatsCell row={row}>{({ topics }) => <TopicNames names={topics} />}</StatsCell>,
   },
   {
@@ -113,7 +113,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     header: 'Coordinator',
     hint: 'The broker that coordinates the group',
     width: 100,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     sortBy: ({ summary }) => summary?.coordinatorId ?? null,
     cell: ({ summary }) =>
       summary === undefined ? (
@@ -128,7 +128,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'protocol',
     header: 'Protocol type',
     width: 110,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     sortBy: ({ group }) => group.protocolType,
     cell: ({ group }) =>
       group.protocolType === '' ? (
@@ -142,12 +142,12 @@ export const groupColumns: readonly Column<GroupRow>[] = [
 /** Until the first history sample exists, sorting by these columns requires the summaries of all groups. */
 const SAMPLED_COLUMNS: ReadonlySet<string> = new Set(['lag', 'members', 'topics'])
 
-/** Returns whether a sort order needs the summaries of all groups. */
+/** Returns true if sorting by this column requires the summaries of all groups. */
 export function needsAllSummaries(columnId: string | undefined, hasSamples: boolean): boolean {
   return columnId === 'coordinator' || (!hasSamples && SAMPLED_COLUMNS.has(columnId ?? ''))
 }
 
-/** A rate without its unit, which is in the header. */
+/** Shows a rate without its unit, because the column header already shows the unit. */
 function RateNumber({ value }: { readonly value: number | null }) {
   if (value === null) return <Missing reason="not sampled yet" />
   return (
@@ -160,7 +160,7 @@ function RateNumber({ value }: { readonly value: number | null }) {
 function CatchUpTime({ stats }: { readonly stats: GroupStats | undefined }) {
   if (stats === undefined || stats.readPerSecond === null) return <Missing reason="not sampled yet" />
   const { zeroInSeconds } = stats
-  if (zeroInSeconds === null) return <Missing reason="the lag does not fall" />
+  if (zeroInSeconds === null) return <Missing reason="the lag is not decreasing" />
   if (zeroInSeconds === 0) return <Missing reason="no lag" />
   return <span className="figure">{secondsText(zeroInSeconds)}</span>
 }
@@ -170,23 +170,27 @@ interface StatsCellProps {
   readonly children: (stats: Pick<GroupStats, 'memberCount' | 'topics'>) => ReactNode
 }
 
-/** A cell whose value loads later than the row. If the request failed, the tooltip shows the error. */
-function StatsCell({ row: { summary, sampled }, children }: StatsCellProps) {
+/**
+ * A cell for a statistic that is loaded after the row has appeared. If the request failed, the tooltip shows the error.
+ */
+function StatsCell({ row: { summary, sampledStats }, children }: StatsCellProps) {
   if (typeof summary?.error === 'string') return <Missing reason={summary.error} />
-  const stats = summary ?? sampled
+  const stats = summary ?? sampledStats
   return stats === undefined ? <Skeleton width={40} height={8} /> : children(stats)
 }
 
-const SHOWN_TOPICS = 3
+const MAX_LISTED_TOPICS = 3
 
 function TopicNames({ names }: { readonly names: readonly string[] }) {
   if (names.length === 0) return <Missing reason="none" />
   return (
     <span className="group-topics" title={names.join('\n')}>
-      {names.slice(0, SHOWN_TOPICS).map((name) => (
+      {names.slice(0, MAX_LISTED_TOPICS).map((name) => (
         <TopicLink key={name} name={name} />
       ))}
-      {names.length > SHOWN_TOPICS && <span className="muted nowrap">+{names.length - SHOWN_TOPICS}</span>}
+      {names.length > MAX_LISTED_TOPICS && (
+        <span className="muted nowrap">+{names.length - MAX_LISTED_TOPICS}</span>
+      )}
     </span>
   )
 }

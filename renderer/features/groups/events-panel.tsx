@@ -3,25 +3,28 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { GroupEvent } from './group-events.ts'
-import type { MomentMenu } from './history/use-moment-menu.tsx'
+import type { PointInTimeMenu } from './history/use-point-in-time-menu.tsx'
 
 export interface EventsPanelProps {
   readonly events: readonly GroupEvent[]
-  readonly menu: MomentMenu
+  readonly menu: PointInTimeMenu
 }
 
-/** Lists the events of the last 7 days. Each event opens a menu with actions for its time. */
+/**
+ * Lists the events of a group from the last 7 days. Clicking an event opens a menu with actions for that point in time.
+ */
 export function EventsPanel({ events, menu }: EventsPanelProps) {
   const { timeZone } = useSettings().settings
   const [focusedIndex, setFocusedIndex] = useState(0)
   const onKeyDown = (event: KeyboardEvent<HTMLUListElement>) => {
-    const next = {
+    const nextIndex = {
       ArrowDown: focusedIndex + 1,
       ArrowUp: focusedIndex - 1,
       Home: 0,
       End: events.length - 1,
     }[event.key]
-    const button = next === undefined ? null : event.currentTarget.children[next]?.querySelector('button')
+    const button =
+      nextIndex === undefined ? null : event.currentTarget.children[nextIndex]?.querySelector('button')
     if (button === null || button === undefined) return
     event.preventDefault()
     button.focus()
@@ -49,7 +52,7 @@ export function EventsPanel({ events, menu }: EventsPanelProps) {
               }}
             >
               <time className="mono" dateTime={new Date(timeMs).toISOString()}>
-                {eventTime(timeMs, timeZone)}
+                {formatEventTime(timeMs, timeZone)}
               </time>
               <span>{text}</span>
             </button>
@@ -60,8 +63,8 @@ export function EventsPanel({ events, menu }: EventsPanelProps) {
   )
 }
 
-/** Returns `14:03:22` for a time of today, and `Wed 14:03` for an earlier time. */
-function eventTime(timeMs: number, timeZone: TimeZone): string {
+/** Returns `14:03:22` if the time is today, otherwise `Wed 14:03`. */
+function formatEventTime(timeMs: number, timeZone: TimeZone): string {
   const time = formatTimeOfDay(timeMs, timeZone)
   if (formatDate(timeMs, timeZone) === formatDate(nowMs(), timeZone)) return time.slice(0, 'hh:mm:ss'.length)
   const day = new Date(timeMs).toLocaleDateString('en', {

@@ -23,25 +23,25 @@ export interface GroupChangeDialogProps {
   readonly onClose: () => void
 }
 
-/** Confirms and runs a change. Shows the reason if the cluster refuses it. */
+/** Asks for confirmation, then applies a change to the group. Shows the error if the cluster rejects the change. */
 export function GroupChangeDialog({ groupId, change, onClose }: GroupChangeDialogProps) {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const { id: connectionId, guard } = useConnection()
   const mutation = useMutation({
     mutationFn: async () => {
-      const group = { connectionId, groupId, confirmation: groupId }
+      const baseRequest = { connectionId, groupId, confirmation: groupId }
       if (change.kind === 'delete-offsets')
-        assertAllChanged(await client.offsets.deleteTopicOffsets({ ...group, topic: change.topic }))
+        assertAllChanged(await client.offsets.deleteTopicOffsets({ ...baseRequest, topic: change.topic }))
       else
         await client.offsets.removeMember({
-          ...group,
+          ...baseRequest,
           memberId: change.memberId,
           instanceId: change.instanceId,
         })
     },
     onSuccess: async () => {
-      await queries.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
+      await queryClient.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
       onClose()
     },
   })
@@ -71,7 +71,7 @@ function describeChange(change: GroupChange): {
     return {
       title: `Delete the offsets of ${change.topic}`,
       label: 'Delete offsets',
-      text: 'Consumers that read the topic again start at their auto.offset.reset. The current offsets are saved as a snapshot, which you can restore under Reset offsets.',
+      text: 'Consumers that read the topic again start at the position that their auto.offset.reset config selects. The current offsets are saved as a snapshot, which you can restore under Reset offsets.',
     }
   return {
     title: `Remove ${change.instanceId ?? change.clientId}`,

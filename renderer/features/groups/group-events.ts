@@ -1,4 +1,7 @@
-/** The events of a group: changes of its members, times without members, and changes made with Loupe. */
+/**
+ * Builds the event list of a group: membership changes, periods without members, and changes that the user made in
+ * Loupe.
+ */
 import type { ActivityEntry } from '#contract/activity'
 import type { MemberSpan } from '#contract/history'
 import { clientsText } from '../../domain/member-segments.ts'
@@ -32,14 +35,14 @@ export function groupEvents(
 
 function memberEvents(spans: readonly MemberSpan[]): readonly GroupEvent[] {
   return spans.flatMap((span, index) => {
-    const before = spans[index - 1]
+    const previousSpan = spans[index - 1]
     // If there is a gap in the samples before this span, it is unknown which members joined or left.
-    if (before?.toMs !== span.fromMs) return []
+    if (previousSpan?.toMs !== span.fromMs) return []
     const isCurrent = index === spans.length - 1
     const text =
       span.members.length === 0
         ? `Empty ${isCurrent ? 'since then' : `for ${formatDuration(span.toMs - span.fromMs)}`}`
-        : changeText(before, span)
+        : membershipChangeText(previousSpan, span)
     const detail = span.members.map(({ clientId, host }) => `${clientId} (${host})`).join('\n')
     return [
       { key: `members ${span.fromMs}`, timeMs: span.fromMs, text, detail: detail === '' ? null : detail },
@@ -47,25 +50,25 @@ function memberEvents(spans: readonly MemberSpan[]): readonly GroupEvent[] {
   })
 }
 
-function changeText({ members: before }: MemberSpan, { members }: MemberSpan): string {
-  const joinedClients = clientsText(withoutMembers(members, before))
-  const departedClients = clientsText(withoutMembers(before, members))
-  const count = plural(members.length, 'member')
-  if (departedClients === '') return `${joinedClients} joined, ${count}`
-  if (joinedClients === '') return `${departedClients} left, ${count}`
+function membershipChangeText({ members: previousMembers }: MemberSpan, { members }: MemberSpan): string {
+  const joinedClients = clientsText(clientIdsNotIn(members, previousMembers))
+  const departedClients = clientsText(clientIdsNotIn(previousMembers, members))
+  const memberCountText = plural(members.length, 'member')
+  if (departedClients === '') return `${joinedClients} joined, ${memberCountText}`
+  if (joinedClients === '') return `${departedClients} left, ${memberCountText}`
   return joinedClients === departedClients
-    ? `${joinedClients} restarted, ${count}`
+    ? `${joinedClients} restarted, ${memberCountText}`
     : `${joinedClients} replaced ${departedClients}`
 }
 
-/** Returns the client ids of the members that are not in `others`. */
-function withoutMembers(members: MemberSpan['members'], others: MemberSpan['members']): string[] {
+/** Returns the client ids of the members that are not in `otherMembers`. */
+function clientIdsNotIn(members: MemberSpan['members'], otherMembers: MemberSpan['members']): string[] {
   const keyOf = ({ clientId, host }: MemberSpan['members'][number]) => `${clientId}\n${host}`
-  const remaining = others.map(keyOf)
+  const unmatchedKeys = otherMembers.map(keyOf)
   return members.flatMap((member) => {
-    const index = remaining.indexOf(keyOf(member))
+    const index = unmatchedKeys.indexOf(keyOf(member))
     if (index < 0) return [member.clientId]
-    remaining.splice(index, 1)
+    unmatchedKeys.splice(index, 1)
     return []
   })
 }

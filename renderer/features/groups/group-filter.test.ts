@@ -4,7 +4,7 @@ import { PRESETS, parseGroupFilter } from './group-filter.ts'
 import type { GroupRow } from './group-row.ts'
 
 const row = (group: Partial<GroupListing> = {}, summary: Partial<GroupSummary> | null = {}): GroupRow => ({
-  sampled: undefined,
+  sampledStats: undefined,
   group: {
     groupId: 'order-fulfilment',
     state: 'Stable',
@@ -53,10 +53,10 @@ describe('parseGroupFilter', () => {
   )
 
   it('matches a state by its label and by its name in Kafka', () => {
-    const rebalancing = row({ state: 'PreparingRebalance' })
-    expect(parseGroupFilter('state:rebalance').test(rebalancing)).toBe(true)
-    expect(parseGroupFilter('"preparing" state:preparing').test(rebalancing)).toBe(false)
-    expect(parseGroupFilter('state:PreparingRebalance').test(rebalancing)).toBe(true)
+    const rebalancingRow = row({ state: 'PreparingRebalance' })
+    expect(parseGroupFilter('state:rebalance').test(rebalancingRow)).toBe(true)
+    expect(parseGroupFilter('"preparing" state:preparing').test(rebalancingRow)).toBe(false)
+    expect(parseGroupFilter('state:PreparingRebalance').test(rebalancingRow)).toBe(true)
   })
 
   it('does not match a group whose statistics are not loaded', () => {
@@ -65,7 +65,7 @@ describe('parseGroupFilter', () => {
     expect(parseGroupFilter('lag:<1000').test(row({}, { lagRecords: null }))).toBe(false)
   })
 
-  it('sets needsStats if a condition uses the lag or members', () => {
+  it('sets `needsStats` only if a condition uses group statistics, such as the topics', () => {
     expect(parseGroupFilter('order state:empty').needsStats).toBe(false)
     expect(parseGroupFilter('topic:orders').needsStats).toBe(true)
   })

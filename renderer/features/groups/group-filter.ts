@@ -4,8 +4,8 @@
  */
 import {
   type Filter,
+  type FilterCondition,
   type FilterLanguage,
-  type FilterPart,
   type FilterPreset,
   numberOperator,
   parseFilter,
@@ -18,7 +18,7 @@ import { kindText } from './group-text.ts'
 const withoutStats = { needsStats: false } as const
 const withStats = { needsStats: true } as const
 
-/** States during a rebalance, in the classic and in the consumer protocol. */
+/** The group states during a rebalance, for both the classic protocol and the consumer protocol (KIP-848). */
 const REBALANCING_STATES: ReadonlySet<string> = new Set([
   'PreparingRebalance',
   'CompletingRebalance',
@@ -26,7 +26,7 @@ const REBALANCING_STATES: ReadonlySet<string> = new Set([
   'Reconciling',
 ])
 
-const LANGUAGE: FilterLanguage<GroupRow, FilterPart<GroupRow>> = {
+const GROUP_FILTER_LANGUAGE: FilterLanguage<GroupRow, FilterCondition<GroupRow>> = {
   textOf: ({ group }) => group.groupId,
   keywords: {
     empty: { test: ({ group }) => group.state === 'Empty' },
@@ -56,7 +56,7 @@ const LANGUAGE: FilterLanguage<GroupRow, FilterPart<GroupRow>> = {
 }
 
 export function parseGroupFilter(text: string): Filter<GroupRow> {
-  return parseFilter(text, LANGUAGE)
+  return parseFilter(text, GROUP_FILTER_LANGUAGE)
 }
 
 export const PRESETS: readonly FilterPreset[] = [

@@ -17,7 +17,7 @@ export function GroupInspector({ row }: { readonly row: GroupRow | undefined }) 
   const connectionId = useConnectionId()
   if (row === undefined) return null
   const { group, summary } = row
-  const meaning = stateExplanation(group.state, group.kind)
+  const stateDescription = stateExplanation(group.state, group.kind)
   return (
     <Inspector title={<span className="mono">{group.groupId}</span>}>
       <div className="inspector-body stack">
@@ -62,7 +62,7 @@ export function GroupInspector({ row }: { readonly row: GroupRow | undefined }) 
             ],
           ]}
         />
-        {meaning !== null && <p className="secondary">{meaning}</p>}
+        {stateDescription !== null && <p className="secondary">{stateDescription}</p>}
         {typeof summary?.error === 'string' && <p className="secondary">{summary.error}</p>}
         <div className="row">
           <PageLink

@@ -24,14 +24,14 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { StatusScope, useInspector } from '../../ui/slots.tsx'
+import { StatusBarText, useInspector } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
-import { useIsOlder } from '../../ui/use-is-older.ts'
+import { useIsOutdated } from '../../ui/use-is-outdated.ts'
 import { EventsPanel } from './events-panel.tsx'
-import { epochText, stateExplanation, stateSentence } from './group-text.ts'
+import { epochText, stateExplanation, stateSummary } from './group-text.ts'
 import { GroupHistory } from './history/group-history.tsx'
 import { useGroupHistory } from './history/use-group-history.ts'
-import { useMomentMenu } from './history/use-moment-menu.tsx'
+import { usePointInTimeMenu } from './history/use-point-in-time-menu.tsx'
 import { KindBadge } from './kind-badge.tsx'
 import { LagSummary } from './lag-summary.tsx'
 import { largestAge } from './lag-trend.ts'
@@ -48,11 +48,11 @@ const TABS = [
   { value: 'access', label: 'Access' },
 ] as const
 
-const NO_BROKERS: readonly number[] = []
+const NO_BROKER_IDS: readonly number[] = []
 
 const WATCH_INTERVAL_MS = 1_000
 /** The page shows a warning if the statistics are older than this. */
-const LATE_AFTER_MS = 5_000
+const STALE_AFTER_MS = 5_000
 
 export function GroupPage() {
   const { params, search } = useCurrentPage()
@@ -60,7 +60,7 @@ export function GroupPage() {
   const groupId = params['groupId'] ?? ''
   if (search['view'] === 'reset' && OffsetReset !== null)
     return <OffsetReset key={groupId} groupId={groupId} />
-  // The key resets the state of the page when the user opens another group.
+  // The React `key` resets the state of the page when the user opens another group.
   return <GroupContent key={groupId} groupId={groupId} />
 }
 
@@ -68,31 +68,32 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const watch = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) =>
       client.groups.watch({ connectionId, groupId, intervalMs: WATCH_INTERVAL_MS }, { signal }),
     [client, connectionId, groupId],
   )
-  const view = useLatest(watch)
-  const detail = view.latest
-  const groups = useQuery(groupQueries.list(client, connectionId))
+  const detailStream = useLatest(openStream)
+  const detail = detailStream.latest
+  const groupsQuery = useQuery(groupQueries.list(client, connectionId))
   const [selection, setSelection] = useState<GroupSelection | null>(null)
   const partition = selection?.kind === 'partition' ? selection : null
-  const past = useGroupHistory(
+  const groupHistory = useGroupHistory(
     groupId,
     partition && { topic: partition.topic, partition: partition.partition },
   )
-  const behind = past.history?.behind
-  const ages = useMemo(() => new Map(behind?.map((age) => [partitionKey(age), age])), [behind])
-  const menu = useMomentMenu(groupId)
+  const lagAges = groupHistory.history?.behind
+  const lagAgeByPartition = useMemo(() => new Map(lagAges?.map((age) => [partitionKey(age), age])), [lagAges])
+  const menu = usePointInTimeMenu(groupId)
   const inspector = useInspector()
   const actions = useGroupActions(() => openPage(routes.groups(connectionId), { replaces: true }))
   const [{ tab }, setSearch] = useSearchState(Search)
-  const isMissing = view.error?.code === 'not-found' || (view.error !== null && detail === undefined)
+  const isUnavailable =
+    detailStream.error?.code === 'not-found' || (detailStream.error !== null && detail === undefined)
   return (
     <Page
       title={groupId}
-      isTitleData
+      isTitleMonospaced
       views={
         <Tabs
           id="group"
@@ -102,10 +103,10 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
           options={TABS}
         />
       }
-      summary={isMissing ? undefined : <GroupSummaryLine detail={detail} />}
+      summary={isUnavailable ? undefined : <GroupSummaryLine detail={detail} />}
       actions={
         detail !== undefined &&
-        !isMissing && (
+        !isUnavailable && (
           <>
             <PageLink
               className="button button--default"
@@ -116,7 +117,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
             <MenuButton
               position="bottom-end"
               label="Group actions"
-              entries={actions.pageMenuOf({
+              entries={actions.menuEntriesForPage({
                 ...detail,
                 memberCount: detail.members.length,
                 topics: [...new Set(detail.partitions.map(({ topic }) => topic))],
@@ -131,23 +132,23 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
       <TabPanel id="group" value={tab}>
         {tab === 'access' ? (
           <ResourceAccess type="GROUP" name={groupId} />
-        ) : isMissing ? (
-          <GroupFailure groupId={groupId} view={view} />
+        ) : isUnavailable ? (
+          <GroupFailure groupId={groupId} detailStream={detailStream} />
         ) : (
           <div className="group-fit">
-            <OutdatedNotice view={view} />
+            <OutdatedNotice detailStream={detailStream} />
             <UnsavedSamplesBanner />
             {detail === undefined && (
-              <MissingGroupsBanner brokerIds={groups.data?.unreachable ?? NO_BROKERS} />
+              <MissingGroupsBanner brokerIds={groupsQuery.data?.unreachable ?? NO_BROKER_IDS} />
             )}
             <LagSummary
               detail={detail}
-              stats={past.history?.stats ?? null}
-              age={largestAge([...ages.values()])}
-              points={past.history?.points ?? []}
+              stats={groupHistory.history?.stats ?? null}
+              age={largestAge([...lagAgeByPartition.values()])}
+              points={groupHistory.history?.points ?? []}
             />
             <GroupHistory
-              view={past}
+              view={groupHistory}
               partition={partition}
               onShowAll={() => setSelection(null)}
               menu={menu}
@@ -156,8 +157,8 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
               <div className="group-partitions">
                 <PartitionsTable
                   detail={detail}
-                  ages={ages}
-                  onActiveChange={(row) => setSelection(row === null ? null : selectionOf(row))}
+                  ages={lagAgeByPartition}
+                  onActiveChange={(row) => setSelection(row === null ? null : toGroupSelection(row))}
                   onPreview={inspector.toggle}
                 />
               </div>
@@ -174,7 +175,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
                       onSelect={(memberId) => setSelection({ kind: 'member', memberId })}
                       onPreview={inspector.toggle}
                     />
-                    <EventsPanel events={past.events} menu={menu} />
+                    <EventsPanel events={groupHistory.events} menu={menu} />
                   </>
                 )}
               </aside>
@@ -182,13 +183,13 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
             {detail !== undefined && (
               <>
                 <SelectionInspector detail={detail} selection={selection} />
-                <StatusScope>
+                <StatusBarText>
                   <span>
                     {plural(detail.partitions.length, 'partition')} of{' '}
                     {plural(new Set(detail.partitions.map(({ topic }) => topic)).size, 'topic')}
                   </span>
                   <Age atMs={detail.sampledAtMs} />
-                </StatusScope>
+                </StatusBarText>
               </>
             )}
           </div>
@@ -200,7 +201,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
   )
 }
 
-function selectionOf(row: Row): GroupSelection {
+function toGroupSelection(row: Row): GroupSelection {
   return row.kind === 'topic'
     ? { kind: 'topic', topic: row.topic }
     : { kind: 'partition', topic: row.partition.topic, partition: row.partition.partition }
@@ -211,7 +212,7 @@ function GroupSummaryLine({ detail }: { readonly detail: GroupDetail | undefined
   return (
     <>
       <span title={stateExplanation(detail.state, detail.kind) ?? undefined}>
-        <StateDot tone={groupStateIndicator(detail.state).tone} label={stateSentence(detail)} />
+        <StateDot tone={groupStateIndicator(detail.state).tone} label={stateSummary(detail)} />
       </span>
       <KindBadge kind={detail.kind} />
       {detail.epochs !== null && (
@@ -232,14 +233,14 @@ function GroupSummaryLine({ detail }: { readonly detail: GroupDetail | undefined
 }
 
 /** Warns that the data is out of date, and shows the reason. */
-function OutdatedNotice({ view }: { readonly view: StreamView<GroupDetail> }) {
-  const readAtMs = view.latest?.sampledAtMs ?? null
-  const isLate = useIsOlder(readAtMs, LATE_AFTER_MS)
-  if (readAtMs === null || (view.error === null && !isLate)) return null
+function OutdatedNotice({ detailStream }: { readonly detailStream: StreamView<GroupDetail> }) {
+  const readAtMs = detailStream.latest?.sampledAtMs ?? null
+  const isStale = useIsOutdated(readAtMs, STALE_AFTER_MS)
+  if (readAtMs === null || (detailStream.error === null && !isStale)) return null
   return (
     <p className="notice-strip" role="status">
       <span>
-        Out of date: {view.error?.message ?? 'a broker is slow or down.'}{' '}
+        Out of date: {detailStream.error?.message ?? 'a broker is slow or down.'}{' '}
         <Age atMs={readAtMs} prefix="Last read " />; retrying.
       </span>
     </p>
@@ -248,14 +249,14 @@ function OutdatedNotice({ view }: { readonly view: StreamView<GroupDetail> }) {
 
 function GroupFailure({
   groupId,
-  view,
+  detailStream,
 }: {
   readonly groupId: string
-  readonly view: StreamView<GroupDetail>
+  readonly detailStream: StreamView<GroupDetail>
 }) {
   const connectionId = useConnectionId()
-  if (view.error?.code !== 'not-found')
-    return <Failure what="The group" error={view.error} onRetry={view.restart} />
+  if (detailStream.error?.code !== 'not-found')
+    return <Failure what="The group" error={detailStream.error} onRetry={detailStream.restart} />
   return (
     <EmptyState
       title={`Consumer group ${groupId} does not exist`}

@@ -5,10 +5,10 @@ import { createObjectCache } from '../../lib/object-cache.ts'
 /** A row of the group list. The statistics load later than the group id and the state. */
 export interface GroupRow {
   readonly group: GroupListing
-  /** Loaded for visible rows. */
+  /** The member count, topics and lag of the group. Usually loaded only for visible rows; undefined until then. */
   readonly summary: GroupSummary | undefined
-  /** The statistics of the last sample; undefined until the group has a sample. */
-  readonly sampled: GroupStats | undefined
+  /** The statistics from the latest history sample. Undefined until Loupe has sampled the group. */
+  readonly sampledStats: GroupStats | undefined
 }
 
 /** Caches row objects, so that unchanged rows do not re-render. */
@@ -16,7 +16,10 @@ export const cachedGroupRow = createObjectCache<GroupRow>()
 
 export const groupRowKey = ({ group }: GroupRow): string => group.groupId
 
-/** Prefers the sampled lag, which exists for all groups, so that the sort order matches the displayed values. */
-export function lagOfRow({ summary, sampled }: GroupRow): number | null {
-  return sampled?.lagRecords ?? summary?.lagRecords ?? null
+/**
+ * Returns the lag to display and sort by. Prefers the lag from the history sample, because it is available for all
+ * groups, not only for the visible ones.
+ */
+export function lagOfRow({ summary, sampledStats }: GroupRow): number | null {
+  return sampledStats?.lagRecords ?? summary?.lagRecords ?? null
 }

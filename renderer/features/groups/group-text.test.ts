@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import type { GroupMember } from '#contract/groups'
 import {
-  capitalized,
+  assignMemberNames,
+  capitalize,
   deletionConsequence,
   deletionProblem,
   epochText,
   groupOffsetText,
   memberEpochText,
-  namedMembers,
   noMembersText,
   stateExplanation,
-  stateSentence,
+  stateSummary,
 } from './group-text.ts'
 
 const member = (memberId: string, clientId: string, instanceId: string | null = null): GroupMember => ({
@@ -22,16 +22,14 @@ const member = (memberId: string, clientId: string, instanceId: string | null = 
   modern: null,
 })
 
-describe('stateSentence', () => {
+describe('stateSummary', () => {
   it('returns the state, the number of members and the assignor', () => {
     const members = [member('a', 'app'), member('b', 'app')]
-    expect(stateSentence({ state: 'Stable', members, protocolName: 'range' })).toBe(
-      'Stable, 2 members, range',
-    )
+    expect(stateSummary({ state: 'Stable', members, protocolName: 'range' })).toBe('Stable, 2 members, range')
   })
 
   it('returns only the state for a group without members and assignor', () => {
-    expect(stateSentence({ state: 'Empty', members: [], protocolName: '' })).toBe('Empty')
+    expect(stateSummary({ state: 'Empty', members: [], protocolName: '' })).toBe('Empty')
   })
 })
 
@@ -49,14 +47,14 @@ describe('texts for epochs', () => {
 
 describe('texts for share groups', () => {
   it('do not mention committed offsets', () => {
-    const words = [
+    const texts = [
       ...Object.values(groupOffsetText('share')),
       stateExplanation('Empty', 'share'),
       noMembersText('share'),
       deletionConsequence('share'),
     ]
-    expect(words.filter((label) => /commit|expire/i.test(label ?? ''))).toEqual([])
-    expect(capitalized(groupOffsetText('share').name)).toBe('Start offset')
+    expect(texts.filter((label) => /commit|expire/i.test(label ?? ''))).toEqual([])
+    expect(capitalize(groupOffsetText('share').name)).toBe('Start offset')
   })
 
   it.each(['classic', 'consumer', 'streams', 'unknown'] as const)(
@@ -77,38 +75,38 @@ describe('deletionProblem', () => {
     expect(deletionProblem('Unknown', null)).toBeNull()
   })
 
-  it('returns the reason for a group with members', () => {
+  it('explains why a group with members cannot be deleted', () => {
     expect(deletionProblem('Stable', 2)).toContain('2 members')
     expect(deletionProblem('PreparingRebalance', null)).toContain('has members')
   })
 })
 
-describe('namedMembers', () => {
+describe('assignMemberNames', () => {
   it('adds a number to members with the same client id, independent of their order', () => {
     const members = [member('app-2', 'app'), member('web-1', 'web'), member('app-1', 'app')]
-    const forwards = [...namedMembers(members).values()].map(({ member: { memberId }, name }) => [
+    const namesInOrder = [...assignMemberNames(members).values()].map(({ member: { memberId }, name }) => [
       memberId,
       name,
     ])
-    const backwards = [...namedMembers(members.toReversed()).values()].map(
+    const namesFromReversedInput = [...assignMemberNames(members.toReversed()).values()].map(
       ({ member: { memberId }, name }) => [memberId, name],
     )
-    expect(forwards).toEqual([
+    expect(namesInOrder).toEqual([
       ['app-1', 'app 1'],
       ['app-2', 'app 2'],
       ['web-1', 'web'],
     ])
-    expect(backwards).toEqual(forwards)
+    expect(namesFromReversedInput).toEqual(namesInOrder)
   })
 
   it('uses the hosts if all members have the same client id and different hosts', () => {
     const members = ['a', 'b'].map((id, index) => ({ ...member(id, 'app'), host: `/10.0.0.${index}` }))
-    expect([...namedMembers(members).values()].map(({ name }) => name)).toEqual(['10.0.0.0', '10.0.0.1'])
+    expect([...assignMemberNames(members).values()].map(({ name }) => name)).toEqual(['10.0.0.0', '10.0.0.1'])
   })
 
   it('uses the instance id of a static member, and the member id of a member without a client id', () => {
-    const named = namedMembers([member('x', 'app', 'reader-1'), member('y', '')])
-    expect(named.get('x')?.name).toBe('reader-1')
-    expect(named.get('y')?.name).toBe('y')
+    const membersById = assignMemberNames([member('x', 'app', 'reader-1'), member('y', '')])
+    expect(membersById.get('x')?.name).toBe('reader-1')
+    expect(membersById.get('y')?.name).toBe('y')
   })
 })

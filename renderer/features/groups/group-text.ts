@@ -1,4 +1,4 @@
-/** Texts for consumer groups and share groups. */
+/** UI text for consumer groups and share groups. */
 import type { GroupDetail, GroupListing, GroupMember } from '#contract/groups'
 import { groupStateIndicator } from '../../domain/group-state.ts'
 import { plural } from '../../lib/format-number.ts'
@@ -32,7 +32,7 @@ export function kindHint(kind: GroupListing['kind']): string {
 }
 
 /** Returns text such as `Stable, 2 members, range`. */
-export function stateSentence({
+export function stateSummary({
   state,
   members,
   protocolName,
@@ -59,14 +59,14 @@ export function memberEpochText(memberEpoch: number): string {
 }
 
 /**
- * Texts for the position and the lag of a group. The position of a consumer group is its committed offset, the
- * position of a share group is its start offset.
+ * Texts for the position and the lag of a group. The position is the committed offset for a consumer group, and the
+ * start offset for a share group.
  */
 export interface GroupOffsetText {
   /** Column header. */
   readonly header: string
   readonly hint: string
-  /** For example `committed offset`. */
+  /** The name of the offset in a sentence, for example `committed offset`. */
   readonly name: string
   /** The text for a partition without an offset. */
   readonly missingOffset: string
@@ -107,7 +107,7 @@ export function groupOffsetText(kind: GroupListing['kind']): GroupOffsetText {
 }
 
 /** Returns the text with a capital first letter, for a label. */
-export function capitalized(words: string): string {
+export function capitalize(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1)
 }
 
@@ -118,7 +118,7 @@ export function deletionConsequence(kind: GroupListing['kind']): string {
     : 'The committed offsets are deleted permanently. A new consumer with this group id starts according to its auto.offset.reset: it may read records again or skip records. Topics and records are not deleted.'
 }
 
-/** Explains what Kafka keeps for an empty group. */
+/** Returns a text that explains how long Kafka retains the offsets of a group without members. */
 export function noMembersText(kind: GroupListing['kind']): string {
   return kind === 'share'
     ? 'The group has no members. Its state is stored until the group is deleted; new members continue from there.'
@@ -133,13 +133,13 @@ export function stateExplanation(state: string, kind: GroupListing['kind']): str
         ? 'No members. The state of the group is stored until the group is deleted.'
         : 'No members. The committed offsets are stored until they expire.'
     case 'PreparingRebalance':
-      return 'The coordinator waits for all members to rejoin. Consumption is paused.'
+      return 'The coordinator is waiting for all members to rejoin. Consumption is paused.'
     case 'CompletingRebalance':
-      return 'The members have joined and wait for their assignment.'
+      return 'The members have joined and are waiting for their assignment.'
     case 'Assigning':
-      return 'The coordinator computes the assignment.'
+      return 'The coordinator is computing the assignment.'
     case 'Reconciling':
-      return 'Members revoke and receive partitions.'
+      return 'Members are revoking and receiving partitions.'
     case 'Dead':
       return 'The group has no members and no offsets, and is about to be removed.'
     default:
@@ -148,8 +148,8 @@ export function stateExplanation(state: string, kind: GroupListing['kind']): str
 }
 
 /**
- * Returns the reason why a group cannot be deleted, or null. If the state is unknown, the result is null and the
- * broker decides.
+ * Returns the reason why a group cannot be deleted, or null if it can. Also returns null if the state is unknown; the
+ * broker then accepts or rejects the request.
  */
 export function deletionProblem(state: string, memberCount: number | null): string | null {
   if (memberCount === 0) return null
@@ -161,47 +161,50 @@ export function deletionProblem(state: string, memberCount: number | null): stri
 export interface NamedMember {
   readonly member: GroupMember
   /**
-   * The instance id or client id. If all members have the same client id, it is the host. If several members would have
-   * the same name, a number is appended.
+   * The display name: the instance id or the client id. If all members have the same client id and different hosts, the
+   * host replaces the client id. If several members would have the same name, a number is appended.
    */
   readonly name: string
   /** Index in the sorted list of members. */
   readonly index: number
 }
 
-/** Returns the members with their names, by member id. The order does not depend on the order of `members`. */
-export function namedMembers(members: readonly GroupMember[]): ReadonlyMap<string, NamedMember> {
+/**
+ * Assigns a display name to each member, and returns a map keyed by member id. The result does not depend on the order
+ * of `members`.
+ */
+export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<string, NamedMember> {
   const countByClientId = new Map<string, number>()
   for (const { clientId } of members) countByClientId.set(clientId, (countByClientId.get(clientId) ?? 0) + 1)
-  const seen = new Map<string, number>()
-  const isNamedByHost = commonClientId(members) !== null && hasDifferentHosts(members)
+  const lastNumberByClientId = new Map<string, number>()
+  const isNamedByHost = commonClientId(members) !== null && hasUniqueHosts(members)
   return new Map(
     sortedMembers(members).map((member, index) => {
-      const number = (seen.get(member.clientId) ?? 0) + 1
-      seen.set(member.clientId, number)
-      const isShared = (countByClientId.get(member.clientId) ?? 0) > 1
+      const number = (lastNumberByClientId.get(member.clientId) ?? 0) + 1
+      lastNumberByClientId.set(member.clientId, number)
+      const isClientIdDuplicated = (countByClientId.get(member.clientId) ?? 0) > 1
       const name =
         isNamedByHost && member.instanceId === null
           ? hostOf(member)
-          : nameOf(member, isShared ? number : null)
+          : nameOf(member, isClientIdDuplicated ? number : null)
       return [member.memberId, { member, index, name }]
     }),
   )
 }
 
-/** Returns the client id that all members share. Null if the ids differ, or if there is only one member. */
+/** Returns the client id that is common to all members. Null if the ids differ, or if there is only one member. */
 export function commonClientId(members: readonly Pick<GroupMember, 'clientId'>[]): string | null {
   const [first] = members
   if (first === undefined || first.clientId === '' || members.length === 1) return null
   return members.every(({ clientId }) => clientId === first.clientId) ? first.clientId : null
 }
 
-/** Returns the host without the slash that Kafka puts before it. */
+/** Returns the host without the leading slash that Kafka adds. */
 export function hostOf({ host }: Pick<GroupMember, 'host'>): string {
   return host.replace(/^\//, '')
 }
 
-function hasDifferentHosts(members: readonly GroupMember[]): boolean {
+function hasUniqueHosts(members: readonly GroupMember[]): boolean {
   return new Set(members.map(({ host }) => host)).size === members.length
 }
 

@@ -22,7 +22,7 @@ import { groupColumns, needsAllSummaries } from './columns.tsx'
 import { PRESETS, parseGroupFilter } from './group-filter.ts'
 import { GroupInspector } from './group-inspector.tsx'
 import { cachedGroupRow, type GroupRow, groupRowKey } from './group-row.ts'
-import { GroupsScope, GroupsSummary } from './groups-scope.tsx'
+import { GroupsStatusBarText, GroupsSummary } from './groups-status-bar-text.tsx'
 import { NewGroupDialog } from './new-group-dialog.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import { useGroupSummaries } from './use-group-summaries.ts'
@@ -33,48 +33,58 @@ const NO_IDS: readonly string[] = []
 export function GroupsPage() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const list = useQuery(groupQueries.list(client, connectionId))
+  const groupsQuery = useQuery(groupQueries.list(client, connectionId))
   const [filterText, setFilterText] = useFilterText()
   const [visibleNames, setVisibleNames] = useState<readonly string[]>(NO_IDS)
-  const [active, setActive] = usePageState<string | null>('active', null)
+  const [activeGroupId, setActiveGroupId] = usePageState<string | null>('active', null)
   const preferences = useTablePreferences('groups', { columnId: 'lag', isDescending: true })
-  const table = useRef<DataTableHandle>(null)
+  const tableRef = useRef<DataTableHandle>(null)
   const [isCreating, setIsCreating] = useState(false)
   const inspector = useInspector()
   const openPage = useOpenPage()
   const actions = useGroupActions()
 
   const filter = useMemo(() => parseGroupFilter(filterText), [filterText])
-  const groups = list.data?.groups
-  const ids = useMemo(() => (groups ?? []).map(({ groupId }) => groupId), [groups])
-  const sampled = useQuery(historyQueries.groups(client, connectionId)).data
-  const sampledById = useMemo(() => new Map(sampled?.map((stats) => [stats.groupId, stats])), [sampled])
-  const needsAll = filter.needsStats || needsAllSummaries(preferences.sort?.columnId, sampledById.size > 0)
-  const { byName, error: statsError, isLate } = useGroupSummaries({ visibleNames, allNames: ids, needsAll })
-  const all = useMemo(
+  const groups = groupsQuery.data?.groups
+  const groupIds = useMemo(() => (groups ?? []).map(({ groupId }) => groupId), [groups])
+  const sampledStatsList = useQuery(historyQueries.groups(client, connectionId)).data
+  const sampledById = useMemo(
+    () => new Map(sampledStatsList?.map((stats) => [stats.groupId, stats])),
+    [sampledStatsList],
+  )
+  const needsAllRows =
+    filter.needsStats || needsAllSummaries(preferences.sort?.columnId, sampledById.size > 0)
+  const {
+    byName,
+    error: statsError,
+    isSlow,
+  } = useGroupSummaries({ visibleNames, allNames: groupIds, needsAllRows })
+  const allRows = useMemo(
     () =>
       (groups ?? []).map((group) =>
         cachedGroupRow(group, {
           group,
           summary: byName.get(group.groupId)?.stats,
-          sampled: sampledById.get(group.groupId),
+          sampledStats: sampledById.get(group.groupId),
         }),
       ),
     [groups, byName, sampledById],
   )
-  const sorted = useSortedRows(all, groupColumns, preferences.sort)
-  const rows = useMemo(() => sorted.filter(filter.test), [sorted, filter])
-  const onVisibleRows = useCallback((visible: readonly GroupRow[]) => {
-    const next = visible.map(groupRowKey)
-    setVisibleNames((current) => (current.join('\n') === next.join('\n') ? current : next))
+  const sortedRows = useSortedRows(allRows, groupColumns, preferences.sort)
+  const rows = useMemo(() => sortedRows.filter(filter.test), [sortedRows, filter])
+  const onVisibleRows = useCallback((visibleRows: readonly GroupRow[]) => {
+    const newNames = visibleRows.map(groupRowKey)
+    setVisibleNames((current) => (current.join('\n') === newNames.join('\n') ? current : newNames))
   }, [])
-  const unreachable = list.data?.unreachable ?? []
+  const unreachableBrokerIds = groupsQuery.data?.unreachable ?? []
 
   return (
     <Page
       title="Consumer groups"
-      readAtMs={list.dataUpdatedAt}
-      summary={groups !== undefined && <GroupsSummary groups={groups} isPartial={unreachable.length > 0} />}
+      readAtMs={groupsQuery.dataUpdatedAt}
+      summary={
+        groups !== undefined && <GroupsSummary groups={groups} isPartial={unreachableBrokerIds.length > 0} />
+      }
       actions={<Button onClick={() => setIsCreating(true)}>Create group</Button>}
     >
       <div className="list-head">
@@ -84,19 +94,19 @@ export function GroupsPage() {
             placeholder="Filter by id, state:empty, lag:>0, topic:orders"
             value={filterText}
             onChange={setFilterText}
-            onFocusRows={() => table.current?.focus()}
+            onFocusRows={() => tableRef.current?.focus()}
             problem={filter.problem}
           />
           <ColumnsButton columns={groupColumns} preferences={preferences} />
         </div>
         <div className="list-row">
           <QuickFilters presets={PRESETS} value={filterText} onChange={setFilterText} />
-          <ListCount count={rows.length} totalCount={ids.length} noun="group" problem={filter.problem} />
+          <ListCount count={rows.length} totalCount={groupIds.length} noun="group" problem={filter.problem} />
         </div>
       </div>
-      <MissingGroupsBanner brokerIds={unreachable} />
+      <MissingGroupsBanner brokerIds={unreachableBrokerIds} />
       <DataTable
-        ref={table}
+        ref={tableRef}
         label="Consumer groups"
         rows={rows}
         isSorted
@@ -105,27 +115,31 @@ export function GroupsPage() {
         reusesRows
         storageKey="groups"
         preferences={preferences}
-        isLoading={list.isPending}
+        isLoading={groupsQuery.isPending}
         error={
-          list.isError && list.data === undefined ? (
-            <Failure what="Consumer groups" error={list.error} onRetry={() => void list.refetch()} />
+          groupsQuery.isError && groupsQuery.data === undefined ? (
+            <Failure
+              what="Consumer groups"
+              error={groupsQuery.error}
+              onRetry={() => void groupsQuery.refetch()}
+            />
           ) : undefined
         }
         empty={
-          <GroupsEmpty
+          <GroupsEmptyState
             filterText={filterText}
             onFilter={setFilterText}
-            countOf={(condition) => sorted.filter(parseGroupFilter(condition).test).length}
-            isPartial={unreachable.length > 0}
+            countMatchingRows={(condition) => sortedRows.filter(parseGroupFilter(condition).test).length}
+            isPartial={unreachableBrokerIds.length > 0}
           />
         }
         rowTone={({ group }) => (group.state === 'Dead' ? 'bad' : undefined)}
         onOpen={({ group }) => openPage(routes.group(connectionId, group.groupId))}
         onPreview={inspector.toggle}
-        initialActiveKey={active}
-        onActiveChange={(row) => setActive(row === null ? null : groupRowKey(row))}
+        initialActiveKey={activeGroupId}
+        onActiveChange={(row) => setActiveGroupId(row === null ? null : groupRowKey(row))}
         rowMenu={({ group, summary }) =>
-          actions.listMenuOf({
+          actions.menuEntriesForList({
             ...group,
             memberCount: summary?.memberCount ?? null,
             topics: summary?.topics ?? [],
@@ -133,36 +147,36 @@ export function GroupsPage() {
         }
         onVisibleRows={onVisibleRows}
       />
-      <GroupsScope
-        shownCount={rows.length}
-        totalCount={ids.length}
-        readCount={needsAll ? ids.filter((id) => byName.has(id)).length : null}
-        updatedAtMs={list.dataUpdatedAt}
+      <GroupsStatusBarText
+        matchingCount={rows.length}
+        totalCount={groupIds.length}
+        loadedCount={needsAllRows ? groupIds.filter((id) => byName.has(id)).length : null}
+        updatedAtMs={groupsQuery.dataUpdatedAt}
         statsError={statsError}
-        isLate={isLate}
+        isSlow={isSlow}
       />
-      <GroupInspector row={rows.find(({ group }) => group.groupId === active)} />
+      <GroupInspector row={rows.find(({ group }) => group.groupId === activeGroupId)} />
       {actions.dialogs}
       {isCreating && <NewGroupDialog source={null} onClose={() => setIsCreating(false)} />}
     </Page>
   )
 }
 
-interface GroupsEmptyProps {
+interface GroupsEmptyStateProps {
   readonly filterText: string
   readonly onFilter: (text: string) => void
-  readonly countOf: (condition: string) => number
+  readonly countMatchingRows: (condition: string) => number
   readonly isPartial: boolean
 }
 
-function GroupsEmpty({ filterText, onFilter, countOf, isPartial }: GroupsEmptyProps) {
+function GroupsEmptyState({ filterText, onFilter, countMatchingRows, isPartial }: GroupsEmptyStateProps) {
   if (filterText !== '') {
     return (
       <EmptyState
         title="No consumer group matches this filter"
         action={<Button onClick={() => onFilter('')}>Clear filter</Button>}
       >
-        <ConditionCounts value={filterText} onChange={onFilter} countOf={countOf} />
+        <ConditionCounts value={filterText} onChange={onFilter} countMatchingRows={countMatchingRows} />
       </EmptyState>
     )
   }

@@ -17,7 +17,7 @@ export const groupsFeature: Feature = {
       component: GroupPage,
       title: ({ groupId }) => groupId ?? '',
       icon: <Users />,
-      isObject: true,
+      isDetailPage: true,
     },
   ],
   navItem: {
@@ -47,8 +47,8 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
 }
 
 const GROUP_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppClient['groups']['list']>>> = {
-  queryOf: groupQueries.list,
-  targetsOf: ({ groups }, connectionId) =>
+  queryOptionsFor: groupQueries.list,
+  toTargets: ({ groups }, connectionId) =>
     groups.map(({ groupId }) => ({
       id: `group:${groupId}`,
       label: groupId,

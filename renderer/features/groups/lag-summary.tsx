@@ -1,19 +1,19 @@
 import type { GroupDetail } from '#contract/groups'
-import type { GroupPoint, GroupStats, LagAge } from '#contract/history'
+import type { GroupHistoryPoint, GroupStats, LagAge } from '#contract/history'
 import { ageText } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { trendText, unknownLagCount } from './lag-trend.ts'
+import { countPartitionsWithUnknownLag, trendText } from './lag-trend.ts'
 import { WhatIfButton } from './what-if-button.tsx'
 
 export interface LagSummaryProps {
   readonly detail: GroupDetail | undefined
-  /** The statistics of the last sample; null until there is one. */
+  /** The statistics from the latest history sample. Null until Loupe has sampled the group. */
   readonly stats: GroupStats | null
   /** The age of the oldest unread record in all partitions; null if it is unknown. */
   readonly age: LagAge | null
-  readonly points: readonly GroupPoint[]
+  readonly points: readonly GroupHistoryPoint[]
 }
 
 /** Shows how far the group is behind, and whether it is catching up. */
@@ -28,16 +28,16 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
     )
   }
   const { kind, lagRecords, partitions } = detail
-  const unknownCount = unknownLagCount(partitions)
-  const shownAge = lagRecords === 0 && unknownCount === 0 ? { seconds: 0, isMinimum: false } : age
+  const unknownCount = countPartitionsWithUnknownLag(partitions)
+  const displayedAge = lagRecords === 0 && unknownCount === 0 ? { seconds: 0, isMinimum: false } : age
   return (
     <section className="answer" aria-label="Lag">
-      {shownAge !== null && (
+      {displayedAge !== null && (
         <p
           className="answer-figure"
-          title="Age of the oldest unread record in all partitions, estimated from the samples"
+          title="Age of the oldest unread record in all partitions, estimated from the sampled offsets"
         >
-          <b>{ageText(shownAge)}</b> behind
+          <b>{ageText(displayedAge)}</b> behind
         </p>
       )}
       <p className="answer-figure">
@@ -51,7 +51,7 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
       <div className="answer-facts">
         <p>
           {unknownCount > 0 ? (
-            <span className="group-notice">{unknownText(detail, unknownCount)}</span>
+            <span className="group-notice">{unknownLagText(detail, unknownCount)}</span>
           ) : lagRecords === null ? (
             noOffsetText(kind)
           ) : (
@@ -68,7 +68,7 @@ export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
   )
 }
 
-function unknownText({ kind }: GroupDetail, count: number): string {
+function unknownLagText({ kind }: GroupDetail, count: number): string {
   const reason = kind === 'share' ? 'without a reported lag' : 'without a leader'
   return `${plural(count, 'partition')} ${reason}: ${count === 1 ? 'its' : 'their'} lag is unknown`
 }

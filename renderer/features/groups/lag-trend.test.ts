@@ -10,7 +10,7 @@ const MEMBER: GroupDetail['members'][number] = {
   assignments: [],
   modern: null,
 }
-const textOf = (lagRecords: number, readPerSecond: number | null, writtenPerSecond = 100) =>
+const describeTrend = (lagRecords: number, readPerSecond: number | null, writtenPerSecond = 100) =>
   trendText({ kind: 'classic', lagRecords, members: [MEMBER] }, { readPerSecond, writtenPerSecond })
 
 describe('trendText', () => {
@@ -22,11 +22,11 @@ describe('trendText', () => {
     [5_000, 150, 'Caught up in about 1 m 40 s'],
     [90_000_000, 110, 'Catches up slowly'],
     [5_000, null, 'Rates appear after two samples'],
-  ])('describes a lag of %d with %s records read per second as %j', (lag, read, text) => {
-    expect(textOf(lag, read)).toBe(text)
+  ])('describes a lag of %d with %s records read per second as %j', (lag, readPerSecond, text) => {
+    expect(describeTrend(lag, readPerSecond)).toBe(text)
   })
 
-  it('returns the write rate for a group without members', () => {
+  it('reports that the lag grows at the write rate if the group has no members', () => {
     const rates = { readPerSecond: 0, writtenPerSecond: 46 }
     expect(trendText({ kind: 'classic', lagRecords: 9, members: [] }, rates)).toBe(
       'No members, the lag grows by 46 rec/s',
@@ -35,7 +35,7 @@ describe('trendText', () => {
 })
 
 describe('largestAge', () => {
-  it('returns the largest age, or null without ages', () => {
+  it('returns the largest age, or null for an empty list', () => {
     const ages = [5, 80, 7].map((seconds) => ({ seconds, isMinimum: false }))
     expect(largestAge(ages)?.seconds).toBe(80)
     expect(largestAge([])).toBeNull()

@@ -13,14 +13,14 @@ const STEADY_RATIO = 0.05
  */
 const COMMIT_INTERVAL_SECONDS = 10
 
-/** If the estimated time until the lag is 0 is longer than this, it is not shown. */
+/** The estimated time to catch up is not shown if it is longer than this. */
 const MAX_ESTIMATE_SECONDS = 7 * 24 * 3_600
 
 /**
- * Returns the number of partitions that have a committed offset but an unknown lag. Such a partition has no leader, or
- * the broker does not report the lag of the share group.
+ * Returns the number of partitions that have a committed offset but an unknown lag. The lag is unknown if the partition
+ * has no leader, or if the broker does not report lag for share groups.
  */
-export function unknownLagCount(partitions: readonly GroupPartition[]): number {
+export function countPartitionsWithUnknownLag(partitions: readonly GroupPartition[]): number {
   return partitions.filter(
     ({ committedOffset, lagRecords }) => committedOffset !== null && lagRecords === null,
   ).length
@@ -34,24 +34,25 @@ export function trendText(
   rates: Rates | null,
 ): string {
   if (lagRecords === 0) return kind === 'share' ? 'All records are processed' : 'All records are read'
-  const read = rates?.readPerSecond ?? null
+  const readRate = rates?.readPerSecond ?? null
   const writeRate = rates?.writtenPerSecond ?? null
   if (members.length === 0)
     return writeRate === null || writeRate === 0
       ? 'No members'
       : `No members, the lag grows by ${formatRate(writeRate)}`
-  if (read === null || writeRate === null || lagRecords === null) return 'Rates appear after two samples'
-  if (read > 0 && lagRecords <= writeRate * COMMIT_INTERVAL_SECONDS) return 'Keeps up'
-  const decrease = read - writeRate
-  if (Math.abs(decrease) <= Math.max(0.1, writeRate * STEADY_RATIO)) return 'The lag is steady'
-  if (decrease < 0) return `The lag grows by ${formatRate(-decrease)}`
-  const seconds = lagRecords / decrease
+  if (readRate === null || writeRate === null || lagRecords === null) return 'Rates appear after two samples'
+  if (readRate > 0 && lagRecords <= writeRate * COMMIT_INTERVAL_SECONDS) return 'Keeps up'
+  const lagDecreaseRate = readRate - writeRate
+  if (Math.abs(lagDecreaseRate) <= Math.max(0.1, writeRate * STEADY_RATIO)) return 'The lag is steady'
+  if (lagDecreaseRate < 0) return `The lag grows by ${formatRate(-lagDecreaseRate)}`
+  const seconds = lagRecords / lagDecreaseRate
   return seconds > MAX_ESTIMATE_SECONDS ? 'Catches up slowly' : `Caught up in about ${secondsText(seconds)}`
 }
 
 /** Returns the largest age. Returns null if no age is known. */
 export function largestAge(ages: readonly LagAge[]): LagAge | null {
-  let largest: LagAge | null = null
-  for (const age of ages) if (largest === null || age.seconds > largest.seconds) largest = age
-  return largest
+  let largestAgeSoFar: LagAge | null = null
+  for (const age of ages)
+    if (largestAgeSoFar === null || age.seconds > largestAgeSoFar.seconds) largestAgeSoFar = age
+  return largestAgeSoFar
 }

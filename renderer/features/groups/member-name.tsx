@@ -1,7 +1,10 @@
 import { MiddleText } from '../../ui/middle-text.tsx'
 import './groups.css'
 
-/** Names of members often differ only at the end, for example `billing-1` and `billing-2`. */
+/**
+ * The number of trailing characters that stay visible when a name is shortened. Member names often differ only at the
+ * end, for example `billing-1` and `billing-2`.
+ */
 const TAIL_LENGTH = 5
 
 /** The name of a member. */

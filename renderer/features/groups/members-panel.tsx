@@ -8,15 +8,15 @@ import { Badge } from '../../ui/badge.tsx'
 import { ContextMenu } from '../../ui/menu.tsx'
 import { type AssignmentStatus, assignmentStatuses } from './assignment-changes.ts'
 import { type GroupChange, GroupChangeDialog } from './group-change-dialog.tsx'
-import { commonClientId, hostOf, memberEpochText, namedMembers, noMembersText } from './group-text.ts'
+import { assignMemberNames, commonClientId, hostOf, memberEpochText, noMembersText } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
-import { lagOf } from './partition-rows.ts'
+import { totalLag } from './partition-rows.ts'
 import { RecordCount } from './record-count.tsx'
 
 /** Maximum number of listed members. */
 const MAX_MEMBERS = 200
-/** Maximum number of listed partitions per topic and member. */
-const MAX_CHIPS = 24
+/** Maximum number of partitions that are listed for each topic of a member. */
+const MAX_LISTED_PARTITIONS = 24
 
 export interface MembersPanelProps {
   readonly detail: GroupDetail
@@ -28,37 +28,42 @@ export interface MembersPanelProps {
 
 /** Shows the members with their partitions and lag, and the partitions without a member. */
 export function MembersPanel({ detail, selectedId, onSelect, onPreview }: MembersPanelProps) {
-  const list = useRef<HTMLUListElement>(null)
+  const listRef = useRef<HTMLUListElement>(null)
   const [menu, setMenu] = useState<{
     readonly x: number
     readonly y: number
-    readonly of: GroupMember
+    readonly member: GroupMember
   } | null>(null)
   const [change, setChange] = useState<GroupChange | null>(null)
   const { readOnlyReason } = useGuardedAction()
-  const named = useMemo(() => [...namedMembers(detail.members).values()], [detail.members])
-  const visibleMembers = named.slice(0, MAX_MEMBERS)
+  const allMembers = useMemo(() => [...assignMemberNames(detail.members).values()], [detail.members])
+  const visibleMembers = allMembers.slice(0, MAX_MEMBERS)
   const clientId = commonClientId(detail.members)
-  // The epochs differ only during a rebalance.
-  const hasEpochs = detail.members.some(
+  // Show the member epochs only if one of them differs from the group epoch, which happens only during a rebalance.
+  const showsEpochs = detail.members.some(
     ({ modern }) => modern !== null && modern.memberEpoch !== detail.epochs?.groupEpoch,
   )
   const focusedId = visibleMembers.some(({ member }) => member.memberId === selectedId)
     ? selectedId
     : (visibleMembers[0]?.member.memberId ?? null)
   const onKeyDown = (event: KeyboardEvent<HTMLUListElement>) => {
-    const at = visibleMembers.findIndex(({ member }) => member.memberId === focusedId)
-    const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: visibleMembers.length - 1 }[event.key]
+    const focusedIndex = visibleMembers.findIndex(({ member }) => member.memberId === focusedId)
+    const nextIndex = {
+      ArrowDown: focusedIndex + 1,
+      ArrowUp: focusedIndex - 1,
+      Home: 0,
+      End: visibleMembers.length - 1,
+    }[event.key]
     if (event.key === ' ' || event.key === 'Enter') {
       event.preventDefault()
       if (focusedId !== null) onSelect(focusedId)
       onPreview()
     }
-    const member = next === undefined ? undefined : visibleMembers[next]?.member
-    if (next === undefined || member === undefined) return
+    const member = nextIndex === undefined ? undefined : visibleMembers[nextIndex]?.member
+    if (nextIndex === undefined || member === undefined) return
     event.preventDefault()
     onSelect(member.memberId)
-    const option = list.current?.children[next]
+    const option = listRef.current?.children[nextIndex]
     if (option instanceof HTMLElement) option.focus()
   }
   return (
@@ -73,7 +78,7 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
       <UnassignedPartitions detail={detail} />
       <MembersWithoutPartitions detail={detail} />
       {detail.members.length === 0 && <p className="members-none">{noMembersText(detail.kind)}</p>}
-      <ul ref={list} role="listbox" aria-label="Members" onKeyDown={onKeyDown}>
+      <ul ref={listRef} role="listbox" aria-label="Members" onKeyDown={onKeyDown}>
         {visibleMembers.map(({ member, name }) => (
           <li
             key={member.memberId}
@@ -86,16 +91,16 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
             onContextMenu={(event: MouseEvent) => {
               event.preventDefault()
               onSelect(member.memberId)
-              setMenu({ x: event.clientX, y: event.clientY, of: member })
+              setMenu({ x: event.clientX, y: event.clientY, member })
             }}
           >
-            <MemberLines member={member} name={name} detail={detail} hasEpoch={hasEpochs} />
+            <MemberLines member={member} name={name} detail={detail} showsEpoch={showsEpochs} />
           </li>
         ))}
       </ul>
-      {named.length > MAX_MEMBERS && (
+      {allMembers.length > MAX_MEMBERS && (
         <p className="members-none">
-          The first {formatInteger(MAX_MEMBERS)} of {formatInteger(named.length)} are listed.
+          The first {formatInteger(MAX_MEMBERS)} of {formatInteger(allMembers.length)} are listed.
         </p>
       )}
       <ContextMenu
@@ -105,16 +110,20 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
           menu === null
             ? []
             : [
-                { id: 'id', label: 'Copy member id', onSelect: () => void copyText(menu.of.memberId) },
-                { id: 'client', label: 'Copy client id', onSelect: () => void copyText(menu.of.clientId) },
-                { id: 'host', label: 'Copy host', onSelect: () => void copyText(menu.of.host) },
+                { id: 'id', label: 'Copy member id', onSelect: () => void copyText(menu.member.memberId) },
+                {
+                  id: 'client',
+                  label: 'Copy client id',
+                  onSelect: () => void copyText(menu.member.clientId),
+                },
+                { id: 'host', label: 'Copy host', onSelect: () => void copyText(menu.member.host) },
                 'divider',
                 {
                   id: 'remove',
                   label: 'Remove member…',
                   isDanger: true,
                   disabledReason: readOnlyReason,
-                  onSelect: () => setChange({ kind: 'remove-member', ...menu.of }),
+                  onSelect: () => setChange({ kind: 'remove-member', ...menu.member }),
                 },
               ]
         }
@@ -131,10 +140,10 @@ interface MemberLinesProps {
   readonly member: GroupMember
   readonly name: string
   readonly detail: GroupDetail
-  readonly hasEpoch: boolean
+  readonly showsEpoch: boolean
 }
 
-function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: MemberLinesProps) {
+function MemberLines({ member, name, detail: { kind, partitions }, showsEpoch }: MemberLinesProps) {
   // In a share group, several members read the same partition, so there is no lag per member.
   const ownedPartitions =
     kind === 'share' ? [] : partitions.filter(({ memberIds }) => memberIds.includes(member.memberId))
@@ -152,30 +161,32 @@ function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: M
         {member.modern?.isClassic === true && (
           <Badge title="This member uses the classic protocol; the group is migrating">classic</Badge>
         )}
-        {hasEpoch && member.modern !== null && (
+        {showsEpoch && member.modern !== null && (
           <span className="muted nowrap" title="Member epoch: the group epoch that the member has reached">
             {memberEpochText(member.modern.memberEpoch)}
           </span>
         )}
         {ownedPartitions.length > 0 && (
           <strong>
-            <RecordCount value={lagOf(ownedPartitions)} />
+            <RecordCount value={totalLag(ownedPartitions)} />
           </strong>
         )}
       </div>
       {topics.length === 0 ? (
         <div className="group-notice">No partitions</div>
       ) : (
-        topics.map(({ topic, partitions: marked }) => (
+        topics.map(({ topic, partitions: topicPartitions }) => (
           <div key={topic} className="assignment">
             <span className="truncate" title={topic}>
               {topic}
             </span>
             <span className="assignment-chips">
-              {marked.slice(0, MAX_CHIPS).map(({ partition, mark }) => (
-                <AssignmentChip key={partition} partition={partition} mark={mark} />
+              {topicPartitions.slice(0, MAX_LISTED_PARTITIONS).map(({ partition, status }) => (
+                <AssignmentChip key={partition} partition={partition} status={status} />
               ))}
-              {marked.length > MAX_CHIPS && <em>+{marked.length - MAX_CHIPS}</em>}
+              {topicPartitions.length > MAX_LISTED_PARTITIONS && (
+                <em>+{topicPartitions.length - MAX_LISTED_PARTITIONS}</em>
+              )}
             </span>
           </div>
         ))
@@ -184,24 +195,24 @@ function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: M
   )
 }
 
-const MARK_HINTS: Readonly<Record<Exclude<AssignmentStatus, 'assigned'>, string>> = {
+const STATUS_HINTS: Readonly<Record<Exclude<AssignmentStatus, 'assigned'>, string>> = {
   revoking: 'To be revoked: the target assignment assigns this partition to another member',
   pending: 'To be assigned: another member has not revoked this partition yet',
 }
 
-/** A partition of a member, marked if it will be revoked or assigned. */
+/** Shows one partition of a member, and marks the partition if it is about to be revoked or assigned. */
 function AssignmentChip({
   partition,
-  mark,
+  status,
 }: {
   readonly partition: number
-  readonly mark: AssignmentStatus
+  readonly status: AssignmentStatus
 }) {
-  if (mark === 'assigned') return <span>{partition}</span>
+  if (status === 'assigned') return <span>{partition}</span>
   return (
-    <span className={`assignment-chip--${mark}`} title={MARK_HINTS[mark]}>
+    <span className={`assignment-chip--${status}`} title={STATUS_HINTS[status]}>
       {partition}
-      <span className="visually-hidden">{mark === 'revoking' ? ' to be revoked' : ' to be assigned'}</span>
+      <span className="visually-hidden">{status === 'revoking' ? ' to be revoked' : ' to be assigned'}</span>
     </span>
   )
 }
@@ -222,18 +233,18 @@ function MembersWithoutPartitions({ detail: { members, partitions } }: { readonl
 
 /** Lists partitions that have a committed offset but no member. */
 function UnassignedPartitions({ detail }: { readonly detail: GroupDetail }) {
-  const unassigned = detail.partitions.filter(({ memberIds }) => memberIds.length === 0)
-  if (detail.members.length === 0 || unassigned.length === 0) return null
-  const topics = [...new Set(unassigned.map(({ topic }) => topic))]
+  const unassignedPartitions = detail.partitions.filter(({ memberIds }) => memberIds.length === 0)
+  if (detail.members.length === 0 || unassignedPartitions.length === 0) return null
+  const topics = [...new Set(unassignedPartitions.map(({ topic }) => topic))]
   return (
     <p className="members-callout">
-      {plural(unassigned.length, 'partition')} without a member:{' '}
+      {plural(unassignedPartitions.length, 'partition')} without a member:{' '}
       {topics
         .map((topic) => {
-          const numbers = unassigned
+          const partitionNumbers = unassignedPartitions
             .filter((entry) => entry.topic === topic)
             .map(({ partition }) => partition)
-          return `${topic} ${numbers.slice(0, MAX_CHIPS).join(', ')}${numbers.length > MAX_CHIPS ? ' …' : ''}`
+          return `${topic} ${partitionNumbers.slice(0, MAX_LISTED_PARTITIONS).join(', ')}${partitionNumbers.length > MAX_LISTED_PARTITIONS ? ' …' : ''}`
         })
         .join('; ')}
       . {detail.kind === 'share' ? 'An assignment' : 'A rebalance'} may be in progress, or the members do not

@@ -14,7 +14,7 @@ export interface NewGroupDialogProps {
   readonly onClose: () => void
 }
 
-/** Asks for the id of a new group, and opens the page that selects its offsets. */
+/** Asks for the id of a new group, then opens the page on which the user selects the group's initial offsets. */
 export function NewGroupDialog({ source, onClose }: NewGroupDialogProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
@@ -25,10 +25,10 @@ export function NewGroupDialog({ source, onClose }: NewGroupDialogProps) {
     const id = groupId.trim()
     if (id === '') return setProblem('Enter a group id.')
     if (data?.groups.some((group) => group.groupId === id) === true)
-      return setProblem('A group with this id exists. Open it to reset its offsets.')
+      return setProblem('A group with this id already exists. Open it to reset its offsets.')
     onClose()
-    const origin = source === null ? {} : { source: source.groupId, topics: source.topics }
-    openPage(routes.group(connectionId, id, { view: 'reset', ...origin }))
+    const sourceParams = source === null ? {} : { source: source.groupId, topics: source.topics }
+    openPage(routes.group(connectionId, id, { view: 'reset', ...sourceParams }))
   }
   return (
     <Dialog

@@ -4,14 +4,14 @@ import { TopicLink } from '../../domain/topic-link.tsx'
 import { Missing, OffsetText } from '../../domain/values.tsx'
 import { plural } from '../../lib/format-number.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
-import { ShareBar } from '../../ui/progress.tsx'
-import { capitalized, type GroupOffsetText, groupOffsetText } from './group-text.ts'
+import { RatioBar } from '../../ui/progress.tsx'
+import { capitalize, type GroupOffsetText, groupOffsetText } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
 import type { PartitionRow, Row } from './partition-rows.ts'
 import { RecordCount } from './record-count.tsx'
 
 /** The columns are not sortable, so that rows keep their position when the statistics change. */
-const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Column<Row>[] => [
+const createColumns = (offsetText: GroupOffsetText, isShareGroup: boolean): readonly Column<Row>[] => [
   {
     id: 'partition',
     header: 'Topic, partition',
@@ -46,13 +46,13 @@ const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Col
           <RecordCount value={row.lagRecords} />
         </strong>
       ) : (
-        <PartitionLag partition={row.partition} isShared={isShared} />
+        <PartitionLag partition={row.partition} isShareGroup={isShareGroup} />
       ),
   },
   {
     id: 'behind',
     header: 'Behind',
-    hint: 'Age of the oldest unread record, estimated from the samples',
+    hint: 'Age of the oldest unread record, estimated from the sampled offsets',
     width: 82,
     isNumeric: true,
     isPinned: true,
@@ -73,7 +73,7 @@ const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Col
         <span className="muted">No records</span>
       ) : (
         <span className="group-bar">
-          <ShareBar ratio={row.ratio} />
+          <RatioBar ratio={row.ratio} />
         </span>
       ),
   },
@@ -86,7 +86,7 @@ const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Col
     cell: (row) =>
       row.kind === 'topic' ? null : row.partition.committedOffset === null ? (
         <span className="muted" title={row.partition.error ?? offsetText.missingOffsetExplanation}>
-          {capitalized(offsetText.missingOffset)}
+          {capitalize(offsetText.missingOffset)}
         </span>
       ) : (
         <OffsetText value={row.partition.committedOffset} />
@@ -95,7 +95,7 @@ const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Col
   {
     id: 'end',
     header: 'End',
-    hint: 'The offset of the next record',
+    hint: 'The offset of the next record that will be written',
     width: 100,
     isNumeric: true,
     cell: (row) =>
@@ -109,8 +109,8 @@ const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Col
   },
   {
     id: 'owner',
-    header: isShared ? 'Members' : 'Member',
-    hint: isShared
+    header: isShareGroup ? 'Members' : 'Member',
+    hint: isShareGroup
       ? 'Members that receive records of the partition'
       : 'The member that the partition is assigned to',
     width: 160,
@@ -128,7 +128,7 @@ const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Col
   },
 ]
 
-const METADATA: Column<Row> = {
+const METADATA_COLUMN: Column<Row> = {
   id: 'metadata',
   header: 'Metadata',
   hint: 'Metadata that the client stored with the offset',
@@ -143,31 +143,34 @@ const METADATA: Column<Row> = {
     ),
 }
 
-const CONSUMER_GROUP_COLUMNS: readonly Column<Row>[] = columnsOf(groupOffsetText('classic'), false)
-const WITH_METADATA: readonly Column<Row>[] = [...CONSUMER_GROUP_COLUMNS, METADATA]
-const SHARE_GROUP_COLUMNS: readonly Column<Row>[] = columnsOf(groupOffsetText('share'), true)
+const CONSUMER_GROUP_COLUMNS: readonly Column<Row>[] = createColumns(groupOffsetText('classic'), false)
+const COLUMNS_WITH_METADATA: readonly Column<Row>[] = [...CONSUMER_GROUP_COLUMNS, METADATA_COLUMN]
+const SHARE_GROUP_COLUMNS: readonly Column<Row>[] = createColumns(groupOffsetText('share'), true)
 
-/** Returns the columns for a group. The column Metadata is included only if a client has stored metadata. */
+/**
+ * Returns the columns for a group. The "Metadata" column is included only if a client has committed metadata with an
+ * offset.
+ */
 export function partitionColumns(detail: GroupDetail | undefined): readonly Column<Row>[] {
   if (detail?.kind === 'share') return SHARE_GROUP_COLUMNS
   return detail?.partitions.some(({ metadata }) => metadata !== '') === true
-    ? WITH_METADATA
+    ? COLUMNS_WITH_METADATA
     : CONSUMER_GROUP_COLUMNS
 }
 
 function PartitionLag({
   partition,
-  isShared,
+  isShareGroup,
 }: {
   readonly partition: GroupPartition
-  readonly isShared: boolean
+  readonly isShareGroup: boolean
 }) {
   if (partition.lagRecords === null && partition.committedOffset !== null)
     return (
       <Missing
         reason={
           partition.error ??
-          (isShared ? 'the broker does not report the lag' : 'the log end offset is unknown')
+          (isShareGroup ? 'the broker does not report the lag' : 'the log end offset is unknown')
         }
       />
     )
@@ -178,10 +181,10 @@ function PartitionLag({
 const MAX_SHOWN_MEMBERS = 2
 
 function PartitionMembers({ row }: { readonly row: PartitionRow }) {
-  const [only] = row.owners
-  if (only !== undefined && row.owners.length === 1)
-    return <MemberName name={only.name} title={only.memberId} />
-  if (only !== undefined)
+  const [firstOwner] = row.owners
+  if (firstOwner !== undefined && row.owners.length === 1)
+    return <MemberName name={firstOwner.name} title={firstOwner.memberId} />
+  if (firstOwner !== undefined)
     return (
       <span className="group-owners" title={row.owners.map(({ name }) => name).join('\n')}>
         {row.owners.slice(0, MAX_SHOWN_MEMBERS).map(({ name, memberId }) => (

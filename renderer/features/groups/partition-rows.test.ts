@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest'
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import { partitionRows, type Row, rowKey } from './partition-rows.ts'
 
-const partition = (topic: string, index: number, part: Partial<GroupPartition> = {}): GroupPartition => ({
+const partition = (
+  topic: string,
+  index: number,
+  overrides: Partial<GroupPartition> = {},
+): GroupPartition => ({
   topic,
   partition: index,
   committedOffset: 100,
@@ -12,7 +16,7 @@ const partition = (topic: string, index: number, part: Partial<GroupPartition> =
   metadata: '',
   memberIds: ['m1'],
   error: null,
-  ...part,
+  ...overrides,
 })
 
 const detail = (partitions: GroupPartition[], memberIds: readonly string[] = ['m1']): GroupDetail => ({
@@ -41,8 +45,11 @@ const AGES = new Map([
   ['orders/10', { seconds: 90, isMinimum: true }],
 ])
 const NO_COLLAPSED_TOPICS: ReadonlySet<string> = new Set()
-const rowsOf = (group: GroupDetail, collapsedTopics = NO_COLLAPSED_TOPICS, previous: readonly Row[] = []) =>
-  partitionRows({ detail: group, ages: AGES, collapsedTopics, previous })
+const buildRows = (
+  group: GroupDetail,
+  collapsedTopics = NO_COLLAPSED_TOPICS,
+  previousRows: readonly Row[] = [],
+) => partitionRows({ detail: group, ages: AGES, collapsedTopics, previousRows })
 
 describe('partitionRows', () => {
   it('sorts by topic and partition number', () => {
@@ -51,7 +58,7 @@ describe('partitionRows', () => {
       partition('orders', 2),
       partition('clicks', 1),
     ])
-    expect(rowsOf(group).map(rowKey)).toEqual([
+    expect(buildRows(group).map(rowKey)).toEqual([
       't/clicks',
       'p/clicks/1',
       't/orders',
@@ -60,48 +67,50 @@ describe('partitionRows', () => {
     ])
   })
 
-  it('gives a topic the largest age of its partitions, and partitions without lag the age 0', () => {
+  it('uses the largest partition age as the age of the topic, and 0 as the age of a partition without lag', () => {
     const group = detail([
       partition('orders', 2),
       partition('orders', 10),
       partition('clicks', 1, { lagRecords: 0 }),
     ])
-    expect(rowsOf(group).map(({ age }) => age?.seconds)).toEqual([0, 0, 90, 40, 90])
+    expect(buildRows(group).map(({ age }) => age?.seconds)).toEqual([0, 0, 90, 40, 90])
   })
 
   it('adds up the lag of each topic and scales the bars to the highest lag', () => {
-    const rows = rowsOf(
+    const rows = buildRows(
       detail([partition('a', 0, { lagRecords: 30 }), partition('a', 1, { lagRecords: 60 })]),
     )
     expect(rows[0]).toMatchObject({ kind: 'topic', lagRecords: 90, isPartial: false })
     expect(rows.slice(1).map((row) => row.kind === 'partition' && row.ratio)).toEqual([0.5, 1])
   })
 
-  it('returns a ratio of 0 without lag, and a lag of null without a committed offset', () => {
-    const rows = rowsOf(detail([partition('a', 0, { committedOffset: null, lagRecords: null })]))
+  it('returns a null lag and a ratio of 0 if no offset is committed', () => {
+    const rows = buildRows(detail([partition('a', 0, { committedOffset: null, lagRecords: null })]))
     expect(rows[0]).toMatchObject({ lagRecords: null })
     expect(rows[1]).toMatchObject({ ratio: 0 })
   })
 
   it('marks the lag of a topic as partial if the lag of a partition is unknown', () => {
-    const rows = rowsOf(detail([partition('a', 0), partition('a', 1, { endOffset: null, lagRecords: null })]))
+    const rows = buildRows(
+      detail([partition('a', 0), partition('a', 1, { endOffset: null, lagRecords: null })]),
+    )
     expect(rows[0]).toMatchObject({ lagRecords: 10, isPartial: true })
   })
 
-  it('marks partitions without a member only if the group has members', () => {
-    const unassigned = [partition('a', 0, { memberIds: [] })]
-    expect(rowsOf(detail(unassigned))[1]).toMatchObject({ isUnassigned: true })
-    expect(rowsOf(detail(unassigned, []))[1]).toMatchObject({ isUnassigned: false })
+  it('marks a partition as unassigned only if the group has members', () => {
+    const unassignedPartitions = [partition('a', 0, { memberIds: [] })]
+    expect(buildRows(detail(unassignedPartitions))[1]).toMatchObject({ isUnassigned: true })
+    expect(buildRows(detail(unassignedPartitions, []))[1]).toMatchObject({ isUnassigned: false })
   })
 
   it('hides the partitions of a collapsed topic', () => {
     const group = detail([partition('a', 0), partition('b', 0)])
-    expect(rowsOf(group, new Set(['a'])).map(rowKey)).toEqual(['t/a', 't/b', 'p/b/0'])
+    expect(buildRows(group, new Set(['a'])).map(rowKey)).toEqual(['t/a', 't/b', 'p/b/0'])
   })
 
   it('reuses the previous rows that have not changed', () => {
-    const before = rowsOf(detail([partition('a', 0), partition('a', 1)]))
-    const after = rowsOf(
+    const before = buildRows(detail([partition('a', 0), partition('a', 1)]))
+    const after = buildRows(
       detail([partition('a', 0), partition('a', 1, { committedOffset: 105, lagRecords: 5 })]),
       NO_COLLAPSED_TOPICS,
       before,
@@ -111,8 +120,8 @@ describe('partitionRows', () => {
   })
 
   it('lists all members of a shared partition in a stable order', () => {
-    const shared = () => detail([partition('a', 0, { memberIds: ['m2', 'm1'] })], ['m1', 'm2'])
-    const before = rowsOf({ ...shared(), kind: 'share' })
+    const groupWithTwoOwners = () => detail([partition('a', 0, { memberIds: ['m2', 'm1'] })], ['m1', 'm2'])
+    const before = buildRows({ ...groupWithTwoOwners(), kind: 'share' })
     expect(before[1]).toMatchObject({
       isUnassigned: false,
       owners: [
@@ -120,8 +129,8 @@ describe('partitionRows', () => {
         { name: 'app 2', memberId: 'm2', index: 1 },
       ],
     })
-    expect(rowsOf(shared(), NO_COLLAPSED_TOPICS, before)[1]).toBe(before[1])
-    const left = detail([partition('a', 0, { memberIds: ['m2'] })], ['m1', 'm2'])
-    expect(rowsOf(left, NO_COLLAPSED_TOPICS, before)[1]).not.toBe(before[1])
+    expect(buildRows(groupWithTwoOwners(), NO_COLLAPSED_TOPICS, before)[1]).toBe(before[1])
+    const groupWithOneOwner = detail([partition('a', 0, { memberIds: ['m2'] })], ['m1', 'm2'])
+    expect(buildRows(groupWithOneOwner, NO_COLLAPSED_TOPICS, before)[1]).not.toBe(before[1])
   })
 })

@@ -4,15 +4,15 @@
  */
 import type { GroupDetail, GroupPartition } from '#contract/groups'
 import type { LagAge } from '#contract/history'
-import { type NamedMember, namedMembers } from './group-text.ts'
-import { largestAge, unknownLagCount } from './lag-trend.ts'
+import { assignMemberNames, type NamedMember } from './group-text.ts'
+import { countPartitionsWithUnknownLag, largestAge } from './lag-trend.ts'
 
 export interface TopicRow {
   readonly kind: 'topic'
   readonly topic: string
   readonly partitionCount: number
   readonly lagRecords: number | null
-  /** True if the lag of a partition is unknown. The sum is then a lower bound. */
+  /** True if the lag of at least one partition is unknown. `lagRecords` is then a lower bound. */
   readonly isPartial: boolean
   /** The age of the oldest unread record in any partition; null if no age is known. */
   readonly age: LagAge | null
@@ -47,34 +47,34 @@ export const rowKey = (row: Row): string =>
 
 export interface RowsInput {
   readonly detail: GroupDetail
-  /** Keyed by `partitionKey`. */
+  /** The age of the oldest unread record in each partition, keyed by `partitionKey`. */
   readonly ages: ReadonlyMap<string, LagAge>
   readonly collapsedTopics: ReadonlySet<string>
   /** The previous rows. Unchanged rows are reused, so that they do not re-render. */
-  readonly previous: readonly Row[]
+  readonly previousRows: readonly Row[]
 }
 
-export function partitionRows({ detail, ages, collapsedTopics, previous }: RowsInput): readonly Row[] {
+export function partitionRows({ detail, ages, collapsedTopics, previousRows }: RowsInput): readonly Row[] {
   const highestLag = Math.max(1, ...detail.partitions.map(({ lagRecords }) => lagRecords ?? 0))
   const hasMembers = detail.members.length > 0
-  const previousByKey = new Map(previous.map((row) => [rowKey(row), row]))
-  const members = namedMembers(detail.members)
+  const previousByKey = new Map(previousRows.map((row) => [rowKey(row), row]))
+  const members = assignMemberNames(detail.members)
   const rows: Row[] = []
-  for (const [topic, partitions] of byTopic(detail.partitions)) {
-    const lag = lagOf(partitions)
+  for (const [topic, partitions] of groupByTopic(detail.partitions)) {
+    const lag = totalLag(partitions)
     rows.push({
       kind: 'topic',
       topic,
       partitionCount: partitions.length,
       lagRecords: lag,
-      isPartial: unknownLagCount(partitions) > 0,
+      isPartial: countPartitionsWithUnknownLag(partitions) > 0,
       age: largestAge(partitions.flatMap((partition) => ageOf(partition, ages) ?? [])),
       unassignedCount: hasMembers ? partitions.filter(({ memberIds }) => memberIds.length === 0).length : 0,
       isCollapsed: collapsedTopics.has(topic),
     })
     if (collapsedTopics.has(topic)) continue
     for (const partition of partitions)
-      rows.push(partitionRow(partition, { ages, highestLag, hasMembers, members }))
+      rows.push(toPartitionRow(partition, { ages, highestLag, hasMembers, members }))
   }
   return rows.map((row) => {
     const previousRow = previousByKey.get(rowKey(row))
@@ -82,7 +82,7 @@ export function partitionRows({ detail, ages, collapsedTopics, previous }: RowsI
   })
 }
 
-function partitionRow(
+function toPartitionRow(
   partition: GroupPartition,
   group: {
     readonly ages: ReadonlyMap<string, LagAge>
@@ -105,7 +105,10 @@ export function partitionKey({ topic, partition }: Pick<GroupPartition, 'topic' 
   return `${topic}/${partition}`
 }
 
-/** The age of the oldest unread record at the last sample. It is outdated if the group has caught up since then. */
+/**
+ * Returns the age of the oldest unread record, as of the latest sample. Returns 0 if the current lag is 0, because the
+ * sampled age is then out of date.
+ */
 function ageOf(partition: GroupPartition, ages: ReadonlyMap<string, LagAge>): LagAge | null {
   if (partition.lagRecords === 0) return { seconds: 0, isMinimum: false }
   return partition.lagRecords === null ? null : (ages.get(partitionKey(partition)) ?? null)
@@ -125,34 +128,34 @@ export function ownersOf(
 }
 
 /** Returns the sum of the known lags, or null if no lag is known. */
-export function lagOf(partitions: readonly GroupPartition[]): number | null {
+export function totalLag(partitions: readonly GroupPartition[]): number | null {
   const lags = partitions.flatMap(({ lagRecords }) => lagRecords ?? [])
   return lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag, 0)
 }
 
 /** Returns the partitions by topic, sorted by topic name and partition number. */
-function byTopic(partitions: readonly GroupPartition[]): Map<string, GroupPartition[]> {
-  const sorted = [...partitions].sort(
+function groupByTopic(partitions: readonly GroupPartition[]): Map<string, GroupPartition[]> {
+  const sortedPartitions = [...partitions].sort(
     (left, right) =>
       (left.topic < right.topic ? -1 : left.topic > right.topic ? 1 : 0) || left.partition - right.partition,
   )
-  const topics = new Map<string, GroupPartition[]>()
-  for (const partition of sorted) {
-    const list = topics.get(partition.topic)
-    if (list === undefined) topics.set(partition.topic, [partition])
-    else list.push(partition)
+  const partitionsByTopic = new Map<string, GroupPartition[]>()
+  for (const partition of sortedPartitions) {
+    const topicPartitions = partitionsByTopic.get(partition.topic)
+    if (topicPartitions === undefined) partitionsByTopic.set(partition.topic, [partition])
+    else topicPartitions.push(partition)
   }
-  return topics
+  return partitionsByTopic
 }
 
 /** Returns whether two rows are equal. Compares nested lists and objects too. */
 function isDeepEqual(left: unknown, right: unknown): boolean {
   if (Object.is(left, right)) return true
-  if (!isRecord(left) || !isRecord(right)) return false
+  if (!isObject(left) || !isObject(right)) return false
   const keys = Object.keys(left)
   return keys.length === Object.keys(right).length && keys.every((key) => isDeepEqual(left[key], right[key]))
 }
 
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null
 }

@@ -26,38 +26,38 @@ export interface PartitionsTableProps {
 const NO_ROWS: readonly Row[] = []
 
 /**
- * Shows the partitions of a group by topic. Enter collapses or expands a topic. On a partition, Enter opens the
- * records at the committed offset.
+ * Shows the partitions of a group by topic. Pressing Enter on a topic collapses or expands it. Pressing Enter on a
+ * partition shows its records, starting at the committed offset.
  */
 export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: PartitionsTableProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const offsetText = groupOffsetText(detail?.kind ?? 'unknown')
-  const [collapsedTopics, setFolded] = useState<ReadonlySet<string>>(new Set())
+  const [collapsedTopics, setCollapsedTopics] = useState<ReadonlySet<string>>(new Set())
   const [change, setChange] = useState<GroupChange | null>(null)
   const { readOnlyReason } = useGuardedAction()
-  const previous = useRef<readonly Row[]>(NO_ROWS)
+  const previousRowsRef = useRef<readonly Row[]>(NO_ROWS)
   const rows = useMemo(
     () =>
       detail === undefined
         ? NO_ROWS
-        : partitionRows({ detail, ages, collapsedTopics, previous: previous.current }),
+        : partitionRows({ detail, ages, collapsedTopics, previousRows: previousRowsRef.current }),
     [detail, ages, collapsedTopics],
   )
   useEffect(() => {
-    previous.current = rows
+    previousRowsRef.current = rows
   }, [rows])
   const toggleTopic = (topic: string) =>
-    setFolded((current) => {
-      const next = new Set(current)
-      if (!next.delete(topic)) next.add(topic)
-      return next
+    setCollapsedTopics((current) => {
+      const newCollapsedTopics = new Set(current)
+      if (!newCollapsedTopics.delete(topic)) newCollapsedTopics.add(topic)
+      return newCollapsedTopics
     })
-  const open = (row: Row) => {
+  const openRow = (row: Row) => {
     if (row.kind === 'topic') toggleTopic(row.topic)
     else openPage(linkToCommittedRecords(connectionId, row.partition))
   }
-  const listMenuOf = (row: Row): readonly MenuEntry[] =>
+  const rowMenuEntries = (row: Row): readonly MenuEntry[] =>
     row.kind === 'topic'
       ? [
           {
@@ -79,7 +79,9 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
             isDanger: true,
             disabledReason:
               readOnlyReason ??
-              (detail?.members.length === 0 ? null : 'Kafka refuses this while the group has members.'),
+              (detail?.members.length === 0
+                ? null
+                : 'Kafka does not allow this while the group has members.'),
             onSelect: () => setChange({ kind: 'delete-offsets', topic: row.topic }),
           },
         ]
@@ -88,7 +90,7 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
             id: 'messages',
             label: `Messages at the ${offsetText.name}`,
             shortcut: 'Enter',
-            onSelect: () => open(row),
+            onSelect: () => openRow(row),
           },
           {
             id: 'topic',
@@ -119,11 +121,11 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
         columns={partitionColumns(detail)}
         storageKey="group-partitions"
         isLoading={detail === undefined}
-        onOpen={open}
+        onOpen={openRow}
         onPreview={onPreview}
         onActiveChange={onActiveChange}
-        rowMenu={listMenuOf}
-        copyText={textOf}
+        rowMenu={rowMenuEntries}
+        copyText={rowCopyText}
         rowTone={(row) => (row.kind === 'partition' && row.isUnassigned ? 'notice' : undefined)}
         empty={
           <EmptyState title="No partitions">
@@ -139,7 +141,7 @@ export function PartitionsTable({ detail, ages, onActiveChange, onPreview }: Par
   )
 }
 
-function textOf(row: Row): string {
+function rowCopyText(row: Row): string {
   if (row.kind === 'topic') return row.topic
   const { topic, partition, committedOffset, endOffset, lagRecords } = row.partition
   return [topic, partition, committedOffset ?? '', endOffset ?? '', lagRecords ?? ''].join('\t')

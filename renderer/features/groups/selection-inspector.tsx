@@ -9,15 +9,15 @@ import { CopyButton } from '../../ui/copy-button.tsx'
 import { Properties } from '../../ui/page.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import {
-  capitalized,
+  assignMemberNames,
+  capitalize,
   type GroupOffsetText,
   groupOffsetText,
   memberEpochText,
   type NamedMember,
-  namedMembers,
 } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
-import { lagOf, ownersOf } from './partition-rows.ts'
+import { ownersOf, totalLag } from './partition-rows.ts'
 
 export type GroupSelection =
   | { readonly kind: 'member'; readonly memberId: string }
@@ -40,13 +40,13 @@ export interface SelectionInspectorProps {
 
 /** Shows details of the selected member, partition or topic. */
 export function SelectionInspector({ detail, selection }: SelectionInspectorProps) {
-  const members = namedMembers(detail.members)
+  const members = assignMemberNames(detail.members)
   const member = selection?.kind === 'member' ? members.get(selection.memberId) : undefined
-  if (member !== undefined) return <MemberInspector named={member} detail={detail} />
+  if (member !== undefined) return <MemberInspector namedMember={member} detail={detail} />
   const partition =
     selection?.kind === 'partition'
       ? detail.partitions.find(
-          (one) => one.topic === selection.topic && one.partition === selection.partition,
+          (candidate) => candidate.topic === selection.topic && candidate.partition === selection.partition,
         )
       : undefined
   if (partition !== undefined) {
@@ -57,10 +57,10 @@ export function SelectionInspector({ detail, selection }: SelectionInspectorProp
 }
 
 function MemberInspector({
-  named: { member, name },
+  namedMember: { member, name },
   detail: { kind, partitions },
 }: {
-  readonly named: NamedMember
+  readonly namedMember: NamedMember
   readonly detail: GroupDetail
 }) {
   const isShareGroup = kind === 'share'
@@ -70,80 +70,91 @@ function MemberInspector({
       <div className="inspector-body stack">
         <Properties
           items={[
-            [isShareGroup ? 'Lag, shared' : 'Lag', <Count key="lag" value={lagOf(ownedPartitions)} />],
-            ['Client id', <Data key="client">{member.clientId === '' ? 'none' : member.clientId}</Data>],
-            ['Host', <Data key="host">{member.host}</Data>],
+            [isShareGroup ? 'Lag, shared' : 'Lag', <Count key="lag" value={totalLag(ownedPartitions)} />],
+            [
+              'Client id',
+              <MonoText key="client">{member.clientId === '' ? 'none' : member.clientId}</MonoText>,
+            ],
+            ['Host', <MonoText key="host">{member.host}</MonoText>],
             [
               'Member id',
               <span key="id" className="row">
-                <Data>{member.memberId}</Data>
+                <MonoText>{member.memberId}</MonoText>
                 <CopyButton isSmall text={member.memberId} what="member id" />
               </span>,
             ],
             ...(isShareGroup ? [] : [staticInstanceProperty(member)]),
           ]}
         />
-        {member.modern !== null && <ModernMemberProperties modern={member.modern} isShared={isShareGroup} />}
+        {member.modern !== null && (
+          <ModernMemberProperties modern={member.modern} isShareGroup={isShareGroup} />
+        )}
         <h3 className="section-title">Assigned partitions</h3>
         {ownedPartitions.length === 0 ? (
           <p className="group-notice">
             {isShareGroup
-              ? 'No partitions: the member waits for its assignment, or subscribes to topics that do not exist.'
+              ? 'No partitions: the member is waiting for its assignment, or subscribes to topics that do not exist.'
               : 'No partitions. The group may have more members than partitions.'}
           </p>
         ) : (
-          <LagList partitions={ownedPartitions} hasTopic />
+          <LagList partitions={ownedPartitions} showsTopic />
         )}
       </div>
     </Inspector>
   )
 }
 
-/** Share groups have no static members. */
+/** Returns the `group.instance.id` property. Share groups do not show it, because they have no static members. */
 function staticInstanceProperty({ instanceId }: GroupMember): readonly [string, ReactNode] {
   return [
     'Static instance',
-    instanceId === null ? <Missing key="instance" reason="none" /> : <Data key="instance">{instanceId}</Data>,
+    instanceId === null ? (
+      <Missing key="instance" reason="none" />
+    ) : (
+      <MonoText key="instance">{instanceId}</MonoText>
+    ),
   ]
 }
 
-/** Additional properties of members in the consumer protocol and in share groups. */
+/** Shows the properties that only members of a share group or of a KIP-848 consumer group have. */
 function ModernMemberProperties({
   modern,
-  isShared,
+  isShareGroup,
 }: {
   readonly modern: NonNullable<GroupMember['modern']>
-  readonly isShared: boolean
+  readonly isShareGroup: boolean
 }) {
   const { memberEpoch, target, isClassic, subscribedTopics, subscribedRegex } = modern
   return (
     <Properties
       items={[
         ['Member epoch', memberEpoch < 0 ? memberEpochText(memberEpoch) : String(memberEpoch)],
-        ['Protocol', isShared ? 'Share' : isClassic ? 'Classic' : 'Consumer'],
+        ['Protocol', isShareGroup ? 'Share' : isClassic ? 'Classic' : 'Consumer'],
         [
           'Subscribed to',
-          <Data key="topics">
+          <MonoText key="topics">
             {[...subscribedTopics, ...(subscribedRegex === null ? [] : [`/${subscribedRegex}/`])].join(
               ', ',
             ) || 'nothing'}
-          </Data>,
+          </MonoText>,
         ],
-        ...(isShared ? [] : [targetProperty(target)]),
+        ...(isShareGroup ? [] : [targetAssignmentProperty(target)]),
       ]}
     />
   )
 }
 
-function targetProperty(target: NonNullable<GroupMember['modern']>['target']): readonly [string, ReactNode] {
+function targetAssignmentProperty(
+  target: NonNullable<GroupMember['modern']>['target'],
+): readonly [string, ReactNode] {
   return [
     'Target',
     target.length === 0 ? (
       <Missing key="target" reason="nothing" />
     ) : (
-      <Data key="target">
+      <MonoText key="target">
         {target.map(({ topic, partitions }) => `${topic} ${partitions.join(', ')}`).join('; ')}
-      </Data>
+      </MonoText>
     ),
   ]
 }
@@ -173,7 +184,7 @@ function PartitionInspector({
           items={[
             ['Topic', <TopicLink key="topic" name={partition.topic} />],
             ['Lag', <Count key="lag" value={partition.lagRecords} />],
-            [capitalized(offsetText.name), <OffsetText key="committed" value={partition.committedOffset} />],
+            [capitalize(offsetText.name), <OffsetText key="committed" value={partition.committedOffset} />],
             [
               kind === 'share' ? 'End of the log' : 'End offset',
               <OffsetText key="end" value={partition.endOffset} />,
@@ -201,7 +212,7 @@ function PartitionInspector({
             ...(kind === 'share' ? [] : [metadataProperty(partition)]),
           ]}
         />
-        <Warnings partition={partition} offsetText={offsetText} />
+        <PartitionWarning partition={partition} offsetText={offsetText} />
         <div className="row">
           <PageLink
             className="button button--default button--small"
@@ -218,12 +229,16 @@ function PartitionInspector({
 function metadataProperty({ metadata }: GroupPartition): readonly [string, ReactNode] {
   return [
     'Metadata',
-    metadata === '' ? <Missing key="metadata" reason="none" /> : <Data key="metadata">{metadata}</Data>,
+    metadata === '' ? (
+      <Missing key="metadata" reason="none" />
+    ) : (
+      <MonoText key="metadata">{metadata}</MonoText>
+    ),
   ]
 }
 
 /** Shows the error of a partition, or a warning if the committed offset is outside the log. */
-function Warnings({
+function PartitionWarning({
   partition,
   offsetText,
 }: {
@@ -236,8 +251,8 @@ function Warnings({
   if (startOffset !== null && Number(committedOffset) < startOffset)
     return (
       <p className="group-notice">
-        The {offsetText.name} is before the log start offset. The records between them were deleted before the
-        group read them.
+        The {offsetText.name} is before the log start offset. The records between these offsets were deleted
+        before the group read them.
       </p>
     )
   if (endOffset !== null && Number(committedOffset) > endOffset)
@@ -257,7 +272,7 @@ function TopicInspector({ topic, detail }: { readonly topic: string; readonly de
         <Properties
           items={[
             ['Topic', <TopicLink key="topic" name={topic} />],
-            ['Lag', <Count key="lag" value={lagOf(partitions)} />],
+            ['Lag', <Count key="lag" value={totalLag(partitions)} />],
             ['Partitions', <Count key="partitions" value={partitions.length} />],
           ]}
         />
@@ -270,10 +285,10 @@ function TopicInspector({ topic, detail }: { readonly topic: string; readonly de
 
 function LagList({
   partitions,
-  hasTopic = false,
+  showsTopic = false,
 }: {
   readonly partitions: readonly GroupPartition[]
-  readonly hasTopic?: boolean
+  readonly showsTopic?: boolean
 }) {
   const connectionId = useConnectionId()
   return (
@@ -286,7 +301,7 @@ function LagList({
                 className="object-link mono truncate"
                 to={linkToCommittedRecords(connectionId, partition)}
               >
-                {hasTopic && `${partition.topic} / `}
+                {showsTopic && `${partition.topic} / `}
                 {partition.partition}
               </PageLink>
             </th>
@@ -303,6 +318,6 @@ function LagList({
   )
 }
 
-function Data({ children }: { readonly children: ReactNode }) {
+function MonoText({ children }: { readonly children: ReactNode }) {
   return <span className="mono">{children}</span>
 }

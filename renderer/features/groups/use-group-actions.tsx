@@ -24,13 +24,15 @@ export interface GroupActionTarget {
 }
 
 export interface GroupActions {
-  readonly listMenuOf: (group: GroupActionTarget) => readonly MenuEntry[]
-  /** Menu entries for the group page. They do not include Open. */
-  readonly pageMenuOf: (group: GroupActionTarget) => readonly MenuEntry[]
+  readonly menuEntriesForList: (group: GroupActionTarget) => readonly MenuEntry[]
+  /**
+   * Menu entries for the group page. They are the entries for the group list, without "Open" and "Reset offsets".
+   */
+  readonly menuEntriesForPage: (group: GroupActionTarget) => readonly MenuEntry[]
   readonly dialogs: ReactNode
 }
 
-/** Returns menu entries for a group. The group list and the group page use them. */
+/** Returns the menu entries for a group, and the dialogs that they open. Used by the group list and the group page. */
 export function useGroupActions(onDeleted?: () => void): GroupActions {
   const [groupToClone, setGroupToClone] = useState<Pick<GroupActionTarget, 'groupId' | 'topics'> | null>(null)
   const [groupToDelete, setGroupToDelete] = useState<Pick<GroupActionTarget, 'groupId' | 'kind'> | null>(null)
@@ -38,7 +40,7 @@ export function useGroupActions(onDeleted?: () => void): GroupActions {
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
 
-  const pageMenuOf = ({
+  const menuEntriesForPage = ({
     groupId,
     kind,
     state,
@@ -75,8 +77,8 @@ export function useGroupActions(onDeleted?: () => void): GroupActions {
         },
   ]
   return {
-    pageMenuOf,
-    listMenuOf: (group) => [
+    menuEntriesForPage,
+    menuEntriesForList: (group) => [
       {
         id: 'open',
         label: 'Open',
@@ -90,7 +92,7 @@ export function useGroupActions(onDeleted?: () => void): GroupActions {
         icon: <History size={14} />,
         onSelect: () => openPage(routes.group(connectionId, group.groupId, { view: 'reset' })),
       },
-      ...pageMenuOf(group),
+      ...menuEntriesForPage(group),
     ],
     dialogs: (
       <>

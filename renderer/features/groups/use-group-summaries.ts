@@ -22,9 +22,9 @@ export function useGroupSummaries(request: StatsRequest): StatsView<GroupSummary
   const source = useMemo(
     (): StatsSource<GroupSummary> => ({
       queryKey: [...groupQueries.all(connectionId), 'stats'],
-      maxBatch: MAX_SUMMARY_GROUPS,
+      maxBatchSize: MAX_SUMMARY_GROUPS,
       visibleMaxAgeMs: VISIBLE_MAX_AGE_MS,
-      read: (groupIds, signal) => client.groups.summaries({ connectionId, groupIds }, { signal }),
+      fetchStats: (groupIds, signal) => client.groups.summaries({ connectionId, groupIds }, { signal }),
       nameOf: ({ groupId }) => groupId,
     }),
     [client, connectionId],

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
-import type { GroupPoint, GroupStats } from '#contract/history'
+import type { GroupHistoryPoint, GroupStats } from '#contract/history'
 import { highestReadRate } from '../../domain/highest-read-rate.ts'
 import { secondsText } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
@@ -13,15 +13,18 @@ export interface WhatIfButtonProps {
   readonly detail: GroupDetail
   readonly lagRecords: number
   readonly stats: GroupStats
-  readonly points: readonly GroupPoint[]
+  readonly points: readonly GroupHistoryPoint[]
 }
 
 const OUTAGE_SECONDS = 2 * 3_600
 
-/** Estimates the time to catch up with more consumers, and after an outage. */
+/**
+ * Opens a popover that estimates how long the group would need to clear its lag if it had more consumers, or after an
+ * outage.
+ */
 export function WhatIfButton(props: WhatIfButtonProps) {
   return (
-    <PopoverButton label="What if" name="Estimate the time to catch up" width={340}>
+    <PopoverButton label="What if" panelLabel="Estimate the time to catch up" width={340}>
       {() => <WhatIf {...props} />}
     </PopoverButton>
   )
@@ -30,13 +33,13 @@ export function WhatIfButton(props: WhatIfButtonProps) {
 function WhatIf({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
   const partitionCount = detail.partitions.length
   const memberCount = detail.members.length
-  const [newCount, setNewCount] = useState<number | null>(
+  const [simulatedMemberCount, setSimulatedMemberCount] = useState<number | null>(
     Math.min(partitionCount, Math.max(1, memberCount * 2)),
   )
   const readPerSecond = highestReadRate(points)
   const { writtenPerSecond } = stats
   if (memberCount === 0)
-    return <p className="what-if">The group has no members, so their speed is unknown.</p>
+    return <p className="what-if">The group has no members, so its read rate is unknown.</p>
   if (readPerSecond === null || writtenPerSecond === null)
     return (
       <p className="what-if">
@@ -45,7 +48,7 @@ function WhatIf({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
       </p>
     )
   const input = { lagRecords, writtenPerSecond, readPerSecond, memberCount, partitionCount }
-  const rows = [
+  const scenarios = [
     { label: 'From now', outageSeconds: 0 },
     { label: 'After an outage of 2 h', outageSeconds: OUTAGE_SECONDS },
   ]
@@ -59,30 +62,32 @@ function WhatIf({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
             <th scope="col">
               <NumberField
                 ariaLabel="Other number of members"
-                value={newCount}
+                value={simulatedMemberCount}
                 min={1}
                 width={64}
-                onChange={setNewCount}
+                onChange={setSimulatedMemberCount}
               />
             </th>
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ label, outageSeconds }) => (
+          {scenarios.map(({ label, outageSeconds }) => (
             <tr key={label}>
               <th scope="row">{label}</th>
               <td>{catchUpText(input, { memberCount, outageSeconds })}</td>
               <td>
-                {newCount === null ? '–' : catchUpText(input, { memberCount: newCount, outageSeconds })}
+                {simulatedMemberCount === null
+                  ? '–'
+                  : catchUpText(input, { memberCount: simulatedMemberCount, outageSeconds })}
               </td>
             </tr>
           ))}
         </tbody>
       </table>
       <p className="muted">
-        Assumes that {formatRate(writtenPerSecond)} are written, and that {plural(memberCount, 'member')} can
-        read {formatRate(readPerSecond)}, the highest rate in the selected time range. Each member reads
-        equally fast. At most {plural(partitionCount, 'member')} can read, one for each partition.
+        Assumes a write rate of {formatRate(writtenPerSecond)}, and that {plural(memberCount, 'member')} can
+        read {formatRate(readPerSecond)}, the highest rate in the selected time range. All members are assumed
+        to read equally fast. At most {plural(partitionCount, 'member')} can read, one for each partition.
       </p>
     </div>
   )

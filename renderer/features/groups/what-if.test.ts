@@ -9,22 +9,22 @@ describe('secondsToCatchUp', () => {
     memberCount: 2,
     partitionCount: 4,
   }
-  const now = { memberCount: 2, outageSeconds: 0 }
+  const currentConditions = { memberCount: 2, outageSeconds: 0 }
 
-  it('divides the lag by the difference of the rates', () => {
-    expect(secondsToCatchUp(group, now)).toBe(60)
+  it('divides the lag by the read rate minus the write rate', () => {
+    expect(secondsToCatchUp(group, currentConditions)).toBe(60)
   })
 
-  it('adds the records that are written during an outage', () => {
-    expect(secondsToCatchUp(group, { ...now, outageSeconds: 7_200 })).toBe(7_260)
+  it('adds the records that are written during an outage to the lag', () => {
+    expect(secondsToCatchUp(group, { ...currentConditions, outageSeconds: 7_200 })).toBe(7_260)
   })
 
   it('limits the number of reading members to the number of partitions', () => {
-    expect(secondsToCatchUp(group, { ...now, memberCount: 4 })).toBe(20)
-    expect(secondsToCatchUp(group, { ...now, memberCount: 9 })).toBe(20)
+    expect(secondsToCatchUp(group, { ...currentConditions, memberCount: 4 })).toBe(20)
+    expect(secondsToCatchUp(group, { ...currentConditions, memberCount: 9 })).toBe(20)
   })
 
   it('returns null if the members read more slowly than records are written', () => {
-    expect(secondsToCatchUp(group, { ...now, memberCount: 1 })).toBeNull()
+    expect(secondsToCatchUp(group, { ...currentConditions, memberCount: 1 })).toBeNull()
   })
 })

@@ -1,4 +1,4 @@
-/** Estimates how long a group needs to catch up under other conditions. */
+/** Estimates how long a group needs to catch up if it has a different number of members, or after an outage. */
 
 export interface CatchUpInput {
   readonly lagRecords: number
@@ -9,7 +9,7 @@ export interface CatchUpInput {
   readonly partitionCount: number
 }
 
-export interface Conditions {
+export interface Scenario {
   readonly memberCount: number
   /** Duration of a simulated consumer outage before the group starts to catch up. */
   readonly outageSeconds: number
@@ -21,11 +21,11 @@ export interface Conditions {
  */
 export function secondsToCatchUp(
   input: CatchUpInput,
-  { memberCount, outageSeconds }: Conditions,
+  { memberCount, outageSeconds }: Scenario,
 ): number | null {
   const { lagRecords, writtenPerSecond, partitionCount } = input
-  const readingCount = Math.max(1, Math.min(input.memberCount, partitionCount))
-  const readPerSecond = (input.readPerSecond * Math.min(memberCount, partitionCount)) / readingCount
+  const activeMemberCount = Math.max(1, Math.min(input.memberCount, partitionCount))
+  const readPerSecond = (input.readPerSecond * Math.min(memberCount, partitionCount)) / activeMemberCount
   const totalLag = lagRecords + writtenPerSecond * outageSeconds
   if (totalLag === 0) return 0
   return readPerSecond <= writtenPerSecond ? null : totalLag / (readPerSecond - writtenPerSecond)

@@ -14,9 +14,9 @@ export function ClientSnippets({
   onClose,
 }: {
   readonly bootstrapServers: string
-  /** Null without a schema registry. */
+  /** The URL of the schema registry, or null if the cluster has none. */
   readonly schemaRegistry: string | null
-  /** Null for a cluster without security. */
+  /** The folder with the certificates and client configs of a secured cluster. Null if security is off. */
   readonly securityFolder: string | null
   readonly onClose: () => void
 }) {
@@ -27,7 +27,7 @@ export function ClientSnippets({
   const snippet = SNIPPETS.find(({ id }) => id === language)
   const text =
     securityFolder === null
-      ? (snippet?.write(bootstrapServers) ?? '')
+      ? (snippet?.generateCode(bootstrapServers) ?? '')
       : securedSnippets(bootstrapServers, securityFolder)[language]
   return (
     <Dialog isOpen title="Connect a client" width={640} onClose={onClose}>

@@ -11,15 +11,18 @@ import type { TimelineEntry } from './timeline.ts'
 
 const LINE_HEIGHT = 2
 
-/** Target height of all lanes together, in px. It leaves room for the timeline below. */
+/** The target height of the chart, in pixels. It is small enough to leave room for the timeline below the chart. */
 const PICTURE_HEIGHT = 144
 const MIN_LANE_HEIGHT = 4
 const MAX_LANE_HEIGHT = 12
 
-/** Margins of the time axis before the failure and after the elections, as fractions of the leaderless period. */
-const PART_BEFORE = 0.35
-const PART_AFTER = 0.75
-const MIN_GAP_MS = 1_000
+/**
+ * The margins of the time axis before the failure and after the last election. Each is a fraction of the longest time
+ * that a partition had no leader.
+ */
+const MARGIN_BEFORE_FRACTION = 0.35
+const MARGIN_AFTER_FRACTION = 0.75
+const MIN_LEADERLESS_MS = 1_000
 
 /** Minimum distance between two labels, as a fraction of the width. */
 const MIN_LABEL_GAP = 0.07
@@ -34,56 +37,59 @@ export interface FailurePictureProps {
   readonly traffic: Traffic | undefined
 }
 
-/** The time from the failure to the end of the axis. */
-export function durationAfter({ cause, longestMs }: Failure, nowMs: number): number {
-  return gapOfFailure({ cause, longestMs }, nowMs) * (1 + PART_AFTER)
+/** Returns the duration from the failure to the end of the time axis, in milliseconds. */
+export function axisDurationAfterFailureMs({ cause, longestLeaderlessMs }: Failure, nowMs: number): number {
+  return leaderlessDurationMs({ cause, longestLeaderlessMs }, nowMs) * (1 + MARGIN_AFTER_FRACTION)
 }
 
-function gapOfFailure(failure: Pick<Failure, 'cause' | 'longestMs'>, nowMs: number): number {
-  const { cause, longestMs } = failure
-  return Math.max(MIN_GAP_MS, longestMs === 0 ? nowMs - cause.timeMs : longestMs)
+function leaderlessDurationMs(
+  failure: Pick<Failure, 'cause' | 'longestLeaderlessMs'>,
+  nowMs: number,
+): number {
+  const { cause, longestLeaderlessMs } = failure
+  return Math.max(MIN_LEADERLESS_MS, longestLeaderlessMs === 0 ? nowMs - cause.timeMs : longestLeaderlessMs)
 }
 
 /**
- * Shows each partition that lost its leader as a lane. The colour of the line identifies the leader. The red area is
- * the time without a leader. The timeline shows the same information as text.
+ * A chart with one horizontal lane for each partition that lost its leader. The colour of the lane identifies the
+ * leader. The red area is the time without a leader. The timeline shows the same information as text.
  */
 export function FailurePicture(props: FailurePictureProps) {
   const { failure, timeline, highlightedId, onHighlight, nowMs, traffic } = props
-  const { cause, lanes, openCount } = failure
+  const { cause, lanes, leaderlessCount } = failure
   const { rows, hiddenCount } = pictureRows(lanes)
-  const laneCount = rows.reduce((sum, row) => sum + row.heightLanes, 0)
+  const laneCount = rows.reduce((sum, row) => sum + row.heightInLanes, 0)
   const laneHeight = Math.min(
     MAX_LANE_HEIGHT,
     Math.max(MIN_LANE_HEIGHT, 2 * Math.floor(PICTURE_HEIGHT / laneCount / 2)),
   )
-  const gapMs = gapOfFailure(failure, nowMs)
-  const fromMs = cause.timeMs - gapMs * PART_BEFORE
-  const spanMs = gapMs * (1 + PART_BEFORE + PART_AFTER)
-  const partOf = (timeMs: number) => Math.min(1, Math.max(0, (timeMs - fromMs) / spanMs))
-  const lines = timeline
+  const leaderlessMs = leaderlessDurationMs(failure, nowMs)
+  const fromMs = cause.timeMs - leaderlessMs * MARGIN_BEFORE_FRACTION
+  const spanMs = leaderlessMs * (1 + MARGIN_BEFORE_FRACTION + MARGIN_AFTER_FRACTION)
+  const axisFractionOf = (timeMs: number) => Math.min(1, Math.max(0, (timeMs - fromMs) / spanMs))
+  const eventMarkers = timeline
     .filter(({ isMajor, timeMs }) => isMajor && timeMs < fromMs + spanMs)
     .map(({ id, timeMs }) => ({
       id,
-      part: partOf(timeMs),
-      label: offsetText(timeMs - cause.timeMs, cause.kind),
+      axisFraction: axisFractionOf(timeMs),
+      label: elapsedTimeLabel(timeMs - cause.timeMs, cause.kind),
     }))
-  const leaders = [...new Set(lanes.map(({ spans }) => spans.at(-1)?.leaderId ?? null))]
+  const leaderIds = [...new Set(lanes.map(({ spans }) => spans.at(-1)?.leaderId ?? null))]
   return (
     <figure className="lanes" aria-label="Leaders of the affected partitions over time">
       <div className="lanes-head" aria-hidden="true">
         <span>
           led by <BrokerChip id={cause.nodeId} />
         </span>
-        {withoutOverlap(lines).map(({ id, part, label }) => (
-          <strong key={id} style={{ left: `${part * 100}%` }}>
+        {withoutOverlap(eventMarkers).map(({ id, axisFraction, label }) => (
+          <strong key={id} style={{ left: `${axisFraction * 100}%` }}>
             {label}
           </strong>
         ))}
-        {openCount === 0 && (
+        {leaderlessCount === 0 && (
           <span>
             led by{' '}
-            {leaders
+            {leaderIds
               .toSorted((left, right) => (left ?? 0) - (right ?? 0))
               .map((id) => id !== null && <BrokerChip key={id} id={id} />)}
           </span>
@@ -94,18 +100,20 @@ export function FailurePicture(props: FailurePictureProps) {
           <LaneRow
             key={row.label}
             row={row}
-            partOf={partOf}
-            laneHeight={(laneHeight * row.heightLanes) / row.lanes.length}
-            isLargest={row === largestOf(rows)}
+            axisFractionOf={axisFractionOf}
+            laneHeight={(laneHeight * row.heightInLanes) / row.lanes.length}
+            isTallest={row === tallestRowOf(rows)}
           />
         ))}
-        {traffic !== undefined && <RecordsLine traffic={traffic} causeMs={cause.timeMs} partOf={partOf} />}
+        {traffic !== undefined && (
+          <RecordsLine traffic={traffic} failureTimeMs={cause.timeMs} axisFractionOf={axisFractionOf} />
+        )}
         <div className="lanes-lines">
-          {lines.map(({ id, part }) => (
+          {eventMarkers.map(({ id, axisFraction }) => (
             <i
               key={id}
               className={cx(id === highlightedId && 'marked')}
-              style={{ left: `${part * 100}%` }}
+              style={{ left: `${axisFraction * 100}%` }}
               onPointerEnter={() => onHighlight(id)}
               onPointerLeave={() => onHighlight(null)}
             />
@@ -121,20 +129,20 @@ export function FailurePicture(props: FailurePictureProps) {
 
 interface LaneRowProps {
   readonly row: PictureRow
-  readonly partOf: (timeMs: number) => number
+  readonly axisFractionOf: (timeMs: number) => number
   readonly laneHeight: number
-  readonly isLargest: boolean
+  readonly isTallest: boolean
 }
 
-function LaneRow({ row, partOf, laneHeight, isLargest }: LaneRowProps) {
-  const gap = row.lanes[0] === undefined ? null : gapOf(row.lanes[0], partOf)
+function LaneRow({ row, axisFractionOf, laneHeight, isTallest }: LaneRowProps) {
+  const leaderlessRange = row.lanes[0] === undefined ? null : leaderlessRangeOf(row.lanes[0], axisFractionOf)
   return (
     <div className="lanes-row">
       <span className="lanes-label">
         <span className="mono truncate" title={row.label}>
           {row.label}
         </span>
-        <span className="muted">{row.partitions}</span>
+        <span className="muted">{row.partitionsLabel}</span>
       </span>
       <div>
         <svg width="100%" height={row.lanes.length * laneHeight}>
@@ -146,14 +154,17 @@ function LaneRow({ row, partOf, laneHeight, isLargest }: LaneRowProps) {
               spans={spans}
               top={index * laneHeight}
               height={laneHeight}
-              partOf={partOf}
+              axisFractionOf={axisFractionOf}
             />
           ))}
         </svg>
-        {isLargest && gap !== null && (
+        {isTallest && leaderlessRange !== null && (
           <span
             className="lanes-gap"
-            style={{ left: `${gap.from * 100}%`, width: `${(gap.to - gap.from) * 100}%` }}
+            style={{
+              left: `${leaderlessRange.from * 100}%`,
+              width: `${(leaderlessRange.to - leaderlessRange.from) * 100}%`,
+            }}
           >
             no leader
           </span>
@@ -167,58 +178,65 @@ function LaneShape({
   spans,
   top,
   height,
-  partOf,
+  axisFractionOf,
 }: {
   readonly spans: readonly LaneSpan[]
   readonly top: number
   readonly height: number
-  readonly partOf: (timeMs: number) => number
+  readonly axisFractionOf: (timeMs: number) => number
 }) {
   return spans.map(({ untilMs, leaderId }, index) => {
     const previousMs = spans[index - 1]?.untilMs
-    const from = typeof previousMs === 'number' ? partOf(previousMs) : 0
-    const to = untilMs === null ? 1 : partOf(untilMs)
-    const isGap = leaderId === null
+    const startFraction = typeof previousMs === 'number' ? axisFractionOf(previousMs) : 0
+    const endFraction = untilMs === null ? 1 : axisFractionOf(untilMs)
+    const isLeaderless = leaderId === null
     return (
       <rect
         key={untilMs ?? 'end'}
-        x={`${from * 100}%`}
-        width={`${Math.max(0, to - from) * 100}%`}
-        y={isGap ? top : top + (height - LINE_HEIGHT) / 2}
-        height={isGap ? height : LINE_HEIGHT}
-        style={{ fill: isGap ? 'var(--lane-gap)' : colorOf(leaderId) } satisfies CSSProperties}
+        x={`${startFraction * 100}%`}
+        width={`${Math.max(0, endFraction - startFraction) * 100}%`}
+        y={isLeaderless ? top : top + (height - LINE_HEIGHT) / 2}
+        height={isLeaderless ? height : LINE_HEIGHT}
+        style={{ fill: isLeaderless ? 'var(--lane-gap)' : leaderColor(leaderId) } satisfies CSSProperties}
       />
     )
   })
 }
 
-function colorOf(leaderId: number): string {
+function leaderColor(leaderId: number): string {
   return leaderId === SEVERAL_LEADERS ? 'var(--text-muted)' : brokerColor(leaderId)
 }
 
-function gapOf(spans: readonly LaneSpan[], partOf: (timeMs: number) => number) {
+function leaderlessRangeOf(spans: readonly LaneSpan[], axisFractionOf: (timeMs: number) => number) {
   const index = spans.findIndex(({ leaderId }) => leaderId === null)
   const sinceMs = spans[index - 1]?.untilMs
   const untilMs = spans[index]?.untilMs
   if (index < 0 || typeof sinceMs !== 'number') return null
-  return { from: partOf(sinceMs), to: typeof untilMs === 'number' ? partOf(untilMs) : 1 }
+  return { from: axisFractionOf(sinceMs), to: typeof untilMs === 'number' ? axisFractionOf(untilMs) : 1 }
 }
 
-/** Returns the row with the most lanes, which gets the label. Undefined if the label does not fit. */
-function largestOf(rows: readonly PictureRow[]): PictureRow | undefined {
-  const [largest] = rows.toSorted((left, right) => right.heightLanes - left.heightLanes)
-  return largest !== undefined && largest.heightLanes > 2 ? largest : undefined
+/**
+ * Returns the tallest row, which shows the "no leader" label. Returns undefined if no row is tall enough for the label.
+ */
+function tallestRowOf(rows: readonly PictureRow[]): PictureRow | undefined {
+  const [tallestRow] = rows.toSorted((left, right) => right.heightInLanes - left.heightInLanes)
+  return tallestRow !== undefined && tallestRow.heightInLanes > 2 ? tallestRow : undefined
 }
 
-/** Returns the time since the failure: `+1.8 s`. For the failure itself, returns its kind. */
-function offsetText(offsetMs: number, kind: string): string {
-  return offsetMs === 0 ? kind : `+${formatDuration(offsetMs)}`
+/**
+ * Returns the time since the failure: `+1.8 s`. At the time of the failure itself, returns the kind of failure instead.
+ */
+function elapsedTimeLabel(elapsedMs: number, kind: string): string {
+  return elapsedMs === 0 ? kind : `+${formatDuration(elapsedMs)}`
 }
 
-/** Leaves out labels that would overlap the previous label. */
-function withoutOverlap<Line extends { readonly part: number }>(lines: readonly Line[]): readonly Line[] {
-  const visibleLines: Line[] = []
-  for (const line of lines)
-    if (line.part - (visibleLines.at(-1)?.part ?? -1) >= MIN_LABEL_GAP) visibleLines.push(line)
-  return visibleLines
+/** Returns the markers whose label does not overlap the previous label. */
+function withoutOverlap<Marker extends { readonly axisFraction: number }>(
+  markers: readonly Marker[],
+): readonly Marker[] {
+  const visibleMarkers: Marker[] = []
+  for (const marker of markers)
+    if (marker.axisFraction - (visibleMarkers.at(-1)?.axisFraction ?? -1) >= MIN_LABEL_GAP)
+      visibleMarkers.push(marker)
+  return visibleMarkers
 }

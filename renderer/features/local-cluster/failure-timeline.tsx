@@ -6,26 +6,26 @@ import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatIso, formatTimeOfDay } from '../../lib/format-time.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import type { NextFailure } from './next-failure.ts'
+import type { FaultToleranceSummary } from './fault-tolerance.ts'
 import type { PartitionChange, TextWithBrokers, TimelineEntry } from './timeline.ts'
 
 export interface FailureTimelineProps {
   readonly timeline: readonly TimelineEntry[]
   /** Time of the failure. */
-  readonly startMs: number
+  readonly failureTimeMs: number
   /** The id of the highlighted entry, or null. */
   readonly highlightedId: number | null
   readonly onHighlight: (id: number | null) => void
-  readonly currentState: NextFailure | null
+  readonly currentState: FaultToleranceSummary | null
 }
 
 /**
- * The timeline of a failure, oldest first. Expand an entry to see the affected partitions. The last line is the current
- * state.
+ * Lists the events of a broker failure, oldest first. The user can expand an entry to see the affected partitions. The
+ * last line shows the current state of the cluster.
  */
 export function FailureTimeline({
   timeline,
-  startMs,
+  failureTimeMs,
   highlightedId,
   onHighlight,
   currentState,
@@ -36,7 +36,7 @@ export function FailureTimeline({
         <TimelineItem
           key={entry.id}
           entry={entry}
-          startMs={startMs}
+          failureTimeMs={failureTimeMs}
           isHighlighted={entry.id === highlightedId}
           onHighlight={onHighlight}
         />
@@ -60,20 +60,20 @@ export function FailureTimeline({
 
 interface TimelineItemProps {
   readonly entry: TimelineEntry
-  readonly startMs: number
+  readonly failureTimeMs: number
   readonly isHighlighted: boolean
   readonly onHighlight: (id: number | null) => void
 }
 
-function TimelineItem({ entry, startMs, isHighlighted, onHighlight }: TimelineItemProps) {
+function TimelineItem({ entry, failureTimeMs, isHighlighted, onHighlight }: TimelineItemProps) {
   const { timeZone } = useSettings().settings
   const [isOpen, setIsOpen] = useState(false)
   const { id, timeMs, tone, title, detail, partitionChanges } = entry
-  const offsetMs = timeMs - startMs
+  const elapsedMs = timeMs - failureTimeMs
   const content = (
     <>
       <span className="moment-arrow">{partitionChanges.length > 0 && <ChevronRight size={14} />}</span>
-      <span>{offsetMs === 0 ? '0 s' : `+${formatDuration(offsetMs)}`}</span>
+      <span>{elapsedMs === 0 ? '0 s' : `+${formatDuration(elapsedMs)}`}</span>
       <StateDot tone={tone} label="" />
       <strong className="truncate">{title}</strong>
       <span className="secondary truncate">
@@ -101,7 +101,10 @@ function TimelineItem({ entry, startMs, isHighlighted, onHighlight }: TimelineIt
       {isOpen && (
         <ul className="moment-partitions">
           {partitionChanges.map((change) => (
-            <PartitionLine key={`${change.kind}${change.from.join()}-${change.to.join()}`} change={change} />
+            <PartitionChangeItem
+              key={`${change.kind}${change.from.join()}-${change.to.join()}`}
+              change={change}
+            />
           ))}
         </ul>
       )}
@@ -111,7 +114,11 @@ function TimelineItem({ entry, startMs, isHighlighted, onHighlight }: TimelineIt
 
 const CHANGE_LABELS = { leader: 'leader', inSync: 'ISR', replicas: 'replicas' } as const
 
-function PartitionLine({ change: { kind, from, to, partitions } }: { readonly change: PartitionChange }) {
+function PartitionChangeItem({
+  change: { kind, from, to, partitions },
+}: {
+  readonly change: PartitionChange
+}) {
   return (
     <li>
       <span className="muted">{CHANGE_LABELS[kind]}</span>
@@ -130,7 +137,7 @@ function Brokers({ ids }: { readonly ids: readonly number[] }) {
   return brokerIds.length === 0 ? 'none' : brokerIds.map((id) => <BrokerChip key={id} id={id} />)
 }
 
-/** A text with broker ids as chips. */
+/** Renders text in which each broker id is shown as a chip. */
 export function BrokerText({ text }: { readonly text: TextWithBrokers }) {
   return text.map((part, index) =>
     typeof part === 'string' ? part : <BrokerChip key={`${index}-${part}`} id={part} />,

@@ -7,18 +7,18 @@ import { plural } from '../../lib/format-number.ts'
 import { nowMs } from '../../lib/now.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { type Failure, failureSentence } from './failure.ts'
-import { durationAfter, FailurePicture } from './failure-picture.tsx'
+import { axisDurationAfterFailureMs, FailurePicture } from './failure-picture.tsx'
 import { BrokerText, FailureTimeline } from './failure-timeline.tsx'
-import { type NextFailure, nextFailure } from './next-failure.ts'
+import { describeFaultTolerance, type FaultToleranceSummary } from './fault-tolerance.ts'
 import { buildTimeline, type TextWithBrokers } from './timeline.ts'
-import { waitingText } from './traffic-text.ts'
-import { useMinInSync } from './use-min-in-sync.ts'
+import { delayedRecordsText } from './traffic-text.ts'
+import { useMinInSyncReplicas } from './use-min-in-sync.ts'
 import { useTraffic } from './use-traffic.ts'
 
 /** The chart refreshes at this interval while partitions have no leader. */
 const TICK_MS = 250
 
-/** Maximum number of timeline entries. The events tab lists every event. */
+/** Maximum number of timeline entries. The "All events" tab has no such limit. */
 const MAX_TIMELINE_ENTRIES = 50
 
 export interface FailureViewProps {
@@ -27,14 +27,16 @@ export interface FailureViewProps {
   readonly nodes: readonly LocalNode[]
 }
 
-/** Explains the latest failure: one sentence, a chart of the partitions, and a timeline. */
+/**
+ * Explains the latest broker failure with a one-sentence summary, a chart of the affected partitions, and a timeline.
+ */
 export function FailureView({ failure, map, nodes }: FailureViewProps) {
   const [highlightedId, setHighlightedId] = useState<number | null>(null)
-  const now = useNow((failure?.openCount ?? 0) > 0)
-  const traffic = useTraffic(failure, failure === null ? 0 : durationAfter(failure, now))
-  const minInSync = useMinInSync(map)
+  const now = useNow((failure?.leaderlessCount ?? 0) > 0)
+  const traffic = useTraffic(failure, failure === null ? 0 : axisDurationAfterFailureMs(failure, now))
+  const minInSync = useMinInSyncReplicas(map)
   const faultTolerance = useMemo(
-    () => (map === undefined || map.topics.length === 0 ? null : nextFailure(map, minInSync)),
+    () => (map === undefined || map.topics.length === 0 ? null : describeFaultTolerance(map, minInSync)),
     [map, minInSync],
   )
   const timeline = useMemo(() => {
@@ -47,7 +49,7 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
     <div className="failure" tabIndex={0} role="group" aria-label="Latest failure">
       <h2>{failureSentence(failure)}</h2>
       <p className="secondary">
-        {waitingText(traffic?.demo ?? null)} <BrokerText text={leadersText(failure, map)} />
+        {delayedRecordsText(traffic?.demo ?? null)} <BrokerText text={leadersText(failure, map)} />
       </p>
       {failure.lanes.length > 0 && (
         <FailurePicture
@@ -61,7 +63,7 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
       )}
       <FailureTimeline
         timeline={timeline}
-        startMs={failure.cause.timeMs}
+        failureTimeMs={failure.cause.timeMs}
         highlightedId={highlightedId}
         onHighlight={setHighlightedId}
         currentState={faultTolerance}
@@ -70,49 +72,57 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
   )
 }
 
-function NoFailure({ currentState: faultTolerance }: { readonly currentState: NextFailure | null }) {
+function NoFailure({
+  currentState: faultTolerance,
+}: {
+  readonly currentState: FaultToleranceSummary | null
+}) {
   return (
     <EmptyState title="No failure recorded">
-      Kill or freeze a broker in its menu. This page then shows which partitions lost their leader, and for
-      how long.
+      Use the menu of a broker to kill or freeze it. This page then shows which partitions lost their leader,
+      and for how long.
       {faultTolerance !== null && ` ${faultTolerance.title}. ${faultTolerance.text}.`}
     </EmptyState>
   )
 }
 
-/** For example `New leaders: 1 and 2. 47 other partitions kept their leader.` */
-function leadersText(failure: Failure, map: ClusterMap | undefined): TextWithBrokers {
-  const { lanes, openCount, longestMs, events } = failure
+/** Returns text such as `New leaders: 1 and 2. 47 other partitions kept their leader.` */
+function leadersText(failure: Failure, clusterMap: ClusterMap | undefined): TextWithBrokers {
+  const { lanes, leaderlessCount, longestLeaderlessMs, events } = failure
   if (lanes.length === 0) {
     const movedCount = events.filter(({ what }) => what.kind === 'leader').length
     return [movedCount === 0 ? '' : `${plural(movedCount, 'partition')} moved to another leader.`]
   }
-  if (openCount > 0 && openCount < lanes.length)
-    return [`The other partitions had no leader for up to ${formatDuration(longestMs)}.`]
-  if (openCount > 0)
+  if (leaderlessCount > 0 && leaderlessCount < lanes.length)
+    return [`The other partitions had no leader for up to ${formatDuration(longestLeaderlessMs)}.`]
+  if (leaderlessCount > 0)
     return ['Reads and writes of these partitions wait until the controller elects new leaders.']
-  const partitionCount = map?.topics.reduce((sum, { partitions }) => sum + partitions.length, 0) ?? 0
-  const otherCount = partitionCount - lanes.length
-  const leaders = [...new Set(lanes.flatMap(({ spans }) => spans.at(-1)?.leaderId ?? []))].toSorted(
+  const partitionCount = clusterMap?.topics.reduce((sum, { partitions }) => sum + partitions.length, 0) ?? 0
+  const unaffectedCount = partitionCount - lanes.length
+  const newLeaderIds = [...new Set(lanes.flatMap(({ spans }) => spans.at(-1)?.leaderId ?? []))].toSorted(
     (left, right) => left - right,
   )
-  const names = leaders.flatMap((id, index) => [
-    index === 0 ? '' : index === leaders.length - 1 ? ' and ' : ', ',
+  const leaderListParts = newLeaderIds.flatMap((id, index) => [
+    index === 0 ? '' : index === newLeaderIds.length - 1 ? ' and ' : ', ',
     id,
   ])
-  const others =
-    otherCount > 0
-      ? ` ${plural(otherCount, 'other partition')} kept ${otherCount === 1 ? 'its' : 'their'} leader.`
+  const otherPartitionsText =
+    unaffectedCount > 0
+      ? ` ${plural(unaffectedCount, 'other partition')} kept ${unaffectedCount === 1 ? 'its' : 'their'} leader.`
       : ''
-  return [leaders.length === 1 ? 'New leader: ' : 'New leaders: ', ...names, `.${others}`]
+  return [
+    newLeaderIds.length === 1 ? 'New leader: ' : 'New leaders: ',
+    ...leaderListParts,
+    `.${otherPartitionsText}`,
+  ]
 }
 
-function useNow(isRunning: boolean): number {
+function useNow(isTicking: boolean): number {
   const [now, setNow] = useState(nowMs)
   useEffect(() => {
-    if (!isRunning) return
+    if (!isTicking) return
     const timer = setInterval(() => setNow(nowMs()), TICK_MS)
     return () => clearInterval(timer)
-  }, [isRunning])
+  }, [isTicking])
   return now
 }

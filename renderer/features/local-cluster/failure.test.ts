@@ -1,19 +1,24 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterChange, ClusterEvent, ClusterMap } from '#contract/cluster-map'
-import { failureSentence, latestFailure, leaderCounts, leadersBefore } from './failure.ts'
-import { nextFailure } from './next-failure.ts'
+import type { ClusterEvent, ClusterEventDetail, ClusterMap } from '#contract/cluster-map'
+import { failureSentence, latestFailure, leaderCounts, leaderCountsBeforeFailure } from './failure.ts'
+import { describeFaultTolerance } from './fault-tolerance.ts'
 import { pictureRows, SEVERAL_LEADERS } from './picture-rows.ts'
 import { buildTimeline } from './timeline.ts'
 
 const START_MS = 1_700_000_000_000
 
-const eventsOf = (changes: readonly (readonly [number, ClusterChange])[]): ClusterEvent[] =>
+const createEvents = (changes: readonly (readonly [number, ClusterEventDetail])[]): ClusterEvent[] =>
   changes.map(([atMs, what], index) => ({ sequence: index + 1, timeMs: START_MS + atMs, what }))
 
-const killed = (nodeId = 3): ClusterChange => ({ kind: 'node', nodeId, change: 'killed' })
-const started = (nodeId = 3): ClusterChange => ({ kind: 'node', nodeId, change: 'started' })
-const fenced = (brokerId = 3): ClusterChange => ({ kind: 'broker', brokerId, change: 'fenced' })
-const elected = (topic: string, partition: number, to: number, afterMs: number | null): ClusterChange => ({
+const nodeKilled = (nodeId = 3): ClusterEventDetail => ({ kind: 'node', nodeId, change: 'killed' })
+const nodeStarted = (nodeId = 3): ClusterEventDetail => ({ kind: 'node', nodeId, change: 'started' })
+const brokerFenced = (brokerId = 3): ClusterEventDetail => ({ kind: 'broker', brokerId, change: 'fenced' })
+const leaderElected = (
+  topic: string,
+  partition: number,
+  to: number,
+  afterMs: number | null,
+): ClusterEventDetail => ({
   kind: 'leader',
   topic,
   partition,
@@ -22,7 +27,7 @@ const elected = (topic: string, partition: number, to: number, afterMs: number |
   leaderEpoch: 2,
   afterMs,
 })
-const shrunk = (topic: string, partition: number): ClusterChange => ({
+const isrShrunk = (topic: string, partition: number): ClusterEventDetail => ({
   kind: 'inSync',
   topic,
   partition,
@@ -30,14 +35,14 @@ const shrunk = (topic: string, partition: number): ClusterChange => ({
   to: [1, 2],
 })
 
-const KILL = eventsOf([
-  [0, killed()],
-  [1_800, fenced()],
-  [1_800, elected('orders', 1, 1, 1_800)],
-  [1_800, elected('orders', 4, 2, 1_800)],
-  [1_800, shrunk('orders', 1)],
-  [2_300, elected('clicks', 0, 1, 2_300)],
-  [2_300, shrunk('orders', 4)],
+const KILL_EVENTS = createEvents([
+  [0, nodeKilled()],
+  [1_800, brokerFenced()],
+  [1_800, leaderElected('orders', 1, 1, 1_800)],
+  [1_800, leaderElected('orders', 4, 2, 1_800)],
+  [1_800, isrShrunk('orders', 1)],
+  [2_300, leaderElected('clicks', 0, 1, 2_300)],
+  [2_300, isrShrunk('orders', 4)],
 ])
 
 interface FakePartition {
@@ -45,9 +50,12 @@ interface FakePartition {
   readonly inSync: number[]
 }
 
-const mapOf = (partitions: readonly FakePartition[], down: readonly number[] = []): ClusterMap => ({
+const createClusterMap = (
+  partitions: readonly FakePartition[],
+  downBrokerIds: readonly number[] = [],
+): ClusterMap => ({
   atMs: START_MS,
-  brokers: [1, 2, 3].map((id) => ({ id, rack: null, isDown: down.includes(id) })),
+  brokers: [1, 2, 3].map((id) => ({ id, rack: null, isDown: downBrokerIds.includes(id) })),
   topics: [
     {
       name: 'orders',
@@ -64,12 +72,12 @@ const mapOf = (partitions: readonly FakePartition[], down: readonly number[] = [
   error: null,
 })
 
-const nameOf = (id: number) => `Broker ${id}`
+const brokerName = (id: number) => `Broker ${id}`
 
 describe('latestFailure', () => {
-  it('returns the partitions that lost their leader, and the longest gap', () => {
-    const failure = latestFailure(KILL, undefined)
-    expect(failure).toMatchObject({ openCount: 0, longestMs: 2_300, isOver: false })
+  it('returns the partitions that lost their leader, and the longest time without a leader', () => {
+    const failure = latestFailure(KILL_EVENTS, undefined)
+    expect(failure).toMatchObject({ leaderlessCount: 0, longestLeaderlessMs: 2_300, hasRecovered: false })
     expect(failure?.cause).toEqual({ nodeId: 3, kind: 'killed', timeMs: START_MS })
     expect(failure?.lanes.map(({ topic, partition }) => `${topic}-${partition}`)).toEqual([
       'clicks-0',
@@ -87,91 +95,94 @@ describe('latestFailure', () => {
   })
 
   it('counts the partitions that still have no leader', () => {
-    const map = mapOf(
+    const map = createClusterMap(
       [
         { leaderId: 3, inSync: [1, 2, 3] },
         { leaderId: 1, inSync: [1, 2, 3] },
       ],
       [3],
     )
-    const failure = latestFailure(KILL.slice(0, 1), map)
+    const failure = latestFailure(KILL_EVENTS.slice(0, 1), map)
     expect(failure?.lanes[0]?.spans.at(-1)).toEqual({ untilMs: null, leaderId: null })
     expect(failure && failureSentence(failure)).toBe('1 partition has no leader')
   })
 
   it('reports partitions that still have no leader after the election', () => {
-    const failure = latestFailure(KILL, mapOf([{ leaderId: -1, inSync: [] }], [3]))
+    const failure = latestFailure(KILL_EVENTS, createClusterMap([{ leaderId: -1, inSync: [] }], [3]))
     expect(failure && failureSentence(failure)).toBe('4 partitions lost their leader; 1 still has no leader')
   })
 
-  it('reports a failure without effect on leaders', () => {
-    const failure = latestFailure(eventsOf([[0, killed()]]), mapOf([{ leaderId: 1, inSync: [1, 2] }], [3]))
+  it('reports a failure that does not affect any leader', () => {
+    const failure = latestFailure(
+      createEvents([[0, nodeKilled()]]),
+      createClusterMap([{ leaderId: 1, inSync: [1, 2] }], [3]),
+    )
     expect(failure && failureSentence(failure)).toBe('No partition lost its leader')
   })
 
   it('returns the latest of several failures', () => {
-    const events = [...KILL, ...eventsOf([[90_000, killed(2)]])]
+    const events = [...KILL_EVENTS, ...createEvents([[90_000, nodeKilled(2)]])]
     expect(latestFailure(events, undefined)?.cause.nodeId).toBe(2)
   })
 
-  it('excludes events long after the node has started again', () => {
-    const restart = eventsOf([
-      [10_000, started()],
-      [12_000, elected('orders', 1, 3, null)],
-      [90_000, elected('orders', 4, 3, null)],
+  it('excludes events that occur long after the node has started again', () => {
+    const restart = createEvents([
+      [10_000, nodeStarted()],
+      [12_000, leaderElected('orders', 1, 3, null)],
+      [90_000, leaderElected('orders', 4, 3, null)],
     ])
-    const failure = latestFailure([...KILL, ...restart], undefined)
-    expect(failure?.isOver).toBe(true)
+    const failure = latestFailure([...KILL_EVENTS, ...restart], undefined)
+    expect(failure?.hasRecovered).toBe(true)
     expect(failure?.events.at(-1)?.timeMs).toBe(START_MS + 12_000)
   })
 
-  it('uses a fenced broker as the cause if its node runs', () => {
-    expect(latestFailure(eventsOf([[0, fenced(2)]]), undefined)?.cause.kind).toBe('fenced')
+  it('reports fencing as the cause if the broker process is still running', () => {
+    expect(latestFailure(createEvents([[0, brokerFenced(2)]]), undefined)?.cause.kind).toBe('fenced')
   })
 
-  it('ignores the stop of the whole cluster', () => {
-    const stopped = (nodeId: number): ClusterChange => ({ kind: 'node', nodeId, change: 'stopped' })
-    const stops = eventsOf([
-      [20_000, stopped(1)],
-      [20_050, stopped(2)],
-    ]).map((event) => ({ ...event, sequence: event.sequence + KILL.length }))
+  it('does not treat a shutdown of the whole cluster as a failure', () => {
+    const nodeStopped = (nodeId: number): ClusterEventDetail => ({ kind: 'node', nodeId, change: 'stopped' })
+    const stops = createEvents([
+      [20_000, nodeStopped(1)],
+      [20_050, nodeStopped(2)],
+    ]).map((event) => ({ ...event, sequence: event.sequence + KILL_EVENTS.length }))
     expect(latestFailure(stops, undefined)).toBeNull()
-    expect(latestFailure([...KILL, ...stops], undefined)?.events).toEqual(KILL)
+    expect(latestFailure([...KILL_EVENTS, ...stops], undefined)?.events).toEqual(KILL_EVENTS)
   })
 })
 
-describe('leadersBefore', () => {
-  it('returns the number of leaders of each broker before the failure', () => {
-    const failure = latestFailure(KILL, undefined)
-    const now = new Map([
+describe('leaderCountsBeforeFailure', () => {
+  it('returns how many partitions each broker led before the failure', () => {
+    const failure = latestFailure(KILL_EVENTS, undefined)
+    const currentLeaderCounts = new Map([
       [1, 36],
       [2, 33],
       [3, 0],
     ])
-    expect([...(failure === null ? [] : leadersBefore(failure, now))]).toEqual([
+    expect([...(failure === null ? [] : leaderCountsBeforeFailure(failure, currentLeaderCounts))]).toEqual([
       [1, 34],
       [2, 32],
       [3, 3],
     ])
   })
 
-  it('counts partitions without a new leader for the broker that is down', () => {
-    const map = mapOf(
+  it('attributes partitions that have no new leader yet to the failed broker', () => {
+    const map = createClusterMap(
       [
         { leaderId: 3, inSync: [1, 3] },
         { leaderId: 1, inSync: [1, 3] },
       ],
       [3],
     )
-    const failure = latestFailure(KILL.slice(0, 1), map)
+    const failure = latestFailure(KILL_EVENTS.slice(0, 1), map)
     expect(leaderCounts(map).get(3)).toBe(0)
-    expect(failure && leadersBefore(failure, leaderCounts(map)).get(3)).toBe(1)
+    expect(failure && leaderCountsBeforeFailure(failure, leaderCounts(map)).get(3)).toBe(1)
   })
 })
 
 describe('buildTimeline', () => {
-  it('groups the changes of one check, and counts the new leaders by broker', () => {
-    const timeline = buildTimeline(KILL, nameOf)
+  it('groups the changes that were detected at the same time, and counts the new leaders by broker', () => {
+    const timeline = buildTimeline(KILL_EVENTS, brokerName)
     expect(timeline.map(({ title }) => title)).toEqual([
       'Broker 3 killed',
       '2 leaders elected',
@@ -183,8 +194,12 @@ describe('buildTimeline', () => {
   })
 
   it('lists the partitions with the same change together', () => {
-    const changes = [elected('orders', 1, 1, 5), elected('orders', 4, 1, 5), elected('clicks', 0, 1, 5)]
-    const [entry] = buildTimeline(eventsOf(changes.map((change) => [0, change])), nameOf)
+    const changes = [
+      leaderElected('orders', 1, 1, 5),
+      leaderElected('orders', 4, 1, 5),
+      leaderElected('clicks', 0, 1, 5),
+    ]
+    const [entry] = buildTimeline(createEvents(changes.map((change) => [0, change])), brokerName)
     expect(entry?.partitionChanges).toEqual([
       { kind: 'leader', from: [3], to: [1], partitions: 'orders-1, 4; clicks-0' },
     ])
@@ -192,40 +207,40 @@ describe('buildTimeline', () => {
 
   it('combines successive ISR changes in the same direction', () => {
     const timeline = buildTimeline(
-      eventsOf([
-        [0, shrunk('orders', 1)],
-        [900, shrunk('orders', 2)],
+      createEvents([
+        [0, isrShrunk('orders', 1)],
+        [900, isrShrunk('orders', 2)],
       ]),
-      nameOf,
+      brokerName,
     )
     expect(timeline.map(({ title }) => title)).toEqual(['ISR of 2 partitions shrank'])
   })
 })
 
-describe('nextFailure', () => {
+describe('describeFaultTolerance', () => {
   const partition = (inSync: number[]) => ({ leaderId: inSync[0] ?? -1, inSync })
 
-  it('reports that writes fail if min.insync.replicas would not be reached', () => {
-    const map = mapOf([partition([1, 2]), partition([2, 1])], [3])
-    expect(nextFailure(map, () => 2)).toEqual({
+  it('warns that writes would fail if one more broker failure shrank the ISR below `min.insync.replicas`', () => {
+    const map = createClusterMap([partition([1, 2]), partition([2, 1])], [3])
+    expect(describeFaultTolerance(map, () => 2)).toEqual({
       tone: 'notice',
-      title: 'All 2 partitions miss a replica',
+      title: 'All 2 partitions are under-replicated',
       text: 'If another broker stops, writes with acks=all fail on 2 partitions: min.insync.replicas is 2',
     })
   })
 
-  it('reports the broker with the last replica of a partition', () => {
-    const map = mapOf([partition([1, 2]), partition([2])], [3])
-    expect(nextFailure(map, () => 1).text).toBe('If broker 2 stops, 1 partition has no leader')
+  it('names the broker that holds the last in-sync replica of a partition', () => {
+    const map = createClusterMap([partition([1, 2]), partition([2])], [3])
+    expect(describeFaultTolerance(map, () => 1).text).toBe('If broker 2 stops, 1 partition has no leader')
   })
 
-  it('counts replicas on a broker that is down as missing, before the ISR shrinks', () => {
-    const map = mapOf([partition([1, 2, 3])], [3])
-    expect(nextFailure(map, () => 1).title).toBe('The partition misses a replica')
+  it('reports a partition as under-replicated as soon as one of its brokers is down, even before the ISR shrinks', () => {
+    const map = createClusterMap([partition([1, 2, 3])], [3])
+    expect(describeFaultTolerance(map, () => 1).title).toBe('The partition is under-replicated')
   })
 
   it('reports that all partitions stay available', () => {
-    expect(nextFailure(mapOf([partition([1, 2, 3])]), () => 2)).toEqual({
+    expect(describeFaultTolerance(createClusterMap([partition([1, 2, 3])]), () => 2)).toEqual({
       tone: 'good',
       title: 'All replicas are in sync',
       text: 'If another broker stops, all partitions stay available',
@@ -234,7 +249,7 @@ describe('nextFailure', () => {
 })
 
 describe('pictureRows', () => {
-  const lanesOf = (topic: string, count: number, leaderId = 1) =>
+  const createLanes = (topic: string, count: number, leaderId = 1) =>
     Array.from({ length: count }, (_, partition) => ({
       topic,
       partition,
@@ -246,21 +261,24 @@ describe('pictureRows', () => {
     }))
 
   it('shows one lane for each partition', () => {
-    const { rows } = pictureRows([...lanesOf('orders', 2), ...lanesOf('__consumer_offsets', 16)])
-    expect(rows.map(({ partitions, lanes }) => [partitions, lanes.length])).toEqual([
+    const { rows } = pictureRows([...createLanes('orders', 2), ...createLanes('__consumer_offsets', 16)])
+    expect(rows.map(({ partitionsLabel, lanes }) => [partitionsLabel, lanes.length])).toEqual([
       ['0, 1', 2],
       ['16 partitions', 16],
     ])
   })
 
   it('combines the internal topics if there are more than 40 lanes', () => {
-    const internal = [...lanesOf('__consumer_offsets', 25), ...lanesOf('__transaction_state', 25, 2)]
-    const { rows, hiddenCount } = pictureRows([...lanesOf('orders', 2), ...internal])
+    const internalLanes = [
+      ...createLanes('__consumer_offsets', 25),
+      ...createLanes('__transaction_state', 25, 2),
+    ]
+    const { rows, hiddenCount } = pictureRows([...createLanes('orders', 2), ...internalLanes])
     expect(hiddenCount).toBe(0)
     expect(rows.at(-1)).toEqual({
       label: 'internal topics',
-      partitions: '50 partitions',
-      heightLanes: 3,
+      partitionsLabel: '50 partitions',
+      heightInLanes: 3,
       lanes: [
         [
           { untilMs: 10, leaderId: 3 },
@@ -271,7 +289,7 @@ describe('pictureRows', () => {
     })
   })
 
-  it('counts the partitions that do not fit', () => {
-    expect(pictureRows(lanesOf('orders', 45)).hiddenCount).toBe(5)
+  it('counts the partitions that do not fit into the chart', () => {
+    expect(pictureRows(createLanes('orders', 45)).hiddenCount).toBe(5)
   })
 })

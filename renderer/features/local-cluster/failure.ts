@@ -1,12 +1,15 @@
-/** Finds the latest failure in the events of the local cluster, and the partitions that lost their leader. */
+/**
+ * Finds the latest node failure in the events of the local cluster, and the partitions that lost their leader as a
+ * result.
+ */
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'
 
-/** Events count as part of a failure until this long after the node has restarted. */
+/** After the failed node has recovered, events still count as part of the failure for this long. */
 const AFTER_RECOVERY_MS = 60_000
 
-/** If several nodes stop within this time, it counts as a cluster shutdown, not as a failure. */
+/** If several nodes stop within this time, the stops count as a cluster shutdown, not as a failure. */
 const CLUSTER_STOP_MS = 10_000
 
 export type FailureKind = 'killed' | 'failed' | 'frozen' | 'stopped' | 'fenced'
@@ -17,15 +20,15 @@ export interface FailureCause {
   readonly timeMs: number
 }
 
-/** A period with the same leader. */
+/** A period in which the leader of a partition did not change. */
 export interface LaneSpan {
-  /** Null if the period continues. */
+  /** The end of the period, or null if it has not ended yet. */
   readonly untilMs: number | null
-  /** Null without a leader. */
+  /** Null if the partition had no leader in this period. */
   readonly leaderId: number | null
 }
 
-/** A partition that lost its leader, and its leaders over time. */
+/** The leader history of a partition that lost its leader. The failure chart draws it as one lane. */
 export interface Lane {
   readonly topic: string
   readonly partition: number
@@ -38,75 +41,85 @@ export interface Failure {
   readonly events: readonly ClusterEvent[]
   readonly lanes: readonly Lane[]
   /** True after the node has started again. */
-  readonly isOver: boolean
+  readonly hasRecovered: boolean
   /** Number of partitions that still have no leader. */
-  readonly openCount: number
+  readonly leaderlessCount: number
   /** The longest leaderless period among the partitions that have recovered. */
-  readonly longestMs: number
+  readonly longestLeaderlessMs: number
 }
 
 /**
- * Returns null if the events contain no failure. Uses the cluster map to find the partitions that still have no leader.
+ * Returns the latest failure, or null if the events contain none. Uses the cluster map to find the partitions that
+ * still have no leader.
  */
 export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap | undefined): Failure | null {
-  const index = events.findLastIndex((_, place) => causeAt(events, place) !== null)
-  const cause = causeAt(events, index)
+  const index = events.findLastIndex((_, eventIndex) => failureCauseAt(events, eventIndex) !== null)
+  const cause = failureCauseAt(events, index)
   if (cause === null) return null
   const laterEvents = events.slice(index)
-  const recoveredMs = laterEvents.find(({ what }) => isRecovery(what, cause.nodeId))?.timeMs
-  const recoveryEndMs = recoveredMs === undefined ? Number.POSITIVE_INFINITY : recoveredMs + AFTER_RECOVERY_MS
-  const stopMs = laterEvents.find((event) => isClusterStop(events, event))?.timeMs ?? Number.POSITIVE_INFINITY
-  const failureEvents = laterEvents.filter(({ timeMs }) => timeMs <= recoveryEndMs && timeMs < stopMs)
-  const leaderless = recoveredMs === undefined ? leaderlessPartitions(map) : new Map<string, number>()
-  const lanes = lanesOf(failureEvents, cause, leaderless)
-  const isOver = recoveredMs !== undefined
+  const recoveryTimeMs = laterEvents.find(({ what }) => isRecovery(what, cause.nodeId))?.timeMs
+  const failureEndTimeMs =
+    recoveryTimeMs === undefined ? Number.POSITIVE_INFINITY : recoveryTimeMs + AFTER_RECOVERY_MS
+  const clusterStopTimeMs =
+    laterEvents.find((event) => isClusterStop(events, event))?.timeMs ?? Number.POSITIVE_INFINITY
+  const failureEvents = laterEvents.filter(
+    ({ timeMs }) => timeMs <= failureEndTimeMs && timeMs < clusterStopTimeMs,
+  )
+  const leaderlessByPartition =
+    recoveryTimeMs === undefined ? leaderlessPartitions(map) : new Map<string, number>()
+  const lanes = buildLanes(failureEvents, cause, leaderlessByPartition)
+  const hasRecovered = recoveryTimeMs !== undefined
   return {
     cause,
     events: failureEvents,
     lanes,
-    isOver,
-    openCount: leaderless.size,
-    longestMs: longestGapMs(lanes, cause.timeMs),
+    hasRecovered,
+    leaderlessCount: leaderlessByPartition.size,
+    longestLeaderlessMs: findLongestGapMs(lanes, cause.timeMs),
   }
 }
 
 /** Describes the effect of a failure in one sentence. */
-export function failureSentence({ lanes, openCount, longestMs }: Failure): string {
-  if (openCount > 0 && openCount < lanes.length)
-    return `${plural(lanes.length, 'partition')} lost their leader; ${openCount} still ${openCount === 1 ? 'has' : 'have'} no leader`
-  if (openCount > 0) return `${plural(openCount, 'partition has', 'partitions have')} no leader`
+export function failureSentence({ lanes, leaderlessCount, longestLeaderlessMs }: Failure): string {
+  if (leaderlessCount > 0 && leaderlessCount < lanes.length)
+    return `${plural(lanes.length, 'partition')} lost their leader; ${leaderlessCount} still ${leaderlessCount === 1 ? 'has' : 'have'} no leader`
+  if (leaderlessCount > 0) return `${plural(leaderlessCount, 'partition has', 'partitions have')} no leader`
   if (lanes.length === 0) return 'No partition lost its leader'
-  if (lanes.length === 1) return `1 partition lost its leader for ${formatDuration(longestMs)}`
-  return `${plural(lanes.length, 'partition')} lost their leader; the longest gap was ${formatDuration(longestMs)}`
+  if (lanes.length === 1) return `1 partition lost its leader for ${formatDuration(longestLeaderlessMs)}`
+  return `${plural(lanes.length, 'partition')} lost their leader; the longest gap was ${formatDuration(longestLeaderlessMs)}`
 }
 
-/** Returns how many partitions each broker led before the failure. `counts` has the current numbers. */
-export function leadersBefore(
+/**
+ * Returns how many partitions each broker led before the failure. The argument `currentCounts` contains how many
+ * partitions each broker leads at present.
+ */
+export function leaderCountsBeforeFailure(
   failure: Failure,
-  counts: ReadonlyMap<number, number>,
+  currentCounts: ReadonlyMap<number, number>,
 ): ReadonlyMap<number, number> {
-  const before = new Map(counts)
-  const add = (id: number, change: number) => {
-    if (id >= 0) before.set(id, (before.get(id) ?? 0) + change)
+  const countsBefore = new Map(currentCounts)
+  const addToCount = (id: number, change: number) => {
+    if (id >= 0) countsBefore.set(id, (countsBefore.get(id) ?? 0) + change)
   }
-  const seen = new Set<string>()
+  const partitionsWithLeaderChange = new Set<string>()
   for (const { what } of failure.events) {
     if (what.kind !== 'leader') continue
     const key = `${what.topic}/${what.partition}`
-    // Reverts each leader change in the counts.
-    add(what.to, -1)
-    add(what.from, 1)
-    seen.add(key)
+    // Undo this leader change in the counts.
+    addToCount(what.to, -1)
+    addToCount(what.from, 1)
+    partitionsWithLeaderChange.add(key)
   }
-  // Until a partition has a new leader, the metadata still lists the failed broker as its leader.
-  const openCount = failure.lanes.filter(
-    ({ topic, partition, spans }) => spans.at(-1)?.leaderId === null && !seen.has(`${topic}/${partition}`),
+  // A partition that is still waiting for an election has no leader change to undo. Count it for the failed broker.
+  const leaderlessCount = failure.lanes.filter(
+    ({ topic, partition, spans }) =>
+      spans.at(-1)?.leaderId === null && !partitionsWithLeaderChange.has(`${topic}/${partition}`),
   ).length
-  add(failure.cause.nodeId, openCount)
-  return before
+  addToCount(failure.cause.nodeId, leaderlessCount)
+  return countsBefore
 }
 
-/** Returns the current number of leaders of each broker. A broker that is down leads no partition. */
+/** Returns how many partitions each broker currently leads. A broker that is down leads no partition. */
 export function leaderCounts(map: ClusterMap): ReadonlyMap<number, number> {
   const counts = new Map(map.brokers.map(({ id }) => [id, 0]))
   const downBrokerIds = downBrokers(map)
@@ -122,7 +135,7 @@ export function downBrokers(map: ClusterMap): ReadonlySet<number> {
   return new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
 }
 
-function causeAt(events: readonly ClusterEvent[], index: number): FailureCause | null {
+function failureCauseAt(events: readonly ClusterEvent[], index: number): FailureCause | null {
   const event = events[index]
   if (event === undefined) return null
   const { what, timeMs } = event
@@ -134,11 +147,14 @@ function causeAt(events: readonly ClusterEvent[], index: number): FailureCause |
   }
   if (what.kind !== 'broker' || what.change !== 'fenced') return null
   // Fencing usually follows a node failure. In that case, report the node failure as the cause.
-  const last = events
+  const lastNodeEvent = events
     .slice(0, index)
     .findLast((earlier) => earlier.what.kind === 'node' && earlier.what.nodeId === what.brokerId)?.what
-  const isKnown = last?.kind === 'node' && last.change !== 'started' && last.change !== 'unfrozen'
-  return isKnown ? null : { nodeId: what.brokerId, kind: 'fenced', timeMs }
+  const followsNodeFailure =
+    lastNodeEvent?.kind === 'node' &&
+    lastNodeEvent.change !== 'started' &&
+    lastNodeEvent.change !== 'unfrozen'
+  return followsNodeFailure ? null : { nodeId: what.brokerId, kind: 'fenced', timeMs }
 }
 
 function isClusterStop(events: readonly ClusterEvent[], event: ClusterEvent): boolean {
@@ -161,26 +177,30 @@ function isRecovery(what: ClusterEvent['what'], nodeId: number): boolean {
   return what.kind === 'broker' && what.brokerId === nodeId && what.change === 'unfenced'
 }
 
-/** Returns the partitions without a running leader, with the leader id from the metadata (-1 for none). */
+/**
+ * Returns the partitions whose leader is missing or down. Maps `topic/partition` to the leader id in the metadata (-1
+ * for none).
+ */
 function leaderlessPartitions(map: ClusterMap | undefined): Map<string, number> {
-  const leaderless = new Map<string, number>()
-  if (map === undefined) return leaderless
+  const leaderlessByPartition = new Map<string, number>()
+  if (map === undefined) return leaderlessByPartition
   const downBrokerIds = downBrokers(map)
   for (const { name, partitions } of map.topics) {
     for (const { partition, leaderId } of partitions) {
-      if (leaderId < 0 || downBrokerIds.has(leaderId)) leaderless.set(`${name}/${partition}`, leaderId)
+      if (leaderId < 0 || downBrokerIds.has(leaderId))
+        leaderlessByPartition.set(`${name}/${partition}`, leaderId)
     }
   }
-  return leaderless
+  return leaderlessByPartition
 }
 
-function lanesOf(
+function buildLanes(
   events: readonly ClusterEvent[],
   cause: FailureCause,
-  open: ReadonlyMap<string, number>,
+  leaderlessByPartition: ReadonlyMap<string, number>,
 ): readonly Lane[] {
   const lanes = new Map<string, { leaderId: number; hasGap: boolean; readonly spans: LaneSpan[] }>()
-  const laneOf = (key: string, leaderId: number) => {
+  const getOrCreateLane = (key: string, leaderId: number) => {
     const lane = lanes.get(key) ?? {
       leaderId: leaderId < 0 ? cause.nodeId : leaderId,
       hasGap: false,
@@ -191,17 +211,20 @@ function lanesOf(
   }
   for (const { timeMs, what } of events) {
     if (what.kind !== 'leader' && what.kind !== 'available') continue
-    const lane = laneOf(`${what.topic}/${what.partition}`, what.kind === 'leader' ? what.from : cause.nodeId)
-    const isElected = what.kind === 'leader' && what.to >= 0
-    if (what.kind === 'leader' && !isElected) continue // the next election event reports the leaderless time
+    const lane = getOrCreateLane(
+      `${what.topic}/${what.partition}`,
+      what.kind === 'leader' ? what.from : cause.nodeId,
+    )
+    const hasNewLeader = what.kind === 'leader' && what.to >= 0
+    if (what.kind === 'leader' && !hasNewLeader) continue // the next election event reports the leaderless duration
     const gapMs = what.afterMs ?? 0
     lane.spans.push({ untilMs: timeMs - gapMs, leaderId: lane.leaderId })
     if (gapMs > 0) lane.spans.push({ untilMs: timeMs, leaderId: null })
     lane.hasGap ||= gapMs > 0
-    if (isElected) lane.leaderId = what.to
+    if (hasNewLeader) lane.leaderId = what.to
   }
-  for (const [key, leaderId] of open) {
-    const lane = laneOf(key, leaderId)
+  for (const [key, leaderId] of leaderlessByPartition) {
+    const lane = getOrCreateLane(key, leaderId)
     lane.hasGap = true
     const sinceMs = Math.max(cause.timeMs, lane.spans.at(-1)?.untilMs ?? 0)
     lane.spans.push({ untilMs: sinceMs, leaderId: lane.leaderId })
@@ -213,13 +236,13 @@ function lanesOf(
       return {
         topic: key.slice(0, separator),
         partition: Number(key.slice(separator + 1)),
-        spans: [...spans, { untilMs: null, leaderId: open.has(key) ? null : leaderId }],
+        spans: [...spans, { untilMs: null, leaderId: leaderlessByPartition.has(key) ? null : leaderId }],
       }
     })
     .sort((left, right) => compareTopics(left.topic, right.topic) || left.partition - right.partition)
 }
 
-/** Internal topics are last. */
+/** Sorts topics by name, with internal topics last. */
 function compareTopics(left: string, right: string): number {
   return (
     Number(isInternalTopic(left)) - Number(isInternalTopic(right)) ||
@@ -231,10 +254,10 @@ export function isInternalTopic(topic: string): boolean {
   return topic.startsWith('__')
 }
 
-function longestGapMs(lanes: readonly Lane[], causeMs: number): number {
+function findLongestGapMs(lanes: readonly Lane[], failureTimeMs: number): number {
   let longestMs = 0
   for (const { spans } of lanes) {
-    let fromMs = causeMs
+    let fromMs = failureTimeMs
     for (const { untilMs, leaderId } of spans) {
       if (leaderId === null && untilMs !== null) longestMs = Math.max(longestMs, untilMs - fromMs)
       fromMs = untilMs ?? fromMs

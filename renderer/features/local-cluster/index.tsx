@@ -62,13 +62,13 @@ function useCommands(): readonly Command[] {
 
 function brokerCommands(node: LocalNode, start: () => void): readonly Command[] {
   const id = `broker.${node.id}`
-  const common = { keywords: 'local cluster node failure crash', isForOneObject: true }
+  const commonFields = { keywords: 'local cluster node failure crash', isForOneResource: true }
   if (node.state === 'stopped' || node.state === 'failed')
-    return [{ id: `${id}.start`, title: `Start broker ${node.id}`, ...common, run: start }]
+    return [{ id: `${id}.start`, title: `Start broker ${node.id}`, ...commonFields, run: start }]
   return (['kill', 'restart', 'stop'] as const).map((action) => ({
     id: `${id}.${action}`,
     title: `${action.charAt(0).toUpperCase()}${action.slice(1)} broker ${node.id}…`,
-    ...common,
+    ...commonFields,
     run: () => openNodeDialog({ action, node }),
   }))
 }

@@ -6,7 +6,7 @@ import { nodeStatusBadge, sidebarTone } from './node-status.ts'
 import './local-cluster.css'
 
 /**
- * Shows an icon for each node: a diamond for a controller, a disc for a broker, and a red square for a node that is
+ * Shows an icon for each node: a diamond for a controller, a circle for a broker, and a red square for a node that is
  * down.
  */
 export function LocalClusterBadge() {

@@ -9,7 +9,7 @@ import { PREFERRED_LEADERS_REQUEST } from '../../domain/elect-preferred.tsx'
 import { EventFeed } from '../../domain/event-feed.tsx'
 import { useLocalCluster } from '../../domain/local-cluster-context.tsx'
 import { useNodeActions } from '../../domain/node-action-dialog.tsx'
-import { lostControllers, nodesByRole } from '../../domain/node-name.ts'
+import { downControllersIfQuorumLost, nodesByRole } from '../../domain/node-name.ts'
 import { useRollingRestart } from '../../domain/rolling-restart.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
@@ -22,20 +22,20 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { ClientSnippets } from './client-snippets.tsx'
 import { FailureView } from './failure-view.tsx'
 import { LogTail } from './log-tail.tsx'
-import { clusterStatusBadge, clusterText, startButton } from './node-status.ts'
+import { clusterStateText, clusterStatusBadge, startButton } from './node-status.ts'
 import { NodeTable } from './node-table.tsx'
 import { useClusterActions } from './queries.ts'
 import { SecuritySwitch } from './security-switch.tsx'
 import { useLatestFailure } from './use-latest-failure.ts'
 import './local-cluster.css'
 
-type Tail = 'events' | 'log' | 'all'
+type BottomTab = 'events' | 'log' | 'all'
 
 export function LocalClusterPage() {
   const status = useLocalCluster()
@@ -45,10 +45,10 @@ export function LocalClusterPage() {
   const { events, map, failure, leaders } = useLatestFailure(
     status?.state === 'running' || status?.state === 'degraded',
   )
-  const [tail, setTail] = useState<Tail>('events')
+  const [bottomTab, setBottomTab] = useState<BottomTab>('events')
   const failedAtMs = failure?.cause.timeMs
   useEffect(() => {
-    if (failedAtMs !== undefined) setTail('events')
+    if (failedAtMs !== undefined) setBottomTab('events')
   }, [failedAtMs])
   const nodes = useMemo(() => {
     const { brokers, controllers } = nodesByRole(status?.nodes ?? [])
@@ -66,7 +66,7 @@ export function LocalClusterPage() {
           <Skeleton width={200} />
         ) : (
           <strong className="cluster-state">
-            <StateDot tone={clusterStatusBadge(status.state).tone} label={clusterText(status)} />
+            <StateDot tone={clusterStatusBadge(status.state).tone} label={clusterStateText(status)} />
           </strong>
         )
       }
@@ -75,7 +75,7 @@ export function LocalClusterPage() {
           <ClusterButtons
             status={status}
             actions={actions}
-            rollingEntry={rollingRestart.entry}
+            rollingRestartEntry={rollingRestart.entry}
             onConnect={() => setDialog('connect')}
             onAdd={() => setDialog('add')}
             onElect={() => setDialog('elect')}
@@ -109,7 +109,7 @@ export function LocalClusterPage() {
             leaders={leaders}
             busyNodeId={actions.node.isPending ? actions.node.variables.nodeId : null}
             onAction={(nodeId, action) => actions.node.mutate({ nodeId, action })}
-            menuOf={nodeActions.entriesOf}
+            menuEntriesOf={nodeActions.menuEntriesOf}
           />
         </div>
       )}
@@ -117,25 +117,25 @@ export function LocalClusterPage() {
         <Tabs
           id="tail"
           label="Events and log"
-          value={tail}
-          onChange={setTail}
+          value={bottomTab}
+          onChange={setBottomTab}
           options={[
             { value: 'events', label: 'Events' },
             { value: 'log', label: 'Log' },
             { value: 'all', label: 'All events', count: events.length },
           ]}
         />
-        <TabPanel id="tail" value={tail}>
-          {tail === 'events' && <FailureView failure={failure} map={map} nodes={nodes} />}
-          {tail === 'log' && <LogTail nodes={nodes} />}
-          {tail === 'all' && <EventFeed connectionId={LOCAL_CONNECTION_ID} />}
+        <TabPanel id="tail" value={bottomTab}>
+          {bottomTab === 'events' && <FailureView failure={failure} map={map} nodes={nodes} />}
+          {bottomTab === 'log' && <LogTail nodes={nodes} />}
+          {bottomTab === 'all' && <EventFeed connectionId={LOCAL_CONNECTION_ID} />}
         </TabPanel>
       </div>
-      {tail === 'events' && status !== undefined && <StatusBarSummary status={status} events={events} />}
+      {bottomTab === 'events' && status !== undefined && <StatusBarSummary status={status} events={events} />}
       {nodeActions.dialog}
       {rollingRestart.dialog}
       {dialog === 'add' && <AddBrokerDialog onClose={() => setDialog(null)} />}
-      {dialog === 'elect' && <ElectDialog onClose={() => setDialog(null)} />}
+      {dialog === 'elect' && <ElectLeadersDialog onClose={() => setDialog(null)} />}
       {dialog === 'connect' && status !== undefined && (
         <ClientSnippets {...status} onClose={() => setDialog(null)} />
       )}
@@ -148,7 +148,7 @@ export function LocalClusterPage() {
 
 type Actions = ReturnType<typeof useClusterActions>
 
-/** Shows in the status bar since when events are recorded, and the memory and disk usage. */
+/** Shows the time of the oldest recorded event, the memory usage and the free disk space in the status bar. */
 function StatusBarSummary({
   status,
   events,
@@ -157,25 +157,26 @@ function StatusBarSummary({
   readonly events: readonly ClusterEvent[]
 }) {
   const { timeZone } = useSettings().settings
-  const firstMs = events[0]?.timeMs
+  const oldestEventTimeMs = events[0]?.timeMs
   return (
-    <StatusScope>
-      {firstMs !== undefined && (
+    <StatusBarText>
+      {oldestEventTimeMs !== undefined && (
         <span>
-          Events since {formatDateTime(firstMs, timeZone).slice(0, 'yyyy-mm-dd hh:mm'.length)}, kept on disk
+          Events since {formatDateTime(oldestEventTimeMs, timeZone).slice(0, 'yyyy-mm-dd hh:mm'.length)}, kept
+          on disk
         </span>
       )}
       <span>{formatBytes(status.processMemoryBytes)} memory</span>
       {status.diskFreeBytes >= 0 && <span>{formatBytes(status.diskFreeBytes)} disk free</span>}
       {status.isEphemeral && <span>Data is deleted at exit</span>}
-    </StatusScope>
+    </StatusBarText>
   )
 }
 
 interface ClusterButtonsProps {
   readonly status: LocalClusterStatus
   readonly actions: Actions
-  readonly rollingEntry: MenuEntry
+  readonly rollingRestartEntry: MenuEntry
   readonly onConnect: () => void
   readonly onAdd: () => void
   readonly onElect: () => void
@@ -218,7 +219,7 @@ function ClusterButtons(props: ClusterButtonsProps) {
 }
 
 function useMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
-  const { status, actions, rollingEntry, onAdd, onElect, onReset } = props
+  const { status, actions, rollingRestartEntry, onAdd, onElect, onReset } = props
   const { settings, update } = useSettings()
   const brokerCountEntries: readonly MenuEntry[] = Array.from(
     { length: MAX_LOCAL_BROKERS },
@@ -238,7 +239,7 @@ function useMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
       disabledReason: addBrokerProblem(status),
       onSelect: onAdd,
     },
-    rollingEntry,
+    rollingRestartEntry,
     {
       id: 'elect',
       label: 'Elect preferred leaders…',
@@ -265,7 +266,10 @@ function useMenuEntries(props: ClusterButtonsProps): readonly MenuEntry[] {
   ]
 }
 
-/** A stopped cluster keeps its ports, but accepts no connections. */
+/**
+ * Returns true if clients cannot connect. Checking `bootstrapServers` is not enough, because a stopped cluster still
+ * reports its last address.
+ */
 function hasNoAddress({ state, bootstrapServers }: LocalClusterStatus): boolean {
   return state === 'stopped' || bootstrapServers === ''
 }
@@ -273,16 +277,16 @@ function hasNoAddress({ state, bootstrapServers }: LocalClusterStatus): boolean 
 function addBrokerProblem(status: LocalClusterStatus): string | null {
   if (hasNoAddress(status)) return 'The cluster is stopped.'
   const { nodes, state } = status
-  const downControllerIds = state === 'degraded' ? lostControllers(nodes).map(({ id }) => id) : []
+  const downControllerIds = state === 'degraded' ? downControllersIfQuorumLost(nodes).map(({ id }) => id) : []
   if (downControllerIds.length === 1)
     return `Controller ${downControllerIds[0]} is down. Start it to add a broker.`
   if (downControllerIds.length > 1)
     return `Controllers ${downControllerIds.join(', ')} are down. A broker can start only while a majority of the controllers is running.`
-  const isFull = nodesByRole(nodes).brokers.length >= MAX_LOCAL_BROKERS
-  return isFull ? `The cluster has the maximum of ${MAX_LOCAL_BROKERS} brokers.` : null
+  const hasMaxBrokers = nodesByRole(nodes).brokers.length >= MAX_LOCAL_BROKERS
+  return hasMaxBrokers ? `The cluster has the maximum of ${MAX_LOCAL_BROKERS} brokers.` : null
 }
 
-/** Turns the demo data on and off, and shows its rate. */
+/** Turns the demo data on and off, and shows the produce rate in a tooltip. */
 function DemoSwitch({
   status: { demo },
   actions,
@@ -322,7 +326,7 @@ function AddBrokerDialog({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
-function ElectDialog({ onClose }: { readonly onClose: () => void }) {
+function ElectLeadersDialog({ onClose }: { readonly onClose: () => void }) {
   const { elect } = useClusterActions()
   return (
     <ConfirmDialog
@@ -355,7 +359,7 @@ function ResetDialog({
       isBusy={reset.isPending}
       problem={reset.isError ? errorMessage(reset.error) : null}
       onCancel={onClose}
-      onConfirm={(typed) => reset.mutate(typed, { onSuccess: onClose })}
+      onConfirm={(typedClusterId) => reset.mutate(typedClusterId, { onSuccess: onClose })}
     >
       <p className="secondary">
         The cluster stops. All topics, records and committed offsets in{' '}

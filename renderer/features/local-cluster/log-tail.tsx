@@ -12,11 +12,11 @@ import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { VirtualList } from '../../ui/virtual-list.tsx'
 
-/** Maximum number of lines. Older lines are removed. */
+/** Maximum number of log lines in memory. Older lines are removed. */
 const MAX_LINES = 5_000
 const LINE_HEIGHT = 20
 
@@ -33,46 +33,56 @@ const LEVEL_LABELS: Readonly<Record<Level, string>> = {
 type LogNode = Pick<LocalNode, 'id' | 'role'>
 
 /**
- * Shows the log of the nodes and scrolls to new lines. Scrolling up turns off Follow. Scrolling to the end turns it
- * on again.
+ * Shows the log of the nodes and scrolls to new lines. When the user scrolls up, the "Follow" switch turns off.
+ * Scrolling back to the end turns it on again.
  */
 export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
   const client = useClient()
   const { timeZone } = useSettings().settings
-  const [node, setNode] = useState<string>('all')
-  const [level, setLevel] = useState<Level>('info')
-  const [text, setText] = useState('')
-  const [follows, setFollows] = useState(true)
+  const [nodeFilter, setNodeFilter] = useState<string>('all')
+  const [minLevel, setMinLevel] = useState<Level>('info')
+  const [filterText, setFilterText] = useState('')
+  const [isFollowing, setIsFollowing] = useState(true)
   const openStream = useCallback(
     (signal: AbortSignal) =>
-      client.localCluster.logs(node === 'all' ? {} : { nodeId: Number(node) }, { signal }),
-    [client, node],
+      client.localCluster.logs(nodeFilter === 'all' ? {} : { nodeId: Number(nodeFilter) }, { signal }),
+    [client, nodeFilter],
   )
-  const { items, state, clear } = useStream(openStream, { capacity: MAX_LINES, reopens: true })
+  const { items, state, clear } = useStream(openStream, { capacity: MAX_LINES, shouldReopen: true })
   const roles = useMemo(() => new Map(nodes.map(({ id, role }) => [id, role])), [nodes])
-  const visibleLines = useMemo(() => filterLines(items, level, text), [items, level, text])
+  const visibleLines = useMemo(() => filterLines(items, minLevel, filterText), [items, minLevel, filterText])
   return (
     <section className="log" aria-label="Log">
       <div className="page-toolbar log-bar">
         <Segmented
           label="Node"
-          value={node}
-          onChange={setNode}
+          value={nodeFilter}
+          onChange={setNodeFilter}
           options={[
             { value: 'all', label: 'All' },
-            ...nodes.map((one) => ({ value: String(one.id), label: String(one.id), name: nodeName(one) })),
+            ...nodes.map((logNode) => ({
+              value: String(logNode.id),
+              label: String(logNode.id),
+              name: nodeName(logNode),
+            })),
           ]}
         />
         <Segmented
           label="Level"
-          value={level}
-          onChange={setLevel}
+          value={minLevel}
+          onChange={setMinLevel}
           options={LEVELS.map((value) => ({ value, label: LEVEL_LABELS[value] }))}
         />
-        <FilterBox label="Filter log" placeholder="Filter" width={200} value={text} onChange={setText} />
+        <FilterBox
+          label="Filter log"
+          placeholder="Filter"
+          width={200}
+          value={filterText}
+          onChange={setFilterText}
+        />
         <span className="fill" />
         <span className="muted">{zoneLabel(timeZone, nowMs())}</span>
-        <Switch label="Follow" isChecked={follows} onChange={setFollows} />
+        <Switch label="Follow" isChecked={isFollowing} onChange={setIsFollowing} />
         <Button variant="quiet" onClick={clear}>
           Clear
         </Button>
@@ -86,15 +96,15 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
           items={visibleLines}
           rowHeight={LINE_HEIGHT}
           keyOf={lineKey}
-          follows={follows}
-          onFollowChange={setFollows}
+          isFollowing={isFollowing}
+          onFollowChange={setIsFollowing}
           render={(line) => (
             <div className="log-line" data-level={line.level}>
               <time title={formatIso(line.timeMs, timeZone)}>{formatTimeOfDay(line.timeMs, timeZone)}</time>
               <NodeChip id={line.nodeId} role={roles.get(line.nodeId) ?? 'broker'} />
               <span className="log-level">{line.level}</span>
               <span className="log-source truncate" title={line.source}>
-                {sourceWithin(line.source)}
+                {sourceWithoutNodeName(line.source)}
               </span>
               <span className="truncate" title={line.message}>
                 {line.message}
@@ -103,29 +113,29 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
           )}
         />
       )}
-      <StatusScope>
+      <StatusBarText>
         <span>
           {formatInteger(visibleLines.length)} of {formatInteger(items.length)} log lines
         </span>
         {state === 'failed' && <span>The log failed to load; retrying</span>}
-      </StatusScope>
+      </StatusBarText>
     </section>
   )
 }
 
 /** Returns the source without the name of the node: `group` for `broker-1/group`. */
-function sourceWithin(source: string): string {
+function sourceWithoutNodeName(source: string): string {
   return source.replace(/^(broker|controller)-\d+(\/|$)/, '')
 }
 
 const lineKey = ({ nodeId, sequence }: LogLine): string => `${nodeId}:${sequence}`
 
-function filterLines(lines: readonly LogLine[], level: Level, text: string): readonly LogLine[] {
-  const minimumLevel = LEVELS.indexOf(level)
-  const searchText = text.trim().toLowerCase()
+function filterLines(lines: readonly LogLine[], level: Level, filterText: string): readonly LogLine[] {
+  const minLevelIndex = LEVELS.indexOf(level)
+  const searchText = filterText.trim().toLowerCase()
   return lines.filter(
     (line) =>
-      LEVELS.indexOf(line.level) >= minimumLevel &&
+      LEVELS.indexOf(line.level) >= minLevelIndex &&
       (searchText === '' ||
         line.message.toLowerCase().includes(searchText) ||
         line.source.includes(searchText)),

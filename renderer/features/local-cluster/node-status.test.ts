@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
-import { canBeStarted, clusterText, nodeStatusBadge, sidebarTone, startButton } from './node-status.ts'
+import { canBeStarted, clusterStateText, nodeStatusBadge, sidebarTone, startButton } from './node-status.ts'
 
 describe('nodeStatusBadge', () => {
   it('returns different labels for a killed and a stopped node', () => {
@@ -14,7 +14,7 @@ describe('nodeStatusBadge', () => {
     })
   })
 
-  it('returns Fenced for a running broker that is fenced', () => {
+  it('returns `Fenced` for a running broker that is fenced', () => {
     expect(nodeStatusBadge({ state: 'running', isKilled: false, isFenced: true })).toEqual({
       tone: 'notice',
       label: 'Fenced',
@@ -23,62 +23,64 @@ describe('nodeStatusBadge', () => {
     expect(sidebarTone({ state: 'running', isKilled: false, isFenced: true }, false)).toBe('notice')
   })
 
-  it('returns Starting for a killed node that starts again', () => {
+  it('returns `Starting` for a killed node that is starting again', () => {
     expect(nodeStatusBadge({ state: 'starting', isKilled: true, isFenced: false }).label).toBe('Starting')
   })
 })
 
 describe('sidebarTone', () => {
-  it('returns the tone "bad" for a stopped node while other nodes run', () => {
+  it('returns `bad` for a stopped or failed node if other nodes are running', () => {
     expect(sidebarTone({ state: 'stopped', isKilled: false, isFenced: false }, false)).toBe('bad')
     expect(sidebarTone({ state: 'stopped', isKilled: true, isFenced: false }, false)).toBe('bad')
     expect(sidebarTone({ state: 'failed', isKilled: false, isFenced: false }, false)).toBe('bad')
   })
 
-  it('returns "unknown" if the whole cluster is stopped, and "good" for a running node', () => {
+  it('returns `unknown` if the whole cluster is stopped, and `good` for a running node', () => {
     expect(sidebarTone({ state: 'stopped', isKilled: false, isFenced: false }, true)).toBe('unknown')
     expect(sidebarTone({ state: 'running', isKilled: false, isFenced: false }, false)).toBe('good')
   })
 })
 
 describe('a degraded cluster', () => {
-  it('states how many brokers are serving', () => {
+  it('has a status text that shows how many brokers are serving', () => {
     const controller = fakeLocalNode(101, { role: 'controller' })
-    const killed = fakeLocalNode(1, { state: 'stopped', isKilled: true })
-    const fenced = fakeLocalNode(2, { isFenced: true })
-    const nodes = [controller, killed, fenced, fakeLocalNode(3)]
-    expect(clusterText({ state: 'degraded', nodes })).toBe('Working with 1 of 3 brokers')
-    expect(clusterText({ state: 'running', nodes: [controller, fakeLocalNode(1)] })).toBe(
+    const killedBroker = fakeLocalNode(1, { state: 'stopped', isKilled: true })
+    const fencedBroker = fakeLocalNode(2, { isFenced: true })
+    const nodes = [controller, killedBroker, fencedBroker, fakeLocalNode(3)]
+    expect(clusterStateText({ state: 'degraded', nodes })).toBe('Working with 1 of 3 brokers')
+    expect(clusterStateText({ state: 'running', nodes: [controller, fakeLocalNode(1)] })).toBe(
       'Running with 1 broker',
     )
-    expect(clusterText({ state: 'starting', nodes })).toBe('Starting')
-    const lost = fakeLocalNode(101, { role: 'controller', state: 'stopped' })
-    expect(clusterText({ state: 'degraded', nodes: [lost, fakeLocalNode(1)] })).toBe(
+    expect(clusterStateText({ state: 'starting', nodes })).toBe('Starting')
+    const stoppedController = fakeLocalNode(101, { role: 'controller', state: 'stopped' })
+    expect(clusterStateText({ state: 'degraded', nodes: [stoppedController, fakeLocalNode(1)] })).toBe(
       'The quorum has no leader',
     )
   })
 
   it('has one button that starts or unfreezes the nodes', () => {
-    const stopped = fakeLocalNode(3, { state: 'stopped' })
-    const frozen = fakeLocalNode(2, { state: 'frozen' })
-    expect(startButton({ state: 'degraded', nodes: [fakeLocalNode(1), stopped] })).toEqual({
+    const stoppedBroker = fakeLocalNode(3, { state: 'stopped' })
+    const frozenBroker = fakeLocalNode(2, { state: 'frozen' })
+    expect(startButton({ state: 'degraded', nodes: [fakeLocalNode(1), stoppedBroker] })).toEqual({
       label: 'Start broker 3',
       node: { nodeId: 3, action: 'start' },
     })
-    expect(startButton({ state: 'degraded', nodes: [fakeLocalNode(1), frozen] })?.label).toBe(
+    expect(startButton({ state: 'degraded', nodes: [fakeLocalNode(1), frozenBroker] })?.label).toBe(
       'Unfreeze broker 2',
     )
-    expect(startButton({ state: 'degraded', nodes: [stopped, frozen] })?.label).toBe('Start 2 nodes')
+    expect(startButton({ state: 'degraded', nodes: [stoppedBroker, frozenBroker] })?.label).toBe(
+      'Start 2 nodes',
+    )
     expect(startButton({ state: 'stopped', nodes: [] })?.label).toBe('Start cluster')
     expect(startButton({ state: 'running', nodes: [fakeLocalNode(1)] })).toBeNull()
   })
 
   it('can be started only if a node is not running', () => {
-    const fenced = fakeLocalNode(2, { isFenced: true })
-    expect(canBeStarted({ state: 'degraded', nodes: [fakeLocalNode(1), fenced] })).toBe(false)
-    expect(canBeStarted({ state: 'degraded', nodes: [fakeLocalNode(1, { state: 'failed' }), fenced] })).toBe(
-      true,
-    )
+    const fencedBroker = fakeLocalNode(2, { isFenced: true })
+    expect(canBeStarted({ state: 'degraded', nodes: [fakeLocalNode(1), fencedBroker] })).toBe(false)
+    expect(
+      canBeStarted({ state: 'degraded', nodes: [fakeLocalNode(1, { state: 'failed' }), fencedBroker] }),
+    ).toBe(true)
     expect(canBeStarted({ state: 'degraded', nodes: [fakeLocalNode(1, { state: 'frozen' })] })).toBe(true)
     expect(canBeStarted({ state: 'running', nodes: [fakeLocalNode(1)] })).toBe(false)
     expect(canBeStarted({ state: 'stopped', nodes: [] })).toBe(true)

@@ -1,5 +1,5 @@
 import type { LocalClusterStatus, LocalNode, NodeState } from '#contract/local-cluster'
-import { isServing, lostControllers, nodeName, nodesByRole } from '../../domain/node-name.ts'
+import { downControllersIfQuorumLost, isServing, nodeName, nodesByRole } from '../../domain/node-name.ts'
 import { plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 
@@ -32,7 +32,10 @@ export function nodeStatusBadge({ state, isKilled, isFenced }: NodeStatusFields)
   return state === 'stopped' && isKilled ? KILLED : NODE_BADGES[state]
 }
 
-/** Returns the colour of a node in the side bar. A stopped node is a problem only if other nodes are running. */
+/**
+ * Returns the colour of a node in the side bar. A stopped node is shown as a problem, unless the whole cluster is
+ * stopped.
+ */
 export function sidebarTone(node: NodeStatusFields, isClusterStopped: boolean): StateTone {
   if (node.state !== 'stopped') return nodeStatusBadge(node).tone
   return isClusterStopped ? 'unknown' : 'bad'
@@ -42,14 +45,14 @@ export function clusterStatusBadge(state: LocalClusterStatus['state']): StatusBa
   return CLUSTER_BADGES[state]
 }
 
-type ShownCluster = Pick<LocalClusterStatus, 'state' | 'nodes'>
+type ClusterStatusFields = Pick<LocalClusterStatus, 'state' | 'nodes'>
 
 /** Describes the state of the cluster, for example `Working with 2 of 3 brokers`. */
-export function clusterText({ state, nodes }: ShownCluster): string {
+export function clusterStateText({ state, nodes }: ClusterStatusFields): string {
   const { brokers, controllers } = nodesByRole(nodes)
   if (state === 'running') return `Running with ${plural(brokers.length, 'broker')}`
   if (state !== 'degraded') return CLUSTER_BADGES[state].label
-  if (lostControllers(nodes).length > 0) return 'The quorum has no leader'
+  if (downControllersIfQuorumLost(nodes).length > 0) return 'The quorum has no leader'
   const servingCount = brokers.filter(isServing).length
   return servingCount < brokers.length
     ? `Working with ${servingCount} of ${plural(brokers.length, 'broker')}`
@@ -59,25 +62,31 @@ export function clusterText({ state, nodes }: ShownCluster): string {
 /** The button that starts or unfreezes the nodes that are down. */
 export interface StartButton {
   readonly label: string
-  /** The node to start or unfreeze. Null for all stopped nodes. */
+  /** The node to start or unfreeze. If null, the button starts all nodes that are down. */
   readonly node: { readonly nodeId: number; readonly action: 'start' | 'unfreeze' } | null
 }
 
-/** Returns null if the cluster has no node that can be started. */
-export function startButton({ state, nodes }: ShownCluster): StartButton | null {
+/** Returns the label and the action of the start button, or null if no node can be started. */
+export function startButton({ state, nodes }: ClusterStatusFields): StartButton | null {
   if (!canBeStarted({ state, nodes })) return null
   if (state !== 'degraded') return { label: 'Start cluster', node: null }
   const downNodes = nodes.filter((node) => node.state !== 'running')
-  const [first] = downNodes
-  if (first === undefined || downNodes.length > 1)
+  const [firstDownNode] = downNodes
+  if (firstDownNode === undefined || downNodes.length > 1)
     return { label: `Start ${plural(downNodes.length, 'node')}`, node: null }
-  const action = first.state === 'frozen' ? 'unfreeze' : 'start'
+  const action = firstDownNode.state === 'frozen' ? 'unfreeze' : 'start'
   const verb = action === 'start' ? 'Start' : 'Unfreeze'
-  return { label: `${verb} ${nodeName(first).toLowerCase()}`, node: { nodeId: first.id, action } }
+  return {
+    label: `${verb} ${nodeName(firstDownNode).toLowerCase()}`,
+    node: { nodeId: firstDownNode.id, action },
+  }
 }
 
-/** Returns whether the cluster has a node that can be started. A fenced broker is already running. */
-export function canBeStarted({ state, nodes }: ShownCluster): boolean {
+/**
+ * Returns whether the cluster has a node that can be started. A fenced broker does not count, because its process is
+ * already running.
+ */
+export function canBeStarted({ state, nodes }: ClusterStatusFields): boolean {
   if (state === 'degraded') return nodes.some((node) => node.state !== 'running')
   return state === 'stopped' || state === 'failed'
 }

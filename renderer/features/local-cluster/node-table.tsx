@@ -15,17 +15,17 @@ import { nodeStatusBadge } from './node-status.ts'
 
 export interface NodeTableProps {
   readonly nodes: readonly LocalNode[]
-  /** Number of partitions that each broker leads, and the number before the latest failure. */
+  /** The number of partitions that each broker leads, both at present and before the latest failure. */
   readonly leaders: { readonly now: LeaderCounts; readonly before: LeaderCounts } | null
   readonly busyNodeId: number | null
   readonly onAction: (nodeId: number, action: NodeAction) => void
-  readonly menuOf: (node: LocalNode) => readonly MenuEntry[]
+  readonly menuEntriesOf: (node: LocalNode) => readonly MenuEntry[]
 }
 
 type LeaderCounts = ReadonlyMap<number, number>
 
 /** The brokers and controllers of the local cluster, with buttons to start and stop them. */
-export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuOf }: NodeTableProps) {
+export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuEntriesOf }: NodeTableProps) {
   return (
     <table className="nodes" aria-label="Nodes">
       <thead>
@@ -48,10 +48,10 @@ export function NodeTable({ nodes, leaders, busyNodeId, onAction, menuOf }: Node
           <NodeRow
             key={node.id}
             node={node}
-            leaders={node.role === 'controller' ? null : <Leaders node={node} leaders={leaders} />}
+            leaders={node.role === 'controller' ? null : <LeaderCount node={node} leaders={leaders} />}
             isBusy={node.id === busyNodeId}
             onAction={(action) => onAction(node.id, action)}
-            actions={menuOf(node)}
+            menuEntries={menuEntriesOf(node)}
           />
         ))}
       </tbody>
@@ -64,14 +64,14 @@ interface NodeRowProps {
   readonly leaders: ReactNode
   readonly isBusy: boolean
   readonly onAction: (action: NodeAction) => void
-  readonly actions: readonly MenuEntry[]
+  readonly menuEntries: readonly MenuEntry[]
 }
 
 function NodeRow(props: NodeRowProps) {
   const { node } = props
   const isUp = node.state === 'running'
   const isController = node.role === 'controller'
-  const mark = nodeStatusBadge(node)
+  const badge = nodeStatusBadge(node)
   return (
     <tr aria-label={nodeName(node)}>
       <td>
@@ -82,7 +82,7 @@ function NodeRow(props: NodeRowProps) {
       </td>
       <td>
         <span className="node-state">
-          <StateDot tone={mark.tone} label={mark.label} />
+          <StateDot tone={badge.tone} label={badge.label} />
           {!isUp && node.sinceMs > 0 && <Age atMs={node.sinceMs} prefix="" />}
           <NodeProblems node={node} />
         </span>
@@ -110,29 +110,33 @@ function NodeRow(props: NodeRowProps) {
   )
 }
 
-/** The number of partitions that a broker leads: `24 → 36` after a failure. */
-function Leaders({
+/**
+ * Shows the number of partitions that a broker leads. After a failure, shows the old and the new number, such as `24 →
+ * 36`.
+ */
+function LeaderCount({
   node,
   leaders,
 }: {
   readonly node: LocalNode
   readonly leaders: NodeTableProps['leaders']
 }) {
-  const now = leaders?.now.get(node.id)
-  const before = leaders?.before.get(node.id)
-  if (now === undefined) {
+  const currentCount = leaders?.now.get(node.id)
+  const countBeforeFailure = leaders?.before.get(node.id)
+  if (currentCount === undefined) {
     if (node.state === 'running' && !node.isFenced) return <Count value={node.leaderCount} />
     return <Missing reason="other brokers lead the partitions of this broker" />
   }
-  if (before === undefined || before === now) return <Count value={now} />
+  if (countBeforeFailure === undefined || countBeforeFailure === currentCount)
+    return <Count value={currentCount} />
   return (
     <span className="figure" title="Before and after the latest failure">
-      <span className="muted">{formatInteger(before)} →</span> {formatInteger(now)}
+      <span className="muted">{formatInteger(countBeforeFailure)} →</span> {formatInteger(currentCount)}
     </span>
   )
 }
 
-/** Shows the reason of a failed start, and the simulated failures of a node. */
+/** Shows why a node failed to start, and which faults are being simulated on it. */
 function NodeProblems({ node: { error, cutFrom, diskLatencyMs } }: { readonly node: LocalNode }) {
   return (
     <>
@@ -147,7 +151,7 @@ function NodeProblems({ node: { error, cutFrom, diskLatencyMs } }: { readonly no
   )
 }
 
-function NodeButtons({ node, isBusy, onAction, actions }: NodeRowProps) {
+function NodeButtons({ node, isBusy, onAction, menuEntries }: NodeRowProps) {
   const name = nodeName(node)
   const mainAction = isDown(node) ? 'start' : node.state === 'frozen' ? 'unfreeze' : 'stop'
   const label = ACTION_LABELS[mainAction]
@@ -166,7 +170,7 @@ function NodeButtons({ node, isBusy, onAction, actions }: NodeRowProps) {
         position="bottom-end"
         label={`${name} actions`}
         entries={[
-          ...actions,
+          ...menuEntries,
           'divider',
           {
             id: 'copy',

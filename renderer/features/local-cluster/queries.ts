@@ -3,7 +3,10 @@ import type { NodeAction } from '#contract/local-cluster'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 
-/** Returns the actions on the local cluster. The status stream reports their effect. */
+/**
+ * Returns the mutations that control the local cluster. The resulting state changes arrive through the cluster status
+ * stream.
+ */
 export function useClusterActions() {
   const client = useClient()
   return {

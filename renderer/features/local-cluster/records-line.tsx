@@ -1,7 +1,7 @@
 import type { Traffic } from '#contract/local-cluster'
 import { formatRate } from '../../lib/format-bytes.ts'
 import { averageRate } from './traffic-text.ts'
-import { BEFORE_MS } from './use-traffic.ts'
+import { BASELINE_DURATION_MS } from './use-traffic.ts'
 
 const WIDTH = 1_000
 const HEIGHT = 26
@@ -10,23 +10,30 @@ const LINE_HEIGHT = 22
 export interface RecordsLineProps {
   readonly traffic: Traffic
   /** Time of the failure. */
-  readonly causeMs: number
-  /** The position of a time, from 0 to 1. */
-  readonly partOf: (timeMs: number) => number
+  readonly failureTimeMs: number
+  /** Converts a timestamp to its position on the time axis, from 0 to 1. */
+  readonly axisFractionOf: (timeMs: number) => number
 }
 
-/** The records that the cluster received over time, on the axis of the lanes. */
-export function RecordsLine({ traffic, causeMs, partOf }: RecordsLineProps) {
+/**
+ * Line chart of the cluster's incoming record rate. It shares its time axis with the partition lanes of the failure
+ * chart.
+ */
+export function RecordsLine({ traffic, failureTimeMs, axisFractionOf }: RecordsLineProps) {
   const { stepMs, recordCounts } = traffic
-  const rateBefore = averageRate(traffic, Math.floor(BEFORE_MS / stepMs))
+  const rateBefore = averageRate(traffic, Math.floor(BASELINE_DURATION_MS / stepMs))
   const points = recordCounts
-    .map((count, index) => ({ count, part: partOf(causeMs - BEFORE_MS + (index + 0.5) * stepMs) }))
-    .filter(({ part }) => part > 0 && part < 1)
+    .map((count, index) => ({
+      count,
+      axisFraction: axisFractionOf(failureTimeMs - BASELINE_DURATION_MS + (index + 0.5) * stepMs),
+    }))
+    .filter(({ axisFraction }) => axisFraction > 0 && axisFraction < 1)
   const maxCount = Math.max(1, ...points.map(({ count }) => count ?? 0))
   let path = ''
   let isGap = true
-  for (const { count, part } of points) {
-    if (count !== null) path += `${isGap ? 'M' : 'L'}${(part * WIDTH).toFixed(1)} ${yOf(count / maxCount)}`
+  for (const { count, axisFraction } of points) {
+    if (count !== null)
+      path += `${isGap ? 'M' : 'L'}${(axisFraction * WIDTH).toFixed(1)} ${yOf(count / maxCount)}`
     isGap = count === null
   }
   if (path === '') return null
@@ -47,6 +54,6 @@ export function RecordsLine({ traffic, causeMs, partOf }: RecordsLineProps) {
   )
 }
 
-function yOf(part: number): string {
-  return (HEIGHT - 2 - part * LINE_HEIGHT).toFixed(1)
+function yOf(fraction: number): string {
+  return (HEIGHT - 2 - fraction * LINE_HEIGHT).toFixed(1)
 }

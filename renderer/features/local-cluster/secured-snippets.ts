@@ -1,21 +1,24 @@
-/** Client settings for a secured local cluster. The clients read the password from KAFKA_PASSWORD. */
-import { kcatOptionsOf, shellCommand } from '#contract/shell-command'
+/**
+ * Returns code examples that connect to a secured local cluster. They read the password from the environment variable
+ * `KAFKA_PASSWORD`.
+ */
+import { kcatSecurityOptions, shellCommand } from '#contract/shell-command'
 import type { SnippetLanguage } from './snippets.ts'
 
 export function securedSnippets(servers: string, folder: string): Readonly<Record<SnippetLanguage, string>> {
-  const authority = JSON.stringify(`${folder}/ca.pem`)
-  const properties = `${folder}/client.properties`
+  const caCertPath = JSON.stringify(`${folder}/ca.pem`)
+  const propertiesPath = `${folder}/client.properties`
   const serverList = servers
     .split(',')
     .map((server) => `"${server}"`)
     .join(', ')
   return {
     kcat: `kcat -b ${servers} -L \\
-  ${kcatOptionsOf(folder).join(' \\\n  ')}`,
+  ${kcatSecurityOptions(folder).join(' \\\n  ')}`,
     cli: `kafka-topics.sh --bootstrap-server ${servers} --list \\
-  ${shellCommand(['--command-config', properties])}`,
+  ${shellCommand(['--command-config', propertiesPath])}`,
     java: `var config = new Properties();
-config.load(new StringReader(Files.readString(Path.of(${JSON.stringify(properties)}))));
+config.load(new StringReader(Files.readString(Path.of(${JSON.stringify(propertiesPath)}))));
 config.put("bootstrap.servers", "${servers}");
 var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());`,
     python: `import os
@@ -24,7 +27,7 @@ from confluent_kafka import Producer
 producer = Producer({
     "bootstrap.servers": "${servers}",
     "security.protocol": "SASL_SSL",
-    "ssl.ca.location": ${authority},
+    "ssl.ca.location": ${caCertPath},
     "sasl.mechanism": "SCRAM-SHA-512",
     "sasl.username": "admin",
     "sasl.password": os.environ["KAFKA_PASSWORD"],
@@ -34,10 +37,10 @@ import { Kafka } from "kafkajs"
 
 const kafka = new Kafka({
   brokers: [${serverList}],
-  ssl: { ca: readFileSync(${authority}) },
+  ssl: { ca: readFileSync(${caCertPath}) },
   sasl: { mechanism: "scram-sha-512", username: "admin", password: process.env.KAFKA_PASSWORD },
 })`,
-    go: `authority, err := os.ReadFile(${authority})
+    go: `authority, err := os.ReadFile(${caCertPath})
 if err != nil {
 	log.Fatal(err)
 }

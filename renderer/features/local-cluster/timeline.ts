@@ -1,20 +1,23 @@
-/** Groups simultaneous events of a failure into timeline entries. */
-import type { ClusterChange, ClusterEvent } from '#contract/cluster-map'
+/** Builds the timeline of a broker failure. Simultaneous cluster events are grouped into one entry. */
+import type { ClusterEvent, ClusterEventDetail } from '#contract/cluster-map'
 import { plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 
-/** Events within this time belong to the same entry. The cluster is checked every 100 ms after a failure. */
+/**
+ * Events that are at most this far apart belong to the same timeline entry. After a failure, Loupe polls the cluster
+ * every 100 ms, so such events come from the same poll.
+ */
 const SAME_ENTRY_MS = 50
 
-/** A text with broker ids. The page shows the ids as chips. */
+/** Text fragments mixed with broker ids (the numbers). The UI renders the ids as chips. */
 export type TextWithBrokers = readonly (string | number)[]
 
-/** Partitions with the same change. */
+/** A leader, ISR or replica change, and all partitions that it applies to. */
 export interface PartitionChange {
   readonly kind: 'leader' | 'inSync' | 'replicas'
   readonly from: readonly number[]
   readonly to: readonly number[]
-  /** For example `orders-1, 4` */
+  /** The partitions as text, for example `orders-1, 4` for partitions 1 and 4 of `orders`. */
   readonly partitions: string
 }
 
@@ -30,37 +33,40 @@ export interface TimelineEntry {
   readonly isMajor: boolean
 }
 
-type Change<Kind extends ClusterChange['kind']> = Extract<ClusterChange, { readonly kind: Kind }>
+type Change<Kind extends ClusterEventDetail['kind']> = Extract<ClusterEventDetail, { readonly kind: Kind }>
 
-/** Returns the timeline entries, oldest first. `nodeNameOf` returns for example `Broker 3`. */
+/**
+ * Returns the timeline entries, oldest first. The callback `nodeNameOf` returns the display name of a node, such as
+ * `Broker 3`.
+ */
 export function buildTimeline(
   events: readonly ClusterEvent[],
   nodeNameOf: (nodeId: number) => string,
 ): readonly TimelineEntry[] {
-  return groupEvents(events).map((group) => describe(group, nodeNameOf))
+  return groupEvents(events).map((group) => toTimelineEntry(group, nodeNameOf))
 }
 
 function groupEvents(events: readonly ClusterEvent[]): readonly (readonly ClusterEvent[])[] {
   const groups: ClusterEvent[][] = []
   for (const event of events) {
     const group = groups.at(-1)
-    const last = group?.at(-1)
-    const isSameTime = last !== undefined && event.timeMs - last.timeMs <= SAME_ENTRY_MS
+    const previousEvent = group?.at(-1)
+    const isSameTime = previousEvent !== undefined && event.timeMs - previousEvent.timeMs <= SAME_ENTRY_MS
     // Each node event gets its own entry. Consecutive ISR shrinks, or expansions, share an entry even if they are
     // further apart.
-    const isJoined =
+    const belongsToGroup =
       group !== undefined &&
-      ((isSameTime && last?.what.kind !== 'node' && event.what.kind !== 'node') ||
+      ((isSameTime && previousEvent?.what.kind !== 'node' && event.what.kind !== 'node') ||
         (isrDirection(event.what) !== 0 &&
           group.every(({ what }) => isrDirection(what) === isrDirection(event.what))))
-    if (isJoined) group.push(event)
+    if (belongsToGroup) group.push(event)
     else groups.push([event])
   }
   return groups
 }
 
 /** Returns 1 if the ISR expanded, -1 if it shrank, and 0 for other changes. */
-function isrDirection(what: ClusterChange): number {
+function isrDirection(what: ClusterEventDetail): number {
   return what.kind === 'inSync' ? Math.sign(what.to.length - what.from.length) : 0
 }
 
@@ -73,42 +79,48 @@ const NODE_TONES: Readonly<Record<Change<'node'>['change'], StateTone>> = {
   frozen: 'notice',
 }
 
-interface Part {
+interface EntryPart {
   readonly tone: StateTone
   readonly title: string
-  /** The short form, for when this change is not the first one in the entry. */
+  /** Short description, used if this change is not the first one in its timeline entry. */
   readonly text: TextWithBrokers
   readonly detail?: TextWithBrokers
   readonly isMajor?: boolean
 }
 
-function describe(events: readonly ClusterEvent[], nodeNameOf: (nodeId: number) => string): TimelineEntry {
+function toTimelineEntry(
+  events: readonly ClusterEvent[],
+  nodeNameOf: (nodeId: number) => string,
+): TimelineEntry {
   const changes = events.map(({ what }) => what)
-  const [main, ...others] = [
+  const [mainPart, ...otherParts] = [
     ...changes.flatMap((what) => (what.kind === 'node' ? [nodePart(what, nodeNameOf)] : [])),
     ...leaderParts(changes),
     ...changes.flatMap((what) => (what.kind === 'broker' ? [brokerPart(what)] : [])),
     ...coordinatorParts(changes),
     ...replicaParts(changes),
   ]
-  const texts = [...(main?.detail === undefined ? [] : [main.detail]), ...others.map(({ text }) => text)]
+  const texts = [
+    ...(mainPart?.detail === undefined ? [] : [mainPart.detail]),
+    ...otherParts.map(({ text }) => text),
+  ]
   return {
     id: events[0]?.sequence ?? 0,
     timeMs: events[0]?.timeMs ?? 0,
-    tone: main?.tone ?? 'unknown',
-    title: main?.title ?? 'Loupe was not running',
+    tone: mainPart?.tone ?? 'unknown',
+    title: mainPart?.title ?? 'Loupe was not running',
     detail: texts.flatMap((text, index) => (index === 0 ? text : ['; ', ...text])),
     partitionChanges: partitionChangesOf(changes),
-    isMajor: main === undefined || main.isMajor === true,
+    isMajor: mainPart === undefined || mainPart.isMajor === true,
   }
 }
 
-function nodePart({ nodeId, change }: Change<'node'>, nodeNameOf: (nodeId: number) => string): Part {
+function nodePart({ nodeId, change }: Change<'node'>, nodeNameOf: (nodeId: number) => string): EntryPart {
   const title = `${nodeNameOf(nodeId)} ${change}`
   return { tone: NODE_TONES[change], title, text: [title], isMajor: true }
 }
 
-function brokerPart({ brokerId, change }: Change<'broker'>): Part {
+function brokerPart({ brokerId, change }: Change<'broker'>): EntryPart {
   return {
     tone: change === 'fenced' ? 'bad' : 'good',
     title: `Broker ${brokerId} ${change}`,
@@ -117,18 +129,18 @@ function brokerPart({ brokerId, change }: Change<'broker'>): Part {
   }
 }
 
-function leaderParts(changes: readonly ClusterChange[]): readonly Part[] {
-  const leaders = changes.filter((what) => what.kind === 'leader')
-  const elections = leaders.filter(({ to }) => to >= 0)
-  const leaderLosses = leaders.filter(({ to }) => to < 0)
-  const available = changes.filter(({ kind }) => kind === 'available')
-  const parts: Part[] = []
+function leaderParts(changes: readonly ClusterEventDetail[]): readonly EntryPart[] {
+  const leaderChanges = changes.filter((what) => what.kind === 'leader')
+  const elections = leaderChanges.filter(({ to }) => to >= 0)
+  const leaderLosses = leaderChanges.filter(({ to }) => to < 0)
+  const recoveries = changes.filter(({ kind }) => kind === 'available')
+  const parts: EntryPart[] = []
   if (elections.length > 0) {
     const title = `${plural(elections.length, 'leader')} elected`
     parts.push({ tone: 'good', title, text: [title], detail: countsByBroker(elections), isMajor: true })
   }
-  if (available.length > 0) {
-    const title = `${plural(available.length, 'partition has its', 'partitions have their')} leader again`
+  if (recoveries.length > 0) {
+    const title = `${plural(recoveries.length, 'partition has its', 'partitions have their')} leader again`
     parts.push({ tone: 'good', title, text: [title], isMajor: true })
   }
   if (leaderLosses.length > 0) {
@@ -138,22 +150,22 @@ function leaderParts(changes: readonly ClusterChange[]): readonly Part[] {
   return parts
 }
 
-/** For example `8 on 1 and 6 on 2`. */
-function countsByBroker(elected: readonly Change<'leader'>[]): TextWithBrokers {
+/** Describes how many leaders were elected on each broker, for example `8 on 1 and 6 on 2`. */
+function countsByBroker(elections: readonly Change<'leader'>[]): TextWithBrokers {
   const counts = new Map<number, number>()
-  for (const { to } of elected) counts.set(to, (counts.get(to) ?? 0) + 1)
-  const sorted = [...counts].sort(([left], [right]) => left - right)
-  return sorted.flatMap(([id, count], index) => {
-    const separator = index === 0 ? '' : index === sorted.length - 1 ? ' and ' : ', '
+  for (const { to } of elections) counts.set(to, (counts.get(to) ?? 0) + 1)
+  const sortedCounts = [...counts].sort(([left], [right]) => left - right)
+  return sortedCounts.flatMap(([id, count], index) => {
+    const separator = index === 0 ? '' : index === sortedCounts.length - 1 ? ' and ' : ', '
     return [`${separator}${count} on `, id]
   })
 }
 
-/** The groups that have a new coordinator. */
-function coordinatorParts(changes: readonly ClusterChange[]): readonly Part[] {
+/** Describes the consumer groups that moved to a new coordinator. */
+function coordinatorParts(changes: readonly ClusterEventDetail[]): readonly EntryPart[] {
   const coordinatorMoves = changes.filter((what) => what.kind === 'coordinator')
-  const [first] = coordinatorMoves
-  if (first === undefined) return []
+  const [firstMove] = coordinatorMoves
+  if (firstMove === undefined) return []
   if (coordinatorMoves.length > 1) {
     const title = `${plural(coordinatorMoves.length, 'group')} can commit offsets again`
     return [
@@ -165,23 +177,23 @@ function coordinatorParts(changes: readonly ClusterChange[]): readonly Part[] {
       },
     ]
   }
-  const title = `${first.groupId} can commit offsets again`
-  const from = first.from < 0 ? [] : [' from ', first.from]
+  const title = `${firstMove.groupId} can commit offsets again`
+  const from = firstMove.from < 0 ? [] : [' from ', firstMove.from]
   return [
-    { tone: 'good', title, text: [title], detail: ['its coordinator moved', ...from, ' to ', first.to] },
+    { tone: 'good', title, text: [title], detail: ['its coordinator moved', ...from, ' to ', firstMove.to] },
   ]
 }
 
-function replicaParts(changes: readonly ClusterChange[]): readonly Part[] {
-  const parts: Part[] = []
-  const add = (count: number, tone: StateTone, verb: string) => {
+function replicaParts(changes: readonly ClusterEventDetail[]): readonly EntryPart[] {
+  const parts: EntryPart[] = []
+  const addIsrPart = (count: number, tone: StateTone, verb: string) => {
     if (count === 0) return
     const partitions = plural(count, 'partition')
     parts.push({ tone, title: `ISR of ${partitions} ${verb}`, text: [`the ISR of ${partitions} ${verb}`] })
   }
-  add(changes.filter((what) => isrDirection(what) < 0).length, 'notice', 'shrank')
-  add(changes.filter((what) => isrDirection(what) > 0).length, 'good', 'expanded')
-  add(
+  addIsrPart(changes.filter((what) => isrDirection(what) < 0).length, 'notice', 'shrank')
+  addIsrPart(changes.filter((what) => isrDirection(what) > 0).length, 'good', 'expanded')
+  addIsrPart(
     changes.filter((what) => what.kind === 'inSync' && isrDirection(what) === 0).length,
     'unknown',
     'changed',
@@ -194,31 +206,38 @@ function replicaParts(changes: readonly ClusterChange[]): readonly Part[] {
   return parts
 }
 
-function partitionChangesOf(changes: readonly ClusterChange[]): readonly PartitionChange[] {
+function partitionChangesOf(changes: readonly ClusterEventDetail[]): readonly PartitionChange[] {
   const groups = new Map<
     string,
-    Omit<PartitionChange, 'partitions'> & { readonly names: Map<string, number[]> }
+    Omit<PartitionChange, 'partitions'> & { readonly partitionsByTopic: Map<string, number[]> }
   >()
   for (const what of changes) {
     if (what.kind !== 'leader' && what.kind !== 'inSync' && what.kind !== 'replicas') continue
-    const from = what.kind === 'leader' ? [what.from] : sorted(what.from)
-    const to = what.kind === 'leader' ? [what.to] : sorted(what.to)
+    const from = what.kind === 'leader' ? [what.from] : sortIds(what.from)
+    const to = what.kind === 'leader' ? [what.to] : sortIds(what.to)
     const key = `${what.kind} ${from.join()} ${to.join()}`
-    const group = groups.get(key) ?? { kind: what.kind, from, to, names: new Map<string, number[]>() }
+    const group = groups.get(key) ?? {
+      kind: what.kind,
+      from,
+      to,
+      partitionsByTopic: new Map<string, number[]>(),
+    }
     groups.set(key, group)
-    const partitions = group.names.get(what.topic) ?? []
+    const partitions = group.partitionsByTopic.get(what.topic) ?? []
     partitions.push(what.partition)
-    group.names.set(what.topic, partitions)
+    group.partitionsByTopic.set(what.topic, partitions)
   }
-  const order = ['leader', 'inSync', 'replicas']
+  const kindOrder = ['leader', 'inSync', 'replicas']
   return [...groups.values()]
-    .sort((left, right) => order.indexOf(left.kind) - order.indexOf(right.kind))
-    .map(({ names, ...change }) => ({
+    .sort((left, right) => kindOrder.indexOf(left.kind) - kindOrder.indexOf(right.kind))
+    .map(({ partitionsByTopic, ...change }) => ({
       ...change,
-      partitions: [...names].map(([topic, partitions]) => `${topic}-${partitions.join(', ')}`).join('; '),
+      partitions: [...partitionsByTopic]
+        .map(([topic, partitions]) => `${topic}-${partitions.join(', ')}`)
+        .join('; '),
     }))
 }
 
-function sorted(ids: readonly number[]): readonly number[] {
+function sortIds(ids: readonly number[]): readonly number[] {
   return ids.toSorted((left, right) => left - right)
 }

@@ -1,21 +1,21 @@
 import type { Traffic } from '#contract/local-cluster'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 
-/** Describes the demo records that waited during a failure. Returns null if none waited. */
-export function waitingText(demo: Traffic['demo']): string | null {
+/** Describes the demo records that had to wait for a partition leader during a failure. Returns null if none waited. */
+export function delayedRecordsText(demo: Traffic['demo']): string | null {
   if (demo === null) return null
   const { delayedCount, waitingCount, lostCount } = demo
   const count = delayedCount + waitingCount + lostCount
   if (count === 0) return null
   const records = `${plural(count, 'record')} of the demo data`
-  if (waitingCount > 0) return `${records} ${count === 1 ? 'waits' : 'wait'} for a leader.`
+  if (waitingCount > 0) return `${records} ${count === 1 ? 'is waiting' : 'are waiting'} for a leader.`
   if (lostCount > 0) return `${records} waited; ${formatInteger(lostCount)} of them were not acknowledged.`
   return count === 1
     ? `${records} waited, then it was written.`
     : `${records} waited, then all of them were written.`
 }
 
-/** The rate of the records in a range of `recordCounts`, per second. Null without counts. */
+/** Returns the average records per second in the first `stepCount` intervals, or null if none of them has a count. */
 export function averageRate({ recordCounts, stepMs }: Traffic, stepCount: number): number | null {
   const counts = recordCounts.slice(0, stepCount).filter((count) => count !== null)
   if (counts.length === 0) return null

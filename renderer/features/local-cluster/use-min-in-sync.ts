@@ -11,17 +11,23 @@ const REFRESH_MS = 30_000
 /** Kafka's default. Also used for topics whose configs are not loaded. */
 const DEFAULT_MIN_IN_SYNC = 1
 
-/** Returns a function that returns `min.insync.replicas` of a topic in the local cluster. */
-export function useMinInSync(map: ClusterMap | undefined): (topic: string) => number {
+/** Returns a function that looks up `min.insync.replicas` for a topic in the local cluster. */
+export function useMinInSyncReplicas(map: ClusterMap | undefined): (topic: string) => number {
   const client = useClient()
-  const names = useMemo(() => (map?.topics ?? []).slice(0, MAX_STATS_TOPICS).map(({ name }) => name), [map])
+  const topicNames = useMemo(
+    () => (map?.topics ?? []).slice(0, MAX_STATS_TOPICS).map(({ name }) => name),
+    [map],
+  )
   const { data } = useQuery({
-    queryKey: [...topicQueries.all(LOCAL_CONNECTION_ID), 'min-in-sync', names],
+    queryKey: [...topicQueries.all(LOCAL_CONNECTION_ID), 'min-in-sync', topicNames],
     queryFn: async ({ signal }) => {
-      const stats = await client.topics.stats({ connectionId: LOCAL_CONNECTION_ID, names }, { signal })
+      const stats = await client.topics.stats(
+        { connectionId: LOCAL_CONNECTION_ID, names: topicNames },
+        { signal },
+      )
       return new Map(stats.map(({ name, minInSyncReplicas }) => [name, minInSyncReplicas]))
     },
-    enabled: names.length > 0,
+    enabled: topicNames.length > 0,
     placeholderData: (previous) => previous,
     refetchInterval: REFRESH_MS,
   })

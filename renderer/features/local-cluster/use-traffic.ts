@@ -5,28 +5,33 @@ import { nowMs } from '../../lib/now.ts'
 import type { Failure } from './failure.ts'
 
 /** Length of the baseline period before the failure. */
-export const BEFORE_MS = 6_000
+export const BASELINE_DURATION_MS = 6_000
 
-/** Time after the failure. It is extended in large steps while partitions have no leader. */
+/** The queried period after the failure grows in steps of this size while partitions have no leader. */
 const AFTER_STEP_MS = 30_000
 
-const INTERVAL_MS = 1_000
+const REFETCH_INTERVAL_MS = 1_000
 
-/** Maximum delay with which nodes report their record counts. */
-const LATE_MS = 3_000
+/** Nodes report their record counts at most this late. */
+const MAX_REPORT_DELAY_MS = 3_000
 
-/** The records that the cluster received around a failure, from `BEFORE_MS` before it. Undefined while they load. */
+/**
+ * Returns the cluster's incoming record counts, starting `BASELINE_DURATION_MS` before a failure. Returns undefined while loading.
+ */
 export function useTraffic(failure: Failure | null, durationMs: number): Traffic | undefined {
   const client = useClient()
-  const causeMs = failure?.cause.timeMs ?? 0
-  const afterMs = Math.min(MAX_TRAFFIC_RANGE_MS, Math.ceil(durationMs / AFTER_STEP_MS) * AFTER_STEP_MS)
-  const range = { fromMs: causeMs - BEFORE_MS, toMs: causeMs + afterMs }
+  const failureTimeMs = failure?.cause.timeMs ?? 0
+  const durationAfterFailureMs = Math.min(
+    MAX_TRAFFIC_RANGE_MS,
+    Math.ceil(durationMs / AFTER_STEP_MS) * AFTER_STEP_MS,
+  )
+  const range = { fromMs: failureTimeMs - BASELINE_DURATION_MS, toMs: failureTimeMs + durationAfterFailureMs }
   const { data } = useQuery({
     queryKey: ['local-cluster', 'traffic', range],
     queryFn: ({ signal }) => client.localCluster.traffic(range, { signal }),
     enabled: failure !== null,
     placeholderData: keepPreviousData,
-    refetchInterval: () => (nowMs() < range.toMs + LATE_MS ? INTERVAL_MS : false),
+    refetchInterval: () => (nowMs() < range.toMs + MAX_REPORT_DELAY_MS ? REFETCH_INTERVAL_MS : false),
   })
   return data
 }

@@ -3,10 +3,10 @@ import type { RecordPreview } from '#contract/messages'
 import { hasRecordsFromOtherDays, recordColumns } from './columns.tsx'
 import { NO_HIGHLIGHT } from './filter/highlight.ts'
 
-const at = (timestampMs: number) => ({ timestampMs }) as RecordPreview // the tested code uses only this field
+const recordAt = (timestampMs: number) => ({ timestampMs }) as RecordPreview // the tested code uses only this field
 const NOW_MS = Date.UTC(2026, 10, 21, 12)
 
-describe('the columns of records', () => {
+describe('record table columns', () => {
   it('are wide enough for dates if a record is from another day', () => {
     const timeWidth = (hasDates: boolean) =>
       recordColumns({ zone: 'UTC', hasDates, fields: [], highlight: NO_HIGHLIGHT, justSent: null }).find(
@@ -14,8 +14,10 @@ describe('the columns of records', () => {
       )?.minWidth ?? 0
     expect(timeWidth(true)).toBeGreaterThan(180)
     expect(timeWidth(false)).toBeLessThan(timeWidth(true))
-    expect(hasRecordsFromOtherDays([at(NOW_MS), at(1_700_000_000_000)], 'utc', NOW_MS)).toBe(true)
-    expect(hasRecordsFromOtherDays([at(NOW_MS), at(NOW_MS - 1_000), at(-1)], 'utc', NOW_MS)).toBe(false)
-    expect(hasRecordsFromOtherDays([at(Date.UTC(2026, 10, 22))], 'utc', NOW_MS)).toBe(true)
+    expect(hasRecordsFromOtherDays([recordAt(NOW_MS), recordAt(1_700_000_000_000)], 'utc', NOW_MS)).toBe(true)
+    expect(
+      hasRecordsFromOtherDays([recordAt(NOW_MS), recordAt(NOW_MS - 1_000), recordAt(-1)], 'utc', NOW_MS),
+    ).toBe(false)
+    expect(hasRecordsFromOtherDays([recordAt(Date.UTC(2026, 10, 22))], 'utc', NOW_MS)).toBe(true)
   })
 })

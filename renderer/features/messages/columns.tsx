@@ -1,14 +1,14 @@
-import { jsonAt, jsonText } from '#contract/json-outline'
+import { findJsonValue, jsonScalarText } from '#contract/json-outline'
 import type { RecordPreview } from '#contract/messages'
 import { pathText } from '../../domain/record-filter/condition.ts'
 import { Bytes, Count, Missing, OffsetText, Timestamp } from '../../domain/values.tsx'
-import { dayOf, type TimeZone } from '../../lib/format-time.ts'
+import { dayBounds, type TimeZone } from '../../lib/format-time.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import type { FieldPath } from './field-columns.ts'
 import type { Highlighter } from './filter/highlight.ts'
 import { PreviewText } from './filter/preview-text.tsx'
 
-export function recordKey({ topicId, partition, offset }: RecordPreview): string {
+export function recordRowKey({ topicId, partition, offset }: RecordPreview): string {
   return `${partition}@${offset}/${topicId}`
 }
 
@@ -17,12 +17,12 @@ const WIDTH_WITH_DATE = 188
 
 /** Returns true if any record is from a day other than today. The time column then also shows dates. */
 export function hasRecordsFromOtherDays(
-  rows: readonly RecordPreview[],
+  records: readonly RecordPreview[],
   zone: TimeZone,
   nowMs: number,
 ): boolean {
-  const { fromMs, untilMs } = dayOf(nowMs, zone)
-  return rows.some(({ timestampMs }) => {
+  const { fromMs, untilMs } = dayBounds(nowMs, zone)
+  return records.some(({ timestampMs }) => {
     const ms = Number(timestampMs)
     return ms >= 0 && (ms < fromMs || ms >= untilMs)
   })
@@ -31,7 +31,7 @@ export function hasRecordsFromOtherDays(
 export interface RecordColumnOptions {
   /** Label of the time zone, such as `UTC+1`. */
   readonly zone: string
-  /** True if the time column must be wide enough for dates. */
+  /** True if the time column shows dates, which need a wider column. */
   readonly hasDates: boolean
   /** JSON fields that get their own column, to the left of the Value column. */
   readonly fields: readonly FieldPath[]
@@ -103,17 +103,17 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       hint: 'Number of headers',
       width: 66,
       isNumeric: true,
-      isHiddenAtFirst: true,
+      isHiddenByDefault: true,
       cell: ({ headerCount }) =>
         headerCount === 0 ? <span className="muted">0</span> : <Count value={headerCount} />,
     },
     {
       id: 'schema',
       header: 'Schema',
-      hint: 'Id of the schema of the value',
+      hint: 'Schema id of the value',
       width: 66,
       isNumeric: true,
-      isHiddenAtFirst: true,
+      isHiddenByDefault: true,
       cell: ({ value: { schemaKey } }) =>
         schemaKey === undefined ? (
           <Missing reason="The value has no schema." />
@@ -148,19 +148,20 @@ function fieldColumn(path: FieldPath): Column<RecordPreview> {
   }
 }
 
-/** Returns the path of a field's column, or null for other columns. */
+/** Returns the JSON path that a field column shows, or null for other columns. */
 export function pathOfColumn(columnId: string): FieldPath | null {
   if (!columnId.startsWith(FIELD_PREFIX)) return null
   return JSON.parse(columnId.slice(FIELD_PREFIX.length)) as FieldPath // written by `fieldColumn`
 }
 
 /**
- * Returns the text of a field. Returns undefined if the record does not have the field, and null if the preview is
- * truncated and might have cut the field off.
+ * Returns the text of a field. Returns undefined if the record does not have the field, and null if the field might be
+ * in the truncated part of the value.
  */
 export function fieldText(value: RecordPreview['value'], path: FieldPath): string | null | undefined {
-  const span = value.kind === 'json' ? jsonAt(value.text, path) : null
-  if (span !== null && (span.end < value.text.length || !value.isTruncated)) return jsonText(value.text, span)
+  const span = value.kind === 'json' ? findJsonValue(value.text, path) : null
+  if (span !== null && (span.end < value.text.length || !value.isTruncated))
+    return jsonScalarText(value.text, span)
   return value.isTruncated ? null : undefined
 }
 

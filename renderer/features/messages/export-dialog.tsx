@@ -25,41 +25,44 @@ const FORMATS = [
 export interface ExportDialogProps {
   readonly scan: ScanInput
   readonly isFiltered: boolean
-  /** Number of records in the range, or null if it is unknown. */
+  /** Number of records in the offset range to export, or null if it is unknown. */
   readonly recordCount: number | null
   readonly onClose: () => void
 }
 
-/** Exports all matching records of the range. The export continues when the dialog or the page is closed. */
+/**
+ * Exports all records in the selected offset range that match the filter. The export continues even if the user closes
+ * the dialog or the page.
+ */
 export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportDialogProps) {
   const client = useClient()
   const [format, setFormat] = useState<ExportFormat>('ndjson')
   const [folder, setFolder] = useState(() => readStored(FOLDER_KEY, asText) ?? '')
-  const start = useMutation({
+  const startExport = useMutation({
     mutationFn: () => client.messages.export({ scan, format, folder }),
     onSuccess: () => writeStored(FOLDER_KEY, folder),
   })
-  const job = useJob(start.data?.jobId)
-  const canStart = !start.isPending && (start.data === undefined || job?.state === 'failed')
-  const count = recordCount === null ? 'all records' : `${formatInteger(recordCount)} records`
+  const job = useJob(startExport.data?.jobId)
+  const canStart = !startExport.isPending && (startExport.data === undefined || job?.state === 'failed')
+  const recordCountText = recordCount === null ? 'all records' : `${formatInteger(recordCount)} records`
   return (
     <Dialog
       isOpen
       title={`Export ${scan.topic}`}
       onClose={onClose}
-      onSubmit={() => canStart && start.mutate()}
+      onSubmit={() => canStart && startExport.mutate()}
       result={
         <>
-          {start.isError && <p className="export-problem">{errorMessage(start.error)}</p>}
+          {startExport.isError && <p className="export-problem">{errorMessage(startExport.error)}</p>}
           {job !== undefined && <ExportState job={job} />}
         </>
       }
       footer={
         <>
           <div className="fill" />
-          <Button onClick={onClose}>{start.data === undefined ? 'Cancel' : 'Close'}</Button>
-          {(canStart || start.isPending) && (
-            <Button type="submit" variant="primary" isBusy={start.isPending}>
+          <Button onClick={onClose}>{startExport.data === undefined ? 'Cancel' : 'Close'}</Button>
+          {(canStart || startExport.isPending) && (
+            <Button type="submit" variant="primary" isBusy={startExport.isPending}>
               {job === undefined ? 'Export' : 'Try again'}
             </Button>
           )}
@@ -69,9 +72,9 @@ export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportD
       <div className="export-fields">
         <p>
           {isFiltered
-            ? `Searches ${count} of the range and writes every match`
-            : `Writes ${count} of the range`}
-          , with the whole key, value and headers.
+            ? `Searches ${recordCountText} in the selected range and exports every match`
+            : `Exports ${recordCountText} in the selected range`}
+          , including the complete key, value and headers.
         </p>
         <Segmented label="Format" value={format} options={FORMATS} onChange={setFormat} />
         <TextField
@@ -87,15 +90,15 @@ export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportD
   )
 }
 
-/** Undefined until the job is known. */
+/** Returns the current state of a background job, or undefined until the job stream reports the job. */
 function useJob(jobId: string | undefined): Job | undefined {
   const client = useClient()
   const openStream = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
-  const { latest } = useStream(openStream, { capacity: 1, reopens: true })
+  const { latest } = useStream(openStream, { capacity: 1, shouldReopen: true })
   return latest?.find(({ id }) => id === jobId)
 }
 
-/** The progress and the result of the job. */
+/** Shows the progress of the export job, or its result after it has finished. */
 function ExportState({ job }: { readonly job: Job }) {
   const client = useClient()
   if (job.state !== 'running') {

@@ -17,27 +17,32 @@ export interface FieldColumns {
 }
 
 export function useFieldColumns(topic: string): FieldColumns {
-  const key = `columns.${useConnectionId()}.${topic}`
-  const [paths, setPaths] = useState(() => readStored(key, parsePaths) ?? [])
-  const set = useCallback(
+  const storageKey = `columns.${useConnectionId()}.${topic}`
+  const [paths, setPaths] = useState(() => readStored(storageKey, parsePaths) ?? [])
+  const updatePaths = useCallback(
     (change: (current: readonly FieldPath[]) => readonly FieldPath[]) =>
       setPaths((current) => {
-        const next = change(current)
-        writeStored(key, next.length === 0 ? undefined : next)
-        return next
+        const nextPaths = change(current)
+        writeStored(storageKey, nextPaths.length === 0 ? undefined : nextPaths)
+        return nextPaths
       }),
-    [key],
+    [storageKey],
   )
   return {
     paths,
     add: useCallback(
       (path) =>
-        set((current) =>
-          current.some((one) => isSamePath(one, path)) ? current : [...current, path].slice(-MAX_COLUMNS),
+        updatePaths((current) =>
+          current.some((existingPath) => isSamePath(existingPath, path))
+            ? current
+            : [...current, path].slice(-MAX_COLUMNS),
         ),
-      [set],
+      [updatePaths],
     ),
-    remove: useCallback((path) => set((current) => current.filter((one) => !isSamePath(one, path))), [set]),
+    remove: useCallback(
+      (path) => updatePaths((current) => current.filter((existingPath) => !isSamePath(existingPath, path))),
+      [updatePaths],
+    ),
   }
 }
 
@@ -45,7 +50,7 @@ export function isSamePath(left: FieldPath, right: FieldPath): boolean {
   return left.length === right.length && left.every((name, index) => name === right[index])
 }
 
-function parsePaths(stored: unknown): readonly FieldPath[] | null {
-  const parsed = Paths.safeParse(stored)
+function parsePaths(storedValue: unknown): readonly FieldPath[] | null {
+  const parsed = Paths.safeParse(storedValue)
   return parsed.success ? parsed.data : null
 }

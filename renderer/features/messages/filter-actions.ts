@@ -1,17 +1,20 @@
-/** Lets the record inspector use the conditions, columns and formats of the messages page. */
+/**
+ * React context that gives the record inspector access to the filter conditions, columns and payload formats of the
+ * Messages tab.
+ */
 import { createContext, useContext } from 'react'
 import { AUTOMATIC_FORMATS, type PayloadFormats, type RecordPreview } from '#contract/messages'
 import type { Condition } from '../../domain/record-filter/condition.ts'
 import { type Highlighter, NO_HIGHLIGHT } from './filter/highlight.ts'
 
 export interface FilterActions {
-  /** Adds a condition. `fieldCondition(path, value, isNegated)` creates one for a JSON field. */
+  /** Adds a filter condition. `fieldCondition(path, value, isNegated)` creates one for a JSON field. */
   readonly add: (condition: Condition) => void
   /** Shows a JSON field as a column of the grid. */
   readonly addColumn: (path: readonly string[]) => void
   /** Shows a record in the inspector. */
   readonly select: (row: RecordPreview) => void
-  /** Finds the matches of the conditions in a text. The caller shows them as `<mark>`. */
+  /** Finds the substrings that match the filter conditions. The caller wraps them in `<mark>` elements. */
   readonly highlight: Highlighter
   /** How keys and values are decoded. */
   readonly formats: PayloadFormats

@@ -10,11 +10,11 @@ import type { MessagesTabProps, TopicTabProps } from '../../navigation/feature.t
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { StatusScope, useInspector, useIsInspectorBelow } from '../../ui/slots.tsx'
+import { StatusBarText, useInspector, useIsInspectorBelow } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
-import { recordKey } from './columns.tsx'
+import { recordRowKey } from './columns.tsx'
 import { type FieldColumns, useFieldColumns } from './field-columns.ts'
-import { highlighterFor } from './filter/highlight.ts'
+import { createHighlighter } from './filter/highlight.ts'
 import { type FilterActions, FilterActionsContext } from './filter-actions.ts'
 import { RecordInspector } from './inspector/record-inspector.tsx'
 import { MessagesToolbar } from './messages-toolbar.tsx'
@@ -22,8 +22,8 @@ import { Composer } from './produce/composer.tsx'
 import { useCopyToDraft } from './produce/use-copy-to-draft.tsx'
 import { useFocusOnOpen } from './produce/use-focus-on-open.ts'
 import { RecordGrid } from './record-grid.tsx'
-import { RunRow } from './run/run-row.tsx'
-import { storeSpeed } from './run/search-speed.ts'
+import { ScanStatusBar } from './run/scan-status-bar.tsx'
+import { storeScanSpeed } from './run/search-speed.ts'
 import { ScanNotes } from './scan-notes.tsx'
 import { scopeText } from './scope-text.ts'
 import { useCopyAs } from './use-copy-as.ts'
@@ -39,20 +39,23 @@ export function MessagesTab(props: MessagesTabProps) {
   const [{ produce }, setSearch] = useSearchState(SearchParams)
   const messages = useMessages(props)
   const { view, scan, refresh, change } = messages
-  const [active, setActive] = usePageState<RecordPreview | null>(`messages.record${useMaskingKey()}`, null)
+  const [activeRow, setActiveRow] = usePageState<RecordPreview | null>(
+    `messages.record${useMaskingKey()}`,
+    null,
+  )
   // The record that was just produced. It is shown only until the filter or range changes.
   const [justSent, setJustSent] = useState<{
     readonly row: RecordPreview
     readonly view: MessagesView
   } | null>(null)
-  const openComposer = useCallback(() => setSearch({ produce: true }), [setSearch])
-  const { editAsNew, dialog } = useCopyToDraft(topic, openComposer)
-  // The dialog that asks about the draft keeps the focus until it closes.
-  const composer = useFocusOnOpen(produce && dialog === false)
+  const openProducePanel = useCallback(() => setSearch({ produce: true }), [setSearch])
+  const { editAsNew, dialog } = useCopyToDraft(topic, openProducePanel)
+  // Do not focus the Produce panel while the dialog that confirms replacing the draft is open.
+  const producePanelRef = useFocusOnOpen(produce && dialog === false)
   const grid = useRef<DataTableHandle>(null)
   const columns = useFieldColumns(topic)
-  const actions = useFilterActionsOf(messages, { addColumn: columns.add, select: setActive })
-  useStopKey(messages)
+  const actions = useCreateFilterActions(messages, { addColumn: columns.add, select: setActiveRow })
+  useStopShortcut(messages)
   useSaveScanSpeed(messages)
   useScrollToTop(view, grid)
   const hasRoomForInspector = useExclusiveBottomPanel(produce, () => setSearch({ produce: false }))
@@ -82,16 +85,16 @@ export function MessagesTab(props: MessagesTabProps) {
             actions={actions}
             gridRef={grid}
             opensInspector={hasRoomForInspector}
-            active={active}
-            onActive={setActive}
+            active={activeRow}
+            onActive={setActiveRow}
             justSent={justSent?.view === view ? justSent.row : null}
-            onProduce={openComposer}
+            onProduce={openProducePanel}
           />
         }
         side={
           produce ? (
             <Composer
-              panelRef={composer}
+              panelRef={producePanelRef}
               topic={topic}
               partitionCount={partitionCount}
               onClose={() => setSearch({ produce: false })}
@@ -100,15 +103,16 @@ export function MessagesTab(props: MessagesTabProps) {
                 if (scan.input?.from.type !== 'live') refresh()
               }}
               onFollowRun={(id) => {
-                // Tail the records of the bulk run, unless that would overwrite the user's filter.
+                // Start a live tail of the records that the bulk produce run writes, unless that would overwrite the
+                // user's filter.
                 if (!isFiltered(view))
-                  change({ ...DEFAULT_VIEW, conditions: [runCondition(id)], isLive: true })
+                  change({ ...DEFAULT_VIEW, conditions: [bulkRunCondition(id)], isLive: true })
               }}
               onShow={({ partition, offset }) => {
                 const isSent = (row: RecordPreview) => row.partition === partition && row.offset === offset
                 const row = [...(justSent === null ? [] : [justSent.row]), ...scan.model.rows].find(isSent)
-                // If the record is already listed, select it and leave the user's filter alone.
-                if (row !== undefined && grid.current?.activate(recordKey(row)) === true) return
+                // If the record is already listed, select it and do not change the user's filter.
+                if (row !== undefined && grid.current?.activate(recordRowKey(row)) === true) return
                 change({
                   ...DEFAULT_VIEW,
                   range: { from: `offset ${offset}`, to: '' },
@@ -120,17 +124,17 @@ export function MessagesTab(props: MessagesTabProps) {
           ) : null
         }
       />
-      <StatusScope>
+      <StatusBarText>
         <span>{scopeText(scan, partitionCount)}</span>
-      </StatusScope>
-      <RecordInspector topic={topic} row={active} onEditAsNew={editAsNew} />
+      </StatusBarText>
+      <RecordInspector topic={topic} row={activeRow} onEditAsNew={editAsNew} />
       {dialog}
     </FilterActionsContext>
   )
 }
 
 /** Returns a condition that matches the records of one bulk produce run. */
-function runCondition(id: string): Condition {
+function bulkRunCondition(id: string): Condition {
   return { target: { type: 'header', name: RUN_HEADER }, operator: 'equals', value: id, isNegated: false }
 }
 
@@ -139,7 +143,7 @@ interface RecordsProps extends TopicTabProps {
   readonly columns: FieldColumns
   readonly actions: FilterActions
   readonly gridRef: React.Ref<DataTableHandle>
-  /** Whether the arrow keys open the inspector. */
+  /** Whether selecting a row with the arrow keys opens the inspector. */
   readonly opensInspector: boolean
   readonly active: RecordPreview | null
   readonly onActive: (row: RecordPreview | null) => void
@@ -147,7 +151,7 @@ interface RecordsProps extends TopicTabProps {
   readonly onProduce: () => void
 }
 
-/** The progress, the records, and the partitions that could not be read. */
+/** Shows the scan progress, the record table, and a list of the partitions that could not be read. */
 function Records({
   topic,
   partitionCount,
@@ -167,8 +171,8 @@ function Records({
   const { setOpen } = inspector
   const menu = useMemo(
     () => ({
-      open: () => setOpen(true),
-      add: actions.add,
+      openInspector: () => setOpen(true),
+      addCondition: actions.add,
       addColumn: columns.add,
       removeColumn: columns.remove,
       copyAs,
@@ -183,13 +187,13 @@ function Records({
     [onActive, autoOpenInspector, opensInspector],
   )
   return (
-    // The rows handle clicks and keys. This handler only opens the inspector after a click.
-    <div className="scan-grid" onClick={(event) => isOnRow(event) && setOpen(true)}>
-      <RunRow
+    // The table handles row selection by mouse and keyboard. This handler only opens the inspector after a click.
+    <div className="scan-grid" onClick={(event) => isRowClick(event) && setOpen(true)}>
+      <ScanStatusBar
         scan={scan}
         isFiltered={isFiltered(view)}
         histogram={messages.histogram}
-        onLimit={({ fromMs, toMs }) =>
+        onSelectTimeRange={({ fromMs, toMs }) =>
           change({ range: { from: formatDateTime(fromMs, timeZone), to: formatDateTime(toMs, timeZone) } })
         }
       />
@@ -206,7 +210,7 @@ function Records({
         active={active}
         onActive={activate}
         onPreview={inspector.toggle}
-        onRemove={(index) => change({ conditions: view.conditions.toSpliced(index, 1) })}
+        onRemoveCondition={(index) => change({ conditions: view.conditions.toSpliced(index, 1) })}
         onRetry={refresh}
       />
       <ScanNotes scan={scan} partitionCount={partitionCount} onRetry={refresh} />
@@ -214,12 +218,15 @@ function Records({
   )
 }
 
-function useFilterActionsOf(
+function useCreateFilterActions(
   { view, change, formats }: MessageBrowserState,
   { addColumn, select }: Pick<FilterActions, 'addColumn' | 'select'>,
 ): FilterActions {
   const { conditions, isCaseSensitive } = view
-  const highlight = useMemo(() => highlighterFor(conditions, isCaseSensitive), [conditions, isCaseSensitive])
+  const highlight = useMemo(
+    () => createHighlighter(conditions, isCaseSensitive),
+    [conditions, isCaseSensitive],
+  )
   const add = useCallback(
     (condition: Condition) => change({ conditions: [...conditions, condition].slice(-MAX_CONDITIONS) }),
     [conditions, change],
@@ -230,8 +237,8 @@ function useFilterActionsOf(
   )
 }
 
-/** Stops the scan when the user presses Ctrl+. anywhere on the page. */
-function useStopKey({ scan }: MessageBrowserState): void {
+/** Stops the scan when the user presses Ctrl or Cmd and the period key, anywhere on the page. */
+function useStopShortcut({ scan }: MessageBrowserState): void {
   const { stop } = scan
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -246,10 +253,10 @@ function useStopKey({ scan }: MessageBrowserState): void {
 
 /** A new filter or range returns different records, so reset the scroll position. */
 function useScrollToTop(view: MessagesView, grid: React.RefObject<DataTableHandle | null>): void {
-  const shown = useRef(view)
+  const previousView = useRef(view)
   useEffect(() => {
-    if (shown.current !== view) grid.current?.scrollToTop()
-    shown.current = view
+    if (previousView.current !== view) grid.current?.scrollToTop()
+    previousView.current = view
   }, [view, grid])
 }
 
@@ -259,7 +266,7 @@ function useSaveScanSpeed({ scan }: MessageBrowserState): void {
   useEffect(() => {
     if (state !== 'ended' || input === null || input.from.type === 'live') return
     const { scannedRecords: records, scannedBytes: bytes, elapsedMs: ms } = model
-    storeSpeed(input.connectionId, { records, bytes, ms })
+    storeScanSpeed(input.connectionId, { records, bytes, ms })
   }, [state, input, model])
 }
 
@@ -267,28 +274,31 @@ function useSaveScanSpeed({ scan }: MessageBrowserState): void {
  * In small windows, only one panel fits below the records: the inspector or the Produce panel. The panel that was
  * opened last replaces the other one. Returns whether there is room for the inspector.
  */
-function useExclusiveBottomPanel(isComposerOpen: boolean, closeComposer: () => void): boolean {
-  const isBelow = useIsInspectorBelow()
+function useExclusiveBottomPanel(isProducePanelOpen: boolean, closeProducePanel: () => void): boolean {
+  const isInspectorBelow = useIsInspectorBelow()
   const { isOpen, setOpen } = useInspector()
-  const before = useRef({ isComposerOpen: false, isOpen: false })
+  const previousStateRef = useRef({ isComposerOpen: false, isOpen: false })
   useEffect(() => {
-    const previous = before.current
-    before.current = { isComposerOpen, isOpen }
-    if (!isBelow || !isComposerOpen || !isOpen) return
-    if (previous.isComposerOpen && !previous.isOpen) closeComposer()
+    const previous = previousStateRef.current
+    previousStateRef.current = { isComposerOpen: isProducePanelOpen, isOpen }
+    if (!isInspectorBelow || !isProducePanelOpen || !isOpen) return
+    if (previous.isComposerOpen && !previous.isOpen) closeProducePanel()
     else setOpen(false)
   })
-  return !isBelow || !isComposerOpen
+  return !isInspectorBelow || !isProducePanelOpen
 }
 
 /** Returns true for a click on a row. Returns false for the header, and for a click that ends a text selection. */
-function isOnRow(event: React.MouseEvent): boolean {
+function isRowClick(event: React.MouseEvent): boolean {
   const isOnBody =
     event.target instanceof Element && event.target.closest('.table-body [role="row"]') !== null
   return isOnBody && !event.shiftKey && document.getSelection()?.isCollapsed !== false
 }
 
-/** Opens the inspector when a row becomes active, until the user closes the inspector. */
+/**
+ * Returns a callback that opens the inspector for the selected row. The callback does nothing after the user has closed
+ * the inspector.
+ */
 function useAutoOpenInspector(): () => void {
   const { isOpen, setOpen } = useInspector()
   const wasOpen = useRef(isOpen)

@@ -9,7 +9,7 @@ import { ExportDialog } from './export-dialog.tsx'
 import { OptionsButton } from './options-button.tsx'
 import { rangeLabel } from './range/range.ts'
 import { RangeButton } from './range/range-button.tsx'
-import { expectedMs } from './run/search-speed.ts'
+import { estimateScanDurationMs } from './run/search-speed.ts'
 import { NEWEST_RECORDS } from './scan/scan-request.ts'
 import { type SearchCost, searchTexts } from './search-texts.ts'
 import type { MessageBrowserState } from './use-messages.ts'
@@ -18,17 +18,17 @@ import { isFiltered } from './view.ts'
 export interface MessagesToolbarProps extends TopicTabProps {
   readonly messages: MessageBrowserState
   readonly onRefresh: () => void
-  /** Moves the focus to the rows. */
+  /** Moves the focus to the record table. */
   readonly onFocusRows: () => void
 }
 
-/** The filter, the range, the options, and the buttons Refresh and Live. */
+/** Toolbar of the message browser: the filter field, the range and options menus, and the Refresh and Live buttons. */
 export function MessagesToolbar(props: MessagesToolbarProps) {
   const { messages, topic, partitionCount, onFocusRows } = props
   const { view, change, scan, problem } = messages
   const filterError =
     scan.state === 'failed' && scan.error?.code === 'invalid-input' ? scan.error.message : null
-  const shownProblem = problem ?? filterError
+  const problemText = problem ?? filterError
   return (
     <>
       <div className="page-toolbar messages-toolbar">
@@ -36,7 +36,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
           {...view}
           getSamples={useSamples(messages)}
           texts={searchTexts(useSearchCost(messages))}
-          problem={shownProblem}
+          problem={problemText}
           onChange={change}
           onFocusRows={onFocusRows}
         />
@@ -58,9 +58,9 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
         </span>
         <ExportButton messages={messages} />
       </div>
-      {shownProblem !== null && (
+      {problemText !== null && (
         <p className="filter-problem" role="alert">
-          {shownProblem}
+          {problemText}
           {filterError !== null && scan.staleRows.length > 0 && ' The list shows the previous result.'}
         </p>
       )}
@@ -72,7 +72,7 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
   const { scan, view, histogram, isLiveOn } = messages
   const [isOpen, setOpen] = useState(false)
   const { input } = scan
-  const reason =
+  const disabledReason =
     input === null
       ? 'Nothing was read yet.'
       : view.isLive
@@ -83,7 +83,7 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
       <IconButton
         label="Export"
         icon={<Download size={14} />}
-        disabledReason={reason}
+        disabledReason={disabledReason}
         onClick={() => setOpen(true)}
       />
       {isOpen && input !== null && (
@@ -103,26 +103,30 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
  * current filter matches nothing.
  */
 function useSamples({ scan }: MessageBrowserState): () => Samples {
-  const previous = useRef<Samples | null>(null)
+  const previousSamples = useRef<Samples | null>(null)
   const { model, staleRows } = scan
   return useCallback(() => {
     const samples = sampleFields(model.rows.length > 0 ? model.rows : staleRows)
-    const found = samples.recordCount > 0 ? samples : (previous.current ?? samples)
-    previous.current = found
-    return found
+    const effectiveSamples = samples.recordCount > 0 ? samples : (previousSamples.current ?? samples)
+    previousSamples.current = effectiveSamples
+    return effectiveSamples
   }, [model.rows, staleRows])
 }
 
-/** Estimates the size of the range from the average size of the loaded records. */
+/**
+ * Estimates how many bytes a search of the selected range reads and how long it takes, based on the average size of the
+ * records read so far.
+ */
 function useSearchCost({ view, scan, histogram }: MessageBrowserState): SearchCost {
   const connectionId = useConnectionId()
-  const records = histogram?.recordCount ?? null
+  const recordCount = histogram?.recordCount ?? null
   const { scannedBytes, scannedRecords } = scan.model
-  const bytes = records === null || scannedRecords === 0 ? null : (records * scannedBytes) / scannedRecords
+  const estimatedBytes =
+    recordCount === null || scannedRecords === 0 ? null : (recordCount * scannedBytes) / scannedRecords
   return {
-    records,
-    bytes,
-    ms: expectedMs(connectionId, bytes),
+    records: recordCount,
+    bytes: estimatedBytes,
+    ms: estimateScanDurationMs(connectionId, estimatedBytes),
     range: rangeLabel(view.range),
     isLive: view.isLive,
     newestRecords: NEWEST_RECORDS,

@@ -4,9 +4,9 @@ import { NoRecords } from './no-records.tsx'
 import { EMPTY_SCAN } from './scan/scan-model.ts'
 import type { Scan } from './scan/use-scan.ts'
 
-const ignore = () => {}
+const noop = () => {}
 
-it('does not say “No match” while a match is held back by the merge across partitions', async () => {
+it('does not say “No match” while a match is buffered until the other partitions reach its timestamp', async () => {
   const scan: Scan = {
     input: null,
     model: { ...EMPTY_SCAN, scannedRecords: 900, matchedRecords: 1 },
@@ -15,10 +15,10 @@ it('does not say “No match” while a match is held back by the merge across p
     staleRows: [],
     staleRowsMatchFilter: false,
     samples: [],
-    pause: ignore,
-    continue: ignore,
-    stop: ignore,
-    readMore: ignore,
+    pause: noop,
+    continue: noop,
+    stop: noop,
+    readMore: noop,
   }
   const screen = await renderWidget(
     <NoRecords
@@ -28,9 +28,9 @@ it('does not say “No match” while a match is held back by the merge across p
       conditions={[]}
       problem={null}
       isWholeTopic
-      onRemove={ignore}
-      onRetry={ignore}
-      onProduce={ignore}
+      onRemoveCondition={noop}
+      onRetry={noop}
+      onProduce={noop}
     />,
   )
   await expect.element(screen.getByText('1 match found, not listed yet')).toBeVisible()

@@ -11,9 +11,9 @@ export interface NoRecordsProps {
   readonly isFiltered: boolean
   readonly conditions: readonly Condition[]
   readonly problem: string | null
-  /** Whether the range includes the whole topic, not only a period of time. */
+  /** True if the user has not restricted the scan by time, offset or partition. */
   readonly isWholeTopic: boolean
-  readonly onRemove: (index: number) => void
+  readonly onRemoveCondition: (index: number) => void
   readonly onRetry: () => void
   readonly onProduce: () => void
 }
@@ -32,25 +32,26 @@ export function NoRecords(props: NoRecordsProps) {
   if (props.isFiltered && model.matchedRecords > 0) {
     return (
       <EmptyState title={`${plural(model.matchedRecords, 'match', 'matches')} found, not listed yet`}>
-        The list is sorted by time. A match appears when the search has reached its time in all partitions.
+        The list is sorted by time. A match appears after the search has reached its timestamp in all
+        partitions.
       </EmptyState>
     )
   }
   if (state === 'running') return <EmptyState title="Reading">No matching records yet.</EmptyState>
-  const failed = failedPartitions(model)
+  const partitionsWithErrors = failedPartitions(model)
   const { from } = input ?? {}
-  const lastOffset = Math.max(-1, ...model.partitions.map(({ toOffset }) => toOffset - 1))
-  const isRead = failed.length === 0 && input?.to.type === 'latest'
-  if (isRead && from?.type === 'offset' && lastOffset >= 0 && from.offset > lastOffset) {
+  const highestOffset = Math.max(-1, ...model.partitions.map(({ toOffset }) => toOffset - 1))
+  const hasReadToLogEnd = partitionsWithErrors.length === 0 && input?.to.type === 'latest'
+  if (hasReadToLogEnd && from?.type === 'offset' && highestOffset >= 0 && from.offset > highestOffset) {
     return (
       <EmptyState title="No records here">
         Offset {formatInteger(from.offset)} is after the end of the log. The highest offset is{' '}
-        {formatInteger(lastOffset)}.
+        {formatInteger(highestOffset)}.
       </EmptyState>
     )
   }
-  if (props.isFiltered) return <NoMatch {...props} failedCount={failed.length} />
-  if (failed.length > 0) {
+  if (props.isFiltered) return <NoMatch {...props} failedPartitionCount={partitionsWithErrors.length} />
+  if (partitionsWithErrors.length > 0) {
     const haveAllPartitionsFailed = model.partitions.every(({ error }) => error !== null)
     return (
       <EmptyState
@@ -72,16 +73,16 @@ export function NoRecords(props: NoRecordsProps) {
 }
 
 function EmptyRange({ scan, topic, isWholeTopic, onProduce }: NoRecordsProps) {
-  const isEmpty = isWholeTopic && skippedBatches(scan.model).length === 0
+  const isTopicEmpty = isWholeTopic && skippedBatches(scan.model).length === 0
   const scope = (scan.input?.partitions.length ?? 0) > 0 ? 'partitions and range' : 'range'
   return (
     <EmptyState
-      title={isEmpty ? 'No records yet' : 'No records here'}
+      title={isTopicEmpty ? 'No records yet' : 'No records here'}
       action={<Button onClick={onProduce}>Produce a record</Button>}
     >
       {skippedBatches(scan.model).length > 0
         ? `${topic} has no readable records in the selected ${scope}.`
-        : isEmpty
+        : isTopicEmpty
           ? `${topic} is empty.`
           : `${topic} has no records in the selected ${scope}.`}
     </EmptyState>
@@ -91,18 +92,18 @@ function EmptyRange({ scan, topic, isWholeTopic, onProduce }: NoRecordsProps) {
 function NoMatch({
   scan,
   conditions,
-  failedCount,
-  onRemove,
-}: NoRecordsProps & { readonly failedCount: number }) {
-  const where = failedCount > 0 ? ' in the partitions that could be read' : ''
+  failedPartitionCount,
+  onRemoveCondition,
+}: NoRecordsProps & { readonly failedPartitionCount: number }) {
+  const scopeSuffix = failedPartitionCount > 0 ? ' in the partitions that could be read' : ''
   return (
     <EmptyState
-      title={`No match in ${plural(scan.model.scannedRecords, 'record')}${where}`}
+      title={`No match in ${plural(scan.model.scannedRecords, 'record')}${scopeSuffix}`}
       action={
         conditions.length > 0 && (
           <span className="no-match-conditions">
             {conditions.map((condition, index) => (
-              <Button key={conditionText(condition)} onClick={() => onRemove(index)}>
+              <Button key={conditionText(condition)} onClick={() => onRemoveCondition(index)}>
                 Remove {conditionText(condition)}
               </Button>
             ))}

@@ -11,11 +11,11 @@ import { FORMAT_OPTIONS, type TopicFormats } from './payload-formats.ts'
 import { ProtoDialog } from './proto-dialog.tsx'
 import { DEFAULT_VIEW, type MessagesView } from './view.ts'
 
-const OPTIONS = ['order', 'partitions', 'hasUncommitted', 'keyPartitioner'] as const
-type Options = Pick<MessagesView, (typeof OPTIONS)[number]>
+const OPTION_NAMES = ['order', 'partitions', 'hasUncommitted', 'keyPartitioner'] as const
+type Options = Pick<MessagesView, (typeof OPTION_NAMES)[number]>
 
-const PARTS = ['key', 'value'] as const
-type Part = (typeof PARTS)[number]
+const RECORD_PARTS = ['key', 'value'] as const
+type RecordPart = (typeof RECORD_PARTS)[number]
 
 const PARTITIONERS = [
   { value: 'auto', label: 'Detect from the records' },
@@ -30,17 +30,20 @@ export interface OptionsButtonProps extends TopicFormats {
   readonly onChange: (change: Partial<Options>) => void
 }
 
-/** Options that are rarely changed. The button shows the number of changed options. */
+/**
+ * Button that opens the less common options of the message browser. Its label shows how many options differ from their
+ * defaults.
+ */
 export function OptionsButton(props: OptionsButtonProps) {
   const { view, partitionCount, onChange, formats, setFormats } = props
   const changedFormats = Object.values(formats).filter((format) => format !== 'auto')
-  const changedOptions = OPTIONS.filter((name) => view[name] !== DEFAULT_VIEW[name])
+  const changedOptions = OPTION_NAMES.filter((name) => view[name] !== DEFAULT_VIEW[name])
   const changedCount = changedOptions.length + changedFormats.length
   const label = changedCount === 0 ? 'Options' : `Options ${changedCount}`
-  const [protoPart, setProtoPart] = useState<Part | null>(null)
+  const [protoDialogPart, setProtoDialogPart] = useState<RecordPart | null>(null)
   return (
     <>
-      <PopoverButton label={label} name="Options" width={300}>
+      <PopoverButton label={label} panelLabel="Options" width={300}>
         {(close) => (
           <div className="options-panel">
             <OptionRow label="Order">
@@ -62,7 +65,7 @@ export function OptionsButton(props: OptionsButtonProps) {
               />
             </OptionRow>
             <div className="options-formats">
-              {PARTS.map((part) => (
+              {RECORD_PARTS.map((part) => (
                 <FormatField
                   key={part}
                   part={part}
@@ -70,7 +73,7 @@ export function OptionsButton(props: OptionsButtonProps) {
                   onChange={(format) => setFormats({ ...formats, [part]: format })}
                   onChooseFiles={() => {
                     close()
-                    setProtoPart(part)
+                    setProtoDialogPart(part)
                   }}
                 />
               ))}
@@ -93,7 +96,7 @@ export function OptionsButton(props: OptionsButtonProps) {
                 isSmall
                 variant="quiet"
                 onClick={() => {
-                  onChange(Object.fromEntries(OPTIONS.map((name) => [name, DEFAULT_VIEW[name]])))
+                  onChange(Object.fromEntries(OPTION_NAMES.map((name) => [name, DEFAULT_VIEW[name]])))
                   setFormats(AUTOMATIC_FORMATS)
                 }}
               >
@@ -103,12 +106,12 @@ export function OptionsButton(props: OptionsButtonProps) {
           </div>
         )}
       </PopoverButton>
-      {protoPart !== null && (
+      {protoDialogPart !== null && (
         <ProtoDialog
-          part={protoPart}
-          format={formats[protoPart]}
-          onChange={(format) => setFormats({ ...formats, [protoPart]: format })}
-          onClose={() => setProtoPart(null)}
+          part={protoDialogPart}
+          format={formats[protoDialogPart]}
+          onChange={(format) => setFormats({ ...formats, [protoDialogPart]: format })}
+          onClose={() => setProtoDialogPart(null)}
         />
       )}
     </>
@@ -116,7 +119,7 @@ export function OptionsButton(props: OptionsButtonProps) {
 }
 
 interface FormatFieldProps {
-  readonly part: Part
+  readonly part: RecordPart
   readonly format: PayloadFormat
   readonly onChange: (format: PayloadFormat) => void
   readonly onChooseFiles: () => void

@@ -1,4 +1,4 @@
-/** How the keys and values of a topic are decoded. The choice is kept on disk for each topic. */
+/** The formats that the user selects to decode keys and values. The selection is saved per topic. */
 import { useCallback, useState } from 'react'
 import { AUTOMATIC_FORMATS, formatsKey, type PayloadFormat, PayloadFormats } from '#contract/messages'
 import { useConnectionId } from '../../domain/connection-context.tsx'
@@ -31,23 +31,23 @@ export interface TopicFormats {
 }
 
 export function useTopicFormats(topic: string): TopicFormats {
-  const key = formatsKey(useConnectionId(), topic)
-  const [formats, setState] = useState(() => readStored(key, parseFormats) ?? AUTOMATIC_FORMATS)
+  const storageKey = formatsKey(useConnectionId(), topic)
+  const [formats, setState] = useState(() => readStored(storageKey, parseFormats) ?? AUTOMATIC_FORMATS)
   const setFormats = useCallback(
     (next: PayloadFormats) => {
       setState(next)
-      writeStored(key, hasFormats(next) ? next : undefined)
+      writeStored(storageKey, hasExplicitFormat(next) ? next : undefined)
     },
-    [key],
+    [storageKey],
   )
   return { formats, setFormats }
 }
 
-/** Whether the user has selected a format. */
-export function hasFormats({ key, value }: PayloadFormats): boolean {
+/** Returns true if the key or value format is not `auto`. */
+export function hasExplicitFormat({ key, value }: PayloadFormats): boolean {
   return key !== 'auto' || value !== 'auto'
 }
 
-function parseFormats(stored: unknown): PayloadFormats | null {
-  return PayloadFormats.safeParse(stored).data ?? null
+function parseFormats(storedValue: unknown): PayloadFormats | null {
+  return PayloadFormats.safeParse(storedValue).data ?? null
 }

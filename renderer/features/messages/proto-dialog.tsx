@@ -7,7 +7,7 @@ import { formatBytes } from '../../lib/format-bytes.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { useSchemaText } from './produce/schema-text.ts'
+import { useSchemaDescription } from './produce/schema-text.ts'
 
 export interface ProtoDialogProps {
   readonly part: 'key' | 'value'
@@ -16,28 +16,28 @@ export interface ProtoDialogProps {
   readonly onClose: () => void
 }
 
-const TOO_LARGE = `The limit is ${MAX_PROTO_FILES} files and ${formatBytes(MAX_PROTO_CHARACTERS)} in total.`
+const TOO_LARGE_MESSAGE = `The limit is ${MAX_PROTO_FILES} files and ${formatBytes(MAX_PROTO_CHARACTERS)} in total.`
 
-/** Selects the `.proto` files and the message for a topic that does not use a schema registry. */
+/** Lets the user choose the `.proto` files and the message type for a topic that does not use a schema registry. */
 export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProps) {
-  const saved = typeof format === 'object' ? format : null
-  const [files, setFiles] = useState(saved?.files ?? [])
-  const [selected, setSelected] = useState(saved?.message)
+  const savedSchema = typeof format === 'object' ? format : null
+  const [files, setFiles] = useState(savedSchema?.files ?? [])
+  const [selectedMessageType, setSelectedMessageType] = useState(savedSchema?.message)
   const [fileProblem, setFileProblem] = useState<string | null>(null)
   const input = useRef<HTMLInputElement>(null)
-  const { data, error } = useSchemaText(files.length === 0 ? null : { files, message: null })
-  const messages = data?.messages ?? []
-  const message = messages.find((name) => name === selected) ?? messages[0] ?? null
+  const { data, error } = useSchemaDescription(files.length === 0 ? null : { files, message: null })
+  const messageTypes = data?.messages ?? []
+  const message = messageTypes.find((name) => name === selectedMessageType) ?? messageTypes[0] ?? null
   const problem = fileProblem ?? (error === null ? null : errorMessage(error))
-  const add = async (chosen: readonly File[]) => {
-    if (chosen.some(({ size }) => size > MAX_PROTO_CHARACTERS)) return setFileProblem(TOO_LARGE)
-    const added = await Promise.all(
-      chosen.map(async (file) => ({ name: file.name, text: await file.text() })),
+  const addFiles = async (pickedFiles: readonly File[]) => {
+    if (pickedFiles.some(({ size }) => size > MAX_PROTO_CHARACTERS)) return setFileProblem(TOO_LARGE_MESSAGE)
+    const addedFiles = await Promise.all(
+      pickedFiles.map(async (file) => ({ name: file.name, text: await file.text() })),
     )
-    const next = [...new Map([...files, ...added].map((file) => [file.name, file])).values()]
-    if (!ProtoSchema.shape.files.safeParse(next).success) return setFileProblem(TOO_LARGE)
+    const mergedFiles = [...new Map([...files, ...addedFiles].map((file) => [file.name, file])).values()]
+    if (!ProtoSchema.shape.files.safeParse(mergedFiles).success) return setFileProblem(TOO_LARGE_MESSAGE)
     setFileProblem(null)
-    setFiles(next)
+    setFiles(mergedFiles)
   }
   return (
     <Dialog
@@ -60,7 +60,7 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
       <div className="proto-files">
         <p className="secondary">
           For records without a schema registry. Add the file that defines the message, and the files that it
-          imports. Loupe keeps a copy, and also uses it to produce to this topic.
+          imports. Loupe stores a copy of the files, and also uses them when you produce to this topic.
         </p>
         {files.map((file) => (
           <div key={file.name} className="row">
@@ -69,7 +69,7 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
               isSmall
               label={`Remove ${file.name}`}
               icon={<X size={13} />}
-              onClick={() => setFiles(files.filter((other) => other !== file))}
+              onClick={() => setFiles(files.filter((otherFile) => otherFile !== file))}
             />
           </div>
         ))}
@@ -89,7 +89,7 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
             const selectedFiles = [...(currentTarget.files ?? [])]
             currentTarget.value = '' // reset, so that choosing the same file again fires a change event
             if (selectedFiles.length > 0)
-              add(selectedFiles).catch(() => setFileProblem('A file could not be read.'))
+              addFiles(selectedFiles).catch(() => setFileProblem('A file could not be read.'))
           }}
         />
         {message !== null && (
@@ -97,8 +97,8 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
             label="Message"
             isSearchable
             value={message}
-            options={messages.map((value) => ({ value, label: value }))}
-            onChange={setSelected}
+            options={messageTypes.map((value) => ({ value, label: value }))}
+            onChange={setSelectedMessageType}
           />
         )}
       </div>

@@ -1,4 +1,7 @@
-/** The records of the scan. A live tail does not scroll while the user reads a record. */
+/**
+ * The record table of the message browser. During a live tail, the table stops adding new rows when the user scrolls or
+ * selects a record.
+ */
 import { ArrowUp } from 'lucide-react'
 import { type KeyboardEvent, type Ref, useCallback, useEffect, useMemo, useRef } from 'react'
 import type { RecordPreview } from '#contract/messages'
@@ -9,19 +12,19 @@ import { plural } from '../../lib/format-number.ts'
 import { zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
-import { type CellPlace, DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { hasRecordsFromOtherDays, type RecordColumnOptions, recordColumns, recordKey } from './columns.tsx'
+import { type CellPoint, DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
+import { hasRecordsFromOtherDays, type RecordColumnOptions, recordColumns, recordRowKey } from './columns.tsx'
 import type { FieldColumns } from './field-columns.ts'
 import { useFilterActions } from './filter-actions.ts'
 import { NoRecords, type NoRecordsProps } from './no-records.tsx'
 import { type RecordMenuActions, recordMenu } from './record-menu.ts'
-import { useHeldRows } from './use-held-rows.ts'
+import { useFrozenRows } from './use-frozen-rows.ts'
 
 export interface RecordGridProps extends NoRecordsProps {
   readonly columns: FieldColumns
   readonly menu: RecordMenuActions
   readonly gridRef: Ref<DataTableHandle>
-  /** The last record that was sent from the Produce panel. It is the first row until the scan has found it. */
+  /** The last record that was sent from the Produce panel. It is shown as the first row until the scan returns it. */
   readonly justSent: RecordPreview | null
   readonly active: RecordPreview | null
   readonly onActive: (row: RecordPreview | null) => void
@@ -37,39 +40,39 @@ export function RecordGrid(props: RecordGridProps) {
   const hasFailed = state === 'failed'
   const visibleRows = scan.staleRows.length > 0 && (isBusy || hasFailed) ? scan.staleRows : model.rows
   // Dims the previous results while the filter is invalid, and while a search has not found its first row.
-  const isInvalid = hasFailed && scan.error?.code === 'invalid-input'
+  const isFilterInvalid = hasFailed && scan.error?.code === 'invalid-input'
   const isOutdated = visibleRows !== model.rows && !scan.staleRowsMatchFilter && props.isFiltered
-  const held = useHeldRows(visibleRows, { isLive, total: model.matchedRecords })
-  const { hold, release } = held
-  const { rows, justSent } = useJustSent(held.rows, props)
-  const storedKey = useStoredRecord(rows, props)
+  const heldRows = useFrozenRows(visibleRows, { isLive, total: model.matchedRecords })
+  const { freeze, unfreeze } = heldRows
+  const { rows, justSent } = useJustSent(heldRows.rows, props)
+  const storedKey = usePersistedSelection(rows, props)
   const columns = useRecordColumns(rows, { fields: fields.paths, highlight, justSent })
   const rowMenu = useCallback(
-    (row: RecordPreview, place: CellPlace | null) => recordMenu({ topic, row, place }, menu),
+    (row: RecordPreview, clickedCell: CellPoint | null) => recordMenu({ topic, row, clickedCell }, menu),
     [topic, menu],
   )
   const scrollToTop = (event: { readonly currentTarget: Element }) => {
-    release()
+    unfreeze()
     event.currentTarget.closest('.record-grid')?.querySelector('[role="grid"]')?.scrollTo({ top: 0 })
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Home' || held.newerCount === null) return
+    if (event.key !== 'Home' || heldRows.newRowCount === null) return
     event.preventDefault()
     event.stopPropagation()
     scrollToTop(event)
   }
   return (
     <div
-      className={cx('record-grid', (isInvalid || isOutdated) && 'record-grid--earlier')}
+      className={cx('record-grid', (isFilterInvalid || isOutdated) && 'record-grid--earlier')}
       onKeyDownCapture={onKeyDown}
       // Hold back new rows of a live tail. Otherwise they would move the clicked row before the click ends.
-      onPointerDownCapture={(event) => isInBody(event.target) && hold()}
+      onPointerDownCapture={(event) => isInTableBody(event.target) && freeze()}
     >
       <DataTable
         ref={gridRef}
         label={`Records of ${topic}`}
         rows={rows}
-        rowKey={recordKey}
+        rowKey={recordRowKey}
         columns={columns}
         rowTone={(row) => (row === justSent?.row ? 'good' : undefined)}
         reusesRows
@@ -77,14 +80,14 @@ export function RecordGrid(props: RecordGridProps) {
         isLoading={isBusy && rows.length === 0 && !isLive && props.problem === null}
         initialActiveKey={storedKey}
         onScroll={(scrollTop) => {
-          if (scrollTop > 0) hold()
+          if (scrollTop > 0) freeze()
         }}
         onActiveChange={(row) => {
-          hold()
+          freeze()
           onActive(row)
         }}
         onPreview={props.onPreview}
-        onOpen={menu.open}
+        onOpen={menu.openInspector}
         rowMenu={rowMenu}
         copyText={({ value }) => value.text}
         error={
@@ -94,11 +97,11 @@ export function RecordGrid(props: RecordGridProps) {
         }
         empty={<NoRecords {...props} />}
       />
-      {held.newerCount !== null && held.newerCount > 0 && (
+      {heldRows.newRowCount !== null && heldRows.newRowCount > 0 && (
         <button type="button" className="newer-records" title="Home" onClick={scrollToTop}>
           <ArrowUp size={12} aria-hidden="true" />
           {plural(
-            held.newerCount,
+            heldRows.newRowCount,
             props.isFiltered ? 'newer match' : 'newer record',
             props.isFiltered ? 'newer matches' : 'newer records',
           )}
@@ -109,17 +112,17 @@ export function RecordGrid(props: RecordGridProps) {
 }
 
 /** Labels the record that was just produced. Prepends it to the rows if the scan has not returned it. */
-function useJustSent(found: readonly RecordPreview[], { justSent, scan }: RecordGridProps) {
-  const isSettled = scan.state !== 'running' && scan.state !== 'idle'
+function useJustSent(scannedRows: readonly RecordPreview[], { justSent, scan }: RecordGridProps) {
+  const hasScanEnded = scan.state !== 'running' && scan.state !== 'idle'
   return useMemo(() => {
-    if (justSent === null) return { rows: found, justSent }
-    const row = found.find(
+    if (justSent === null) return { rows: scannedRows, justSent }
+    const row = scannedRows.find(
       ({ partition, offset }) => partition === justSent.partition && offset === justSent.offset,
     )
-    if (row !== undefined) return { rows: found, justSent: { row, remark: 'Just sent' } }
-    const remark = isSettled ? 'Just sent, outside the filter' : 'Just sent'
-    return { rows: [justSent, ...found], justSent: { row: justSent, remark } }
-  }, [found, justSent, isSettled])
+    if (row !== undefined) return { rows: scannedRows, justSent: { row, remark: 'Just sent' } }
+    const remark = hasScanEnded ? 'Just sent, outside the filter' : 'Just sent'
+    return { rows: [justSent, ...scannedRows], justSent: { row: justSent, remark } }
+  }, [scannedRows, justSent, hasScanEnded])
 }
 
 function useRecordColumns(
@@ -134,29 +137,31 @@ function useRecordColumns(
   )
 }
 
-function isInBody(target: EventTarget): boolean {
+function isInTableBody(target: EventTarget): boolean {
   return target instanceof Element && target.closest('.table-body') !== null
 }
 
-const asText = (stored: unknown) => (typeof stored === 'string' ? stored : null)
+const asText = (storedValue: unknown) => (typeof storedValue === 'string' ? storedValue : null)
 
 /**
- * Restores the selected record of the tab, even after a restart. Returns the id of the row to activate initially.
+ * Saves and restores which record is selected in this tab, even across a restart. Returns the key of the row to select
+ * initially.
  */
-function useStoredRecord(
+function usePersistedSelection(
   rows: readonly RecordPreview[],
   { active, onActive }: Pick<RecordGridProps, 'active' | 'onActive'>,
 ): string | null {
   const [storedKey, setStoredKey] = usePageState<string | null>('messages.selected', null, asText)
   const initialKey = useRef(storedKey)
-  const activeKey = active === null ? null : recordKey(active)
-  const missingKey = activeKey === null ? initialKey.current : null
+  const activeKey = active === null ? null : recordRowKey(active)
+  const keyToRestore = activeKey === null ? initialKey.current : null
   useEffect(() => {
-    const found = missingKey === null ? undefined : rows.find((row) => recordKey(row) === missingKey)
-    if (found === undefined) return
+    const restoredRow =
+      keyToRestore === null ? undefined : rows.find((row) => recordRowKey(row) === keyToRestore)
+    if (restoredRow === undefined) return
     initialKey.current = null
-    onActive(found)
-  }, [rows, missingKey, onActive])
+    onActive(restoredRow)
+  }, [rows, keyToRestore, onActive])
   useEffect(() => {
     if (activeKey !== null) setStoredKey(activeKey)
   }, [activeKey, setStoredKey])

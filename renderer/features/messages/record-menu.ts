@@ -1,5 +1,8 @@
-/** The menu of a cell. It filters by the value of the cell, adds columns, and copies the record. */
-import { jsonPathAt, jsonText } from '#contract/json-outline'
+/**
+ * The context menu for a cell in the record table. Its entries filter by the cell's value, add or remove a column, and
+ * copy the record.
+ */
+import { jsonPathAt, jsonScalarText } from '#contract/json-outline'
 import type { RecordPreview } from '#contract/messages'
 import {
   type Condition,
@@ -9,16 +12,16 @@ import {
 } from '../../domain/record-filter/condition.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { timestampAsText } from '../../lib/record-time.ts'
-import type { CellPlace } from '../../ui/data-table/data-table.tsx'
+import type { CellPoint } from '../../ui/data-table/data-table.tsx'
 import type { MenuEntry } from '../../ui/menu.tsx'
 import { fieldText, pathOfColumn } from './columns.tsx'
 import type { FieldPath } from './field-columns.ts'
-import { payloadOffsetAt } from './filter/preview-text.tsx'
+import { payloadCharIndexAt } from './filter/preview-text.tsx'
 import { type CopyAs, copyAsEntries } from './use-copy-as.ts'
 
 export interface RecordMenuActions {
-  readonly open: () => void
-  readonly add: (condition: Condition) => void
+  readonly openInspector: () => void
+  readonly addCondition: (condition: Condition) => void
   readonly addColumn: (path: FieldPath) => void
   readonly removeColumn: (path: FieldPath) => void
   readonly copyAs: CopyAs
@@ -28,24 +31,24 @@ export function recordMenu(
   {
     topic,
     row,
-    place,
-  }: { readonly topic: string; readonly row: RecordPreview; readonly place: CellPlace | null },
+    clickedCell,
+  }: { readonly topic: string; readonly row: RecordPreview; readonly clickedCell: CellPoint | null },
   actions: RecordMenuActions,
 ): readonly MenuEntry[] {
   const address = `${topic}-${row.partition}@${row.offset}`
-  const copy = (id: string, label: string, text: string): MenuEntry => ({
+  const copyEntry = (id: string, label: string, text: string): MenuEntry => ({
     id,
     label,
     onSelect: () => void copyText(text),
   })
   return [
-    ...cellEntries(row, place, actions),
-    { id: 'open', label: 'Open in the inspector', shortcut: 'Enter', onSelect: actions.open },
+    ...cellEntries(row, clickedCell, actions),
+    { id: 'open', label: 'Open in the inspector', shortcut: 'Enter', onSelect: actions.openInspector },
     'divider',
-    copy('copy-value', 'Copy value', row.value.text),
-    copy('copy-key', 'Copy key', row.key.text),
-    copy('copy-address', 'Copy topic, partition and offset', address),
-    copy('copy-time', 'Copy time', timestampAsText(row.timestampMs)),
+    copyEntry('copy-value', 'Copy value', row.value.text),
+    copyEntry('copy-key', 'Copy key', row.key.text),
+    copyEntry('copy-address', 'Copy topic, partition and offset', address),
+    copyEntry('copy-time', 'Copy time', timestampAsText(row.timestampMs)),
     'divider',
     ...copyAsEntries(row, actions.copyAs),
   ]
@@ -53,22 +56,22 @@ export function recordMenu(
 
 function cellEntries(
   row: RecordPreview,
-  place: CellPlace | null,
-  { add, addColumn, removeColumn }: RecordMenuActions,
+  clickedCell: CellPoint | null,
+  { addCondition, addColumn, removeColumn }: RecordMenuActions,
 ): readonly MenuEntry[] {
-  const condition = place === null ? keyCondition(row) : cellCondition(row, place)
+  const condition = clickedCell === null ? keyCondition(row) : cellCondition(row, clickedCell)
   if (condition === null) return []
   const { target } = condition
-  const isColumn = place !== null && pathOfColumn(place.columnId) !== null
+  const isFieldColumn = clickedCell !== null && pathOfColumn(clickedCell.columnId) !== null
   const entries: MenuEntry[] = [
     { caption: conditionText(condition) },
-    { id: 'include', label: 'Include', onSelect: () => add(condition) },
-    { id: 'exclude', label: 'Exclude', onSelect: () => add({ ...condition, isNegated: true }) },
+    { id: 'include', label: 'Include', onSelect: () => addCondition(condition) },
+    { id: 'exclude', label: 'Exclude', onSelect: () => addCondition({ ...condition, isNegated: true }) },
   ]
   if (target.type === 'field') {
     const { path } = target
     entries.push(
-      isColumn
+      isFieldColumn
         ? { id: 'column', label: `Remove column ${pathText(path)}`, onSelect: () => removeColumn(path) }
         : { id: 'column', label: `Add column ${pathText(path)}`, onSelect: () => addColumn(path) },
     )
@@ -77,37 +80,37 @@ function cellEntries(
 }
 
 /** Returns a condition that matches records with the same value as the clicked cell. */
-function cellCondition(row: RecordPreview, place: CellPlace): Condition | null {
-  const path = pathOfColumn(place.columnId)
+function cellCondition(row: RecordPreview, clickedCell: CellPoint): Condition | null {
+  const path = pathOfColumn(clickedCell.columnId)
   if (path !== null) {
     const text = fieldText(row.value, path)
     return typeof text === 'string' ? fieldCondition(path, text) : null
   }
-  switch (place.columnId) {
+  switch (clickedCell.columnId) {
     case 'partition':
-      return equals('partition', String(row.partition))
+      return equalsCondition('partition', String(row.partition))
     case 'key':
       return keyCondition(row)
     case 'value':
-      return fieldAtPoint(row, place)
+      return fieldConditionAtPoint(row, clickedCell)
     default:
       return null
   }
 }
 
 function keyCondition({ key }: RecordPreview): Condition | null {
-  const isExact = (key.kind === 'text' || key.kind === 'json') && !key.isTruncated
-  return isExact ? equals('key', key.text) : null
+  const isKeyTextComplete = (key.kind === 'text' || key.kind === 'json') && !key.isTruncated
+  return isKeyTextComplete ? equalsCondition('key', key.text) : null
 }
 
-function equals(type: 'key' | 'partition', value: string): Condition {
+function equalsCondition(type: 'key' | 'partition', value: string): Condition {
   return { target: { type }, operator: 'equals', value, isNegated: false }
 }
 
-/** Returns the condition for the JSON field under the pointer. */
-function fieldAtPoint({ value }: RecordPreview, { cell, x, y }: CellPlace): Condition | null {
-  const offset = value.kind === 'json' ? payloadOffsetAt(cell, x, y) : null
-  const found = offset === null ? null : jsonPathAt(value.text, offset)
-  if (found === null || found.span.type === 'object' || found.span.type === 'array') return null
-  return fieldCondition(found.path, jsonText(value.text, found.span))
+/** Returns a filter condition for the JSON field under the mouse pointer. */
+function fieldConditionAtPoint({ value }: RecordPreview, { cell, x, y }: CellPoint): Condition | null {
+  const charIndex = value.kind === 'json' ? payloadCharIndexAt(cell, x, y) : null
+  const field = charIndex === null ? null : jsonPathAt(value.text, charIndex)
+  if (field === null || field.span.type === 'object' || field.span.type === 'array') return null
+  return fieldCondition(field.path, jsonScalarText(value.text, field.span))
 }

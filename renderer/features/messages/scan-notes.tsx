@@ -7,7 +7,7 @@ import { errorMessage, useIsOutageError } from '../../domain/describe-error.tsx'
 import { formatPartitions } from '../../domain/partition-picker-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { failedPartitions, type ScanModel, skippedBatches } from './scan/scan-model.ts'
-import { failedText, skippedText } from './scan/scan-text.ts'
+import { failedPartitionsText, skippedBatchesText } from './scan/scan-text.ts'
 import type { Scan } from './scan/use-scan.ts'
 
 export interface ScanNotesProps {
@@ -19,18 +19,22 @@ export interface ScanNotesProps {
 export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
   const { model, state, error } = scan
   const hasRows = model.rows.length > 0 || scan.staleRows.length > 0
-  const hasBanner = useIsOutageError(error)
+  const hasOutageBanner = useIsOutageError(error)
   return (
     <>
-      {state === 'failed' && !hasBanner && hasRows && error !== null && error.code !== 'invalid-input' && (
-        <div className="scan-note scan-note--bad" role="alert">
-          <span className="fill">Reading stopped. {errorMessage(error)}</span>
-          <Button isSmall onClick={onRetry}>
-            Try again
-          </Button>
-        </div>
-      )}
-      <SkippedNote model={model} />
+      {state === 'failed' &&
+        !hasOutageBanner &&
+        hasRows &&
+        error !== null &&
+        error.code !== 'invalid-input' && (
+          <div className="scan-note scan-note--bad" role="alert">
+            <span className="fill">Reading stopped. {errorMessage(error)}</span>
+            <Button isSmall onClick={onRetry}>
+              Try again
+            </Button>
+          </div>
+        )}
+      <SkippedBatchesNote model={model} />
       <FailedPartitions
         model={model}
         partitionCount={partitionCount}
@@ -40,18 +44,18 @@ export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
   )
 }
 
-/** The skipped batches and the reason. */
-function SkippedNote({ model }: { readonly model: ScanModel }) {
-  const skipped = skippedBatches(model)
-  if (skipped.length === 0) return null
+/** Reports the record batches that the scan skipped, and why. */
+function SkippedBatchesNote({ model }: { readonly model: ScanModel }) {
+  const skippedBatchList = skippedBatches(model)
+  if (skippedBatchList.length === 0) return null
   return (
     <div className="scan-note scan-note--bad" role="alert">
-      <span className="fill">{skippedText(skipped)}</span>
+      <span className="fill">{skippedBatchesText(skippedBatchList)}</span>
     </div>
   )
 }
 
-/** The partitions that could not be read, and the reason. */
+/** Reports the partitions that could not be read, and why. */
 function FailedPartitions({
   model,
   partitionCount,
@@ -62,25 +66,25 @@ function FailedPartitions({
   readonly onRetry: (() => void) | null
 }) {
   const [isOpen, setOpen] = useState(false)
-  const failed = failedPartitions(model)
-  if (failed.length === 0) return null
-  const reasons = Map.groupBy(failed, ({ error }) => error)
-  const words = failedText(failed, partitionCount)
-  const hasMore = reasons.size > 1 || words.includes(' more.')
+  const partitionsWithErrors = failedPartitions(model)
+  if (partitionsWithErrors.length === 0) return null
+  const partitionsByError = Map.groupBy(partitionsWithErrors, ({ error }) => error)
+  const summaryText = failedPartitionsText(partitionsWithErrors, partitionCount)
+  const hasDetails = partitionsByError.size > 1 || summaryText.includes(' more.')
   return (
     <div className="scan-note scan-note--bad" role="alert">
       <div className="fill">
-        {words}
+        {summaryText}
         {isOpen &&
-          hasMore &&
-          [...reasons].map(([reason, group]) => (
+          hasDetails &&
+          [...partitionsByError].map(([reason, partitions]) => (
             <p key={reason} className="scan-failed">
-              {formatPartitions(group.map(({ partition }) => partition))}
-              {reasons.size > 1 && `: ${reason}`}
+              {formatPartitions(partitions.map(({ partition }) => partition))}
+              {partitionsByError.size > 1 && `: ${reason}`}
             </p>
           ))}
       </div>
-      {hasMore && (
+      {hasDetails && (
         <Button isSmall variant="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? 'Show less' : 'Show all'}
         </Button>

@@ -3,7 +3,7 @@ import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
 import { formatInteger } from '../../lib/format-number.ts'
 import type { ScanSnapshot } from './scan/scan-session.ts'
 
-/** `Newest first, all 6 partitions, committed records only · 350 MiB read at 612 000 rec/s`. */
+/** For example: `Newest first, all 6 partitions, committed records only · 350 MiB read at 612 000 rec/s`. */
 export function scopeText(
   { input, model }: Pick<ScanSnapshot, 'input' | 'model'>,
   partitionCount: number,
@@ -17,26 +17,27 @@ export function scopeText(
     input.isolation === 'readCommitted' ? 'committed records only' : 'also uncommitted records',
   ].join(', ')
   const { scannedRecords, scannedBytes, elapsedMs, matchedRecords, rows } = model
-  const isPart = isLive && matchedRecords > rows.length && rows.length > 0
-  const listed = isPart
+  const hasDroppedRows = isLive && matchedRecords > rows.length && rows.length > 0
+  const rowCountSuffix = hasDroppedRows
     ? ` · lists ${formatInteger(rows.length)} of ${formatInteger(matchedRecords)} records`
     : ''
-  if (scannedRecords === 0) return scope + listed
+  if (scannedRecords === 0) return scope + rowCountSuffix
   const rate =
-    isLive || elapsedMs < MIN_RATE_MS || scannedRecords < MIN_RATE_RECORDS
+    isLive || elapsedMs < MIN_DURATION_FOR_RATE_MS || scannedRecords < MIN_RECORDS_FOR_RATE
       ? ''
       : ` at ${formatRate((scannedRecords * 1_000) / elapsedMs)}`
-  return `${scope} · ${formatBytes(scannedBytes)} read${rate}${listed}`
+  return `${scope} · ${formatBytes(scannedBytes)} read${rate}${rowCountSuffix}`
 }
 
-/** The rate of shorter scans is not shown, because they spend most of their time on connecting. */
-const MIN_RATE_MS = 50
-const MIN_RATE_RECORDS = 5_000
+/** The read rate is hidden for a scan below either minimum, because such a scan spends most of its time connecting. */
+const MIN_DURATION_FOR_RATE_MS = 50
+const MIN_RECORDS_FOR_RATE = 5_000
 
-function partitionsText(selected: readonly number[], partitionCount: number): string {
-  const [first] = selected
-  if (first === undefined) return partitionCount === 1 ? '1 partition' : `all ${partitionCount} partitions`
-  return selected.length === 1
-    ? `partition ${first} only`
-    : `${selected.length} of ${partitionCount} partitions`
+function partitionsText(selectedPartitions: readonly number[], partitionCount: number): string {
+  const [firstPartition] = selectedPartitions
+  if (firstPartition === undefined)
+    return partitionCount === 1 ? '1 partition' : `all ${partitionCount} partitions`
+  return selectedPartitions.length === 1
+    ? `partition ${firstPartition} only`
+    : `${selectedPartitions.length} of ${partitionCount} partitions`
 }

@@ -9,24 +9,28 @@ export interface SearchCost {
   readonly records: number | null
   readonly bytes: number | null
   readonly ms: number | null
-  /** The range as text: `the last 7 days`. */
+  /** The label of the selected range, for example `Last 7 days`. */
   readonly range: string
   readonly isLive: boolean
-  /** Number of records that the limited search reads. */
+  /** Number of records that a search reads unless the user chooses the whole range. */
   readonly newestRecords: number
   readonly order: 'newest' | 'oldest'
 }
 
 export function searchTexts(cost: SearchCost): SearchTexts {
-  return { newest: shortText(cost), all: wholeText(cost), allCost: costText(cost) }
+  return {
+    newest: limitedSearchLabel(cost),
+    wholeRange: wholeRangeLabel(cost),
+    wholeRangeCost: costText(cost),
+  }
 }
 
-function shortText({ isLive, newestRecords, order }: SearchCost): string {
+function limitedSearchLabel({ isLive, newestRecords, order }: SearchCost): string {
   if (isLive) return 'New records'
   return `${order === 'newest' ? 'Newest' : 'First'} ${plural(newestRecords, 'record')}`
 }
 
-function wholeText({ range }: SearchCost): string {
+function wholeRangeLabel({ range }: SearchCost): string {
   return range === 'All time' ? 'The whole topic' : `All of: ${range.toLowerCase()}`
 }
 

@@ -7,7 +7,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import type { MenuEntry } from '../../ui/menu.tsx'
-import { kcatCommand, textRecordOf } from './copy-record.ts'
+import { kcatCommand, toTextRecord } from './copy-record.ts'
 import { recordQuery } from './inspector/record-query.ts'
 
 export type CopyAs = (row: RecordPreview, format: 'json' | 'csv' | 'kcat') => void
@@ -22,12 +22,12 @@ export function copyAsEntries(row: RecordPreview, copyAs: CopyAs): readonly Menu
 }
 
 /**
- * Returns a function that copies a complete record. It loads the record first, because a row has only the beginning of
- * the payload.
+ * Returns a function that copies a complete record. It loads the record first, because a table row contains only the
+ * beginning of the key and value.
  */
 export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const { id, profile } = useConnection()
   const bootstrapServers = profile?.bootstrapServers ?? ''
   const securityFolder = securityFolderOf(profile)
@@ -38,12 +38,12 @@ export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
         void copyText(kcatCommand(bootstrapServers, address, securityFolder))
         return
       }
-      void queries
+      void queryClient
         .fetchQuery(recordQuery(client, id, address))
-        .then((record) => copyText((format === 'json' ? recordAsJson : recordAsCsv)(textRecordOf(record))))
-        // The inspector shows why the record cannot be read.
+        .then((record) => copyText((format === 'json' ? recordAsJson : recordAsCsv)(toTextRecord(record))))
+        // Ignore the error here, because the record inspector already displays it.
         .catch(() => {})
     },
-    [client, queries, id, bootstrapServers, securityFolder, topic, formats],
+    [client, queryClient, id, bootstrapServers, securityFolder, topic, formats],
   )
 }

@@ -12,31 +12,33 @@ import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { storePageState, usePageState } from '../../navigation/page-state.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { type TopicFormats, useTopicFormats } from './payload-formats.ts'
-import { requestOf, requiredKey } from './scan/scan-request.ts'
+import { buildScanRequest, requiredKey } from './scan/scan-request.ts'
 import { type Scan, useScan } from './scan/use-scan.ts'
-import { DEFAULT_VIEW, MessagesLink, type MessagesView, parseView, viewOfLink } from './view.ts'
+import { DEFAULT_VIEW, linkToView, MessagesLink, type MessagesView, parseView } from './view.ts'
 
 export interface MessageBrowserState extends TopicFormats {
   readonly view: MessagesView
   readonly change: (change: Partial<MessagesView>) => void
   readonly scan: Scan
   readonly refresh: () => void
-  /** False for a live tail that the user has stopped, although its records are still listed. */
+  /**
+   * True during a live tail. It becomes false when the user stops the tail, even though `view.isLive` is still true.
+   */
   readonly isLiveOn: boolean
   readonly toggleLive: () => void
-  /** The reason why the view is not valid, or null. */
+  /** The validation error in the filter or range settings, or null. */
   readonly problem: string | null
   /** Null while it is loading, and for a live tail. */
   readonly histogram: Histogram | null
 }
 
-/** Name of the view in the page state. */
-const VIEW_STATE = 'messages'
+/** The key under which the filter and range settings are saved in the page state. */
+const VIEW_STATE_KEY = 'messages'
 
 export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabProps): MessageBrowserState {
   const connectionId = useConnectionId()
   const { settings } = useSettings()
-  const [view, setView] = usePageState(VIEW_STATE, DEFAULT_VIEW, parseView)
+  const [view, setView] = usePageState(VIEW_STATE_KEY, DEFAULT_VIEW, parseView)
   const [refreshCount, setRefreshCount] = usePageState('messages.refreshed', 0)
   const isApplyingLink = useDeepLink(setView)
   const { formats, setFormats } = useTopicFormats(topic)
@@ -45,7 +47,7 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
     // Leave `scope` out of the request key, so that changing it does not restart the scan.
     const { scope: _, ...viewWithoutScope } = view
     const range = { ...viewWithoutScope, conditions: [], isCaseSensitive: false, predicate: '' }
-    const scanRequest = requestOf(view, {
+    const scanRequest = buildScanRequest(view, {
       connectionId,
       topic,
       partitionCount,
@@ -88,8 +90,8 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
 }
 
 /**
- * The actions that change the view or read it again. A stopped live tail keeps its records until the next action or
- * reload. After that, the page reads the range.
+ * Returns the actions that change the filter and range settings or restart the scan. The records of a stopped live tail
+ * stay visible until the next action or reload. Then the page leaves live mode and scans the selected range.
  */
 function useViewActions(
   view: MessagesView,
@@ -97,10 +99,10 @@ function useViewActions(
   { setView, restart }: { readonly setView: (view: MessagesView) => void; readonly restart: () => void },
 ): Pick<MessageBrowserState, 'change' | 'refresh' | 'isLiveOn' | 'toggleLive'> {
   const { path } = useCurrentPage()
-  const isStopped = view.isLive && scan.state === 'ended' && scan.input?.from.type === 'live'
-  const isLiveOn = view.isLive && !isStopped
+  const isLiveTailStopped = view.isLive && scan.state === 'ended' && scan.input?.from.type === 'live'
+  const isLiveOn = view.isLive && !isLiveTailStopped
   useEffect(() => {
-    if (view.isLive) storePageState(path, VIEW_STATE, { ...view, isLive: isLiveOn })
+    if (view.isLive) storePageState(path, VIEW_STATE_KEY, { ...view, isLive: isLiveOn })
   }, [path, view, isLiveOn])
   const change = useCallback(
     (change: Partial<MessagesView>) => {
@@ -112,12 +114,12 @@ function useViewActions(
   return {
     change,
     isLiveOn,
-    refresh: isStopped ? () => change({}) : restart,
-    toggleLive: isStopped ? restart : () => change({ isLive: !isLiveOn }),
+    refresh: isLiveTailStopped ? () => change({}) : restart,
+    toggleLive: isLiveTailStopped ? restart : () => change({ isLive: !isLiveOn }),
   }
 }
 
-/** Refreshes an empty result when its partitions receive records. */
+/** If a scan found the log empty, restarts the scan as soon as records are produced to the scanned partitions. */
 function useRefreshWhenRecordsArrive(
   { state, model, input }: Scan,
   endOffsets: readonly number[],
@@ -129,27 +131,27 @@ function useRefreshWhenRecordsArrive(
     .filter((_, partition) => partitions.length === 0 || partitions.includes(partition))
     .reduce((sum, endOffset) => sum + endOffset, 0)
   const isWholeLog = input?.from.type === 'earliest' && input.to.type === 'latest'
-  const isEmpty = isWholeLog && state === 'ended' && model.end === 'end' && model.scannedRecords === 0
+  const isLogEmpty = isWholeLog && state === 'ended' && model.end === 'end' && model.scannedRecords === 0
   useEffect(() => {
-    if (!isEmpty || endOffsetSum === lastEndOffsetSum.current) return
+    if (!isLogEmpty || endOffsetSum === lastEndOffsetSum.current) return
     lastEndOffsetSum.current = endOffsetSum
     refresh()
-  }, [isEmpty, endOffsetSum, refresh])
+  }, [isLogEmpty, endOffsetSum, refresh])
 }
 
 /**
- * Applies the view that a deep link specifies, and removes its parameters from the URL. Returns true until this is
- * done.
+ * Applies the range and partitions from a deep link, and removes these parameters from the URL. Returns true while the
+ * link has not been applied yet.
  */
 function useDeepLink(setView: (view: MessagesView) => void): boolean {
   const [link, setLink] = useSearchState(MessagesLink)
-  const linked = useMemo(() => viewOfLink(link), [link])
+  const viewFromLink = useMemo(() => linkToView(link), [link])
   useEffect(() => {
-    if (linked === null) return
-    setView(linked)
+    if (viewFromLink === null) return
+    setView(viewFromLink)
     setLink({ since: undefined, parts: undefined })
-  }, [linked, setView, setLink])
-  return linked !== null
+  }, [viewFromLink, setView, setLink])
+  return viewFromLink !== null
 }
 
 /**
@@ -165,10 +167,11 @@ function useKeyPartition(
   const connectionId = useConnectionId()
   const key = requiredKey(view)
   const { keyPartitioner } = view
-  // The partition depends on the bytes of the key. They are known only if keys are decoded as text.
-  const isText = keyFormat === 'auto' || keyFormat === 'text'
-  const isNeeded = key !== null && keyPartitioner !== 'any' && isText
-  const found = useQuery({
+  // The partitioner hashes the serialized key. The filter text equals the serialized key only if keys are decoded as
+  // text.
+  const isKeyDecodedAsText = keyFormat === 'auto' || keyFormat === 'text'
+  const needsLookup = key !== null && keyPartitioner !== 'any' && isKeyDecodedAsText
+  const partitionQuery = useQuery({
     queryKey: [...connectionKey(connectionId), 'partition-of-key', topic, key, keyPartitioner],
     queryFn: async ({ signal }) => {
       const samples =
@@ -179,18 +182,18 @@ function useKeyPartition(
         { signal },
       )
     },
-    enabled: isNeeded,
+    enabled: needsLookup,
     retry: false,
     staleTime: Number.POSITIVE_INFINITY,
   })
   // If the partition is unknown, all partitions are read. This is slower, but the result is the same.
   return {
-    partition: isNeeded ? (found.data?.partition ?? null) : null,
-    isPending: isNeeded && found.isPending,
+    partition: needsLookup ? (partitionQuery.data?.partition ?? null) : null,
+    isPending: needsLookup && partitionQuery.isPending,
   }
 }
 
-/** Keys of the newest records with their partitions. */
+/** Reads the keys and partitions of the newest records, to detect which partitioner the producers use. */
 async function sampleKeys(
   client: ReturnType<typeof useClient>,
   { signal, ...address }: Pick<ScanInput, 'connectionId' | 'topic'> & { readonly signal: AbortSignal },
@@ -222,7 +225,7 @@ async function sampleKeys(
 const BUCKET_COUNT = 120
 
 /** How long a histogram is cached. */
-const HISTOGRAM_AGE_MS = 30_000
+const HISTOGRAM_TTL_MS = 30_000
 
 function useHistogram(
   input: ScanInput | null,
@@ -230,9 +233,9 @@ function useHistogram(
 ): Histogram | null {
   const client = useClient()
   const isLive = input?.from.type === 'live'
-  const range = input === null ? null : rangeOf(input)
-  // Load the histogram only after the first rows arrive, because its offset lookups would delay them. A search is the
-  // exception: it needs the histogram at once to show its progress.
+  const range = input === null ? null : histogramRangeOf(input)
+  // Load the histogram only after the first rows arrive, because its ListOffsets requests would delay the rows. A
+  // search is the exception: it needs the histogram at once to show its progress.
   const isSearch = input !== null && (input.filters.length > 0 || input.predicate !== '')
   const isStarting = scan.state === 'idle' || (scan.state === 'running' && scan.model.rows.length === 0)
   const { data, refetch } = useQuery({
@@ -247,7 +250,7 @@ function useHistogram(
       return client.messages.histogram({ ...range, bucketCount: BUCKET_COUNT }, { signal })
     },
     enabled: range !== null && !isLive && (isSearch || !isStarting),
-    staleTime: HISTOGRAM_AGE_MS,
+    staleTime: HISTOGRAM_TTL_MS,
     retry: false,
     placeholderData: keepPreviousData,
   })
@@ -261,10 +264,12 @@ function useHistogram(
 
 /** Returns true if the scan has read records that were written after the histogram was loaded. */
 function hasNewerRecords({ model }: Scan, { recordCount, toMs }: Histogram): boolean {
-  const ends = [model.rows[0], model.rows.at(-1)]
-  return model.scannedRecords > recordCount || ends.some((row) => Number(row?.timestampMs) >= toMs)
+  const firstAndLastRows = [model.rows[0], model.rows.at(-1)]
+  return (
+    model.scannedRecords > recordCount || firstAndLastRows.some((row) => Number(row?.timestampMs) >= toMs)
+  )
 }
 
-function rangeOf({ connectionId, topic, from, to, partitions, isolation }: ScanInput) {
+function histogramRangeOf({ connectionId, topic, from, to, partitions, isolation }: ScanInput) {
   return { connectionId, topic, from, to, partitions, isolation }
 }

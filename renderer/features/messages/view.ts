@@ -1,9 +1,12 @@
-/** The view of the messages page: conditions, range and options. Each open tab has its own view. */
+/**
+ * The settings of the message browser, called a view: filter conditions, range and options. Each open tab has its own
+ * view.
+ */
 import { z } from 'zod'
 import { Condition } from '../../domain/record-filter/condition.ts'
 import { Range, WHOLE_LOG } from './range/range.ts'
 
-/** Maximum number of conditions. The service has the same limit. */
+/** Maximum number of conditions. The back end enforces the same limit. */
 export const MAX_CONDITIONS = 32
 
 export const MessagesView = z.object({
@@ -12,7 +15,10 @@ export const MessagesView = z.object({
   /** A JavaScript condition; empty for none. */
   predicate: z.string().max(20_000),
   range: Range,
-  /** `newest` scans only the first N records in the selected sort order. `all` scans the whole range. */
+  /**
+   * How much a search reads. With `newest`, it reads only the first `NEWEST_RECORDS` records in the selected sort
+   * order. With `all`, it reads the whole range.
+   */
   scope: z.enum(['newest', 'all']),
   isLive: z.boolean(),
   order: z.enum(['newest', 'oldest']),
@@ -20,8 +26,8 @@ export const MessagesView = z.object({
   partitions: z.string().max(10_000),
   hasUncommitted: z.boolean(),
   /**
-   * How producers select the partition of a key. A search for a key then reads only this partition. `any` reads all
-   * partitions.
+   * The partitioner that the producers use. It lets a search for a key read only that key's partition. With `any`, the
+   * search reads all partitions.
    */
   keyPartitioner: z.enum(['auto', 'murmur2', 'crc32', 'any']),
 })
@@ -40,9 +46,9 @@ export const DEFAULT_VIEW: MessagesView = {
   keyPartitioner: 'auto',
 }
 
-/** Reads a stored view; null if it is not valid. */
-export function parseView(stored: unknown): MessagesView | null {
-  const parsed = MessagesView.safeParse(stored)
+/** Parses a stored view. Returns null if it is not valid. */
+export function parseView(storedValue: unknown): MessagesView | null {
+  const parsed = MessagesView.safeParse(storedValue)
   return parsed.success ? parsed.data : null
 }
 
@@ -58,15 +64,15 @@ const stringParam = z
 
 /** The parameters of a link to the messages of a topic. */
 export const MessagesLink = z.object({
-  /** The start of the range as typed, such as `offset 1200`. */
+  /** The start of the range, in the syntax of the "From" field, such as `offset 1200`. */
   since: stringParam,
   /** Partitions, such as `3,7-12`. */
   parts: stringParam,
 })
 export type MessagesLink = z.output<typeof MessagesLink>
 
-/** The view that a link opens; null for a link without parameters. */
-export function viewOfLink({ since, parts }: MessagesLink): MessagesView | null {
+/** Converts link parameters to browser settings. Returns null if the link has no parameters. */
+export function linkToView({ since, parts }: MessagesLink): MessagesView | null {
   if (since === undefined && parts === undefined) return null
   return {
     ...DEFAULT_VIEW,

@@ -12,20 +12,20 @@ import { type ChartContext, formatMoment } from './chart-context.ts'
 import { formatValue } from './metric-value.ts'
 import { WebhookDialog } from './webhook-dialog.tsx'
 
-const STATES: Readonly<Record<RuleState, StateDotProps>> = {
+const STATE_DOTS: Readonly<Record<RuleState, StateDotProps>> = {
   ok: { tone: 'good', label: 'OK' },
   pending: { tone: 'notice', label: 'Pending' },
   firing: { tone: 'bad', label: 'Firing' },
   noData: { tone: 'unknown', label: 'No samples' },
   off: { tone: 'unknown', label: 'Off' },
 }
-const SEVERITIES = { warning: 'Warning', critical: 'Critical' } as const
-const SILENCES = [
+const SEVERITY_LABELS = { warning: 'Warning', critical: 'Critical' } as const
+const SILENCE_OPTIONS = [
   [3_600_000, 'Silence for 1 hour'],
   [86_400_000, 'Silence for 24 hours'],
 ] as const
 
-/** The rules and the history of their alerts. */
+/** Lists the alert rules, and the history of alerts that they fired. */
 export function AlertsView({
   listing,
   chartContext,
@@ -52,7 +52,7 @@ export function AlertsView({
         </Button>
       </div>
       {webhook?.problem && (
-        <StateDot tone="bad" label={`The last message was not delivered. ${webhook.problem}`} />
+        <StateDot tone="bad" label={`The last notification was not delivered. ${webhook.problem}`} />
       )}
       <table className="metric-table">
         <caption>Rules</caption>
@@ -115,7 +115,7 @@ function RuleRow({
 }) {
   const { title = '', unit = 'count' } = metricDefinitionOf(rule.metric) ?? {}
   const save = (change: Partial<AlertRule>) =>
-    chartContext.run(({ client, connectionId }) =>
+    chartContext.runAction(({ client, connectionId }) =>
       client.metrics.saveRule({ connectionId, rule: { ...rule, ...change } }),
     )
   const isSilenced = rule.silencedUntilMs > nowMs()
@@ -124,7 +124,7 @@ function RuleRow({
       <th scope="row">{rule.name}</th>
       <td>
         <div className="row">
-          <StateDot {...STATES[rule.state]} />
+          <StateDot {...STATE_DOTS[rule.state]} />
           {isSilenced && (
             <Badge>Silenced until {formatMoment(rule.silencedUntilMs, chartContext.timeZone)}</Badge>
           )}
@@ -136,7 +136,7 @@ function RuleRow({
         {formatValue(rule.threshold, unit)}
         {rule.forMs > 0 && ` for ${formatDuration(rule.forMs)}`}
       </td>
-      <td>{SEVERITIES[rule.severity]}</td>
+      <td>{SEVERITY_LABELS[rule.severity]}</td>
       <td className="metric-actions">
         <MenuButton
           position="bottom-end"
@@ -144,7 +144,7 @@ function RuleRow({
             { id: 'edit', label: 'Edit…', onSelect: () => chartContext.editRule(rule) },
             ...(isSilenced
               ? [{ id: 'resume', label: 'End the silence', onSelect: () => save({ silencedUntilMs: 0 }) }]
-              : SILENCES.map(([ms, label]) => ({
+              : SILENCE_OPTIONS.map(([ms, label]) => ({
                   id: label,
                   label,
                   onSelect: () => save({ silencedUntilMs: nowMs() + ms }),
@@ -160,7 +160,7 @@ function RuleRow({
               label: 'Delete',
               isDanger: true,
               onSelect: () =>
-                chartContext.run(({ client, connectionId }) =>
+                chartContext.runAction(({ client, connectionId }) =>
                   client.metrics.deleteRule({ connectionId, id: rule.id }),
                 ),
             },
@@ -181,7 +181,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
       <td>{formatMoment(startedAtMs, chartContext.timeZone)}</td>
       <td>
         {endedAtMs === null ? (
-          <StateDot {...STATES.firing} />
+          <StateDot {...STATE_DOTS.firing} />
         ) : (
           formatDuration(Math.max(1, Math.round((endedAtMs - startedAtMs) / 1_000)) * 1_000)
         )}
@@ -190,7 +190,7 @@ function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly c
         {formatValue(alert.value, metricDefinitionOf(alert.metric)?.unit ?? 'count')}
         {subject !== '' && `, ${subject}`}
       </td>
-      <td>{SEVERITIES[alert.severity]}</td>
+      <td>{SEVERITY_LABELS[alert.severity]}</td>
     </tr>
   )
 }

@@ -9,7 +9,10 @@ export interface ChartContext {
   readonly range: TimeRange
   /** The charts reload whenever this value changes. */
   readonly refreshedAtMs: number
-  /** How far the comparison range is shifted into the past. 0 without a comparison. */
+  /**
+   * The charts can overlay an earlier period for comparison. This is the time shift to that period, or 0 if comparison
+   * is off.
+   */
   readonly compareMs: number
   readonly timeZone: TimeZone
   readonly status: MetricsStatus | undefined
@@ -20,15 +23,15 @@ export interface ChartContext {
   readonly compare: (earlierMs: number) => void
   readonly editRule: (rule: Partial<AlertRule>) => void
   readonly editEndpoints: () => void
-  readonly run: RunAction
+  readonly runAction: RunAction
 }
 
-/** The position of a time on the axis, from 0 to 100. */
-export function percentOf(timeMs: number, { fromMs, toMs }: TimeRange): number {
+/** Returns the position of a timestamp on the time axis, as a percentage. */
+export function timeAxisPercent(timeMs: number, { fromMs, toMs }: TimeRange): number {
   return Math.max(0, Math.min(100, (100 * (timeMs - fromMs)) / (toMs - fromMs)))
 }
 
-/** Formats a time with seconds. Includes the date if the time is more than 12 hours away. */
+/** Formats a time with seconds. Includes the date if the time is more than 12 hours from the current time. */
 export function formatMoment(timeMs: number, zone: TimeZone): string {
   return (Math.abs(nowMs() - timeMs) > 12 * 3_600_000 ? formatDateTime : formatTimeOfDay)(
     timeMs,

@@ -7,9 +7,9 @@ import { saveFile } from '../../lib/save-file.ts'
 import { TimeSeriesTable } from '../../ui/charts/time-series-table.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 import type { ChartContext } from './chart-context.ts'
-import { chartPicture } from './chart-picture.ts'
+import { renderChartPng } from './chart-picture.ts'
 import { type Chart, titleOf } from './dashboards.ts'
-import { csvOf } from './exports.ts'
+import { chartToCsv } from './exports.ts'
 import { formatValue } from './metric-value.ts'
 import type { ChartData } from './use-chart-data.ts'
 
@@ -19,11 +19,11 @@ interface ChartMenuProps {
   /** Undefined if the chart has no samples. */
   readonly data: ChartData | undefined
   readonly rule: AlertRule | undefined
-  readonly plot: RefObject<HTMLElement | null>
+  readonly plotRef: RefObject<HTMLElement | null>
 }
 
 /** The chart title, which opens the chart's menu. */
-export function ChartMenu({ chart, chartContext, data, rule, plot }: ChartMenuProps) {
+export function ChartMenu({ chart, chartContext, data, rule, plotRef }: ChartMenuProps) {
   const [isTableOpen, setIsTableOpen] = useState(false)
   const { definition, item } = chart
   const title = titleOf(chart)
@@ -37,7 +37,7 @@ export function ChartMenu({ chart, chartContext, data, rule, plot }: ChartMenuPr
       id: 'pin',
       label: isPinned ? 'Unpin' : 'Pin',
       onSelect: () =>
-        chartContext.run(({ client, connectionId }) =>
+        chartContext.runAction(({ client, connectionId }) =>
           client.metrics.pin({ connectionId, pin: { chart: chart.id, item }, isPinned: !isPinned }),
         ),
     },
@@ -59,11 +59,11 @@ export function ChartMenu({ chart, chartContext, data, rule, plot }: ChartMenuPr
       id: 'promql',
       label: 'Copy as PromQL',
       onSelect: () =>
-        chartContext.run(async ({ client }) => {
-          const text = (await client.metrics.promql({ queries: [...chart.queries] })).join('\n').trim()
-          if (text === '') throw new AppError('unsupported', `Prometheus has no series for “${title}”.`)
-          if (!(await copyText(text)))
-            throw new AppError('unsupported', `The clipboard is not available. The query is: ${text}`)
+        chartContext.runAction(async ({ client }) => {
+          const promql = (await client.metrics.promql({ queries: [...chart.queries] })).join('\n').trim()
+          if (promql === '') throw new AppError('unsupported', `Prometheus has no series for “${title}”.`)
+          if (!(await copyText(promql)))
+            throw new AppError('unsupported', `The clipboard is not available. The query is: ${promql}`)
         }),
     },
     {
@@ -71,16 +71,19 @@ export function ChartMenu({ chart, chartContext, data, rule, plot }: ChartMenuPr
       label: 'Save as PNG',
       disabledReason,
       onSelect: () =>
-        chartContext.run(async () => {
-          if (plot.current !== null && data !== undefined)
-            saveFile(`${fileName}.png`, await chartPicture(plot.current, { ...chartContext, title, data }))
+        chartContext.runAction(async () => {
+          if (plotRef.current !== null && data !== undefined)
+            saveFile(
+              `${fileName}.png`,
+              await renderChartPng(plotRef.current, { ...chartContext, title, data }),
+            )
         }),
     },
     {
       id: 'csv',
       label: 'Save as CSV',
       disabledReason,
-      onSelect: () => allData && saveFile(`${fileName}.csv`, csvOf(allData, definition.unit)),
+      onSelect: () => allData && saveFile(`${fileName}.csv`, chartToCsv(allData, definition.unit)),
     },
   ]
   return (

@@ -14,25 +14,26 @@ interface ChartPlotProps {
   readonly rule: AlertRule | undefined
 }
 
-/** The lines of a chart, and the threshold of its alert. */
+/** Draws the time series of a chart, and the threshold of its alert rule. */
 export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
   const {
     isProblem,
     definition: { unit, combine },
   } = chart
   const { timeZone } = chartContext
-  // Keep the previous range until the data for the new range arrives. This avoids a second render.
+  // When the time range advances, draw the previous range until the new data arrives. This way, the plot renders once
+  // instead of twice.
   const hasSameSpan =
     chartContext.range.toMs - chartContext.range.fromMs === data.range.toMs - data.range.fromMs
   const range = hasSameSpan ? data.range : chartContext.range
-  const top = axisTop(
+  const axisMax = axisTop(
     Math.max(
       maximumOf([...data.series, ...data.otherSeries]),
       unit === '%' && (combine === 'min' || rule !== undefined) ? 100 : 0,
     ),
     unit,
   )
-  // Recharts is slow, so it renders only when its input changes.
+  // Recharts is slow, so memoize the plot and render it only when its input changes.
   const plot = useMemo(() => {
     const series = isProblem ? data.series.flatMap(splitAtZero) : data.series
     const minimum = Math.min(
@@ -46,28 +47,28 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
         gapMs={Number.POSITIVE_INFINITY}
         stackedAxis={{
           bottom: minimum < 0 ? -axisTop(-minimum, unit) : 0,
-          top,
+          top: axisMax,
           format: (value) => (value === 0 ? '0' : formatValue(value, unit)),
           isFilled: isProblem === true,
           backgroundSeries: data.otherSeries,
         }}
       />
     )
-  }, [data, isProblem, range, timeZone, top, unit])
+  }, [data, isProblem, range, timeZone, axisMax, unit])
   const deferredPlot = useDeferredValue(plot)
   return (
     <div className="metric-plot" aria-hidden="true">
       {deferredPlot}
-      {rule !== undefined && rule.threshold > 0 && rule.threshold <= top && (
-        <Threshold {...{ chart, chartContext, rule, top }} />
+      {rule !== undefined && rule.threshold > 0 && rule.threshold <= axisMax && (
+        <Threshold {...{ chart, chartContext, rule, axisMax }} />
       )}
     </div>
   )
 }
 
 /**
- * Splits a series into a grey line for zero values and a coloured line for the rest. A healthy cluster then has no red
- * line, and zero still looks different from missing data.
+ * Splits a series into a grey line for zero values and a coloured line for non-zero values. As a result, an error chart
+ * shows no red line for a healthy cluster, and zero still looks different from missing data.
  */
 function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
   const { values } = line
@@ -86,33 +87,33 @@ function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
 }
 
 /**
- * The threshold line of an alert rule. Dragging its label opens the rule with the new threshold. Keyboard users use the
- * chart's menu.
+ * The threshold line of an alert rule. Dragging its label opens the rule editor with the new threshold. Keyboard users
+ * can edit the rule from the chart's menu.
  */
 function Threshold({
   chart,
   chartContext,
   rule,
-  top,
-}: Pick<ChartPlotProps, 'chart' | 'chartContext'> & { readonly rule: AlertRule; readonly top: number }) {
-  const area = useRef<HTMLDivElement>(null)
-  const [dragged, setDragged] = useState<number | null>(null)
-  const threshold = dragged ?? rule.threshold
-  const drag = (event: PointerEvent) => {
-    const box = area.current?.getBoundingClientRect()
+  axisMax,
+}: Pick<ChartPlotProps, 'chart' | 'chartContext'> & { readonly rule: AlertRule; readonly axisMax: number }) {
+  const plotAreaRef = useRef<HTMLDivElement>(null)
+  const [draggedThreshold, setDraggedThreshold] = useState<number | null>(null)
+  const threshold = draggedThreshold ?? rule.threshold
+  const onDrag = (event: PointerEvent) => {
+    const box = plotAreaRef.current?.getBoundingClientRect()
     if (box === undefined || !event.currentTarget.hasPointerCapture(event.pointerId)) return
-    setDragged(
-      Number((top * Math.max(0, Math.min(1, (box.bottom - event.clientY) / box.height))).toPrecision(2)),
+    setDraggedThreshold(
+      Number((axisMax * Math.max(0, Math.min(1, (box.bottom - event.clientY) / box.height))).toPrecision(2)),
     )
   }
   return (
-    <div className="metric-threshold" ref={area}>
-      <div style={{ bottom: `${(100 * threshold) / top}%` }}>
+    <div className="metric-threshold" ref={plotAreaRef}>
+      <div style={{ bottom: `${(100 * threshold) / axisMax}%` }}>
         <span
           onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
-          onPointerMove={drag}
+          onPointerMove={onDrag}
           onPointerUp={() => chartContext.editRule({ ...rule, threshold })}
-          onLostPointerCapture={() => setDragged(null)}
+          onLostPointerCapture={() => setDraggedThreshold(null)}
         >
           alert {formatValue(threshold, chart.definition.unit)}
         </span>

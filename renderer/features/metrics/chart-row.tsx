@@ -5,7 +5,7 @@ import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import { nearestIndex } from '../../ui/charts/time-series.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { type ChartContext, percentOf } from './chart-context.ts'
+import { type ChartContext, timeAxisPercent } from './chart-context.ts'
 import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
 import { type Chart, titleOf } from './dashboards.ts'
@@ -20,10 +20,10 @@ interface ChartRowProps {
 
 const AGGREGATE_LABELS = { sum: 'total', max: 'highest', min: 'lowest' } as const
 
-/** One chart: its name, current value and meaning on the left, and its lines on the right. */
+/** One chart: its name, current value and description on the left, and its plot on the right. */
 export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
   const { data, error, isPlaceholderData } = useChartData(chart, chartContext)
-  const plot = useRef<HTMLDivElement>(null)
+  const plotRef = useRef<HTMLDivElement>(null)
   const {
     definition,
     queries: [firstQuery],
@@ -32,30 +32,30 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
     ({ metric, item, isEnabled }) =>
       isEnabled && metric === firstQuery?.metric && (item === '' || item === chart.item),
   )
-  const current = data?.current[0] ?? null
-  const secondQueryValue = chart.queries.length === 2 ? (data?.current[1] ?? null) : null
+  const currentValue = data?.currentValues[0] ?? null
+  const secondQueryValue = chart.queries.length === 2 ? (data?.currentValues[1] ?? null) : null
   const isLoading = data === undefined && error === null
-  const [number, unit] = current === null ? ['–', ''] : valueParts(current, definition.unit)
-  const hasLines = data !== undefined && data.series.length > 0
-  const note =
+  const [number, unit] = currentValue === null ? ['–', ''] : valueParts(currentValue, definition.unit)
+  const hasSeries = data !== undefined && data.series.length > 0
+  const valueLabel =
     firstQuery?.label ??
-    (firstQuery?.by !== 'none' && hasLines && data.series.length > 1
+    (firstQuery?.by !== 'none' && hasSeries && data.series.length > 1
       ? AGGREGATE_LABELS[definition.combine]
       : '')
   return (
     <section className="metric-row" aria-label={titleOf(chart)} aria-busy={isLoading || isPlaceholderData}>
       <div className="metric-about">
-        <ChartMenu {...{ chart, chartContext, rule, plot }} data={hasLines ? data : undefined} />
+        <ChartMenu {...{ chart, chartContext, rule, plotRef }} data={hasSeries ? data : undefined} />
         <div className="metric-now">
           <b>{isLoading ? <Skeleton width={48} height={16} /> : number}</b>{' '}
-          {current !== null &&
-            [unit, note].filter(Boolean).join(firstQuery?.label === undefined ? ', ' : ' ')}
+          {currentValue !== null &&
+            [unit, valueLabel].filter(Boolean).join(firstQuery?.label === undefined ? ', ' : ' ')}
           {secondQueryValue !== null && (
             <span className="truncate">
               · {formatValue(secondQueryValue, definition.unit)} {chart.queries[1]?.label}
             </span>
           )}
-          {current !== null && rule !== undefined && rule.state !== 'noData' && (
+          {currentValue !== null && rule !== undefined && rule.state !== 'noData' && (
             <StateDot
               isLabelHidden
               {...(rule.state === 'ok'
@@ -66,8 +66,8 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
         </div>
         <p>{chart.text}</p>
       </div>
-      <div className="metric-chart" ref={plot}>
-        {hasLines ? (
+      <div className="metric-chart" ref={plotRef}>
+        {hasSeries ? (
           <>
             <ChartLegend {...{ chart, chartContext, crosshair, data }} />
             <ChartPlot {...{ chart, chartContext, data, rule }} />
@@ -100,28 +100,33 @@ function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowP
   return definition.source?.itemKey === 'error' ? (
     <p>No errors were sampled in this time range.</p>
   ) : (
-    <p>No samples in this time range. Loupe takes one every 10 seconds.</p>
+    <p>No samples in this time range. Loupe collects a sample every 10 seconds.</p>
   )
 }
 
 /** The legend. While the crosshair is visible, the legend follows it and shows the values of the nearest sample. */
 function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
   const index = useSyncExternalStore(crosshair.subscribe, () => {
-    const pointedMs = crosshair.get()
-    return pointedMs === null ? -1 : nearestIndex(data.timesMs, pointedMs)
+    const crosshairMs = crosshair.get()
+    return crosshairMs === null ? -1 : nearestIndex(data.timesMs, crosshairMs)
   })
   const atMs = data.timesMs[index] ?? null
-  const textOf = (value: number | null = null) =>
+  const valueText = (value: number | null = null) =>
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
-  const all = data.series.filter(({ isDashed }) => !isDashed)
-  // The legend has room for only four topic or group names with values, so show the largest four.
-  const largest = all.toSorted((a, b) => (b.values[index] ?? -1) - (a.values[index] ?? -1)).slice(0, 4)
-  const lines =
-    atMs !== null && chart.queries[0]?.by === 'item' ? all.filter((line) => largest.includes(line)) : all
+  const primarySeries = data.series.filter(({ isDashed }) => !isDashed)
+  // The legend has room for only four topic or group names with values, so show the four series with the highest
+  // values.
+  const topSeries = primarySeries
+    .toSorted((a, b) => (b.values[index] ?? -1) - (a.values[index] ?? -1))
+    .slice(0, 4)
+  const legendSeries =
+    atMs !== null && chart.queries[0]?.by === 'item'
+      ? primarySeries.filter((line) => topSeries.includes(line))
+      : primarySeries
   return (
     <div className="metric-readout">
-      <i style={{ flexBasis: `${atMs === null ? 0 : percentOf(atMs, chartContext.range)}%` }} />
-      {lines.map(({ name, color, brokerId, values }) => (
+      <i style={{ flexBasis: `${atMs === null ? 0 : timeAxisPercent(atMs, chartContext.range)}%` }} />
+      {legendSeries.map(({ name, color, brokerId, values }) => (
         <span key={name}>
           {brokerId !== null && (
             <span
@@ -137,10 +142,10 @@ function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & {
               <span className="truncate">{name}</span>
             </>
           )}
-          {atMs !== null && <b>{textOf(values[index])}</b>}
+          {atMs !== null && <b>{valueText(values[index])}</b>}
           {atMs !== null &&
             chartContext.compareMs !== 0 &&
-            `vs ${textOf(data.series.find((line) => line.name === `${name}, compared`)?.values[index])}`}
+            `vs ${valueText(data.series.find((line) => line.name === `${name}, compared`)?.values[index])}`}
         </span>
       ))}
       {atMs === null && data.otherCount > 0 && (

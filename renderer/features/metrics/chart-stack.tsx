@@ -3,15 +3,18 @@ import { createStore, type Store, useStore } from '../../lib/create-store.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
-import { type ChartContext, percentOf } from './chart-context.ts'
+import { type ChartContext, timeAxisPercent } from './chart-context.ts'
 import { ChartRow } from './chart-row.tsx'
 import type { Chart } from './dashboards.ts'
 import { TimeHeader } from './time-header.tsx'
 
 /** Minimum drag distance, as a fraction of the axis. A shorter drag counts as a click. */
-const MIN_DRAG = 0.01
+const MIN_DRAG_FRACTION = 0.01
 
-/** A stack of charts that share a time axis and a crosshair. Dragging zooms in; Alt-dragging compares two times. */
+/**
+ * A stack of charts that share a time axis and a crosshair. Dragging zooms in. Dragging with Alt overlays the same
+ * metrics, shifted in time by the dragged distance.
+ */
 export function ChartStack({
   name,
   charts,
@@ -27,15 +30,15 @@ export function ChartStack({
   useScrollMemory(scroller, `metrics.${name}`)
   const { range } = chartContext
   const spanMs = range.toMs - range.fromMs
-  const timeAt = ({ currentTarget, clientX }: PointerEvent) => {
+  const timeAtPointer = ({ currentTarget, clientX }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect()
     return Math.round(range.fromMs + Math.max(0, Math.min(1, (clientX - left) / width)) * spanMs)
   }
   const endDrag = (event: PointerEvent) => {
-    const endMs = timeAt(event)
+    const endMs = timeAtPointer(event)
     const startMs = dragStart.get() ?? endMs
     dragStart.set(null)
-    if (Math.abs(endMs - startMs) < spanMs * MIN_DRAG) return
+    if (Math.abs(endMs - startMs) < spanMs * MIN_DRAG_FRACTION) return
     if (event.altKey) chartContext.compare(endMs - startMs)
     else chartContext.zoom({ fromMs: Math.min(startMs, endMs), toMs: Math.max(startMs, endMs) })
   }
@@ -49,12 +52,12 @@ export function ChartStack({
         <div
           className="metric-overlay"
           aria-hidden="true"
-          onPointerMove={(event) => crosshair.set(timeAt(event))}
+          onPointerMove={(event) => crosshair.set(timeAtPointer(event))}
           onPointerLeave={() => crosshair.set(null)}
           onPointerDown={(event) => {
             if (event.button !== 0) return
             event.currentTarget.setPointerCapture(event.pointerId)
-            dragStart.set(timeAt(event))
+            dragStart.set(timeAtPointer(event))
           }}
           onPointerUp={endDrag}
           onPointerCancel={() => dragStart.set(null)}
@@ -64,7 +67,7 @@ export function ChartStack({
             <div
               key={timeMs}
               className="metric-event-line"
-              style={{ left: `${percentOf(timeMs, range)}%` }}
+              style={{ left: `${timeAxisPercent(timeMs, range)}%` }}
             />
           ))}
           <Cursor {...{ crosshair, dragStart, range }} />
@@ -86,12 +89,15 @@ function Cursor({
   const atMs = useStore(crosshair)
   const startMs = useStore(dragStart)
   if (atMs === null) return null
-  const at = percentOf(atMs, range)
-  const start = percentOf(startMs ?? atMs, range)
+  const cursorPercent = timeAxisPercent(atMs, range)
+  const dragStartPercent = timeAxisPercent(startMs ?? atMs, range)
   return (
     <div
       className="metric-cursor"
-      style={{ transform: `translateX(${Math.min(at, start)}cqw)`, width: `${Math.abs(at - start)}%` }}
+      style={{
+        transform: `translateX(${Math.min(cursorPercent, dragStartPercent)}cqw)`,
+        width: `${Math.abs(cursorPercent - dragStartPercent)}%`,
+      }}
     />
   )
 }

@@ -9,12 +9,12 @@ import { type ChartContext, nodeLabel } from './chart-context.ts'
 import { ChartStack } from './chart-stack.tsx'
 import { type Dashboard, pinnedChart, withItem } from './dashboards.ts'
 import { LoadingLines } from './loading-lines.tsx'
-import { useNames } from './queries.ts'
+import { useSeriesNames } from './queries.ts'
 
 const Selection = z.object({ item: z.string(), nodes: z.array(z.string()) })
 
 /** A placeholder value for the “All” option, because the select component does not accept an empty value. */
-const ALL = '\n'
+const ALL_OPTION = '\n'
 
 /** The charts of a dashboard, and its filters. */
 export function DashboardView({
@@ -25,10 +25,10 @@ export function DashboardView({
   readonly chartContext: ChartContext
 }) {
   const { id, filter, hasNodeFilter } = dashboard
-  const [{ item, nodes }, select] = usePageState<z.infer<typeof Selection>>(
+  const [{ item, nodes }, setSelection] = usePageState<z.infer<typeof Selection>>(
     `selection.${id}`,
-    { item: filter?.initial ?? '', nodes: [] },
-    (stored) => Selection.safeParse(stored).data ?? null,
+    { item: filter?.initialItem ?? '', nodes: [] },
+    (storedValue) => Selection.safeParse(storedValue).data ?? null,
   )
   const charts = dashboard.charts
     .map((chart) => withItem(chart, item))
@@ -40,9 +40,15 @@ export function DashboardView({
       {(filter !== undefined || hasNodeFilter) && (
         <div className="page-toolbar">
           {filter !== undefined && (
-            <ItemFilter filter={filter} item={item} onChange={(next) => select({ item: next, nodes })} />
+            <ItemFilter
+              filter={filter}
+              item={item}
+              onChange={(next) => setSelection({ item: next, nodes })}
+            />
           )}
-          {hasNodeFilter && <NodeFilter nodes={nodes} onChange={(next) => select({ item, nodes: next })} />}
+          {hasNodeFilter && (
+            <NodeFilter nodes={nodes} onChange={(next) => setSelection({ item, nodes: next })} />
+          )}
         </div>
       )}
       <ChartStack name={id} charts={charts} chartContext={chartContext} />
@@ -56,7 +62,8 @@ export function PinnedView({ chartContext }: { readonly chartContext: ChartConte
   if (charts.length === 0)
     return (
       <EmptyState title="No pinned charts">
-        Select the name of any chart, and then Pin. You can also pin any numeric attribute in All MBeans.
+        Click the title of any chart, and then choose Pin. You can also pin any numeric attribute in All
+        MBeans.
       </EmptyState>
     )
   return <ChartStack name="pinned" charts={charts} chartContext={chartContext} />
@@ -71,9 +78,9 @@ function ItemFilter({
   readonly item: string
   readonly onChange: (item: string) => void
 }) {
-  const names = [...new Set([...useNames(filter.metric, 'item'), item])].filter(Boolean)
+  const names = [...new Set([...useSeriesNames(filter.metric, 'item'), item])].filter(Boolean)
   const options = [
-    ...(filter.all === undefined ? [] : [{ value: ALL, label: filter.all }]),
+    ...(filter.allOptionLabel === undefined ? [] : [{ value: ALL_OPTION, label: filter.allOptionLabel }]),
     ...names.map((name) => ({ value: name, label: name })),
   ]
   return (
@@ -81,9 +88,9 @@ function ItemFilter({
       isSearchable
       ariaLabel={filter.label}
       width={220}
-      value={item || ALL}
+      value={item || ALL_OPTION}
       options={options}
-      onChange={(value) => onChange(value === ALL ? '' : value)}
+      onChange={(value) => onChange(value === ALL_OPTION ? '' : value)}
     />
   )
 }
@@ -95,17 +102,20 @@ function NodeFilter({
   readonly nodes: readonly string[]
   readonly onChange: (nodes: string[]) => void
 }) {
-  const names = [...new Set([...useNames('leaders', 'node'), ...useNames('requests', 'node'), ...nodes])]
+  const names = [
+    ...new Set([...useSeriesNames('leaders', 'node'), ...useSeriesNames('requests', 'node'), ...nodes]),
+  ]
   return (
     <MenuButton
       entries={[
-        { id: ALL, label: 'All nodes', isChecked: nodes.length === 0, onSelect: () => onChange([]) },
+        { id: ALL_OPTION, label: 'All nodes', isChecked: nodes.length === 0, onSelect: () => onChange([]) },
         { caption: 'Select two nodes to compare them' },
         ...names.map((name) => ({
           id: name,
           label: nodeLabel(name),
           isChecked: nodes.includes(name),
-          onSelect: () => onChange(names.filter((one) => nodes.includes(one) !== (one === name))),
+          onSelect: () =>
+            onChange(names.filter((nodeName) => nodes.includes(nodeName) !== (nodeName === name))),
         })),
       ]}
     >

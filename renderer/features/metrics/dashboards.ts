@@ -1,12 +1,12 @@
-/** The charts and the dashboards that contain them. */
+/** Defines the built-in metric dashboards and their charts. */
 import { METRICS, type MetricDefinition, type MetricId, metricDefinitionOf } from '#contract/metric-catalog'
 import type { MetricQuery, PinnedChart } from '#contract/metrics'
 
 export interface Chart {
-  /** Pinned charts are stored with this id. */
+  /** Identifies the chart in the saved list of pinned charts. */
   readonly id: string
   readonly title: string
-  /** What the chart means, and what is healthy. */
+  /** Describes what the chart shows and which values are healthy. */
   readonly text: string
   /** The metric of the first query. All queries of a chart have the same unit. */
   readonly definition: MetricDefinition
@@ -21,12 +21,15 @@ export interface Dashboard {
   readonly id: string
   readonly label: string
   readonly charts: readonly Chart[]
-  /** A drop-down that limits the charts to one topic, group or API. Its options are the items of `metric`. */
+  /**
+   * A drop-down that limits the charts to one topic, group or API. Its options are the topics, groups or APIs for which
+   * `metric` has samples.
+   */
   readonly filter?: {
     readonly label: string
     readonly metric: MetricId
-    readonly all?: string
-    readonly initial?: string
+    readonly allOptionLabel?: string
+    readonly initialItem?: string
   }
   readonly hasNodeFilter?: boolean
 }
@@ -46,18 +49,25 @@ function problemChart(metric: MetricId, text: string): Chart {
   return { ...chart(metric, 'none', text), isProblem: true }
 }
 
-type Line = readonly [MetricId, string]
+type LabeledMetric = readonly [MetricId, string]
 
-function multiMetricChart(title: string, lines: readonly [Line, ...Line[]], text: string): Chart {
+function multiMetricChart(
+  title: string,
+  metrics: readonly [LabeledMetric, ...LabeledMetric[]],
+  text: string,
+): Chart {
   return {
-    ...chart(lines[0][0], 'none', text),
-    id: lines.map(([metric]) => metric).join('+'),
+    ...chart(metrics[0][0], 'none', text),
+    id: metrics.map(([metric]) => metric).join('+'),
     title,
-    queries: lines.map(([metric, label]) => ({ metric, label, by: 'none' })),
+    queries: metrics.map(([metric, label]) => ({ metric, label, by: 'none' })),
   }
 }
 
-/** Returns the item label for a metric that has one series per topic, group or API. */
+/**
+ * Returns `Topic`, `Group` or `API` for a metric that has one series per topic, group or API. Otherwise returns
+ * undefined.
+ */
 export function itemLabelOf({ source, prometheus }: MetricDefinition): string | undefined {
   const labels: Readonly<Record<string, string>> = { topic: 'Topic', consumergroup: 'Group', request: 'API' }
   return labels[source?.itemKey ?? prometheus?.itemKey ?? '']
@@ -80,7 +90,7 @@ const underReplicated = problemChart(
 const handlerIdle = chart(
   'handler_idle',
   'node',
-  'Time in which the request threads have no work. Healthy above 30 %.',
+  'Idle time of the request handler threads. Healthy above 30 %.',
 )
 const requestTime = multiMetricChart(
   'Request time',
@@ -88,7 +98,7 @@ const requestTime = multiMetricChart(
     ['request_time_p99', 'p99'],
     ['request_time_p50', 'p50'],
   ],
-  'From arrival to response, on the slowest broker. Healthy while steady.',
+  'Total request time on the slowest broker. Healthy while steady.',
 )
 const replicaLag = chart('replica_lag', 'node', 'How far a follower is behind its leader. Healthy near 0.')
 const groupLag = chart(
@@ -126,8 +136,8 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart('bytes_out', 'node', 'Traffic to consumers. Healthy if all brokers have a similar share.'),
       chart('leaders', 'node', 'Partitions that each broker leads. Healthy if the numbers are similar.'),
       chart('replicas', 'node', 'Partitions that each broker stores. Healthy if the numbers are similar.'),
-      chart('broker_size', 'node', 'All replicas of each broker. Healthy if retention stops the growth.'),
-      chart('disk_used', 'node', 'The disks of the log directories. Healthy below 85 %.'),
+      chart('broker_size', 'node', 'Size of all replicas per broker. Healthy if retention limits growth.'),
+      chart('disk_used', 'node', 'Disk usage of the log directories. Healthy below 85 %.'),
       chart('connections', 'node', 'Open connections of clients and other nodes. Healthy while steady.'),
       problemChart('failed_logins', 'Clients with wrong credentials. Healthy at 0.'),
     ],
@@ -135,32 +145,32 @@ export const DASHBOARDS: readonly Dashboard[] = [
   {
     id: 'topics',
     label: 'Topics',
-    filter: { label: 'Topic', metric: 'topic_records_in', all: 'All topics' },
+    filter: { label: 'Topic', metric: 'topic_records_in', allOptionLabel: 'All topics' },
     charts: [
-      chart('topic_records_in', 'item', 'The growth of the end offsets. Healthy without sudden drops.'),
+      chart('topic_records_in', 'item', 'Growth rate of the end offsets. Healthy without sudden drops.'),
       chart(
         'topic_bytes_in',
         'item',
-        'Compressed batches from producers. Healthy if it tracks the record rate.',
+        'Compressed batches from producers. Healthy if it follows the record rate.',
       ),
       chart('topic_bytes_out', 'item', 'Batches sent to consumers. Healthy near bytes in × consumer groups.'),
-      chart('topic_size', 'item', 'All replicas on disk. Healthy if retention stops the growth.'),
+      chart('topic_size', 'item', 'Size of all replicas on disk. Healthy if retention limits growth.'),
       chart('partitions', 'none', 'Partitions of all topics. Healthy without unexpected growth.'),
     ],
   },
   {
     id: 'groups',
     label: 'Groups',
-    filter: { label: 'Group', metric: 'group_lag', all: 'All groups' },
+    filter: { label: 'Group', metric: 'group_lag', allOptionLabel: 'All groups' },
     charts: [
       groupLag,
+      chart('group_records_out', 'item', 'Rate of committed offset growth. Healthy if it matches producers.'),
+      chart('group_members', 'item', 'A member change causes a rebalance. Healthy while steady.'),
       chart(
-        'group_records_out',
+        'group_states',
         'item',
-        'The growth of the committed offsets. Healthy if it keeps up with producers.',
+        'All groups of the cluster. Healthy if no group is stuck in a rebalance.',
       ),
-      chart('group_members', 'item', 'Each change causes a rebalance. Healthy while steady.'),
-      chart('group_states', 'item', 'All groups of the cluster. Healthy if none stays in a rebalance.'),
       chart('offset_commits', 'node', 'Offsets that all groups commit. Healthy far below the record rate.'),
     ],
   },
@@ -168,9 +178,9 @@ export const DASHBOARDS: readonly Dashboard[] = [
     id: 'requests',
     label: 'Requests',
     hasNodeFilter: true,
-    filter: { label: 'API', metric: 'requests', initial: 'Produce' },
+    filter: { label: 'API', metric: 'requests', initialItem: 'Produce' },
     charts: [
-      chart('requests', 'node', 'Requests that each node has served. Healthy if it tracks the traffic.'),
+      chart('requests', 'node', 'Requests that each node has served. Healthy if it follows the traffic.'),
       multiMetricChart(
         'Request time',
         [
@@ -189,7 +199,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
           ['request_remote_time', 'remote'],
           ['response_send_time', 'send'],
         ],
-        'Remote is the wait for replicas or records. Healthy with a short queue.',
+        '“Remote” is the wait for replicas or records. Healthy with a short queue.',
       ),
       chart('request_errors', 'item', 'Error codes of all APIs. Healthy at 0, except while leaders move.'),
       chart('request_queue', 'node', 'Requests of all APIs that wait for a handler. Healthy near 0.'),
@@ -212,12 +222,12 @@ export const DASHBOARDS: readonly Dashboard[] = [
           ['isr_shrinks', 'shrinks'],
           ['isr_expands', 'expansions'],
         ],
-        'Replicas that leave or join the ISR. Healthy at 0, except in a restart.',
+        'Replicas that leave or join the ISR. Healthy at 0, except during a restart.',
       ),
       replicaLag,
-      chart('replication_bytes_in', 'node', 'Bytes that followers fetch. Healthy if it tracks bytes in.'),
-      chart('leader_skew', 'none', 'How far the top broker exceeds an even share. Healthy below 10 %.'),
-      chart('misplaced_leaders', 'none', 'Rises when a broker restarts. Healthy at 0.'),
+      chart('replication_bytes_in', 'node', 'Bytes that followers fetch. Healthy if it follows “Bytes in”.'),
+      chart('leader_skew', 'none', 'Excess leaders on the broker that has the most. Healthy below 10 %.'),
+      chart('misplaced_leaders', 'none', 'The count rises when a broker restarts. Healthy at 0.'),
     ],
   },
   {
@@ -233,7 +243,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
         ],
         'A broker without heartbeats is fenced. Healthy if none is fenced.',
       ),
-      chart('quorum_epoch', 'node', 'Rises with each election of a controller. Healthy while constant.'),
+      chart('quorum_epoch', 'node', 'Increases with each controller election. Healthy while constant.'),
       chart('quorum_commit_time', 'node', 'Mean time to commit a metadata change. Healthy below 50 ms.'),
       chart(
         'controller_queue_time',
@@ -247,9 +257,12 @@ export const DASHBOARDS: readonly Dashboard[] = [
     id: 'transactions',
     label: 'Transactions',
     charts: [
-      withItem(chart('requests', 'none', 'Commits and aborts. Healthy if it tracks the traffic.'), 'EndTxn'),
+      withItem(chart('requests', 'none', 'Commits and aborts. Healthy if it follows the traffic.'), 'EndTxn'),
       withItem(requestTime, 'EndTxn'),
-      problemChart('late_transactions', 'A hanging transaction blocks read_committed. Healthy at 0.'),
+      problemChart(
+        'late_transactions',
+        'A hanging transaction blocks read_committed consumers. Healthy at 0.',
+      ),
       chart(
         'verification_time',
         'node',
@@ -267,7 +280,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart('heap_used', 'node', 'Heap memory in use. Healthy if it falls after each garbage collection.'),
       chart('gc_time', 'node', 'Time spent in garbage collection. Healthy below 5 %.'),
       chart('non_heap_used', 'node', 'JVM code and metadata, or Loupe’s buffers. Healthy while steady.'),
-      chart('network_idle', 'node', 'Time in which the network threads have no work. Healthy above 30 %.'),
+      chart('network_idle', 'node', 'Idle time of the network threads. Healthy above 30 %.'),
       chart('flush_time', 'node', 'Time to sync a log to the disk. Healthy below 100 ms.'),
       chart(
         'event_loop_delay',
@@ -278,9 +291,9 @@ export const DASHBOARDS: readonly Dashboard[] = [
   },
 ]
 
-/** Returns the chart of a pin, or null if this version of Loupe does not know its id. */
+/** Returns the definition of a pinned chart, or null if the chart id does not exist in this version of Loupe. */
 export function pinnedChart({ chart: id, item }: PinnedChart): Chart | null {
-  const builtInChart = DASHBOARDS.flatMap(({ charts }) => charts).find((one) => one.id === id)
+  const builtInChart = DASHBOARDS.flatMap(({ charts }) => charts).find((candidate) => candidate.id === id)
   if (builtInChart !== undefined) return withItem(builtInChart, item)
   const definition = metricDefinitionOf(id)
   return (

@@ -11,9 +11,9 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { nodeLabel } from './chart-context.ts'
-import { useAction, useNames } from './queries.ts'
+import { useAction, useSeriesNames } from './queries.ts'
 
-const EXAMPLES = {
+const EXAMPLE_URLS = {
   prometheus: 'http://broker-1:9404/metrics',
   jolokia: 'http://broker-1:8778/jolokia',
 } as const
@@ -27,18 +27,20 @@ export function EndpointsDialog({
   readonly onClose: () => void
 }) {
   const isLocal = useConnectionId() === LOCAL_CONNECTION_ID
-  const nextBroker = useNames('leaders', 'node').find((id) => !endpoints.some(({ node }) => node === id))
-  const [typedNode, setTypedNode] = useState<string | null>(null)
+  const firstBrokerWithoutEndpoint = useSeriesNames('leaders', 'node').find(
+    (id) => !endpoints.some(({ node }) => node === id),
+  )
+  const [enteredNode, setEnteredNode] = useState<string | null>(null)
   const [kind, setKind] = useState<MetricsEndpoint['kind']>('prometheus')
   const [url, setUrl] = useState('')
   const [login, setLogin] = useState({ user: '', password: '' })
   const [isSubmitted, setIsSubmitted] = useState(false)
   const action = useAction(() => {
-    setTypedNode(null)
+    setEnteredNode(null)
     setUrl('')
     setIsSubmitted(false)
   })
-  const nodeText = typedNode ?? nextBroker ?? ''
+  const nodeText = enteredNode ?? firstBrokerWithoutEndpoint ?? ''
   const endpoint = { node: nodeText.trim(), kind, url: url.trim() }
   const urlProblem = WebAddress.safeParse(endpoint.url).error?.issues[0]?.message
   const submit = () => {
@@ -104,7 +106,7 @@ export function EndpointsDialog({
               label="Broker id or node name"
               maxLength={200}
               value={nodeText}
-              onChange={setTypedNode}
+              onChange={setEnteredNode}
               error={isSubmitted && endpoint.node === '' ? 'Enter an id or a name.' : null}
             />
             <SelectField
@@ -121,7 +123,7 @@ export function EndpointsDialog({
             autoFocus
             isData
             label="Address"
-            placeholder={EXAMPLES[kind]}
+            placeholder={EXAMPLE_URLS[kind]}
             value={url}
             error={isSubmitted ? urlProblem : null}
             onChange={(text) => {

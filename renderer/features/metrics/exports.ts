@@ -19,7 +19,7 @@ const GRAFANA_UNITS: Readonly<Record<MetricUnit, string>> = {
  * Converts a chart to CSV. Missing samples become empty cells. A series name that looks like a spreadsheet formula is
  * prefixed with an apostrophe.
  */
-export function csvOf({ timesMs, series }: TimeSeries, unit: MetricUnit): string {
+export function chartToCsv({ timesMs, series }: TimeSeries, unit: MetricUnit): string {
   const header = [
     'time',
     ...series.map(({ name }) => `"${name.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')} (${unit})"`),
@@ -41,8 +41,8 @@ export async function grafanaDashboard(client: AppClient): Promise<string> {
   let y = 0
   for (const { label, charts, filter } of DASHBOARDS) {
     panels.push({ type: 'row', title: label, gridPos: { x: 0, y: y++, w: 24, h: 1 } })
-    let count = 0
-    for (const chart of charts.map((one) => withItem(one, filter?.initial ?? ''))) {
+    let panelCount = 0
+    for (const chart of charts.map((baseChart) => withItem(baseChart, filter?.initialItem ?? ''))) {
       const expressions = await client.metrics.promql({ queries: [...chart.queries] })
       if (expressions.includes(null)) continue
       panels.push({
@@ -50,7 +50,7 @@ export async function grafanaDashboard(client: AppClient): Promise<string> {
         title: titleOf(chart),
         description: chart.text,
         datasource,
-        gridPos: { x: (count % 3) * 8, y: y + Math.floor(count / 3) * 7, w: 8, h: 7 },
+        gridPos: { x: (panelCount % 3) * 8, y: y + Math.floor(panelCount / 3) * 7, w: 8, h: 7 },
         fieldConfig: { defaults: { unit: GRAFANA_UNITS[chart.definition.unit], min: 0 }, overrides: [] },
         targets: expressions.map((expr, index) => ({
           refId: String.fromCharCode(65 + index),
@@ -58,9 +58,9 @@ export async function grafanaDashboard(client: AppClient): Promise<string> {
           legendFormat: chart.queries[index]?.label ?? '__auto',
         })),
       })
-      count += 1
+      panelCount += 1
     }
-    y += Math.ceil(count / 3) * 7
+    y += Math.ceil(panelCount / 3) * 7
   }
   const dashboard = {
     title: 'Kafka',

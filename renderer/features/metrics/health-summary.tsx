@@ -3,7 +3,7 @@ import { plural } from '../../lib/format-number.ts'
 import { StateDot, type StateDotProps } from '../../ui/badge.tsx'
 import { type ChartContext, formatMoment } from './chart-context.ts'
 
-/** One sentence about the health of the cluster, with the latest changes of its brokers. */
+/** Shows a one-line summary of the cluster's health, followed by the two most recent broker events. */
 export function HealthSummary({
   chartContext: { status, rules, events, timeZone },
 }: {
@@ -17,14 +17,14 @@ export function HealthSummary({
   return (
     <>
       <span className="metric-health">
-        <StateDot {...healthOf(status, rules)} />
+        <StateDot {...healthStateDot(status, rules)} />
       </span>
       <span className="truncate">{status.clusterProblem ?? recentBrokerEvents.join(' ')}</span>
     </>
   )
 }
 
-function healthOf(
+function healthStateDot(
   { clusterProblem, offlineCount, underReplicatedCount }: MetricsStatus,
   rules: ChartContext['rules'],
 ): StateDotProps {
@@ -32,10 +32,10 @@ function healthOf(
   if (offlineCount > 0) return { tone: 'bad', label: `${plural(offlineCount, 'partition')} offline` }
   if (underReplicatedCount > 0)
     return { tone: 'notice', label: `${plural(underReplicatedCount, 'partition')} under-replicated` }
-  const firing = rules.filter(({ state }) => state === 'firing')
-  if (firing.length === 0) return { tone: 'good', label: 'Healthy now' }
+  const firingRules = rules.filter(({ state }) => state === 'firing')
+  if (firingRules.length === 0) return { tone: 'good', label: 'Healthy now' }
   return {
-    tone: firing.some(({ severity }) => severity === 'critical') ? 'bad' : 'notice',
-    label: `${plural(firing.length, 'alert')} firing`,
+    tone: firingRules.some(({ severity }) => severity === 'critical') ? 'bad' : 'notice',
+    label: `${plural(firingRules.length, 'alert')} firing`,
   }
 }

@@ -1,4 +1,7 @@
-/** Arranges the names of MBeans as a tree: domain, type, name, and the other properties. */
+/**
+ * Arranges MBean names as a tree. Its levels are the domain, the `type` property, the `name` property, and the
+ * remaining properties.
+ */
 
 export interface TreeNode {
   readonly key: string
@@ -11,25 +14,30 @@ export interface TreeNode {
 export interface TreeRow {
   readonly node: TreeNode
   readonly level: number
-  /** Undefined for a leaf. */
+  /** Whether the folder is expanded. Undefined for a leaf. */
   readonly isOpen: boolean | undefined
 }
 
 const collator = new Intl.Collator('en', { numeric: true })
 
-export function mbeanTree(names: readonly string[]): TreeNode {
+export function buildMBeanTree(names: readonly string[]): TreeNode {
   const root: TreeNode = { key: '', label: '', children: new Map(), mbean: null }
   for (const name of names) {
-    const colon = name.indexOf(':')
-    const pairs: readonly string[] = name.slice(colon + 1).match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
-    const valueOf = (key: string) => pairs.find((pair) => pair.startsWith(key))?.slice(key.length) ?? ''
+    const colonIndex = name.indexOf(':')
+    const pairs: readonly string[] = name.slice(colonIndex + 1).match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
+    const propertyValue = (key: string) => pairs.find((pair) => pair.startsWith(key))?.slice(key.length) ?? ''
     // Reversing the properties puts `topic` before `partition`, and `request` before `error`.
-    const others = pairs
+    const remainingProperties = pairs
       .filter((pair) => !/^(type|name)=/.test(pair))
       .reverse()
       .join(', ')
     let node = root
-    for (const label of [name.slice(0, colon), valueOf('type='), valueOf('name='), others].filter(Boolean)) {
+    for (const label of [
+      name.slice(0, colonIndex),
+      propertyValue('type='),
+      propertyValue('name='),
+      remainingProperties,
+    ].filter(Boolean)) {
       const child = node.children.get(label) ?? {
         key: `${node.key}/${label}`,
         label,
@@ -44,7 +52,7 @@ export function mbeanTree(names: readonly string[]): TreeNode {
   return root
 }
 
-/** The visible rows below a node. */
+/** Returns one row for each visible descendant of `parent`, in display order. */
 export function mbeanRows(
   parent: TreeNode,
   isOpen: (node: TreeNode, level: number) => boolean,

@@ -25,13 +25,13 @@ const BrowserState = z.object({
   selected: z.string().nullable(),
 })
 const SEARCH_DELAY_MS = 200
-const VALUES_INTERVAL_MS = 5_000
+const ATTRIBUTE_REFRESH_INTERVAL_MS = 5_000
 
-/** All MBeans of a node, with their current values. */
+/** Lets the user browse all MBeans of a broker or controller, and shows their current attribute values. */
 export function MBeansView({ chartContext }: { readonly chartContext: ChartContext }) {
   const nodes = chartContext.status?.endpoints.map(({ node }) => node)
   if (nodes === undefined) return <LoadingLines />
-  if (nodes.length > 0) return <Browser nodes={nodes} chartContext={chartContext} />
+  if (nodes.length > 0) return <MBeanBrowser nodes={nodes} chartContext={chartContext} />
   return (
     <EmptyState
       title="No metrics endpoint"
@@ -46,7 +46,7 @@ export function MBeansView({ chartContext }: { readonly chartContext: ChartConte
   )
 }
 
-function Browser({
+function MBeanBrowser({
   nodes,
   chartContext,
 }: {
@@ -56,7 +56,7 @@ function Browser({
   const [state, setState] = usePageState<z.infer<typeof BrowserState>>(
     'mbeans',
     { node: '', text: '', toggled: [], selected: null },
-    (stored) => BrowserState.safeParse(stored).data ?? null,
+    (storedValue) => BrowserState.safeParse(storedValue).data ?? null,
   )
   const node = nodes.includes(state.node) ? state.node : (nodes[0] ?? '')
   const [text] = useDebouncedValue(state.text.trim().slice(0, 1_000), SEARCH_DELAY_MS)
@@ -108,7 +108,7 @@ function Browser({
         <div className="mbean-browser">
           <MBeanTree {...data} {...state} onChange={(change) => setState({ ...state, ...change })} />
           {state.selected === null ? (
-            <EmptyState title="Select an MBean">You can show each of its numbers as a chart.</EmptyState>
+            <EmptyState title="Select an MBean">You can chart any numeric attribute.</EmptyState>
           ) : (
             <Attributes node={node} mbean={state.selected} chartContext={chartContext} />
           )}
@@ -130,9 +130,9 @@ function Attributes({
   const { data = [], error } = useMetricsQuery(
     ['mbean', node, mbean],
     ({ client, connectionId }, options) => client.metrics.readMBean({ connectionId, node, mbean }, options),
-    { intervalMs: VALUES_INTERVAL_MS },
+    { intervalMs: ATTRIBUTE_REFRESH_INTERVAL_MS },
   )
-  const charts =
+  const pinnedCharts =
     chartContext.status?.pins
       .flatMap((pin) => pinnedChart(pin) ?? [])
       .filter(({ id }) => id.startsWith(attributeMetricId({ mbean, attribute: '' }))) ?? []
@@ -159,7 +159,7 @@ function Attributes({
             <tbody>
               {data.map(({ attribute, text, isNumber }) => {
                 const pin = { chart: attributeMetricId({ mbean, attribute }), item: '' }
-                const isPinned = charts.some(({ id }) => id === pin.chart)
+                const isPinned = pinnedCharts.some(({ id }) => id === pin.chart)
                 return (
                   <tr key={attribute}>
                     <th scope="row">{attribute}</th>
@@ -172,7 +172,7 @@ function Attributes({
                           isSmall
                           variant="quiet"
                           onClick={() =>
-                            chartContext.run(({ client, connectionId }) =>
+                            chartContext.runAction(({ client, connectionId }) =>
                               client.metrics.pin({ connectionId, pin, isPinned: !isPinned }),
                             )
                           }
@@ -188,7 +188,9 @@ function Attributes({
           </table>
         )}
       </PageScroll>
-      {charts.length > 0 && <ChartStack name="mbean" charts={charts} chartContext={chartContext} />}
+      {pinnedCharts.length > 0 && (
+        <ChartStack name="mbean" charts={pinnedCharts} chartContext={chartContext} />
+      )}
     </div>
   )
 }

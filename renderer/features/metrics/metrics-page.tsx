@@ -7,7 +7,7 @@ import { plural } from '../../lib/format-number.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
 import { Page } from '../../ui/page.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { AlertsView } from './alerts-view.tsx'
 import { type ChartContext, formatMoment, nodeLabel } from './chart-context.ts'
@@ -18,7 +18,7 @@ import { HealthSummary } from './health-summary.tsx'
 import { LoadingLines } from './loading-lines.tsx'
 import { MBeansView } from './mbeans-view.tsx'
 import { PageActions } from './page-actions.tsx'
-import { useAction, useAlerts, useMetricsQuery, useStatus } from './queries.ts'
+import { useAction, useAlerts, useMetricsQuery, useMetricsStatus } from './queries.ts'
 import { RuleDialog } from './rule-dialog.tsx'
 import { useTimeRange } from './use-time-range.ts'
 import '../../ui/charts/charts.css'
@@ -30,14 +30,14 @@ const VIEWS = [
   { value: 'alerts', label: 'Alerts' },
   { value: 'mbeans', label: 'All MBeans' },
 ]
-const Search = z.object({ view: z.enum(VIEWS.map(({ value }) => value)).catch('health') })
+const SearchParams = z.object({ view: z.enum(VIEWS.map(({ value }) => value)).catch('health') })
 const TABS_ID = 'metrics'
 
 /** The dashboards, alerts and MBeans of a cluster. */
 export function MetricsPage() {
-  const [{ view }, setSearch] = useSearchState(Search)
+  const [{ view }, setSearch] = useSearchState(SearchParams)
   const { timeZone } = useSettings().settings
-  const { data: status, error, refetch } = useStatus()
+  const { data: status, error, refetch } = useMetricsStatus()
   const { data: alerts } = useAlerts()
   const time = useTimeRange(status?.sampledAtMs ?? null)
   const { range } = time
@@ -57,7 +57,7 @@ export function MetricsPage() {
     events,
     editRule,
     editEndpoints: () => setIsEditingEndpoints(true),
-    run: action.mutate,
+    runAction: action.mutate,
   }
   const dashboard = DASHBOARDS.find(({ id }) => id === view)
   const firingCount = chartContext.rules.filter(({ state }) => state === 'firing').length
@@ -121,7 +121,7 @@ export function MetricsPage() {
         {view === 'mbeans' && <MBeansView chartContext={chartContext} />}
       </TabPanel>
       {status?.sampledAtMs && (
-        <StatusScope>
+        <StatusBarText>
           <span>Sampled at {formatMoment(status.sampledAtMs, timeZone)}, every 10 s</span>
           <span>
             Admin API
@@ -129,7 +129,7 @@ export function MetricsPage() {
               ` and ${plural(status.endpoints.length, 'metrics endpoint', 'metrics endpoints')}`}
           </span>
           {dashboard !== undefined && <span>Drag to zoom</span>}
-        </StatusScope>
+        </StatusBarText>
       )}
       {editedRule !== null && <RuleDialog initial={editedRule} onClose={() => editRule(null)} />}
       {isEditingEndpoints && (

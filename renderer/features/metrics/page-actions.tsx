@@ -7,7 +7,7 @@ import { type ChartContext, formatMoment } from './chart-context.ts'
 import { grafanaDashboard } from './exports.ts'
 import { COMPARISONS, SPANS, type useTimeRange } from './use-time-range.ts'
 
-/** The time range, the comparison and the exports. */
+/** Header controls of the Metrics page: select the time range, compare it with an earlier period, and export. */
 export function PageActions({
   time,
   chartContext,
@@ -66,7 +66,7 @@ export function PageActions({
             id: 'grafana',
             label: 'Export a Grafana dashboard',
             onSelect: () =>
-              chartContext.run(async ({ client }) =>
+              chartContext.runAction(async ({ client }) =>
                 saveFile('kafka-dashboard.json', await grafanaDashboard(client)),
               ),
           },
@@ -74,7 +74,7 @@ export function PageActions({
             id: 'rules',
             label: 'Export Prometheus rules',
             onSelect: () =>
-              chartContext.run(async ({ client, connectionId }) =>
+              chartContext.runAction(async ({ client, connectionId }) =>
                 saveFile('kafka-rules.yml', (await client.metrics.exportRules({ connectionId })).yaml),
               ),
           },

@@ -5,21 +5,21 @@ import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 
-/** Polling the status detects new samples. Charts reload only after a new sample. */
+/** How often the metrics status is polled to detect new samples. Charts reload only after a new sample. */
 const STATUS_INTERVAL_MS = 2_000
 
-interface Call {
+interface CallContext {
   readonly client: AppClient
   readonly connectionId: ConnectionId
 }
 
 /**
- * Runs a query on the current connection. A change of `version` refetches it, and the previous result stays visible
- * meanwhile.
+ * Runs a query on the current connection. When `version` changes, the query runs again. The previous result stays
+ * visible until the new one arrives.
  */
 export function useMetricsQuery<T>(
   key: readonly unknown[],
-  read: (call: Call, options: { readonly signal: AbortSignal }) => Promise<T>,
+  fetchData: (call: CallContext, options: { readonly signal: AbortSignal }) => Promise<T>,
   options: { readonly version?: unknown; readonly intervalMs?: number } = {},
 ) {
   const client = useClient()
@@ -27,14 +27,14 @@ export function useMetricsQuery<T>(
   const name = JSON.stringify([connectionId, ...key])
   return useQuery<T>({
     queryKey: ['metrics', key[0], name, options.version],
-    queryFn: ({ signal }) => read({ client, connectionId }, { signal }),
+    queryFn: ({ signal }) => fetchData({ client, connectionId }, { signal }),
     placeholderData: (previous, query) => (query?.queryKey[2] === name ? previous : undefined),
     refetchInterval: options.intervalMs ?? false,
     gcTime: METRICS_INTERVAL_MS,
   })
 }
 
-export function useStatus() {
+export function useMetricsStatus() {
   return useMetricsQuery(
     ['status'],
     ({ client, connectionId }, options) => client.metrics.status({ connectionId }, options),
@@ -50,7 +50,7 @@ export function useAlerts() {
   )
 }
 
-export function useNames(metric: string, by: 'node' | 'item'): readonly string[] {
+export function useSeriesNames(metric: string, by: 'node' | 'item'): readonly string[] {
   return (
     useMetricsQuery(
       ['names', metric, by],
@@ -60,17 +60,17 @@ export function useNames(metric: string, by: 'node' | 'item'): readonly string[]
   )
 }
 
-/** Runs an action of the user, and then reloads the status and the alerts. */
+/** Returns a mutation that runs a user action, and then reloads the status and the alerts. */
 export function useAction(onDone?: () => void) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   return useMutation({
-    mutationFn: (action: (call: Call) => Promise<unknown>) => action({ client, connectionId }),
+    mutationFn: (action: (call: CallContext) => Promise<unknown>) => action({ client, connectionId }),
     gcTime: 0, // do not cache the action, because it can contain a password
     onSuccess: async () => {
       for (const name of ['status', 'alerts'])
-        await queries.invalidateQueries({ queryKey: ['metrics', name] })
+        await queryClient.invalidateQueries({ queryKey: ['metrics', name] })
       onDone?.()
     },
   })

@@ -36,23 +36,25 @@ export function RuleDialog({
   }))
   const [thresholdText, setThresholdText] = useState(String(initial.threshold ?? ''))
   const [isSubmitted, setIsSubmitted] = useState(false)
-  const save = useAction(onClose)
-  const change = (fields: Partial<AlertRule>) => setRule({ ...rule, ...fields })
+  const saveMutation = useAction(onClose)
+  const updateRule = (fields: Partial<AlertRule>) => setRule({ ...rule, ...fields })
   const definition = metricDefinitionOf(rule.metric) ?? METRICS.group_lag
   const itemLabel = itemLabelOf(definition)
   const threshold = Number(thresholdText.replace(/\s/g, '') || Number.NaN)
   const submit = () => {
     setIsSubmitted(true)
-    const complete = {
+    const ruleToSave = {
       ...rule,
       threshold,
       item: rule.item.trim(),
       name: rule.name.trim() || definition.title.slice(0, 200),
     }
     if (Number.isFinite(threshold))
-      save.mutate(({ client, connectionId }) => client.metrics.saveRule({ connectionId, rule: complete }))
+      saveMutation.mutate(({ client, connectionId }) =>
+        client.metrics.saveRule({ connectionId, rule: ruleToSave }),
+      )
   }
-  const metrics = [...new Set([...Object.keys(METRICS), rule.metric])].map((value) => ({
+  const metricOptions = [...new Set([...Object.keys(METRICS), rule.metric])].map((value) => ({
     value,
     label: metricDefinitionOf(value)?.title ?? value,
   }))
@@ -63,16 +65,16 @@ export function RuleDialog({
       width={500}
       onClose={onClose}
       onSubmit={submit}
-      result={save.isError && <DialogProblem>{errorMessage(save.error)}</DialogProblem>}
-      footer={<DialogFooter confirmLabel="Save rule" isBusy={save.isPending} onCancel={onClose} />}
+      result={saveMutation.isError && <DialogProblem>{errorMessage(saveMutation.error)}</DialogProblem>}
+      footer={<DialogFooter confirmLabel="Save rule" isBusy={saveMutation.isPending} onCancel={onClose} />}
     >
       <SelectField
         isSearchable
         label="Metric"
         help="Loupe checks each node, topic or group separately."
         value={rule.metric}
-        options={metrics.sort((a, b) => a.label.localeCompare(b.label))}
-        onChange={(metric) => change({ metric, item: '' })}
+        options={metricOptions.sort((a, b) => a.label.localeCompare(b.label))}
+        onChange={(metric) => updateRule({ metric, item: '' })}
       />
       {itemLabel !== undefined && (
         <TextField
@@ -81,7 +83,7 @@ export function RuleDialog({
           placeholder="All"
           maxLength={1_000}
           value={rule.item}
-          onChange={(item) => change({ item })}
+          onChange={(item) => updateRule({ item })}
         />
       )}
       <div className="metric-fields">
@@ -92,7 +94,7 @@ export function RuleDialog({
             { value: 'above', label: 'Above' },
             { value: 'below', label: 'Below' },
           ]}
-          onChange={(comparison) => change({ comparison })}
+          onChange={(comparison) => updateRule({ comparison })}
         />
         <TextField
           autoFocus
@@ -108,7 +110,7 @@ export function RuleDialog({
             value: String(ms),
             label: ms === 0 ? 'One sample' : formatDuration(ms),
           }))}
-          onChange={(ms) => change({ forMs: Number(ms) })}
+          onChange={(ms) => updateRule({ forMs: Number(ms) })}
         />
       </div>
       <div className="metric-fields">
@@ -117,7 +119,7 @@ export function RuleDialog({
           placeholder={definition.title}
           maxLength={200}
           value={rule.name}
-          onChange={(name) => change({ name })}
+          onChange={(name) => updateRule({ name })}
         />
         <SelectField
           label="Severity"
@@ -126,7 +128,7 @@ export function RuleDialog({
             { value: 'warning', label: 'Warning' },
             { value: 'critical', label: 'Critical' },
           ]}
-          onChange={(severity) => change({ severity })}
+          onChange={(severity) => updateRule({ severity })}
         />
       </div>
     </Dialog>

@@ -4,14 +4,17 @@ import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/metrics'
 import { useStore } from '../../lib/create-store.ts'
 import { timeTicks } from '../../ui/charts/axis.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
-import { type ChartContext, formatMoment, percentOf } from './chart-context.ts'
+import { type ChartContext, formatMoment, timeAxisPercent } from './chart-context.ts'
 
 /** Estimated width of one character of an event label. Events whose labels would overlap share one label. */
-const CHAR_PX = 6
+const CHAR_WIDTH_PX = 6
 const LABEL_MARGIN_PX = 28
 const MAX_LABEL_PX = 180
 
-/** The events and the time axis. While the axis has the focus, the arrow keys move the crosshair. */
+/**
+ * The header above the charts, which shows cluster event labels and the time axis. While the axis has the focus, the
+ * arrow keys move the crosshair.
+ */
 export function TimeHeader({
   chartContext,
   crosshair,
@@ -20,26 +23,29 @@ export function TimeHeader({
   readonly crosshair: CrosshairStore
 }) {
   const { range, timeZone, events } = chartContext
-  const pointedMs = useStore(crosshair)
-  const atMs = pointedMs ?? range.toMs
+  const crosshairMs = useStore(crosshair)
+  const atMs = crosshairMs ?? range.toMs
   const spanMs = range.toMs - range.fromMs
   const ticks = timeTicks(range, timeZone)
-  const positionStyle = (timeMs: number) => ({ left: `${percentOf(timeMs, range)}%` })
+  const positionStyle = (timeMs: number) => ({ left: `${timeAxisPercent(timeMs, range)}%` })
   const onKeyDown = (event: KeyboardEvent) => {
     const stepMs = Math.max(METRICS_INTERVAL_MS, Math.round(spanMs / 100))
-    const move = (toMs = atMs) => crosshair.set(Math.max(range.fromMs, Math.min(range.toMs, toMs)))
-    const actions: Readonly<Record<string, () => void>> = {
+    const moveCrosshair = (targetMs = atMs) =>
+      crosshair.set(Math.max(range.fromMs, Math.min(range.toMs, targetMs)))
+    const actionsByKey: Readonly<Record<string, () => void>> = {
       ArrowLeft: () =>
-        move(event.shiftKey ? events.findLast(({ timeMs }) => timeMs < atMs)?.timeMs : atMs - stepMs),
+        moveCrosshair(
+          event.shiftKey ? events.findLast(({ timeMs }) => timeMs < atMs)?.timeMs : atMs - stepMs,
+        ),
       ArrowRight: () =>
-        move(event.shiftKey ? events.find(({ timeMs }) => timeMs > atMs)?.timeMs : atMs + stepMs),
+        moveCrosshair(event.shiftKey ? events.find(({ timeMs }) => timeMs > atMs)?.timeMs : atMs + stepMs),
       Enter: () => chartContext.zoom({ fromMs: (range.fromMs + atMs) / 2, toMs: (range.toMs + atMs) / 2 }),
       Backspace: () => chartContext.zoom(null),
       Escape: () => crosshair.set(null),
     }
-    if (event.altKey || actions[event.key] === undefined) return
+    if (event.altKey || actionsByKey[event.key] === undefined) return
     event.preventDefault()
-    actions[event.key]?.()
+    actionsByKey[event.key]?.()
   }
   const crosshairText = [
     formatMoment(atMs, timeZone),
@@ -67,14 +73,16 @@ export function TimeHeader({
         onBlur={() => crosshair.set(null)}
       >
         {ticks.ticksMs
-          .filter((timeMs) => pointedMs === null || Math.abs(timeMs - atMs) > spanMs / 10)
+          .filter((timeMs) => crosshairMs === null || Math.abs(timeMs - atMs) > spanMs / 10)
           .map((timeMs) => (
             <span key={timeMs} style={positionStyle(timeMs)}>
               {ticks.format(timeMs)}
             </span>
           ))}
-        {pointedMs !== null && (
-          <b style={{ ...positionStyle(atMs), translate: `${-percentOf(atMs, range)}%` }}>{crosshairText}</b>
+        {crosshairMs !== null && (
+          <b style={{ ...positionStyle(atMs), translate: `${-timeAxisPercent(atMs, range)}%` }}>
+            {crosshairText}
+          </b>
         )}
       </div>
     </div>
@@ -85,22 +93,22 @@ const EventLabels = memo(function EventLabels({ chartContext }: { readonly chart
   const { ref, width } = useElementSize<HTMLDivElement>()
   return (
     <div className="metric-events" ref={ref}>
-      {groupEvents(chartContext, width).map(({ main, all, side, leftPx, rightPx }) => (
+      {groupEvents(chartContext, width).map(({ mainEvent, groupedEvents, side, leftPx, rightPx }) => (
         <span
-          key={main.timeMs}
-          data-tone={main.tone}
+          key={mainEvent.timeMs}
+          data-tone={mainEvent.tone}
           data-side={side}
           style={{
             ...(side === 'left' ? { right: width - rightPx } : { left: leftPx }),
             maxWidth: rightPx - leftPx,
           }}
-          title={all
+          title={groupedEvents
             .toSorted((a, b) => a.timeMs - b.timeMs)
             .map(({ timeMs, text }) => `${formatMoment(timeMs, chartContext.timeZone)} ${text}`)
             .join('\n')}
         >
-          <span className="truncate">{main.text}</span>
-          {all.length > 1 && ` +${all.length - 1}`}
+          <span className="truncate">{mainEvent.text}</span>
+          {groupedEvents.length > 1 && ` +${groupedEvents.length - 1}`}
         </span>
       ))}
     </div>
@@ -108,8 +116,8 @@ const EventLabels = memo(function EventLabels({ chartContext }: { readonly chart
 })
 
 interface EventGroup {
-  readonly main: MetricEvent
-  readonly all: MetricEvent[]
+  readonly mainEvent: MetricEvent
+  readonly groupedEvents: MetricEvent[]
   /** The side of the marker on which the label appears. */
   readonly side: string
   readonly leftPx: number
@@ -117,25 +125,26 @@ interface EventGroup {
 }
 
 /**
- * Places labels by priority: failures, recoveries, then other events. An event with no room joins the nearest label.
+ * Positions event labels in order of priority: failures, recoveries, then other events. If there is no room for an
+ * event's label, the event is merged into the nearest label.
  */
 function groupEvents({ events, range }: ChartContext, widthPx: number): readonly EventGroup[] {
   const groups: EventGroup[] = []
-  for (const event of ['bad', 'good', 'neutral'].flatMap((wanted) =>
-    events.filter(({ tone }) => tone === wanted),
+  for (const event of ['bad', 'good', 'neutral'].flatMap((priorityTone) =>
+    events.filter(({ tone }) => tone === priorityTone),
   )) {
-    const atPx = (percentOf(event.timeMs, range) * widthPx) / 100
-    const textPx = Math.min(MAX_LABEL_PX, event.text.length * CHAR_PX + LABEL_MARGIN_PX)
-    const place = [
-      { side: 'left', leftPx: atPx - textPx, rightPx: atPx },
-      { side: 'right', leftPx: atPx, rightPx: atPx + textPx },
+    const atPx = (timeAxisPercent(event.timeMs, range) * widthPx) / 100
+    const labelWidthPx = Math.min(MAX_LABEL_PX, event.text.length * CHAR_WIDTH_PX + LABEL_MARGIN_PX)
+    const freePosition = [
+      { side: 'left', leftPx: atPx - labelWidthPx, rightPx: atPx },
+      { side: 'right', leftPx: atPx, rightPx: atPx + labelWidthPx },
     ].find(
       ({ leftPx, rightPx }) =>
         rightPx <= widthPx + 1 && groups.every((group) => group.rightPx < leftPx || rightPx < group.leftPx),
     )
-    const distanceMs = ({ main }: EventGroup) => Math.abs(main.timeMs - event.timeMs)
-    if (place !== undefined) groups.push({ main: event, all: [event], ...place })
-    else groups.toSorted((a, b) => distanceMs(a) - distanceMs(b))[0]?.all.push(event)
+    const distanceMs = ({ mainEvent }: EventGroup) => Math.abs(mainEvent.timeMs - event.timeMs)
+    if (freePosition !== undefined) groups.push({ mainEvent: event, groupedEvents: [event], ...freePosition })
+    else groups.toSorted((a, b) => distanceMs(a) - distanceMs(b))[0]?.groupedEvents.push(event)
   }
   return groups
 }

@@ -29,32 +29,35 @@ const RangeState = z.object({
   compareMs: z.number(),
 })
 
-/** The time range of the page. It ends with the latest sample, unless the user has zoomed or paused. */
+/**
+ * Manages the time range of the Metrics page. The range ends at the latest sample, unless the user has zoomed or
+ * paused.
+ */
 export function useTimeRange(sampledAtMs: number | null) {
-  const [choice, setChoice] = usePageState<z.infer<typeof RangeState>>(
+  const [rangeState, setRangeState] = usePageState<z.infer<typeof RangeState>>(
     'range',
     { spanMs: 5 * MINUTE, fixed: null, compareMs: 0 },
-    (stored) => RangeState.safeParse(stored).data ?? null,
+    (storedValue) => RangeState.safeParse(storedValue).data ?? null,
   )
   const [openedAtMs] = useState(nowMs)
-  const { spanMs, fixed } = choice
+  const { spanMs, fixed } = rangeState
   const latestMs = sampledAtMs ?? openedAtMs
-  // Queries for a day or more are slower, so they run only once per minute.
+  // Queries that span a day or more are slower, so they run only once per minute.
   const refreshedAtMs = spanMs >= DAY ? Math.ceil(latestMs / MINUTE) * MINUTE : latestMs
   const range = useMemo(
     () => fixed ?? { fromMs: refreshedAtMs - spanMs, toMs: refreshedAtMs },
     [fixed, refreshedAtMs, spanMs],
   )
   return {
-    ...choice,
+    ...rangeState,
     range,
     refreshedAtMs,
-    showLast: (next: number) => setChoice({ ...choice, spanMs: next, fixed: null }),
-    compare: (earlierMs: number) =>
-      setChoice({ ...choice, compareMs: Math.round(earlierMs / 10_000) * 10_000 }),
+    showLast: (next: number) => setRangeState({ ...rangeState, spanMs: next, fixed: null }),
+    compare: (timeShiftMs: number) =>
+      setRangeState({ ...rangeState, compareMs: Math.round(timeShiftMs / 10_000) * 10_000 }),
     zoom: (next: TimeRange | null) =>
-      setChoice({
-        ...choice,
+      setRangeState({
+        ...rangeState,
         fixed: next && {
           fromMs: Math.round(Math.min(next.fromMs, next.toMs - MINUTE)),
           toMs: Math.round(next.toMs),

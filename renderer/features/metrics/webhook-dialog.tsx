@@ -6,7 +6,7 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { useAction } from './queries.ts'
 
-/** Sets or removes the webhook. `host` is the host of the saved webhook. */
+/** Sets or removes the webhook that receives alerts. The `host` prop is undefined if no webhook is saved yet. */
 export function WebhookDialog({
   host,
   onClose,

@@ -11,7 +11,7 @@ export interface AddTopicProps {
   readonly onChange: (draft: ResetDraft) => void
 }
 
-/** Adds the partitions of a topic that the group does not read. */
+/** A drop-down that adds a topic to the offset reset. It lists the topics that the group does not consume yet. */
 export function AddTopic({ draft, partitions, onChange }: AddTopicProps) {
   const { data } = useQuery(topicQueries.list(useClient(), useConnectionId()))
   const plannedTopics = new Set(partitions.map(({ topic }) => topic))

@@ -1,4 +1,7 @@
-/** The time axis above the lanes, with a draggable marker (the flag) that moves all selected partitions. */
+/**
+ * The time axis above the partition rows of the offset reset page. Its draggable marker sets the new offsets
+ * of all selected partitions.
+ */
 import type { KeyboardEvent, PointerEvent, Ref } from 'react'
 import type { MemberSegment } from '../../domain/member-segments.ts'
 import { MembersBand } from '../../domain/members-band.tsx'
@@ -13,15 +16,15 @@ import { type AxisRange, positionOf, type TimeAxis } from './time-axis.ts'
 export interface AxisHeaderProps {
   readonly axis: TimeAxis
   readonly axisRef: Ref<HTMLDivElement>
-  /** Time of the flag; null if the partitions have no common start time. */
-  readonly flagMs: number | null
+  /** The timestamp at which the marker is drawn, or null if the partitions are not reset to a common time. */
+  readonly markerMs: number | null
   readonly strategy: StrategyName
   readonly isReadOnly: boolean
   readonly segments: readonly MemberSegment[]
   readonly range: AxisRange
   readonly onRangeChange: (range: AxisRange) => void
-  readonly onGrabFlag: (event: PointerEvent) => void
-  readonly onFlagKey: (event: KeyboardEvent) => void
+  readonly onMarkerPointerDown: (event: PointerEvent) => void
+  readonly onMarkerKeyDown: (event: KeyboardEvent) => void
 }
 
 const RANGES: readonly { readonly value: AxisRange; readonly label: string }[] = [
@@ -35,7 +38,7 @@ const RANGES: readonly { readonly value: AxisRange; readonly label: string }[] =
 const END_LABEL_PX = 76
 
 export function AxisHeader(props: AxisHeaderProps) {
-  const { axis, axisRef, flagMs, segments, range, onRangeChange } = props
+  const { axis, axisRef, markerMs, segments, range, onRangeChange } = props
   const { timeZone } = useSettings().settings
   const { ticksMs, format } = timeTicks(axis, timeZone)
   return (
@@ -57,7 +60,7 @@ export function AxisHeader(props: AxisHeaderProps) {
             ))}
           <span className="reset-tick-end">Latest</span>
         </div>
-        {flagMs !== null && <Flag {...props} flagMs={flagMs} timeZone={timeZone} />}
+        {markerMs !== null && <Marker {...props} markerMs={markerMs} timeZone={timeZone} />}
       </div>
       <div className="reset-ranges">
         <Segmented label="Range" value={range} options={RANGES} onChange={onRangeChange} />
@@ -66,21 +69,21 @@ export function AxisHeader(props: AxisHeaderProps) {
   )
 }
 
-/** Half the width of the flag's label, in px. */
-const HALF_FLAG_PX = 34
+/** Half the width of the marker's label, in px. */
+const HALF_MARKER_WIDTH_PX = 34
 
-function Flag({
-  flagMs,
+function Marker({
+  markerMs,
   strategy,
   axis,
   timeZone,
   isReadOnly,
-  onGrabFlag,
-  onFlagKey,
-}: AxisHeaderProps & { readonly flagMs: number; readonly timeZone: TimeZone }) {
-  const leftPx = positionOf(flagMs, axis)
-  const text = flagText(flagMs, { strategy, axis, timeZone })
-  const shiftPx = Math.min(0, axis.widthPx - leftPx - HALF_FLAG_PX)
+  onMarkerPointerDown,
+  onMarkerKeyDown,
+}: AxisHeaderProps & { readonly markerMs: number; readonly timeZone: TimeZone }) {
+  const leftPx = positionOf(markerMs, axis)
+  const text = markerText(markerMs, { strategy, axis, timeZone })
+  const shiftPx = Math.min(0, axis.widthPx - leftPx - HALF_MARKER_WIDTH_PX)
   return (
     <div className="reset-flag-line" style={{ left: leftPx }}>
       <div
@@ -91,11 +94,11 @@ function Flag({
         aria-label="Start time of all selected partitions"
         aria-valuemin={axis.fromMs}
         aria-valuemax={axis.toMs}
-        aria-valuenow={Math.max(axis.fromMs, flagMs)}
+        aria-valuenow={Math.max(axis.fromMs, markerMs)}
         aria-valuetext={text}
         aria-readonly={isReadOnly}
-        onPointerDown={onGrabFlag}
-        onKeyDown={onFlagKey}
+        onPointerDown={onMarkerPointerDown}
+        onKeyDown={onMarkerKeyDown}
       >
         {text}
       </div>
@@ -103,8 +106,8 @@ function Flag({
   )
 }
 
-/** The time, with the date if the axis covers several days. */
-function flagText(
+/** Returns the marker's label: the time, with the date if it is not on the last day of the axis. */
+function markerText(
   timeMs: number,
   { strategy, axis, timeZone }: Pick<AxisHeaderProps, 'strategy' | 'axis'> & { readonly timeZone: TimeZone },
 ): string {

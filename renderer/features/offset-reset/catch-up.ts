@@ -1,16 +1,16 @@
-import type { GroupPoint } from '#contract/history'
+import type { GroupHistoryPoint } from '#contract/history'
 import { highestReadRate } from '../../domain/highest-read-rate.ts'
 
 /**
- * Estimates the time until the group has no lag. Assumes that the group consumes at the highest rate that it has
- * reached with a backlog, and that producers write at their average rate. Returns null if the rates are unknown, or if
+ * Estimates the time until the group has no lag. Assumes that the group consumes at the highest rate that it reached
+ * while it had a backlog, and that producers write at their average rate. Returns null if the rates are unknown, or if
  * the group cannot catch up.
  */
-export function catchUpMs(lagRecords: number, points: readonly GroupPoint[]): number | null {
-  const read = highestReadRate(points)
+export function estimateCatchUpMs(lagRecords: number, points: readonly GroupHistoryPoint[]): number | null {
+  const maxReadPerSecond = highestReadRate(points)
   const writeRates = points.flatMap(({ writtenPerSecond }) => writtenPerSecond ?? [])
-  if (read === null || writeRates.length === 0) return null
+  if (maxReadPerSecond === null || writeRates.length === 0) return null
   const writtenPerSecond = writeRates.reduce((sum, rate) => sum + rate, 0) / writeRates.length
-  const spareReadRate = read - writtenPerSecond
+  const spareReadRate = maxReadPerSecond - writtenPerSecond
   return spareReadRate <= 0 ? null : Math.round((lagRecords / spareReadRate) * 1_000)
 }

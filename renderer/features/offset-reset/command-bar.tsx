@@ -7,13 +7,13 @@ export interface CommandBarProps {
   /** Null if Kafka's tools cannot make the change. */
   readonly command: string | null
   /** The content of the file that the command needs, or null. */
-  readonly file: string | null
+  readonly fileContent: string | null
 }
 
 const FILE_NAME = 'offsets.csv'
 
-/** The Kafka CLI command that makes the same change. */
-export function CommandBar({ command, file }: CommandBarProps) {
+/** Shows the Kafka CLI command that is equivalent to the planned offset reset. */
+export function CommandBar({ command, fileContent }: CommandBarProps) {
   if (command === null)
     return (
       <div className="reset-command muted">
@@ -23,11 +23,11 @@ export function CommandBar({ command, file }: CommandBarProps) {
   return (
     <div className="reset-command">
       <code className="fill">{command}</code>
-      {file !== null && (
+      {fileContent !== null && (
         <IconButton
           label={`Save ${FILE_NAME}`}
           icon={<Download size={13} />}
-          onClick={() => saveFile(FILE_NAME, file)}
+          onClick={() => saveFile(FILE_NAME, fileContent)}
         />
       )}
       <CopyButton text={command} what="command" />

@@ -1,7 +1,10 @@
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
 import { TextField } from '../../ui/text-field.tsx'
 
-/** Receives the field's validation error. While there is one, the plan is outdated and must not be applied. */
+/**
+ * Reports the field's validation error to the page. While the field is invalid, the offset reset plan is outdated and
+ * must not be applied.
+ */
 export const FieldProblemContext = createContext<(problem: string | null) => void>(() => {})
 
 export interface CommitFieldProps {
@@ -15,9 +18,9 @@ export interface CommitFieldProps {
   readonly width: number
 }
 
-/** A text field that applies its text with Enter, and when it loses the focus. */
+/** A text field that calls `onCommit` when the user presses Enter or leaves the field. */
 export function CommitField({ label, text, placeholder, onCommit, unit, width }: CommitFieldProps) {
-  const [typed, setTyped] = useState<string | null>(null)
+  const [pendingText, setPendingText] = useState<string | null>(null)
   const [problem, setProblem] = useState<string | null>(null)
   const reportProblem = useContext(FieldProblemContext)
   useEffect(() => {
@@ -25,26 +28,26 @@ export function CommitField({ label, text, placeholder, onCommit, unit, width }:
     return () => reportProblem(null)
   }, [problem, reportProblem])
   const commit = () => {
-    if (typed === null) return
-    const commitProblem = onCommit(typed)
+    if (pendingText === null) return
+    const commitProblem = onCommit(pendingText)
     setProblem(commitProblem)
-    if (commitProblem === null) setTyped(null)
+    if (commitProblem === null) setPendingText(null)
   }
   return (
     <span className="reset-field" style={{ '--field-width': `${width}px` } as React.CSSProperties}>
       <TextField
         ariaLabel={label}
-        value={typed ?? text}
+        value={pendingText ?? text}
         {...(placeholder === undefined ? {} : { placeholder })}
         rightSection={unit}
         isData
-        onChange={setTyped}
+        onChange={setPendingText}
         onBlur={commit}
         onKeyDown={(event) => {
           if (event.key === 'Enter') commit()
-          if (event.key !== 'Escape' || typed === null) return
+          if (event.key !== 'Escape' || pendingText === null) return
           event.stopPropagation() // Otherwise Escape would also close the page.
-          setTyped(null)
+          setPendingText(null)
           setProblem(null)
         }}
       />

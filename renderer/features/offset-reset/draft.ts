@@ -1,4 +1,4 @@
-/** The settings of a reset that the user has chosen so far. They are stored with the tab. */
+/** The settings that the user has entered for an offset reset (the draft). They are saved in the tab's state. */
 import { z } from 'zod'
 import { PartitionOffset, type ResetStrategy } from '#contract/offsets'
 import { PartitionIndex } from '#contract/values'
@@ -38,7 +38,7 @@ export const ResetDraft = z.object({
   offset: z.number().int().nullable(),
   sourceGroupId: z.string().nullable(),
   snapshotId: z.string().nullable(),
-  /** Offsets from a file. They have priority over `snapshotId`. */
+  /** Offsets loaded from a file. They take precedence over `snapshotId`. */
   file: z.object({ name: z.string(), offsets: z.array(PartitionOffset) }).nullable(),
   /** The group restarts at the first record that matches these conditions. */
   match: z.object({
@@ -46,25 +46,31 @@ export const ResetDraft = z.object({
     isCaseSensitive: z.boolean(),
     predicate: z.string(),
   }),
-  /** Topics that the user added to the plan, which the group does not read yet. */
+  /** Additional topics to reset, which the group does not consume yet. */
   topics: z.array(z.string()),
-  /** Null selects all partitions. */
+  /** The partitions to reset. Null selects all partitions. */
   selected: z.array(z.object({ topic: z.string(), partition: PartitionIndex })).nullable(),
   /** Partitions whose offset the user has set manually. */
   moved: z.array(PartitionOffset),
 })
 export type ResetDraft = z.infer<typeof ResetDraft>
 
-/** Search parameters. `source` is the group whose offsets a new group copies, with its topics. */
+/**
+ * URL parameters of the offset reset page. When offsets are copied to a new group, `source` is the group to copy from
+ * and `topics` are its topics.
+ */
 export const ResetSearch = z.object({
   source: z.string().nullable().catch(null),
   topics: z.array(z.string()).catch([]),
-  /** A time from the history of the group. */
+  /** A timestamp that the user selected in the group's history. */
   at: z.number().int().nullable().catch(null),
 })
 export type ResetSearch = z.infer<typeof ResetSearch>
 
-/** The draft of a new tab: all partitions, from one hour ago or with the offsets of another group. */
+/**
+ * Creates the initial draft. It resets all partitions to one hour ago, or to the offsets of the `source` group if there
+ * is one.
+ */
 export function createDraft(
   nowMs: number,
   { source, topics }: Pick<ResetSearch, 'source' | 'topics'>,
@@ -85,7 +91,7 @@ export function createDraft(
   }
 }
 
-/** The strategy of a draft, or null while its value is missing or invalid. */
+/** Returns the reset strategy of a draft, or null if a value that the strategy needs is missing or invalid. */
 export function strategyOf(draft: ResetDraft, context: MatchContext): ResetStrategy | null {
   switch (draft.strategy) {
     case 'earliest':
@@ -109,8 +115,11 @@ export function strategyOf(draft: ResetDraft, context: MatchContext): ResetStrat
   }
 }
 
-/** The time that a strategy selects in all partitions, or null. Earliest and latest are infinite. */
-export function timeOf({ strategy, timestampMs, agoMs }: ResetDraft, nowMs: number): number | null {
+/**
+ * Returns the timestamp to which all partitions are reset, or null if the strategy is not based on time. Returns
+ * negative infinity for `earliest`, and positive infinity for `latest`.
+ */
+export function resetTimeMs({ strategy, timestampMs, agoMs }: ResetDraft, nowMs: number): number | null {
   switch (strategy) {
     case 'earliest':
       return Number.NEGATIVE_INFINITY
@@ -125,7 +134,10 @@ export function timeOf({ strategy, timestampMs, agoMs }: ResetDraft, nowMs: numb
   }
 }
 
-/** A duration is relative to the time of the change. After the change, its position must not move with the clock. */
+/**
+ * Returns the draft to show after the reset was applied. A relative time ("1 h ago") becomes a fixed timestamp, so that
+ * its marker does not move as time passes.
+ */
 export function appliedDraft(draft: ResetDraft, appliedAtMs: number): ResetDraft {
   return draft.strategy === 'ago'
     ? { ...draft, strategy: 'time', timestampMs: appliedAtMs - draft.agoMs }
@@ -133,7 +145,7 @@ export function appliedDraft(draft: ResetDraft, appliedAtMs: number): ResetDraft
 }
 
 /** Describes the reset, for the label of the snapshot and for the activity log. */
-export function reasonOf(draft: ResetDraft, timeZone: TimeZone): string {
+export function describeReset(draft: ResetDraft, timeZone: TimeZone): string {
   const { strategy, timestampMs, agoMs, shiftBy, offset, sourceGroupId, file } = draft
   switch (strategy) {
     case 'earliest':
@@ -157,14 +169,14 @@ export function reasonOf(draft: ResetDraft, timeZone: TimeZone): string {
   }
 }
 
-/** `customer = c-1 and total > 100`. */
+/** Formats the match conditions, for example `customer = c-1 and total > 100`. */
 function matchText({ match: { conditions, predicate } }: ResetDraft): string {
   return [...conditions.map(conditionText), ...(predicate === '' ? [] : [predicate])].join(' and ')
 }
 
 /** Returns a phrase such as `from the log start`. Omits the date if it is today. */
 export function startText(draft: ResetDraft, timeZone: TimeZone, nowMs: number): string {
-  const reason = reasonOf(draft, timeZone)
+  const description = describeReset(draft, timeZone)
   switch (draft.strategy) {
     case 'earliest':
       return 'from the log start'
@@ -172,28 +184,28 @@ export function startText(draft: ResetDraft, timeZone: TimeZone, nowMs: number):
       return 'from the log end'
     case 'time': {
       const isToday = formatDate(draft.timestampMs, timeZone) === formatDate(nowMs, timeZone)
-      return `from ${isToday ? formatTimeOfDay(draft.timestampMs, timeZone).slice(0, 8) : reason}`
+      return `from ${isToday ? formatTimeOfDay(draft.timestampMs, timeZone).slice(0, 8) : description}`
     }
     case 'ago':
-      return `from ${reason}`
+      return `from ${description}`
     case 'shift':
       return `moved by ${formatInteger(draft.shiftBy ?? 0)} records`
     case 'offset':
-      return `from ${reason.toLowerCase()}`
+      return `from ${description.toLowerCase()}`
     case 'match':
       return `from the first record with ${matchText(draft)}`
     default:
-      return `from the ${reason.charAt(0).toLowerCase()}${reason.slice(1)}`
+      return `from the ${description.charAt(0).toLowerCase()}${description.slice(1)}`
   }
 }
 
-/** A prompt for the value that the strategy still needs. */
+/** Returns the prompt that asks the user for the value that the strategy still needs. */
 export function missingValueText({ strategy }: Pick<ResetDraft, 'strategy'>): string {
   switch (strategy) {
     case 'shift':
-      return 'Enter the number of records: negative numbers read records again'
+      return 'Enter the number of records to shift by. A negative number moves the group back'
     case 'offset':
-      return 'Enter an offset for all partitions, or type offsets into the column New'
+      return 'Enter an offset for all partitions, or type offsets into the New column'
     case 'group':
       return 'Select the group whose offsets are copied'
     case 'snapshot':
@@ -210,32 +222,39 @@ export interface PartitionId {
   readonly partition: number
 }
 
-export function keyOf({ topic, partition }: PartitionId): string {
+export function partitionKey({ topic, partition }: PartitionId): string {
   return `${topic}-${partition}`
 }
 
-/** Replaces the offset of one partition. Null removes it, so that the strategy applies again. */
+/**
+ * Sets a manual offset for one partition. Passing null removes the manual offset, so that the strategy applies again.
+ */
 export function setManualOffset(draft: ResetDraft, id: PartitionId, offset: number | null): ResetDraft {
-  const others = draft.moved.filter((row) => keyOf(row) !== keyOf(id))
+  const otherManualOffsets = draft.moved.filter((row) => partitionKey(row) !== partitionKey(id))
   const { topic, partition } = id
-  return { ...draft, moved: offset === null ? others : [...others, { topic, partition, offset }] }
+  return {
+    ...draft,
+    moved: offset === null ? otherManualOffsets : [...otherManualOffsets, { topic, partition, offset }],
+  }
 }
 
-/** Selects or deselects partitions. `all` has all partitions of the plan. */
+/** Selects or deselects partitions. `allPartitions` lists every partition in the reset plan. */
 export function selectPartitions(
   draft: ResetDraft,
-  all: readonly PartitionId[],
+  allPartitions: readonly PartitionId[],
   change: { readonly ids: readonly PartitionId[]; readonly isSelected: boolean },
 ): ResetDraft {
-  const keys = new Set((draft.selected ?? all).map(keyOf))
+  const keys = new Set((draft.selected ?? allPartitions).map(partitionKey))
   for (const id of change.ids) {
-    if (change.isSelected) keys.add(keyOf(id))
-    else keys.delete(keyOf(id))
+    if (change.isSelected) keys.add(partitionKey(id))
+    else keys.delete(partitionKey(id))
   }
-  const selected = all.filter((id) => keys.has(keyOf(id)))
+  const selectedPartitions = allPartitions.filter((id) => keys.has(partitionKey(id)))
   return {
     ...draft,
     selected:
-      selected.length === all.length ? null : selected.map(({ topic, partition }) => ({ topic, partition })),
+      selectedPartitions.length === allPartitions.length
+        ? null
+        : selectedPartitions.map(({ topic, partition }) => ({ topic, partition })),
   }
 }

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { type Lane, offsetAt, perMinuteAt, ratesOf, stepsPath, timeAtOffset } from './lane-shape.ts'
-import { marksOf, stepOffset } from './row-marks.ts'
+import {
+  type Lane,
+  offsetAt,
+  recordRates,
+  recordsPerMinuteAt,
+  stepsPath,
+  timeAtOffset,
+} from './lane-shape.ts'
+import { markersOf, stepOffset } from './row-markers.ts'
 
-/** 10 records in the first minute, none in the second, 20 in the third. */
+/** A partition with 10 records in the first minute, none in the second, 20 in the third. */
 const lane: Lane = {
   fromMs: 0,
   toMs: 180_000,
@@ -21,7 +28,7 @@ describe('offsetAt', () => {
     ])
   })
 
-  it('returns the ends of the log for times outside it', () => {
+  it('returns the log start or end offset for a time outside the log', () => {
     expect(offsetAt(lane, -5)).toBe(100)
     expect(offsetAt(lane, 500_000)).toBe(130)
   })
@@ -33,19 +40,19 @@ describe('timeAtOffset', () => {
       expect(offsetAt(lane, timeAtOffset(lane, offset))).toBe(offset)
   })
 
-  it('returns the start of the window for offsets before it', () => {
+  it('returns the start of the lane’s time window for an offset that was written earlier', () => {
     expect(timeAtOffset({ ...lane, startOffset: 0 }, 50)).toBe(0)
   })
 
-  it('returns the end of the window for the log end', () => {
+  it('returns the end of the lane’s time window for the log end offset', () => {
     expect(timeAtOffset(lane, 130)).toBe(180_000)
   })
 })
 
-describe('steps of a lane', () => {
-  it('have the records per minute between two known times', () => {
-    expect(ratesOf(lane)).toEqual([10, 0, 20])
-    expect(perMinuteAt(lane, 170_000)).toBe(20)
+describe('the steps in a partition’s rate chart', () => {
+  it('show the records per minute in each interval', () => {
+    expect(recordRates(lane)).toEqual([10, 0, 20])
+    expect(recordsPerMinuteAt(lane, 170_000)).toBe(20)
   })
 
   it('stay at the baseline in periods without records', () => {
@@ -53,37 +60,37 @@ describe('steps of a lane', () => {
     expect(path).toBe('M0 20V10H100V20H200V0H300V20Z')
   })
 
-  it('are drawn only within the given times', () => {
+  it('are drawn only within the given time range', () => {
     const path = stepsPath(lane, axis, { heightPx: 20, maxPerMinute: 20, fromMs: 30_000, toMs: 90_000 })
     expect(path).toBe('M50 20V10H100V20H150V20Z')
   })
 
   it('are flat in a partition whose records are all outside the window', () => {
-    const quiet = { ...lane, offsets: [130, 130, 130, 130] }
-    expect(stepsPath(quiet, axis, { heightPx: 20, maxPerMinute: 0, fromMs: 0, toMs: 180_000 })).not.toContain(
-      'NaN',
-    )
+    const idleLane = { ...lane, offsets: [130, 130, 130, 130] }
+    expect(
+      stepsPath(idleLane, axis, { heightPx: 20, maxPerMinute: 0, fromMs: 0, toMs: 180_000 }),
+    ).not.toContain('NaN')
   })
 })
 
 describe('stepOffset', () => {
-  it('moves by the number of records in the given time', () => {
+  it('moves by the number of records in the given period', () => {
     expect(stepOffset(lane, 120, -60_000)).toBe(110)
   })
 
-  it('moves by at least one record if the given time has no records', () => {
+  it('moves by at least one record if the given period has no records', () => {
     expect(stepOffset(lane, 110, -1)).toBe(109)
     expect(stepOffset(lane, 109, 1)).toBe(110)
   })
 
-  it('stops at the ends of the log', () => {
+  it('stops at the log start and end offsets', () => {
     expect(stepOffset(lane, 100, -60_000)).toBe(100)
     expect(stepOffset(lane, 130, 60_000)).toBe(130)
   })
 })
 
-describe('marksOf', () => {
-  const planned = {
+describe('markersOf', () => {
+  const partitionPlan = {
     topic: 'orders',
     partition: 0,
     isSelected: true,
@@ -97,22 +104,28 @@ describe('marksOf', () => {
     deletedCount: 0,
     error: null,
   } as const
-  const input = { planned, isSelected: true, moved: [], flagMs: 30_000, isApplied: false }
+  const input = {
+    planned: partitionPlan,
+    isSelected: true,
+    moved: [],
+    commonTimeMs: 30_000,
+    isApplied: false,
+  }
 
   it('shows the new offset at the dragged time until the plan has loaded', () => {
-    expect(marksOf(lane, input)).toEqual({ committedMs: 150_000, newMs: 30_000, flagMs: 30_000 })
+    expect(markersOf(lane, input)).toEqual({ committedMs: 150_000, newMs: 30_000, commonTimeMs: 30_000 })
   })
 
   it('shows the new offset at the log start if the dragged time is earlier', () => {
-    expect(marksOf({ ...lane, startMs: 45_000 }, input).newMs).toBe(45_000)
+    expect(markersOf({ ...lane, startMs: 45_000 }, input).newMs).toBe(45_000)
   })
 
   it('shows a manually set offset at its own position', () => {
-    const moved = [{ topic: 'orders', partition: 0, offset: 105 }]
-    expect(marksOf(lane, { ...input, moved }).newMs).toBe(30_000)
+    const manualOffsets = [{ topic: 'orders', partition: 0, offset: 105 }]
+    expect(markersOf(lane, { ...input, moved: manualOffsets }).newMs).toBe(30_000)
   })
 
   it('shows no new offset for a partition that is not selected', () => {
-    expect(marksOf(lane, { ...input, isSelected: false }).newMs).toBeNull()
+    expect(markersOf(lane, { ...input, isSelected: false }).newMs).toBeNull()
   })
 })

@@ -1,4 +1,4 @@
-/** Converts between the offsets and the times of a partition, and draws its record rate. */
+/** Converts between offsets and timestamps in a partition, and builds the SVG path of its record rate. */
 import type { AppClient } from '#contract'
 import type { TimeAxis, TimeWindow } from './time-axis.ts'
 import { positionOf } from './time-axis.ts'
@@ -23,66 +23,75 @@ export function offsetAt(lane: Lane, timeMs: number): number {
   const { offsets, fromMs, toMs, startOffset, endOffset } = lane
   if (timeMs >= toMs) return endOffset
   if (lane.startMs !== null && timeMs <= lane.startMs) return startOffset
-  const index = ((timeMs - fromMs) / Math.max(1, toMs - fromMs)) * (offsets.length - 1)
-  const before = Math.max(0, Math.floor(index))
-  const first = offsets[before] ?? startOffset
-  const next = offsets[before + 1] ?? endOffset
-  return Math.round(first + (next - first) * Math.max(0, index - before))
+  const fractionalIndex = ((timeMs - fromMs) / Math.max(1, toMs - fromMs)) * (offsets.length - 1)
+  const previousIndex = Math.max(0, Math.floor(fractionalIndex))
+  const previousOffset = offsets[previousIndex] ?? startOffset
+  const nextOffset = offsets[previousIndex + 1] ?? endOffset
+  return Math.round(
+    previousOffset + (nextOffset - previousOffset) * Math.max(0, fractionalIndex - previousIndex),
+  )
 }
 
-/** Estimates the time of an offset. Earlier offsets map to the start of the window, and the log end maps to its end. */
+/**
+ * Estimates the timestamp of an offset. An offset before the lane's time window maps to `fromMs`, and the log end
+ * offset maps to `toMs`.
+ */
 export function timeAtOffset(lane: Lane, offset: number): number {
   const { offsets, fromMs, toMs, endOffset } = lane
   if (offset >= endOffset) return toMs
-  const after = offsets.findIndex((known) => known > offset)
-  if (after <= 0) return after === 0 ? fromMs : toMs
-  const first = offsets[after - 1] ?? 0
-  const next = offsets[after] ?? endOffset
+  const nextIndex = offsets.findIndex((sampledOffset) => sampledOffset > offset)
+  if (nextIndex <= 0) return nextIndex === 0 ? fromMs : toMs
+  const previousOffset = offsets[nextIndex - 1] ?? 0
+  const nextOffset = offsets[nextIndex] ?? endOffset
   const stepMs = (toMs - fromMs) / (offsets.length - 1)
-  return fromMs + stepMs * (after - 1 + (offset - first) / Math.max(1, next - first))
+  return (
+    fromMs + stepMs * (nextIndex - 1 + (offset - previousOffset) / Math.max(1, nextOffset - previousOffset))
+  )
 }
 
 /** Records per minute in each interval of the lane. */
-export function ratesOf({ offsets, fromMs, toMs }: Lane): readonly number[] {
+export function recordRates({ offsets, fromMs, toMs }: Lane): readonly number[] {
   const stepMinutes = Math.max(1, toMs - fromMs) / Math.max(1, offsets.length - 1) / 60_000
-  return offsets.slice(1).map((next, index) => Math.max(0, next - (offsets[index] ?? next)) / stepMinutes)
+  return offsets
+    .slice(1)
+    .map((nextOffset, index) => Math.max(0, nextOffset - (offsets[index] ?? nextOffset)) / stepMinutes)
 }
 
 /** Records per minute at a time, rounded. */
-export function perMinuteAt(lane: Lane, timeMs: number): number {
-  const rates = ratesOf(lane)
+export function recordsPerMinuteAt(lane: Lane, timeMs: number): number {
+  const rates = recordRates(lane)
   const stepMs = (lane.toMs - lane.fromMs) / Math.max(1, rates.length)
   const index = Math.min(rates.length - 1, Math.max(0, Math.floor((timeMs - lane.fromMs) / stepMs)))
   return Math.round(rates[index] ?? 0)
 }
 
-export interface StepsBox {
+export interface StepChartOptions {
   readonly heightPx: number
   /** The rate that is drawn at full height. */
   readonly maxPerMinute: number
-  /** Only this part is drawn. */
+  /** Only the period from `fromMs` to `toMs` is drawn. */
   readonly fromMs: number
   readonly toMs: number
 }
 
-/** The path of an SVG with one step for each rate. Empty if nothing is visible. */
-export function stepsPath(lane: Lane, axis: TimeAxis, box: StepsBox): string {
-  const rates = ratesOf(lane)
+/** Returns the SVG path of a step chart of the record rate, or an empty string if nothing is visible. */
+export function stepsPath(lane: Lane, axis: TimeAxis, options: StepChartOptions): string {
+  const rates = recordRates(lane)
   const stepMs = (lane.toMs - lane.fromMs) / Math.max(1, rates.length)
-  const startPx = positionOf(Math.max(box.fromMs, lane.startMs ?? lane.toMs), axis)
-  const endPx = positionOf(Math.min(box.toMs, lane.toMs), axis)
+  const startPx = positionOf(Math.max(options.fromMs, lane.startMs ?? lane.toMs), axis)
+  const endPx = positionOf(Math.min(options.toMs, lane.toMs), axis)
   if (endPx <= startPx || rates.length === 0) return ''
-  let path = `M${round(startPx)} ${box.heightPx}`
+  let path = `M${roundToTenth(startPx)} ${options.heightPx}`
   for (const [index, rate] of rates.entries()) {
     const toPx = Math.min(endPx, positionOf(lane.fromMs + stepMs * (index + 1), axis))
     if (toPx <= startPx) continue
-    const heightPx = (rate / Math.max(1, box.maxPerMinute)) * box.heightPx
-    path += `V${round(box.heightPx - Math.min(box.heightPx, heightPx))}H${round(toPx)}`
+    const heightPx = (rate / Math.max(1, options.maxPerMinute)) * options.heightPx
+    path += `V${roundToTenth(options.heightPx - Math.min(options.heightPx, heightPx))}H${roundToTenth(toPx)}`
     if (toPx >= endPx) break
   }
-  return `${path}V${box.heightPx}Z`
+  return `${path}V${options.heightPx}Z`
 }
 
-function round(value: number): number {
+function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10
 }

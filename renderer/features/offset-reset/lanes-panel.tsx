@@ -1,16 +1,19 @@
-/** All partitions on one time axis. Only the visible rows are rendered. */
+/**
+ * The table of the offset reset page: one row (lane) per partition, all on one time axis. Only the visible rows are
+ * rendered.
+ */
 import { useElementSize, useMergedRef } from '@mantine/hooks'
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual'
 import { type RefObject, useMemo, useRef } from 'react'
 import type { PlannedOffset } from '#contract/offsets'
 import { AxisHeader } from './axis-header.tsx'
-import { AxisNames } from './axis-names.tsx'
-import { keyOf, type PartitionId, type ResetDraft } from './draft.ts'
+import { type PartitionId, partitionKey, type ResetDraft } from './draft.ts'
 import { maxRateOf } from './lane.tsx'
 import { timeAtOffset } from './lane-shape.ts'
+import { MarkerLabels } from './marker-labels.tsx'
 import { PartitionLaneRow } from './partition-lane-row.tsx'
 import { type PartitionRow, type PlanRow, rowKeyOf } from './plan-rows.ts'
-import { marksOf } from './row-marks.ts'
+import { markersOf } from './row-markers.ts'
 import { type AxisRange, positionOf, type TimeAxis } from './time-axis.ts'
 import { TopicLaneRow } from './topic-lane-row.tsx'
 import type { ResetHistory } from './use-history.ts'
@@ -37,7 +40,7 @@ export interface LanesPanelProps {
   readonly onActivate: (key: string) => void
   readonly onFold: (topic: string, isFolded: boolean) => void
   readonly onChange: (draft: ResetDraft) => void
-  /** Previews a draft while the user drags a marker. Null ends the drag. */
+  /** Called with temporary reset settings while the user drags a marker, and with null when the drag ends. */
   readonly onPreview: (draft: ResetDraft | null) => void
 }
 
@@ -46,35 +49,35 @@ export function LanesPanel(props: LanesPanelProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const track = useRef<HTMLDivElement>(null)
   const { ref: sizeRef, width } = useElementSize<HTMLDivElement>()
-  const { flagMs } = axisWindow
+  const { commonTimeMs } = axisWindow
   const { fromMs, toMs } = axisWindow.window
   const axis = useMemo((): TimeAxis => ({ fromMs, toMs, widthPx: width }), [fromMs, toMs, width])
   const virtualizer = useRowVirtualizer(props, scroller)
-  const items = virtualizer.getVirtualItems()
-  const visibleRows = items.flatMap(({ index }): PartitionRow[] => {
+  const virtualItems = virtualizer.getVirtualItems()
+  const visibleRows = virtualItems.flatMap(({ index }): PartitionRow[] => {
     const row = rows[index]
     return row?.kind === 'partition' ? [row] : []
   })
-  const visible = new Set(visibleRows.map(({ planned }) => keyOf(planned)))
+  const visible = new Set(visibleRows.map(({ plannedOffset }) => partitionKey(plannedOffset)))
   const lanes = useLanes(partitions, { visible, axisWindow })
   const firstRecords = useFirstRecords(
-    visibleRows.flatMap(({ planned: { topic, partition, newOffset } }) =>
+    visibleRows.flatMap(({ plannedOffset: { topic, partition, newOffset } }) =>
       newOffset === null ? [] : [{ topic, partition, offset: newOffset }],
     ),
     !props.isDragging,
   )
-  const maxRates = useMemo(
+  const maxRateByTopic = useMemo(
     () =>
       new Map(
-        [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, ofTopic]) => [
+        [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, topicPartitions]) => [
           topic,
-          maxRateOf(ofTopic.flatMap((id) => lanes.get(keyOf(id)) ?? [])),
+          maxRateOf(topicPartitions.flatMap((id) => lanes.get(partitionKey(id)) ?? [])),
         ]),
       ),
     [partitions, lanes],
   )
   const partitionRows = useMemo(
-    () => rows.flatMap((row): PartitionId[] => (row.kind === 'partition' ? [row.planned] : [])),
+    () => rows.flatMap((row): PartitionId[] => (row.kind === 'partition' ? [row.plannedOffset] : [])),
     [rows],
   )
   const focusLane = (key: string) => {
@@ -84,41 +87,41 @@ export function LanesPanel(props: LanesPanelProps) {
       scroller.current?.querySelector<HTMLElement>(`[data-lane="${CSS.escape(key)}"]`)?.focus(),
     )
   }
-  const { laneActions, onGrabFlag, onFlagKey } = useLaneActions({
+  const { laneActions, onMarkerPointerDown, onMarkerKeyDown } = useLaneActions({
     ...props,
-    changesMs: props.history.changesMs,
-    flagMs,
+    changesMs: props.history.membershipChangeTimesMs,
+    commonTimeMs,
     axis,
     lanes,
     track,
     partitionRows,
     focusLane,
   })
-  const committedTimesMs = visibleRows.flatMap(({ planned, isSelected }) => {
-    const lane = lanes.get(keyOf(planned))
-    return !isSelected || lane === undefined || planned.committedOffset === null
+  const committedTimesMs = visibleRows.flatMap(({ plannedOffset, isSelected }) => {
+    const lane = lanes.get(partitionKey(plannedOffset))
+    return !isSelected || lane === undefined || plannedOffset.committedOffset === null
       ? []
-      : [timeAtOffset(lane, Number(planned.committedOffset))]
+      : [timeAtOffset(lane, Number(plannedOffset.committedOffset))]
   })
-  // If some partitions move back and others forward, no single span describes the change.
-  const isMixed =
-    flagMs !== null &&
-    committedTimesMs.some((ms) => ms < flagMs) &&
-    committedTimesMs.some((ms) => ms > flagMs)
-  const flagPx = flagMs === null ? null : positionOf(flagMs, axis)
+  // If some offsets move back and others move forward, the header cannot label the change as one time span.
+  const hasMixedDirections =
+    commonTimeMs !== null &&
+    committedTimesMs.some((ms) => ms < commonTimeMs) &&
+    committedTimesMs.some((ms) => ms > commonTimeMs)
+  const commonTimePx = commonTimeMs === null ? null : positionOf(commonTimeMs, axis)
   return (
     <>
       <AxisHeader
         axis={axis}
         axisRef={useMergedRef(track, sizeRef)}
-        flagMs={flagMs}
+        markerMs={commonTimeMs}
         strategy={props.draft.strategy}
         isReadOnly={isApplied}
         segments={props.history.segments}
         range={props.range}
         onRangeChange={props.onRangeChange}
-        onGrabFlag={onGrabFlag}
-        onFlagKey={onFlagKey}
+        onMarkerPointerDown={onMarkerPointerDown}
+        onMarkerKeyDown={onMarkerKeyDown}
       />
       <div
         ref={scroller}
@@ -131,11 +134,13 @@ export function LanesPanel(props: LanesPanelProps) {
           <span role="columnheader" aria-label="Selected" />
           <span role="columnheader" aria-label="Partition" />
           <span role="columnheader" aria-label="Records over time" className="reset-lane-cell">
-            <AxisNames
+            <MarkerLabels
               axis={axis}
               earliestMs={axisWindow.earliestMs}
-              flagMs={flagMs}
-              committedMs={committedTimesMs.length === 0 || isMixed ? null : Math.min(...committedTimesMs)}
+              commonTimeMs={commonTimeMs}
+              committedMs={
+                committedTimesMs.length === 0 || hasMixedDirections ? null : Math.min(...committedTimesMs)
+              }
               isApplied={isApplied}
             />
           </span>
@@ -148,7 +153,7 @@ export function LanesPanel(props: LanesPanelProps) {
           </span>
         </div>
         <div role="rowgroup" className="reset-rows" style={{ height: virtualizer.getTotalSize() }}>
-          {items.map(({ index, key, start, size }) => {
+          {virtualItems.map(({ index, key, start, size }) => {
             const row = rows[index]
             if (row === undefined) return null
             return (
@@ -157,7 +162,7 @@ export function LanesPanel(props: LanesPanelProps) {
                   <TopicLaneRow
                     row={row}
                     isApplied={isApplied}
-                    flagPx={flagPx}
+                    commonTimePx={commonTimePx}
                     onFold={() => props.onFold(row.topic, !row.isFolded)}
                     onSelect={(isSelected) => laneActions.onSelect(row.partitions, isSelected)}
                   />
@@ -165,10 +170,10 @@ export function LanesPanel(props: LanesPanelProps) {
                   <LaneRow
                     {...props}
                     row={row}
-                    flagMs={flagMs}
+                    commonTimeMs={commonTimeMs}
                     axis={axis}
                     lane={lanes.get(rowKeyOf(row))}
-                    maxPerMinute={maxRates.get(row.planned.topic) ?? 0}
+                    maxPerMinute={maxRateByTopic.get(row.plannedOffset.topic) ?? 0}
                     firstRecord={firstRecords.get(rowKeyOf(row))}
                     actions={laneActions}
                   />
@@ -213,20 +218,20 @@ interface LaneRowProps
   extends Pick<LanesPanelProps, 'draft' | 'isApplied' | 'rowHeightPx' | 'activeKey'>,
     Pick<RowProps, 'axis' | 'lane' | 'maxPerMinute' | 'firstRecord' | 'actions'> {
   readonly row: PartitionRow
-  readonly flagMs: number | null
+  readonly commonTimeMs: number | null
 }
 
 function LaneRow(props: LaneRowProps) {
-  const { row, lane, draft, flagMs, isApplied, activeKey } = props
-  const { planned, isSelected } = row
-  const marks =
+  const { row, lane, draft, commonTimeMs, isApplied, activeKey } = props
+  const { plannedOffset, isSelected } = row
+  const markers =
     lane === undefined
-      ? { committedMs: null, newMs: null, flagMs }
-      : marksOf(lane, { planned, isSelected, moved: draft.moved, flagMs, isApplied })
+      ? { committedMs: null, newMs: null, commonTimeMs }
+      : markersOf(lane, { planned: plannedOffset, isSelected, moved: draft.moved, commonTimeMs, isApplied })
   return (
     <PartitionLaneRow
-      {...marks}
-      planned={planned}
+      {...markers}
+      plannedOffset={plannedOffset}
       isSelected={isSelected}
       isActive={rowKeyOf(row) === activeKey}
       isApplied={isApplied}

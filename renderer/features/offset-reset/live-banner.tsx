@@ -11,13 +11,13 @@ export interface LiveBannerProps {
   readonly members: ResetPlan['members']
   readonly reset: Reset
   /** True if the group has no members and no committed offsets. */
-  readonly isNew: boolean
+  readonly isNewGroup: boolean
 }
 
-/** Whether Kafka accepts a change of the offsets, and the result of the last change. */
-export function LiveBanner({ members, reset, isNew }: LiveBannerProps) {
+/** A banner that shows whether the group's offsets can be reset at the moment, or the result of the last reset. */
+export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
   const { timeZone } = useSettings().settings
-  const { applied, waitingFor, problem } = reset
+  const { applied, membersToWaitFor, problem } = reset
   if (problem !== null)
     return (
       <Banner tone="bad" title={problem.title}>
@@ -40,15 +40,15 @@ export function LiveBanner({ members, reset, isNew }: LiveBannerProps) {
       >
         {members.length === 0
           ? 'Undo works until a consumer connects'
-          : 'A consumer is connected, so Kafka refuses to undo'}
+          : 'A consumer is connected, so the reset cannot be undone'}
       </Banner>
     )
   }
-  if (waitingFor !== null)
+  if (membersToWaitFor !== null)
     return (
       <Banner
         tone="notice"
-        title={`Waiting for ${plural(Math.max(waitingFor, members.length), 'member')}:`}
+        title={`Waiting for ${plural(Math.max(membersToWaitFor, members.length), 'member')}:`}
         aside={hostsText(members)}
       >
         the plan is applied when the last member leaves
@@ -61,12 +61,12 @@ export function LiveBanner({ members, reset, isNew }: LiveBannerProps) {
         title={`${plural(members.length, 'member')} ${members.length === 1 ? 'is' : 'are'} connected:`}
         aside={hostsText(members)}
       >
-        Kafka refuses changes until the group is empty
+        Kafka rejects changes until the group is empty
       </Banner>
     )
-  return isNew ? (
+  return isNewGroup ? (
     <Banner tone="good" title="The group has no offsets yet:">
-      Apply creates them
+      click Apply to create them
     </Banner>
   ) : (
     <Banner tone="good" title="The group is empty:">
@@ -101,9 +101,12 @@ function Banner({ tone, title, aside, children }: BannerProps) {
   )
 }
 
-/** `fulfilment-4.17 on 10.4.2.17 and 10.4.2.31`. */
+/** Lists the client ids and their hosts, for example `fulfilment-4.17 on 10.4.2.17, 10.4.2.31`. */
 function hostsText(members: ResetPlan['members']): string {
   return [...Map.groupBy(members, ({ clientId }) => clientId)]
-    .map(([clientId, rows]) => `${clientId} on ${[...new Set(rows.map(({ host }) => host))].join(', ')}`)
+    .map(
+      ([clientId, clientMembers]) =>
+        `${clientId} on ${[...new Set(clientMembers.map(({ host }) => host))].join(', ')}`,
+    )
     .join('; ')
 }

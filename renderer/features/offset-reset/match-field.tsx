@@ -7,25 +7,28 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { ResetDraft } from './draft.ts'
 import { matchProblem } from './match-strategy.ts'
-import { shownRecords } from './use-records.ts'
+import { cachedRecords } from './use-records.ts'
 import './match-field.css'
 
-const SEARCH_TEXTS = { newest: null, all: 'The first match in each partition', allCost: '' }
+const SEARCH_TEXTS = { newest: null, wholeRange: 'The first match in each partition', wholeRangeCost: '' }
 
 export interface MatchFieldProps {
   readonly draft: ResetDraft
   readonly onChange: (draft: ResetDraft) => void
 }
 
-/** The filter that selects the first record to read. It uses the syntax of the message browser. */
+/**
+ * Filter field for resetting a group to the first matching record. It uses the same filter syntax as the message
+ * browser.
+ */
 export function MatchField({ draft, onChange }: MatchFieldProps) {
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   const { timeZone } = useSettings().settings
   const field = useRef<HTMLDivElement>(null)
   const getSamples = useCallback(
-    () => sampleFields(shownRecords(queries, connectionId)),
-    [queries, connectionId],
+    () => sampleFields(cachedRecords(queryClient, connectionId)),
+    [queryClient, connectionId],
   )
   const problem = matchProblem(draft.match, { timeZone, nowMs: nowMs() })
   return (

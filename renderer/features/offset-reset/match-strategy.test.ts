@@ -4,15 +4,15 @@ import { matchProblem, matchStrategy } from './match-strategy.ts'
 
 const context = { timeZone: 'utc', nowMs: Date.UTC(2026, 0, 2, 12) } as const
 const conditionOf = (text: string): Condition => parseCondition(text) ?? textCondition(text)
-const matchOf = (texts: readonly string[], predicate = '') => ({
+const createMatch = (texts: readonly string[], predicate = '') => ({
   conditions: texts.map(conditionOf),
   isCaseSensitive: false,
   predicate,
 })
 
 describe('matchStrategy', () => {
-  it('has a filter for each condition, and the JavaScript condition', () => {
-    expect(matchStrategy(matchOf(['customer = c-1', 'desk'], 'value.total > 5'), context)).toMatchObject({
+  it('contains one filter per condition, plus the JavaScript predicate', () => {
+    expect(matchStrategy(createMatch(['customer = c-1', 'desk'], 'value.total > 5'), context)).toMatchObject({
       filters: [
         { target: { type: 'field', path: ['customer'] }, operator: 'equals', value: 'c-1' },
         { target: { type: 'any' }, operator: 'contains', value: 'desk' },
@@ -22,18 +22,20 @@ describe('matchStrategy', () => {
     })
   })
 
-  it('starts the search at the highest lower time bound of the conditions', () => {
-    const fromMs = (...texts: string[]) => matchStrategy(matchOf(texts), context)?.fromMs
+  it('starts the search at the latest start time that any condition sets', () => {
+    const fromMs = (...texts: string[]) => matchStrategy(createMatch(texts), context)?.fromMs
     expect(fromMs('time >= 2 h ago')).toBe(Date.UTC(2026, 0, 2, 10))
     expect(fromMs('time >= 2 h ago', 'time > 1 h ago')).toBe(Date.UTC(2026, 0, 2, 11))
     expect(fromMs('time <= 2 h ago')).toBeNull()
     expect(fromMs('time != 2 h ago')).toBeNull()
   })
 
-  it('is null without conditions, and reports why a condition is invalid', () => {
-    expect(matchStrategy(matchOf([]), context)).toBeNull()
-    expect(matchStrategy(matchOf(['time > soonish']), context)).toBeNull()
-    expect(matchProblem(matchOf(['desk', 'time > soonish']), context)).toContain('“soonish” is not a time')
-    expect(matchProblem(matchOf(['desk']), context)).toBeNull()
+  it('is null if there are no conditions or one is invalid, and `matchProblem` explains the invalid condition', () => {
+    expect(matchStrategy(createMatch([]), context)).toBeNull()
+    expect(matchStrategy(createMatch(['time > soonish']), context)).toBeNull()
+    expect(matchProblem(createMatch(['desk', 'time > soonish']), context)).toContain(
+      '“soonish” is not a time',
+    )
+    expect(matchProblem(createMatch(['desk']), context)).toBeNull()
   })
 })

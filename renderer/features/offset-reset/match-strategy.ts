@@ -1,6 +1,6 @@
 import type { RecordFilter } from '#contract/messages'
 import type { ResetStrategy } from '#contract/offsets'
-import { type Condition, filterOf } from '../../domain/record-filter/condition.ts'
+import { type Condition, toRecordFilter } from '../../domain/record-filter/condition.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 
 /** Relative times such as `2 h ago` are resolved against this context. */
@@ -26,7 +26,7 @@ export function matchStrategy(match: MatchConditions, context: MatchContext): Ma
   if (conditions.length === 0 && predicate === '') return null
   const filters: RecordFilter[] = []
   for (const condition of conditions) {
-    const filter = filterOf(condition, { ...context, isCaseSensitive })
+    const filter = toRecordFilter(condition, { ...context, isCaseSensitive })
     if (typeof filter === 'string') return null
     filters.push(filter)
   }
@@ -36,7 +36,7 @@ export function matchStrategy(match: MatchConditions, context: MatchContext): Ma
 /** Returns the reason why the conditions are invalid, or null. */
 export function matchProblem(match: MatchConditions, context: MatchContext): string | null {
   const { conditions, isCaseSensitive } = match
-  const results = conditions.map((condition) => filterOf(condition, { ...context, isCaseSensitive }))
+  const results = conditions.map((condition) => toRecordFilter(condition, { ...context, isCaseSensitive }))
   return results.find((result) => typeof result === 'string') ?? null
 }
 

@@ -4,7 +4,7 @@ import { PayloadText } from '../../domain/payload-text.tsx'
 import { Timestamp } from '../../domain/values.tsx'
 import { cx } from '../../lib/cx.ts'
 import { formatInteger } from '../../lib/format-number.ts'
-import { keyOf } from './draft.ts'
+import { partitionKey } from './draft.ts'
 import { type Position, useNearbyRecords } from './use-records.ts'
 
 export interface NearbyRecordsPanelProps {
@@ -12,16 +12,16 @@ export interface NearbyRecordsPanelProps {
   readonly position: Position | null
   /** True when the position is the new offset, false when it is the committed offset. */
   readonly isNew: boolean
-  /** Records before and after the position. */
+  /** How many records to show before and after the position. */
   readonly counts: { readonly before: number; readonly after: number }
   readonly isDragging: boolean
 }
 
-/** The records before and after an offset, separated by a line. */
+/** Lists the records just before and after an offset. A divider shows where the group will resume. */
 export function NearbyRecordsPanel({ position, isNew, counts, isDragging }: NearbyRecordsPanelProps) {
   const { data, error, refetch } = useNearbyRecords(position, { ...counts, isEnabled: !isDragging })
   if (position === null) return <section className="reset-nearby" aria-label="Records" />
-  const name = `${keyOf(position)} around its ${isNew ? 'new' : 'committed'} offset`
+  const name = `${partitionKey(position)} around its ${isNew ? 'new' : 'committed'} offset`
   return (
     <section className="reset-nearby" aria-label={name}>
       <h2>{name}</h2>

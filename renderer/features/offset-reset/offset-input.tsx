@@ -5,18 +5,21 @@ export interface OffsetInputProps {
   readonly label: string
   readonly value: number | null
   readonly tabIndex: number
-  /** Null removes the offset, so that the strategy applies again. */
+  /**
+   * Called with the entered offset, or with null if the field was cleared. After a null, the reset strategy determines
+   * the offset again.
+   */
   readonly onCommit: (offset: number | null) => void
 }
 
-/** The new offset of a partition. Pressing Enter applies the offset that the user entered. */
+/** Input field for the new offset of a partition. Pressing Enter applies the offset that the user entered. */
 export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputProps) {
-  const [typed, setTyped] = useState<string | null>(null)
+  const [pendingText, setPendingText] = useState<string | null>(null)
   const displayText = value === null ? '' : formatInteger(value)
   const commit = () => {
-    if (typed === null) return
-    const digits = typed.replaceAll(/\D/g, '')
-    setTyped(null)
+    if (pendingText === null) return
+    const digits = pendingText.replaceAll(/\D/g, '')
+    setPendingText(null)
     if (digits === '') onCommit(null)
     else if (Number.isSafeInteger(Number(digits)) && Number(digits) !== value) onCommit(Number(digits))
   }
@@ -27,16 +30,16 @@ export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputPro
       inputMode="numeric"
       autoComplete="off"
       tabIndex={tabIndex}
-      value={typed ?? displayText}
-      placeholder={typed === null ? '–' : ''}
+      value={pendingText ?? displayText}
+      placeholder={pendingText === null ? '–' : ''}
       onFocus={(event) => event.currentTarget.select()}
-      onChange={(event) => setTyped(event.currentTarget.value)}
+      onChange={(event) => setPendingText(event.currentTarget.value)}
       onBlur={commit}
       onKeyDown={(event) => {
         if (event.key === 'Enter') commit()
         if (event.key !== 'Escape') return
         event.stopPropagation() // Otherwise Escape would also close the page.
-        setTyped(null)
+        setPendingText(null)
         event.currentTarget.closest('[role="row"]')?.querySelector<HTMLElement>('[role="slider"]')?.focus()
       }}
     />

@@ -13,7 +13,7 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { FieldProblemContext } from './commit-field.tsx'
 import { appliedDraft, createDraft, ResetDraft, ResetSearch } from './draft.ts'
 import { LiveBanner } from './live-banner.tsx'
-import { withResult } from './plan-rows.ts'
+import { withAppliedResult } from './plan-rows.ts'
 import { PlanView } from './plan-view.tsx'
 import { ResetHeader } from './reset-header.tsx'
 import { StrategyBar } from './strategy-bar.tsx'
@@ -21,9 +21,9 @@ import { type ResetPlan, useResetPlan } from './use-plan.ts'
 import { useAppliedReset, useReset } from './use-reset.ts'
 import './offset-reset.css'
 
-const MEMBERS_INTERVAL_MS = 1_000
+const MEMBERS_POLL_INTERVAL_MS = 1_000
 
-/** Resets the committed offsets of a group on a time axis. */
+/** The page where the user resets a group's committed offsets by choosing positions on a time axis. */
 export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
@@ -32,62 +32,64 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const visibleDraft = preview ?? draft
   const [applied] = useAppliedReset()
   const isApplied = applied !== null
-  const query = useResetPlan(groupId, visibleDraft, !isApplied)
+  const planQuery = useResetPlan(groupId, visibleDraft, !isApplied)
   const [fieldProblem, setFieldProblem] = useState<string | null>(null)
-  const reset = useReset({ groupId, draft, query, fieldProblem })
-  const members = useMembers(groupId) ?? query.plan?.members ?? []
+  const reset = useReset({ groupId, draft, query: planQuery, fieldProblem })
+  const members = useMembers(groupId) ?? planQuery.plan?.members ?? []
   // Consumers commit when they stop, so reload the plan after the last member has left.
-  const { refetch } = query
-  const isPlanBehind = members.length === 0 && (query.plan?.members.length ?? 0) > 0 && !isApplied
+  const { refetch } = planQuery
+  const isPlanStale = members.length === 0 && (planQuery.plan?.members.length ?? 0) > 0 && !isApplied
   useEffect(() => {
-    if (isPlanBehind) refetch()
-  }, [isPlanBehind, refetch])
-  const planned = isApplied ? withResult(applied.planned, applied.result) : query.plan?.partitions
+    if (isPlanStale) refetch()
+  }, [isPlanStale, refetch])
+  const plannedOffsets = isApplied
+    ? withAppliedResult(applied.planned, applied.result)
+    : planQuery.plan?.partitions
   const leave = () => openPage(routes.group(connectionId, groupId))
-  const change = (next: ResetDraft) => {
-    // The scheduled reset still uses the previous plan.
-    if (reset.waitingFor !== null) reset.stopWaiting()
+  const changeDraft = (next: ResetDraft) => {
+    // Cancel a reset that is waiting for the group to become empty, because it would apply the previous plan.
+    if (reset.membersToWaitFor !== null) reset.stopWaiting()
     reset.dismiss()
     setDraft(next)
   }
   return (
     <section
       className="page reset-page"
-      tabIndex={-1} // so that Escape also works after a click between the controls
+      tabIndex={-1} // focusable, so that Escape still works after a click on the page background
       onKeyDown={(event) => {
-        // Escape closes an open list first.
-        const isListOpen = event.target instanceof Element && event.target.ariaExpanded === 'true'
-        if (event.key === 'Escape' && !event.defaultPrevented && !isListOpen) leave()
+        // If a drop-down is open, Escape closes only the drop-down.
+        const isDropDownOpen = event.target instanceof Element && event.target.ariaExpanded === 'true'
+        if (event.key === 'Escape' && !event.defaultPrevented && !isDropDownOpen) leave()
       }}
     >
       <ResetHeader groupId={groupId} reset={reset} memberCount={members.length} onLeave={leave} />
       <LiveBanner
         members={members}
         reset={reset}
-        isNew={planned?.every(({ committedOffset }) => committedOffset === null) ?? false}
+        isNewGroup={plannedOffsets?.every(({ committedOffset }) => committedOffset === null) ?? false}
       />
       <FieldProblemContext value={setFieldProblem}>
-        <StrategyBar groupId={groupId} draft={visibleDraft} isDisabled={isApplied} onChange={change} />
+        <StrategyBar groupId={groupId} draft={visibleDraft} isDisabled={isApplied} onChange={changeDraft} />
       </FieldProblemContext>
-      {planned !== undefined && (
+      {plannedOffsets !== undefined && (
         <PlanView
           groupId={groupId}
-          partitions={planned}
+          partitions={plannedOffsets}
           draft={isApplied ? appliedDraft(draft, applied.result.appliedAtMs) : visibleDraft}
           isDragging={preview !== null}
           isApplied={isApplied}
-          isComplete={isApplied || query.input !== null}
-          isOutdated={query.isOutdated && !isApplied}
-          problem={query.error}
-          plan={query.plan}
-          onChange={change}
+          isComplete={isApplied || planQuery.input !== null}
+          isOutdated={planQuery.isOutdated && !isApplied}
+          problem={planQuery.error}
+          plan={planQuery.plan}
+          onChange={changeDraft}
           onPreview={setPreview}
         />
       )}
-      {planned === undefined && query.error !== null && (
-        <Failure what="The plan" error={query.error} onRetry={query.refetch} />
+      {plannedOffsets === undefined && planQuery.error !== null && (
+        <Failure what="The plan" error={planQuery.error} onRetry={planQuery.refetch} />
       )}
-      {planned === undefined && query.error === null && (
+      {plannedOffsets === undefined && planQuery.error === null && (
         <div className="reset-loading">
           <Skeleton width={280} height={32} />
           <Skeleton width="100%" height={160} />
@@ -97,14 +99,17 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   )
 }
 
-/** The draft of this tab. A tab with a changed draft stays open. */
+/**
+ * Returns the reset settings (the draft) of this tab, and their setter. Changing the draft keeps the tab open when the
+ * user navigates elsewhere.
+ */
 function useDraft(groupId: string): readonly [ResetDraft, (draft: ResetDraft) => void] {
   const { path, search } = useCurrentPage()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const [initial] = useState(() => createDraft(nowMs(), ResetSearch.parse(search)))
-  const [draft, setDraft] = usePageState('reset.draft', initial, parseDraft)
-  const change = (next: ResetDraft) => {
+  const [initialDraft] = useState(() => createDraft(nowMs(), ResetSearch.parse(search)))
+  const [draft, setDraft] = usePageState('reset.draft', initialDraft, parseDraft)
+  const changeDraft = (next: ResetDraft) => {
     keepTabOpen(path)
     setDraft(next)
   }
@@ -115,20 +120,22 @@ function useDraft(groupId: string): readonly [ResetDraft, (draft: ResetDraft) =>
     setDraft({ ...draft, strategy: 'time', timestampMs: at, moved: [] })
     openPage(routes.group(connectionId, groupId, { view: 'reset' }), { replaces: true })
   }, [at, draft, setDraft, openPage, connectionId, groupId])
-  return [draft, change]
+  return [draft, changeDraft]
 }
 
 function parseDraft(value: unknown): ResetDraft | null {
   return ResetDraft.safeParse(value).data ?? null
 }
 
-/** The members of the group. Undefined while they load, and for a group that does not exist. */
+/**
+ * Returns the members of the group, or undefined while they load. Returns an empty list if the group does not exist.
+ */
 function useMembers(groupId: string): ResetPlan['members'] | undefined {
   const client = useClient()
   const connectionId = useConnectionId()
   const watch = useCallback(
     (signal: AbortSignal) =>
-      client.groups.watch({ connectionId, groupId, intervalMs: MEMBERS_INTERVAL_MS }, { signal }),
+      client.groups.watch({ connectionId, groupId, intervalMs: MEMBERS_POLL_INTERVAL_MS }, { signal }),
     [client, connectionId, groupId],
   )
   const { latest, error } = useLatest(watch)

@@ -8,9 +8,9 @@ import { cx } from '../../lib/cx.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { formatTimeOfDay } from '../../lib/format-time.ts'
 import { RowCheckbox } from '../../ui/data-table/row-checkbox.tsx'
-import { keyOf, type PartitionId } from './draft.ts'
-import { LaneDrawing, type LaneMarks } from './lane.tsx'
-import { type Lane, offsetAt, perMinuteAt } from './lane-shape.ts'
+import { type PartitionId, partitionKey } from './draft.ts'
+import { LaneDrawing, type LaneMarkers } from './lane.tsx'
+import { type Lane, offsetAt, recordsPerMinuteAt } from './lane-shape.ts'
 import { OffsetInput } from './offset-input.tsx'
 import { noteText } from './plan-text.ts'
 import { positionOf, type TimeAxis, timeAt } from './time-axis.ts'
@@ -23,26 +23,26 @@ export interface LaneActions {
   readonly onLaneKey: (id: PartitionId, event: KeyboardEvent) => void
 }
 
-export interface PartitionLaneRowProps extends LaneMarks {
-  readonly planned: PlannedOffset
+export interface PartitionLaneRowProps extends LaneMarkers {
+  readonly plannedOffset: PlannedOffset
   readonly isSelected: boolean
   readonly isActive: boolean
   readonly isApplied: boolean
-  /** Undefined while it loads. */
+  /** The timeline data of the partition. Undefined while it loads. */
   readonly lane: Lane | undefined
   readonly axis: TimeAxis
   readonly heightPx: number
   readonly maxPerMinute: number
-  /** Null at the end of the log; undefined while it loads. */
+  /** The record at the new offset. Null if the offset is the log end, and undefined while loading. */
   readonly firstRecord: RecordPreview | null | undefined
   readonly actions: LaneActions
 }
 
-/** A partition: its lane on the left, its plan on the right. */
+/** The table row for one partition: its timeline on the left, and its committed and new offsets on the right. */
 export const PartitionLaneRow = memo(function PartitionLaneRow(props: PartitionLaneRowProps) {
-  const { planned, isSelected, isActive, isApplied, actions } = props
-  const { topic, partition, committedOffset, newOffset, readAgainCount, skippedCount } = planned
-  const name = keyOf(planned)
+  const { plannedOffset, isSelected, isActive, isApplied, actions } = props
+  const { topic, partition, committedOffset, newOffset, readAgainCount, skippedCount } = plannedOffset
+  const name = partitionKey(plannedOffset)
   const isChanged = isSelected && newOffset !== null
   return (
     <div
@@ -57,7 +57,7 @@ export const PartitionLaneRow = memo(function PartitionLaneRow(props: PartitionL
           isChecked={isSelected}
           tabIndex={-1}
           onChange={(next) => {
-            if (!isApplied) actions.onSelect([planned], next)
+            if (!isApplied) actions.onSelect([plannedOffset], next)
           }}
         />
       </span>
@@ -80,19 +80,25 @@ export const PartitionLaneRow = memo(function PartitionLaneRow(props: PartitionL
             label={`New offset of ${name}`}
             value={newOffset}
             tabIndex={isActive ? 0 : -1}
-            onCommit={(offset) => actions.onMove(planned, offset)}
+            onCommit={(offset) => actions.onMove(plannedOffset, offset)}
           />
         )}
         {isChanged && isApplied && <b>{formatInteger(newOffset)}</b>}
       </span>
-      <Effect count={isChanged ? readAgainCount : null} />
-      <Effect count={isChanged ? skippedCount : null} isNotice />
+      <RecordCountCell count={isChanged ? readAgainCount : null} />
+      <RecordCountCell count={isChanged ? skippedCount : null} isNotice />
       <FirstRecord {...props} />
     </div>
   )
 })
 
-function Effect({ count, isNotice }: { readonly count: number | null; readonly isNotice?: boolean }) {
+function RecordCountCell({
+  count,
+  isNotice,
+}: {
+  readonly count: number | null
+  readonly isNotice?: boolean
+}) {
   return (
     <span
       role="gridcell"
@@ -103,14 +109,14 @@ function Effect({ count, isNotice }: { readonly count: number | null; readonly i
   )
 }
 
-function FirstRecord({ planned, isSelected, isApplied, firstRecord }: PartitionLaneRowProps) {
-  const note = isSelected ? noteText(planned) : null
-  const problem = isSelected ? planned.error : null
-  const isShown = isSelected && planned.newOffset !== null
+function FirstRecord({ plannedOffset, isSelected, isApplied, firstRecord }: PartitionLaneRowProps) {
+  const note = isSelected ? noteText(plannedOffset) : null
+  const problem = isSelected ? plannedOffset.error : null
+  const showsFirstRecord = isSelected && plannedOffset.newOffset !== null
   return (
     <span role="gridcell" className="reset-first truncate">
-      {isShown && firstRecord === null && 'Next record written'}
-      {isShown && firstRecord !== null && firstRecord !== undefined && (
+      {showsFirstRecord && firstRecord === null && 'Next record written'}
+      {showsFirstRecord && firstRecord !== null && firstRecord !== undefined && (
         <>
           <Timestamp ms={firstRecord.timestampMs} form="short" />
           <span className="mono truncate">{firstRecord.key.text}</span>
@@ -126,10 +132,10 @@ function FirstRecord({ planned, isSelected, isApplied, firstRecord }: PartitionL
   )
 }
 
-/** The lane, which is also a slider for the keyboard. */
+/** The partition's timeline. It also acts as a slider, so that the user can move the offset with the keyboard. */
 function LaneSlider(props: PartitionLaneRowProps) {
-  const { planned, lane, axis, isActive, isSelected, newMs, actions } = props
-  const { startOffset, endOffset, newOffset, committedOffset } = planned
+  const { plannedOffset, lane, axis, isActive, isSelected, newMs, actions } = props
+  const { startOffset, endOffset, newOffset, committedOffset } = plannedOffset
   const [hoverPx, setHoverPx] = useState<number | null>(null)
   const value = newOffset ?? Number(committedOffset ?? 0)
   const text = isSelected && newOffset !== null ? `New offset ${newOffset}` : 'Not changed'
@@ -138,13 +144,13 @@ function LaneSlider(props: PartitionLaneRowProps) {
       className="reset-lane"
       role="slider"
       tabIndex={isActive ? 0 : -1}
-      data-lane={keyOf(planned)}
-      aria-label={`Offset of ${keyOf(planned)}`}
+      data-lane={partitionKey(plannedOffset)}
+      aria-label={`Offset of ${partitionKey(plannedOffset)}`}
       aria-valuemin={startOffset ?? 0}
       aria-valuemax={Math.max(endOffset ?? 0, value)}
       aria-valuenow={value}
       aria-valuetext={text}
-      onKeyDown={(event) => actions.onLaneKey(planned, event)}
+      onKeyDown={(event) => actions.onLaneKey(plannedOffset, event)}
       onPointerMove={(event) => setHoverPx(event.clientX - event.currentTarget.getBoundingClientRect().left)}
       onPointerLeave={() => setHoverPx(null)}
     >
@@ -161,20 +167,20 @@ function LaneSlider(props: PartitionLaneRowProps) {
           maxPerMinute={props.maxPerMinute}
           committedMs={props.committedMs}
           newMs={newMs}
-          flagMs={props.flagMs}
+          commonTimeMs={props.commonTimeMs}
           isApplied={props.isApplied}
-          onGrab={(event) => actions.onGrab(planned, event)}
+          onGrab={(event) => actions.onGrab(plannedOffset, event)}
         />
       )}
       {hoverPx !== null && lane !== undefined && lane.startMs !== null && (
-        <LaneReadout lane={lane} axis={axis} atPx={hoverPx} />
+        <LaneTooltip lane={lane} axis={axis} atPx={hoverPx} />
       )}
     </div>
   )
 }
 
-/** Time, offset and records at the pointer. */
-function LaneReadout({
+/** A tooltip that shows the time, offset and record rate at the mouse position. */
+function LaneTooltip({
   lane,
   axis,
   atPx,
@@ -186,15 +192,15 @@ function LaneReadout({
   const { timeZone } = useSettings().settings
   const timeMs = timeAt(atPx, axis)
   const leftPx = positionOf(timeMs, axis)
-  const isNearEnd = leftPx > axis.widthPx / 2
+  const isInRightHalf = leftPx > axis.widthPx / 2
   return (
     <span
-      className={cx('lane-readout', isNearEnd && 'lane-readout--left')}
+      className={cx('lane-readout', isInRightHalf && 'lane-readout--left')}
       style={{ left: leftPx }}
       aria-hidden="true"
     >
       {formatTimeOfDay(timeMs, timeZone).slice(0, 8)} · offset {formatInteger(offsetAt(lane, timeMs))} ·{' '}
-      {plural(perMinuteAt(lane, timeMs), 'record')}/min
+      {plural(recordsPerMinuteAt(lane, timeMs), 'record')}/min
     </span>
   )
 }

@@ -1,11 +1,14 @@
-/** The rows of the reset: one for each topic and partition, with the plan or the result. */
-import { countEffect, type OffsetsResult, type PlannedOffset } from '#contract/offsets'
-import { keyOf } from './draft.ts'
+/**
+ * Builds the table rows of the offset reset page: one per topic and one per partition. They show the planned offsets,
+ * or the result after the reset.
+ */
+import { countRereadAndSkipped, type OffsetsResult, type PlannedOffset } from '#contract/offsets'
+import { partitionKey } from './draft.ts'
 
 export interface Totals {
   readonly readAgainCount: number
   readonly skippedCount: number
-  /** Partitions with a new offset. */
+  /** Number of partitions that have a new offset. */
   readonly changedCount: number
 }
 
@@ -20,7 +23,7 @@ export interface TopicRow extends Totals {
 
 export interface PartitionRow {
   readonly kind: 'partition'
-  readonly planned: PlannedOffset
+  readonly plannedOffset: PlannedOffset
   readonly isSelected: boolean
 }
 
@@ -30,78 +33,81 @@ export function totalsOf(partitions: readonly PlannedOffset[]): Totals {
   let readAgainCount = 0
   let skippedCount = 0
   let changedCount = 0
-  for (const planned of partitions) {
-    readAgainCount += planned.readAgainCount
-    skippedCount += planned.skippedCount
-    if (planned.newOffset !== null) changedCount += 1
+  for (const plannedOffset of partitions) {
+    readAgainCount += plannedOffset.readAgainCount
+    skippedCount += plannedOffset.skippedCount
+    if (plannedOffset.newOffset !== null) changedCount += 1
   }
   return { readAgainCount, skippedCount, changedCount }
 }
 
-/** Records between the offsets of the group and the log ends, after the change. */
-export function lagAfter(partitions: readonly PlannedOffset[]): number {
+/** Returns the total lag that the group will have after the reset. */
+export function lagAfterReset(partitions: readonly PlannedOffset[]): number {
   return partitions.reduce((sum, { newOffset, committedOffset, endOffset }) => {
     const offset = newOffset ?? committedOffset
     return offset === null || endOffset === null ? sum : sum + Math.max(0, endOffset - Number(offset))
   }, 0)
 }
 
-/** The rows by topic. The partitions of collapsed topics are omitted. */
+/** Returns each topic row followed by its partition rows. The partitions of collapsed topics are omitted. */
 export function planRows(
   partitions: readonly PlannedOffset[],
   options: {
-    readonly isSelected: (planned: PlannedOffset) => boolean
+    readonly isSelected: (plannedOffset: PlannedOffset) => boolean
     readonly isFolded: (topic: string, selectedCount: number) => boolean
   },
 ): readonly PlanRow[] {
-  return [...Map.groupBy(partitions, ({ topic }) => topic)].flatMap(([topic, ofTopic]): PlanRow[] => {
-    const selectedCount = ofTopic.filter(options.isSelected).length
+  return [...Map.groupBy(partitions, ({ topic }) => topic)].flatMap(([topic, topicPartitions]): PlanRow[] => {
+    const selectedCount = topicPartitions.filter(options.isSelected).length
     const isFolded = options.isFolded(topic, selectedCount)
-    const rows = ofTopic.map(
-      (planned): PartitionRow => ({
+    const partitionRows = topicPartitions.map(
+      (plannedOffset): PartitionRow => ({
         kind: 'partition',
-        planned,
-        isSelected: options.isSelected(planned),
+        plannedOffset,
+        isSelected: options.isSelected(plannedOffset),
       }),
     )
     const row: TopicRow = {
       kind: 'topic',
       topic,
-      partitions: ofTopic,
+      partitions: topicPartitions,
       selectedCount,
       isFolded,
-      ...totalsOf(ofTopic),
+      ...totalsOf(topicPartitions),
     }
-    return isFolded ? [row] : [row, ...rows]
+    return isFolded ? [row] : [row, ...partitionRows]
   })
 }
 
 export function rowKeyOf(row: PlanRow): string {
-  return row.kind === 'topic' ? row.topic : keyOf(row.planned)
+  return row.kind === 'topic' ? row.topic : partitionKey(row.plannedOffset)
 }
 
-/** Converts the result of an applied reset to plan rows, with the previous offset in the Committed column. */
-export function withResult(
+/**
+ * Converts the result of an applied reset to plan rows, where `committedOffset` is the offset before the reset and
+ * `newOffset` is the applied offset.
+ */
+export function withAppliedResult(
   partitions: readonly PlannedOffset[],
   result: Pick<OffsetsResult, 'partitions'>,
 ): readonly PlannedOffset[] {
-  const resultByKey = new Map(result.partitions.map((row) => [keyOf(row), row]))
-  return partitions.map((planned): PlannedOffset => {
-    const unchanged = { ...planned, newOffset: null, readAgainCount: 0, skippedCount: 0 }
-    const applied = resultByKey.get(keyOf(planned))
-    if (applied === undefined) return { ...unchanged, isSelected: false, note: null }
-    const { previousOffset, committedOffset, error } = applied
+  const resultByKey = new Map(result.partitions.map((row) => [partitionKey(row), row]))
+  return partitions.map((plannedOffset): PlannedOffset => {
+    const unchangedRow = { ...plannedOffset, newOffset: null, readAgainCount: 0, skippedCount: 0 }
+    const partitionResult = resultByKey.get(partitionKey(plannedOffset))
+    if (partitionResult === undefined) return { ...unchangedRow, isSelected: false, note: null }
+    const { previousOffset, committedOffset, error } = partitionResult
     if (error !== null || committedOffset === null)
-      return { ...unchanged, committedOffset: previousOffset, isSelected: true, note: null, error }
+      return { ...unchangedRow, committedOffset: previousOffset, isSelected: true, note: null, error }
     const from = previousOffset === null ? null : Number(previousOffset)
     const to = Number(committedOffset)
-    const { startOffset, endOffset } = planned
+    const { startOffset, endOffset } = plannedOffset
     return {
-      ...unchanged,
+      ...unchangedRow,
       isSelected: true,
       committedOffset: previousOffset,
       newOffset: to,
-      ...countEffect({ from, to }, { startOffset: startOffset ?? 0, endOffset: endOffset ?? to }),
+      ...countRereadAndSkipped({ from, to }, { startOffset: startOffset ?? 0, endOffset: endOffset ?? to }),
       error: null,
     }
   })

@@ -10,11 +10,11 @@ export interface PlanSummaryProps {
   /** Estimated time until the group has no lag; null if it is unknown. */
   readonly catchUpMs: number | null
   readonly notices: readonly string[]
-  /** True while the statistics belong to the previous plan. */
+  /** True while a new plan is loading, so the totals still describe the previous plan. */
   readonly isOutdated: boolean
 }
 
-/** The effect of the plan: records that are read again, and records that are skipped. */
+/** Summarizes the planned offset reset: how many records the group will read again, and how many it will skip. */
 export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: PlanSummaryProps) {
   return (
     <section

@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { PlannedOffset } from '#contract/offsets'
-import { createDraft, keyOf, selectPartitions, setManualOffset, strategyOf } from './draft.ts'
+import { createDraft, partitionKey, selectPartitions, setManualOffset, strategyOf } from './draft.ts'
 import { parseOffsetsFile } from './offsets-file.ts'
-import { planRows, totalsOf, withResult } from './plan-rows.ts'
-import { noticesOf, scopeText } from './plan-text.ts'
+import { planRows, totalsOf, withAppliedResult } from './plan-rows.ts'
+import { planNotices, scopeText } from './plan-text.ts'
 
-function planned(topic: string, partition: number, change: Partial<PlannedOffset> = {}): PlannedOffset {
+function plannedOffsetOf(
+  topic: string,
+  partition: number,
+  overrides: Partial<PlannedOffset> = {},
+): PlannedOffset {
   return {
     topic,
     partition,
@@ -19,48 +23,54 @@ function planned(topic: string, partition: number, change: Partial<PlannedOffset
     note: null,
     deletedCount: 0,
     error: null,
-    ...change,
+    ...overrides,
   }
 }
 
-const partitions = [planned('orders', 0), planned('orders', 1), planned('payments', 0)]
+const partitions = [
+  plannedOffsetOf('orders', 0),
+  plannedOffsetOf('orders', 1),
+  plannedOffsetOf('payments', 0),
+]
 
 describe('scopeText', () => {
   it('names the topics that change, and the topics and partitions that do not', () => {
-    const isSelected = (row: PlannedOffset) => keyOf(row) === 'orders-0'
+    const isSelected = (row: PlannedOffset) => partitionKey(row) === 'orders-0'
     expect(scopeText(partitions, { isSelected, start: 'from 14:00' })).toBe(
       'orders from 14:00; orders-1 and payments do not change',
     )
   })
 
-  it('counts names after the third one', () => {
-    const many = Array.from({ length: 9 }, (_, index) => planned(`t${index}`, 0))
-    expect(scopeText(many, { isSelected: () => true, start: 'from 14:00' })).toBe(
+  it('lists the first three topics and counts the rest', () => {
+    const manyPartitions = Array.from({ length: 9 }, (_, index) => plannedOffsetOf(`t${index}`, 0))
+    expect(scopeText(manyPartitions, { isSelected: () => true, start: 'from 14:00' })).toBe(
       't0, t1, t2 and 6 more from 14:00',
     )
   })
 })
 
-describe('noticesOf', () => {
-  it('counts deleted records before the log start', () => {
-    const rows = [planned('orders', 4, { note: 'log-start', deletedCount: 5_083 })]
-    expect(noticesOf(rows, false)).toEqual([
+describe('planNotices', () => {
+  it('reports how many records were deleted if the new offset falls back to the log start', () => {
+    const rows = [plannedOffsetOf('orders', 4, { note: 'log-start', deletedCount: 5_083 })]
+    expect(planNotices(rows, false)).toEqual([
       'orders-4: the new offset is the log start, because 5\u202f083 older records are deleted',
     ])
   })
 
   it('ignores partitions that are not selected', () => {
-    expect(noticesOf([planned('orders', 4, { note: 'log-end', isSelected: false })], true)).toEqual([])
+    expect(planNotices([plannedOffsetOf('orders', 4, { note: 'log-end', isSelected: false })], true)).toEqual(
+      [],
+    )
   })
 })
 
 describe('planRows', () => {
-  it('has a row with totals for each topic, and no partitions of folded topics', () => {
+  it('returns a totals row for each topic, and omits the partitions of collapsed topics', () => {
     const rows = planRows(partitions, {
       isSelected: ({ topic }) => topic === 'orders',
       isFolded: (_, selectedCount) => selectedCount === 0,
     })
-    expect(rows.map((row) => (row.kind === 'topic' ? row.topic : keyOf(row.planned)))).toEqual([
+    expect(rows.map((row) => (row.kind === 'topic' ? row.topic : partitionKey(row.plannedOffset)))).toEqual([
       'orders',
       'orders-0',
       'orders-1',
@@ -70,7 +80,7 @@ describe('planRows', () => {
   })
 })
 
-describe('withResult', () => {
+describe('withAppliedResult', () => {
   it('shows the applied offsets, and leaves failed and unchanged partitions without a new offset', () => {
     const result = {
       partitions: [
@@ -78,7 +88,7 @@ describe('withResult', () => {
         { topic: 'orders', partition: 1, previousOffset: 10, committedOffset: 10, error: 'No leader.' },
       ],
     }
-    const rows = withResult(partitions, result)
+    const rows = withAppliedResult(partitions, result)
     expect(rows.map(({ newOffset, skippedCount, error }) => [newOffset, skippedCount, error])).toEqual([
       [12, 2, null],
       [null, 0, 'No leader.'],
@@ -91,7 +101,7 @@ describe('withResult', () => {
 describe('draft', () => {
   const draft = createDraft(1_700_000_000_000, { source: null, topics: [] })
 
-  it('has no strategy while its value is missing', () => {
+  it('returns no strategy until the user has entered the value that it needs', () => {
     const context = { timeZone: 'utc', nowMs: 0 } as const
     expect(strategyOf({ ...draft, strategy: 'shift' }, context)).toBeNull()
     expect(strategyOf({ ...draft, strategy: 'shift', shiftBy: -5 }, context)).toEqual({
@@ -101,19 +111,24 @@ describe('draft', () => {
   })
 
   it('stores a selection of all partitions as null', () => {
-    const without = selectPartitions(draft, partitions, { ids: partitions.slice(0, 1), isSelected: false })
-    expect(without.selected?.map(keyOf)).toEqual(['orders-1', 'payments-0'])
-    expect(selectPartitions(without, partitions, { ids: partitions, isSelected: true }).selected).toBeNull()
+    const draftWithoutFirst = selectPartitions(draft, partitions, {
+      ids: partitions.slice(0, 1),
+      isSelected: false,
+    })
+    expect(draftWithoutFirst.selected?.map(partitionKey)).toEqual(['orders-1', 'payments-0'])
+    expect(
+      selectPartitions(draftWithoutFirst, partitions, { ids: partitions, isSelected: true }).selected,
+    ).toBeNull()
   })
 
   it('keeps at most one manual offset per partition', () => {
-    const moved = setManualOffset(
+    const draftWithManualOffset = setManualOffset(
       setManualOffset(draft, { topic: 'orders', partition: 0 }, 3),
       { topic: 'orders', partition: 0 },
       5,
     )
-    expect(moved.moved).toEqual([{ topic: 'orders', partition: 0, offset: 5 }])
-    expect(setManualOffset(moved, { topic: 'orders', partition: 0 }, null).moved).toEqual([])
+    expect(draftWithManualOffset.moved).toEqual([{ topic: 'orders', partition: 0, offset: 5 }])
+    expect(setManualOffset(draftWithManualOffset, { topic: 'orders', partition: 0 }, null).moved).toEqual([])
   })
 })
 
@@ -133,11 +148,11 @@ describe('parseOffsetsFile', () => {
 
   it.each([
     ['', 'The file has no offsets.'],
-    ['orders,0', 'Line 1 of the file is not topic, partition and offset: orders,0'],
-    ['orders,x,5', 'Line 1 of the file is not topic, partition and offset: orders,x,5'],
+    ['orders,0', 'Line 1 of the file does not have the format topic,partition,offset: orders,0'],
+    ['orders,x,5', 'Line 1 of the file does not have the format topic,partition,offset: orders,x,5'],
     ['[{"topic":"a"}]', 'The JSON file needs a list of objects with topic, partition and offset.'],
     ['[{', 'The file is not valid JSON.'],
-  ])('returns the problem with %j', (text, problem) => {
+  ])('returns an error message for %j', (text, problem) => {
     expect(parseOffsetsFile(text)).toEqual({ problem })
   })
 })

@@ -1,4 +1,7 @@
-/** A plan: its effect, each partition, the records at the new offset, and the command. */
+/**
+ * Shows a planned offset reset: a summary, a row per partition, the records around the new offset, and the equivalent
+ * CLI command.
+ */
 import { useMediaQuery } from '@mantine/hooks'
 import { useMemo } from 'react'
 import { z } from 'zod'
@@ -8,18 +11,18 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { AddTopic } from './add-topic.tsx'
-import { catchUpMs } from './catch-up.ts'
+import { estimateCatchUpMs } from './catch-up.ts'
 import { CommandBar } from './command-bar.tsx'
-import { keyOf, missingValueText, type ResetDraft, startText } from './draft.ts'
+import { missingValueText, partitionKey, type ResetDraft, startText } from './draft.ts'
 import { LanesPanel } from './lanes-panel.tsx'
 import { NearbyRecordsPanel } from './nearby-records.tsx'
-import { lagAfter, planRows, totalsOf } from './plan-rows.ts'
+import { lagAfterReset, planRows, totalsOf } from './plan-rows.ts'
 import { PlanSummary } from './plan-summary.tsx'
-import { noticesOf, scopeText } from './plan-text.ts'
+import { planNotices, scopeText } from './plan-text.ts'
 import { AxisRange } from './time-axis.ts'
-import { joinedAt, useResetHistory } from './use-history.ts'
+import { clientsJoinedAt, useResetHistory } from './use-history.ts'
 import { useAxisWindow } from './use-lanes.ts'
 import type { ResetPlan } from './use-plan.ts'
 
@@ -28,12 +31,12 @@ const FoldedTopics = z.record(z.string(), z.boolean())
 
 export interface PlanViewProps {
   readonly groupId: string
-  /** The plan, or the result after it was applied. */
+  /** The planned offsets. After the reset is applied, these are the resulting offsets. */
   readonly partitions: readonly PlannedOffset[]
   readonly draft: ResetDraft
   readonly isDragging: boolean
   readonly isApplied: boolean
-  /** False while the strategy has no value. */
+  /** False until the user has entered the value that the reset strategy needs, such as an offset. */
   readonly isComplete: boolean
   readonly isOutdated: boolean
   readonly problem: Error | null
@@ -46,36 +49,38 @@ export interface PlanViewProps {
 export function PlanView(props: PlanViewProps) {
   const { partitions, draft, isApplied, isDragging, isOutdated, isComplete, problem, plan, onChange } = props
   const { timeZone } = useSettings().settings
-  const isTall = useMediaQuery(TALL_WINDOW, undefined, { getInitialValueInEffect: false })
+  const isTallWindow = useMediaQuery(TALL_WINDOW, undefined, { getInitialValueInEffect: false })
   const [range, setRange] = usePageState<AxisRange>(
     'reset.range',
     'fit',
     (value) => AxisRange.safeParse(value).data ?? null,
   )
-  const [folded, setFolded] = usePageState<z.infer<typeof FoldedTopics>>(
+  const [foldedTopics, setFoldedTopics] = usePageState<z.infer<typeof FoldedTopics>>(
     'reset.folded',
     {},
     (value) => FoldedTopics.safeParse(value).data ?? null,
   )
-  const [active, setActive] = usePageState('reset.active', '', (value) =>
+  const [activeKey, setActiveKey] = usePageState('reset.active', '', (value) =>
     typeof value === 'string' ? value : null,
   )
-  const isSelected = useMemo(() => selectionOf(draft, isApplied), [draft, isApplied])
+  const isSelected = useMemo(() => createSelectionPredicate(draft, isApplied), [draft, isApplied])
   const rows = useMemo(
     () =>
       planRows(partitions, {
         isSelected,
         // In a short window, unchanged topics collapse to one line.
-        isFolded: (topic, selectedCount) => folded[topic] ?? (!isTall && selectedCount === 0),
+        isFolded: (topic, selectedCount) => foldedTopics[topic] ?? (!isTallWindow && selectedCount === 0),
       }),
-    [partitions, isSelected, folded, isTall],
+    [partitions, isSelected, foldedTopics, isTallWindow],
   )
   const axisWindow = useAxisWindow({ draft, range, partitions, isDragging })
   const history = useResetHistory(props.groupId, axisWindow.window)
-  const joined = draft.strategy === 'time' ? joinedAt(history, draft.timestampMs) : null
-  const selected = partitions.filter(isSelected)
-  const current = partitions.find((row) => keyOf(row) === active) ?? selected[0] ?? partitions[0]
-  const offset = current?.newOffset ?? (current === undefined ? null : current.committedOffset)
+  const joinedClientsText = draft.strategy === 'time' ? clientsJoinedAt(history, draft.timestampMs) : null
+  const selectedPartitions = partitions.filter(isSelected)
+  const activePartition =
+    partitions.find((row) => partitionKey(row) === activeKey) ?? selectedPartitions[0] ?? partitions[0]
+  const offset =
+    activePartition?.newOffset ?? (activePartition === undefined ? null : activePartition.committedOffset)
   if (partitions.length === 0)
     return (
       <EmptyState
@@ -93,13 +98,15 @@ export function PlanView(props: PlanViewProps) {
           isComplete
             ? scopeText(partitions, {
                 isSelected,
-                start: `${startText(draft, timeZone, axisWindow.nowMs)}${joined === null ? '' : `, when ${joined} joined`}`,
+                start: `${startText(draft, timeZone, axisWindow.nowMs)}${joinedClientsText === null ? '' : `, when ${joinedClientsText} joined`}`,
               })
             : missingValueText(draft)
         }
-        catchUpMs={catchUpMs(lagAfter(partitions), history.points)}
+        catchUpMs={estimateCatchUpMs(lagAfterReset(partitions), history.points)}
         notices={
-          problem === null ? noticesOf(partitions, axisWindow.flagMs !== null) : [errorMessage(problem)]
+          problem === null
+            ? planNotices(partitions, axisWindow.commonTimeMs !== null)
+            : [errorMessage(problem)]
         }
         isOutdated={isOutdated}
       />
@@ -112,37 +119,40 @@ export function PlanView(props: PlanViewProps) {
         range={range}
         isApplied={isApplied}
         isDragging={isDragging}
-        rowHeightPx={isTall ? 32 : 26}
-        activeKey={current === undefined ? null : keyOf(current)}
+        rowHeightPx={isTallWindow ? 32 : 26}
+        activeKey={activePartition === undefined ? null : partitionKey(activePartition)}
         onRangeChange={setRange}
-        onActivate={setActive}
-        onFold={(topic, isFolded) => setFolded({ ...folded, [topic]: isFolded })}
+        onActivate={setActiveKey}
+        onFold={(topic, isFolded) => setFoldedTopics({ ...foldedTopics, [topic]: isFolded })}
         onChange={onChange}
         onPreview={props.onPreview}
       />
       <NearbyRecordsPanel
         position={
-          current === undefined || offset === null
+          activePartition === undefined || offset === null
             ? null
-            : { topic: current.topic, partition: current.partition, offset: Number(offset) }
+            : { topic: activePartition.topic, partition: activePartition.partition, offset: Number(offset) }
         }
         isDragging={isDragging}
-        isNew={current !== undefined && current.newOffset !== null}
-        counts={isTall ? { before: 4, after: 5 } : { before: 2, after: 3 }}
+        isNew={activePartition !== undefined && activePartition.newOffset !== null}
+        counts={isTallWindow ? { before: 4, after: 5 } : { before: 2, after: 3 }}
       />
-      {plan !== undefined && isComplete && <CommandBar command={plan.command} file={plan.file} />}
-      <StatusScope>
+      {plan !== undefined && isComplete && <CommandBar command={plan.command} fileContent={plan.file} />}
+      <StatusBarText>
         <span>
-          {formatInteger(selected.length)} of {plural(partitions.length, 'partition')} selected
+          {formatInteger(selectedPartitions.length)} of {plural(partitions.length, 'partition')} selected
         </span>
-      </StatusScope>
+      </StatusBarText>
     </>
   )
 }
 
-function selectionOf(draft: ResetDraft, isApplied: boolean): (planned: PlannedOffset) => boolean {
+function createSelectionPredicate(
+  draft: ResetDraft,
+  isApplied: boolean,
+): (plannedOffset: PlannedOffset) => boolean {
   if (isApplied) return ({ isSelected }) => isSelected
   if (draft.selected === null) return () => true
-  const keys = new Set(draft.selected.map(keyOf))
-  return (planned) => keys.has(keyOf(planned))
+  const keys = new Set(draft.selected.map(partitionKey))
+  return (plannedOffset) => keys.has(partitionKey(plannedOffset))
 }

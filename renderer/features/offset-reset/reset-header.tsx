@@ -33,21 +33,21 @@ export function ResetHeader({ groupId, memberCount, reset, onLeave }: ResetHeade
 }
 
 function MainAction({ reset, memberCount }: Pick<ResetHeaderProps, 'reset' | 'memberCount'>) {
-  const { applied, waitingFor, isBusy, disabledReason } = reset
+  const { applied, membersToWaitFor, isBusy, disabledReason } = reset
   if (applied !== null)
     return (
       <Button
         icon={<Undo2 size={13} />}
         isBusy={isBusy}
         disabledReason={
-          memberCount > 0 ? 'Kafka refuses changes while the group has members.' : disabledReason
+          memberCount > 0 ? 'Kafka rejects changes while the group has members.' : disabledReason
         }
         onClick={reset.undo}
       >
         Undo
       </Button>
     )
-  if (waitingFor !== null) return <Button onClick={reset.stopWaiting}>Stop waiting</Button>
+  if (membersToWaitFor !== null) return <Button onClick={reset.stopWaiting}>Stop waiting</Button>
   const hasMembers = memberCount > 0
   return (
     <Button

@@ -1,4 +1,4 @@
-/** Fields for strategies that copy offsets from another group, a snapshot or a file. */
+/** Input fields for the offset reset strategies that copy offsets from another group, a snapshot or a file. */
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
@@ -37,7 +37,7 @@ export function SourceGroupField({ groupId, draft, onChange }: SourceFieldProps)
   )
 }
 
-/** Saved offsets of the group, or a file. */
+/** Lets the user choose a saved snapshot of the group's offsets, or load offsets from a file. */
 export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -48,7 +48,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     queryKey: [...groupQueries.all(connectionId), 'snapshots', groupId],
     queryFn: ({ signal }) => client.offsets.snapshots({ connectionId, groupId }, { signal }),
   })
-  const saving = useMutation({
+  const saveSnapshotMutation = useMutation({
     mutationFn: () => client.offsets.saveSnapshot({ connectionId, groupId, reason: 'Saved by hand' }),
     onSuccess: () => refetch(),
   })
@@ -57,15 +57,16 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
     label: `${formatDateTime(savedAtMs, timeZone).slice(0, -4)}  ${reason}, ${plural(partitionCount, 'partition')}`,
   }))
   const openFile = async (file: File) => {
-    const parsed =
+    const parseResult =
       file.size > MAX_FILE_BYTES
         ? { problem: 'The file is larger than 4 MiB.' }
         : parseOffsetsFile(await file.text())
-    setProblem('problem' in parsed ? parsed.problem : null)
-    if ('offsets' in parsed)
-      onChange({ ...draft, file: { name: file.name, offsets: [...parsed.offsets] }, moved: [] })
+    setProblem('problem' in parseResult ? parseResult.problem : null)
+    if ('offsets' in parseResult)
+      onChange({ ...draft, file: { name: file.name, offsets: [...parseResult.offsets] }, moved: [] })
   }
-  const shownProblem = problem ?? (saving.isError ? errorMessage(saving.error) : null)
+  const problemText =
+    problem ?? (saveSnapshotMutation.isError ? errorMessage(saveSnapshotMutation.error) : null)
   const placeholder = draft.file?.name ?? (options.length === 0 ? 'No snapshots' : 'Select a snapshot')
   return (
     <>
@@ -88,7 +89,7 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
       <IconButton
         label="Save the current offsets as a snapshot"
         icon={<Save size={14} />}
-        onClick={() => saving.mutate()}
+        onClick={() => saveSnapshotMutation.mutate()}
       />
       <input
         ref={input}
@@ -98,13 +99,13 @@ export function SnapshotField({ groupId, draft, onChange }: SourceFieldProps) {
         accept=".csv,.json,.txt"
         onChange={(event) => {
           const [file] = event.currentTarget.files ?? []
-          event.currentTarget.value = '' // the same file can be opened again
+          event.currentTarget.value = '' // reset, so that choosing the same file again fires a change event
           if (file !== undefined) void openFile(file)
         }}
       />
-      {shownProblem !== null && (
-        <span className="reset-problem truncate" role="alert" title={shownProblem}>
-          {shownProblem}
+      {problemText !== null && (
+        <span className="reset-problem truncate" role="alert" title={problemText}>
+          {problemText}
         </span>
       )}
     </>

@@ -109,13 +109,16 @@ function TimeField({ draft, onChange }: FieldProps) {
       width={222}
       text={text}
       unit={<span className="muted">{zoneLabel(timeZone, draft.timestampMs)}</span>}
-      onCommit={(typed) => {
-        const timestampMs = parseTime(typed, { timeZone, nowMs: nowMs() })
+      onCommit={(enteredText) => {
+        const timestampMs = parseTime(enteredText, { timeZone, nowMs: nowMs() })
         if (typeof timestampMs !== 'number')
           return 'Enter a time such as 14:30, yesterday 9:00 or 2026-03-01 09:15.'
-        // Relative times such as "2 h ago" have milliseconds that the user did not enter.
-        const exactMs = typed.includes('.') ? timestampMs : Math.floor(timestampMs / 1_000) * 1_000
-        onChange({ ...draft, timestampMs: exactMs, moved: [] })
+        // Round down to a whole second unless the user typed milliseconds. A relative time such as "2 h ago" inherits
+        // the milliseconds of the current time.
+        const roundedTimeMs = enteredText.includes('.')
+          ? timestampMs
+          : Math.floor(timestampMs / 1_000) * 1_000
+        onChange({ ...draft, timestampMs: roundedTimeMs, moved: [] })
         return null
       }}
     />
@@ -137,11 +140,12 @@ function NumberStrategyField(props: {
       width={190}
       text={value === null ? '' : String(value)}
       unit={<span className="muted">{unit}</span>}
-      onCommit={(typed) => {
-        const digits = typed.replaceAll(/[\s\u202f]/g, '').replace('\u2212', '-')
-        const parsed = Number(digits)
-        if (!/^([+-]?\d+)?$/.test(digits) || !Number.isSafeInteger(parsed)) return 'Enter a whole number.'
-        onChange(digits === '' ? null : parsed)
+      onCommit={(enteredText) => {
+        const digits = enteredText.replaceAll(/[\s\u202f]/g, '').replace('\u2212', '-')
+        const parsedNumber = Number(digits)
+        if (!/^([+-]?\d+)?$/.test(digits) || !Number.isSafeInteger(parsedNumber))
+          return 'Enter a whole number.'
+        onChange(digits === '' ? null : parsedNumber)
         return null
       }}
     />

@@ -5,11 +5,11 @@ const MINUTE_MS = 60_000
 const axis = { fromMs: 1_000_000, toMs: 2_000_000, widthPx: 500 }
 
 describe('positionOf and timeAt', () => {
-  it('convert each px to a time and back', () => {
+  it('convert a pixel position to a time and back', () => {
     for (let px = 0; px <= axis.widthPx; px += 25) expect(positionOf(timeAt(px, axis), axis)).toBeCloseTo(px)
   })
 
-  it('limit positions and times to the axis', () => {
+  it('clamp positions and times to the axis', () => {
     expect(positionOf(0, axis)).toBe(0)
     expect(positionOf(Number.NEGATIVE_INFINITY, axis)).toBe(0)
     expect(positionOf(Number.POSITIVE_INFINITY, axis)).toBe(500)
@@ -36,30 +36,30 @@ describe('snapTime', () => {
 describe('fitWindow', () => {
   const nowMs = 1_000 * MINUTE_MS
 
-  it('shows the first mark with space before it', () => {
+  it('includes the first marker and a margin before it', () => {
     const window = fitWindow(null, { firstMs: nowMs - 60 * MINUTE_MS, earliestMs: 0, nowMs })
     expect(window).toEqual({ fromMs: nowMs - 81 * MINUTE_MS, toMs: nowMs })
   })
 
-  it('keeps a window that still shows the marks', () => {
+  it('keeps the current window if it still contains the markers', () => {
     const window = fitWindow(null, { firstMs: nowMs - 60 * MINUTE_MS, earliestMs: 0, nowMs })
     for (const minutes of [30, 60, 80])
       expect(fitWindow(window, { firstMs: nowMs - minutes * MINUTE_MS, earliestMs: 0, nowMs })).toBe(window)
   })
 
-  it('returns a new window if a mark is before it, or if the marks use a small part of it', () => {
+  it('returns a new window if the first marker is before the current window, or if the markers span only a small part of that window', () => {
     const window = fitWindow(null, { firstMs: nowMs - 60 * MINUTE_MS, earliestMs: 0, nowMs })
     for (const minutes of [10, 90]) {
-      const next = fitWindow(window, { firstMs: nowMs - minutes * MINUTE_MS, earliestMs: 0, nowMs })
-      expect(next.fromMs).toBeCloseTo(nowMs - minutes * 1.35 * MINUTE_MS)
+      const nextWindow = fitWindow(window, { firstMs: nowMs - minutes * MINUTE_MS, earliestMs: 0, nowMs })
+      expect(nextWindow.fromMs).toBeCloseTo(nowMs - minutes * 1.35 * MINUTE_MS)
     }
   })
 
-  it('returns a new window when the log turns out to be shorter', () => {
+  it('returns a new window if the log starts later than was assumed', () => {
     const firstMs = nowMs - 60 * MINUTE_MS
     const window = fitWindow(null, { firstMs, earliestMs: firstMs, nowMs })
-    const next = fitWindow(window, { firstMs, earliestMs: nowMs - 25 * MINUTE_MS, nowMs })
-    expect(next.fromMs).toBe(nowMs - 25.5 * MINUTE_MS)
+    const nextWindow = fitWindow(window, { firstMs, earliestMs: nowMs - 25 * MINUTE_MS, nowMs })
+    expect(nextWindow.fromMs).toBe(nowMs - 25.5 * MINUTE_MS)
   })
 
   it('is stable when it is called with its own result', () => {
@@ -74,7 +74,7 @@ describe('fitWindow', () => {
 })
 
 describe('rangeWindow', () => {
-  it('returns the last hours, or the whole log', () => {
+  it('returns the last 6 hours for `6h`, and the whole log for `all`', () => {
     const times = { earliestMs: 5 * MINUTE_MS, nowMs: 600 * MINUTE_MS }
     expect(rangeWindow('6h', times)).toEqual({ fromMs: 240 * MINUTE_MS, toMs: 600 * MINUTE_MS })
     expect(rangeWindow('all', times)).toEqual({ fromMs: 5 * MINUTE_MS, toMs: 600 * MINUTE_MS })

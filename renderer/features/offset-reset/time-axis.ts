@@ -1,4 +1,4 @@
-/** The common time axis of all lanes. */
+/** The time axis that all partition timelines on the offset reset page share. */
 import { z } from 'zod'
 
 export interface TimeWindow {
@@ -18,32 +18,32 @@ const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS
 
 /** Margin before the first marker, as a fraction of the time from that marker to the end of the axis. */
-const MARGIN_BEFORE = 0.35
+const MARGIN_BEFORE_FRACTION = 0.35
 
-/** A window is replaced when the marks use less than this fraction of it. */
+/** The axis zooms in when the offset markers span less than this fraction of the visible time window. */
 const MIN_USED_FRACTION = 0.3
 
 /**
- * Maximum fraction of the window before the oldest record. The initial window can exceed it, because the time of that
- * record is not known yet.
+ * Maximum fraction of the time window that may lie before the oldest record. The initial window can exceed this limit,
+ * because the timestamp of that record is not known yet.
  */
 const MAX_EMPTY_FRACTION = 0.1
 
-/** Shortest window of `fitWindow`. */
+/** Minimum time span that `fitWindow` fits the window to. */
 const MIN_SPAN_MS = MINUTE_MS
 
-/** The distance from the start of the axis in px. Times outside the axis are at its ends. */
+/** Converts a timestamp to its distance in px from the start of the axis. Times outside the axis are clamped. */
 export function positionOf(timeMs: number, { fromMs, toMs, widthPx }: TimeAxis): number {
-  const part = (timeMs - fromMs) / Math.max(1, toMs - fromMs)
-  return Math.min(1, Math.max(0, part)) * widthPx
+  const fraction = (timeMs - fromMs) / Math.max(1, toMs - fromMs)
+  return Math.min(1, Math.max(0, fraction)) * widthPx
 }
 
 export function timeAt(positionPx: number, { fromMs, toMs, widthPx }: TimeAxis): number {
-  const part = Math.min(1, Math.max(0, positionPx / Math.max(1, widthPx)))
-  return Math.round(fromMs + part * (toMs - fromMs))
+  const fraction = Math.min(1, Math.max(0, positionPx / Math.max(1, widthPx)))
+  return Math.round(fromMs + fraction * (toMs - fromMs))
 }
 
-/** Returns the nearest of `pointsMs` within the tolerance, or the time itself. */
+/** Returns the time in `pointsMs` that is nearest to `timeMs`. Returns `timeMs` if none is within the tolerance. */
 export function snapTime(timeMs: number, pointsMs: readonly number[], toleranceMs: number): number {
   let nearestMs = timeMs
   let distanceMs = toleranceMs
@@ -56,9 +56,9 @@ export function snapTime(timeMs: number, pointsMs: readonly number[], toleranceM
 }
 
 export interface FitInput {
-  /** Time of the first mark. */
+  /** Timestamp of the earliest offset marker. */
   readonly firstMs: number
-  /** Time of the first record. */
+  /** Timestamp of the oldest record. */
   readonly earliestMs: number
   readonly nowMs: number
 }
@@ -68,20 +68,23 @@ export interface FitInput {
  * together.
  */
 export function fitWindow(current: TimeWindow | null, { firstMs, earliestMs, nowMs }: FitInput): TimeWindow {
-  const first = Math.min(nowMs, Math.max(firstMs, earliestMs))
-  const usedMs = Math.max(nowMs - first, MIN_SPAN_MS)
-  const isUsable =
+  const firstMarkerMs = Math.min(nowMs, Math.max(firstMs, earliestMs))
+  const markerSpanMs = Math.max(nowMs - firstMarkerMs, MIN_SPAN_MS)
+  const canKeepWindow =
     current !== null &&
     current.toMs === nowMs &&
-    current.fromMs <= first &&
+    current.fromMs <= firstMarkerMs &&
     earliestMs - current.fromMs <= Math.max(nowMs - current.fromMs, MIN_SPAN_MS) * MAX_EMPTY_FRACTION &&
-    usedMs >= (current.toMs - current.fromMs) * MIN_USED_FRACTION
-  if (isUsable) return current
-  const fromMs = Math.max(nowMs - usedMs * (1 + MARGIN_BEFORE), Math.min(first, earliestMs) - usedMs * 0.02)
+    markerSpanMs >= (current.toMs - current.fromMs) * MIN_USED_FRACTION
+  if (canKeepWindow) return current
+  const fromMs = Math.max(
+    nowMs - markerSpanMs * (1 + MARGIN_BEFORE_FRACTION),
+    Math.min(firstMarkerMs, earliestMs) - markerSpanMs * 0.02,
+  )
   return { fromMs: Math.floor(fromMs), toMs: nowMs }
 }
 
-/** The window of a fixed range. */
+/** Returns the time window for a fixed axis range: the last 6 hours, the last 24 hours, or the whole log. */
 export function rangeWindow(
   range: Exclude<AxisRange, 'fit'>,
   { earliestMs, nowMs }: Pick<FitInput, 'earliestMs' | 'nowMs'>,

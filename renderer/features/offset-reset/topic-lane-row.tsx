@@ -6,13 +6,16 @@ import type { TopicRow } from './plan-rows.ts'
 export interface TopicLaneRowProps {
   readonly row: TopicRow
   readonly isApplied: boolean
-  /** Position of the flag in px; null if the partitions have no common start time. */
-  readonly flagPx: number | null
+  /**
+   * Position in px of the marker that sets one time for all partitions. Null if they are not reset to a
+   * common time.
+   */
+  readonly commonTimePx: number | null
   readonly onFold: () => void
   readonly onSelect: (isSelected: boolean) => void
 }
 
-export function TopicLaneRow({ row, isApplied, flagPx, onFold, onSelect }: TopicLaneRowProps) {
+export function TopicLaneRow({ row, isApplied, commonTimePx, onFold, onSelect }: TopicLaneRowProps) {
   const { topic, partitions, selectedCount, isFolded, readAgainCount, skippedCount } = row
   const Chevron = isFolded ? ChevronRight : ChevronDown
   const isChanged = selectedCount > 0
@@ -40,7 +43,9 @@ export function TopicLaneRow({ row, isApplied, flagPx, onFold, onSelect }: Topic
         </span>
       </span>
       <span role="gridcell" className="reset-lane-cell">
-        {isChanged && flagPx !== null && <span className="lane-flag-line" style={{ left: flagPx }} />}
+        {isChanged && commonTimePx !== null && (
+          <span className="lane-flag-line" style={{ left: commonTimePx }} />
+        )}
       </span>
       <span role="gridcell" />
       <span role="gridcell" />

@@ -1,26 +1,26 @@
-/** The members and the rates of a group over time, from its samples. */
+/** Loads the recorded history of a consumer group: its members, and its read and write rates over time. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import { type GroupPoint, MAX_HISTORY_POINTS } from '#contract/history'
+import { type GroupHistoryPoint, MAX_HISTORY_POINTS } from '#contract/history'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { changeTimes, type MemberSegment, memberSegments } from '../../domain/member-segments.ts'
+import { type MemberSegment, memberSegments, membershipChangeTimes } from '../../domain/member-segments.ts'
 import { historyQueries } from '../../domain/queries.ts'
 import type { TimeWindow } from './time-axis.ts'
 
-/** The group's read speed is estimated from the rates in this period. */
+/** The group's highest read rate is taken from this much recent history. */
 const RATES_SPAN_MS = 24 * 3_600_000
 
 export interface ResetHistory {
   readonly segments: readonly MemberSegment[]
   /** Times at which clients started or stopped reading. */
-  readonly changesMs: readonly number[]
-  readonly points: readonly GroupPoint[]
+  readonly membershipChangeTimesMs: readonly number[]
+  readonly points: readonly GroupHistoryPoint[]
 }
 
-const NO_POINTS: readonly GroupPoint[] = []
+const NO_POINTS: readonly GroupHistoryPoint[] = []
 
-/** Empty while it loads, and without samples. */
+/** Returns the group's history. The result is empty while loading, or if no samples were recorded. */
 export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): ResetHistory {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -42,14 +42,24 @@ export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): 
   return useMemo(() => {
     const spans = members.data ?? []
     const segments = memberSegments(spans)
-    return { segments, changesMs: changeTimes(spans, segments), points: rates.data?.points ?? NO_POINTS }
+    return {
+      segments,
+      membershipChangeTimesMs: membershipChangeTimes(spans, segments),
+      points: rates.data?.points ?? NO_POINTS,
+    }
   }, [members.data, rates.data])
 }
 
 /**
- * The clients that started to read at a time, or null. Compares whole seconds, because the selected time is rounded.
+ * Returns the label of the clients that joined the group at `timeMs`, or null if none did. Allows a difference of less
+ * than one second, because the selected time is rounded.
  */
-export function joinedAt({ segments, changesMs }: ResetHistory, timeMs: number): string | null {
-  const joined = segments.find(({ fromMs }) => Math.abs(fromMs - timeMs) < 1_000)
-  return joined !== undefined && changesMs.includes(joined.fromMs) ? joined.label : null
+export function clientsJoinedAt(
+  { segments, membershipChangeTimesMs }: ResetHistory,
+  timeMs: number,
+): string | null {
+  const joinedSegment = segments.find(({ fromMs }) => Math.abs(fromMs - timeMs) < 1_000)
+  return joinedSegment !== undefined && membershipChangeTimesMs.includes(joinedSegment.fromMs)
+    ? joinedSegment.label
+    : null
 }

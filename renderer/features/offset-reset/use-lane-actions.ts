@@ -1,32 +1,41 @@
-/** Pointer and keyboard handlers that edit the draft. */
+/** Pointer and keyboard handlers that move the offset markers on the offset reset page. */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from 'react'
 import type { PlannedOffset } from '#contract/offsets'
-import { keyOf, type PartitionId, type ResetDraft, selectPartitions, setManualOffset } from './draft.ts'
+import {
+  type PartitionId,
+  partitionKey,
+  type ResetDraft,
+  selectPartitions,
+  setManualOffset,
+} from './draft.ts'
 import { offsetAt } from './lane-shape.ts'
 import type { LaneActions } from './partition-lane-row.tsx'
-import { neighbourOf, stepOffset } from './row-marks.ts'
+import { adjacentPartition, stepOffset } from './row-markers.ts'
 import { snapTime, type TimeAxis, timeAt } from './time-axis.ts'
 import type { AxisWindow, Lanes } from './use-lanes.ts'
 
 const MINUTE_MS = 60_000
-/** Step size while Shift is held. */
-const LARGE_STEP = 10
-/** The flag snaps to a member change within this distance. */
+/** Number of minutes that an arrow key moves a marker while Shift is held. */
+const LARGE_STEP_MINUTES = 10
+/**
+ * The marker for all partitions snaps to a change of the group's membership if it is at most this many
+ * pixels away.
+ */
 const SNAP_PX = 6
 
 export interface LaneActionsInput {
   readonly partitions: readonly PlannedOffset[]
   readonly draft: ResetDraft
-  readonly flagMs: number | null
+  readonly commonTimeMs: number | null
   readonly axis: TimeAxis
   readonly axisWindow: AxisWindow
   readonly lanes: Lanes
   /** Times at which clients started or stopped reading. */
   readonly changesMs: readonly number[]
   readonly isApplied: boolean
-  /** The element that has the position and the width of the lanes. */
+  /** The time axis element. Its bounds are used to convert pointer positions to times. */
   readonly track: RefObject<HTMLElement | null>
-  /** The visible partitions in their order. */
+  /** The visible partitions, in display order. */
   readonly partitionRows: readonly PartitionId[]
   readonly focusLane: (key: string) => void
   readonly onActivate: (key: string) => void
@@ -35,42 +44,42 @@ export interface LaneActionsInput {
 }
 
 export function useLaneActions(input: LaneActionsInput) {
-  const latest = useRef(input)
+  const latestInput = useRef(input)
   useEffect(() => {
-    latest.current = input
+    latestInput.current = input
   })
   // The handlers keep their identity, so that unchanged rows do not re-render.
   return useMemo(() => {
-    const get = () => latest.current
+    const getInput = () => latestInput.current
     const laneActions: LaneActions = {
-      onActivate: (id) => get().onActivate(keyOf(id)),
+      onActivate: (id) => getInput().onActivate(partitionKey(id)),
       onSelect: (ids, isSelected) => {
-        const { draft, partitions, onChange } = get()
+        const { draft, partitions, onChange } = getInput()
         onChange(selectPartitions(draft, partitions, { ids, isSelected }))
       },
-      onMove: (id, offset) => get().onChange(setManualOffset(get().draft, id, offset)),
+      onMove: (id, offset) => getInput().onChange(setManualOffset(getInput().draft, id, offset)),
       onGrab: (id, event) => {
-        const { draft, lanes } = get()
-        const lane = lanes.get(keyOf(id))
+        const { draft, lanes } = getInput()
+        const lane = lanes.get(partitionKey(id))
         if (lane !== undefined)
-          drag(event, get, (timeMs) => setManualOffset(draft, id, offsetAt(lane, timeMs)))
+          startDrag(event, getInput, (timeMs) => setManualOffset(draft, id, offsetAt(lane, timeMs)))
       },
-      onLaneKey: (id, event) => handleLaneKey(get(), id, event),
+      onLaneKey: (id, event) => handleLaneKey(getInput(), id, event),
     }
     return {
       laneActions,
-      onGrabFlag: (event: PointerEvent) => {
-        const { axis, changesMs } = get()
+      onMarkerPointerDown: (event: PointerEvent) => {
+        const { axis, changesMs } = getInput()
         const toleranceMs = ((axis.toMs - axis.fromMs) / Math.max(1, axis.widthPx)) * SNAP_PX
-        drag(event, get, (timeMs) => withTime(get(), snapTime(timeMs, changesMs, toleranceMs)))
+        startDrag(event, getInput, (timeMs) => withTime(getInput(), snapTime(timeMs, changesMs, toleranceMs)))
       },
-      onFlagKey: (event: KeyboardEvent) => {
-        const { flagMs, axis, axisWindow, isApplied, onChange } = get()
-        const step = stepOf(event)
-        if (step === 0 || flagMs === null || isApplied) return
+      onMarkerKeyDown: (event: KeyboardEvent) => {
+        const { commonTimeMs, axis, axisWindow, isApplied, onChange } = getInput()
+        const stepMinutes = stepMinutesOf(event)
+        if (stepMinutes === 0 || commonTimeMs === null || isApplied) return
         event.preventDefault()
-        const fromMs = Math.min(axis.toMs, Math.max(axisWindow.earliestMs, flagMs))
-        onChange(withTime(get(), fromMs + step * MINUTE_MS))
+        const fromMs = Math.min(axis.toMs, Math.max(axisWindow.earliestMs, commonTimeMs))
+        onChange(withTime(getInput(), fromMs + stepMinutes * MINUTE_MS))
       },
     }
   }, [])
@@ -83,51 +92,51 @@ function withTime({ draft, axis, axisWindow }: LaneActionsInput, timeMs: number)
   return { ...draft, strategy: 'time', timestampMs: Math.round(timeMs / 1_000) * 1_000, moved: [] }
 }
 
-function drag(
+function startDrag(
   event: PointerEvent,
-  get: () => LaneActionsInput,
+  getInput: () => LaneActionsInput,
   draftAt: (timeMs: number) => ResetDraft,
 ): void {
-  const { track, axis, isApplied, onChange, onPreview } = get()
-  const left = track.current?.getBoundingClientRect().left
-  if (isApplied || left === undefined || event.button !== 0) return
+  const { track, axis, isApplied, onChange, onPreview } = getInput()
+  const trackLeftPx = track.current?.getBoundingClientRect().left
+  if (isApplied || trackLeftPx === undefined || event.button !== 0) return
   event.preventDefault()
-  let next: ResetDraft | null = null
+  let previewDraft: ResetDraft | null = null
   const controller = new AbortController()
   const { signal } = controller
-  const move = ({ clientX }: { readonly clientX: number }) => {
-    next = draftAt(timeAt(clientX - left, axis))
-    onPreview(next)
+  const onPointerMove = ({ clientX }: { readonly clientX: number }) => {
+    previewDraft = draftAt(timeAt(clientX - trackLeftPx, axis))
+    onPreview(previewDraft)
   }
-  const end = () => {
+  const endDrag = () => {
     controller.abort()
-    if (next !== null) onChange(next)
+    if (previewDraft !== null) onChange(previewDraft)
     onPreview(null)
   }
-  window.addEventListener('pointermove', move, { signal })
-  window.addEventListener('pointerup', end, { signal })
-  window.addEventListener('pointercancel', end, { signal })
+  window.addEventListener('pointermove', onPointerMove, { signal })
+  window.addEventListener('pointerup', endDrag, { signal })
+  window.addEventListener('pointercancel', endDrag, { signal })
 }
 
-/** The number of minutes that an arrow key moves; 0 for other keys. */
-function stepOf({ key, shiftKey }: KeyboardEvent): number {
+/** Returns the number of minutes by which an arrow key moves a marker, or 0 for other keys. */
+function stepMinutesOf({ key, shiftKey }: KeyboardEvent): number {
   const direction = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0
-  return direction * (shiftKey ? LARGE_STEP : 1)
+  return direction * (shiftKey ? LARGE_STEP_MINUTES : 1)
 }
 
 function handleLaneKey(input: LaneActionsInput, id: PartitionId, event: KeyboardEvent): void {
   const { draft, partitions, lanes, partitionRows, isApplied, onActivate, onChange, focusLane } = input
-  const key = keyOf(id)
+  const key = partitionKey(id)
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
     event.preventDefault()
-    const next = neighbourOf(partitionRows, key, event.key === 'ArrowDown' ? 1 : -1)
+    const next = adjacentPartition(partitionRows, key, event.key === 'ArrowDown' ? 1 : -1)
     if (next === undefined) return
-    onActivate(keyOf(next))
-    focusLane(keyOf(next))
+    onActivate(partitionKey(next))
+    focusLane(partitionKey(next))
     return
   }
   if (isApplied) return
-  const isSelected = draft.selected === null || draft.selected.some((row) => keyOf(row) === key)
+  const isSelected = draft.selected === null || draft.selected.some((row) => partitionKey(row) === key)
   if (event.key === ' ') {
     event.preventDefault()
     onChange(selectPartitions(draft, partitions, { ids: [id], isSelected: !isSelected }))
@@ -136,17 +145,17 @@ function handleLaneKey(input: LaneActionsInput, id: PartitionId, event: Keyboard
     const row = event.currentTarget.closest('[role="row"]')
     row?.querySelector<HTMLElement>('.offset-input')?.focus()
   }
-  const step = stepOf(event)
+  const stepMinutes = stepMinutesOf(event)
   const lane = lanes.get(key)
-  const planned = partitions.find((row) => keyOf(row) === key)
-  const manualOffset = draft.moved.find((row) => keyOf(row) === key)
-  const offset = manualOffset?.offset ?? planned?.newOffset ?? null
-  if (step === 0 || planned === undefined || offset === null || !isSelected) return
+  const plannedOffset = partitions.find((row) => partitionKey(row) === key)
+  const manualOffset = draft.moved.find((row) => partitionKey(row) === key)
+  const offset = manualOffset?.offset ?? plannedOffset?.newOffset ?? null
+  if (stepMinutes === 0 || plannedOffset === undefined || offset === null || !isSelected) return
   event.preventDefault()
   if (event.altKey) {
-    const next = Number(offset) + Math.sign(step)
-    if (next >= (planned.startOffset ?? 0) && next <= (planned.endOffset ?? next))
+    const next = Number(offset) + Math.sign(stepMinutes)
+    if (next >= (plannedOffset.startOffset ?? 0) && next <= (plannedOffset.endOffset ?? next))
       onChange(setManualOffset(draft, id, next))
   } else if (lane !== undefined)
-    onChange(setManualOffset(draft, id, stepOffset(lane, Number(offset), step * MINUTE_MS)))
+    onChange(setManualOffset(draft, id, stepOffset(lane, Number(offset), stepMinutes * MINUTE_MS)))
 }

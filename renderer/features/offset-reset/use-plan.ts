@@ -14,12 +14,18 @@ import type { MatchContext } from './match-strategy.ts'
 export type PlanInput = Parameters<AppClient['offsets']['plan']>[0] & { readonly connectionId: ConnectionId }
 export type ResetPlan = Awaited<ReturnType<AppClient['offsets']['plan']>>
 
-/** While the user drags a mark, the plan is requested at this interval. A new request cancels the previous one. */
+/**
+ * Minimum time between requests for the reset plan, for example while the user drags a marker. A new request cancels
+ * the previous one.
+ */
 const MIN_REQUEST_INTERVAL_MS = 150
-/** Refresh interval of the plan, because the committed offsets and the log end offsets change. */
-const PLAN_INTERVAL_MS = 5_000
+/** How often the plan is refreshed. The committed offsets and log end offsets can change while the page is open. */
+const PLAN_REFRESH_INTERVAL_MS = 5_000
 
-/** A no-op plan. It loads the current offsets of the group until the user has entered a value for the strategy. */
+/**
+ * A request that changes nothing. Until the user has entered a value for the strategy, it is used to load the group's
+ * current offsets.
+ */
 const NO_CHANGE: Pick<PlanInput, 'strategy' | 'selected' | 'moved'> = {
   strategy: { type: 'latest' },
   selected: [],
@@ -27,17 +33,17 @@ const NO_CHANGE: Pick<PlanInput, 'strategy' | 'selected' | 'moved'> = {
 }
 
 export interface PlanQuery {
-  /** The latest plan. It can be the plan of the previous draft. */
+  /** The most recently loaded plan. It may still belong to the previous reset settings (see `isOutdated`). */
   readonly plan: ResetPlan | undefined
   readonly error: Error | null
-  /** True while the plan of the current draft is missing. */
+  /** True while the plan for the current reset settings has not loaded yet. */
   readonly isOutdated: boolean
   readonly refetch: () => void
-  /** Requests the plan of the current draft. Null while its strategy has no value. */
+  /** The plan request for the current reset settings. Null until the user has entered a value for the strategy. */
   readonly input: PlanInput | null
 }
 
-/** @param isEnabled False keeps the last plan. */
+/** Loads the reset plan for a draft. If `isEnabled` is false, returns the last loaded plan without fetching. */
 export function useResetPlan(groupId: string, draft: ResetDraft, isEnabled: boolean): PlanQuery {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -55,7 +61,7 @@ export function useResetPlan(groupId: string, draft: ResetDraft, isEnabled: bool
     ...planQuery(client, throttledInput),
     enabled: isEnabled,
     placeholderData: keepPreviousData,
-    refetchInterval: isSearch(throttledInput.strategy) ? false : PLAN_INTERVAL_MS,
+    refetchInterval: needsRecordScan(throttledInput.strategy) ? false : PLAN_REFRESH_INTERVAL_MS,
   })
   const refresh = useCallback(() => void refetch(), [refetch])
   return {
@@ -85,22 +91,25 @@ export function planInput(
   return strategy === null ? null : { ...group, strategy, topics, selected, moved }
 }
 
-/** A search reads records, which can take long. */
-function isSearch({ type }: ResetStrategy): boolean {
+/**
+ * Returns true if the strategy has to scan records. Such a plan is slow to compute, so it is not refreshed
+ * periodically.
+ */
+function needsRecordScan({ type }: ResetStrategy): boolean {
   return type === 'match'
 }
 
-/** The value, updated at most once per interval. */
+/** Returns a copy of `value` that is updated at most once per interval. */
 function useThrottled<T>(value: T, intervalMs: number): T {
-  const [throttled, setThrottled] = useState(value)
+  const [throttledValue, setThrottledValue] = useState(value)
   const updatedAtMs = useRef(0)
   useEffect(() => {
     const waitMs = Math.max(0, updatedAtMs.current + intervalMs - performance.now())
     const timer = setTimeout(() => {
       updatedAtMs.current = performance.now()
-      setThrottled(value)
+      setThrottledValue(value)
     }, waitMs)
     return () => clearTimeout(timer)
   }, [value, intervalMs])
-  return throttled
+  return throttledValue
 }

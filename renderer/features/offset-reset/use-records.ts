@@ -1,4 +1,4 @@
-/** Records at the new offsets. */
+/** Loads the records at and around the new offsets of a planned reset. */
 import { keepPreviousData, type QueryClient, useQuery } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { RecordPreview, ScanInput } from '#contract/messages'
@@ -8,11 +8,11 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { connectionKey } from '../../domain/queries.ts'
 import { HAS_RECORDS } from '../../domain/use-masking.ts'
-import { keyOf, type PartitionId } from './draft.ts'
+import { type PartitionId, partitionKey } from './draft.ts'
 
-/** Parts of the query keys. */
-const FIRSTS = 'reset-first-records'
-const NEARBY = 'reset-nearby'
+/** Segments of the React Query cache keys. */
+const FIRST_RECORDS_KEY = 'reset-first-records'
+const NEARBY_RECORDS_KEY = 'reset-nearby'
 
 export interface Position extends PartitionId {
   readonly offset: number
@@ -23,33 +23,41 @@ export type FirstRecords = ReadonlyMap<string, RecordPreview | null>
 const NO_RECORDS: FirstRecords = new Map()
 
 /**
- * The first record that is read in each partition; null at the end of the log.
- * @param isEnabled False keeps the last records.
+ * Loads the first record that the group will read in each partition (null at the log end). If `isEnabled` is false,
+ * returns the previous result without fetching.
  */
 export function useFirstRecords(positions: readonly Position[], isEnabled: boolean): FirstRecords {
   const client = useClient()
   const connectionId = useConnectionId()
-  const limited = positions.slice(0, MAX_FIRST_RECORDS)
+  const requestedPositions = positions.slice(0, MAX_FIRST_RECORDS)
   const { data } = useQuery({
-    queryKey: [...connectionKey(connectionId), FIRSTS, limited],
+    queryKey: [...connectionKey(connectionId), FIRST_RECORDS_KEY, requestedPositions],
     meta: HAS_RECORDS,
     queryFn: async ({ signal }) => {
-      const records = await client.offsets.firstRecords({ connectionId, positions: limited }, { signal })
-      return new Map(limited.map((position, index) => [keyOf(position), records[index] ?? null]))
+      const records = await client.offsets.firstRecords(
+        { connectionId, positions: requestedPositions },
+        { signal },
+      )
+      return new Map(
+        requestedPositions.map((position, index) => [partitionKey(position), records[index] ?? null]),
+      )
     },
-    enabled: isEnabled && limited.length > 0,
+    enabled: isEnabled && requestedPositions.length > 0,
     placeholderData: keepPreviousData,
   })
   return data ?? NO_RECORDS
 }
 
 export interface NearbyRecords {
-  /** The records before the position, in the order of their offsets. */
+  /** The records before the position, in ascending offset order. */
   readonly before: readonly RecordPreview[]
   readonly after: readonly RecordPreview[]
 }
 
-/** The records on both sides of a position. @param isEnabled False keeps the last records. */
+/**
+ * Loads the records just before and after an offset. If `isEnabled` is false, returns the previous result without
+ * fetching.
+ */
 export function useNearbyRecords(
   position: Position | null,
   { isEnabled, ...counts }: { readonly before: number; readonly after: number; readonly isEnabled: boolean },
@@ -57,7 +65,7 @@ export function useNearbyRecords(
   const client = useClient()
   const connectionId = useConnectionId()
   return useQuery({
-    queryKey: [...connectionKey(connectionId), NEARBY, position, counts],
+    queryKey: [...connectionKey(connectionId), NEARBY_RECORDS_KEY, position, counts],
     meta: HAS_RECORDS,
     queryFn: async ({ signal }): Promise<NearbyRecords> => {
       if (position === null) return { before: [], after: [] }
@@ -83,14 +91,23 @@ export function useNearbyRecords(
   })
 }
 
-/** The records that the page has loaded. The filter field uses them for autocompletion. */
-export function shownRecords(queries: QueryClient, connectionId: ConnectionId): readonly RecordPreview[] {
+/** Returns the records that the reset page has already loaded. The filter field uses them for autocompletion. */
+export function cachedRecords(
+  queryClient: QueryClient,
+  connectionId: ConnectionId,
+): readonly RecordPreview[] {
   const key = connectionKey(connectionId)
-  const nearby = queries.getQueriesData<NearbyRecords>({ queryKey: [...key, NEARBY] })
-  const firsts = queries.getQueriesData<FirstRecords>({ queryKey: [...key, FIRSTS] })
+  const nearbyRecordQueries = queryClient.getQueriesData<NearbyRecords>({
+    queryKey: [...key, NEARBY_RECORDS_KEY],
+  })
+  const firstRecordQueries = queryClient.getQueriesData<FirstRecords>({
+    queryKey: [...key, FIRST_RECORDS_KEY],
+  })
   return [
-    ...nearby.flatMap(([, data]) => (data === undefined ? [] : [...data.before, ...data.after])),
-    ...firsts.flatMap(([, data]) => [...(data?.values() ?? [])].filter((record) => record !== null)),
+    ...nearbyRecordQueries.flatMap(([, data]) => (data === undefined ? [] : [...data.before, ...data.after])),
+    ...firstRecordQueries.flatMap(([, data]) =>
+      [...(data?.values() ?? [])].filter((record) => record !== null),
+    ),
   ]
 }
 

@@ -14,19 +14,19 @@ import { groupQueries } from '../../domain/queries.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { usePageState } from '../../navigation/page-state.ts'
-import { keyOf, missingValueText, type ResetDraft, reasonOf } from './draft.ts'
+import { describeReset, missingValueText, partitionKey, type ResetDraft } from './draft.ts'
 import { totalsOf } from './plan-rows.ts'
 import { listNames } from './plan-text.ts'
 import { type PlanQuery, planQuery } from './use-plan.ts'
 
-/** A change that was applied, with the plan before it. */
+/** The result of an applied reset, together with the plan that it was based on. */
 export const AppliedReset = z.object({ result: OffsetsResult, planned: z.array(PlannedOffset) })
 export type AppliedReset = z.infer<typeof AppliedReset>
 
 /** A reset that waits until the group is empty. */
 const ScheduledReset = z.object({ previousSnapshotId: z.string().nullable() })
 
-/** A failed action. The title is for example `Not restored:`. */
+/** The error of a failed action, with a title such as `Not restored:`. */
 export interface ResetProblem {
   readonly title: string
   readonly text: string
@@ -35,12 +35,12 @@ export interface ResetProblem {
 export interface Reset {
   readonly applied: AppliedReset | null
   /** Number of members that must leave before the scheduled reset runs. Null if no reset is scheduled. */
-  readonly waitingFor: number | null
+  readonly membersToWaitFor: number | null
   readonly apply: () => void
   readonly applyWhenEmpty: () => void
   readonly stopWaiting: () => void
   readonly undo: () => void
-  /** Forgets the applied change, so that the next reset can start. */
+  /** Clears the result of the applied reset, so that the user can start another one. */
   readonly finish: () => void
   readonly isBusy: boolean
   readonly problem: ResetProblem | null
@@ -50,7 +50,7 @@ export interface Reset {
   readonly disabledReason: string | null
 }
 
-/** The applied change of this tab, until the user closes it. */
+/** Stores the result of the reset that was applied in this tab, until the user clicks Close. */
 export function useAppliedReset() {
   return usePageState<AppliedReset | null>('reset.applied', null, parseApplied)
 }
@@ -66,43 +66,44 @@ export interface ResetInput {
 export function useReset(input: ResetInput): Reset {
   const { groupId, draft, query } = input
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const { id: connectionId, name } = useConnection()
   const { timeZone } = useSettings().settings
   const { confirm, readOnlyReason } = useGuardedAction()
   const [applied, setApplied] = useAppliedReset()
-  const waiting = useWaiting(groupId, (result) => {
+  const scheduledReset = useScheduledReset(groupId, (result) => {
     if (query.plan === undefined) return false
     setApplied({ result, planned: query.plan.partitions })
     return true
   })
-  const reason = reasonOf(draft, timeZone)
+  const reason = describeReset(draft, timeZone)
   const group = { connectionId, groupId }
-  const refresh = () => queries.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
+  const refresh = () => queryClient.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
 
-  const plannedChange = async (when: 'now' | 'when-empty') => {
+  const confirmPlan = async (when: 'now' | 'when-empty') => {
     if (query.input === null || query.plan === undefined) return null
-    const plan = await queries.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
-    // Check only an immediate reset. Active members keep committing, and a scheduled reset computes a new plan.
+    const plan = await queryClient.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
+    // Check for changed commits only before an immediate reset. Before a scheduled reset, members are still committing,
+    // and the plan is computed again later.
     if (when === 'now') assertSameCommits(query.plan.partitions, plan.partitions)
-    const changes = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
+    const mutations = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
       newOffset === null || newOffset === committedOffset
         ? []
         : [{ topic, partition, expectedOffset: committedOffset, offset: newOffset }],
     )
-    if (changes.length === 0) throw new AppError('invalid-input', 'This plan changes no offset.')
+    if (mutations.length === 0) throw new AppError('invalid-input', 'This plan does not change any offsets.')
     const { readAgainCount, skippedCount } = totalsOf(plan.partitions)
     const answer = await confirm({
       title: 'Reset offsets',
-      description: `${groupId} on ${name} reads ${countText(readAgainCount)} again and skips ${countText(skippedCount)}. The offsets of ${plural(changes.length, 'partition')} change.`,
+      description: `${groupId} on ${name} reads ${formatRecordCount(readAgainCount)} again and skips ${formatRecordCount(skippedCount)}. The offsets of ${plural(mutations.length, 'partition')} change.`,
       confirmLabel: 'Apply',
       objectName: groupId,
     })
-    return answer === null ? null : { input: query.input, plan, changes, answer }
+    return answer === null ? null : { input: query.input, plan, changes: mutations, answer }
   }
-  const application = useMutation({
+  const applyMutation = useMutation({
     mutationFn: async () => {
-      const change = await plannedChange('now')
+      const change = await confirmPlan('now')
       if (change === null) return
       const offsets = change.changes
       const result = await client.offsets.apply({ ...group, offsets, reason, ...change.answer })
@@ -110,15 +111,15 @@ export function useReset(input: ResetInput): Reset {
       void refresh()
     },
   })
-  const scheduling = useMutation({
+  const scheduleMutation = useMutation({
     mutationFn: async () => {
-      const change = await plannedChange('when-empty')
+      const change = await confirmPlan('when-empty')
       if (change === null) return
       await client.offsets.applyWhenEmpty({ ...change.input, reason, ...change.answer })
-      waiting.remember()
+      scheduledReset.expectResult()
     },
   })
-  const restoration = useMutation({
+  const undoMutation = useMutation({
     mutationFn: async ({ snapshotId, partitions }: OffsetsResult) => {
       const answer = await confirm({
         title: 'Undo reset',
@@ -128,18 +129,18 @@ export function useReset(input: ResetInput): Reset {
       })
       if (answer === null) return
       const expected = partitions.filter(({ error }) => error === null)
-      const restored = await client.offsets.restore({ ...group, snapshotId, expected, ...answer })
+      const restoreResult = await client.offsets.restore({ ...group, snapshotId, expected, ...answer })
       void refresh()
-      assertAllChanged(restored)
+      assertAllChanged(restoreResult)
       setApplied(null)
     },
   })
-  const changes = [application, scheduling, restoration]
-  const failure = changes.find(({ isError }) => isError)
-  const title = failure === restoration ? 'Not restored:' : 'Not changed:'
-  const text = failure === undefined ? waiting.problem : errorMessage(failure.error)
+  const mutations = [applyMutation, scheduleMutation, undoMutation]
+  const failedMutation = mutations.find(({ isError }) => isError)
+  const title = failedMutation === undoMutation ? 'Not restored:' : 'Not changed:'
+  const text = failedMutation === undefined ? scheduledReset.problem : errorMessage(failedMutation.error)
   const dismiss = () => {
-    for (const change of changes) if (change.isError) change.reset()
+    for (const change of mutations) if (change.isError) change.reset()
   }
   const start = (run: () => void) => {
     dismiss()
@@ -147,51 +148,60 @@ export function useReset(input: ResetInput): Reset {
   }
   return {
     applied,
-    waitingFor: waiting.memberCount,
-    apply: () => start(() => application.mutate()),
-    applyWhenEmpty: () => start(() => scheduling.mutate()),
-    stopWaiting: waiting.stop,
+    membersToWaitFor: scheduledReset.memberCount,
+    apply: () => start(() => applyMutation.mutate()),
+    applyWhenEmpty: () => start(() => scheduleMutation.mutate()),
+    stopWaiting: scheduledReset.stop,
     undo: () => {
-      if (applied !== null) start(() => restoration.mutate(applied.result))
+      if (applied !== null) start(() => undoMutation.mutate(applied.result))
     },
     finish: () => setApplied(null),
-    isBusy: changes.some(({ isPending }) => isPending),
+    isBusy: mutations.some(({ isPending }) => isPending),
     problem: text === null ? null : { title, text },
     dismiss,
     disabledReason: readOnlyReason ?? (applied === null ? planProblem(input) : null),
   }
 }
 
-/** The user can apply only the plan that the page shows. */
+/** Returns the reason why Apply is disabled, or null. The user may apply only the plan that the page shows. */
 function planProblem({ draft, query, fieldProblem }: ResetInput): string | null {
   if (fieldProblem !== null) return fieldProblem
   if (query.input === null) return missingValueText(draft)
   return query.isOutdated ? 'Wait for the plan, and check it.' : null
 }
 
-/** @throws AppError invalid-input if another client or window has changed the group since the page showed its plan. */
-function assertSameCommits(shown: readonly PlannedOffset[], current: readonly PlannedOffset[]): void {
-  const shownOffsets = new Map(shown.map((row) => [keyOf(row), row.committedOffset]))
-  const changed = current.filter(
-    (row) => row.isSelected && shownOffsets.get(keyOf(row)) !== row.committedOffset,
+/** @throws AppError with code `invalid-input` if the committed offsets have changed since the page showed its plan. */
+function assertSameCommits(
+  displayedPlan: readonly PlannedOffset[],
+  currentPlan: readonly PlannedOffset[],
+): void {
+  const displayedOffsets = new Map(displayedPlan.map((row) => [partitionKey(row), row.committedOffset]))
+  const changedPartitions = currentPlan.filter(
+    (row) => row.isSelected && displayedOffsets.get(partitionKey(row)) !== row.committedOffset,
   )
-  if (changed.length === 0) return
+  if (changedPartitions.length === 0) return
   throw new AppError(
     'invalid-input',
-    `The plan for ${listNames(changed.map(keyOf))} was out of date. Check the new plan, and apply it again.`,
+    `The plan for ${listNames(changedPartitions.map(partitionKey))} was out of date. Check the new plan, and apply it again.`,
   )
 }
 
-interface WaitingReset {
+interface ScheduledResetStatus {
   readonly memberCount: number | null
   readonly problem: string | null
-  /** Call it after the change was scheduled, to receive its result. */
-  readonly remember: () => void
+  /** Starts watching for the result. Call it after the reset was scheduled. */
+  readonly expectResult: () => void
   readonly stop: () => void
 }
 
-/** @param onApplied Returns false if the page cannot show the result yet. */
-function useWaiting(groupId: string, onApplied: (result: OffsetsResult) => boolean): WaitingReset {
+/**
+ * Tracks a reset that waits for the group to become empty. `onApplied` must return false if the page cannot show the
+ * result yet; it is then called again later.
+ */
+function useScheduledReset(
+  groupId: string,
+  onApplied: (result: OffsetsResult) => boolean,
+): ScheduledResetStatus {
   const client = useClient()
   const { id: connectionId } = useConnection()
   const openStream = useCallback(
@@ -199,20 +209,21 @@ function useWaiting(groupId: string, onApplied: (result: OffsetsResult) => boole
     [client, connectionId, groupId],
   )
   const { latest } = useLatest(openStream)
-  const [expected, setExpected] = usePageState<z.infer<typeof ScheduledReset> | null>(
+  const [pendingReset, setExpected] = usePageState<z.infer<typeof ScheduledReset> | null>(
     'reset.waiting',
     null,
-    parseWaiting,
+    parseScheduledReset,
   )
   useEffect(() => {
     const result = latest?.state === 'applied' ? latest.result : null
-    if (expected === null || result === null || result.snapshotId === expected.previousSnapshotId) return
+    if (pendingReset === null || result === null || result.snapshotId === pendingReset.previousSnapshotId)
+      return
     if (onApplied(result)) setExpected(null)
-  }, [latest, expected, setExpected, onApplied])
+  }, [latest, pendingReset, setExpected, onApplied])
   return {
     memberCount: latest?.state === 'waiting' ? (latest.memberCount ?? 0) : null,
-    problem: expected !== null && latest?.state === 'failed' ? latest.error : null,
-    remember: () => setExpected({ previousSnapshotId: latest?.result?.snapshotId ?? null }),
+    problem: pendingReset !== null && latest?.state === 'failed' ? latest.error : null,
+    expectResult: () => setExpected({ previousSnapshotId: latest?.result?.snapshotId ?? null }),
     stop: () => {
       setExpected(null)
       void client.offsets.stopWaiting({ connectionId, groupId })
@@ -220,7 +231,7 @@ function useWaiting(groupId: string, onApplied: (result: OffsetsResult) => boole
   }
 }
 
-function countText(count: number): string {
+function formatRecordCount(count: number): string {
   return count === 0 ? 'no records' : plural(count, 'record')
 }
 
@@ -228,6 +239,6 @@ function parseApplied(value: unknown): AppliedReset | null {
   return AppliedReset.safeParse(value).data ?? null
 }
 
-function parseWaiting(value: unknown): z.infer<typeof ScheduledReset> | null {
+function parseScheduledReset(value: unknown): z.infer<typeof ScheduledReset> | null {
   return ScheduledReset.safeParse(value).data ?? null
 }

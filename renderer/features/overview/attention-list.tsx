@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx'
 import type { AttentionItem } from './attention.ts'
 import type { Since } from './lag-history.ts'
 
-const SHOWN_ITEMS = 5
+const MAX_COLLAPSED_ITEMS = 5
 
 /** The problems of the cluster, with links to the pages that show the details. */
 export function AttentionList({ items }: { readonly items: readonly AttentionItem[] }) {
@@ -19,7 +19,7 @@ export function AttentionList({ items }: { readonly items: readonly AttentionIte
   const { timeZone } = useSettings().settings
   const [isExpanded, setIsExpanded] = useState(false)
   if (items.length === 0) return null
-  const visibleItems = isExpanded ? items : items.slice(0, SHOWN_ITEMS)
+  const visibleItems = isExpanded ? items : items.slice(0, MAX_COLLAPSED_ITEMS)
   return (
     <section aria-labelledby="attention">
       <h2 id="attention">Needs attention</h2>
@@ -53,13 +53,13 @@ export function AttentionList({ items }: { readonly items: readonly AttentionIte
 }
 
 function SinceText({ since, timeZone }: { readonly since: Since; readonly timeZone: TimeZone }) {
-  const { timeMs, isOlder } = since
+  const { timeMs, isBeforeHistory } = since
   const date = formatDate(timeMs, timeZone)
   const time = formatTimeOfDay(timeMs, timeZone).slice(0, 'hh:mm'.length)
   const isToday = date === formatDate(nowMs(), timeZone)
   return (
     <time dateTime={new Date(timeMs).toISOString()} title={formatIso(timeMs, timeZone)}>
-      {isOlder ? 'before' : 'since'} {isToday ? time : date}
+      {isBeforeHistory ? 'before' : 'since'} {isToday ? time : date}
     </time>
   )
 }

@@ -5,7 +5,7 @@ import type { GroupStats } from '#contract/history'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 import { attentionItems, type ClusterFacts, joinNames, partitionsText } from './attention.ts'
 
-const broker = (id: number, part: Partial<Broker> = {}): Broker => ({
+const broker = (id: number, overrides: Partial<Broker> = {}): Broker => ({
   id,
   host: `kafka-${id}`,
   port: 9092,
@@ -19,10 +19,10 @@ const broker = (id: number, part: Partial<Broker> = {}): Broker => ({
   diskTotalBytes: null,
   diskUsableBytes: null,
   logDirError: null,
-  ...part,
+  ...overrides,
 })
 
-const summary = (part: Partial<ClusterSummary> = {}): ClusterSummary => ({
+const summary = (overrides: Partial<ClusterSummary> = {}): ClusterSummary => ({
   clusterId: null,
   controllerId: 1,
   brokers: [broker(1), broker(2)],
@@ -30,10 +30,10 @@ const summary = (part: Partial<ClusterSummary> = {}): ClusterSummary => ({
   partitionCount: 12,
   leaderlessCount: 0,
   underReplicatedCount: 0,
-  ...part,
+  ...overrides,
 })
 
-const group = (part: Partial<GroupStats> = {}): GroupStats => ({
+const group = (overrides: Partial<GroupStats> = {}): GroupStats => ({
   groupId: 'billing',
   memberCount: 3,
   topics: ['orders'],
@@ -43,10 +43,10 @@ const group = (part: Partial<GroupStats> = {}): GroupStats => ({
   writtenPerSecond: 2_480,
   zeroInSeconds: 364,
   sampledAtMs: 0,
-  ...part,
+  ...overrides,
 })
 
-const mapOf = (inSync: number[], leaderId = 1): ClusterMap => ({
+const createClusterMap = (inSync: number[], leaderId = 1): ClusterMap => ({
   atMs: 0,
   brokers: [1, 2].map((id) => ({ id, rack: null, isDown: false })),
   topics: [
@@ -60,7 +60,7 @@ const mapOf = (inSync: number[], leaderId = 1): ClusterMap => ({
   error: null,
 })
 
-const itemsOf = (part: Partial<ClusterFacts>) =>
+const attentionItemsWith = (overrides: Partial<ClusterFacts>) =>
   attentionItems({
     summary: summary(),
     map: undefined,
@@ -69,18 +69,18 @@ const itemsOf = (part: Partial<ClusterFacts>) =>
     groups: [],
     lagHistories: new Map(),
     outOfSyncSinceMs: null,
-    ...part,
+    ...overrides,
   })
 
 describe('attentionItems', () => {
   it('returns nothing for a healthy cluster', () => {
     expect(
-      itemsOf({ groups: [group({ lagRecords: 12, behind: { seconds: 3, isMinimum: false } })] }),
+      attentionItemsWith({ groups: [group({ lagRecords: 12, behind: { seconds: 3, isMinimum: false } })] }),
     ).toEqual([])
   })
 
   it('returns serious problems first', () => {
-    const items = itemsOf({
+    const items = attentionItemsWith({
       summary: summary({ brokers: [broker(1, { outOfSyncCount: 1 }), broker(2, { isFenced: true })] }),
       groups: [group()],
       lostControllers: [fakeLocalNode(101, { role: 'controller' })],
@@ -94,7 +94,10 @@ describe('attentionItems', () => {
   })
 
   it('names the partitions that have no leader', () => {
-    const [item] = itemsOf({ summary: summary({ leaderlessCount: 1 }), map: mapOf([], -1) })
+    const [item] = attentionItemsWith({
+      summary: summary({ leaderlessCount: 1 }),
+      map: createClusterMap([], -1),
+    })
     expect(item).toMatchObject({
       tone: 'bad',
       title: '1 partition has no leader',
@@ -104,7 +107,11 @@ describe('attentionItems', () => {
 
   it('names the partitions and brokers of replicas that are out of sync', () => {
     const brokers = [broker(1), broker(2, { outOfSyncCount: 1 })]
-    const [item] = itemsOf({ summary: summary({ brokers }), map: mapOf([1]), outOfSyncSinceMs: 7 })
+    const [item] = attentionItemsWith({
+      summary: summary({ brokers }),
+      map: createClusterMap([1]),
+      outOfSyncSinceMs: 7,
+    })
     expect(item).toMatchObject({
       title: '1 partition has a replica out of sync',
       reason: 'orders-3, on broker 2',
@@ -114,8 +121,11 @@ describe('attentionItems', () => {
 
   it('explains the lag of a group that temporarily lost members', () => {
     const absence = { fromMs: 0, toMs: 22 * 60_000, memberCount: 2, usualCount: 3, isOver: true }
-    const since = { timeMs: 5, isOlder: false }
-    const [item] = itemsOf({ groups: [group()], lagHistories: new Map([['billing', { since, absence }]]) })
+    const since = { timeMs: 5, isBeforeHistory: false }
+    const [item] = attentionItemsWith({
+      groups: [group()],
+      lagHistories: new Map([['billing', { since, absence }]]),
+    })
     expect(item).toMatchObject({
       reason: '1 of 3 members was away for 22 m, catches up in about 6 m',
       since,
@@ -125,32 +135,34 @@ describe('attentionItems', () => {
   it.each([
     [{ memberCount: 0, zeroInSeconds: null }, 'No member reads'],
     [{ zeroInSeconds: null, readPerSecond: 20 }, 'Reads 20 rec/s, 2\u202f480 rec/s are written'],
-  ])('explains the lag of a group with %j', (part, reason) => {
-    expect(itemsOf({ groups: [group(part)] })[0]?.reason).toBe(reason)
+  ])('explains the lag of a group with %j', (overrides, reason) => {
+    expect(attentionItemsWith({ groups: [group(overrides)] })[0]?.reason).toBe(reason)
   })
 
   it('ignores a small lag if the samples are too sparse to measure the delay', () => {
     expect(
-      itemsOf({
+      attentionItemsWith({
         groups: [group({ lagRecords: 5, writtenPerSecond: 3, behind: { seconds: 90, isMinimum: false } })],
       }),
     ).toEqual([])
   })
 
-  it('ignores a group until the history covers a minute', () => {
-    expect(itemsOf({ groups: [group({ behind: { seconds: 10, isMinimum: true } })] })).toEqual([])
-    expect(itemsOf({ groups: [group({ behind: { seconds: 60, isMinimum: true } })] })).toHaveLength(1)
+  it('ignores a lagging group until at least one minute of history has been recorded', () => {
+    expect(attentionItemsWith({ groups: [group({ behind: { seconds: 10, isMinimum: true } })] })).toEqual([])
+    expect(
+      attentionItemsWith({ groups: [group({ behind: { seconds: 60, isMinimum: true } })] }),
+    ).toHaveLength(1)
   })
 
-  it('ignores old lag of a group without members and without new records', () => {
-    const unused = group({ behind: null, memberCount: 0, writtenPerSecond: 0 })
-    expect(itemsOf({ groups: [unused] })).toEqual([])
+  it('ignores the lag of a group that has no members if no new records are written', () => {
+    const idleGroup = group({ behind: null, memberCount: 0, writtenPerSecond: 0 })
+    expect(attentionItemsWith({ groups: [idleGroup] })).toEqual([])
   })
 
   it('reports a full disk once for brokers on the same host', () => {
     const disk = { host: 'localhost', diskTotalBytes: 1_000 * 2 ** 30, diskUsableBytes: 110 * 2 ** 30 }
     const brokers = [broker(1, disk), broker(2, disk), broker(3, { ...disk, host: 'other' })]
-    expect(itemsOf({ summary: summary({ brokers }) }).map(({ title }) => title)).toEqual([
+    expect(attentionItemsWith({ summary: summary({ brokers }) }).map(({ title }) => title)).toEqual([
       'Disk of brokers 1 and 2 is 89\u202f% full',
       'Disk of broker 3 is 89\u202f% full',
     ])
@@ -163,8 +175,8 @@ describe('partitionsText', () => {
     [{ underReplicatedCount: 2 }, 'All 12 partitions have a leader'],
     [{ leaderlessCount: 2, underReplicatedCount: 2 }, '10 of 12 partitions have a leader'],
     [{ partitionCount: 0 }, '2 brokers up, no partitions yet'],
-  ])('describes a cluster with %j', (part, text) => {
-    expect(partitionsText(summary(part))).toBe(text)
+  ])('describes a cluster with %j', (overrides, text) => {
+    expect(partitionsText(summary(overrides))).toBe(text)
   })
 })
 

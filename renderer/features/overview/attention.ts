@@ -8,11 +8,11 @@ import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../../lib/format-number.ts'
 import type { Absence, Since } from './lag-history.ts'
 
-/** A group is behind if its oldest unread record is older than this. */
+/** A group is reported as lagging if its oldest unread record is older than this. */
 const MIN_DELAY_SECONDS = 60
 
 const DISK_NOTICE_RATIO = 0.85
-const DISK_BAD_RATIO = 0.95
+const DISK_CRITICAL_RATIO = 0.95
 
 /** Maximum number of names in a sentence. */
 const MAX_NAMES = 3
@@ -28,12 +28,12 @@ export interface AttentionItem {
   readonly tone: 'bad' | 'notice'
   readonly title: string
   readonly reason: string
-  /** Null if the start is unknown. */
+  /** When the problem started, or null if unknown. */
   readonly since: Since | null
   readonly destination: Destination
 }
 
-/** The history of a group that is behind. */
+/** When a lagging group started to lag, and the latest period in which it had fewer members than usual. */
 export interface LagHistory {
   readonly since: Since | null
   readonly absence: Absence | null
@@ -41,15 +41,15 @@ export interface LagHistory {
 
 export interface ClusterFacts {
   readonly summary: ClusterSummary
-  /** The replicas. Undefined if they are not loaded. */
+  /** The leader, replicas and ISR of each partition. Undefined if they are not loaded. */
   readonly map: ClusterMap | undefined
   /** The nodes of the local cluster; empty for other clusters. */
   readonly nodes: readonly LocalNode[]
-  /** Controllers that are down, if the quorum has no majority. */
+  /** The controllers that are down. Empty while a majority of the controllers is running. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupStats[]
   readonly lagHistories: ReadonlyMap<string, LagHistory>
-  /** Start of the oldest current ISR change; null if unknown. */
+  /** When the first of the currently out-of-sync replicas left the ISR, or null if unknown. */
   readonly outOfSyncSinceMs: number | null
 }
 
@@ -68,11 +68,12 @@ export function attentionItems(facts: ClusterFacts): readonly AttentionItem[] {
 
 /** Returns whether a group is so far behind that the overview reports it. */
 export function isBehind({ lagRecords, behind, memberCount, writtenPerSecond }: GroupStats): boolean {
-  // Without rates, a long time between two samples looks like a long delay.
+  // If the write rate is unknown, a long gap between two samples could be mistaken for a long delay, so report nothing.
   if (lagRecords === null || lagRecords === 0 || writtenPerSecond === null) return false
   if (behind !== null && behind.seconds < MIN_DELAY_SECONDS) return false
   if (behind !== null && !behind.isMinimum) return lagRecords >= writtenPerSecond * MIN_DELAY_SECONDS
-  // The lag is older than the history. Ignore the group if it has no members and its topics receive no records.
+  // The lag began before the recorded history starts. Ignore the group if it has no members and its topics receive no
+  // records.
   return (memberCount ?? 0) > 0 || writtenPerSecond > 0
 }
 
@@ -86,24 +87,25 @@ function controllerItems({ lostControllers }: ClusterFacts): AttentionItem[] {
       tone: 'bad',
       title: ids.length === 1 ? `Controller ${first.id} is down` : `Controllers ${joinNames(ids)} are down`,
       reason: 'Topics cannot be created or changed, and no leaders are elected',
-      since: sinceOf(Math.min(...lostControllers.map(({ sinceMs }) => sinceMs))),
+      since: toSince(Math.min(...lostControllers.map(({ sinceMs }) => sinceMs))),
       destination: { page: 'localCluster' },
     },
   ]
 }
 
 function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
-  const names = leaderlessPartitions(map)
+  const names = leaderlessPartitionNames(map)
   const count = Math.max(summary.leaderlessCount, names.length)
   if (count === 0) return []
-  const openSinceMs = (map?.unavailability?.openCount ?? 0) > 0 ? map?.unavailability?.sinceMs : undefined
+  const unavailableSinceMs =
+    (map?.unavailability?.openCount ?? 0) > 0 ? map?.unavailability?.sinceMs : undefined
   return [
     {
       id: 'leaders',
       tone: 'bad',
       title: `${plural(count, 'partition has', 'partitions have')} no leader`,
       reason: names.length === 0 ? 'Reads and writes fail' : `Reads and writes fail: ${joinNames(names)}`,
-      since: sinceOf(openSinceMs ?? null),
+      since: toSince(unavailableSinceMs ?? null),
       destination: { page: 'partitions' },
     },
   ]
@@ -112,7 +114,7 @@ function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
 function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
   const fencedBrokers = summary.brokers.filter(({ isFenced }) => isFenced)
   return fencedBrokers.map(({ id, partitionCount }) => {
-    const node = nodes.find((one) => one.id === id)
+    const node = nodes.find((candidate) => candidate.id === id)
     return {
       id: `broker-${id}`,
       tone: 'bad',
@@ -121,24 +123,24 @@ function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
         partitionCount === 0
           ? 'The broker has no replicas'
           : `${plural(partitionCount, 'partition is', 'partitions are')} under-replicated`,
-      since: sinceOf(node?.sinceMs ?? null),
+      since: toSince(node?.sinceMs ?? null),
       destination: node === undefined ? { page: 'broker', brokerId: id } : { page: 'localCluster' },
     }
   })
 }
 
-/** Replicas that are out of sync although their broker is up. */
+/** Reports replicas that are out of sync although their broker is up. */
 function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): AttentionItem[] {
   const laggingBrokers = summary.brokers.filter(
     ({ isFenced, outOfSyncCount }) => !isFenced && outOfSyncCount > 0,
   )
   const replicaCount = laggingBrokers.reduce((sum, { outOfSyncCount }) => sum + outOfSyncCount, 0)
   if (replicaCount === 0) return []
-  const upIds = new Set(laggingBrokers.map(({ id }) => id))
+  const laggingBrokerIds = new Set(laggingBrokers.map(({ id }) => id))
   const names = partitionNames(map, ({ replicas, inSync }) =>
-    replicas.some((id) => upIds.has(id) && !inSync.includes(id)),
+    replicas.some((id) => laggingBrokerIds.has(id) && !inSync.includes(id)),
   )
-  const brokers = `${laggingBrokers.length === 1 ? 'on broker' : 'on brokers'} ${joinNames([...upIds])}`
+  const brokers = `${laggingBrokers.length === 1 ? 'on broker' : 'on brokers'} ${joinNames([...laggingBrokerIds])}`
   const title =
     names.length === 0
       ? `${plural(replicaCount, 'replica is', 'replicas are')} out of sync`
@@ -148,8 +150,8 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
       id: 'out-of-sync',
       tone: 'notice',
       title,
-      reason: names.length === 0 ? capitalized(brokers) : `${joinNames(names)}, ${brokers}`,
-      since: sinceOf(outOfSyncSinceMs),
+      reason: names.length === 0 ? capitalize(brokers) : `${joinNames(names)}, ${brokers}`,
+      since: toSince(outOfSyncSinceMs),
       destination: { page: 'partitions' },
     },
   ]
@@ -162,8 +164,8 @@ function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
       id: `group-${group.groupId}`,
       tone: 'notice',
       title: `${group.groupId} is ${formatInteger(group.lagRecords ?? 0)} behind`,
-      reason: capitalized(
-        [absenceReason(lagHistory?.absence ?? null), paceReason(group)]
+      reason: capitalize(
+        [absenceReason(lagHistory?.absence ?? null), catchUpReason(group)]
           .filter((text) => text !== '')
           .join(', '),
       ),
@@ -182,17 +184,20 @@ function absenceReason(absence: Absence | null): string {
   return `${missingCount} of ${plural(usualCount, 'member')} ${missingCount === 1 ? 'was' : 'were'} away for ${duration}`
 }
 
-function paceReason({ memberCount, zeroInSeconds, readPerSecond, writtenPerSecond }: GroupStats): string {
+function catchUpReason({ memberCount, zeroInSeconds, readPerSecond, writtenPerSecond }: GroupStats): string {
   if (memberCount === 0) return 'no member reads'
   if (zeroInSeconds !== null) return `catches up in about ${roughDuration(zeroInSeconds)}`
   return `reads ${formatRate(readPerSecond ?? 0)}, ${formatRate(writtenPerSecond ?? 0)} are written`
 }
 
-/** Brokers on the same host with equal disks usually share one disk. */
+/**
+ * Reports disks that are nearly full. Brokers with the same host and disk size are reported together, because they
+ * usually share one disk.
+ */
 function diskItems(brokers: readonly Broker[]): AttentionItem[] {
   const byDisk = new Map<
     string,
-    { readonly ids: number[]; readonly usable: number; readonly ratio: number }
+    { readonly ids: number[]; readonly usableBytes: number; readonly ratio: number }
   >()
   for (const { id, host, diskTotalBytes, diskUsableBytes } of brokers) {
     if (diskTotalBytes === null || diskUsableBytes === null || diskTotalBytes === 0) continue
@@ -200,20 +205,20 @@ function diskItems(brokers: readonly Broker[]): AttentionItem[] {
     if (ratio < DISK_NOTICE_RATIO) continue
     const key = `${host}/${diskTotalBytes}`
     const disk = byDisk.get(key)
-    if (disk === undefined) byDisk.set(key, { ids: [id], usable: diskUsableBytes, ratio })
+    if (disk === undefined) byDisk.set(key, { ids: [id], usableBytes: diskUsableBytes, ratio })
     else disk.ids.push(id)
   }
-  return [...byDisk.values()].map(({ ids, usable, ratio }) => ({
+  return [...byDisk.values()].map(({ ids, usableBytes, ratio }) => ({
     id: `disk-${ids[0]}`,
-    tone: ratio >= DISK_BAD_RATIO ? 'bad' : 'notice',
+    tone: ratio >= DISK_CRITICAL_RATIO ? 'bad' : 'notice',
     title: `Disk of ${ids.length === 1 ? 'broker' : 'brokers'} ${joinNames(ids)} is ${formatPercent(ratio)} full`,
-    reason: `${formatBytes(usable)} free`,
+    reason: `${formatBytes(usableBytes)} free`,
     since: null,
     destination: ids.length === 1 ? { page: 'broker', brokerId: ids[0] ?? 0 } : { page: 'brokers' },
   }))
 }
 
-function leaderlessPartitions(map: ClusterMap | undefined): string[] {
+function leaderlessPartitionNames(map: ClusterMap | undefined): string[] {
   const downBrokerIds = new Set((map?.brokers ?? []).filter(({ isDown }) => isDown).map(({ id }) => id))
   return partitionNames(map, ({ leaderId }) => leaderId < 0 || downBrokerIds.has(leaderId))
 }
@@ -222,10 +227,10 @@ type MapPartition = ClusterMap['topics'][number]['partitions'][number]
 
 function partitionNames(
   map: ClusterMap | undefined,
-  isWanted: (partition: MapPartition) => boolean,
+  predicate: (partition: MapPartition) => boolean,
 ): string[] {
   return (map?.topics ?? []).flatMap(({ name, partitions }) =>
-    partitions.filter(isWanted).map(({ partition }) => `${name}-${partition}`),
+    partitions.filter(predicate).map(({ partition }) => `${name}-${partition}`),
   )
 }
 
@@ -239,29 +244,31 @@ export function partitionsText({
   if (partitionCount === 0) return `${plural(brokers.length, 'broker')} up, no partitions yet`
   if (leaderlessCount > 0)
     return `${formatInteger(partitionCount - leaderlessCount)} of ${plural(partitionCount, 'partition')} have a leader`
-  const all =
+  const subjectText =
     partitionCount === 1 ? 'The partition has' : `All ${formatInteger(partitionCount)} partitions have`
-  return underReplicatedCount > 0 ? `${all} a leader` : `${all} a leader, all replicas in sync`
+  return underReplicatedCount > 0
+    ? `${subjectText} a leader`
+    : `${subjectText} a leader, all replicas in sync`
 }
 
 /** Joins names: `a, b and c`, or `a, b and 4 more`. */
 export function joinNames(names: readonly (string | number)[]): string {
   if (names.length <= 1) return names.join('')
-  const isCut = names.length > MAX_NAMES
-  const leadingNames = isCut ? names.slice(0, MAX_NAMES - 1) : names.slice(0, -1)
-  return `${leadingNames.join(', ')} and ${isCut ? `${names.length - leadingNames.length} more` : names.at(-1)}`
+  const isTruncated = names.length > MAX_NAMES
+  const leadingNames = isTruncated ? names.slice(0, MAX_NAMES - 1) : names.slice(0, -1)
+  return `${leadingNames.join(', ')} and ${isTruncated ? `${names.length - leadingNames.length} more` : names.at(-1)}`
 }
 
-/** Rounds a forecast: `6 m` instead of `6 m 12 s`. */
+/** Formats an estimated duration with a single unit: `6 m` instead of `6 m 12 s`. */
 export function roughDuration(seconds: number): string {
   const unit = seconds < 60 ? 1 : seconds < 3_600 ? 60 : 3_600
   return formatDuration(Math.max(1, Math.round(seconds / unit)) * unit * 1_000)
 }
 
-function sinceOf(timeMs: number | null): Since | null {
-  return timeMs === null ? null : { timeMs, isOlder: false }
+function toSince(timeMs: number | null): Since | null {
+  return timeMs === null ? null : { timeMs, isBeforeHistory: false }
 }
 
-function capitalized(text: string): string {
+function capitalize(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 }

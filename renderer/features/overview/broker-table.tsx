@@ -7,14 +7,14 @@ import { formatPercent } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import { ShareBar } from '../../ui/progress.tsx'
+import { RatioBar } from '../../ui/progress.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
 
-/** Maximum number of rows. The brokers page lists all of them. */
-const ROWS = 12
+/** Maximum number of rows. The Brokers page lists all brokers. */
+const MAX_ROWS = 12
 
-/** The disk usage is highlighted from this value. */
-const FULL_RATIO = 0.85
+/** Disk usage at or above this ratio is highlighted. */
+const DISK_NOTICE_RATIO = 0.85
 
 /** The leaders, replicas and disk usage of each broker. */
 export function BrokerTable({ brokers }: { readonly brokers: readonly Broker[] | undefined }) {
@@ -35,11 +35,11 @@ export function BrokerTable({ brokers }: { readonly brokers: readonly Broker[] |
           {brokers === undefined ? (
             <SkeletonRows count={3} columnCount={5} />
           ) : (
-            brokers.slice(0, ROWS).map((broker) => <BrokerRow key={broker.id} broker={broker} />)
+            brokers.slice(0, MAX_ROWS).map((broker) => <BrokerRow key={broker.id} broker={broker} />)
           )}
         </tbody>
       </table>
-      {brokers !== undefined && brokers.length > ROWS && (
+      {brokers !== undefined && brokers.length > MAX_ROWS && (
         <PageLink className="overview-more" to={routes.brokers(connectionId)}>
           All {brokers.length} brokers
         </PageLink>
@@ -96,7 +96,7 @@ function DiskUsage({ broker }: { readonly broker: Broker }) {
       title={`${formatBytes(diskUsableBytes)} of ${formatBytes(diskTotalBytes)} free`}
     >
       {formatPercent(ratio)}
-      <ShareBar ratio={ratio} {...(ratio >= FULL_RATIO ? { color: 'var(--notice)' } : {})} />
+      <RatioBar ratio={ratio} {...(ratio >= DISK_NOTICE_RATIO ? { color: 'var(--notice)' } : {})} />
     </span>
   )
 }

@@ -13,23 +13,23 @@ import { isBehind, roughDuration } from './attention.ts'
 import { SkeletonRows } from './skeleton-rows.tsx'
 
 export interface GroupTableProps {
-  /** The statistics of the last sample. Empty before the first sample. */
+  /** The statistics of each group from the latest history sample. Empty until Loupe has taken the first sample. */
   readonly stats: readonly GroupStats[] | undefined
   readonly error: unknown
   /** The groups of the cluster. Undefined while they load. */
   readonly groups: readonly GroupListing[] | undefined
   /** Brokers that did not respond. Their groups may be missing. */
-  readonly unreachable: readonly number[]
-  /** Maximum number of rows. The groups page lists all of them. */
-  readonly rowCount: number
+  readonly unreachableBrokerIds: readonly number[]
+  /** Maximum number of rows. The Groups page lists all groups. */
+  readonly maxRows: number
 }
 
 /** The consumer groups with the highest lag, with their delay and the time until the lag is zero. */
-export function GroupTable({ stats, error, groups, unreachable, rowCount }: GroupTableProps) {
+export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows }: GroupTableProps) {
   const connectionId = useConnectionId()
-  const missing = missingGroupsText(unreachable)
+  const missingGroupsNote = missingGroupsText(unreachableBrokerIds)
   const rows = stats ?? []
-  const isWaiting = rows.length === 0 && error === null && groups?.length !== 0
+  const isLoading = rows.length === 0 && error === null && groups?.length !== 0
   return (
     <section>
       <table className="overview-table" aria-label="Consumer groups by lag">
@@ -43,25 +43,25 @@ export function GroupTable({ stats, error, groups, unreachable, rowCount }: Grou
           </tr>
         </thead>
         <tbody>
-          {isWaiting ? (
+          {isLoading ? (
             <SkeletonRows count={3} columnCount={5} />
           ) : (
-            rows.slice(0, rowCount).map((group) => <GroupRow key={group.groupId} group={group} />)
+            rows.slice(0, maxRows).map((group) => <GroupRow key={group.groupId} group={group} />)
           )}
         </tbody>
       </table>
-      {rows.length > rowCount && (
+      {rows.length > maxRows && (
         <PageLink className="overview-more" to={routes.groups(connectionId)}>
           All {formatInteger(rows.length)} groups
         </PageLink>
       )}
-      {rows.length === 0 && groups?.length === 0 && missing === null && (
+      {rows.length === 0 && groups?.length === 0 && missingGroupsNote === null && (
         <p className="overview-none">
           No consumer groups yet. A group appears when a consumer commits an offset.
         </p>
       )}
       {rows.length === 0 && error !== null && <p className="overview-none">{errorMessage(error)}</p>}
-      {missing !== null && <p className="overview-none">{missing}</p>}
+      {missingGroupsNote !== null && <p className="overview-none">{missingGroupsNote}</p>}
     </section>
   )
 }
@@ -84,7 +84,7 @@ function GroupRow({ group }: { readonly group: GroupStats }) {
       </td>
       <td>
         {zeroInSeconds === null || lagRecords === 0 ? (
-          <Missing reason={lagRecords === 0 ? 'no lag' : 'the lag does not fall'} />
+          <Missing reason={lagRecords === 0 ? 'no lag' : 'the lag is not decreasing'} />
         ) : (
           roughDuration(zeroInSeconds)
         )}

@@ -12,7 +12,7 @@ import { absenceText } from './lag-history.ts'
 import { type ClusterPoint, lagTrendText } from './lag-trend.ts'
 import { useClusterHistory } from './use-history.ts'
 
-/** A line has a gap if two samples are further apart than this. */
+/** A chart shows a gap if two samples are further apart than this. */
 const GAP_MS = 180_000
 
 const THROUGHPUT_COLORS = ['var(--text-secondary)', 'var(--cat-5)']
@@ -27,21 +27,21 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
   const points = data?.points ?? NO_POINTS
   const throughput = useMemo(
     () =>
-      seriesOf(points, [
+      toChartData(points, [
         { name: 'Produced', valueOf: ({ producedPerSecond }) => producedPerSecond },
         { name: 'Consumed', valueOf: ({ consumedPerSecond }) => consumedPerSecond },
       ]),
     [points],
   )
   const lag = useMemo(
-    () => seriesOf(points, [{ name: 'Lag', valueOf: ({ lagRecords }) => lagRecords }]),
+    () => toChartData(points, [{ name: 'Lag', valueOf: ({ lagRecords }) => lagRecords }]),
     [points],
   )
   const currentValue = ({ timesMs, series }: typeof lag) =>
     (timesMs.at(-1) ?? 0) < (data?.range.toMs ?? 0) - GAP_MS ? null : (series[0]?.values.at(-1) ?? null)
-  const produced = currentValue(throughput)
+  const producedRate = currentValue(throughput)
   const lagRecords = currentValue(lag)
-  const [absent] = [...lagHistories].flatMap(([groupId, { absence }]) =>
+  const [absenceHighlight] = [...lagHistories].flatMap(([groupId, { absence }]) =>
     absence === null ? [] : [{ text: absenceText(groupId, absence), span: absence }],
   )
   const isLoading = data === undefined && error === null
@@ -50,7 +50,7 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
     error === null || isOutage
       ? 'The first values appear about 20 seconds after Loupe connects.'
       : errorMessage(error)
-  const common = {
+  const commonChartProps = {
     gapMs: GAP_MS,
     emptyText,
     crosshair,
@@ -58,14 +58,14 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
   }
   return (
     <div className="overview-charts">
-      <ChartSection title="Throughput" value={produced === null ? null : formatRate(produced)}>
+      <ChartSection title="Throughput" value={producedRate === null ? null : formatRate(producedRate)}>
         <HourChart
-          {...common}
+          {...commonChartProps}
           label="Throughput"
           unit="rec/s"
           colors={THROUGHPUT_COLORS}
           data={isLoading ? undefined : throughput}
-          marked={absent}
+          highlight={absenceHighlight}
         />
       </ChartSection>
       <ChartSection
@@ -78,13 +78,13 @@ export function HistoryCharts({ lagHistories }: { readonly lagHistories: Readonl
         note={lagTrendText(points)}
       >
         <HourChart
-          {...common}
+          {...commonChartProps}
           label="Total lag"
           unit="records"
           colors={LAG_COLORS}
           data={isLoading ? undefined : lag}
-          marked={absent}
-          hasMarkText
+          highlight={absenceHighlight}
+          showsHighlightText
         />
       </ChartSection>
     </div>
@@ -111,27 +111,27 @@ function ChartSection(props: {
 
 interface HourChartProps extends Omit<Parameters<typeof TimeSeriesChart>[0], 'timeZone' | 'height'> {
   /** A highlighted period that explains a change in the chart. */
-  readonly marked: { readonly text: string; readonly span: TimeRange } | undefined
-  readonly hasMarkText?: boolean
+  readonly highlight: { readonly text: string; readonly span: TimeRange } | undefined
+  readonly showsHighlightText?: boolean
 }
 
-/** The height of the plot depends on the window, see `overview.css`. */
+/** Minimum plot height. The actual height depends on the window size; see `overview.css`. */
 const MIN_HEIGHT = 150
 
-function HourChart({ marked, hasMarkText = false, ...chart }: HourChartProps) {
+function HourChart({ highlight, showsHighlightText = false, ...chart }: HourChartProps) {
   const { timeZone } = useSettings().settings
   const { range, data } = chart
-  const isMarked =
-    marked !== undefined && range !== undefined && data !== undefined && data.timesMs.length > 0
+  const hasHighlight =
+    highlight !== undefined && range !== undefined && data !== undefined && data.timesMs.length > 0
   return (
     <div className="overview-plot">
-      {isMarked && (
+      {hasHighlight && (
         <div
           className="overview-marks"
           style={{ inset: `${PLOT_TOP}px ${VALUE_AXIS_WIDTH}px ${TIME_AXIS_HEIGHT}px 0` }}
         >
-          <div className="overview-mark" style={positionOf(marked.span, range)}>
-            {hasMarkText && <span>{marked.text}</span>}
+          <div className="overview-mark" style={highlightStyle(highlight.span, range)}>
+            {showsHighlightText && <span>{highlight.text}</span>}
           </div>
         </div>
       )}
@@ -140,10 +140,10 @@ function HourChart({ marked, hasMarkText = false, ...chart }: HourChartProps) {
   )
 }
 
-function positionOf(span: TimeRange, range: TimeRange): CSSProperties {
-  const share = (timeMs: number) =>
+function highlightStyle(span: TimeRange, range: TimeRange): CSSProperties {
+  const fractionOf = (timeMs: number) =>
     Math.min(1, Math.max(0, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
-  return { left: `${share(span.fromMs) * 100}%`, right: `${(1 - share(span.toMs)) * 100}%` }
+  return { left: `${fractionOf(span.fromMs) * 100}%`, right: `${(1 - fractionOf(span.toMs)) * 100}%` }
 }
 
 interface SeriesSource {
@@ -151,8 +151,11 @@ interface SeriesSource {
   readonly valueOf: (point: ClusterPoint) => number | null
 }
 
-/** Leaves out points without any value. The chart shows longer periods without values as gaps. */
-function seriesOf(points: readonly ClusterPoint[], sources: readonly SeriesSource[]) {
+/**
+ * Converts history points to chart series, and omits points that have no values. The chart draws a gap where values are
+ * missing for longer than `GAP_MS`.
+ */
+function toChartData(points: readonly ClusterPoint[], sources: readonly SeriesSource[]) {
   const pointsWithValues = points.filter((point) => sources.some(({ valueOf }) => valueOf(point) !== null))
   return {
     timesMs: pointsWithValues.map(({ timeMs }) => timeMs),

@@ -2,33 +2,39 @@ import { describe, expect, it } from 'vitest'
 import { absenceText, findAbsence, lagSince } from './lag-history.ts'
 import { lagTrendText } from './lag-trend.ts'
 
-const MINUTE = 60_000
-const RANGE = { fromMs: 0, toMs: 60 * MINUTE }
+const MINUTE_MS = 60_000
+const RANGE = { fromMs: 0, toMs: 60 * MINUTE_MS }
 
 const pointsOf = (lags: readonly (number | null)[]) =>
   lags.map((lagRecords, index) => ({
-    timeMs: index * MINUTE,
+    timeMs: index * MINUTE_MS,
     lagRecords,
     producedPerSecond: null,
     consumedPerSecond: null,
   }))
 
-const span = (fromMinute: number, toMinute: number, count: number) => ({
-  fromMs: fromMinute * MINUTE,
-  toMs: toMinute * MINUTE,
-  members: Array.from({ length: count }, (_, index) => ({ clientId: `client-${index}`, host: '/127.0.0.1' })),
+const span = (fromMinute: number, toMinute: number, memberCount: number) => ({
+  fromMs: fromMinute * MINUTE_MS,
+  toMs: toMinute * MINUTE_MS,
+  members: Array.from({ length: memberCount }, (_, index) => ({
+    clientId: `client-${index}`,
+    host: '/127.0.0.1',
+  })),
 })
 
 describe('lagSince', () => {
   it('returns the first sample after the lag was last zero', () => {
-    expect(lagSince(pointsOf([0, 900, 3, null, 500, 1_000]))).toEqual({ timeMs: 4 * MINUTE, isOlder: false })
+    expect(lagSince(pointsOf([0, 900, 3, null, 500, 1_000]))).toEqual({
+      timeMs: 4 * MINUTE_MS,
+      isBeforeHistory: false,
+    })
   })
 
-  it('reports that the lag is older than the history', () => {
-    expect(lagSince(pointsOf([null, 500, 1_000]))).toEqual({ timeMs: MINUTE, isOlder: true })
+  it('sets `isBeforeHistory` if the group already lagged at the first sample', () => {
+    expect(lagSince(pointsOf([null, 500, 1_000]))).toEqual({ timeMs: MINUTE_MS, isBeforeHistory: true })
   })
 
-  it('returns null without lag', () => {
+  it('returns null if the group has no lag', () => {
     expect(lagSince(pointsOf([900, 0]))).toBeNull()
     expect(lagSince([])).toBeNull()
   })
@@ -38,8 +44,8 @@ describe('findAbsence', () => {
   it('returns the period in which a member was missing', () => {
     const absence = findAbsence([span(0, 28, 3), span(28, 50, 2), span(50, 60, 3)], RANGE)
     expect(absence).toEqual({
-      fromMs: 28 * MINUTE,
-      toMs: 50 * MINUTE,
+      fromMs: 28 * MINUTE_MS,
+      toMs: 50 * MINUTE_MS,
       memberCount: 2,
       usualCount: 3,
       isOver: true,
@@ -51,7 +57,7 @@ describe('findAbsence', () => {
     expect(findAbsence([span(0, 20, 2), span(30, 60, 1)], RANGE)).toBeNull()
   })
 
-  it('returns an absence that continues', () => {
+  it('returns an ongoing period if the members have not returned', () => {
     const absence = findAbsence([span(0, 20, 2), span(20, 60, 0)], RANGE)
     expect(absence).toMatchObject({ toMs: RANGE.toMs, isOver: false })
     expect(absence && absenceText('billing', absence)).toBe('billing has no members')
@@ -71,7 +77,7 @@ describe('lagTrendText', () => {
     [[1_000, 0], ''],
     [[500], ''],
     [[], ''],
-  ])('describes the lags %j', (lags, text) => {
+  ])('describes the trend of the lag samples %j', (lags, text) => {
     expect(lagTrendText(pointsOf(lags))).toBe(text)
   })
 })

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 import { outOfSyncSince } from './out-of-sync-since.ts'
 
-const map = (inSync: number[], down: readonly number[] = []): ClusterMap => ({
+const createClusterMap = (inSync: number[], downBrokerIds: readonly number[] = []): ClusterMap => ({
   atMs: 0,
-  brokers: [1, 2, 3].map((id) => ({ id, rack: null, isDown: down.includes(id) })),
+  brokers: [1, 2, 3].map((id) => ({ id, rack: null, isDown: downBrokerIds.includes(id) })),
   topics: [
     {
       name: 'orders',
@@ -16,24 +16,28 @@ const map = (inSync: number[], down: readonly number[] = []): ClusterMap => ({
   error: null,
 })
 
-const changed = (timeMs: number, from: number[], to: number[]): ClusterEvent => ({
+const isrChange = (timeMs: number, from: number[], to: number[]): ClusterEvent => ({
   sequence: timeMs,
   timeMs,
   what: { kind: 'inSync', topic: 'orders', partition: 0, from, to },
 })
 
 describe('outOfSyncSince', () => {
-  const events = [changed(1, [1, 2, 3], [1, 2]), changed(2, [1, 2], [1, 2, 3]), changed(5, [1, 2, 3], [1, 2])]
+  const events = [
+    isrChange(1, [1, 2, 3], [1, 2]),
+    isrChange(2, [1, 2], [1, 2, 3]),
+    isrChange(5, [1, 2, 3], [1, 2]),
+  ]
 
-  it('returns the time of the latest change that removed the replica', () => {
-    expect(outOfSyncSince(map([1, 2]), events)).toBe(5)
+  it('returns the time of the latest event that removed the replica from the ISR', () => {
+    expect(outOfSyncSince(createClusterMap([1, 2]), events)).toBe(5)
   })
 
   it('ignores replicas on a broker that is down', () => {
-    expect(outOfSyncSince(map([1, 2], [3]), events)).toBeNull()
+    expect(outOfSyncSince(createClusterMap([1, 2], [3]), events)).toBeNull()
   })
 
-  it('returns null if the change is older than the events', () => {
-    expect(outOfSyncSince(map([1, 3]), events)).toBeNull()
+  it('returns null if no recorded event removed the replica from the ISR', () => {
+    expect(outOfSyncSince(createClusterMap([1, 3]), events)).toBeNull()
   })
 })

@@ -1,12 +1,12 @@
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 
 /**
- * Returns the earliest time at which a replica that is still out of sync left the ISR. Ignores replicas on brokers that
- * are down. Returns null if the change is not in the events.
+ * Returns when the first of the currently out-of-sync replicas left the ISR. Ignores replicas on brokers that
+ * are down. Returns null if `events` does not contain such an ISR change.
  */
 export function outOfSyncSince(map: ClusterMap, events: readonly ClusterEvent[]): number | null {
   const downBrokerIds = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
-  const missing = new Set(
+  const outOfSyncReplicas = new Set(
     map.topics.flatMap(({ name, partitions }) =>
       partitions.flatMap(({ partition, replicas, inSync }) =>
         replicas
@@ -18,10 +18,11 @@ export function outOfSyncSince(map: ClusterMap, events: readonly ClusterEvent[])
   let sinceMs: number | null = null
   // Only the newest event of each replica matters.
   for (const { timeMs, what } of events.toReversed()) {
-    if (missing.size === 0) break
+    if (outOfSyncReplicas.size === 0) break
     if (what.kind !== 'inSync') continue
     for (const id of what.from) {
-      if (!what.to.includes(id) && missing.delete(`${what.topic}/${what.partition}/${id}`)) sinceMs = timeMs
+      if (!what.to.includes(id) && outOfSyncReplicas.delete(`${what.topic}/${what.partition}/${id}`))
+        sinceMs = timeMs
     }
   }
   return sinceMs

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo } from 'react'
 import type { ClusterSummary } from '#contract/brokers'
-import { type ClusterMap, MAX_KEPT_EVENTS } from '#contract/cluster-map'
+import { type ClusterMap, MAX_RETAINED_EVENTS } from '#contract/cluster-map'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useStream } from '../../bridge/use-stream.ts'
 import { Age } from '../../domain/age.tsx'
@@ -17,7 +17,7 @@ import { formatInteger, plural } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Page, PageScroll } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { type AttentionItem, attentionItems, partitionsText } from './attention.ts'
 import { AttentionList } from './attention-list.tsx'
 import { BrokerTable } from './broker-table.tsx'
@@ -34,7 +34,7 @@ const MAX_RANKED_TOPICS = 2_000
 /** Maximum number of topics whose statistics are refreshed every few seconds. */
 const MAX_LIVE_TOPICS = 100
 
-/** The group table has as many rows as the broker table next to it, but at least this number. */
+/** The group table has as many rows as the broker table next to it, but never fewer than this. */
 const MIN_GROUP_ROWS = 5
 
 const NO_BROKERS: readonly number[] = []
@@ -48,13 +48,17 @@ export function OverviewPage() {
   const groupStats = useGroupStats()
   const lagHistories = useLagHistories(groupStats.data ?? [])
   const nodes = useLocalNodes()
-  const replicas = useReplicaProblems(summary)
+  const replicaProblems = useReplicaProblems(summary)
   const visibleTopics = useMemo(() => topics.data?.filter(({ isInternal }) => !isInternal), [topics.data])
   const names = useMemo(() => (visibleTopics ?? []).map(({ name }) => name), [visibleTopics])
   const rankedNames = useMemo(() => names.slice(0, MAX_RANKED_TOPICS), [names])
   const refreshedNames = useMemo(() => names.slice(0, MAX_LIVE_TOPICS), [names])
-  const { byName } = useTopicStats({ visibleNames: refreshedNames, allNames: rankedNames, needsAll: true })
-  const readCount = rankedNames.filter((name) => byName.has(name)).length
+  const { byName } = useTopicStats({
+    visibleNames: refreshedNames,
+    allNames: rankedNames,
+    needsAllRows: true,
+  })
+  const loadedTopicCount = rankedNames.filter((name) => byName.has(name)).length
   const items =
     summary === undefined
       ? []
@@ -64,13 +68,13 @@ export function OverviewPage() {
           lostControllers,
           groups: groupStats.data ?? [],
           lagHistories,
-          ...replicas,
+          ...replicaProblems,
         })
   return (
     <Page
       title="Overview"
       readAtMs={query.dataUpdatedAt}
-      summary={<Verdict summary={summary} items={items} isFailed={query.isError} />}
+      summary={<HealthStatus summary={summary} items={items} isFailed={query.isError} />}
     >
       <UnsavedSamplesBanner />
       <PageScroll>
@@ -91,8 +95,8 @@ export function OverviewPage() {
                   stats={groupStats.data}
                   error={groupStats.error}
                   groups={groups.data?.groups}
-                  unreachable={groups.data?.unreachable ?? NO_BROKERS}
-                  rowCount={Math.max(MIN_GROUP_ROWS, summary?.brokers.length ?? 0)}
+                  unreachableBrokerIds={groups.data?.unreachable ?? NO_BROKERS}
+                  maxRows={Math.max(MIN_GROUP_ROWS, summary?.brokers.length ?? 0)}
                 />
               </div>
               <TopicTable topics={visibleTopics} byName={byName} />
@@ -101,42 +105,45 @@ export function OverviewPage() {
         </div>
       </PageScroll>
       {summary !== undefined && (
-        <StatusScope>
-          {readCount < names.length && (
+        <StatusBarText>
+          {loadedTopicCount < names.length && (
             <span>
-              Rates of {formatInteger(readCount)} of {formatInteger(names.length)} topics
+              Rates of {formatInteger(loadedTopicCount)} of {formatInteger(names.length)} topics
             </span>
           )}
           <Age atMs={query.dataUpdatedAt} />
-        </StatusScope>
+        </StatusBarText>
       )}
     </Page>
   )
 }
 
 /** Shows whether the cluster has problems, and the state of its partitions. */
-function Verdict(props: {
+function HealthStatus(props: {
   readonly summary: ClusterSummary | undefined
   readonly items: readonly AttentionItem[]
   readonly isFailed: boolean
 }) {
   const { summary, items } = props
   if (summary === undefined) return props.isFailed ? null : <Skeleton width={280} />
-  const [worst] = items
+  const [mostSeriousItem] = items
   const text = partitionsText(summary)
-  if (worst === undefined) return <StateDot tone="good" label={text} />
-  const count = plural(items.length, 'thing needs attention', 'things need attention')
+  if (mostSeriousItem === undefined) return <StateDot tone="good" label={text} />
+  const problemCountText = plural(items.length, 'thing needs attention', 'things need attention')
   return (
     <>
       <strong className="overview-verdict">
-        <StateDot tone={worst.tone} label={count} />
+        <StateDot tone={mostSeriousItem.tone} label={problemCountText} />
       </strong>
       <span>{text}</span>
     </>
   )
 }
 
-/** If replicas are not in sync, loads the partitions and the time of the change. */
+/**
+ * Loads the partition states, and the time when replicas left the ISR. Loads nothing while all brokers and partitions
+ * are healthy.
+ */
 function useReplicaProblems(summary: ClusterSummary | undefined): {
   readonly map: ClusterMap | undefined
   readonly outOfSyncSinceMs: number | null
@@ -153,7 +160,11 @@ function useReplicaProblems(summary: ClusterSummary | undefined): {
     [client, connectionId],
   )
   const { latest } = useClusterMap(connectionId, hasProblem)
-  const { items } = useStream(openStream, { capacity: MAX_KEPT_EVENTS, isEnabled: hasProblem, reopens: true })
+  const { items } = useStream(openStream, {
+    capacity: MAX_RETAINED_EVENTS,
+    isEnabled: hasProblem,
+    shouldReopen: true,
+  })
   const map = hasProblem ? latest : undefined
   return { map, outOfSyncSinceMs: map === undefined ? null : outOfSyncSince(map, items) }
 }

@@ -1,6 +1,6 @@
 import { Skeleton } from '../../ui/skeleton.tsx'
 
-/** Table rows with placeholders. */
+/** Placeholder rows that a table shows while its data loads. */
 export function SkeletonRows({
   count,
   columnCount,

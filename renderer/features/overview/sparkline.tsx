@@ -1,7 +1,7 @@
 const WIDTH = 180
 const HEIGHT = 18
 
-/** A small line without axes. The y-axis starts at zero, and unknown values leave gaps. */
+/** A small line chart without axes. The y-axis starts at zero, and unknown values leave gaps. */
 export function Sparkline({ values }: { readonly values: readonly (number | null)[] }) {
   return (
     <svg

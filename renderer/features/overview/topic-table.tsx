@@ -12,10 +12,10 @@ import { SkeletonRows } from './skeleton-rows.tsx'
 import { Sparkline } from './sparkline.tsx'
 import { useTopicHistory } from './use-history.ts'
 
-/** Maximum number of rows. The topics page lists all of them. */
-const ROWS = 12
+/** Maximum number of rows. The Topics page lists all topics. */
+const MAX_ROWS = 12
 
-const ORDER_INTERVAL_MS = 60_000
+const SORT_INTERVAL_MS = 60_000
 
 export interface TopicTableProps {
   /** All topics that are not internal. Undefined while they load. */
@@ -23,7 +23,7 @@ export interface TopicTableProps {
   readonly byName: LoadedStatsByName<TopicStats>
 }
 
-/** The topics with the highest rates, then the largest topics. */
+/** Lists the busiest topics, sorted by produce rate and then by size. */
 export function TopicTable({ topics, byName }: TopicTableProps) {
   const connectionId = useConnectionId()
   const names = useBusiestTopics({ topics, byName })
@@ -54,7 +54,7 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
               <tr key={topic.name}>
                 <td>
                   <span className="row">
-                    <StateDot {...markOf(topic)} isLabelHidden />
+                    <StateDot {...stateDotProps(topic)} isLabelHidden />
                     <TopicLink name={topic.name} />
                   </span>
                 </td>
@@ -84,7 +84,7 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
           <PageLink to={routes.topics(connectionId, { dialog: 'create' })}>Create topic</PageLink>
         </p>
       )}
-      {topics !== undefined && topics.length > ROWS && (
+      {topics !== undefined && topics.length > MAX_ROWS && (
         <PageLink className="overview-more" to={routes.topics(connectionId)}>
           All {plural(topics.length, 'topic')}
         </PageLink>
@@ -93,7 +93,9 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
   )
 }
 
-/** Returns the names of the busiest topics. The order changes at most once a minute, so that rows keep their places. */
+/**
+ * Returns the names of the busiest topics. The order changes at most once a minute, so that rows do not keep moving.
+ */
 function useBusiestTopics({ topics, byName }: TopicTableProps): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([])
   const latestStats = useRef(byName)
@@ -104,7 +106,7 @@ function useBusiestTopics({ topics, byName }: TopicTableProps): readonly string[
   useEffect(() => {
     const sort = () => setNames(busiestTopics(topics ?? [], latestStats.current))
     sort()
-    const timer = setInterval(sort, ORDER_INTERVAL_MS)
+    const timer = setInterval(sort, SORT_INTERVAL_MS)
     return () => clearInterval(timer)
   }, [topics, loadedCount])
   return names
@@ -122,10 +124,10 @@ function busiestTopics(
         (statsOf(right)?.recordsPerSec ?? 0) - (statsOf(left)?.recordsPerSec ?? 0) ||
         (statsOf(right)?.sizeBytes ?? 0) - (statsOf(left)?.sizeBytes ?? 0),
     )
-    .slice(0, ROWS)
+    .slice(0, MAX_ROWS)
 }
 
-function markOf({ leaderlessCount, underReplicatedCount }: TopicSummary): {
+function stateDotProps({ leaderlessCount, underReplicatedCount }: TopicSummary): {
   readonly tone: StateTone
   readonly label: string
 } {

@@ -27,7 +27,7 @@ function lastHour(): TimeRange {
   return { fromMs: toMs - HOUR_MS, toMs }
 }
 
-/** Throughput and lag of the last hour, with the range of the time axis. */
+/** Loads the cluster's throughput and lag for the last hour. The result includes the queried time range. */
 export function useClusterHistory() {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -52,13 +52,13 @@ export function useGroupStats() {
   return useQuery({
     queryKey: [...historyKey(connectionId), 'groups'],
     queryFn: ({ signal }) => client.history.groups({ connectionId }, { signal }),
-    // Until the first sample exists, the list is empty.
+    // The list is empty until the first sample exists, so poll more often until then.
     refetchInterval: ({ state }) =>
       state.data?.length === 0 ? SAMPLE_INTERVAL_MS / 5 : SAMPLE_INTERVAL_MS / 2,
   })
 }
 
-/** The produced records per second of topics in the last hour, by topic. */
+/** Loads each topic's produce rate (records per second) over the last hour. */
 export function useTopicHistory(topics: readonly string[]): ReadonlyMap<string, readonly (number | null)[]> {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -83,12 +83,12 @@ const NO_HISTORY: ReadonlyMap<string, readonly (number | null)[]> = new Map()
 export function useLagHistories(groups: readonly GroupStats[]): ReadonlyMap<string, LagHistory> {
   const client = useClient()
   const connectionId = useConnectionId()
-  const ids = groups
+  const laggingGroupIds = groups
     .filter(isBehind)
     .slice(0, MAX_LAG_HISTORIES)
     .map(({ groupId }) => groupId)
   return useQueries({
-    queries: ids.map((groupId) => lagHistoryQuery(client, connectionId, groupId)),
+    queries: laggingGroupIds.map((groupId) => lagHistoryQuery(client, connectionId, groupId)),
     combine: combineLagHistories,
   })
 }

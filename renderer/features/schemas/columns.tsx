@@ -44,7 +44,7 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
   {
     id: 'compatibility',
     header: 'Compatibility',
-    hint: 'Subjects without a level of their own use the default of the registry, shown in grey',
+    hint: 'Subjects without their own level use the registry default, which is shown in grey',
     width: 170,
     sortBy: ({ details }) => details?.compatibility ?? null,
     cell: (row) => (
@@ -54,10 +54,10 @@ export const subjectColumns: readonly Column<SubjectRow>[] = [
   {
     id: 'topics',
     header: 'Topics',
-    hint: 'Topics whose key or value has this subject by the default naming strategy',
+    hint: 'Topics that map to this subject under the default naming strategy (TopicNameStrategy)',
     width: 190,
     sortBy: ({ details }) => details?.topics[0] ?? null,
-    cell: (row) => <DetailsCell row={row}>{(details) => <UsersCell details={details} />}</DetailsCell>,
+    cell: (row) => <DetailsCell row={row}>{(details) => <UsageCell details={details} />}</DetailsCell>,
   },
   {
     id: 'id',
@@ -93,7 +93,7 @@ function CompatibilityCell({ details }: { readonly details: SubjectDetails }) {
   }
   const label = LEVEL_LABELS[details.compatibility]
   return details.isCompatibilityInherited ? (
-    <span className="muted" title="The default of the registry">
+    <span className="muted" title="Inherited from the registry default">
       {label}
     </span>
   ) : (
@@ -101,9 +101,9 @@ function CompatibilityCell({ details }: { readonly details: SubjectDetails }) {
   )
 }
 
-const SHOWN_TOPICS = 2
+const MAX_LISTED_TOPICS = 2
 
-function UsersCell({ details: { topics, referencedByCount } }: { readonly details: SubjectDetails }) {
+function UsageCell({ details: { topics, referencedByCount } }: { readonly details: SubjectDetails }) {
   if (topics.length === 0) {
     return referencedByCount > 0 ? (
       <span className="muted">Used by {plural(referencedByCount, 'schema')}</span>
@@ -113,10 +113,12 @@ function UsersCell({ details: { topics, referencedByCount } }: { readonly detail
   }
   return (
     <span className="row" title={topics.join('\n')}>
-      {topics.slice(0, SHOWN_TOPICS).map((name) => (
+      {topics.slice(0, MAX_LISTED_TOPICS).map((name) => (
         <TopicLink key={name} name={name} />
       ))}
-      {topics.length > SHOWN_TOPICS && <span className="muted">+{topics.length - SHOWN_TOPICS}</span>}
+      {topics.length > MAX_LISTED_TOPICS && (
+        <span className="muted">+{topics.length - MAX_LISTED_TOPICS}</span>
+      )}
     </span>
   )
 }

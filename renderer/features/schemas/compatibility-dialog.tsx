@@ -1,11 +1,11 @@
 import { useState } from 'react'
 import type { CompatibilityLevel } from '#contract/schemas'
 import { ChangeDialog } from '../../domain/change-dialog.tsx'
-import { LEVEL_EXPLANATIONS, LEVEL_LABELS, SHOWN_LEVELS } from './schema-text.ts'
-import { Names } from './subject-names.tsx'
+import { LEVEL_EXPLANATIONS, LEVEL_LABELS, LEVELS_IN_DISPLAY_ORDER } from './schema-text.ts'
+import { SubjectNames } from './subject-names.tsx'
 
 export interface CompatibilityDialogProps {
-  /** Null for the default of the registry. */
+  /** The subjects to change, or null to change the registry's default level. */
   readonly subjects: readonly string[] | null
   /** The effective compatibility level. Null if the subjects have different levels. */
   readonly level: CompatibilityLevel | null
@@ -14,21 +14,22 @@ export interface CompatibilityDialogProps {
   readonly onClose: () => void
 }
 
-type Choice = CompatibilityLevel | 'DEFAULT' | null
+type LevelChoice = CompatibilityLevel | 'DEFAULT' | null
 
 /** Changes the compatibility level of subjects or of the registry. */
 export function CompatibilityDialog({ subjects, level, isInherited, onClose }: CompatibilityDialogProps) {
-  const current: Choice = isInherited ? 'DEFAULT' : level
-  const [chosen, setChosen] = useState<Choice>(current)
-  const targets = chosen === current || chosen === null ? [] : (subjects ?? [null])
+  const currentLevel: LevelChoice = isInherited ? 'DEFAULT' : level
+  const [selectedLevel, setSelectedLevel] = useState<LevelChoice>(currentLevel)
+  const subjectsToChange =
+    selectedLevel === currentLevel || selectedLevel === null ? [] : (subjects ?? [null])
   return (
     <ChangeDialog
       title={subjects === null ? 'Default compatibility of the registry' : 'Change compatibility'}
       confirmLabel="Change"
-      changes={targets.map((subject) => ({
+      changes={subjectsToChange.map((subject) => ({
         type: 'schemaCompatibility',
         subject,
-        level: chosen === 'DEFAULT' ? null : chosen,
+        level: selectedLevel === 'DEFAULT' ? null : selectedLevel,
       }))}
       onClose={onClose}
     >
@@ -37,7 +38,8 @@ export function CompatibilityDialog({ subjects, level, isInherited, onClose }: C
           'Applies to all subjects without a level of their own.'
         ) : (
           <>
-            The registry refuses new versions of <Names subjects={subjects} /> that break this level.
+            The registry refuses new versions of <SubjectNames subjects={subjects} /> that violate this
+            compatibility level.
           </>
         )}
       </p>
@@ -47,20 +49,20 @@ export function CompatibilityDialog({ subjects, level, isInherited, onClose }: C
             label="Default of the registry"
             explanation={
               isInherited && level !== null
-                ? `${LEVEL_LABELS[level]} at present.`
-                : 'Removes the level of the subject.'
+                ? `The default is ${LEVEL_LABELS[level]}.`
+                : 'Removes the subject’s own compatibility level.'
             }
-            isChecked={chosen === 'DEFAULT'}
-            onSelect={() => setChosen('DEFAULT')}
+            isChecked={selectedLevel === 'DEFAULT'}
+            onSelect={() => setSelectedLevel('DEFAULT')}
           />
         )}
-        {SHOWN_LEVELS.map((option) => (
+        {LEVELS_IN_DISPLAY_ORDER.map((option) => (
           <LevelOption
             key={option}
             label={LEVEL_LABELS[option]}
             explanation={LEVEL_EXPLANATIONS[option]}
-            isChecked={chosen === option}
-            onSelect={() => setChosen(option)}
+            isChecked={selectedLevel === option}
+            onSelect={() => setSelectedLevel(option)}
           />
         ))}
       </div>

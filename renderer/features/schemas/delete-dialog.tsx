@@ -9,14 +9,14 @@ import { plural } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { subjectQueries } from './queries.ts'
-import { Names } from './subject-names.tsx'
+import { SubjectNames } from './subject-names.tsx'
 
 export interface DeleteDialogProps {
   /**
    * One or more subjects. If the selection mixes active and soft-deleted subjects, only the active ones are deleted.
    */
   readonly subjects: readonly SubjectDetails[]
-  /** A version of a single subject. Null deletes all versions. */
+  /** The version to delete, if there is a single subject. Null deletes all versions. */
   readonly version: { readonly version: number; readonly isDeleted: boolean } | null
   readonly onClose: () => void
   readonly onDeleted?: ((isPermanent: boolean) => void) | undefined
@@ -27,11 +27,11 @@ export interface DeleteDialogProps {
  * permanently.
  */
 export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDialogProps) {
-  const active = subjects.filter(({ isDeleted }) => !isDeleted)
-  const isPermanent = version?.isDeleted ?? active.length === 0
-  const targets = active.length === 0 || isPermanent ? subjects : active
-  const names = targets.map(({ subject }) => subject)
-  const what =
+  const activeSubjects = subjects.filter(({ isDeleted }) => !isDeleted)
+  const isPermanent = version?.isDeleted ?? activeSubjects.length === 0
+  const subjectsToDelete = activeSubjects.length === 0 || isPermanent ? subjects : activeSubjects
+  const names = subjectsToDelete.map(({ subject }) => subject)
+  const targetLabel =
     version !== null
       ? `version ${version.version}`
       : names.length === 1
@@ -39,7 +39,7 @@ export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDi
         : `${names.length} subjects`
   return (
     <ChangeDialog
-      title={isPermanent ? `Delete ${what} permanently` : `Delete ${what}`}
+      title={isPermanent ? `Delete ${targetLabel} permanently` : `Delete ${targetLabel}`}
       confirmLabel={isPermanent ? 'Delete permanently' : 'Delete'}
       changes={names.map((subject) => ({
         type: 'deleteSchema',
@@ -53,23 +53,23 @@ export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDi
       <p className="secondary">
         {isPermanent ? (
           <>
-            The registry forgets the schemas of <Names subjects={names} /> and their ids. Consumers can no
-            longer decode records with these ids.
+            The registry removes the schemas of <SubjectNames subjects={names} /> and their ids. Consumers can
+            no longer decode records with these ids.
           </>
         ) : (
           <>
-            Producers can no longer use {version === null ? 'the schemas' : what} of{' '}
-            <Names subjects={names} />. Consumers can still decode existing records, and you can restore the
-            schemas until you delete them permanently.
+            Producers can no longer use {version === null ? 'the schemas' : targetLabel} of{' '}
+            <SubjectNames subjects={names} />. Consumers can still decode existing records, and you can
+            restore the schemas until you delete them permanently.
           </>
         )}
       </p>
       {names.length === 1 && names[0] !== undefined ? (
-        <SubjectUsers subject={names[0]} />
+        <SubjectUsageList subject={names[0]} />
       ) : (
-        <Users
-          topics={targets.flatMap(({ topics }) => topics)}
-          references={targets.flatMap(({ subject, referencedByCount }) =>
+        <UsageList
+          topics={subjectsToDelete.flatMap(({ topics }) => topics)}
+          references={subjectsToDelete.flatMap(({ subject, referencedByCount }) =>
             referencedByCount > 0 ? [subject] : [],
           )}
           groups={[]}
@@ -79,15 +79,20 @@ export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDi
   )
 }
 
-/** What still uses a subject, including groups with unread records. */
-function SubjectUsers({ subject }: { readonly subject: string }) {
+/** Lists the topics and schemas that still use a subject, and the consumer groups that have unread records. */
+function SubjectUsageList({ subject }: { readonly subject: string }) {
   const usage = useQuery(subjectQueries.usage(useClient(), useConnectionId(), subject))
   if (usage.isError)
-    return <StateDot tone="unknown" label={`Its use is unknown: ${errorMessage(usage.error)}`} />
+    return (
+      <StateDot
+        tone="unknown"
+        label={`Could not check where the subject is used: ${errorMessage(usage.error)}`}
+      />
+    )
   if (usage.data === undefined) return <Skeleton width={240} />
   const { topics, groups, referencedBy } = usage.data
   return (
-    <Users
+    <UsageList
       topics={topics}
       references={referencedBy.map((reference) => `${reference.subject} version ${reference.version}`)}
       groups={groups.filter(({ lagRecords }) => lagRecords > 0).map(({ groupId }) => groupId)}
@@ -95,39 +100,39 @@ function SubjectUsers({ subject }: { readonly subject: string }) {
   )
 }
 
-interface UsersProps {
+interface UsageListProps {
   readonly topics: readonly string[]
   readonly references: readonly string[]
   readonly groups: readonly string[]
 }
 
-function Users({ topics, references, groups }: UsersProps) {
+function UsageList({ topics, references, groups }: UsageListProps) {
   if (topics.length === 0 && references.length === 0)
-    return <StateDot tone="good" label="No topic and no other schema was found that uses this." />
+    return <StateDot tone="good" label="No topic or other schema is known to use this schema." />
   return (
     <ul className="schema-users" aria-label="Still used by">
       {references.length > 0 && (
-        <User tone="bad" names={references}>
+        <UsageItem tone="bad" names={references}>
           Used by other schemas. The registry refuses to delete these versions.
-        </User>
+        </UsageItem>
       )}
       {topics.length > 0 && (
-        <User tone="notice" names={topics}>
+        <UsageItem tone="notice" names={topics}>
           {plural(topics.length, 'topic')} with this schema
-        </User>
+        </UsageItem>
       )}
       {groups.length > 0 && (
-        <User tone="notice" names={groups}>
+        <UsageItem tone="notice" names={groups}>
           {plural(groups.length, 'group')} with unread records
-        </User>
+        </UsageItem>
       )}
     </ul>
   )
 }
 
-const SHOWN_NAMES = 5
+const MAX_LISTED_NAMES = 5
 
-function User(props: {
+function UsageItem(props: {
   readonly tone: 'bad' | 'notice'
   readonly names: readonly string[]
   readonly children: ReactNode
@@ -139,8 +144,8 @@ function User(props: {
       <span>
         {children}
         <span className="mono muted">
-          {names.slice(0, SHOWN_NAMES).join(', ')}
-          {names.length > SHOWN_NAMES && `, and ${names.length - SHOWN_NAMES} more`}
+          {names.slice(0, MAX_LISTED_NAMES).join(', ')}
+          {names.length > MAX_LISTED_NAMES && `, and ${names.length - MAX_LISTED_NAMES} more`}
         </span>
       </span>
     </li>

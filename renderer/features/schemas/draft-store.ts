@@ -1,11 +1,13 @@
-/** Stores one draft for each subject. Drafts are kept while the user views other pages, and after a restart. */
+/**
+ * Stores the schema text that the user is editing (the draft), one per subject. Drafts survive navigation and restarts.
+ */
 import { useCallback, useMemo } from 'react'
 import { SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
 import { createStore, useStore } from '../../lib/create-store.ts'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 
-/** Maximum number of drafts. The least recently created draft is removed first. */
+/** Maximum number of drafts. The oldest draft is removed first. */
 const MAX_DRAFTS = 50
 
 const INDEX_KEY = 'schema-drafts'
@@ -21,7 +23,7 @@ export interface StoredDraft {
 }
 
 export function useSchemaDraft(connectionId: ConnectionId, subject: string): StoredDraft {
-  const key = keyOf(connectionId, subject)
+  const key = storageKeyOf(connectionId, subject)
   const cachedDraft = useStore(drafts).get(key)
   const draft = useMemo(() => (cachedDraft === undefined ? readDraft(key) : cachedDraft), [cachedDraft, key])
   const setDraft = useCallback((next: SchemaText) => writeDraft(key, next), [key])
@@ -30,16 +32,16 @@ export function useSchemaDraft(connectionId: ConnectionId, subject: string): Sto
 }
 
 export function hasDraft(connectionId: ConnectionId, subject: string): boolean {
-  const key = keyOf(connectionId, subject)
+  const key = storageKeyOf(connectionId, subject)
   return (drafts.get().get(key) ?? readDraft(key)) !== null
 }
 
-/** Stores a draft for a subject, which may not exist yet. Replaces the previous draft. */
-export function startDraft(connectionId: ConnectionId, subject: string, draft: SchemaText): void {
-  writeDraft(keyOf(connectionId, subject), draft)
+/** Stores a draft for a subject. The subject does not have to exist yet. Replaces the previous draft. */
+export function saveDraft(connectionId: ConnectionId, subject: string, draft: SchemaText): void {
+  writeDraft(storageKeyOf(connectionId, subject), draft)
 }
 
-function keyOf(connectionId: ConnectionId, subject: string): string {
+function storageKeyOf(connectionId: ConnectionId, subject: string): string {
   return `schema-draft.${connectionId}/${subject}`
 }
 
@@ -52,7 +54,7 @@ function writeDraft(key: string, draft: SchemaText | null): void {
   writeStored(key, draft ?? undefined)
   const index = readStored(INDEX_KEY, asStringList) ?? []
   if (index.includes(key) === (draft !== null)) return
-  const next = draft === null ? index.filter((other) => other !== key) : [...index, key]
-  for (const removed of next.slice(0, -MAX_DRAFTS)) writeStored(removed, undefined)
-  writeStored(INDEX_KEY, next.slice(-MAX_DRAFTS))
+  const nextIndex = draft === null ? index.filter((storedKey) => storedKey !== key) : [...index, key]
+  for (const evictedKey of nextIndex.slice(0, -MAX_DRAFTS)) writeStored(evictedKey, undefined)
+  writeStored(INDEX_KEY, nextIndex.slice(-MAX_DRAFTS))
 }

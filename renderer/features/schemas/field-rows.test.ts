@@ -4,13 +4,13 @@ import { fieldRows } from './field-rows.ts'
 const field = (path: string, type: string) => ({ path, type, doc: null, defaultValue: null })
 
 it('fieldRows returns the fields with their changes, and then the removed fields', () => {
-  const added = { path: 'total', change: 'added', before: null, after: 'long' } as const
-  const removed = { path: 'sum', change: 'removed', before: 'int', after: null } as const
-  const rows = fieldRows([field('id', 'long'), field('total', 'long')], [removed, added])
+  const addition = { path: 'total', change: 'added', before: null, after: 'long' } as const
+  const removal = { path: 'sum', change: 'removed', before: 'int', after: null } as const
+  const rows = fieldRows([field('id', 'long'), field('total', 'long')], [removal, addition])
   expect(rows.map(({ path, type, isRemoved }) => [path, type, isRemoved])).toEqual([
     ['id', 'long', false],
     ['total', 'long', false],
     ['sum', 'int', true],
   ])
-  expect(rows.map(({ changes }) => changes)).toEqual([[], [added], [removed]])
+  expect(rows.map(({ changes }) => changes)).toEqual([[], [addition], [removal]])
 })

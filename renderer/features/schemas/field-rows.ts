@@ -1,4 +1,4 @@
-/** The fields of a version together with their changes. */
+/** Builds the table rows that list the fields of a schema version, each with its changes since an earlier version. */
 import type { FieldChange, SchemaField } from '#contract/schemas'
 
 export interface FieldRow {
@@ -11,20 +11,20 @@ export interface FieldRow {
   readonly changes: readonly FieldChange[]
 }
 
-/** Adds the removed fields at the end. */
+/** Returns one row per field, followed by one row per removed field. */
 export function fieldRows(
   fields: readonly SchemaField[],
   changes: readonly FieldChange[],
 ): readonly FieldRow[] {
-  const byPath = Map.groupBy(changes, ({ path }) => path)
-  const removed = changes.filter(({ change }) => change === 'removed')
+  const changesByPath = Map.groupBy(changes, ({ path }) => path)
+  const removals = changes.filter(({ change }) => change === 'removed')
   return [
     ...fields.map((field) => ({
       ...field,
       isRemoved: false,
-      changes: (byPath.get(field.path) ?? []).filter(({ change }) => change !== 'removed'),
+      changes: (changesByPath.get(field.path) ?? []).filter(({ change }) => change !== 'removed'),
     })),
-    ...removed.map((change) => ({
+    ...removals.map((change) => ({
       path: change.path,
       type: change.before ?? '',
       defaultValue: null,

@@ -78,7 +78,7 @@ const fieldKey = ({ path, isRemoved }: FieldRow) => `${isRemoved ? '-' : ''}${pa
 const toneOf = ({ isRemoved, changes }: FieldRow) =>
   !isRemoved && changes.some(({ change }) => change === 'added') ? ('good' as const) : undefined
 
-/** The fields of a version, with the changes since another version. */
+/** Lists the fields of schema version `to`, and shows how each one changed since version `from`. */
 export function FieldTable({ subject, from, to }: VersionChangesProps) {
   const client = useClient()
   const connectionId = useConnectionId()

@@ -17,7 +17,7 @@ export const schemasFeature: Feature = {
       component: SubjectPage,
       title: ({ subject }) => subject ?? '',
       icon: <Braces />,
-      isObject: true,
+      isDetailPage: true,
     },
   ],
   navItem: {
@@ -44,8 +44,8 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
 }
 
 const SUBJECT_TARGETS: PaletteTargetSource<Awaited<ReturnType<AppClient['schemas']['list']>>> = {
-  queryOf: schemaQueries.list,
-  targetsOf: ({ subjects }, connectionId) =>
+  queryOptionsFor: schemaQueries.list,
+  toTargets: ({ subjects }, connectionId) =>
     subjects.map((subject) => ({
       id: `subject:${subject}`,
       label: subject,

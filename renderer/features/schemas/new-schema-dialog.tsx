@@ -11,8 +11,8 @@ import { Button } from '../../ui/button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { hasDraft, startDraft } from './draft-store.ts'
-import { firstDraft } from './first-draft.ts'
+import { hasDraft, saveDraft } from './draft-store.ts'
+import { exampleSchema } from './example-schema.ts'
 import { TYPE_LABELS } from './schema-text.ts'
 
 export interface NewSchemaDialogProps {
@@ -23,38 +23,39 @@ export interface NewSchemaDialogProps {
 
 const NO_TOPIC = ''
 
-/** Starts the draft of a new subject, from an example or from the records of a topic. */
+/** Creates a draft schema for a new subject. The schema is either an example or inferred from a topic's records. */
 export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const topics = useQuery(topicQueries.list(client, connectionId))
   const [topic, setTopic] = useState(NO_TOPIC)
-  const [typed, setTyped] = useState<string | null>(null)
+  const [enteredSubject, setEnteredSubject] = useState<string | null>(null)
   const [type, setType] = useState<SchemaType>('AVRO')
   const [problem, setProblem] = useState<string | null>(null)
-  const [mayReplace, setMayReplace] = useState(false)
-  const subject = (typed ?? (topic === NO_TOPIC ? '' : `${topic}-value`)).trim()
-  const open = () => openPage(routes.schema(connectionId, subject, { tab: 'evolve' }))
-  const start = useMutation({
+  const [isReplaceConfirmed, setMayReplace] = useState(false)
+  const subject = (enteredSubject ?? (topic === NO_TOPIC ? '' : `${topic}-value`)).trim()
+  const openSubject = () => openPage(routes.schema(connectionId, subject, { tab: 'evolve' }))
+  const createDraftMutation = useMutation({
     mutationFn: async () => {
       const draft =
         topic === NO_TOPIC
-          ? firstDraft(type, subject)
+          ? exampleSchema(type, subject)
           : await client.schemas.inferSchema({ connectionId, topic, type })
-      startDraft(connectionId, subject, draft)
+      saveDraft(connectionId, subject, draft)
     },
-    onSuccess: open,
+    onSuccess: openSubject,
   })
-  const exists = subjects.includes(subject)
-  const asksToReplace = !mayReplace && subject !== '' && !exists && hasDraft(connectionId, subject)
+  const subjectExists = subjects.includes(subject)
+  const needsReplaceConfirmation =
+    !isReplaceConfirmed && subject !== '' && !subjectExists && hasDraft(connectionId, subject)
   const submit = () => {
     if (subject === '') setProblem('Enter a name.')
-    else if (exists) open()
-    else if (asksToReplace) setMayReplace(true)
-    else start.mutate()
+    else if (subjectExists) openSubject()
+    else if (needsReplaceConfirmation) setMayReplace(true)
+    else createDraftMutation.mutate()
   }
-  const change = (apply: () => void) => {
+  const applyEdit = (apply: () => void) => {
     apply()
     setProblem(null)
     setMayReplace(false)
@@ -66,24 +67,36 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
       width={460}
       onClose={onClose}
       onSubmit={submit}
-      result={start.isError && <DialogProblem>{errorMessage(start.error)}</DialogProblem>}
+      result={
+        createDraftMutation.isError && (
+          <DialogProblem>{errorMessage(createDraftMutation.error)}</DialogProblem>
+        )
+      }
       footer={
         <DialogFooter
           confirmLabel={
-            exists ? 'Open subject' : asksToReplace || mayReplace ? 'Replace draft' : 'Write schema'
+            subjectExists
+              ? 'Open subject'
+              : needsReplaceConfirmation || isReplaceConfirmed
+                ? 'Replace draft'
+                : 'Write schema'
           }
-          isBusy={start.isPending}
+          isBusy={createDraftMutation.isPending}
           onCancel={onClose}
-          aside={(asksToReplace || mayReplace) && <Button onClick={open}>Open draft</Button>}
+          aside={
+            (needsReplaceConfirmation || isReplaceConfirmed) && (
+              <Button onClick={openSubject}>Open draft</Button>
+            )
+          }
         />
       }
     >
       <SelectField
         label="Topic"
-        help="The draft describes the newest records of the topic."
+        help="The schema is inferred from the newest records of the topic."
         isSearchable
         value={topic}
-        onChange={(next) => change(() => setTopic(next))}
+        onChange={(next) => applyEdit(() => setTopic(next))}
         options={[
           { value: NO_TOPIC, label: 'None, start with an example' },
           ...(topics.data ?? [])
@@ -93,27 +106,33 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
       />
       <TextField
         label="Subject"
-        help={helpOf({ exists, isDraft: asksToReplace || mayReplace })}
+        help={subjectHelpText({ subjectExists, isDraft: needsReplaceConfirmation || isReplaceConfirmed })}
         error={problem}
         isData
         autoFocus
         placeholder="orders-value"
         maxLength={2_000}
-        value={typed ?? subject}
-        onChange={(text) => change(() => setTyped(text))}
+        value={enteredSubject ?? subject}
+        onChange={(text) => applyEdit(() => setEnteredSubject(text))}
       />
       <SelectField<SchemaType>
         label="Format"
         value={type}
-        onChange={(next) => change(() => setType(next))}
+        onChange={(next) => applyEdit(() => setType(next))}
         options={SchemaType.options.map((value) => ({ value, label: TYPE_LABELS[value] }))}
       />
     </Dialog>
   )
 }
 
-function helpOf({ exists, isDraft }: { readonly exists: boolean; readonly isDraft: boolean }): string {
-  if (exists) return 'This subject exists. Open it to add a version.'
+function subjectHelpText({
+  subjectExists,
+  isDraft,
+}: {
+  readonly subjectExists: boolean
+  readonly isDraft: boolean
+}): string {
+  if (subjectExists) return 'This subject exists. Open it to add a version.'
   if (isDraft) return 'This subject has a draft on this machine. A new draft replaces it.'
   return 'Producers use TOPIC-value and TOPIC-key by default.'
 }

@@ -4,15 +4,18 @@ import type { DraftCheck, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
 import { schemaQueries } from '../../domain/queries.ts'
 
-/** The interval is long, because usage changes slowly and each request samples records. */
+/**
+ * How often a subject's usage is refreshed. The interval is long, because usage changes slowly and each request samples
+ * records.
+ */
 const USAGE_INTERVAL_MS = 15_000
 const VERSIONS_INTERVAL_MS = 10_000
-/** Cache results only briefly: drafts are large, and each edit makes the result obsolete. */
-const CHECK_KEPT_MS = 10_000
+/** Cache compatibility check results only briefly: schema texts are large, and each edit makes the result obsolete. */
+const CHECK_CACHE_TTL_MS = 10_000
 
 export type SubjectUsage = Awaited<ReturnType<AppClient['schemas']['usage']>>
 
-/** A draft with the result of its check. */
+/** An edited schema, and the result of its compatibility check. */
 export interface CheckedDraft {
   readonly draft: SchemaText
   readonly result: DraftCheck
@@ -53,7 +56,10 @@ export const subjectQueries = {
       staleTime: USAGE_INTERVAL_MS,
       refetchInterval: USAGE_INTERVAL_MS,
     }),
-  /** `latest` is the number of the latest version: after a registration, the draft is checked again. */
+  /**
+   * Checks a draft for compatibility. The query key includes `latest`, the latest version number, so the check runs
+   * again after a new version is registered.
+   */
   check: (
     client: AppClient,
     id: ConnectionId,
@@ -68,7 +74,7 @@ export const subjectQueries = {
               draft,
               result: await client.schemas.check({ connectionId: id, subject, draft }, { signal }),
             }),
-      gcTime: CHECK_KEPT_MS,
+      gcTime: CHECK_CACHE_TTL_MS,
       staleTime: Number.POSITIVE_INFINITY,
     }),
 }

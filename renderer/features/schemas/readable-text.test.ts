@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readableText } from './readable-text.ts'
 
-it('writes each field of a record on its own line', () => {
+it('writes each field of an Avro record on its own line', () => {
   const text =
     '{"type":"record","name":"Payment","fields":[{"name":"id","type":"long"},{"name":"note","type":["null","string"],"default":null}]}'
   expect(readableText('AVRO', text)).toBe(`{
@@ -14,7 +14,7 @@ it('writes each field of a record on its own line', () => {
 }`)
 })
 
-it('splits long objects, and keeps numbers exactly', () => {
+it('splits a long object over several lines, and does not round numbers', () => {
   const doc = 'x'.repeat(80)
   expect(readableText('JSON', `{"maximum":12345678901234567890.10,"description":"${doc}"}`)).toBe(`{
   "maximum": 12345678901234567890.10,
@@ -22,7 +22,7 @@ it('splits long objects, and keeps numbers exactly', () => {
 }`)
 })
 
-it('keeps simple types, Protobuf schemas and invalid JSON', () => {
+it('returns simple types, Protobuf schemas and invalid JSON unchanged', () => {
   expect(readableText('AVRO', '"string"')).toBe('"string"')
   expect(readableText('JSON', '{}')).toBe('{}')
   expect(readableText('PROTOBUF', 'message A {}')).toBe('message A {}')

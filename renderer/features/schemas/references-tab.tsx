@@ -6,7 +6,7 @@ import { PageScroll } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import type { SubjectUsage } from './queries.ts'
 
-/** The schemas that the latest version uses, and the schemas that use this subject. */
+/** Lists the schemas that the subject's latest version references, and the schemas that reference this subject. */
 export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {
   if (usage.data === undefined) return <UsagePlaceholder usage={usage} what="The references" />
   const { references, referencedBy } = usage.data
@@ -20,7 +20,7 @@ export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<Subjec
                 <SubjectLink subject={subject} version={version} />
               </th>
               <td>version {version}</td>
-              <td className="mono muted truncate" title="The name in the text of the schema">
+              <td className="mono muted truncate" title="The reference name used in the schema text">
                 {name}
               </td>
             </tr>
@@ -60,7 +60,7 @@ export interface UsageListProps {
   readonly title: string
   /** Shown if there are no rows. */
   readonly empty: string
-  /** Rows of a table. */
+  /** The table rows (`<tr>` elements). */
   readonly children: readonly ReactNode[]
 }
 

@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 
 /** Returns true if the connection has no schema registry. */
-export function isWithoutRegistry(error: unknown): boolean {
+export function isNoRegistryError(error: unknown): boolean {
   return error instanceof AppError && error.code === 'unsupported'
 }
 
@@ -23,7 +23,7 @@ export function RegistryFailure({
   readonly onRetry: () => void
 }) {
   const { profile } = useConnection()
-  if (!isWithoutRegistry(error)) return <Failure what="Schemas" error={error} onRetry={onRetry} />
+  if (!isNoRegistryError(error)) return <Failure what="Schemas" error={error} onRetry={onRetry} />
   if (profile?.kind === 'local') {
     return (
       <EmptyState
@@ -48,7 +48,7 @@ export function RegistryFailure({
       }
     >
       Add the URL of the registry to the connection, for example http://registry.example.org:8081. Registries
-      with the REST API of Confluent are supported.
+      that implement the Confluent REST API are supported.
     </EmptyState>
   )
 }

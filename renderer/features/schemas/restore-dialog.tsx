@@ -14,12 +14,14 @@ export interface RestoreDialogProps {
   readonly onClose: () => void
 }
 
-/** Registers deleted versions again. */
+/** Restores soft-deleted schema versions by registering them again. */
 export function RestoreDialog({ subject, version, onClose }: RestoreDialogProps) {
   const versionsQuery = useQuery(subjectQueries.versions(useClient(), useConnectionId(), subject))
   const deletedVersions = (versionsQuery.data ?? [])
-    .filter((one) => one.isDeleted && (version === null || one.version === version))
-    .map((one) => one.version)
+    .filter(
+      (schemaVersion) => schemaVersion.isDeleted && (version === null || schemaVersion.version === version),
+    )
+    .map((schemaVersion) => schemaVersion.version)
     .reverse()
     .slice(-MAX_RESTORED_VERSIONS)
   return (

@@ -22,7 +22,7 @@ export const LEVEL_LABELS: Readonly<Record<CompatibilityLevel, string>> = {
 }
 
 /** The order in which the levels are shown. */
-export const SHOWN_LEVELS = [
+export const LEVELS_IN_DISPLAY_ORDER = [
   'BACKWARD',
   'BACKWARD_TRANSITIVE',
   'FORWARD',
@@ -34,21 +34,24 @@ export const SHOWN_LEVELS = [
 
 export const LEVEL_EXPLANATIONS: Readonly<Record<CompatibilityLevel, string>> = {
   NONE: 'The registry accepts every valid schema.',
-  BACKWARD: 'Consumers with the new version can read records of the latest version. Update consumers first.',
+  BACKWARD:
+    'Consumers that use the new version can read records written with the previous version. Update consumers first.',
   BACKWARD_TRANSITIVE:
-    'Consumers with the new version can read records of all versions. Update consumers first.',
-  FORWARD: 'Consumers with the latest version can read records of the new version. Update producers first.',
+    'Consumers that use the new version can read records written with any earlier version. Update consumers first.',
+  FORWARD:
+    'Consumers that use the previous version can read records written with the new version. Update producers first.',
   FORWARD_TRANSITIVE:
-    'Consumers with any version can read records of the new version. Update producers first.',
-  FULL: 'Backward and forward, compared with the latest version. Update in any order.',
-  FULL_TRANSITIVE: 'Backward and forward, compared with all versions. Update in any order.',
+    'Consumers that use any earlier version can read records written with the new version. Update producers first.',
+  FULL: 'Backward and forward compatible with the previous version. Update in any order.',
+  FULL_TRANSITIVE: 'Backward and forward compatible with all earlier versions. Update in any order.',
 }
 
-/** The effect of an incompatible version, by the level that it breaks. */
-export function breakText(level: CompatibilityLevel): string {
-  if (level.startsWith('BACKWARD')) return 'Consumers with this draft cannot read all existing records.'
-  if (level.startsWith('FORWARD')) return 'Existing consumers cannot read all records of this draft.'
-  return 'Consumers with different versions cannot read all records.'
+/** Explains what goes wrong for consumers if a new version violates the given compatibility level. */
+export function violationText(level: CompatibilityLevel): string {
+  if (level.startsWith('BACKWARD')) return 'Consumers that use this draft cannot read some existing records.'
+  if (level.startsWith('FORWARD'))
+    return 'Existing consumers cannot read some records written with this draft.'
+  return 'Consumers cannot read some records that were written with a different version.'
 }
 
 const CHANGE_WORDS = [
@@ -63,17 +66,17 @@ const CHANGE_WORDS = [
 /** Returns text such as `2 fields added, 1 removed, 1 type changed`. */
 export function changesInWords(changes: readonly FieldChange[]): string {
   let lastNoun = ''
-  const parts = CHANGE_WORDS.flatMap(([change, noun, verb]) => {
-    const count = changes.filter((one) => one.change === change).length
+  const phrases = CHANGE_WORDS.flatMap(([change, noun, verb]) => {
+    const count = changes.filter((fieldChange) => fieldChange.change === change).length
     if (count === 0) return []
     const text = noun === lastNoun ? formatInteger(count) : plural(count, noun)
     lastNoun = noun
     return [`${text} ${verb}`]
   })
-  return parts.length === 0 ? 'Same fields' : parts.join(', ')
+  return phrases.length === 0 ? 'Same fields' : phrases.join(', ')
 }
 
-/** Returns the difference of one field, for example `added` or `was int`. */
+/** Describes how one field changed, for example `added` or `was int`. */
 export function changeLabel({ change, before }: FieldChange): string {
   switch (change) {
     case 'added':

@@ -20,8 +20,8 @@ import { Page } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { subjectColumns } from './columns.tsx'
 import { NewSchemaDialog } from './new-schema-dialog.tsx'
-import { isWithoutRegistry, OutOfDate, RegistryFailure } from './registry-states.tsx'
-import { SchemasScope, SchemasSummary } from './schemas-scope.tsx'
+import { isNoRegistryError, OutOfDate, RegistryFailure } from './registry-states.tsx'
+import { SchemasStatusBar, SchemasSummary } from './schemas-status.tsx'
 import { SchemasToolbar } from './schemas-toolbar.tsx'
 import { SubjectInspector } from './subject-inspector.tsx'
 import { type SubjectRow, subjectRowKey } from './subject-row.ts'
@@ -42,15 +42,15 @@ export function SchemasPage() {
   const connectionId = useConnectionId()
   const [{ dialog }, setSearch] = useSearchState(Search)
   const [withDeleted, setWithDeleted] = usePageState('withDeleted', false, asBooleanState)
-  const list = useQuery({
+  const subjectsQuery = useQuery({
     ...schemaQueries.list(client, connectionId, withDeleted),
     placeholderData: (before) => before,
   })
-  const subjects = list.data?.subjects ?? NO_NAMES
-  const [text, setText] = useFilterText()
+  const subjects = subjectsQuery.data?.subjects ?? NO_NAMES
+  const [filterText, setFilterText] = useFilterText()
   const [type, setType] = usePageState<SchemaType | null>('type', null, asType)
   const [visibleNames, setVisibleNames] = useState<readonly string[]>(NO_NAMES)
-  const [active, setActive] = usePageState<string | null>('active', null)
+  const [activeSubject, setActiveSubject] = usePageState<string | null>('active', null)
   const [selected, setSelected] = usePageState('selected', NO_SELECTION)
   const preferences = useTablePreferences('schemas', { columnId: 'subject', isDescending: false })
   const table = useRef<DataTableHandle>(null)
@@ -58,28 +58,30 @@ export function SchemasPage() {
   const openPage = useOpenPage()
   const actions = useSubjectActions()
   const { readOnlyReason } = useGuardedAction()
-  const filter = { text, type }
+  const filter = { text: filterText, type }
   const { rows, counts, stats, isSearching } = useSubjectRows({
     subjects,
     visibleNames,
     filter,
     sort: preferences.sort,
   })
-  const onVisibleRows = useCallback((visible: readonly SubjectRow[]) => {
-    const next = visible.map(subjectRowKey)
-    setVisibleNames((current) => (current.join('\n') === next.join('\n') ? current : next))
+  const onVisibleRows = useCallback((visibleRows: readonly SubjectRow[]) => {
+    const nextNames = visibleRows.map(subjectRowKey)
+    setVisibleNames((current) => (current.join('\n') === nextNames.join('\n') ? current : nextNames))
   }, [])
-  const registry = list.data
-  const isMissing = list.isError && (registry === undefined || isWithoutRegistry(list.error))
+  const registry = subjectsQuery.data
+  const isRegistryUnavailable =
+    subjectsQuery.isError && (registry === undefined || isNoRegistryError(subjectsQuery.error))
 
   return (
     <Page
       title="Schemas"
       summary={
-        !isMissing && registry !== undefined && <SchemasSummary count={subjects.length} counts={counts} />
+        !isRegistryUnavailable &&
+        registry !== undefined && <SchemasSummary count={subjects.length} counts={counts} />
       }
       actions={
-        !isMissing && (
+        !isRegistryUnavailable && (
           <>
             <Button
               variant="primary"
@@ -106,25 +108,25 @@ export function SchemasPage() {
         )
       }
     >
-      {isMissing ? (
-        <RegistryFailure error={list.error} onRetry={() => void list.refetch()} />
+      {isRegistryUnavailable ? (
+        <RegistryFailure error={subjectsQuery.error} onRetry={() => void subjectsQuery.refetch()} />
       ) : (
         <>
-          {list.isError && (
+          {subjectsQuery.isError && (
             <OutOfDate
-              error={list.error}
-              updatedAtMs={list.dataUpdatedAt}
-              onRetry={() => void list.refetch()}
+              error={subjectsQuery.error}
+              updatedAtMs={subjectsQuery.dataUpdatedAt}
+              onRetry={() => void subjectsQuery.refetch()}
             />
           )}
           <SchemasToolbar
             rows={rows}
             counts={registry === undefined ? null : counts}
             filter={filter}
-            onText={setText}
-            onType={setType}
+            onTextChange={setFilterText}
+            onTypeChange={setType}
             onFocusRows={() => table.current?.focus()}
-            selected={selected}
+            selectedSubjects={selected}
             onClearSelection={() => setSelected(NO_SELECTION)}
             defaultLevel={registry?.compatibility ?? null}
             preferences={preferences}
@@ -140,38 +142,38 @@ export function SchemasPage() {
             reusesRows
             storageKey="schemas"
             preferences={preferences}
-            isLoading={list.isPending}
+            isLoading={subjectsQuery.isPending}
             empty={
               <NoSubjects
-                isFiltered={text !== '' || type !== null}
+                isFiltered={filterText !== '' || type !== null}
                 isSearching={isSearching}
                 onClear={() => {
-                  setText('')
+                  setFilterText('')
                   setType(null)
                 }}
               />
             }
             onOpen={({ subject }) => openPage(routes.schema(connectionId, subject))}
             onPreview={inspector.toggle}
-            initialActiveKey={active}
-            onActiveChange={(row) => setActive(row === null ? null : row.subject)}
-            rowMenu={({ details }) => (details === undefined ? [] : actions.menuOf(details))}
+            initialActiveKey={activeSubject}
+            onActiveChange={(row) => setActiveSubject(row === null ? null : row.subject)}
+            rowMenu={({ details }) => (details === undefined ? [] : actions.rowMenuItems(details))}
             onVisibleRows={onVisibleRows}
             selection={{ selected, onChange: setSelected }}
             rowTone={({ details }) => (typeof details?.error === 'string' ? 'bad' : undefined)}
           />
-          <SchemasScope
+          <SchemasStatusBar
             shownCount={rows.length}
             totalCount={subjects.length}
             url={registry?.url ?? null}
-            updatedAtMs={list.dataUpdatedAt}
-            error={list.error ?? stats.error}
+            updatedAtMs={subjectsQuery.dataUpdatedAt}
+            error={subjectsQuery.error ?? stats.error}
           />
-          <SubjectInspector row={rows.find(({ subject }) => subject === active)} actions={actions} />
+          <SubjectInspector row={rows.find(({ subject }) => subject === activeSubject)} actions={actions} />
         </>
       )}
       {actions.dialogs}
-      {dialog === 'create' && !isMissing && (
+      {dialog === 'create' && !isRegistryUnavailable && (
         <NewSchemaDialog subjects={subjects} onClose={() => setSearch({ dialog: undefined })} />
       )}
     </Page>

@@ -18,23 +18,24 @@ export interface SchemasToolbarProps {
   readonly rows: readonly SubjectRow[]
   readonly counts: TypeCounts | null
   readonly filter: SubjectFilter
-  readonly onText: (text: string) => void
-  readonly onType: (type: SchemaType | null) => void
-  /** Called to move the focus to the rows. */
+  readonly onTextChange: (text: string) => void
+  readonly onTypeChange: (type: SchemaType | null) => void
+  /** Called to move the focus to the subject table. */
   readonly onFocusRows: () => void
-  readonly selected: ReadonlySet<string>
+  readonly selectedSubjects: ReadonlySet<string>
   readonly onClearSelection: () => void
-  /** The default level of the registry; null until it is loaded. */
+  /** The default compatibility level of the registry; null until it is loaded. */
   readonly defaultLevel: CompatibilityLevel | null
   readonly preferences: TablePreferences
   readonly actions: SubjectActions
 }
 
-/** The filter of the list. If subjects are selected, bulk actions replace the type filter. */
+/** The toolbar that filters the subject list. If subjects are selected, bulk actions replace the type filter. */
 export function SchemasToolbar(props: SchemasToolbarProps) {
-  const { rows, counts, filter, selected, defaultLevel, actions } = props
+  const { rows, counts, filter, selectedSubjects, defaultLevel, actions } = props
   const { readOnlyReason } = useGuardedAction()
-  const selectedRows = selected.size === 0 ? [] : rows.filter(({ subject }) => selected.has(subject))
+  const selectedRows =
+    selectedSubjects.size === 0 ? [] : rows.filter(({ subject }) => selectedSubjects.has(subject))
   return (
     <div className="list-head">
       <div className="list-row schemas-filter">
@@ -43,14 +44,14 @@ export function SchemasToolbar(props: SchemasToolbarProps) {
           placeholder="Name, field or id"
           width={240}
           value={filter.text}
-          onChange={props.onText}
+          onChange={props.onTextChange}
           onFocusRows={props.onFocusRows}
         />
         {selectedRows.length > 0 ? (
-          <SelectionActions {...props} chosen={selectedRows} readOnlyReason={readOnlyReason} />
+          <SelectionActions {...props} selectedRows={selectedRows} readOnlyReason={readOnlyReason} />
         ) : (
           <>
-            <TypeFilter value={filter.type} onChange={props.onType} counts={counts} />
+            <TypeFilter value={filter.type} onChange={props.onTypeChange} counts={counts} />
             <span className="fill" />
             {defaultLevel !== null && (
               <button
@@ -58,7 +59,7 @@ export function SchemasToolbar(props: SchemasToolbarProps) {
                 className="schema-level"
                 title={readOnlyReason ?? 'Change the default compatibility'}
                 disabled={readOnlyReason !== null}
-                onClick={() => actions.askDefaultLevel(defaultLevel)}
+                onClick={() => actions.openDefaultLevelDialog(defaultLevel)}
               >
                 Registry default <strong>{LEVEL_LABELS[defaultLevel]}</strong>
               </button>
@@ -72,30 +73,35 @@ export function SchemasToolbar(props: SchemasToolbarProps) {
 }
 
 interface SelectionActionsProps extends Pick<SchemasToolbarProps, 'actions' | 'onClearSelection'> {
-  readonly chosen: readonly SubjectRow[]
+  readonly selectedRows: readonly SubjectRow[]
   readonly readOnlyReason: string | null
 }
 
-function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }: SelectionActionsProps) {
-  const selectedDetails = chosen.flatMap(({ details }) => details ?? [])
+function SelectionActions({
+  selectedRows,
+  actions,
+  readOnlyReason,
+  onClearSelection,
+}: SelectionActionsProps) {
+  const selectedDetails = selectedRows.flatMap(({ details }) => details ?? [])
   const disabledReason =
     readOnlyReason ??
-    (selectedDetails.length < chosen.length ? 'The selected subjects are still loading' : null)
+    (selectedDetails.length < selectedRows.length ? 'The selected subjects are still loading' : null)
   return (
     <>
-      <span className="list-count">{plural(chosen.length, 'subject')} selected</span>
+      <span className="list-count">{plural(selectedRows.length, 'subject')} selected</span>
       <Button
         variant="quiet"
         isSmall
         disabledReason={disabledReason}
-        onClick={() => actions.askLevel(selectedDetails)}
+        onClick={() => actions.openLevelDialog(selectedDetails)}
       >
         Change compatibility…
       </Button>
       <Button
         variant="quiet"
         isSmall
-        onClick={() => void copyText(chosen.map(({ subject }) => subject).join('\n'))}
+        onClick={() => void copyText(selectedRows.map(({ subject }) => subject).join('\n'))}
       >
         Copy names
       </Button>
@@ -103,7 +109,7 @@ function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }:
         variant="quiet"
         isSmall
         disabledReason={disabledReason}
-        onClick={() => actions.askDelete(selectedDetails)}
+        onClick={() => actions.openDeleteDialog(selectedDetails)}
       >
         Delete…
       </Button>

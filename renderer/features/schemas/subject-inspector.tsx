@@ -24,9 +24,9 @@ export interface SubjectInspectorProps {
   readonly actions: SubjectActions
 }
 
-const SHOWN_VERSIONS = 5
-const SHOWN_FIELDS = 40
-const SHOWN_USERS = 20
+const MAX_LISTED_VERSIONS = 5
+const MAX_LISTED_FIELDS = 40
+const MAX_LISTED_USAGES = 20
 
 /** Details of the selected subject: compatibility, versions, fields and usage. */
 export function SubjectInspector({ row, actions }: SubjectInspectorProps) {
@@ -56,7 +56,7 @@ export function SubjectInspector({ row, actions }: SubjectInspectorProps) {
         </div>
         {details !== undefined && <DetailProperties details={details} actions={actions} />}
         <Versions key={subject} subject={subject} />
-        <Users key={`users of ${subject}`} subject={subject} />
+        <UsageSection key={`users of ${subject}`} subject={subject} />
       </div>
     </Inspector>
   )
@@ -75,7 +75,7 @@ function DetailProperties(props: { readonly details: SubjectDetails; readonly ac
               {LEVEL_LABELS[details.compatibility]}
               {details.isCompatibilityInherited && <span className="muted">, the default</span>}
             </span>
-            <button type="button" className="text-link" onClick={() => actions.askLevel([details])}>
+            <button type="button" className="text-link" onClick={() => actions.openLevelDialog([details])}>
               Change
             </button>
           </span>,
@@ -95,11 +95,11 @@ function Versions({ subject }: { readonly subject: string }) {
     return <p className="secondary">{errorMessage(versions.error)}</p>
   if (versions.data === undefined) return <Skeleton width="80%" />
   const [latest, previous] = versions.data
-  const hiddenCount = versions.data.length - SHOWN_VERSIONS
+  const hiddenCount = versions.data.length - MAX_LISTED_VERSIONS
   return (
     <>
       <Section title="Versions">
-        {versions.data.slice(0, SHOWN_VERSIONS).map(({ version, id }, index) => (
+        {versions.data.slice(0, MAX_LISTED_VERSIONS).map(({ version, id }, index) => (
           <tr key={version}>
             <th scope="row" className="nowrap">
               {version}
@@ -139,7 +139,7 @@ function Fields({ subject, latest, previous }: FieldsProps) {
       title={`Fields of version ${latest.version}`}
       note={from === null ? undefined : `Since version ${from}`}
     >
-      {rows.slice(0, SHOWN_FIELDS).map(({ path, type, isRemoved, changes }) => (
+      {rows.slice(0, MAX_LISTED_FIELDS).map(({ path, type, isRemoved, changes }) => (
         <tr key={`${path} ${isRemoved}`} className={isRemoved ? 'muted' : undefined}>
           <th scope="row" className="mono truncate" title={path}>
             {path === '' ? 'value' : path}
@@ -150,10 +150,10 @@ function Fields({ subject, latest, previous }: FieldsProps) {
           <td className="number-column">{changes.map(changeLabel).join(', ')}</td>
         </tr>
       ))}
-      {rows.length > SHOWN_FIELDS && (
+      {rows.length > MAX_LISTED_FIELDS && (
         <tr>
           <td colSpan={3} className="muted">
-            {plural(rows.length - SHOWN_FIELDS, 'more field')}
+            {plural(rows.length - MAX_LISTED_FIELDS, 'more field')}
           </td>
         </tr>
       )}
@@ -161,14 +161,14 @@ function Fields({ subject, latest, previous }: FieldsProps) {
   )
 }
 
-function Users({ subject }: { readonly subject: string }) {
+function UsageSection({ subject }: { readonly subject: string }) {
   const usage = useQuery(subjectQueries.usage(useClient(), useConnectionId(), subject))
   if (usage.data === undefined) return null
   const { topics, groups } = usage.data
   if (topics.length + groups.length === 0) return null
   return (
-    <Section title="Used by" note={groups.length > 0 ? 'Records ahead' : undefined}>
-      {topics.slice(0, SHOWN_USERS).map((name) => (
+    <Section title="Used by" note={groups.length > 0 ? 'Unread records' : undefined}>
+      {topics.slice(0, MAX_LISTED_USAGES).map((name) => (
         <tr key={`topic ${name}`}>
           <th scope="row">
             <TopicLink name={name} />
@@ -177,7 +177,7 @@ function Users({ subject }: { readonly subject: string }) {
           <td />
         </tr>
       ))}
-      {groups.slice(0, SHOWN_USERS).map(({ groupId, topic, lagRecords }) => (
+      {groups.slice(0, MAX_LISTED_USAGES).map(({ groupId, topic, lagRecords }) => (
         <tr key={`group ${groupId} ${topic}`}>
           <th scope="row">
             <GroupLink groupId={groupId} />
@@ -193,7 +193,7 @@ function Users({ subject }: { readonly subject: string }) {
 interface SectionProps {
   readonly title: string
   readonly note?: string | undefined
-  /** Rows of a table. */
+  /** The table rows (`<tr>` elements). */
   readonly children: ReactNode
 }
 

@@ -1,7 +1,7 @@
 import { plural } from '../../lib/format-number.ts'
 
-/** The name of one subject, or the number of subjects. */
-export function Names({ subjects }: { readonly subjects: readonly string[] }) {
+/** Shows the subject's name if there is only one subject. Otherwise shows the number of subjects. */
+export function SubjectNames({ subjects }: { readonly subjects: readonly string[] }) {
   const [first] = subjects
   return subjects.length === 1 ? (
     <span className="mono">{first}</span>

@@ -17,10 +17,10 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { type TabOption, TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { EvolveActions } from './evolve/evolve-actions.tsx'
 import { EvolveTab } from './evolve/evolve-tab.tsx'
-import { type Evolution, useEvolution } from './evolve/use-evolution.ts'
+import { type DraftState, useDraftState } from './evolve/use-draft-state.ts'
 import { subjectQueries } from './queries.ts'
 import { ReferencesTab } from './references-tab.tsx'
-import { isWithoutRegistry, OutOfDate, RegistryFailure } from './registry-states.tsx'
+import { isNoRegistryError, OutOfDate, RegistryFailure } from './registry-states.tsx'
 import { LEVEL_LABELS, TYPE_LABELS } from './schema-text.ts'
 import { UsageTab } from './usage-tab.tsx'
 import { type SubjectActions, useSubjectActions } from './use-subject-actions.tsx'
@@ -52,39 +52,39 @@ function SubjectContent({ subject }: { readonly subject: string }) {
   const actions = useSubjectActions((isPermanent) => {
     if (isPermanent) openPage(routes.schemas(connectionId), { replaces: true })
   })
-  const isUnknown = versions.error instanceof AppError && versions.error.code === 'not-found'
-  const loadedVersions = isUnknown ? NO_VERSIONS : versions.data
-  const evolution = useEvolution({
+  const isNotFound = versions.error instanceof AppError && versions.error.code === 'not-found'
+  const loadedVersions = isNotFound ? NO_VERSIONS : versions.data
+  const draftState = useDraftState({
     subject,
     versions: loadedVersions,
     level: details?.compatibility,
-    isActive: chosenTab === 'evolve' || isUnknown,
+    isCheckEnabled: chosenTab === 'evolve' || isNotFound,
   })
-  const isNew = isUnknown && evolution !== null
+  const isNew = isNotFound && draftState !== null
   const tab = isNew ? 'evolve' : chosenTab
-  const isMissing = versions.isError && !isNew && (loadedVersions === undefined || isUnknown)
+  const isUnavailable = versions.isError && !isNew && (loadedVersions === undefined || isNotFound)
   const setTab = (next: SchemaTab) => setSearch({ tab: next, version: undefined })
-  const uses = loadedVersions?.find(({ isDeleted }) => !isDeleted)?.references.length
+  const referenceCount = loadedVersions?.find(({ isDeleted }) => !isDeleted)?.references.length
   return (
     <Page
       title={<MiddleText text={subject} />}
-      isTitleData
+      isTitleMonospaced
       summary={
-        !isMissing && (
+        !isUnavailable && (
           <Summary
             isNew={isNew}
             versions={loadedVersions}
             details={details}
-            evolution={evolution}
+            draftState={draftState}
             actions={actions}
           />
         )
       }
       actions={
-        !isMissing && (
+        !isUnavailable && (
           <>
-            {tab === 'evolve' && evolution !== null ? (
-              <EvolveActions subject={subject} evolution={evolution} />
+            {tab === 'evolve' && draftState !== null ? (
+              <EvolveActions subject={subject} draftState={draftState} />
             ) : (
               <Button onClick={() => setTab('evolve')}>Evolve</Button>
             )}
@@ -101,7 +101,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
         )
       }
       toolbar={
-        !isMissing && (
+        !isUnavailable && (
           <Tabs<SchemaTab>
             id="schema"
             label={`Tabs of ${subject}`}
@@ -115,9 +115,9 @@ function SubjectContent({ subject }: { readonly subject: string }) {
                     { value: 'evolve', label: 'Evolve' },
                     withCount(
                       { value: 'references', label: 'References' },
-                      uses === undefined || usage.data === undefined
+                      referenceCount === undefined || usage.data === undefined
                         ? undefined
-                        : uses + usage.data.referencedBy.length,
+                        : referenceCount + usage.data.referencedBy.length,
                     ),
                     withCount(
                       { value: 'usage', label: 'Used by' },
@@ -129,11 +129,11 @@ function SubjectContent({ subject }: { readonly subject: string }) {
         )
       }
     >
-      {isMissing ? (
+      {isUnavailable ? (
         <SubjectFailure subject={subject} error={versions.error} onRetry={() => void versions.refetch()} />
       ) : (
         <>
-          {versions.isError && !isUnknown && (
+          {versions.isError && !isNotFound && (
             <OutOfDate
               error={versions.error}
               updatedAtMs={versions.dataUpdatedAt}
@@ -146,7 +146,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
                 subject={subject}
                 versions={loadedVersions}
                 version={version}
-                onVersion={(next) => setSearch({ version: next })}
+                onVersionChange={(next) => setSearch({ version: next })}
                 details={details}
                 actions={actions}
               />
@@ -155,7 +155,7 @@ function SubjectContent({ subject }: { readonly subject: string }) {
               <EvolveTab
                 subject={subject}
                 versions={loadedVersions}
-                evolution={evolution}
+                draftState={draftState}
                 usage={usage.data}
               />
             )}
@@ -177,15 +177,15 @@ interface SummaryProps {
   readonly isNew: boolean
   readonly versions: readonly SchemaVersion[] | undefined
   readonly details: SubjectDetails | undefined
-  readonly evolution: Evolution | null
+  readonly draftState: DraftState | null
   readonly actions: SubjectActions
 }
 
-/** Type, latest version and compatibility. */
-function Summary({ isNew, versions, details, evolution, actions }: SummaryProps) {
+/** The header summary of a subject: its schema type, latest version and compatibility level. */
+function Summary({ isNew, versions, details, draftState, actions }: SummaryProps) {
   if (versions === undefined) return <Skeleton width={200} />
   const latest = versions.find(({ isDeleted }) => !isDeleted)
-  const type = latest?.type ?? versions[0]?.type ?? evolution?.draft.type
+  const type = latest?.type ?? versions[0]?.type ?? draftState?.draft.type
   return (
     <>
       {type !== undefined && <Badge>{TYPE_LABELS[type]}</Badge>}
@@ -204,10 +204,10 @@ function Summary({ isNew, versions, details, evolution, actions }: SummaryProps)
           className="schema-level"
           title={
             details.isCompatibilityInherited
-              ? 'The default of the registry. Click to change the level of this subject.'
+              ? 'Inherited from the registry default. Click to set a level for this subject.'
               : 'Change compatibility'
           }
-          onClick={() => actions.askLevel([details])}
+          onClick={() => actions.openLevelDialog([details])}
         >
           Compatibility <strong>{LEVEL_LABELS[details.compatibility]}</strong>
         </button>
@@ -224,7 +224,7 @@ interface SubjectFailureProps {
 
 function SubjectFailure({ subject, error, onRetry }: SubjectFailureProps) {
   const connectionId = useConnectionId()
-  if (isWithoutRegistry(error) || !(error instanceof AppError) || error.code !== 'not-found')
+  if (isNoRegistryError(error) || !(error instanceof AppError) || error.code !== 'not-found')
     return <RegistryFailure error={error} onRetry={onRetry} />
   return (
     <EmptyState

@@ -24,18 +24,18 @@ const rows = [
   row('order-events-value', 'JSON', 'unreadable'),
   row('carts-value', 'AVRO'),
 ]
-const namesOf = (found: readonly SubjectRow[]) => found.map(({ subject }) => subject)
+const subjectNames = (resultRows: readonly SubjectRow[]) => resultRows.map(({ subject }) => subject)
 
 describe('matchingRows', () => {
-  it('finds names with all words, and subjects with a matching field', () => {
+  it('returns subjects whose name contains all search words, and subjects with a matching field', () => {
     const matches = [{ subject: 'carts-value', match: 'field events' }]
-    const found = matchingRows(rows, { text: 'VALUE events', type: null, matches })
-    expect(namesOf(found)).toEqual(['order-events-value', 'carts-value'])
-    expect(found.map(({ match }) => match)).toEqual([undefined, 'field events'])
+    const resultRows = matchingRows(rows, { text: 'VALUE events', type: null, matches })
+    expect(subjectNames(resultRows)).toEqual(['order-events-value', 'carts-value'])
+    expect(resultRows.map(({ match }) => match)).toEqual([undefined, 'field events'])
   })
 
-  it('shows only one type', () => {
-    expect(namesOf(matchingRows(rows, { text: '', type: 'JSON', matches: [] }))).toEqual([
+  it('returns only subjects of the selected schema type', () => {
+    expect(subjectNames(matchingRows(rows, { text: '', type: 'JSON', matches: [] }))).toEqual([
       'order-events-value',
     ])
   })
@@ -50,7 +50,7 @@ describe('typeCounts', () => {
     })
   })
 
-  it('returns null while details are missing', () => {
+  it('returns null until the details of all subjects are loaded', () => {
     expect(typeCounts([...rows, { subject: 'late-value', details: undefined }])).toBeNull()
   })
 })

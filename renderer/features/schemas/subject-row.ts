@@ -4,7 +4,7 @@ import type { SchemaType, SubjectDetails } from '#contract/schemas'
 export interface SubjectRow {
   readonly subject: string
   readonly details: SubjectDetails | undefined
-  /** The field or the id that the filter found. */
+  /** The field name or schema id that matched the filter text. */
   readonly match?: string
 }
 
@@ -23,12 +23,12 @@ export function matchingRows(
   { text, type, matches }: SubjectSearch,
 ): readonly SubjectRow[] {
   const words = text.toLowerCase().split(/\s+/)
-  const matchOf = new Map(matches.map(({ subject, match }) => [subject, match]))
+  const matchBySubject = new Map(matches.map(({ subject, match }) => [subject, match]))
   return rows.flatMap((row) => {
     if (type !== null && row.details?.type !== type) return []
     const name = row.subject.toLowerCase()
     if (words.every((word) => name.includes(word))) return [row]
-    const match = matchOf.get(row.subject)
+    const match = matchBySubject.get(row.subject)
     return match === undefined ? [] : [{ ...row, match }]
   })
 }
@@ -40,7 +40,7 @@ export interface TypeCounts {
   readonly errorCount: number
 }
 
-/** Returns null if the details of a subject are missing. */
+/** Counts the subjects of each schema type, and their versions. Returns null until all subject details are loaded. */
 export function typeCounts(rows: readonly SubjectRow[]): TypeCounts | null {
   const types = { AVRO: 0, JSON: 0, PROTOBUF: 0 }
   let versionCount = 0

@@ -6,7 +6,7 @@ import { GroupImpact } from './evolve/group-impact.tsx'
 import type { SubjectUsage } from './queries.ts'
 import { UsageList, UsagePlaceholder } from './references-tab.tsx'
 
-/** The topics with this schema, and the groups that still have to read records of each version. */
+/** Lists the topics that use this subject, and each consumer group's unread records by schema version. */
 export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {
   if (usage.data === undefined) return <UsagePlaceholder usage={usage} what="The topics and groups" />
   const { topics, groups } = usage.data
@@ -15,7 +15,7 @@ export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsag
       <div className="usage-columns">
         <UsageList
           title="Topics"
-          empty={`No topic was found. Loupe looks for a topic in the name of the subject. For a subject that is named after its record, it reads the newest records of up to ${MAX_SAMPLED_TOPICS} topics.`}
+          empty={`No topic was found. Loupe looks for a topic name in the subject name. If the subject is named after a record type, Loupe searches the newest records of up to ${MAX_SAMPLED_TOPICS} topics.`}
         >
           {topics.map((name) => (
             <tr key={name}>
@@ -26,9 +26,9 @@ export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsag
           ))}
         </UsageList>
         <section className="usage-list" aria-label="Groups">
-          <h2>Groups with records ahead</h2>
+          <h2>Groups with unread records</h2>
           {groups.length === 0 ? (
-            <p className="secondary">No group has unread records of these topics.</p>
+            <p className="secondary">No group has unread records in these topics.</p>
           ) : (
             <GroupImpact title="Group" groups={groups} />
           )}

@@ -11,38 +11,40 @@ import { CompatibilityDialog, type CompatibilityDialogProps } from './compatibil
 import { DeleteDialog, type DeleteDialogProps } from './delete-dialog.tsx'
 import { RestoreDialog, type RestoreDialogProps } from './restore-dialog.tsx'
 
-type Open =
+type DialogState =
   | ({ readonly dialog: 'compatibility' } & Omit<CompatibilityDialogProps, 'onClose'>)
   | ({ readonly dialog: 'delete' } & Omit<DeleteDialogProps, 'onClose'>)
   | ({ readonly dialog: 'restore' } & Omit<RestoreDialogProps, 'onClose'>)
 
 export interface SubjectActions {
-  /** The row menu: tab links and subject actions. */
-  readonly menuOf: (details: SubjectDetails) => readonly MenuEntry[]
-  /** The subject page menu: actions only. */
+  /** Returns the context menu for a row in the subject list: links to the subject's tabs, followed by its actions. */
+  readonly rowMenuItems: (details: SubjectDetails) => readonly MenuEntry[]
+  /** Returns the menu for the subject page, which contains only the actions. */
   readonly actionMenuItems: (details: SubjectDetails) => readonly MenuEntry[]
-  readonly versionMenuOf: (details: SubjectDetails, version: SchemaVersion) => readonly MenuEntry[]
-  readonly askLevel: (subjects: readonly SubjectDetails[]) => void
-  readonly askDefaultLevel: (level: CompatibilityLevel) => void
-  readonly askDelete: (subjects: readonly SubjectDetails[]) => void
+  readonly versionMenuItems: (details: SubjectDetails, version: SchemaVersion) => readonly MenuEntry[]
+  readonly openLevelDialog: (subjects: readonly SubjectDetails[]) => void
+  readonly openDefaultLevelDialog: (level: CompatibilityLevel) => void
+  readonly openDeleteDialog: (subjects: readonly SubjectDetails[]) => void
   readonly dialogs: ReactNode
 }
 
 /** Provides the menus and dialogs for subjects. `onDeleted` is called after a deletion on the subject page. */
 export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): SubjectActions {
-  const [open, setOpen] = useState<Open | null>(null)
+  const [dialogState, setDialogState] = useState<DialogState | null>(null)
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
-  const askDelete = (subjects: readonly SubjectDetails[], version: DeleteDialogProps['version'] = null) =>
-    setOpen({ dialog: 'delete', subjects, version, onDeleted })
-  const askLevel = (subjects: readonly SubjectDetails[]) =>
-    setOpen({ dialog: 'compatibility', ...commonLevel(subjects) })
-  const restore = (subject: string, version: number | null): MenuEntry => ({
+  const openDeleteDialog = (
+    subjects: readonly SubjectDetails[],
+    version: DeleteDialogProps['version'] = null,
+  ) => setDialogState({ dialog: 'delete', subjects, version, onDeleted })
+  const openLevelDialog = (subjects: readonly SubjectDetails[]) =>
+    setDialogState({ dialog: 'compatibility', ...compatibilityDialogPropsOf(subjects) })
+  const restoreEntry = (subject: string, version: number | null): MenuEntry => ({
     id: 'restore',
     label: version === null ? 'Restore…' : 'Restore version…',
     icon: <History size={14} />,
-    onSelect: () => setOpen({ dialog: 'restore', subject, version }),
+    onSelect: () => setDialogState({ dialog: 'restore', subject, version }),
   })
   const unlessReadOnly = (entries: readonly MenuEntry[]): readonly MenuEntry[] =>
     readOnlyReason === null ? entries : [{ caption: readOnlyReason }]
@@ -50,45 +52,49 @@ export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): S
     copyEntry('Copy name', details.subject),
     'divider',
     ...unlessReadOnly([
-      ...(details.isDeleted ? [restore(details.subject, null)] : []),
+      ...(details.isDeleted ? [restoreEntry(details.subject, null)] : []),
       {
         id: 'level',
         label: 'Change compatibility…',
         icon: <Scale size={14} />,
-        onSelect: () => askLevel([details]),
+        onSelect: () => openLevelDialog([details]),
       },
-      deleteEntry(details.isDeleted ? 'Delete permanently…' : 'Delete subject…', () => askDelete([details])),
+      deleteEntry(details.isDeleted ? 'Delete permanently…' : 'Delete subject…', () =>
+        openDeleteDialog([details]),
+      ),
     ]),
   ]
-  const linkTo = (tab: 'versions' | 'evolve', label: string, icon: ReactNode) => (subject: string) => ({
+  const tabLinkEntry = (tab: 'versions' | 'evolve', label: string, icon: ReactNode) => (subject: string) => ({
     id: tab,
     label,
     icon,
     onSelect: () => openPage(routes.schema(connectionId, subject, { tab })),
   })
   return {
-    menuOf: (details) => [
-      linkTo('versions', 'Compare versions', <GitCompareArrows size={14} />)(details.subject),
-      linkTo('evolve', 'Evolve', <PencilLine size={14} />)(details.subject),
+    rowMenuItems: (details) => [
+      tabLinkEntry('versions', 'Compare versions', <GitCompareArrows size={14} />)(details.subject),
+      tabLinkEntry('evolve', 'Evolve', <PencilLine size={14} />)(details.subject),
       'divider',
       ...actionMenuItems(details),
     ],
     actionMenuItems,
-    versionMenuOf: (details, version) => [
+    versionMenuItems: (details, version) => [
       copyEntry('Copy schema', version.text),
       'divider',
       ...unlessReadOnly([
-        ...(version.isDeleted ? [restore(details.subject, version.version)] : []),
+        ...(version.isDeleted ? [restoreEntry(details.subject, version.version)] : []),
         deleteEntry(version.isDeleted ? 'Delete version permanently…' : 'Delete version…', () =>
-          askDelete([details], version),
+          openDeleteDialog([details], version),
         ),
       ]),
     ],
-    askLevel,
-    askDefaultLevel: (level) =>
-      setOpen({ dialog: 'compatibility', subjects: null, level, isInherited: false }),
-    askDelete: (subjects) => askDelete(subjects),
-    dialogs: open !== null && <OpenDialog open={open} onClose={() => setOpen(null)} />,
+    openLevelDialog,
+    openDefaultLevelDialog: (level) =>
+      setDialogState({ dialog: 'compatibility', subjects: null, level, isInherited: false }),
+    openDeleteDialog: (subjects) => openDeleteDialog(subjects),
+    dialogs: dialogState !== null && (
+      <ActiveDialog dialogState={dialogState} onClose={() => setDialogState(null)} />
+    ),
   }
 }
 
@@ -100,8 +106,10 @@ function deleteEntry(label: string, onSelect: () => void): MenuEntry {
   return { id: 'delete', label, icon: <Trash2 size={14} />, isDanger: true, onSelect }
 }
 
-/** The level is null if the subjects have different levels. */
-function commonLevel(subjects: readonly SubjectDetails[]): Omit<CompatibilityDialogProps, 'onClose'> {
+/** Builds the props of the compatibility dialog. `level` is null if the subjects have different levels. */
+function compatibilityDialogPropsOf(
+  subjects: readonly SubjectDetails[],
+): Omit<CompatibilityDialogProps, 'onClose'> {
   const levels = new Set(subjects.map(({ compatibility }) => compatibility))
   const [level = null] = levels
   return {
@@ -111,13 +119,19 @@ function commonLevel(subjects: readonly SubjectDetails[]): Omit<CompatibilityDia
   }
 }
 
-function OpenDialog({ open, onClose }: { readonly open: Open; readonly onClose: () => void }) {
-  switch (open.dialog) {
+function ActiveDialog({
+  dialogState,
+  onClose,
+}: {
+  readonly dialogState: DialogState
+  readonly onClose: () => void
+}) {
+  switch (dialogState.dialog) {
     case 'compatibility':
-      return <CompatibilityDialog {...open} onClose={onClose} />
+      return <CompatibilityDialog {...dialogState} onClose={onClose} />
     case 'delete':
-      return <DeleteDialog {...open} onClose={onClose} />
+      return <DeleteDialog {...dialogState} onClose={onClose} />
     case 'restore':
-      return <RestoreDialog {...open} onClose={onClose} />
+      return <RestoreDialog {...dialogState} onClose={onClose} />
   }
 }

@@ -14,9 +14,12 @@ import { subjectQueries } from './queries.ts'
 import { matchingRows, type SubjectRow, type TypeCounts, typeCounts } from './subject-row.ts'
 
 /** Maximum number of subjects in one request for details. */
-const MAX_DETAILS = 200
-/** Up to this number of subjects, the details of all subjects are loaded, so that the type filter can show counts. */
-const SMALL_LIST = 400
+const MAX_SUBJECTS_PER_REQUEST = 200
+/**
+ * If the registry has at most this many subjects, the details of every subject are loaded, so that the type filter can
+ * show counts.
+ */
+const LOAD_ALL_THRESHOLD = 400
 const VISIBLE_MAX_AGE_MS = 10_000
 const SEARCH_DELAY_MS = 250
 
@@ -31,45 +34,47 @@ export interface SubjectRows {
   /** Null until the details of all subjects are loaded. */
   readonly counts: TypeCounts | null
   readonly stats: StatsView<SubjectDetails>
-  /** True while the registry searches fields and ids. */
+  /** True while the search for field names and schema ids is running. */
   readonly isSearching: boolean
 }
 
-export function useSubjectRows(request: {
+export function useSubjectRows(options: {
   readonly subjects: readonly string[]
   readonly visibleNames: readonly string[]
   readonly filter: SubjectFilter
   readonly sort: Sort | null
 }): SubjectRows {
-  const { subjects, visibleNames, filter, sort } = request
+  const { subjects, visibleNames, filter, sort } = options
   const client = useClient()
   const connectionId = useConnectionId()
   const source = useMemo(
     (): StatsSource<SubjectDetails> => ({
       queryKey: [...schemaQueries.all(connectionId), 'all-details'],
-      maxBatch: MAX_DETAILS,
+      maxBatchSize: MAX_SUBJECTS_PER_REQUEST,
       visibleMaxAgeMs: VISIBLE_MAX_AGE_MS,
-      read: (names, signal) => client.schemas.details({ connectionId, subjects: names }, { signal }),
+      fetchStats: (names, signal) => client.schemas.details({ connectionId, subjects: names }, { signal }),
       nameOf: ({ subject }) => subject,
     }),
     [client, connectionId],
   )
-  const needsAll =
-    subjects.length <= SMALL_LIST || filter.type !== null || (sort !== null && sort.columnId !== 'subject')
-  const stats = useBatchedStats(source, { visibleNames, allNames: subjects, needsAll })
+  const needsAllRows =
+    subjects.length <= LOAD_ALL_THRESHOLD ||
+    filter.type !== null ||
+    (sort !== null && sort.columnId !== 'subject')
+  const stats = useBatchedStats(source, { visibleNames, allNames: subjects, needsAllRows })
   const text = filter.text.trim()
-  const [searched] = useDebouncedValue(text, SEARCH_DELAY_MS)
-  const search = useQuery(subjectQueries.search(client, connectionId, searched))
-  const matches = searched === text ? search.data : undefined
-  const all = useMemo(
+  const [debouncedText] = useDebouncedValue(text, SEARCH_DELAY_MS)
+  const search = useQuery(subjectQueries.search(client, connectionId, debouncedText))
+  const matches = debouncedText === text ? search.data : undefined
+  const allRows = useMemo(
     () => subjects.map((subject): SubjectRow => ({ subject, details: stats.byName.get(subject)?.stats })),
     [subjects, stats.byName],
   )
-  const sorted = useSortedRows(all, subjectColumns, sort)
+  const sortedRows = useSortedRows(allRows, subjectColumns, sort)
   const rows = useMemo(
-    () => matchingRows(sorted, { text, type: filter.type, matches: matches ?? [] }),
-    [sorted, text, filter.type, matches],
+    () => matchingRows(sortedRows, { text, type: filter.type, matches: matches ?? [] }),
+    [sortedRows, text, filter.type, matches],
   )
-  const counts = useMemo(() => typeCounts(all), [all])
+  const counts = useMemo(() => typeCounts(allRows), [allRows])
   return { rows, counts, stats, isSearching: text !== '' && matches === undefined && !search.isError }
 }

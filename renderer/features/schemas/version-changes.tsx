@@ -8,12 +8,12 @@ import { changesInWords } from './schema-text.ts'
 
 export interface VersionChangesProps {
   readonly subject: string
-  /** The previous version; null for the first version. */
+  /** The version to compare with; null if `to` is the first version. */
   readonly from: number | null
   readonly to: number
 }
 
-/** The changes since the previous version in a few words. */
+/** Shows a short summary of the changes since the previous schema version. */
 export function VersionChanges({ subject, from, to }: VersionChangesProps) {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -24,10 +24,10 @@ export function VersionChanges({ subject, from, to }: VersionChangesProps) {
   if (from === null) return <span className="muted">First version</span>
   if (comparison.isError) return <span className="muted truncate">{errorMessage(comparison.error)}</span>
   if (comparison.data === undefined) return <Skeleton width={80} height={8} />
-  const words = changesInWords(comparison.data.changes)
+  const summary = changesInWords(comparison.data.changes)
   return (
-    <span className="truncate" title={words}>
-      {words}
+    <span className="truncate" title={summary}>
+      {summary}
     </span>
   )
 }

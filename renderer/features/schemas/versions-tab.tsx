@@ -23,7 +23,7 @@ export interface VersionsTabProps {
   readonly versions: readonly SchemaVersion[] | undefined
   /** The version in the URL; undefined selects the latest version. */
   readonly version: number | undefined
-  readonly onVersion: (version: number) => void
+  readonly onVersionChange: (version: number) => void
   readonly details: SubjectDetails | undefined
   readonly actions: SubjectActions
 }
@@ -33,8 +33,8 @@ const versionKey = ({ version }: SchemaVersion) => String(version)
 
 /** The versions of a subject, and the differences between any two of them. */
 export function VersionsTab(props: VersionsTabProps) {
-  const { subject, versions = NO_VERSIONS, version, onVersion, actions } = props
-  const selectedVersion = versions.find((one) => one.version === version) ?? versions[0]
+  const { subject, versions = NO_VERSIONS, version, onVersionChange, actions } = props
+  const selectedVersion = versions.find((candidate) => candidate.version === version) ?? versions[0]
   const columns = useMemo(() => versionColumns(subject, versions), [subject, versions])
   return (
     <SplitPane
@@ -45,7 +45,8 @@ export function VersionsTab(props: VersionsTabProps) {
       minSize={200}
       maxSize={520}
       side={
-        // The key remounts the table after loading, so that it selects the chosen version.
+        // The `key` prop changes when the versions have loaded. React then remounts the table, which applies
+        // `initialActiveKey`.
         <DataTable
           key={String(props.versions === undefined)}
           label="Versions"
@@ -55,13 +56,13 @@ export function VersionsTab(props: VersionsTabProps) {
           storageKey="schema-versions"
           isLoading={props.versions === undefined}
           initialActiveKey={selectedVersion === undefined ? null : versionKey(selectedVersion)}
-          onActiveChange={(row) => row !== null && onVersion(row.version)}
-          rowMenu={(row) => (props.details === undefined ? [] : actions.versionMenuOf(props.details, row))}
+          onActiveChange={(row) => row !== null && onVersionChange(row.version)}
+          rowMenu={(row) => (props.details === undefined ? [] : actions.versionMenuItems(props.details, row))}
         />
       }
       main={
         selectedVersion !== undefined && (
-          <Comparison {...props} versions={versions} chosen={selectedVersion} />
+          <Comparison {...props} versions={versions} selectedVersion={selectedVersion} />
         )
       }
     />
@@ -114,35 +115,40 @@ const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)
 
 interface ComparisonProps extends VersionsTabProps {
   readonly versions: readonly SchemaVersion[]
-  readonly chosen: SchemaVersion
+  readonly selectedVersion: SchemaVersion
 }
 
-/** The fields or the text of a version, with the changes since another version. */
-function Comparison({ subject, versions, chosen, details, actions }: ComparisonProps) {
+/** Shows a schema version as a field table or as text, and highlights how it differs from another version. */
+function Comparison({ subject, versions, selectedVersion, details, actions }: ComparisonProps) {
   const [view, setView] = usePageState<View>('view', 'fields', asView)
-  // Null compares with the previous version.
-  const [since, setSince] = usePageState<number | null>('since', null, asVersion)
-  const others = versions.filter((one) => one !== chosen)
+  // The version to compare with. Null means the previous version.
+  const [baseVersionNumber, setBaseVersionNumber] = usePageState<number | null>('since', null, asVersion)
+  const otherVersions = versions.filter((candidate) => candidate !== selectedVersion)
   const baseVersion =
-    others.find(({ version }) => version === since) ?? versions[versions.indexOf(chosen) + 1]
-  const earlierText = baseVersion === undefined ? undefined : readableText(baseVersion.type, baseVersion.text)
+    otherVersions.find(({ version }) => version === baseVersionNumber) ??
+    versions[versions.indexOf(selectedVersion) + 1]
+  const baseVersionText =
+    baseVersion === undefined ? undefined : readableText(baseVersion.type, baseVersion.text)
   return (
     <>
       <div className="schema-bar">
-        <h2>Version {chosen.version}</h2>
+        <h2>Version {selectedVersion.version}</h2>
         <span className="muted">
-          id <span className="mono">{chosen.id}</span>
+          id <span className="mono">{selectedVersion.id}</span>
         </span>
         <span className="fill" />
-        {others.length > 0 && (
+        {otherVersions.length > 0 && (
           <SelectField
             ariaLabel="Compare with"
             width={172}
             value={baseVersion === undefined ? '' : String(baseVersion.version)}
-            onChange={(next) => setSince(next === '' ? null : Number(next))}
+            onChange={(next) => setBaseVersionNumber(next === '' ? null : Number(next))}
             options={[
               ...(baseVersion === undefined ? [{ value: '', label: 'First version' }] : []),
-              ...others.map(({ version }) => ({ value: String(version), label: `Since version ${version}` })),
+              ...otherVersions.map(({ version }) => ({
+                value: String(version),
+                label: `Since version ${version}`,
+              })),
             ]}
           />
         )}
@@ -159,20 +165,20 @@ function Comparison({ subject, versions, chosen, details, actions }: ComparisonP
           <MenuButton
             position="bottom-end"
             label="Version actions"
-            entries={actions.versionMenuOf(details, chosen)}
+            entries={actions.versionMenuItems(details, selectedVersion)}
           >
             <IconButton label="Version actions" icon={<Ellipsis size={16} />} />
           </MenuButton>
         )}
       </div>
       {view === 'fields' ? (
-        <FieldTable subject={subject} from={baseVersion?.version ?? null} to={chosen.version} />
+        <FieldTable subject={subject} from={baseVersion?.version ?? null} to={selectedVersion.version} />
       ) : (
         <CodeEditor
-          label={`Schema of version ${chosen.version}`}
-          language={LANGUAGES[chosen.type]}
-          value={readableText(chosen.type, chosen.text)}
-          earlierValue={earlierText}
+          label={`Schema of version ${selectedVersion.version}`}
+          language={LANGUAGES[selectedVersion.type]}
+          value={readableText(selectedVersion.type, selectedVersion.text)}
+          earlierValue={baseVersionText}
           wrapsLines
         />
       )}

@@ -12,7 +12,7 @@ export function About() {
     queryKey: ['system', 'info'],
     queryFn: ({ signal }) => client.system.info({}, { signal }),
   })
-  const news = useQuery({
+  const releaseNotes = useQuery({
     queryKey: ['system', 'whatsNew'],
     queryFn: ({ signal }) => client.system.whatsNew({}, { signal }),
     staleTime: Number.POSITIVE_INFINITY,
@@ -43,7 +43,9 @@ export function About() {
           ['Memory', formatBytes(memoryBytes)],
           [
             'zstd',
-            hasZstd ? 'Supported' : 'Not supported by this runtime: record batches with zstd cannot be read',
+            hasZstd
+              ? 'Supported'
+              : 'Not supported by this runtime: zstd-compressed record batches cannot be read',
           ],
           [
             'Data',
@@ -55,7 +57,7 @@ export function About() {
           ...(notice === null ? [] : [['Notice', notice] as const]),
         ]}
       />
-      {(news.data ?? []).map((release) => (
+      {(releaseNotes.data ?? []).map((release) => (
         <div key={release.version}>
           <h3 className="settings-release">{release.version}</h3>
           <ul className="settings-news">

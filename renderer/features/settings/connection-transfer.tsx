@@ -13,25 +13,25 @@ import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { OpenFileButton } from '../../ui/open-file-button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
-/** Copies a connection with its passwords, and opens the copy. */
+/** Duplicates a connection, including its passwords, and opens the copy for editing. */
 export function DuplicateButton({ profile }: { readonly profile: ConnectionProfile }) {
   const client = useClient()
-  const queries = useQueryClient()
-  const duplicate = useMutation({
+  const queryClient = useQueryClient()
+  const duplicateMutation = useMutation({
     mutationFn: () => client.connections.duplicate({ connectionId: profile.id }),
     onSuccess: async (copy) => {
-      await queries.invalidateQueries({ queryKey: connectionQueries.all })
+      await queryClient.invalidateQueries({ queryKey: connectionQueries.all })
       openConnectionDialog(copy)
     },
   })
   return (
     <>
-      {duplicate.isError && <DialogProblem>{errorMessage(duplicate.error)}</DialogProblem>}
+      {duplicateMutation.isError && <DialogProblem>{errorMessage(duplicateMutation.error)}</DialogProblem>}
       <Button
         isSmall
         aria-label={`Duplicate ${profile.name}`}
-        isBusy={duplicate.isPending}
-        onClick={() => duplicate.mutate()}
+        isBusy={duplicateMutation.isPending}
+        onClick={() => duplicateMutation.mutate()}
       >
         Duplicate
       </Button>
@@ -42,12 +42,12 @@ export function DuplicateButton({ profile }: { readonly profile: ConnectionProfi
 /** Imports and exports connections. */
 export function TransferButtons() {
   const [dialog, setDialog] = useState<'import' | 'export' | null>(null)
-  const hasRemote = useConnections().profiles.some(({ kind }) => kind === 'remote')
+  const hasRemoteConnection = useConnections().profiles.some(({ kind }) => kind === 'remote')
   return (
     <>
       <Button onClick={() => setDialog('import')}>Import…</Button>
       <Button
-        disabledReason={hasRemote ? null : 'Add a connection first.'}
+        disabledReason={hasRemoteConnection ? null : 'Add a connection first.'}
         onClick={() => setDialog('export')}
       >
         Export…
@@ -62,20 +62,20 @@ function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   const client = useClient()
   const [folder, setFolder] = useState('')
   const [passphrase, setPassphrase] = useState('')
-  const write = useMutation({
+  const exportMutation = useMutation({
     mutationFn: () => client.connections.export({ folder, passphrase }),
     gcTime: 0,
   })
-  if (write.isSuccess)
+  if (exportMutation.isSuccess)
     return (
       <Dialog isOpen title="Connections exported" width={640} onClose={onClose}>
         <TextField
           label="File"
           isData
           isReadOnly
-          value={write.data.filePath}
+          value={exportMutation.data.filePath}
           onChange={() => {}}
-          rightSection={<CopyButton isSmall text={write.data.filePath} what="path" />}
+          rightSection={<CopyButton isSmall text={exportMutation.data.filePath} what="path" />}
         />
       </Dialog>
     )
@@ -83,14 +83,14 @@ function ExportDialog({ onClose }: { readonly onClose: () => void }) {
     <ConfirmDialog
       title="Export connections"
       confirmLabel={passphrase === '' ? 'Export without passwords' : 'Export with passwords'}
-      isBusy={write.isPending}
-      problem={write.isError ? errorMessage(write.error) : null}
+      isBusy={exportMutation.isPending}
+      problem={exportMutation.isError ? errorMessage(exportMutation.error) : null}
       onCancel={onClose}
-      onConfirm={() => write.mutate()}
+      onConfirm={() => exportMutation.mutate()}
     >
       <TextField
         label="Passphrase (optional)"
-        help="With a passphrase, the file is encrypted and contains the passwords. It never contains key store files."
+        help="With a passphrase, the export is encrypted and includes the passwords. Keystore files are never exported."
         isSecret
         autoFocus
         value={passphrase}
@@ -101,48 +101,56 @@ function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
-const OUTCOMES = { added: 'New', renamed: 'New, renamed', skipped: 'Saved already' } as const
+const OUTCOME_LABELS = { added: 'New', renamed: 'New, renamed', skipped: 'Saved already' } as const
 
 function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const [text, setText] = useState('')
   const [passphrase, setPassphrase] = useState('')
-  const read = useMutation({
+  const importMutation = useMutation({
     mutationFn: (input: { readonly text: string; readonly isPreview: boolean }) =>
       client.connections.import({ ...input, passphrase }),
     onSuccess: (_, { isPreview }) => {
       if (!isPreview) onClose()
     },
-    onSettled: () => queries.invalidateQueries({ queryKey: connectionQueries.all }),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: connectionQueries.all }),
     gcTime: 0,
   })
-  const open = (content: string) => {
+  const previewFile = (content: string) => {
     setText(content)
-    read.mutate({ text: content, isPreview: true })
+    importMutation.mutate({ text: content, isPreview: true })
   }
-  const added = read.data?.filter(({ outcome }) => outcome !== 'skipped')
+  const newConnections = importMutation.data?.filter(({ outcome }) => outcome !== 'skipped')
   return (
     <ConfirmDialog
       title="Import connections"
-      confirmLabel={added === undefined ? 'Continue' : `Add ${plural(added.length, 'connection')}`}
-      isBusy={read.isPending}
-      problem={read.isError ? (text === '' ? 'Open a file first.' : errorMessage(read.error)) : null}
+      confirmLabel={
+        newConnections === undefined ? 'Continue' : `Add ${plural(newConnections.length, 'connection')}`
+      }
+      isBusy={importMutation.isPending}
+      problem={
+        importMutation.isError
+          ? text === ''
+            ? 'Open a file first.'
+            : errorMessage(importMutation.error)
+          : null
+      }
       onCancel={onClose}
-      onConfirm={() => read.mutate({ text, isPreview: added === undefined })}
+      onConfirm={() => importMutation.mutate({ text, isPreview: newConnections === undefined })}
     >
-      <OpenFileButton onOpen={open} />
-      {read.data === undefined ? (
+      <OpenFileButton onOpen={previewFile} />
+      {importMutation.data === undefined ? (
         <TextField
           label="Passphrase"
-          help="Only for a file with passwords."
+          help="Required only if the file contains passwords."
           isSecret
           value={passphrase}
           onChange={setPassphrase}
         />
       ) : (
         <ul aria-label="Connections in the file">
-          {read.data.map(({ name, bootstrapServers, outcome }) => (
+          {importMutation.data.map(({ name, bootstrapServers, outcome }) => (
             <li key={name} className="setting">
               <div className="truncate">
                 {name}
@@ -150,7 +158,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
                   {bootstrapServers}
                 </div>
               </div>
-              <span className="muted">{OUTCOMES[outcome]}</span>
+              <span className="muted">{OUTCOME_LABELS[outcome]}</span>
             </li>
           ))}
         </ul>

@@ -30,7 +30,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
   const save = useMutation({
     mutationFn: () =>
       client.settings.update({
-        maskingRules: { fields: rulesOf(fields, /[,\n]/), patterns: rulesOf(patterns, /\n/) },
+        maskingRules: { fields: parseRules(fields, /[,\n]/), patterns: parseRules(patterns, /\n/) },
       }),
     onSuccess: onClose,
   })
@@ -45,7 +45,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
     >
       <TextArea
         label="Fields and headers"
-        help="Names at any depth, without their path, separated by commas. * matches any characters."
+        help="Comma-separated names, without a path. A name matches at any nesting level. * matches any characters."
         isData
         autoFocus
         rows={4}
@@ -67,7 +67,7 @@ function RulesDialog({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
-function rulesOf(text: string, separator: RegExp): string[] {
+function parseRules(text: string, separator: RegExp): string[] {
   return text
     .split(separator)
     .map((rule) => rule.trim())

@@ -2,7 +2,7 @@ import type { PaletteTarget } from '../../navigation/feature.ts'
 import { routes } from '../../navigation/routes.ts'
 
 /** The label of each setting, by its section and id. */
-export const SETTINGS = {
+export const SETTING_LABELS = {
   Appearance: { theme: 'Theme', density: 'Rows', timeZone: 'Times' },
   'Local cluster': {
     startsLocalCluster: 'Start with Loupe',
@@ -12,8 +12,8 @@ export const SETTINGS = {
   Messages: { scanLimit: 'Records per scan', masking: 'Mask sensitive data' },
 } as const
 
-/** The settings for the command palette. */
-export const SETTING_TARGETS: readonly PaletteTarget[] = Object.entries(SETTINGS).flatMap(
+/** One command palette entry for each setting. */
+export const SETTING_TARGETS: readonly PaletteTarget[] = Object.entries(SETTING_LABELS).flatMap(
   ([section, settings]) =>
     Object.entries(settings).map(([setting, label]) => ({
       id: `setting:${setting}`,

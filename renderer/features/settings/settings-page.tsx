@@ -19,12 +19,12 @@ import { NumberField, Switch } from '../../ui/text-field.tsx'
 import { About } from './about.tsx'
 import { DuplicateButton, TransferButtons } from './connection-transfer.tsx'
 import { MaskingControls } from './masking-controls.tsx'
-import { SETTINGS } from './settings-list.ts'
+import { SETTING_LABELS } from './settings-list.ts'
 import './settings.css'
 
 export function SettingsPage() {
   const { settings, update } = useSettings()
-  const set = (change: Partial<Settings>) => void update(change)
+  const updateSettings = (change: Partial<Settings>) => void update(change)
   return (
     <Page title="Settings">
       <PageScroll>
@@ -32,13 +32,13 @@ export function SettingsPage() {
           <Section title="Appearance">
             <Setting
               id="theme"
-              label={SETTINGS.Appearance.theme}
-              help="System uses the colours of the operating system."
+              label={SETTING_LABELS.Appearance.theme}
+              help="“System” follows the light or dark mode of the operating system."
             >
               <Segmented
                 label="Theme"
                 value={settings.theme}
-                onChange={(theme) => set({ theme })}
+                onChange={(theme) => updateSettings({ theme })}
                 options={[
                   { value: 'system', label: 'System' },
                   { value: 'light', label: 'Light' },
@@ -46,22 +46,22 @@ export function SettingsPage() {
                 ]}
               />
             </Setting>
-            <Setting id="density" label={SETTINGS.Appearance.density} help="Row height of all tables.">
+            <Setting id="density" label={SETTING_LABELS.Appearance.density} help="Row height of all tables.">
               <Segmented
                 label="Rows"
                 value={settings.density}
-                onChange={(density) => set({ density })}
+                onChange={(density) => updateSettings({ density })}
                 options={[
                   { value: 'compact', label: 'Compact' },
                   { value: 'comfortable', label: 'Comfortable' },
                 ]}
               />
             </Setting>
-            <Setting id="timeZone" label={SETTINGS.Appearance.timeZone} help="Time zone of timestamps.">
+            <Setting id="timeZone" label={SETTING_LABELS.Appearance.timeZone} help="Time zone of timestamps.">
               <Segmented
                 label="Times"
                 value={settings.timeZone}
-                onChange={(timeZone) => set({ timeZone })}
+                onChange={(timeZone) => updateSettings({ timeZone })}
                 options={[
                   { value: 'local', label: 'Local time' },
                   { value: 'utc', label: 'UTC' },
@@ -70,16 +70,16 @@ export function SettingsPage() {
             </Setting>
           </Section>
           <Section title="Local cluster">
-            <Setting id="startsLocalCluster" label={SETTINGS['Local cluster'].startsLocalCluster}>
+            <Setting id="startsLocalCluster" label={SETTING_LABELS['Local cluster'].startsLocalCluster}>
               <Switch
                 ariaLabel="Start with Loupe"
                 isChecked={settings.startsLocalCluster}
-                onChange={(startsLocalCluster) => set({ startsLocalCluster })}
+                onChange={(startsLocalCluster) => updateSettings({ startsLocalCluster })}
               />
             </Setting>
             <Setting
               id="localBrokerCount"
-              label={SETTINGS['Local cluster'].localBrokerCount}
+              label={SETTING_LABELS['Local cluster'].localBrokerCount}
               help="Applies at the next start of the local cluster. Brokers with data are not removed."
             >
               <NumberField
@@ -89,26 +89,26 @@ export function SettingsPage() {
                 max={9}
                 width={80}
                 onChange={(count) => {
-                  if (count !== null && count >= 1 && count <= 9) set({ localBrokerCount: count })
+                  if (count !== null && count >= 1 && count <= 9) updateSettings({ localBrokerCount: count })
                 }}
               />
             </Setting>
             <Setting
               id="demoData"
-              label={SETTINGS['Local cluster'].demoData}
+              label={SETTING_LABELS['Local cluster'].demoData}
               help="Producers and consumers write and read the data of a demo shop in the local cluster."
             >
               <Switch
                 ariaLabel="Demo data"
                 isChecked={settings.demoData}
-                onChange={(demoData) => set({ demoData })}
+                onChange={(demoData) => updateSettings({ demoData })}
               />
             </Setting>
           </Section>
           <Section title="Messages">
             <Setting
               id="scanLimit"
-              label={SETTINGS.Messages.scanLimit}
+              label={SETTING_LABELS.Messages.scanLimit}
               help="A scan stops after this number of records (10 to 100 000)."
             >
               <NumberField
@@ -118,13 +118,14 @@ export function SettingsPage() {
                 max={100_000}
                 width={112}
                 onChange={(scanLimit) => {
-                  if (scanLimit !== null && scanLimit >= 10 && scanLimit <= 100_000) set({ scanLimit })
+                  if (scanLimit !== null && scanLimit >= 10 && scanLimit <= 100_000)
+                    updateSettings({ scanLimit })
                 }}
               />
             </Setting>
             <Setting
               id="masking"
-              label={SETTINGS.Messages.masking}
+              label={SETTING_LABELS.Messages.masking}
               help="Hides parts of records on the screen, in exports and in the clipboard."
             >
               <MaskingControls />
@@ -151,7 +152,7 @@ function Section({ title, children }: { readonly title: string; readonly childre
   )
 }
 
-const Search = z.object({
+const SearchParams = z.object({
   /** The setting that the user selected in the command palette. */
   setting: z.string().optional().catch(undefined),
 })
@@ -164,7 +165,7 @@ interface SettingProps {
 }
 
 function Setting({ id, label, help, children }: SettingProps) {
-  const [{ setting }] = useSearchState(Search)
+  const [{ setting }] = useSearchState(SearchParams)
   const element = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (setting !== id) return
@@ -187,7 +188,7 @@ function ConnectionList() {
   return (
     <>
       {profiles.map((profile) => {
-        const mark = connectionIndicator(states.get(profile.id))
+        const indicator = connectionIndicator(states.get(profile.id))
         return (
           <div key={profile.id} className="setting">
             <div className="row">
@@ -201,7 +202,7 @@ function ConnectionList() {
                 {ENVIRONMENT_LABELS[profile.environment]} · {GUARD_LABELS[profile.guard]}
               </span>
               <span className="setting-help">
-                <StateDot tone={mark.tone} label={mark.label} />
+                <StateDot tone={indicator.tone} label={indicator.label} />
               </span>
             </div>
             {profile.kind === 'remote' && (

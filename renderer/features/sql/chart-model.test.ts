@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { chartModel, defaultAxes } from './chart-model.ts'
+import { buildChartModel, defaultAxes } from './chart-model.ts'
 
-it('draws one line per series value, sorted by time, and notes summed rows', () => {
+it('builds one series per value of the series column, sorts the points by time, and adds a note if rows were summed', () => {
   const columns = [
     { name: 'at', type: 'TIMESTAMP' },
     { name: 'city', type: 'VARCHAR' },
@@ -15,7 +15,7 @@ it('draws one line per series value, sorted by time, and notes summed rows', () 
     [null, 'Graz', '9'],
   ]
   expect(defaultAxes(columns)).toEqual(axes)
-  expect(chartModel(columns, rows, axes)).toMatchObject({
+  expect(buildChartModel(columns, rows, axes)).toMatchObject({
     series: ['Gent', 'Wien'],
     points: [
       { atMs: 1_000, values: [undefined, 3] },

@@ -1,12 +1,15 @@
-/** Converts rows to the points of a chart. Only the chart rounds numbers. */
+/**
+ * Converts the rows of a query result to chart points. Values are converted to floating point here, so the chart can be
+ * less precise than the result grid.
+ */
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { kindOfType } from '#contract/sql-text'
+import { classifySqlType } from '#contract/sql-text'
 
 const MAX_LINE_POINTS = 1_000
 const MAX_BARS = 40
 const MAX_SERIES = 6
 
-/** Names of columns. `series` is empty for a single series. */
+/** The names of the result columns to plot. `series` is empty if the chart has a single series. */
 export interface ChartAxes {
   readonly x: string
   readonly y: string
@@ -14,14 +17,14 @@ export interface ChartAxes {
 }
 
 export interface ChartModel {
-  readonly isTime: boolean
+  readonly hasTimeAxis: boolean
   readonly series: readonly string[]
   readonly points: readonly {
     readonly label: string
     readonly atMs: number
     readonly values: (number | undefined)[]
   }[]
-  /** Describes how the chart differs from the rows. */
+  /** A note for the user that says which data the chart omits or sums up. */
   readonly note: string
 }
 
@@ -32,35 +35,39 @@ export interface Crosshair {
 }
 
 export function numberColumns(columns: readonly SqlColumn[]): SqlColumn[] {
-  return columns.filter(({ type }) => kindOfType(type) === 'number')
+  return columns.filter(({ type }) => classifySqlType(type) === 'number')
 }
 
-/** Returns null if there is no numeric column. */
+/** Chooses the columns to plot by default. Returns null if there is no numeric column. */
 export function defaultAxes(columns: readonly SqlColumn[]): ChartAxes | null {
-  const numbers = numberColumns(columns)
-  const y = numbers.findLast(({ name }) => !name.startsWith('_')) ?? numbers.at(-1)
-  const time = columns.find(({ type }) => kindOfType(type) === 'time')
-  const text = columns.find(({ type }) => kindOfType(type) === 'text')
+  const numericColumns = numberColumns(columns)
+  const y = numericColumns.findLast(({ name }) => !name.startsWith('_')) ?? numericColumns.at(-1)
+  const timeColumn = columns.find(({ type }) => classifySqlType(type) === 'time')
+  const textColumn = columns.find(({ type }) => classifySqlType(type) === 'text')
   return y === undefined
     ? null
-    : { x: (time ?? text ?? columns[0] ?? y).name, y: y.name, series: (time && text?.name) ?? '' }
+    : {
+        x: (timeColumn ?? textColumn ?? columns[0] ?? y).name,
+        y: y.name,
+        series: (timeColumn && textColumn?.name) ?? '',
+      }
 }
 
-export function chartModel(
+export function buildChartModel(
   columns: readonly SqlColumn[],
   rows: readonly SqlRow[],
   axes: ChartAxes,
 ): ChartModel {
-  const [x = 0, y = 0, split = -1] = [axes.x, axes.y, axes.series].map((name) =>
+  const [xIndex = 0, yIndex = 0, seriesIndex = -1] = [axes.x, axes.y, axes.series].map((name) =>
     columns.findIndex((column) => column.name === name),
   )
-  const isTime = kindOfType(columns[x]?.type ?? '') === 'time'
+  const hasTimeAxis = classifySqlType(columns[xIndex]?.type ?? '') === 'time'
   const cells = rows
     .map((row) => ({
-      label: row[x] ?? 'NULL',
-      atMs: isTime ? parseTime(row[x] ?? '') : 0,
-      name: split < 0 ? axes.y : (row[split] ?? 'NULL'),
-      value: Number(row[y] ?? Number.NaN),
+      label: row[xIndex] ?? 'NULL',
+      atMs: hasTimeAxis ? parseTime(row[xIndex] ?? '') : 0,
+      name: seriesIndex < 0 ? axes.y : (row[seriesIndex] ?? 'NULL'),
+      value: Number(row[yIndex] ?? Number.NaN),
     }))
     .filter(({ value, atMs }) => Number.isFinite(value + atMs))
   const totals = new Map<string, number>()
@@ -79,21 +86,21 @@ export function chartModel(
     point.values[index] = (point.values[index] ?? 0) + value
     points.set(label, point)
   }
-  const limit = isTime ? MAX_LINE_POINTS : MAX_BARS
+  const maxPoints = hasTimeAxis ? MAX_LINE_POINTS : MAX_BARS
   const notes = [
     totals.size > MAX_SERIES && `Shows the largest ${MAX_SERIES} of ${totals.size} series.`,
-    points.size > limit && `Shows the first ${limit} of ${points.size} values of ${axes.x}.`,
+    points.size > maxPoints && `Shows the first ${maxPoints} of ${points.size} values of ${axes.x}.`,
     hasSums && `Adds up rows with the same ${axes.x}.`,
   ]
   return {
-    isTime,
+    hasTimeAxis,
     series,
-    points: [...points.values()].slice(0, limit).sort((a, b) => a.atMs - b.atMs),
+    points: [...points.values()].slice(0, maxPoints).sort((a, b) => a.atMs - b.atMs),
     note: notes.filter(Boolean).join(' '),
   }
 }
 
-/** All timestamps in results are in UTC. */
+/** Parses a date or timestamp from a query result. All timestamps in results are in UTC. */
 function parseTime(text: string): number {
   return Date.parse(text.includes(' ') ? `${text.replace(' ', 'T').replace(/\+00$/, '')}Z` : text)
 }

@@ -1,10 +1,10 @@
-/** Completion and hover texts for DuckDB's SQL. */
+/** Code completion and hover text for the SQL editor (DuckDB dialect). */
 import type { SqlColumn, SqlFunction } from '#contract/sql'
-import { quoteName, sqlTokens } from '#contract/sql-text'
+import { quoteIdentifier, sqlTokens } from '#contract/sql-text'
 import type { Suggestion, Suggestions } from '../../ui/code-editor/code-editor-props.ts'
 
-/** Reserved words. They need quotes as table or column names. */
-const RESERVED = new Set(
+/** Reserved words. They must be quoted when used as table or column names. */
+const RESERVED_WORDS = new Set(
   `all analyse analyze and anti any array as asc asof asymmetric at authorization binary both by case cast check collate collation
   column concurrently constraint create cross default deferrable desc describe distinct do else end except false fetch for foreign freeze
   from full glob group having ilike in initially inner intersect into is isnull join lambda lateral leading left like limit natural not
@@ -20,30 +20,33 @@ const KEYWORDS =
     /,\s*/,
   )
 
-const RECORD_COLUMNS = new Map([
+const RECORD_COLUMN_DESCRIPTIONS = new Map([
   ['_key', 'The key as text. A condition with = or IN can limit the partitions that are read.'],
-  ['_partition', 'The partition of the record. A condition limits the partitions that are read.'],
-  ['_offset', 'The offset of the record. A condition limits the records that are read.'],
+  [
+    '_partition',
+    'The partition of the record. A condition on this column limits the partitions that are read.',
+  ],
+  ['_offset', 'The offset of the record. A condition on this column limits the records that are read.'],
   ['_timestamp', 'The timestamp of the record in UTC. A lower bound limits the records that are read.'],
   ['_headers', "The headers by name, for example _headers['trace']."],
-  ['_value', 'The text of a value that is not a JSON object.'],
+  ['_value', 'The record value as text, if it is not a JSON object.'],
 ])
 
-export interface UsedTable {
+export interface ReferencedTable {
   readonly names: readonly string[]
   readonly alias: string
 }
 
 export interface Vocabulary {
-  /** Names as they appear in SQL, with their kind. */
+  /** The name (as written in SQL) and the kind of each table. */
   readonly tables: readonly (readonly [name: string, kind: string])[]
-  readonly used: readonly (UsedTable & { readonly columns: readonly SqlColumn[] })[]
+  readonly referencedTables: readonly (ReferencedTable & { readonly columns: readonly SqlColumn[] })[]
   readonly functions: readonly SqlFunction[]
 }
 
 /** Adds quotes if the name needs them. */
-export function sqlName(name: string): string {
-  return /^[a-z_]\w*$/i.test(name) && !RESERVED.has(name.toLowerCase()) ? name : quoteName(name)
+export function quoteIfNeeded(name: string): string {
+  return /^[a-z_]\w*$/i.test(name) && !RESERVED_WORDS.has(name.toLowerCase()) ? name : quoteIdentifier(name)
 }
 
 export function shortType(type: string): string {
@@ -53,75 +56,92 @@ export function shortType(type: string): string {
   )
 }
 
-/** Finds the tables after FROM and JOIN. Unlike DuckDB's parser, it accepts an incomplete statement. */
-export function usedTables(text: string): UsedTable[] {
+/** Finds the tables after FROM and JOIN. Unlike DuckDB's parser, this function accepts an incomplete statement. */
+export function findReferencedTables(text: string): ReferencedTable[] {
   const tokens = sqlTokens(text).map((token) => token.text)
   const nameAt = (index: number) => {
     const token = tokens[index] ?? ''
-    return /^["\p{L}_]/u.test(token) && !RESERVED.has(token.toLowerCase()) ? token.replace(/^"|"$/g, '') : ''
+    return /^["\p{L}_]/u.test(token) && !RESERVED_WORDS.has(token.toLowerCase())
+      ? token.replace(/^"|"$/g, '')
+      : ''
   }
   return tokens.flatMap((token, index) => {
     if (!/^(from|join)$/i.test(token) || nameAt(index + 1) === '') return []
     const names = [nameAt(index + 1)]
-    let next = index + 2
-    for (; tokens[next] === '.'; next += 2) names.push(nameAt(next + 1))
+    let nextIndex = index + 2
+    for (; tokens[nextIndex] === '.'; nextIndex += 2) names.push(nameAt(nextIndex + 1))
     return [
       {
         names,
-        alias: nameAt(tokens[next]?.toLowerCase() === 'as' ? next + 1 : next) || (names.at(-1) ?? ''),
+        alias:
+          nameAt(tokens[nextIndex]?.toLowerCase() === 'as' ? nextIndex + 1 : nextIndex) ||
+          (names.at(-1) ?? ''),
       },
     ]
   })
 }
 
-export function suggest({ tables, used, functions }: Vocabulary, line: string, caret: number): Suggestions {
-  const before = line.slice(0, caret)
-  const item = (label: string, detail: string): Suggestion => ({ label, detail, insertText: label })
-  const tableItems = tables.map(([name, kind]) => item(name, kind))
-  const table = /\b(?:from|join|describe|summarize)\s+((?:"[^"]*"|[\w.])*("[^"]*)?)$/i.exec(before)
-  // The editor has already added the closing quote.
-  if (table !== null)
+export function suggest(
+  { tables, referencedTables, functions }: Vocabulary,
+  line: string,
+  caret: number,
+): Suggestions {
+  const textBeforeCaret = line.slice(0, caret)
+  const toSuggestion = (label: string, detail: string): Suggestion => ({ label, detail, insertText: label })
+  const tableItems = tables.map(([name, kind]) => toSuggestion(name, kind))
+  const tableMatch = /\b(?:from|join|describe|summarize)\s+((?:"[^"]*"|[\w.])*("[^"]*)?)$/i.exec(
+    textBeforeCaret,
+  )
+  // If the user typed an opening quote, the editor added the closing quote, so the suggestion replaces that quote too.
+  if (tableMatch !== null)
     return {
-      start: caret - (table[1]?.length ?? 0),
-      end: caret + Number(table[2] !== undefined && line[caret] === '"'),
+      start: caret - (tableMatch[1]?.length ?? 0),
+      end: caret + Number(tableMatch[2] !== undefined && line[caret] === '"'),
       items: tableItems,
     }
-  const [, qualifier, word = ''] = /(?:(\w+)\.)?(\w*)$/.exec(before) ?? []
-  const owners = used.filter(
+  const [, qualifier, word = ''] = /(?:(\w+)\.)?(\w*)$/.exec(textBeforeCaret) ?? []
+  const tablesInScope = referencedTables.filter(
     ({ alias }) => qualifier === undefined || alias.toLowerCase() === qualifier.toLowerCase(),
   )
   const columns = new Map(
-    owners.flatMap((owner) =>
-      owner.columns.map(({ name, type }) => [name, item(sqlName(name), shortType(type))] as const),
+    tablesInScope.flatMap((referencedTable) =>
+      referencedTable.columns.map(
+        ({ name, type }) => [name, toSuggestion(quoteIfNeeded(name), shortType(type))] as const,
+      ),
     ),
   )
   const keywords = KEYWORDS.map((keyword) =>
-    item(/^[a-z]/.test(word) ? keyword.toLowerCase() : keyword, 'keyword'),
+    toSuggestion(/^[a-z]/.test(word) ? keyword.toLowerCase() : keyword, 'keyword'),
   )
-  // Suggest nothing while the user types an alias, because Enter would replace it.
-  const isAlias = /\b(as|(from|join)\s+\S+)\s+\w{0,2}$|\bas\s+\w+$|(?<!:):\w*$/i.test(before)
-  const others =
+  // Suggest nothing while the user types an alias, because pressing Enter would replace the alias with a suggestion.
+  const isTypingAlias = /\b(as|(from|join)\s+\S+)\s+\w{0,2}$|\bas\s+\w+$|(?<!:):\w*$/i.test(textBeforeCaret)
+  const otherSuggestions =
     qualifier === undefined
       ? [
           ...keywords,
-          ...functions.map(({ name, signature }) => item(name, signature.slice(name.length))),
+          ...functions.map(({ name, signature }) => toSuggestion(name, signature.slice(name.length))),
           ...tableItems,
         ]
       : []
-  return { start: caret - word.length, end: caret, items: isAlias ? [] : [...columns.values(), ...others] }
+  return {
+    start: caret - word.length,
+    end: caret,
+    items: isTypingAlias ? [] : [...columns.values(), ...otherSuggestions],
+  }
 }
 
-export function describeWord({ used, functions }: Vocabulary, word: string): string[] {
-  const isWord = (name: string | undefined) => name?.toLowerCase() === word.toLowerCase()
-  const columns = used.flatMap((table) =>
+export function describeWord({ referencedTables, functions }: Vocabulary, word: string): string[] {
+  const matchesWord = (name: string | undefined) => name?.toLowerCase() === word.toLowerCase()
+  const columns = referencedTables.flatMap((table) =>
     table.columns
-      .filter(({ name }) => isWord(name))
+      .filter(({ name }) => matchesWord(name))
       .map(({ name, type }) => `${table.names.join('.')}.${name}: ${type}`),
   )
-  if (columns.length > 0) return [...new Set(columns), RECORD_COLUMNS.get(word) ?? ''].filter(Boolean)
-  const table = used.find(({ names, alias }) => isWord(alias) || isWord(names.at(-1)))
+  if (columns.length > 0)
+    return [...new Set(columns), RECORD_COLUMN_DESCRIPTIONS.get(word) ?? ''].filter(Boolean)
+  const table = referencedTables.find(({ names, alias }) => matchesWord(alias) || matchesWord(names.at(-1)))
   if (table !== undefined) return [table.names.join('.'), table.columns.map(({ name }) => name).join(', ')]
   return functions
-    .filter(({ name }) => isWord(name))
+    .filter(({ name }) => matchesWord(name))
     .flatMap(({ signature, description }) => [signature, description])
 }

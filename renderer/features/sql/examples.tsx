@@ -4,9 +4,9 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { topicQueries } from '../../domain/queries.ts'
-import { sqlName } from './completion.ts'
+import { quoteIfNeeded } from './completion.ts'
 
-const SHOP = [
+const SHOP_EXAMPLES = [
   {
     title: 'Revenue per minute',
     text: "SELECT date_trunc('minute', placedAt) AS minute,\n       count(*) AS orders,\n       sum(totalCents) * 0.01 AS revenue\nFROM orders\nGROUP BY ALL\nORDER BY minute;",
@@ -16,31 +16,35 @@ const SHOP = [
     text: 'SELECT c._key AS customer,\n       arg_max(c.name, c._offset) AS name\nFROM customers AS c\nANTI JOIN orders AS o\n  ON o.customer = c._key\nGROUP BY ALL;',
   },
 ]
-const GROUPS = {
+const GROUPS_EXAMPLE = {
   title: 'Slowest consumer group',
   text: 'SELECT group_id, state, members, lag\nFROM kafka.groups\nORDER BY lag DESC;',
 }
-const TOPICS = {
+const TOPICS_EXAMPLE = {
   title: 'Largest topics',
   text: 'SELECT topic, records, size_bytes\nFROM kafka.topics\nORDER BY size_bytes DESC;',
 }
 
-/** Queries that work on the current connection. */
+/** Shows example queries that can run on the current connection. */
 export function Examples({ onQuery }: { readonly onQuery: (text: string) => void }) {
   const connectionId = useConnectionId()
-  const names = (useQuery(topicQueries.list(useClient(), connectionId)).data ?? [])
+  const topicNames = (useQuery(topicQueries.list(useClient(), connectionId)).data ?? [])
     .map(({ name }) => name)
     .filter((name) => !name.startsWith('_'))
-  const isShop =
-    connectionId === LOCAL_CONNECTION_ID && names.includes('orders') && names.includes('customers')
-  const first = names
-    .slice(0, 1)
-    .map((name) => ({ title: `Records of ${name}`, text: `SELECT *\nFROM ${sqlName(name)}\nLIMIT 100;` }))
+  const hasDemoShopTopics =
+    connectionId === LOCAL_CONNECTION_ID && topicNames.includes('orders') && topicNames.includes('customers')
+  const firstTopicExamples = topicNames.slice(0, 1).map((name) => ({
+    title: `Records of ${name}`,
+    text: `SELECT *\nFROM ${quoteIfNeeded(name)}\nLIMIT 100;`,
+  }))
   return (
     <section className="sql-examples">
       <h2 className="section-title">Run an example</h2>
       <div>
-        {[...(isShop ? SHOP : [...first, TOPICS]), GROUPS].map(({ title, text }) => (
+        {[
+          ...(hasDemoShopTopics ? SHOP_EXAMPLES : [...firstTopicExamples, TOPICS_EXAMPLE]),
+          GROUPS_EXAMPLE,
+        ].map(({ title, text }) => (
           <button key={title} type="button" onClick={() => onQuery(`-- ${title}\n${text}`)}>
             <strong className="row">
               <Play size={13} />

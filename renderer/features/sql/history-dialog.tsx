@@ -13,7 +13,7 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { Checkbox } from '../../ui/text-field.tsx'
 import { sqlQueries } from './queries.ts'
-import { newQuery } from './query-tabs.ts'
+import { newQueryLink } from './query-tabs.ts'
 
 const COLUMNS: readonly Column<SqlRun>[] = [
   {
@@ -78,16 +78,16 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }) {
   const { data = [], isPending } = useQuery(sqlQueries.history(useClient()))
   const [filter, setFilter] = useState('')
   const [isPinnedOnly, setIsPinnedOnly] = useState(false)
-  const [active, setActive] = useState<SqlRun | null>(null)
+  const [activeRun, setActiveRun] = useState<SqlRun | null>(null)
   const runs = data.filter(
     (run) =>
       run.connectionId === connectionId &&
       (run.isPinned || !isPinnedOnly) &&
       run.text.toLowerCase().includes(filter.toLowerCase()),
   )
-  const open = ({ id, text, parameters, hasRows }: SqlRun) => {
+  const openRun = ({ id, text, parameters, hasRows }: SqlRun) => {
     onClose()
-    openPage(newQuery(connectionId, { draft: text, parameters, runIds: hasRows ? [id] : [] }))
+    openPage(newQueryLink(connectionId, { draft: text, parameters, runIds: hasRows ? [id] : [] }))
   }
   return (
     <Dialog
@@ -99,9 +99,9 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }) {
         <DialogFooter
           confirmLabel="Open in a new tab"
           cancelLabel="Close"
-          disabledReason={active === null ? 'Select a run.' : null}
+          disabledReason={activeRun === null ? 'Select a run.' : null}
           onCancel={onClose}
-          onConfirm={() => active && open(active)}
+          onConfirm={() => activeRun && openRun(activeRun)}
         />
       }
     >
@@ -119,8 +119,8 @@ export function HistoryDialog({ onClose }: { readonly onClose: () => void }) {
           isLoading={isPending}
           copyText={({ text }) => text}
           rowTone={({ error }) => (error === null ? undefined : 'bad')}
-          onOpen={open}
-          onActiveChange={setActive}
+          onOpen={openRun}
+          onActiveChange={setActiveRun}
           empty={<EmptyState title="No runs">Each run on this connection appears here.</EmptyState>}
         />
       </div>

@@ -4,15 +4,15 @@ import { useClient } from '../../bridge/client-context.tsx'
 import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
 import { linkTo } from '../../navigation/routes.ts'
 import { sqlQueries } from './queries.ts'
-import { newQuery, queryLink, queryRoute, sqlRoute, titleOf } from './query-tabs.ts'
+import { newQueryLink, queryLink, queryRoute, queryTabTitle, sqlRoute } from './query-tabs.ts'
 import { SqlPage } from './sql-page.tsx'
 
-/** SQL over topics. Each query is a tab of the app. */
+/** Runs SQL queries on topics. Each query opens in its own tab. */
 export const sqlFeature: Feature = {
   pages: [sqlRoute, queryRoute].map((route) => ({
     route,
     component: SqlPage,
-    title: (params) => titleOf(params['name']),
+    title: (params) => queryTabTitle(params['name']),
     icon: <Terminal />,
   })),
   navItem: {
@@ -26,7 +26,7 @@ export const sqlFeature: Feature = {
       id: 'sql.new',
       title: 'New SQL query',
       keywords: 'duckdb',
-      run: () => openPage(newQuery(connectionId)),
+      run: () => openPage(newQueryLink(connectionId)),
     },
   ],
   usePaletteTargets,

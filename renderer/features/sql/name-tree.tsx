@@ -21,7 +21,10 @@ export interface TreeRow {
   readonly kind?: 'name' | 'message' | 'link'
   /** Undefined for a row without children. */
   readonly isOpen?: boolean
-  /** The context menu. Enter or a double click runs the first action. A link needs only a single click. */
+  /**
+   * Returns the context menu actions. Pressing Enter or double-clicking runs the first action. For a `link` row, a
+   * single click runs it.
+   */
   readonly actions?: () => readonly MenuAction[]
 }
 
@@ -37,41 +40,46 @@ export function NameTree({
   const id = useId()
   const element = useRef<HTMLDivElement>(null)
   const [activeId, setActiveId] = useState('')
-  const [menuAt, setMenuAt] = useState<{ x: number; y: number } | null>(null)
-  const list = useVirtualizer({
+  const [menuPosition, setMenuPosition] = useState<{ x: number; y: number } | null>(null)
+  const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => element.current,
     estimateSize: () => ROW_HEIGHT,
     overscan: 10,
   })
   useScrollMemory(element, label)
-  const visible = list
+  const visibleTopicsKey = virtualizer
     .getVirtualItems()
     .flatMap((item) => rows[item.index]?.topic ?? [])
     .join(' ')
-  const visibleNames = useMemo(() => visible.split(' ').filter(Boolean), [visible])
-  const stats = useTopicStats({ visibleNames, allNames: visibleNames, needsAll: false }).byName
-  const index = Math.max(
+  const visibleNames = useMemo(() => visibleTopicsKey.split(' ').filter(Boolean), [visibleTopicsKey])
+  const stats = useTopicStats({ visibleNames, allNames: visibleNames, needsAllRows: false }).byName
+  const activeIndex = Math.max(
     0,
     rows.findIndex((row) => row.id === activeId),
   )
-  const active = rows[index]
+  const activeRow = rows[activeIndex]
   const onKeyDown = (event: KeyboardEvent) => {
-    if (active === undefined || event.ctrlKey || event.metaKey || event.altKey) return
-    const parent = rows.findLastIndex((row, at) => at < index && row.depth < active.depth)
-    const next = {
-      ArrowDown: index + 1,
-      ArrowUp: index - 1,
-      ArrowLeft: parent,
+    if (activeRow === undefined || event.ctrlKey || event.metaKey || event.altKey) return
+    const parentIndex = rows.findLastIndex(
+      (row, rowIndex) => rowIndex < activeIndex && row.depth < activeRow.depth,
+    )
+    const nextIndex = {
+      ArrowDown: activeIndex + 1,
+      ArrowUp: activeIndex - 1,
+      ArrowLeft: parentIndex,
       Home: 0,
       End: rows.length - 1,
     }[event.key]
-    if (active.isOpen !== undefined && [' ', active.isOpen ? 'ArrowLeft' : 'ArrowRight'].includes(event.key))
-      onToggle(active.id)
-    else if (event.key === 'Enter') active.actions?.()[0]?.onSelect()
-    else if (next !== undefined && rows[next] !== undefined) {
-      setActiveId(rows[next].id)
-      list.scrollToIndex(next)
+    if (
+      activeRow.isOpen !== undefined &&
+      [' ', activeRow.isOpen ? 'ArrowLeft' : 'ArrowRight'].includes(event.key)
+    )
+      onToggle(activeRow.id)
+    else if (event.key === 'Enter') activeRow.actions?.()[0]?.onSelect()
+    else if (nextIndex !== undefined && rows[nextIndex] !== undefined) {
+      setActiveId(rows[nextIndex].id)
+      virtualizer.scrollToIndex(nextIndex)
     } else return
     event.preventDefault()
   }
@@ -83,27 +91,27 @@ export function NameTree({
         role="tree"
         aria-label={label}
         tabIndex={0}
-        aria-activedescendant={`${id}-${index}`}
+        aria-activedescendant={`${id}-${activeIndex}`}
         onKeyDown={onKeyDown}
         onContextMenu={(event) => {
           event.preventDefault()
-          if (active?.actions !== undefined) setMenuAt({ x: event.clientX, y: event.clientY })
+          if (activeRow?.actions !== undefined) setMenuPosition({ x: event.clientX, y: event.clientY })
         }}
       >
-        <div style={{ height: list.getTotalSize() }}>
-          {list.getVirtualItems().map(({ index: at, start }) => {
-            const row = rows[at]
+        <div style={{ height: virtualizer.getTotalSize() }}>
+          {virtualizer.getVirtualItems().map(({ index: rowIndex, start }) => {
+            const row = rows[rowIndex]
             if (row === undefined) return null
-            const count = stats.get(row.topic ?? '')?.stats.recordCount ?? null
+            const recordCount = stats.get(row.topic ?? '')?.stats.recordCount ?? null
             const Chevron = row.isOpen ? ChevronDown : ChevronRight
             return (
               <div
                 key={row.id}
-                id={`${id}-${at}`}
+                id={`${id}-${rowIndex}`}
                 role="treeitem"
                 aria-level={row.depth + 1}
                 aria-expanded={row.isOpen}
-                aria-selected={at === index}
+                aria-selected={rowIndex === activeIndex}
                 title={row.hint ?? row.label}
                 style={{ top: start, height: ROW_HEIGHT, paddingLeft: 8 + row.depth * INDENT }}
                 onPointerDown={() => setActiveId(row.id)}
@@ -122,17 +130,19 @@ export function NameTree({
                 >
                   {row.label}
                 </span>{' '}
-                <span className="secondary nowrap">{count === null ? row.detail : formatCompact(count)}</span>
+                <span className="secondary nowrap">
+                  {recordCount === null ? row.detail : formatCompact(recordCount)}
+                </span>
               </div>
             )
           })}
         </div>
       </div>
       <ContextMenu
-        at={menuAt}
-        label={active?.label ?? label}
-        entries={active?.actions?.() ?? []}
-        onClose={() => setMenuAt(null)}
+        at={menuPosition}
+        label={activeRow?.label ?? label}
+        entries={activeRow?.actions?.() ?? []}
+        onClose={() => setMenuPosition(null)}
       />
     </>
   )

@@ -4,15 +4,18 @@ import type { SqlStatement } from '#contract/sql'
 import type { ConnectionId } from '#contract/values'
 import { HAS_RECORDS } from '../../domain/use-masking.ts'
 
-const COLUMNS_LIFETIME_MS = 60_000
-/** A topic without fields might have no records yet. So its columns are reloaded, with exponential backoff. */
+const COLUMNS_STALE_TIME_MS = 60_000
+/**
+ * If no fields are found in a topic, it might have no records yet, so its columns are loaded again. The delay grows by
+ * this amount with each attempt.
+ */
 const COLUMNS_RETRY_MS = 1_000
-const MAX_COLUMNS_READS = 10
-const SCAN_INTERVAL_MS = 30_000
+const MAX_COLUMNS_ATTEMPTS = 10
+const EXPLAIN_REFETCH_INTERVAL_MS = 30_000
 
 export const sqlQueries = {
-  /** The cached data to refresh after a run, an export or a save. */
-  changing: ['sql', 'changing'] as const,
+  /** The prefix of the React Query keys to invalidate after the user runs, exports or saves a SQL query. */
+  mutableDataKey: ['sql', 'changing'] as const,
   catalog: (client: AppClient) =>
     queryOptions({ queryKey: ['sql', 'changing', 'catalog'], queryFn: () => client.sql.catalog({}) }),
   saved: (client: AppClient) =>
@@ -28,7 +31,7 @@ export const sqlQueries = {
       queryKey: ['sql', 'changing', 'explain', statement],
       queryFn: ({ signal }) => client.sql.explain(statement, { signal }),
       retry: false,
-      refetchInterval: SCAN_INTERVAL_MS,
+      refetchInterval: EXPLAIN_REFETCH_INTERVAL_MS,
     }),
   functions: (client: AppClient) =>
     queryOptions({
@@ -40,11 +43,11 @@ export const sqlQueries = {
     queryOptions({
       queryKey: ['sql', 'columns', connectionId, topic],
       queryFn: ({ signal }) => client.sql.columns({ connectionId, topic }, { signal }),
-      staleTime: COLUMNS_LIFETIME_MS,
+      staleTime: COLUMNS_STALE_TIME_MS,
       refetchInterval: ({ state: { data, dataUpdateCount, errorUpdateCount } }) => {
-        const readCount = dataUpdateCount + errorUpdateCount
+        const attemptCount = dataUpdateCount + errorUpdateCount
         const hasFields = data?.some(({ name }) => !name.startsWith('_')) === true
-        return hasFields || readCount >= MAX_COLUMNS_READS ? false : readCount * COLUMNS_RETRY_MS
+        return hasFields || attemptCount >= MAX_COLUMNS_ATTEMPTS ? false : attemptCount * COLUMNS_RETRY_MS
       },
     }),
 }

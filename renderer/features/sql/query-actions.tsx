@@ -16,7 +16,7 @@ import { MenuButton } from '../../ui/menu.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { HistoryDialog } from './history-dialog.tsx'
 import { sqlQueries } from './queries.ts'
-import { changeQueryState, newQuery, queryLink, readQueryState } from './query-tabs.ts'
+import { changeQueryState, newQueryLink, queryLink, readQueryState } from './query-tabs.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
 export interface QueryActionsProps {
@@ -30,10 +30,10 @@ export interface QueryActionsProps {
 
 export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll }: QueryActionsProps) {
   const client = useClient()
-  const cache = useQueryClient()
+  const queryClient = useQueryClient()
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const saved = useQuery(sqlQueries.saved(client)).data ?? []
+  const savedQueries = useQuery(sqlQueries.saved(client)).data ?? []
   const [dialog, setDialog] = useState<'history' | 'save' | 'delete' | 'snapshots' | null>(null)
   const [name, setName] = useState(savedName ?? '')
   const mutation = useSqlMutation((task: () => Promise<unknown>) => task().then(() => setDialog(null)))
@@ -42,23 +42,23 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
     setDialog(null)
     mutation.reset()
   }
-  const saveAs = async (target: string) => {
-    await client.sql.save({ name: target, text })
-    await cache.refetchQueries(sqlQueries.saved(client))
+  const saveAs = async (queryName: string) => {
+    await client.sql.save({ name: queryName, text })
+    await queryClient.refetchQueries(sqlQueries.saved(client))
     const state = readQueryState(path)
-    // Clear the draft after saving, so that the tab shows external changes to the file.
-    if (target === savedName) return changeQueryState(path, state.draft === text ? { draft: null } : {})
+    // Clear the draft after saving. The tab then shows the saved file, including later changes by other programs.
+    if (queryName === savedName) return changeQueryState(path, state.draft === text ? { draft: null } : {})
     if (savedName === undefined) {
       changeQueryState(path, { draft: null })
       closeOpenTab(path)
     }
-    openPage(queryLink(connectionId, target, { ...state, draft: null }))
+    openPage(queryLink(connectionId, queryName, { ...state, draft: null }))
   }
   const save = () =>
     savedName === undefined
       ? setDialog('save')
       : mutation.mutate(() => saveAs(savedName), { onError: () => setDialog('save') })
-  const remove = () => {
+  const deleteSavedQuery = () => {
     changeQueryState(path, { draft: text })
     return client.sql.save({ name: savedName ?? '', text: null })
   }
@@ -73,8 +73,10 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
   const emptyReason = text.trim() === '' ? 'Write a query first.' : null
   const newName = name.trim().replace(/\.sql$/, '')
   const nameProblem = SavedQueryName.safeParse(newName).error?.issues[0]?.message ?? null
-  const isTaken = saved.some((one) => one.name.toLowerCase() === newName.toLowerCase())
-  const confirmation = {
+  const isNameTaken = savedQueries.some(
+    (savedQuery) => savedQuery.name.toLowerCase() === newName.toLowerCase(),
+  )
+  const confirmDialogProps = {
     isDanger: true,
     confirmLabel: 'Delete',
     isBusy: mutation.isPending,
@@ -83,7 +85,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
   }
   return (
     <>
-      <Button variant="quiet" icon={<Plus size={14} />} onClick={() => openPage(newQuery(connectionId))}>
+      <Button variant="quiet" icon={<Plus size={14} />} onClick={() => openPage(newQueryLink(connectionId))}>
         New query
       </Button>
       <Button variant="quiet" icon={<Save size={14} />} disabledReason={emptyReason} onClick={save}>
@@ -131,8 +133,8 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
           result={problem && <DialogProblem>{problem}</DialogProblem>}
           footer={
             <DialogFooter
-              confirmLabel={isTaken ? 'Replace' : 'Save'}
-              isDanger={isTaken}
+              confirmLabel={isNameTaken ? 'Replace' : 'Save'}
+              isDanger={isNameTaken}
               isBusy={mutation.isPending}
               disabledReason={nameProblem}
               onCancel={close}
@@ -146,22 +148,22 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
             value={name}
             onChange={setName}
             error={/(^|\/)$/.test(name) ? null : nameProblem}
-            help={isTaken ? 'A query with this name exists.' : 'A slash creates a folder.'}
+            help={isNameTaken ? 'A query with this name already exists.' : 'A slash creates a folder.'}
           />
         </Dialog>
       )}
       {dialog === 'delete' && (
         <ConfirmDialog
-          {...confirmation}
+          {...confirmDialogProps}
           title="Delete the saved query"
-          onConfirm={() => mutation.mutate(remove)}
+          onConfirm={() => mutation.mutate(deleteSavedQuery)}
         >
           Loupe deletes {savedName}.sql. The text stays in this tab.
         </ConfirmDialog>
       )}
       {dialog === 'snapshots' && (
         <ConfirmDialog
-          {...confirmation}
+          {...confirmDialogProps}
           title="Delete all snapshots"
           onConfirm={() => mutation.mutate(() => client.sql.deleteSnapshots({}))}
         >

@@ -1,4 +1,4 @@
-/** The routes of queries, and the state of their tabs. */
+/** Page routes and tab state for the SQL editor. */
 import { z } from 'zod'
 import { SqlScope } from '#contract/sql'
 import { createStore, useStore } from '../../lib/create-store.ts'
@@ -17,84 +17,93 @@ export const sqlRoute: PageRoute = { name: 'sql', path: '/c/$connectionId/sql' }
 export const queryRoute: PageRoute = { name: 'sqlQuery', path: '/c/$connectionId/sql/$name' }
 
 const QueryState = z.object({
-  /** Null shows the saved text. */
+  /** The edited SQL text. If it is null, the tab shows the saved query. */
   draft: z.string().nullable(),
   parameters: z.record(z.string(), z.string()),
-  /** Null until the user selects a scope. */
+  /** Which records of each topic the query reads. Null until the user chooses. */
   scope: SqlScope.nullable(),
-  /** One result for each statement of the last run. */
+  /** The run ids of the latest execution, one per statement. */
   runIds: z.array(z.string()),
 })
 export type QueryState = z.infer<typeof QueryState>
 
-const INITIAL: QueryState = { draft: null, parameters: {}, scope: null, runIds: [] }
-const parse = (stored: unknown) => QueryState.safeParse(stored).data ?? null
+const INITIAL_STATE: QueryState = { draft: null, parameters: {}, scope: null, runIds: [] }
+const parseQueryState = (stored: unknown) => QueryState.safeParse(stored).data ?? null
 
-/** The state for the tab that opens next. Only the router knows the path of this tab. */
+/**
+ * The initial state of a tab that is about to open. Page state is stored by path, and the path is not known until the
+ * router has navigated.
+ */
 let pendingTab: { readonly name: string; readonly state: Partial<QueryState> } | null = null
 
 const MAX_CLOSED_DRAFTS = 20
 const CLOSED_DRAFTS_KEY = 'sql.closedDrafts'
 const ClosedDraft = z.object({ id: z.string(), path: z.string(), state: QueryState })
 type ClosedDraft = z.infer<typeof ClosedDraft>
-const draftChanges = createStore(0)
+const closedDraftsVersion = createStore(0)
 
 beforePageStateRemoved((path) => {
   const state = readQueryState(path)
   if (!state.draft?.trim()) return
-  const others = readClosedDrafts().filter((other) => other.state.draft !== state.draft)
-  writeClosedDrafts([{ id: crypto.randomUUID(), path, state }, ...others].slice(0, MAX_CLOSED_DRAFTS))
+  const otherDrafts = readClosedDrafts().filter((closedDraft) => closedDraft.state.draft !== state.draft)
+  writeClosedDrafts([{ id: crypto.randomUUID(), path, state }, ...otherDrafts].slice(0, MAX_CLOSED_DRAFTS))
 })
 
 /** The unsaved queries of closed tabs, newest first. */
 export function useClosedDrafts(): readonly ClosedDraft[] {
-  useStore(draftChanges)
+  useStore(closedDraftsVersion)
   return readClosedDrafts()
 }
 
-/** Removes a draft from the list, and returns its state. */
+/** Removes a draft from the list of closed drafts, and returns its state. */
 export function takeClosedDraft({ id, state }: ClosedDraft): QueryState {
-  writeClosedDrafts(readClosedDrafts().filter((other) => other.id !== id))
+  writeClosedDrafts(readClosedDrafts().filter((closedDraft) => closedDraft.id !== id))
   return state
 }
 
 export function useQueryState(): QueryState {
-  return usePageState('query', INITIAL, parse)[0]
+  return usePageState('query', INITIAL_STATE, parseQueryState)[0]
 }
 
 export function readQueryState(path: string): QueryState {
-  return readPageState(path, 'query', { initial: INITIAL, parse })
+  return readPageState(path, 'query', { initial: INITIAL_STATE, parse: parseQueryState })
 }
 
 export function changeQueryState(path: string, change: Partial<QueryState>): void {
   writePageState(path, 'query', { value: { ...readQueryState(path), ...change }, isStored: true })
 }
 
-/** Returns a link to a query. With `state`, the link must be opened immediately. */
+/**
+ * Returns a link to a query. If `state` is given, the caller must open the link immediately, because only one pending
+ * state is stored.
+ */
 export function queryLink(connectionId: string, name: string, state?: Partial<QueryState>): Target {
   if (state !== undefined) pendingTab = { name, state }
   return linkTo(queryRoute, { connectionId, name })
 }
 
-/** Initializes a new tab with the state from its link. A reopened tab gets its unsaved draft back. */
-export function applyOpeningState(path: string, name: string | undefined): void {
+/**
+ * Initializes a new tab with the state that was passed to `queryLink`. If the tab is reopened, restores its unsaved
+ * draft.
+ */
+export function initializeTabState(path: string, name: string | undefined): void {
   if (pendingTab !== null && pendingTab.name === name) {
     changeQueryState(path, pendingTab.state)
     pendingTab = null
-  } else if (readQueryState(path) === INITIAL) {
+  } else if (readQueryState(path) === INITIAL_STATE) {
     const closedDraft = readClosedDrafts().find((draft) => draft.path === path)
     if (closedDraft !== undefined) changeQueryState(path, takeClosedDraft(closedDraft))
   }
 }
 
-export function newQuery(connectionId: string, state: Partial<QueryState> = {}): Target {
+export function newQueryLink(connectionId: string, state: Partial<QueryState> = {}): Target {
   const names = new Set(tabStore.get().tabs.map(({ params }) => params['name']))
   let number = 1
   while (names.has(`~${number}`)) number += 1
-  return queryLink(connectionId, `~${number}`, { ...INITIAL, ...state })
+  return queryLink(connectionId, `~${number}`, { ...INITIAL_STATE, ...state })
 }
 
-export function titleOf(name: string | undefined): string {
+export function queryTabTitle(name: string | undefined): string {
   return name?.replace(/^~/, 'Query ').replace(/.*\//, '') ?? 'SQL'
 }
 
@@ -104,5 +113,5 @@ function readClosedDrafts(): readonly ClosedDraft[] {
 
 function writeClosedDrafts(drafts: readonly ClosedDraft[]): void {
   writeStored(CLOSED_DRAFTS_KEY, drafts)
-  draftChanges.update((count) => count + 1)
+  closedDraftsVersion.update((count) => count + 1)
 }

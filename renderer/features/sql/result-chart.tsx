@@ -7,7 +7,7 @@ import { Button } from '../../ui/button.tsx'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { type ChartAxes, type Crosshair, chartModel, defaultAxes, numberColumns } from './chart-model.ts'
+import { buildChartModel, type ChartAxes, type Crosshair, defaultAxes, numberColumns } from './chart-model.ts'
 import { ResultGrid } from './result-grid.tsx'
 
 const Plot = lazy(async () => ({ default: (await import('./result-plot.tsx')).ResultPlot }))
@@ -19,17 +19,20 @@ interface ChartProps {
   readonly isLoading: boolean
 }
 
-/** The chart, with or without the grid. The crosshair marks its rows in the grid, and the active row moves the crosshair. */
+/**
+ * Shows a query result as a chart, optionally with the result grid. Hovering over a point highlights its rows in the
+ * grid, and selecting a row moves the chart's crosshair.
+ */
 export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasGrid: boolean }) {
   const { columns, rows } = result
-  const { chart, setChosen } = useChart(result)
+  const { chart, setSelectedAxes } = useChart(result)
   const grid = useRef<DataTableHandle>(null)
   const [activeIndex, setActiveIndex] = useState<number | null>(null)
-  const x = columns.findIndex(({ name }) => name === chart?.axes.x)
-  const highlightedLabel = rows[activeIndex ?? -1]?.[x] ?? undefined
+  const xColumnIndex = columns.findIndex(({ name }) => name === chart?.axes.x)
+  const highlightedLabel = rows[activeIndex ?? -1]?.[xColumnIndex] ?? undefined
   const onPointHover = useCallback(
-    (label: string) => grid.current?.activate(String(rows.findIndex((row) => row[x] === label))),
-    [rows, x],
+    (label: string) => grid.current?.activate(String(rows.findIndex((row) => row[xColumnIndex] === label))),
+    [rows, xColumnIndex],
   )
   return (
     <>
@@ -39,14 +42,16 @@ export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasG
           ref={grid}
           onActiveChange={setActiveIndex}
           rowTone={(index) =>
-            highlightedLabel !== undefined && rows[index]?.[x] === highlightedLabel ? 'marked' : undefined
+            highlightedLabel !== undefined && rows[index]?.[xColumnIndex] === highlightedLabel
+              ? 'marked'
+              : undefined
           }
         />
       )}
       <ChartFrame
         columns={columns}
         chart={chart}
-        setChosen={setChosen}
+        setSelectedAxes={setSelectedAxes}
         highlightedLabel={hasGrid ? highlightedLabel : undefined}
         onPointHover={onPointHover}
       />
@@ -55,36 +60,38 @@ export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasG
 }
 
 function useChart({ columns, rows }: ChartProps) {
-  const [chosen, setChosen] = usePageState<ChartAxes | null>(
+  const [selectedAxes, setSelectedAxes] = usePageState<ChartAxes | null>(
     'axes',
     null,
     (stored) => StoredAxes.safeParse(stored).data ?? null,
   )
   const chart = useMemo(() => {
-    const fits =
-      chosen !== null &&
-      Object.values(chosen).every((name) => name === '' || columns.some((column) => column.name === name))
-    const axes = fits ? chosen : defaultAxes(columns)
-    return axes && { axes, model: chartModel(columns, rows, axes) }
-  }, [chosen, columns, rows])
-  return { chart, setChosen }
+    const areAxesValid =
+      selectedAxes !== null &&
+      Object.values(selectedAxes).every(
+        (name) => name === '' || columns.some((column) => column.name === name),
+      )
+    const axes = areAxesValid ? selectedAxes : defaultAxes(columns)
+    return axes && { axes, model: buildChartModel(columns, rows, axes) }
+  }, [selectedAxes, columns, rows])
+  return { chart, setSelectedAxes }
 }
 
 function ChartFrame({
   columns,
   chart,
-  setChosen,
+  setSelectedAxes,
   ...crosshair
 }: Pick<ChartProps, 'columns'> & ReturnType<typeof useChart> & Crosshair) {
   if (chart === null)
     return <EmptyState title="No numbers to draw">Add a column with numbers, such as count(*).</EmptyState>
   const { axes, model } = chart
-  const picker = (axis: keyof ChartAxes, options: readonly { readonly name: string }[]) => (
+  const renderAxisPicker = (axis: keyof ChartAxes, options: readonly { readonly name: string }[]) => (
     <MenuButton
       entries={options.map(({ name }) => ({
         id: name,
         label: name || 'nothing',
-        onSelect: () => setChosen({ ...axes, [axis]: name }),
+        onSelect: () => setSelectedAxes({ ...axes, [axis]: name }),
       }))}
     >
       <Button isSmall variant="quiet">
@@ -97,8 +104,8 @@ function ChartFrame({
   return (
     <figure className="sql-chart sql-column" aria-label={label}>
       <div className="sql-axes secondary">
-        {picker('y', numberColumns(columns))} by {picker('x', columns)} split by{' '}
-        {picker('series', [{ name: '' }, ...columns])}
+        {renderAxisPicker('y', numberColumns(columns))} by {renderAxisPicker('x', columns)} split by{' '}
+        {renderAxisPicker('series', [{ name: '' }, ...columns])}
       </div>
       <div className="sql-plot">
         <Suspense>

@@ -32,11 +32,14 @@ export function ExportDialog({
   const client = useClient()
   const folder = useQuery(sqlQueries.catalog(client)).data?.filesFolder
   const [file, setFile] = useState(`result.${format}`)
-  const running = useRef<AbortController>(null)
-  useEffect(() => () => running.current?.abort(), [])
+  const exportController = useRef<AbortController>(null)
+  useEffect(() => () => exportController.current?.abort(), [])
   const { mutate, isPending, error } = useSqlMutation(async () => {
-    running.current = new AbortController()
-    const { filePath } = await client.sql.export({ runId, format, file: file.trim() }, running.current)
+    exportController.current = new AbortController()
+    const { filePath } = await client.sql.export(
+      { runId, format, file: file.trim() },
+      exportController.current,
+    )
     onDone(`${plural(rowCount, 'row')} written to ${filePath}`)
   })
   return (
@@ -61,7 +64,7 @@ export function ExportDialog({
         label="File"
         value={file}
         onChange={setFile}
-        help={`The file is written to ${folder}, where queries can read it. Enter an absolute path for another folder.`}
+        help={`The file is written to ${folder}, where queries can read it. To use another folder, enter an absolute path.`}
       />
     </Dialog>
   )
@@ -75,22 +78,22 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
     .filter(({ isInternal }) => !isInternal)
     .map(({ name }) => name)
   const [topic, setTopic] = useState('')
-  const records = plural(rowCount, 'record')
+  const recordCountText = plural(rowCount, 'record')
   const { mutate, isPending, error } = useSqlMutation(async () => {
-    const answer = await confirm({
+    const confirmation = await confirm({
       title: 'Produce records',
-      description: `Loupe writes ${records} to ${topic}.`,
+      description: `Loupe writes ${recordCountText} to ${topic}.`,
       confirmLabel: 'Produce',
       objectName: topic,
     })
-    if (answer === null) return
-    await client.sql.produce({ runId, connectionId, topic, ...answer })
-    onDone(`Started a job that produces ${records} to ${topic}. The Activity page shows its result.`)
+    if (confirmation === null) return
+    await client.sql.produce({ runId, connectionId, topic, ...confirmation })
+    onDone(`Started a job that produces ${recordCountText} to ${topic}. The Activity page shows its result.`)
   })
   return (
     <Dialog
       isOpen
-      title={`Produce ${records}`}
+      title={`Produce ${recordCountText}`}
       onClose={onClose}
       onSubmit={() => mutate()}
       result={error && <DialogProblem>{errorMessage(error)}</DialogProblem>}
@@ -109,7 +112,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
         value={topic}
         onChange={setTopic}
         suggestions={topics}
-        help="Each row becomes a JSON value. A column named _key becomes the key."
+        help="Each row becomes one record with a JSON value. A column named _key becomes the record key."
       />
     </Dialog>
   )

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { SqlColumn, SqlRow } from '#contract/sql'
-import { kindOfType, rowJson } from '#contract/sql-text'
+import { classifySqlType, rowJson } from '#contract/sql-text'
 import { JsonTree } from '../../domain/json-tree.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
@@ -10,45 +10,45 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 
 const CHARACTER_WIDTH = 7.3
 const CELL_PADDING = 28
-const MAX_WIDTH = 360
-const MEASURED_ROWS = 200
+const MAX_COLUMN_WIDTH = 360
+const MEASURED_ROW_COUNT = 200
 const MAX_CELL_CHARACTERS = 300
 
 export function ResultGrid({
   columns,
   rows,
-  ...table
+  ...tableProps
 }: Pick<DataTableProps<number>, 'isLoading' | 'ref' | 'onActiveChange' | 'rowTone'> & {
   readonly columns: readonly SqlColumn[]
   readonly rows: readonly SqlRow[]
 }) {
-  const [opened, setOpened] = useState<number | null>(null)
-  const indexes = useMemo(() => [...rows.keys()], [rows])
+  const [openRowIndex, setOpenRowIndex] = useState<number | null>(null)
+  const rowIndexes = useMemo(() => [...rows.keys()], [rows])
   const gridColumns = useMemo(
     () =>
       columns.map(
-        ({ name, type }, at): Column<number> => ({
+        ({ name, type }, columnIndex): Column<number> => ({
           id: name,
           header: name,
           hint: type,
           isPinned: true,
-          isNumeric: kindOfType(type) === 'number',
+          isNumeric: classifySqlType(type) === 'number',
           width: Math.min(
-            MAX_WIDTH,
+            MAX_COLUMN_WIDTH,
             Math.ceil(
               CELL_PADDING +
                 CHARACTER_WIDTH *
                   Math.max(
                     name.length,
                     ...rows
-                      .slice(0, MEASURED_ROWS)
-                      .concat(rows.slice(-MEASURED_ROWS))
-                      .map((row) => (row[at] ?? 'NULL').length),
+                      .slice(0, MEASURED_ROW_COUNT)
+                      .concat(rows.slice(-MEASURED_ROW_COUNT))
+                      .map((row) => (row[columnIndex] ?? 'NULL').length),
                   ),
             ),
           ),
           cell: (index) => {
-            const value = rows[index]?.[at] ?? null
+            const value = rows[index]?.[columnIndex] ?? null
             return value === null ? (
               <i className="muted">NULL</i>
             ) : (
@@ -68,16 +68,16 @@ export function ResultGrid({
       <DataTable
         label="Result"
         storageKey="sql-result"
-        rows={indexes}
+        rows={rowIndexes}
         rowKey={String}
         columns={gridColumns}
-        {...table}
+        {...tableProps}
         copyText={jsonOf}
-        onOpen={setOpened}
+        onOpen={setOpenRowIndex}
         empty={<EmptyState title="No rows">The statement ran and returned no rows.</EmptyState>}
-        rowMenu={(index, place) => [
-          { id: 'open', label: 'Show the row', shortcut: 'Enter', onSelect: () => setOpened(index) },
-          ...(place === null
+        rowMenu={(index, clickedCell) => [
+          { id: 'open', label: 'Show the row', shortcut: 'Enter', onSelect: () => setOpenRowIndex(index) },
+          ...(clickedCell === null
             ? []
             : [
                 {
@@ -85,16 +85,22 @@ export function ResultGrid({
                   label: 'Copy the value',
                   onSelect: () =>
                     void copyText(
-                      rows[index]?.[columns.findIndex(({ name }) => name === place.columnId)] ?? '',
+                      rows[index]?.[columns.findIndex(({ name }) => name === clickedCell.columnId)] ?? '',
                     ),
                 },
               ]),
           { id: 'row', label: 'Copy the row as JSON', onSelect: () => void copyText(jsonOf(index)) },
         ]}
       />
-      {opened !== null && (
-        <Dialog isOpen isText width={640} title={`Row ${opened + 1}`} onClose={() => setOpened(null)}>
-          <JsonTree text={jsonOf(opened)} />
+      {openRowIndex !== null && (
+        <Dialog
+          isOpen
+          isTextOnly
+          width={640}
+          title={`Row ${openRowIndex + 1}`}
+          onClose={() => setOpenRowIndex(null)}
+        >
+          <JsonTree text={jsonOf(openRowIndex)} />
         </Dialog>
       )}
     </div>

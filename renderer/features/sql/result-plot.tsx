@@ -14,12 +14,12 @@ import {
 import { timeTicks } from '../../ui/charts/axis.ts'
 import type { ChartModel, Crosshair } from './chart-model.ts'
 
-const AXIS = {
+const AXIS_PROPS = {
   axisLine: false,
   tickLine: false,
   tick: { fill: 'var(--text-secondary)', fontSize: 11 },
 } as const
-const TOOLTIP = {
+const TOOLTIP_STYLE = {
   background: 'var(--surface-float)',
   border: '1px solid var(--line-strong)',
   borderRadius: 'var(--radius)',
@@ -30,11 +30,11 @@ const MAX_LABEL_LENGTH = 14
 const SLANTED_LABELS = { angle: -45, textAnchor: 'end', interval: 0, height: 64 } as const
 const shorten = (label: string) =>
   label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label
-const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
+const compactFormat = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
 
 /**
- * A time-series line chart or a bar chart. Unlike the charts for rates, it supports categories, fractions and negative
- * values.
+ * A time-series line chart or a bar chart. Unlike the charts that show rates elsewhere in the app, this chart supports
+ * categories, fractions and negative values.
  */
 export const ResultPlot = memo(function ResultPlot({
   model,
@@ -45,9 +45,9 @@ export const ResultPlot = memo(function ResultPlot({
   readonly model: ChartModel
   readonly label: string
 }) {
-  const { points, series, isTime } = model
+  const { points, series, hasTimeAxis } = model
   const data = useMemo(() => [...points], [points])
-  const markedPoint = points.find((point) => point.label === highlightedLabel)
+  const highlightedPoint = points.find((point) => point.label === highlightedLabel)
   const range = { fromMs: points[0]?.atMs ?? 0, toMs: points.at(-1)?.atMs ?? 0 }
   const { ticksMs, format } = timeTicks(range, 'utc')
   return (
@@ -56,15 +56,15 @@ export const ResultPlot = memo(function ResultPlot({
         data={data}
         onMouseMove={({ activeIndex }) => {
           const point = points[Number(activeIndex ?? -1)]
-          if (point !== undefined && point !== markedPoint) onPointHover(point.label)
+          if (point !== undefined && point !== highlightedPoint) onPointHover(point.label)
         }}
         aria-label={label}
         margin={{ top: 8, right: 0, bottom: 0, left: 24 }}
       >
         <CartesianGrid vertical={false} stroke="var(--line)" />
-        {isTime ? (
+        {hasTimeAxis ? (
           <XAxis
-            {...AXIS}
+            {...AXIS_PROPS}
             dataKey="atMs"
             type="number"
             domain={[range.fromMs, range.toMs]}
@@ -73,27 +73,30 @@ export const ResultPlot = memo(function ResultPlot({
           />
         ) : (
           <XAxis
-            {...AXIS}
+            {...AXIS_PROPS}
             dataKey="label"
             tickFormatter={shorten}
             {...(points.length > MAX_HORIZONTAL_LABELS ? SLANTED_LABELS : {})}
           />
         )}
         <YAxis
-          {...AXIS}
+          {...AXIS_PROPS}
           orientation="right"
           width={52}
-          tickFormatter={(value: number) => compact.format(value)}
+          tickFormatter={(value: number) => compactFormat.format(value)}
         />
         <Tooltip
           isAnimationActive={false}
-          contentStyle={TOOLTIP}
+          contentStyle={TOOLTIP_STYLE}
           itemStyle={{ color: 'var(--text)', padding: 0 }}
-          cursor={markedPoint === undefined && { stroke: 'var(--line-control)' }}
-          labelFormatter={(value) => (isTime ? points.find(({ atMs }) => atMs === value)?.label : value)}
+          cursor={highlightedPoint === undefined && { stroke: 'var(--line-control)' }}
+          labelFormatter={(value) => (hasTimeAxis ? points.find(({ atMs }) => atMs === value)?.label : value)}
         />
-        {markedPoint && (
-          <ReferenceLine x={isTime ? markedPoint.atMs : markedPoint.label} stroke="var(--line-control)" />
+        {highlightedPoint && (
+          <ReferenceLine
+            x={hasTimeAxis ? highlightedPoint.atMs : highlightedPoint.label}
+            stroke="var(--line-control)"
+          />
         )}
         {series.length > 1 && (
           <Legend
@@ -108,7 +111,7 @@ export const ResultPlot = memo(function ResultPlot({
         {series.map((name, index) => {
           const color = series.length === 1 ? 'var(--accent)' : `var(--cat-${index})`
           const seriesProps = { name, dataKey: `values.${index}`, fill: color, isAnimationActive: false }
-          return isTime ? (
+          return hasTimeAxis ? (
             <Line
               key={name}
               {...seriesProps}

@@ -20,7 +20,7 @@ import { CodeEditor } from '../../ui/code-editor/code-editor.tsx'
 import { ErrorState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { Examples } from './examples.tsx'
 import { sqlQueries } from './queries.ts'
 import { ResultChart } from './result-chart.tsx'
@@ -30,21 +30,23 @@ import { snapshotTime } from './scan-text.ts'
 import { useSqlMutation } from './use-sql-mutation.ts'
 
 const VIEWS = ['Grid', 'Chart', 'Both', 'JSON'].map((label) => ({ value: label, label }))
-/** Limits the memory use of the UI. Exports still include all rows. */
+/**
+ * The maximum number of result pages to load, which limits the memory use of the UI. Exports still include all rows.
+ */
 const MAX_PAGES = 20
-const ROWS_LIFETIME_MS = 30_000
+const ROWS_CACHE_TTL_MS = 30_000
 
 interface ResultsProps {
   readonly runIds: readonly string[]
-  /** True if a later run is running or has failed. */
+  /** True if the user has started a newer query, which has not finished or has failed. */
   readonly isOutdated: boolean
   readonly onQuery: (text: string) => void
 }
 
 export const Results = memo(function Results({ runIds, isOutdated, onQuery }: ResultsProps) {
   const history = useQuery(sqlQueries.history(useClient()))
-  const [chosenId, setChosenId] = usePageState('result', '', asText)
-  const runId = runIds.includes(chosenId) ? chosenId : runIds.at(-1)
+  const [selectedRunId, setSelectedRunId] = usePageState('result', '', asText)
+  const runId = runIds.includes(selectedRunId) ? selectedRunId : runIds.at(-1)
   const run = history.data?.find(({ id }) => id === runId)
   if (!run?.result) return history.isPending ? null : <Examples onQuery={onQuery} />
   return (
@@ -54,7 +56,7 @@ export const Results = memo(function Results({ runIds, isOutdated, onQuery }: Re
           <Segmented
             label="Statement"
             value={run.id}
-            onChange={setChosenId}
+            onChange={setSelectedRunId}
             options={runIds.map((value, index) => ({ value, label: `Result ${index + 1}` }))}
           />
         </div>
@@ -77,26 +79,26 @@ function Result({
   const { settings } = useSettings()
   const { readOnlyReason } = useGuardedAction()
   const { columns, rowCount, snapshotAtMs } = result
-  const [chosenView, setView] = usePageState('view', 'Grid', asText)
-  const view = rowCount === 0 && chosenView !== 'JSON' ? 'Grid' : chosenView
+  const [selectedView, setView] = usePageState('view', 'Grid', asText)
+  const view = rowCount === 0 && selectedView !== 'JSON' ? 'Grid' : selectedView
   const [dialog, setDialog] = useState<SqlExportFormat | 'produce' | null>(null)
   const [message, setMessage] = useState('')
-  const pin = useSqlMutation(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
+  const pinMutation = useSqlMutation(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
   const pages = useInfiniteQuery({
     queryKey: ['sql', 'rows', run.id, useMaskingKey()],
     queryFn: ({ pageParam, signal }) => client.sql.rows({ runId: run.id, offset: pageParam }, { signal }),
     initialPageParam: 0,
-    getNextPageParam: (last, all, offset) =>
-      offset + last.length < rowCount && all.length < MAX_PAGES ? offset + last.length : null,
+    getNextPageParam: (lastPage, allPages, offset) =>
+      offset + lastPage.length < rowCount && allPages.length < MAX_PAGES ? offset + lastPage.length : null,
     staleTime: 'static',
-    gcTime: ROWS_LIFETIME_MS,
+    gcTime: ROWS_CACHE_TTL_MS,
   })
   const rows = useMemo(() => pages.data?.pages.flat() ?? [], [pages.data])
   const json = useMemo(
     () => (view === 'JSON' ? `[\n${rows.map((row) => `  ${rowJson(columns, row)}`).join(',\n')}\n]` : ''),
     [view, rows, columns],
   )
-  const source =
+  const snapshotNote =
     snapshotAtMs === null
       ? ''
       : ` from the snapshot of ${snapshotTime(snapshotAtMs, run.startedAtMs, settings.timeZone)},`
@@ -112,18 +114,18 @@ function Result({
   return (
     <>
       <div className="sql-bar">
-        <Segmented label="View" value={chosenView} options={VIEWS} onChange={setView} />
+        <Segmented label="View" value={selectedView} options={VIEWS} onChange={setView} />
         <span className="secondary truncate" role="status">
           {isOutdated && 'Previous result: '}
           {plural(rowCount, 'row')}
-          {source} in {formatDuration(run.elapsedMs)}
+          {snapshotNote} in {formatDuration(run.elapsedMs)}
         </span>
         {result.isTruncated && <Badge tone="notice">Cut at the row limit</Badge>}
         <span className="sql-grow" />
         <Button
           variant="quiet"
           icon={run.isPinned ? <PinOff size={14} /> : <Pin size={14} />}
-          onClick={() => pin.mutate()}
+          onClick={() => pinMutation.mutate()}
         >
           {run.isPinned ? 'Unpin' : 'Pin'}
         </Button>
@@ -156,9 +158,9 @@ function Result({
           ))}
         </ul>
       )}
-      {(pin.error !== null || message !== '') && (
+      {(pinMutation.error !== null || message !== '') && (
         <p className="sql-bar" role="status">
-          {pin.error === null ? message : errorMessage(pin.error)}
+          {pinMutation.error === null ? message : errorMessage(pinMutation.error)}
         </p>
       )}
       {pages.error === null ? (
@@ -179,8 +181,8 @@ function Result({
       )}
       {pages.isSuccess && rows.length < rowCount && (
         <div className="sql-bar sql-more secondary">
-          Shows the first {formatInteger(rows.length)} of {plural(rowCount, 'row')}. An export has all of
-          them.
+          Shows the first {formatInteger(rows.length)} of {plural(rowCount, 'row')}. An export contains all
+          rows.
           {pages.hasNextPage && (
             <Button isSmall isBusy={pages.isFetching} onClick={() => void pages.fetchNextPage()}>
               Show more
@@ -188,10 +190,10 @@ function Result({
           )}
         </div>
       )}
-      <StatusScope>
+      <StatusBarText>
         Ran at {formatDateTime(run.startedAtMs, settings.timeZone).slice(0, 19)} and read{' '}
         {plural(result.readRecords, 'record')}, {formatBytes(result.readBytes)}. Times in results are UTC.
-      </StatusScope>
+      </StatusBarText>
       {dialog === 'produce' ? (
         <ProduceDialog {...dialogProps} />
       ) : (

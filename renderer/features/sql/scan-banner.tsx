@@ -1,30 +1,36 @@
 import { CircleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { NEWEST_RECORDS, type SqlScope, type TopicScan } from '#contract/sql'
+import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
-import { isLarge, scanText, scopeChoices } from './scan-text.ts'
-import { type RunState, useProgress } from './use-run.ts'
+import { isLargeScan, scanText, scopeChoices } from './scan-text.ts'
+import { type RunState, useProgress } from './use-query-runner.ts'
 
 export interface ScanBannerProps {
-  readonly run: RunState
-  /** Undefined without a statement, and while the offsets load. */
+  readonly runState: RunState
+  /**
+   * An estimate of how much the statement reads from each topic. Undefined if there is no statement, or while the
+   * estimates are loading.
+   */
   readonly scans: readonly TopicScan[] | undefined
   readonly readAtMs: number
   readonly problem: string | undefined
   readonly scope: SqlScope | null
-  readonly onScope: (scope: SqlScope) => void
+  readonly onScopeChange: (scope: SqlScope) => void
   readonly onRun: () => void
   readonly onStop: () => void
 }
 
-/** Shows what the statement reads, its progress, or its error. */
+/**
+ * Shows how much data the current SQL statement will read. During a run it shows the progress, and after a failure it
+ * shows the error.
+ */
 export function ScanBanner(props: ScanBannerProps) {
-  const { run, scans = [], problem } = props
+  const { runState, scans = [], problem } = props
   const { step, doneRecords, totalRecords, recordsPerSec = 0 } = useProgress()
-  if (run.type === 'running') {
+  if (runState.type === 'running') {
     return (
       <div className="sql-strip">
         <Summary title={`${step}…`}>
@@ -43,8 +49,8 @@ export function ScanBanner(props: ScanBannerProps) {
   const { title, detail } = scanText(scans)
   const hasChoices =
     (props.scope ?? 'all') !== 'all' ||
-    isLarge(scans) ||
-    scans.some((scan) => scan.snapshot !== null || scan.recordCount > NEWEST_RECORDS)
+    isLargeScan(scans) ||
+    scans.some((scan) => scan.snapshot !== null || scan.recordCount > NEWEST_RECORD_COUNT)
   const hint =
     props.scans === undefined
       ? 'Each topic is a table. Queries run on this machine.'
@@ -52,16 +58,20 @@ export function ScanBanner(props: ScanBannerProps) {
   return (
     <div className="sql-strip">
       {problem === undefined ? (
-        <Summary title={run.type === 'stopped' ? 'The query was stopped' : scans.length > 0 && title}>
-          {run.type === 'asking' ? 'Select the records, then press Enter.' : scans.length > 0 ? detail : hint}
+        <Summary title={runState.type === 'stopped' ? 'The query was stopped' : scans.length > 0 && title}>
+          {runState.type === 'asking'
+            ? 'Choose which records to read, then press Enter.'
+            : scans.length > 0
+              ? detail
+              : hint}
         </Summary>
       ) : (
-        <p className="sql-problem" role={run.type === 'failed' ? 'alert' : undefined}>
+        <p className="sql-problem" role={runState.type === 'failed' ? 'alert' : undefined}>
           <CircleAlert size={15} />
           {problem}
         </p>
       )}
-      {hasChoices && scans.length > 0 && <Choices {...props} scans={scans} />}
+      {hasChoices && scans.length > 0 && <ScopeChoices {...props} scans={scans} />}
     </div>
   )
 }
@@ -75,35 +85,35 @@ function Summary({ title, children }: { readonly title: ReactNode; readonly chil
   )
 }
 
-function Choices({
+function ScopeChoices({
   scans,
-  run,
+  runState,
   scope,
   readAtMs,
-  onScope,
+  onScopeChange,
   onRun,
 }: ScanBannerProps & { readonly scans: readonly TopicScan[] }) {
-  const group = useRef<HTMLDivElement>(null)
+  const radioGroup = useRef<HTMLDivElement>(null)
   const choices = scopeChoices(scans, readAtMs, useSettings().settings.timeZone)
-  const selected =
+  const selectedScope =
     choices.find((choice) => choice.scope === scope)?.scope ??
-    (scope === null && isLarge(scans) ? null : 'all')
+    (scope === null && isLargeScan(scans) ? null : 'all')
   useEffect(() => {
-    if (run.type === 'asking') group.current?.querySelector('input')?.focus()
-  }, [run])
+    if (runState.type === 'asking') radioGroup.current?.querySelector('input')?.focus()
+  }, [runState])
   return (
-    <div className="sql-choices" role="radiogroup" aria-label="Run on" ref={group}>
+    <div className="sql-choices" role="radiogroup" aria-label="Run on" ref={radioGroup}>
       <span className="secondary">Run on</span>
       {choices.map((choice) => (
         <label key={choice.scope}>
           <input
             type="radio"
             name="sql-scope"
-            checked={choice.scope === selected}
-            onChange={() => onScope(choice.scope)}
+            checked={choice.scope === selectedScope}
+            onChange={() => onScopeChange(choice.scope)}
             onKeyDown={({ key }) => {
               if (key !== 'Enter') return
-              onScope(choice.scope)
+              onScopeChange(choice.scope)
               onRun()
             }}
           />

@@ -1,13 +1,16 @@
-/** The texts of the status line that shows what a statement reads. */
-import { NEWEST_RECORDS, type SqlScope, type TopicScan } from '#contract/sql'
+/** Builds the text of the scan banner, which shows how much data a SQL statement will read. */
+import { NEWEST_RECORD_COUNT, type SqlScope, type TopicScan } from '#contract/sql'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 
-/** Above these limits, the first run asks the user which records to read. */
-const LARGE_RECORDS = 200_000
-const LARGE_BYTES = 128 * 1024 * 1024
+/**
+ * If a statement would read more records or bytes than these limits, the user must choose which records to read before
+ * the first run.
+ */
+const LARGE_SCAN_RECORD_COUNT = 200_000
+const LARGE_SCAN_BYTES = 128 * 1024 * 1024
 
 type Scans = readonly TopicScan[]
 
@@ -15,10 +18,10 @@ function sum(scans: Scans, value: (scan: TopicScan) => number | null | undefined
   return scans.reduce((total, scan) => total + (value(scan) ?? 0), 0)
 }
 
-export function isLarge(scans: Scans): boolean {
+export function isLargeScan(scans: Scans): boolean {
   return (
-    sum(scans, (scan) => scan.recordCount) > LARGE_RECORDS ||
-    sum(scans, (scan) => scan.sizeBytes) > LARGE_BYTES
+    sum(scans, (scan) => scan.recordCount) > LARGE_SCAN_RECORD_COUNT ||
+    sum(scans, (scan) => scan.sizeBytes) > LARGE_SCAN_BYTES
   )
 }
 
@@ -38,18 +41,18 @@ export function scanText(scans: Scans): { readonly title: string; readonly detai
 }
 
 /**
- * Inline editor hints that show how many records each condition skips. `start` is the position of the statement in the
- * editor.
+ * Inline editor hints that show how many records each condition skips. `statementStart` is the character offset of the
+ * statement in the editor.
  */
-export function conditionHints(scans: Scans, start: number) {
+export function conditionHints(scans: Scans, statementStart: number) {
   return scans.flatMap(({ textOffset, skippedCount }) =>
     textOffset === null || skippedCount === 0
       ? []
-      : { offset: start + textOffset, text: `skips ${plural(skippedCount, 'record')}` },
+      : { offset: statementStart + textOffset, text: `skips ${plural(skippedCount, 'record')}` },
   )
 }
 
-/** Includes the date if it is not today. */
+/** Formats the time of a snapshot. The date is included only if the snapshot was not taken today. */
 export function snapshotTime(atMs: number, nowMs: number, zone: TimeZone): string {
   const date = formatDate(atMs, zone)
   return `${date === formatDate(nowMs, zone) ? '' : `${date} `}${formatTimeOfDay(atMs, zone).slice(0, 5)}`
@@ -60,35 +63,38 @@ export function scopeChoices(
   nowMs: number,
   zone: TimeZone,
 ): { readonly scope: SqlScope; readonly title: string; readonly detail: string }[] {
-  const times = scans.flatMap(({ snapshot }) => snapshot?.takenAtMs ?? [])
-  const allMs = sum(scans, (scan) => scan.durationMs)
-  const newestMs = sum(scans, (scan) => scan.durationMs * Math.min(1, NEWEST_RECORDS / scan.recordCount))
+  const snapshotTimesMs = scans.flatMap(({ snapshot }) => snapshot?.takenAtMs ?? [])
+  const fullScanDurationMs = sum(scans, (scan) => scan.durationMs)
+  const newestScanDurationMs = sum(
+    scans,
+    (scan) => scan.durationMs * Math.min(1, NEWEST_RECORD_COUNT / scan.recordCount),
+  )
   const accuracy = scans.every(({ isExact }) => isExact) ? 'exact' : 'can miss records'
   const newerCount = sum(scans, (scan) => scan.snapshot?.newerCount)
-  const lacks = newerCount === 0 ? 'up to date' : `lacks ${plural(newerCount, 'record')}`
+  const freshnessText = newerCount === 0 ? 'up to date' : `lacks ${plural(newerCount, 'record')}`
   return [
-    ...(times.length === 0
+    ...(snapshotTimesMs.length === 0
       ? []
       : [
           {
             scope: 'snapshot',
-            title: `Snapshot of ${snapshotTime(Math.min(...times), nowMs, zone)}`,
-            detail: `${ageText(nowMs - Math.min(...times))}${lacks}`,
+            title: `Snapshot of ${snapshotTime(Math.min(...snapshotTimesMs), nowMs, zone)}`,
+            detail: `${agePrefix(nowMs - Math.min(...snapshotTimesMs))}${freshnessText}`,
           } as const,
         ]),
     {
       scope: 'newest',
-      title: `Newest ${formatInteger(NEWEST_RECORDS)}`,
-      detail: `${durationText(newestMs)}of each topic`,
+      title: `Newest ${formatInteger(NEWEST_RECORD_COUNT)}`,
+      detail: `${durationPrefix(newestScanDurationMs)}of each topic`,
     },
-    { scope: 'all', title: 'Everything', detail: `${durationText(allMs)}${accuracy}` },
+    { scope: 'all', title: 'Everything', detail: `${durationPrefix(fullScanDurationMs)}${accuracy}` },
   ]
 }
 
-function durationText(ms: number): string {
+function durationPrefix(ms: number): string {
   return ms < 1_000 ? '' : `about ${formatDuration(Math.round(ms / 1_000) * 1_000)}, `
 }
 
-function ageText(ms: number): string {
+function agePrefix(ms: number): string {
   return ms < 60_000 ? '' : `${formatDuration(ms - (ms % 60_000))} old, `
 }

@@ -10,21 +10,21 @@ import { FilterBox } from '../../ui/filter-box.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { NameTree, type TreeRow } from './name-tree.tsx'
 import { sqlQueries } from './queries.ts'
-import { newQuery, queryLink, takeClosedDraft, useClosedDrafts } from './query-tabs.ts'
+import { newQueryLink, queryLink, takeClosedDraft, useClosedDrafts } from './query-tabs.ts'
 import { type TableActions, TablesTree } from './tables-tree.tsx'
 
-/** No saved query can have this name. */
+/** The id of the “Closed drafts” folder. It is not a valid query name, so it cannot collide with a saved query. */
 const DRAFTS_FOLDER = '~drafts'
 const MAX_DRAFT_LABEL_LENGTH = 200
 
 /**
- * Tables and saved queries. It is memoized, so that it does not re-render while the user types, because a cluster can
- * have many topics.
+ * Lists the tables and the saved queries. A cluster can have many topics, so the component is memoized to avoid
+ * rendering on every keystroke in the editor.
  */
 export const SidePanel = memo(function SidePanel(actions: TableActions) {
   const [tab, setTab] = usePageState('side', 'tables', asText)
   const [text, setText] = usePageState('sideFilter', '', asText)
-  const names = useQuery(sqlQueries.saved(useClient())).data?.map(({ name }) => name) ?? []
+  const savedQueryNames = useQuery(sqlQueries.saved(useClient())).data?.map(({ name }) => name) ?? []
   const filter = text.trim().toLowerCase()
   const label = tab === 'tables' ? 'Find a table or column' : 'Find a query'
   return (
@@ -37,7 +37,7 @@ export const SidePanel = memo(function SidePanel(actions: TableActions) {
           onChange={setTab}
           options={[
             { value: 'tables', label: 'Tables' },
-            { value: 'saved', label: 'Saved', count: names.length },
+            { value: 'saved', label: 'Saved', count: savedQueryNames.length },
           ]}
         />
       </div>
@@ -48,44 +48,51 @@ export const SidePanel = memo(function SidePanel(actions: TableActions) {
         {tab === 'tables' ? (
           <TablesTree filter={filter} {...actions} />
         ) : (
-          <SavedTree filter={filter} names={names.filter((name) => name.toLowerCase().includes(filter))} />
+          <SavedQueryTree
+            filter={filter}
+            names={savedQueryNames.filter((name) => name.toLowerCase().includes(filter))}
+          />
         )}
       </TabPanel>
     </div>
   )
 })
 
-function SavedTree({ names, filter }: { readonly names: readonly string[]; readonly filter: string }) {
+function SavedQueryTree({ names, filter }: { readonly names: readonly string[]; readonly filter: string }) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const [closed, setClosed] = usePageState<readonly string[]>('closedFolders', [], asStringList)
+  const [closedFolders, setClosedFolders] = usePageState<readonly string[]>('closedFolders', [], asStringList)
   const drafts = useClosedDrafts().filter(({ state }) => state.draft?.toLowerCase().includes(filter))
   if (names.length + drafts.length === 0)
     return <EmptyState title="No queries">Save a query to keep it as a .sql file.</EmptyState>
   const rows = new Map<string, TreeRow>()
   for (const name of names) {
-    const parts = name.split('/')
+    const pathSegments = name.split('/')
     const actions = () => [
       { id: 'open', label: 'Open', onSelect: () => openPage(queryLink(connectionId, name)) },
     ]
-    for (const [depth, label] of parts.entries()) {
-      const id = depth === parts.length - 1 ? name : `${parts.slice(0, depth + 1).join('/')}/`
+    for (const [depth, label] of pathSegments.entries()) {
+      const id = depth === pathSegments.length - 1 ? name : `${pathSegments.slice(0, depth + 1).join('/')}/`
       rows.set(id, {
         id,
         depth,
         label,
-        ...(id === name ? { kind: 'link', actions } : { isOpen: !closed.includes(id) }),
+        ...(id === name ? { kind: 'link', actions } : { isOpen: !closedFolders.includes(id) }),
       })
-      if (closed.includes(id)) break
+      if (closedFolders.includes(id)) break
     }
   }
-  const isOpen = !closed.includes(DRAFTS_FOLDER)
+  const isOpen = !closedFolders.includes(DRAFTS_FOLDER)
   if (drafts.length > 0)
     rows.set(DRAFTS_FOLDER, { id: DRAFTS_FOLDER, depth: 0, label: 'Closed drafts', isOpen })
   for (const draft of isOpen ? drafts : []) {
     const hint = (draft.state.draft ?? '').trim().slice(0, MAX_DRAFT_LABEL_LENGTH)
     const actions = () => [
-      { id: 'open', label: 'Open', onSelect: () => openPage(newQuery(connectionId, takeClosedDraft(draft))) },
+      {
+        id: 'open',
+        label: 'Open',
+        onSelect: () => openPage(newQueryLink(connectionId, takeClosedDraft(draft))),
+      },
       {
         id: 'delete',
         label: 'Delete the draft',
@@ -106,7 +113,13 @@ function SavedTree({ names, filter }: { readonly names: readonly string[]; reado
     <NameTree
       label="Saved queries"
       rows={[...rows.values()]}
-      onToggle={(id) => setClosed(closed.includes(id) ? closed.filter((one) => one !== id) : [...closed, id])}
+      onToggle={(id) =>
+        setClosedFolders(
+          closedFolders.includes(id)
+            ? closedFolders.filter((folderId) => folderId !== id)
+            : [...closedFolders, id],
+        )
+      }
     />
   )
 }

@@ -15,60 +15,70 @@ import { TextField } from '../../ui/text-field.tsx'
 import { describeWord, suggest } from './completion.ts'
 import { sqlQueries } from './queries.ts'
 import { QueryActions } from './query-actions.tsx'
-import { applyOpeningState, changeQueryState, readQueryState, titleOf, useQueryState } from './query-tabs.ts'
+import {
+  changeQueryState,
+  initializeTabState,
+  queryTabTitle,
+  readQueryState,
+  useQueryState,
+} from './query-tabs.ts'
 import { Results } from './results.tsx'
 import { ScanBanner } from './scan-banner.tsx'
 import { conditionHints } from './scan-text.ts'
 import { SidePanel } from './side-panel.tsx'
-import { spansAt, statementOf, useRun } from './use-run.ts'
+import { buildStatement, statementsAt, useQueryRunner } from './use-query-runner.ts'
 import { useVocabulary } from './use-vocabulary.ts'
 import './sql.css'
 
-/** The statement is checked after this pause in typing. */
+/** The current statement is validated when the user has stopped typing for this long. */
 const CHECK_DELAY_MS = 600
 
 export function SqlPage() {
   const { path, params } = useCurrentPage()
   const name = params['name']
-  useLayoutEffect(() => applyOpeningState(path, name), [path, name])
+  useLayoutEffect(() => initializeTabState(path, name), [path, name])
   return <QueryTab key={path} path={path} name={name} />
 }
 
 function QueryTab({ path, name }: { readonly path: string; readonly name: string | undefined }) {
-  const saved = useQuery(sqlQueries.saved(useClient())).data?.find((one) => one.name === name)
+  const savedQuery = useQuery(sqlQueries.saved(useClient())).data?.find(
+    (candidate) => candidate.name === name,
+  )
   const { draft, scope, runIds } = useQueryState()
-  const text = draft ?? saved?.text ?? ''
+  const text = draft ?? savedQuery?.text ?? ''
   const editor = useRef<CodeEditorHandle>(null)
   const [selection, setSelection] = useState<TextRange>({ start: 0, end: 0 })
-  // A shortcut can fire before React has rendered the previous edit.
+  // The selection is also stored in a ref, because a keyboard shortcut can fire before React has rendered the last
+  // edit.
   const latestSelection = useRef(selection)
-  const [appended, setAppended] = useState<{ readonly offset: number } | null>(null)
+  const [appendedQuery, setAppendedQuery] = useState<{ readonly offset: number } | null>(null)
   useEffect(() => {
-    if (appended !== null) editor.current?.goTo(appended.offset)
-  }, [appended])
+    if (appendedQuery !== null) editor.current?.goTo(appendedQuery.offset)
+  }, [appendedQuery])
   const isNarrow = useMediaQuery('(max-width: 1000px)')
-  const run = useRun(path)
-  const spans = spansAt(text, selection)
-  const [first] = spans
-  const vocabulary = useVocabulary(first?.text ?? '')
-  const check = useCheck(run.state.type === 'asking' ? run.state.span : first)
-  const problem = run.state.type === 'failed' ? problemOf(run.state.error, run.state.span) : check.problem
+  const runner = useQueryRunner(path)
+  const spans = statementsAt(text, selection)
+  const [firstSpan] = spans
+  const vocabulary = useVocabulary(firstSpan?.text ?? '')
+  const check = useStatementCheck(runner.state.type === 'asking' ? runner.state.span : firstSpan)
+  const problem =
+    runner.state.type === 'failed' ? toTextProblem(runner.state.error, runner.state.span) : check.problem
 
   const onRun = () =>
-    run.start(
-      run.state.type === 'asking'
-        ? run.state.spans
-        : spansAt(readQueryState(path).draft ?? saved?.text ?? '', latestSelection.current),
+    runner.start(
+      runner.state.type === 'asking'
+        ? runner.state.spans
+        : statementsAt(readQueryState(path).draft ?? savedQuery?.text ?? '', latestSelection.current),
     )
-  const onInsert = useCallbackRef((inserted: string) => editor.current?.insert(inserted))
+  const onInsert = useCallbackRef((insertedText: string) => editor.current?.insert(insertedText))
   const onQuery = useCallbackRef((query: string) => {
     const endsWithSemicolon = (sqlTokens(text).at(-1)?.text ?? ';') === ';'
-    const next = `${text.trimEnd()}${endsWithSemicolon ? '' : '\n;'}\n\n${query}`.trimStart()
-    changeQueryState(path, { draft: next })
-    setAppended({ offset: next.length })
-    run.start(sqlStatements(next).slice(-1))
+    const nextText = `${text.trimEnd()}${endsWithSemicolon ? '' : '\n;'}\n\n${query}`.trimStart()
+    changeQueryState(path, { draft: nextText })
+    setAppendedQuery({ offset: nextText.length })
+    runner.start(sqlStatements(nextText).slice(-1))
   })
-  const top = (
+  const editorPane = (
     <div className="sql-column">
       <CodeEditor
         ref={editor}
@@ -77,40 +87,40 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
         placeholder="SELECT * FROM orders LIMIT 100"
         value={text}
         onChange={(next) => {
-          changeQueryState(path, { draft: next === saved?.text ? null : next })
-          run.dismiss()
+          changeQueryState(path, { draft: next === savedQuery?.text ? null : next })
+          runner.dismiss()
         }}
         onSelectionChange={(next) => {
           latestSelection.current = next
           setSelection(next)
         }}
         onSubmit={onRun}
-        activeRange={first && { start: first.start, end: spans.at(-1)?.end ?? first.end }}
+        activeRange={firstSpan && { start: firstSpan.start, end: spans.at(-1)?.end ?? firstSpan.end }}
         lineHints={check.hints}
         problems={problem !== undefined && problem.end > problem.start ? [problem] : []}
         suggest={(line, caret) => suggest(vocabulary(), line, caret)}
         describe={(word) => describeWord(vocabulary(), word)}
       />
-      <Parameters path={path} text={text} onEdit={run.dismiss} onRun={onRun} />
+      <Parameters path={path} text={text} onEdit={runner.dismiss} onRun={onRun} />
       <ScanBanner
         {...check}
-        run={run.state}
+        runState={runner.state}
         problem={problem?.message}
         scope={scope}
-        onScope={(next) => changeQueryState(path, { scope: next })}
+        onScopeChange={(next) => changeQueryState(path, { scope: next })}
         onRun={onRun}
-        onStop={run.stop}
+        onStop={runner.stop}
       />
     </div>
   )
-  const results = <Results runIds={runIds} isOutdated={run.state.type !== 'idle'} onQuery={onQuery} />
+  const results = <Results runIds={runIds} isOutdated={runner.state.type !== 'idle'} onQuery={onQuery} />
   return (
     <Page
-      title={titleOf(name)}
+      title={queryTabTitle(name)}
       summary={
-        saved && (
+        savedQuery && (
           <span className="secondary">
-            {saved.name}.sql{text === saved.text ? '' : ', edited'}
+            {savedQuery.name}.sql{text === savedQuery.text ? '' : ', edited'}
           </span>
         )
       }
@@ -118,10 +128,10 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
         <QueryActions
           path={path}
           text={text}
-          savedName={saved?.name}
+          savedName={savedQuery?.name}
           runLabel={selection.end > selection.start ? 'Run selection' : 'Run'}
           onRun={onRun}
-          onRunAll={() => run.start(sqlStatements(text))}
+          onRunAll={() => runner.start(sqlStatements(text))}
         />
       }
     >
@@ -142,7 +152,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
               initialSize={Math.round(window.innerHeight * 0.48)}
               minSize={120}
               maxSize={window.innerHeight - 280}
-              main={top}
+              main={editorPane}
               side={results}
             />
           }
@@ -152,11 +162,11 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
   )
 }
 
-/** Checks the statement and estimates its scan while the user types. */
-function useCheck(span: SqlSpan | undefined) {
+/** While the user types, validates the statement and estimates how much data it will read. */
+function useStatementCheck(span: SqlSpan | undefined) {
   const [text] = useDebouncedValue(span?.text ?? '', CHECK_DELAY_MS)
   const [parameters] = useDebouncedValue(useQueryState().parameters, CHECK_DELAY_MS)
-  const statement = statementOf(useConnectionId(), text, parameters)
+  const statement = buildStatement(useConnectionId(), text, parameters)
   const { data, error, dataUpdatedAt, isPlaceholderData } = useQuery({
     ...sqlQueries.explain(useClient(), statement),
     enabled: text !== '',
@@ -166,23 +176,23 @@ function useCheck(span: SqlSpan | undefined) {
     scans: span && data,
     hints: span?.text === text && !isPlaceholderData ? conditionHints(data ?? [], span.start) : [],
     readAtMs: dataUpdatedAt,
-    problem: error !== null && span?.text === text ? problemOf(error, span) : undefined,
+    problem: error !== null && span?.text === text ? toTextProblem(error, span) : undefined,
   }
 }
 
-/** The range is empty if the error has no position. */
-function problemOf(error: unknown, span: SqlSpan): TextProblem {
+/** Converts an error to an editor problem. The text range of the problem is empty if the error has no position. */
+function toTextProblem(error: unknown, span: SqlSpan): TextProblem {
   const offset = error instanceof AppError ? error.detail['offset'] : undefined
   const message = errorMessage(error)
   if (typeof offset !== 'number') return { message, start: 0, end: 0 }
   const tokens = sqlTokens(span.text)
-  const first = tokens.findLastIndex(({ start }) => start <= offset)
-  let last = first
-  while (tokens[last + 1]?.text === '.' && last + 2 < tokens.length) last += 2
+  const firstTokenIndex = tokens.findLastIndex(({ start }) => start <= offset)
+  let lastTokenIndex = firstTokenIndex
+  while (tokens[lastTokenIndex + 1]?.text === '.' && lastTokenIndex + 2 < tokens.length) lastTokenIndex += 2
   return {
     message,
-    start: span.start + (tokens[first]?.start ?? 0),
-    end: span.start + (tokens[last]?.end ?? 0),
+    start: span.start + (tokens[firstTokenIndex]?.start ?? 0),
+    end: span.start + (tokens[lastTokenIndex]?.end ?? 0),
   }
 }
 
@@ -198,7 +208,7 @@ function Parameters({
   readonly onRun: () => void
 }) {
   const { parameters } = useQueryState()
-  const names = [...new Set(sqlParameters(text).map((use) => use.text))]
+  const names = [...new Set(sqlParameters(text).map((occurrence) => occurrence.text))]
   if (names.length === 0) return null
   return (
     <div className="sql-parameters" role="group" aria-label="Parameters">

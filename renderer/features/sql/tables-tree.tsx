@@ -1,6 +1,6 @@
 import { useQueries, useQuery } from '@tanstack/react-query'
 import type { SqlColumn } from '#contract/sql'
-import { quoteText } from '#contract/sql-text'
+import { quoteStringLiteral } from '#contract/sql-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnections } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
@@ -8,7 +8,7 @@ import { topicQueries } from '../../domain/queries.ts'
 import { copyText } from '../../lib/clipboard.ts'
 import { asStringList } from '../../lib/local-store.ts'
 import { usePageState } from '../../navigation/page-state.ts'
-import { shortType, sqlName } from './completion.ts'
+import { quoteIfNeeded, shortType } from './completion.ts'
 import { NameTree, type TreeRow } from './name-tree.tsx'
 import { sqlQueries } from './queries.ts'
 
@@ -23,49 +23,52 @@ interface Table extends Pick<TreeRow, 'id' | 'depth' | 'label' | 'hint' | 'topic
   readonly error?: unknown
 }
 
-/** Connections, topics, columns and files. The columns of a topic load when its row opens. */
+/**
+ * Shows a tree of the connections, topics, columns and files that SQL can query. The columns of a topic are loaded when
+ * the user expands its row.
+ */
 export function TablesTree({ filter, onInsert, onQuery }: TableActions & { readonly filter: string }) {
   const client = useClient()
   const { profiles, currentId } = useConnections()
   const [openIds, setOpenIds] = usePageState<readonly string[]>('openTables', [currentId], asStringList)
   const isOpen = (id: string) => openIds.includes(id)
-  const matches = (name: string) => name.toLowerCase().includes(filter)
+  const matchesFilter = (name: string) => name.toLowerCase().includes(filter)
   const catalog = useQuery(sqlQueries.catalog(client)).data
   const connections = profiles.toSorted((a, b) => Number(b.id === currentId) - Number(a.id === currentId))
-  const lists = useQueries({
+  const topicLists = useQueries({
     queries: connections.map(({ id }) => ({ ...topicQueries.list(client, id), enabled: isOpen(id) })),
   })
   const expandedTopics = connections.flatMap(({ id }) =>
     openIds
-      .filter((one) => isOpen(id) && one.startsWith(`${id}/`))
-      .map((one) => ({ id, topic: one.slice(id.length + 1) })),
+      .filter((topicRowId) => isOpen(id) && topicRowId.startsWith(`${id}/`))
+      .map((topicRowId) => ({ id, topic: topicRowId.slice(id.length + 1) })),
   )
   const columnQueries = useQueries({
     queries: expandedTopics.map(({ id, topic }) => sqlQueries.columns(client, id, topic)),
   })
 
-  const insert = (name: string) => ({
+  const insertAction = (name: string) => ({
     id: 'insert',
     label: 'Insert the name',
     onSelect: () => onInsert(name),
   })
-  const actionsOf = (name: string) => () => [
-    insert(name),
+  const createTableActions = (name: string) => () => [
+    insertAction(name),
     { id: 'rows', label: 'Show 100 rows', onSelect: () => onQuery(`SELECT * FROM ${name} LIMIT 100;`) },
     { id: 'summary', label: 'Summarize the columns', onSelect: () => onQuery(`SUMMARIZE ${name};`) },
   ]
   const tableRows = ({ name, columns, error, ...table }: Table): TreeRow[] => {
-    const isMatch = matches(table.label)
-    const visibleColumns = (columns ?? []).filter((column) => isMatch || matches(column.name))
+    const isMatch = matchesFilter(table.label)
+    const visibleColumns = (columns ?? []).filter((column) => isMatch || matchesFilter(column.name))
     if (!isMatch && visibleColumns.length === 0) return []
     const row: TreeRow = {
       ...table,
       kind: 'name',
       isOpen: isOpen(table.id) || !isMatch,
-      actions: actionsOf(name),
+      actions: createTableActions(name),
     }
     if (!row.isOpen) return [row]
-    if (columns === undefined) return [row, waitingRow(row, error)]
+    if (columns === undefined) return [row, loadingOrErrorRow(row, error)]
     return [
       row,
       ...visibleColumns.map(
@@ -76,18 +79,18 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
           label: column.name,
           detail: shortType(column.type),
           hint: `${column.name} ${column.type}`,
-          actions: () => [insert(sqlName(column.name))],
+          actions: () => [insertAction(quoteIfNeeded(column.name))],
         }),
       ),
     ]
   }
   const rows = connections.flatMap(({ id, name }, index): TreeRow[] => {
     const row = { id, depth: 0, label: name, isOpen: isOpen(id) }
-    const topics = lists[index]?.data
+    const topics = topicLists[index]?.data
     if (!row.isOpen) return [row]
-    if (topics === undefined) return [row, waitingRow(row, lists[index]?.error)]
-    const prefix = id === currentId ? '' : `${sqlName(name)}.`
-    const state: TreeRow = {
+    if (topics === undefined) return [row, loadingOrErrorRow(row, topicLists[index]?.error)]
+    const prefix = id === currentId ? '' : `${quoteIfNeeded(name)}.`
+    const clusterStateRow: TreeRow = {
       id: `${id} kafka`,
       depth: 1,
       kind: 'name',
@@ -100,22 +103,24 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
       ...topics
         .filter(({ isInternal }) => !isInternal)
         .flatMap((topic) => {
-          const query =
-            columnQueries[expandedTopics.findIndex((one) => one.id === id && one.topic === topic.name)]
+          const columnsQuery =
+            columnQueries[
+              expandedTopics.findIndex((candidate) => candidate.id === id && candidate.topic === topic.name)
+            ]
           return tableRows({
             id: `${id}/${topic.name}`,
             depth: 1,
             label: topic.name,
             topic: id === currentId ? topic.name : undefined,
-            name: prefix + sqlName(topic.name),
-            columns: query?.data,
-            error: query?.error,
+            name: prefix + quoteIfNeeded(topic.name),
+            columns: columnsQuery?.data,
+            error: columnsQuery?.error,
           })
         }),
-      state,
-      ...(state.isOpen ? (catalog?.kafkaTables ?? []) : []).flatMap((table) =>
+      clusterStateRow,
+      ...(clusterStateRow.isOpen ? (catalog?.kafkaTables ?? []) : []).flatMap((table) =>
         tableRows({
-          id: `${state.id} ${table.name}`,
+          id: `${clusterStateRow.id} ${table.name}`,
           depth: 2,
           label: table.name,
           hint: table.description,
@@ -126,14 +131,14 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
     ]
   })
   const folder = catalog?.filesFolder ?? ''
-  const files: TreeRow[] = [
-    ...(catalog?.files ?? []).filter(matches).map(
+  const fileRows: TreeRow[] = [
+    ...(catalog?.files ?? []).filter(matchesFilter).map(
       (name): TreeRow => ({
         id: `files ${name}`,
         depth: 1,
         kind: 'name',
         label: name,
-        actions: actionsOf(quoteText(name)),
+        actions: createTableActions(quoteStringLiteral(name)),
       }),
     ),
     {
@@ -151,14 +156,16 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
       rows={[
         ...rows,
         { id: 'files', depth: 0, label: 'Files', isOpen: isOpen('files') },
-        ...(isOpen('files') ? files : []),
+        ...(isOpen('files') ? fileRows : []),
       ]}
-      onToggle={(id) => setOpenIds(isOpen(id) ? openIds.filter((one) => one !== id) : [...openIds, id])}
+      onToggle={(id) =>
+        setOpenIds(isOpen(id) ? openIds.filter((candidate) => candidate !== id) : [...openIds, id])
+      }
     />
   )
 }
 
-function waitingRow(parent: TreeRow, error: unknown): TreeRow {
+function loadingOrErrorRow(parent: TreeRow, error: unknown): TreeRow {
   return {
     id: `${parent.id} waiting`,
     depth: parent.depth + 1,

@@ -3,9 +3,9 @@ import { sqlQueries } from './queries.ts'
 
 /** Runs a mutation, then reloads the history, the files and the saved queries. */
 export function useSqlMutation<Result, Input = void>(change: (input: Input) => Promise<Result>) {
-  const cache = useQueryClient()
+  const queryClient = useQueryClient()
   return useMutation({
     mutationFn: change,
-    onSuccess: () => void cache.invalidateQueries({ queryKey: sqlQueries.changing }),
+    onSuccess: () => void queryClient.invalidateQueries({ queryKey: sqlQueries.mutableDataKey }),
   })
 }

@@ -16,22 +16,22 @@ export interface AddPartitionsDialogProps {
 export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartitionsDialogProps) {
   const [count, setCount] = useState<number | null>(partitionCount + 1)
   const [problem, setProblem] = useState<string | null>(null)
-  const add = useApplyChanges()
+  const addMutation = useApplyChanges()
   const { confirm } = useGuardedAction()
   const submit = async () => {
     if (count === null || count <= partitionCount) {
       setProblem(`Enter more than ${partitionCount}. Partitions cannot be removed.`)
       return
     }
-    const answer = await confirm({
+    const confirmation = await confirm({
       title: 'Add partitions',
-      description: `${name} goes from ${partitionCount} to ${plural(count, 'partition')}.`,
+      description: `Loupe increases ${name} from ${partitionCount} to ${plural(count, 'partition')}.`,
       confirmLabel: 'Add partitions',
       objectName: name,
     })
-    if (answer !== null) {
+    if (confirmation !== null) {
       const change = { type: 'addPartitions', topic: name, partitionCount: count } as const
-      add.mutate({ changes: [change], ...answer }, { onSuccess: onClose })
+      addMutation.mutate({ changes: [change], ...confirmation }, { onSuccess: onClose })
     }
   }
   return (
@@ -41,11 +41,11 @@ export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartit
       width={420}
       onClose={onClose}
       onSubmit={() => void submit()}
-      result={add.isError && <DialogProblem>{errorMessage(add.error)}</DialogProblem>}
+      result={addMutation.isError && <DialogProblem>{errorMessage(addMutation.error)}</DialogProblem>}
       footer={
         <DialogFooter
           confirmLabel="Add partitions"
-          isBusy={add.isPending}
+          isBusy={addMutation.isPending}
           onCancel={onClose}
           aside={
             <StageButton
@@ -60,9 +60,9 @@ export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartit
       }
     >
       <p className="secondary">
-        <span className="mono">{name}</span> has {plural(partitionCount, 'partition')}. Keys are spread over
-        all partitions, so most keys will move to another partition. The order of records is only guaranteed
-        within a partition. Partitions cannot be removed later.
+        <span className="mono">{name}</span> has {plural(partitionCount, 'partition')}. After this change,
+        most keys map to a different partition. Kafka guarantees the order of records only within a partition.
+        Partitions cannot be removed later.
       </p>
       <NumberField
         label="Partitions in total"

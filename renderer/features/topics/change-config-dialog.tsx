@@ -2,7 +2,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { MAX_CHANGES } from '#contract/changes'
 import { useClient } from '../../bridge/client-context.tsx'
-import { rawValue, typedValueHint } from '../../domain/config-table/config-text.ts'
+import { conversionHint, toRawConfigValue } from '../../domain/config-table/config-text.ts'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage, Failure } from '../../domain/describe-error.tsx'
 import { usePlan } from '../../domain/plan-context.tsx'
@@ -19,35 +19,36 @@ export interface ChangeConfigDialogProps {
 }
 
 /**
- * Stages the same config value for several topics. The panel of staged changes shows the current value of each topic.
+ * Stages one config change for several topics. The dialog does not show each topic's current value, because the staged
+ * changes panel does.
  */
 export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   // The list of config names is the same for all topics, so it is loaded from the first topic.
   const configs = useQuery(topicQueries.configs(client, connectionId, topics[0] ?? ''))
-  const [config, setConfig] = useState('retention.ms')
+  const [configName, setConfigName] = useState('retention.ms')
   const [action, setAction] = useState<'set' | 'reset'>('set')
   const [value, setValue] = useState('')
   const [problem, setProblem] = useState<string | null>(null)
   const { stage } = usePlan()
-  const staging = useMutation({
+  const stageMutation = useMutation({
     mutationFn: () =>
       stage(
         topics.map((topic) => ({
           type: 'topicConfig',
           topic,
-          config,
-          value: action === 'reset' ? null : rawValue(config, value),
+          config: configName,
+          value: action === 'reset' ? null : toRawConfigValue(configName, value),
         })),
       ),
     onSuccess: onClose,
   })
   const submit = () => {
     if (action === 'set' && value.trim() === '') setProblem('Enter a value.')
-    else staging.mutate()
+    else stageMutation.mutate()
   }
-  const selectedConfig = configs.data?.find(({ name }) => name === config)
+  const selectedConfig = configs.data?.find(({ name }) => name === configName)
   const options = configs.data?.map(({ name }) => ({ value: name, label: name }))
   return (
     <Dialog
@@ -55,11 +56,11 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
       title={`Change configuration of ${plural(topics.length, 'topic')}`}
       onClose={onClose}
       onSubmit={submit}
-      result={staging.isError && <DialogProblem>{errorMessage(staging.error)}</DialogProblem>}
+      result={stageMutation.isError && <DialogProblem>{errorMessage(stageMutation.error)}</DialogProblem>}
       footer={
         <DialogFooter
           confirmLabel={`Stage ${plural(topics.length, 'change')}`}
-          isBusy={staging.isPending}
+          isBusy={stageMutation.isPending}
           disabledReason={
             topics.length > MAX_CHANGES ? `Select at most ${plural(MAX_CHANGES, 'topic')}.` : null
           }
@@ -72,10 +73,10 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
       )}
       <SelectField
         label="Config"
-        value={config}
-        options={options ?? [{ value: config, label: config }]}
+        value={configName}
+        options={options ?? [{ value: configName, label: configName }]}
         onChange={(next) => {
-          setConfig(next)
+          setConfigName(next)
           setProblem(null)
         }}
         help={selectedConfig?.documentation}
@@ -101,13 +102,13 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
             setProblem(null)
           }}
           placeholder={selectedConfig?.defaultValue ?? ''}
-          help={typedValueHint(config, value) ?? '\u00a0'}
+          help={conversionHint(configName, value) ?? '\u00a0'}
           error={problem}
           isData
           autoFocus
         />
       )}
-      <p className="secondary">The new value applies after you review and apply the staged changes.</p>
+      <p className="secondary">The new value takes effect after you review and apply the staged changes.</p>
     </Dialog>
   )
 }

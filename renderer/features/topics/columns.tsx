@@ -32,9 +32,9 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'health',
     header: 'Health',
-    hint: 'Whether every partition has a leader and all replicas in sync',
+    hint: 'Whether every partition has a leader and all replicas are in sync',
     width: 120,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     sortBy: ({ topic }) => topicHealth(topic).rank,
     cell: ({ topic }) => <TopicHealth topic={topic} />,
   },
@@ -61,7 +61,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     hint: 'min.insync.replicas',
     width: 66,
     isNumeric: true,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     sortBy: ({ stats }) => stats?.minInSyncReplicas ?? null,
     cell: (row) => <StatsCell row={row}>{(stats) => <Count value={stats.minInSyncReplicas} />}</StatsCell>,
   },
@@ -70,7 +70,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     header: 'Cleanup',
     hint: 'cleanup.policy',
     width: 104,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     sortBy: ({ stats }) => stats?.cleanupPolicy ?? null,
     cell: (row) => (
       <StatsCell row={row}>
@@ -113,13 +113,13 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   {
     id: 'rate',
     header: 'Rec/s (last hour)',
-    hint: 'Records per second. The line starts at zero and has its own scale for each topic.',
+    hint: 'Records per second. The chart’s vertical axis starts at zero and is scaled separately for each topic.',
     width: 142,
     isNumeric: true,
     sortBy: ({ stats }) => stats?.recordsPerSec ?? null,
     cell: (row) => (
       <>
-        <RateLine rates={row.rates} />
+        <RateSparkline rates={row.rates} />
         <span className="topic-rate">
           <StatsCell row={row}>
             {({ recordsPerSec }) =>
@@ -174,7 +174,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     header: 'Last write',
     hint: 'Timestamp of the newest record',
     width: 92,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     isNumeric: true,
     sortBy: ({ stats }) => stats?.lastWriteMs ?? null,
     cell: (row) => (
@@ -187,7 +187,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     hint: 'retention.ms',
     width: 84,
     isNumeric: true,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     sortBy: ({ stats }) => stats?.retentionMs ?? null,
     cell: (row) => (
       <StatsCell row={row}>
@@ -208,7 +208,7 @@ export const STATS_COLUMNS: ReadonlySet<string> = new Set([
   'retention',
 ])
 
-function RateLine({ rates }: { readonly rates: TopicRow['rates'] }) {
+function RateSparkline({ rates }: { readonly rates: TopicRow['rates'] }) {
   if (rates === undefined || rates.recordsPerSec === null) return null
   return <Sparkline values={rates.recordsPerSec} />
 }
@@ -219,7 +219,8 @@ interface StatsCellProps {
 }
 
 /**
- * A cell with statistics. It shows a placeholder until they are loaded. If loading fails, the tooltip shows the error.
+ * Renders a cell that needs the topic statistics. Shows a placeholder while the statistics are loading. If loading
+ * fails, the tooltip shows the error.
  */
 function StatsCell({ row: { stats }, children }: StatsCellProps) {
   if (stats === undefined) return <Skeleton width={44} height={8} />

@@ -11,11 +11,11 @@ export function ConfigurationTab({ name }: { readonly name: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const configs = useQuery(topicQueries.configs(client, connectionId, name))
-  const alter = useApplyChanges()
+  const alterMutation = useApplyChanges()
   const { confirm, readOnlyReason } = useGuardedAction()
   const { stage } = usePlan()
-  const change = async (config: string, value: string | null) => {
-    const answer = await confirm({
+  const changeConfig = async (config: string, value: string | null) => {
+    const confirmation = await confirm({
       title: value === null ? 'Reset config' : 'Change config',
       description:
         value === null
@@ -24,10 +24,10 @@ export function ConfigurationTab({ name }: { readonly name: string }) {
       confirmLabel: value === null ? 'Reset' : 'Change',
       objectName: name,
     })
-    if (answer === null) return
-    await alter.mutateAsync({
+    if (confirmation === null) return
+    await alterMutation.mutateAsync({
       changes: [{ type: 'topicConfig', topic: name, config, value }],
-      ...answer,
+      ...confirmation,
     })
   }
   return (
@@ -36,7 +36,7 @@ export function ConfigurationTab({ name }: { readonly name: string }) {
       configs={configs.data}
       error={configs.error}
       onRetry={() => void configs.refetch()}
-      onChange={change}
+      onChange={changeConfig}
       onStage={(config, value) => stage([{ type: 'topicConfig', topic: name, config, value }])}
       readOnlyReason={readOnlyReason}
     />

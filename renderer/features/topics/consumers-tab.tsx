@@ -15,7 +15,7 @@ import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 
 const consumerKey = ({ groupId }: TopicConsumer): string => groupId
 
@@ -61,11 +61,11 @@ export function ConsumersTab({ name }: { readonly name: string }) {
   const connectionId = useConnectionId()
   const consumers = useQuery(topicQueries.consumers(client, connectionId, name))
   const groups = useQuery(groupQueries.list(client, connectionId))
-  const unreachable = groups.data?.unreachable ?? []
+  const unreachableBrokerIds = groups.data?.unreachable ?? []
   const openPage = useOpenPage()
   return (
     <>
-      <MissingGroupsBanner brokerIds={unreachable} />
+      <MissingGroupsBanner brokerIds={unreachableBrokerIds} />
       <DataTable
         label="Consumer groups of the topic"
         rows={consumers.data ?? []}
@@ -86,17 +86,21 @@ export function ConsumersTab({ name }: { readonly name: string }) {
         }
         empty={
           <EmptyState
-            title={unreachable.length > 0 ? 'No known group reads this topic' : 'No group reads this topic'}
+            title={
+              unreachableBrokerIds.length > 0
+                ? 'No known group reads this topic'
+                : 'No group reads this topic'
+            }
           >
-            Groups appear here when they have committed offsets or assigned partitions of the topic. Consumers
-            without a group do not appear.
+            A group appears here if it has committed offsets for this topic, or if partitions of this topic
+            are assigned to it. Consumers without a group do not appear.
           </EmptyState>
         }
       />
       {consumers.data !== undefined && (
-        <StatusScope>
+        <StatusBarText>
           <span>{plural(consumers.data.length, 'group')}</span>
-        </StatusScope>
+        </StatusBarText>
       )}
     </>
   )

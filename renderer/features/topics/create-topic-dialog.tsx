@@ -5,22 +5,23 @@ import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { NumberField, TextArea, TextField } from '../../ui/text-field.tsx'
-import { RETENTIONS } from './create-topic-form.ts'
+import { RETENTION_OPTIONS } from './create-topic-form.ts'
 import { type TopicTemplate, useCreateTopicForm } from './use-create-topic-form.ts'
 import './topics.css'
 
 export interface CreateTopicDialogProps {
-  readonly like?: TopicTemplate
+  readonly template?: TopicTemplate
   readonly onClose: () => void
 }
 
-export function CreateTopicDialog({ like, onClose }: CreateTopicDialogProps) {
-  const { draft, name, problems, brokerCount, create, cli, change, submit } = useCreateTopicForm(like)
+export function CreateTopicDialog({ template, onClose }: CreateTopicDialogProps) {
+  const { draft, name, problems, brokerCount, create, cliCommand, updateDraft, submit } =
+    useCreateTopicForm(template)
   const { readOnlyReason } = useGuardedAction()
   return (
     <Dialog
       isOpen
-      title={like === undefined ? 'Create topic' : `Create a topic similar to ${like.name}`}
+      title={template === undefined ? 'Create topic' : `Create a topic similar to ${template.name}`}
       width={540}
       onClose={onClose}
       onSubmit={() => readOnlyReason === null && void submit()}
@@ -43,7 +44,7 @@ export function CreateTopicDialog({ like, onClose }: CreateTopicDialogProps) {
       <TextField
         label="Name"
         value={draft.name}
-        onChange={(typed) => change({ name: typed })}
+        onChange={(topicName) => updateDraft({ name: topicName })}
         error={name.problem ?? problems.name}
         help={name.notice}
         isData
@@ -54,7 +55,7 @@ export function CreateTopicDialog({ like, onClose }: CreateTopicDialogProps) {
         <NumberField
           label="Partitions"
           value={draft.partitionCount}
-          onChange={(partitionCount) => change({ partitionCount })}
+          onChange={(partitionCount) => updateDraft({ partitionCount })}
           error={problems.partitionCount}
           help="Maximum number of active consumers per group"
           min={1}
@@ -62,7 +63,7 @@ export function CreateTopicDialog({ like, onClose }: CreateTopicDialogProps) {
         <NumberField
           label="Replication factor"
           value={draft.replicationFactor}
-          onChange={(replicationFactor) => change({ replicationFactor })}
+          onChange={(replicationFactor) => updateDraft({ replicationFactor })}
           error={problems.replicationFactor}
           help={
             brokerCount === null
@@ -74,7 +75,7 @@ export function CreateTopicDialog({ like, onClose }: CreateTopicDialogProps) {
         <NumberField
           label="Min in-sync replicas"
           value={draft.minInSyncReplicas}
-          onChange={(minInSyncReplicas) => change({ minInSyncReplicas })}
+          onChange={(minInSyncReplicas) => updateDraft({ minInSyncReplicas })}
           error={problems.minInSyncReplicas}
           help="Empty: broker default"
           min={1}
@@ -84,7 +85,7 @@ export function CreateTopicDialog({ like, onClose }: CreateTopicDialogProps) {
         <SelectField
           label="Cleanup"
           value={draft.cleanupPolicy}
-          onChange={(cleanupPolicy) => change({ cleanupPolicy })}
+          onChange={(cleanupPolicy) => updateDraft({ cleanupPolicy })}
           options={[
             { value: 'delete', label: 'Delete old records' },
             { value: 'compact', label: 'Compact: keep the latest record per key' },
@@ -94,22 +95,22 @@ export function CreateTopicDialog({ like, onClose }: CreateTopicDialogProps) {
         <SelectField
           label="Retention"
           value={draft.retention}
-          onChange={(retention) => change({ retention })}
-          options={RETENTIONS}
+          onChange={(retention) => updateDraft({ retention })}
+          options={RETENTION_OPTIONS}
         />
       </div>
       <TextArea
         label="More configs"
         value={draft.moreConfigs}
-        onChange={(moreConfigs) => change({ moreConfigs })}
+        onChange={(moreConfigs) => updateDraft({ moreConfigs })}
         error={problems.moreConfigs}
         placeholder={'compression.type=zstd\nsegment.ms=1 h'}
         rows={3}
         isData
       />
       <div className="cli">
-        <code className="mono fill">{cli}</code>
-        <CopyButton isSmall text={cli} what="command" />
+        <code className="mono fill">{cliCommand}</code>
+        <CopyButton isSmall text={cliCommand} what="command" />
       </div>
     </Dialog>
   )

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { configsOf, createTopicCommand, problemsOf, type TopicDraft } from './create-topic-form.ts'
+import {
+  configOverrides,
+  createTopicCommand,
+  type TopicDraft,
+  validateTopicDraft,
+} from './create-topic-form.ts'
 
-const draft = (part: Partial<TopicDraft> = {}): TopicDraft => ({
+const draft = (overrides: Partial<TopicDraft> = {}): TopicDraft => ({
   name: 'orders',
   partitionCount: 6,
   replicationFactor: 3,
@@ -9,16 +14,16 @@ const draft = (part: Partial<TopicDraft> = {}): TopicDraft => ({
   retention: '',
   minInSyncReplicas: null,
   moreConfigs: '',
-  ...part,
+  ...overrides,
 })
 
-describe('problemsOf', () => {
+describe('validateTopicDraft', () => {
   it('rejects the name of an existing topic', () => {
-    expect(problemsOf(draft({ name: 'orders' }), 3, ['orders']).name).toContain('already exists')
+    expect(validateTopicDraft(draft({ name: 'orders' }), 3, ['orders']).name).toContain('already exists')
   })
 
   it('returns no problems for a valid draft', () => {
-    expect(problemsOf(draft(), 3)).toEqual({})
+    expect(validateTopicDraft(draft(), 3)).toEqual({})
   })
 
   it.each([
@@ -33,19 +38,21 @@ describe('problemsOf', () => {
     ['replicationFactor', draft({ replicationFactor: null })],
     ['minInSyncReplicas', draft({ minInSyncReplicas: 4 })],
     ['moreConfigs', draft({ moreConfigs: 'segment.ms' })],
-  ])('reports an invalid %s', (field, wrong) => {
-    expect(Object.keys(problemsOf(wrong, 3))).toEqual([field])
+  ])('reports an invalid %s', (field, invalidDraft) => {
+    expect(Object.keys(validateTopicDraft(invalidDraft, 3))).toEqual([field])
   })
 
   it('does not check the replication factor if the number of brokers is unknown', () => {
-    expect(problemsOf(draft({ replicationFactor: 9 }), null)).toEqual({})
+    expect(validateTopicDraft(draft({ replicationFactor: 9 }), null)).toEqual({})
   })
 })
 
-describe('configsOf', () => {
+describe('configOverrides', () => {
   it('returns only values that differ from the defaults', () => {
-    expect(configsOf(draft())).toEqual({})
-    expect(configsOf(draft({ cleanupPolicy: 'compact', retention: '-1', minInSyncReplicas: 2 }))).toEqual({
+    expect(configOverrides(draft())).toEqual({})
+    expect(
+      configOverrides(draft({ cleanupPolicy: 'compact', retention: '-1', minInSyncReplicas: 2 })),
+    ).toEqual({
       'cleanup.policy': 'compact',
       'retention.ms': '-1',
       'min.insync.replicas': '2',
@@ -53,7 +60,9 @@ describe('configsOf', () => {
   })
 
   it('parses additional configs line by line and ignores comments', () => {
-    expect(configsOf(draft({ moreConfigs: '# why\nsegment.ms = 1000\n\ncompression.type=lz4' }))).toEqual({
+    expect(
+      configOverrides(draft({ moreConfigs: '# why\nsegment.ms = 1000\n\ncompression.type=lz4' })),
+    ).toEqual({
       'segment.ms': '1000',
       'compression.type': 'lz4',
     })

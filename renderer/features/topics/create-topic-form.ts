@@ -1,9 +1,9 @@
-import { commandConfigOf, shellCommand } from '#contract/shell-command'
-import { rawValue } from '../../domain/config-table/config-text.ts'
+import { commandConfigArgs, shellCommand } from '#contract/shell-command'
+import { toRawConfigValue } from '../../domain/config-table/config-text.ts'
 import { plural } from '../../lib/format-number.ts'
 import { checkTopicName } from './topic-name.ts'
 
-/** The values of the dialog that creates a topic. */
+/** The form values of the “Create topic” dialog, and their validation. */
 export interface TopicDraft {
   readonly name: string
   readonly partitionCount: number | null
@@ -17,8 +17,8 @@ export interface TopicDraft {
 
 export type DraftProblems = Readonly<Partial<Record<keyof TopicDraft, string>>>
 
-/** Retention options; empty uses the broker default. */
-export const RETENTIONS = [
+/** The options for `retention.ms`. An empty value means the broker default. */
+export const RETENTION_OPTIONS = [
   { value: '', label: 'Broker default' },
   { value: '3600000', label: '1 hour' },
   { value: '86400000', label: '1 day' },
@@ -32,16 +32,16 @@ export const RETENTIONS = [
 const MAX_PARTITIONS = 10_000
 
 /**
- * Validates the draft, and returns an error message for each invalid field. `existing` lists the names of all topics.
+ * Validates the draft, and returns an error message for each invalid field.
  */
-export function problemsOf(
+export function validateTopicDraft(
   draft: TopicDraft,
   brokerCount: number | null,
-  existing: readonly string[] = [],
+  existingTopicNames: readonly string[] = [],
 ): DraftProblems {
   const problems: { -readonly [Key in keyof TopicDraft]?: string } = {}
   const nameProblem =
-    draft.name === '' ? 'A topic needs a name.' : checkTopicName(draft.name, existing).problem
+    draft.name === '' ? 'A topic needs a name.' : checkTopicName(draft.name, existingTopicNames).problem
   if (nameProblem !== null) problems.name = nameProblem
   const { partitionCount, replicationFactor, minInSyncReplicas } = draft
   if (partitionCount === null || partitionCount < 1) problems.partitionCount = 'At least one partition.'
@@ -49,22 +49,22 @@ export function problemsOf(
   if (replicationFactor === null || replicationFactor < 1)
     problems.replicationFactor = 'At least one replica.'
   else if (brokerCount !== null && replicationFactor > brokerCount) {
-    problems.replicationFactor = `The cluster has ${plural(brokerCount, 'broker')}, and each replica needs a different one.`
+    problems.replicationFactor = `The cluster has ${plural(brokerCount, 'broker')}, and each replica must be on a different broker.`
   } else if (minInSyncReplicas !== null && minInSyncReplicas > replicationFactor) {
     problems.minInSyncReplicas =
       'Must not be larger than the replication factor: writes with acks=all would fail.'
   }
-  const badLine = configLines(draft.moreConfigs).find((line) => !/^[a-z][\w.]*\s*=/.test(line))
-  if (badLine !== undefined) problems.moreConfigs = `“${badLine}” is not name=value.`
+  const invalidLine = configLines(draft.moreConfigs).find((line) => !/^[a-z][\w.]*\s*=/.test(line))
+  if (invalidLine !== undefined) problems.moreConfigs = `“${invalidLine}” must have the form name=value.`
   return problems
 }
 
 /** Returns the config overrides of the new topic. Fields left at their default are omitted. */
-export function configsOf(draft: TopicDraft): Record<string, string> {
+export function configOverrides(draft: TopicDraft): Record<string, string> {
   const extraConfigs = configLines(draft.moreConfigs).map((line) => {
-    const at = line.indexOf('=')
-    const name = line.slice(0, at).trim()
-    return [name, rawValue(name, line.slice(at + 1))] as const
+    const separatorIndex = line.indexOf('=')
+    const name = line.slice(0, separatorIndex).trim()
+    return [name, toRawConfigValue(name, line.slice(separatorIndex + 1))] as const
   })
   return {
     ...(draft.cleanupPolicy === 'delete' ? {} : { 'cleanup.policy': draft.cleanupPolicy }),
@@ -84,7 +84,7 @@ export function createTopicCommand(
     'kafka-topics.sh',
     '--bootstrap-server',
     bootstrapServers.split(',')[0] ?? '',
-    ...commandConfigOf(securityFolder),
+    ...commandConfigArgs(securityFolder),
     '--create',
     '--topic',
     draft.name || 'NAME',
@@ -92,7 +92,7 @@ export function createTopicCommand(
     String(draft.partitionCount ?? 1),
     '--replication-factor',
     String(draft.replicationFactor ?? 1),
-    ...Object.entries(configsOf(draft)).flatMap(([name, value]) => ['--config', `${name}=${value}`]),
+    ...Object.entries(configOverrides(draft)).flatMap(([name, value]) => ['--config', `${name}=${value}`]),
   ])
 }
 

@@ -6,13 +6,13 @@ import { plural } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
-import { type DeleteOutcome, deleteConfirmation, useDeleteTopics } from './queries.ts'
+import { type DeleteOutcome, deleteConfirmationText, useDeleteTopics } from './queries.ts'
 import './topics.css'
 
 export interface DeleteTopicsDialogProps {
   readonly names: readonly string[]
   readonly onClose: () => void
-  /** Called when all topics are deleted. */
+  /** Called after every topic in `names` was deleted successfully. */
   readonly onDeleted?: () => void
 }
 
@@ -20,9 +20,9 @@ export interface DeleteTopicsDialogProps {
 export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDialogProps) {
   const connection = useConnection()
   const [outcomes, setOutcomes] = useState<ReadonlyMap<string, DeleteOutcome>>(new Map())
-  const remove = useDeleteTopics()
+  const deleteMutation = useDeleteTopics()
   const notDeletedCount = names.length - [...outcomes.values()].filter(({ error }) => error === null).length
-  const isDone = remove.isSuccess || (remove.isError && outcomes.size > 0)
+  const isDone = deleteMutation.isSuccess || (deleteMutation.isError && outcomes.size > 0)
 
   if (isDone && notDeletedCount > 0) {
     return (
@@ -32,7 +32,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
         onClose={onClose}
         footer={<DialogFooter confirmLabel="Close" onCancel={onClose} onConfirm={onClose} />}
       >
-        {remove.isError && <DialogProblem>{errorMessage(remove.error)}</DialogProblem>}
+        {deleteMutation.isError && <DialogProblem>{errorMessage(deleteMutation.error)}</DialogProblem>}
         <TopicList names={names} outcomes={outcomes} />
       </Dialog>
     )
@@ -42,25 +42,26 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
       title={names.length === 1 ? 'Delete topic' : `Delete ${plural(names.length, 'topic')}`}
       confirmLabel={names.length === 1 ? 'Delete topic' : `Delete ${plural(names.length, 'topic')}`}
       isDanger
-      nameToType={deleteConfirmation(names)}
-      isBusy={remove.isPending}
-      problem={remove.isError ? errorMessage(remove.error) : null}
+      nameToType={deleteConfirmationText(names)}
+      isBusy={deleteMutation.isPending}
+      problem={deleteMutation.isError ? errorMessage(deleteMutation.error) : null}
       onCancel={onClose}
       aside={
         <StageButton changes={names.map((topic) => ({ type: 'deleteTopic', topic }))} onStaged={onClose} />
       }
       onConfirm={() =>
-        remove.mutate(
+        deleteMutation.mutate(
           {
             names,
             onBatch: (batch) =>
               setOutcomes(
-                (known) => new Map([...known, ...batch.map((outcome) => [outcome.name, outcome] as const)]),
+                (previousOutcomes) =>
+                  new Map([...previousOutcomes, ...batch.map((outcome) => [outcome.name, outcome] as const)]),
               ),
           },
           {
-            onSuccess: (all) => {
-              if (all.some(({ error }) => error !== null)) return
+            onSuccess: (allOutcomes) => {
+              if (allOutcomes.some(({ error }) => error !== null)) return
               onClose()
               onDeleted?.()
             },

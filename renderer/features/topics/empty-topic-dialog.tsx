@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
-import { useEmptyTopic } from './queries.ts'
+import { useDeleteAllRecords } from './queries.ts'
 
 export interface EmptyTopicDialogProps {
   readonly name: string
@@ -11,7 +11,7 @@ export interface EmptyTopicDialogProps {
 }
 
 export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDialogProps) {
-  const empty = useEmptyTopic()
+  const emptyTopicMutation = useDeleteAllRecords()
   const [partialFailure, setPartialFailure] = useState<string | null>(null)
   return (
     <ConfirmDialog
@@ -19,18 +19,22 @@ export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDi
       confirmLabel="Delete all records"
       isDanger
       nameToType={name}
-      isBusy={empty.isPending}
-      problem={empty.isError ? errorMessage(empty.error) : partialFailure}
+      isBusy={emptyTopicMutation.isPending}
+      problem={emptyTopicMutation.isError ? errorMessage(emptyTopicMutation.error) : partialFailure}
       onCancel={onClose}
       onConfirm={(confirmation) =>
-        empty.mutate(
+        emptyTopicMutation.mutate(
           { name, partitionCount, confirmation },
           {
             onSuccess: (results) => {
-              const failed = results.filter(({ error }) => error !== null)
-              if (failed.length === 0) return onClose()
-              const list = failed.map(({ partition, error }) => `partition ${partition}: ${error}`).join('; ')
-              setPartialFailure(`${plural(failed.length, 'partition')} kept their records. ${list}`)
+              const failedPartitions = results.filter(({ error }) => error !== null)
+              if (failedPartitions.length === 0) return onClose()
+              const errorList = failedPartitions
+                .map(({ partition, error }) => `partition ${partition}: ${error}`)
+                .join('; ')
+              setPartialFailure(
+                `Could not delete the records of ${plural(failedPartitions.length, 'partition')}: ${errorList}`,
+              )
             },
           },
         )
@@ -39,7 +43,7 @@ export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDi
       <p className="secondary">
         Every record in the {plural(partitionCount, 'partition')} of <span className="mono">{name}</span> is
         deleted permanently. The topic and its configuration are kept. Offsets are not reset: consumers
-        continue at the end.
+        continue from the end offset.
       </p>
     </ConfirmDialog>
   )

@@ -8,7 +8,7 @@ import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { TopicPage } from './topic-page.tsx'
 import { TopicsPage } from './topics-page.tsx'
 
-/** Topics: the list, and the topic page with its tabs. */
+/** Registers the topic list page and the topic details page. */
 export const topicsFeature: Feature = {
   pages: [
     { route: pageRoutes.topics, component: TopicsPage, title: () => 'Topics', icon: <Rows3 /> },
@@ -17,7 +17,7 @@ export const topicsFeature: Feature = {
       component: TopicPage,
       title: ({ topic }) => topic ?? '',
       icon: <Rows3 />,
-      isObject: true,
+      isDetailPage: true,
     },
   ],
   navItem: {
@@ -30,7 +30,7 @@ export const topicsFeature: Feature = {
   usePaletteTargets,
 }
 
-/** Topic commands. `search` holds the URL parameters that open the tab or dialog. */
+/** Command palette entries that act on a topic. `search` holds the URL parameters that open the tab or dialog. */
 const TOPIC_COMMANDS = [
   {
     id: 'topic.config',
@@ -73,8 +73,8 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
 }
 
 const TOPIC_TARGETS: PaletteTargetSource<readonly TopicSummary[]> = {
-  queryOf: topicQueries.list,
-  targetsOf: (topics, connectionId) =>
+  queryOptionsFor: topicQueries.list,
+  toTargets: (topics, connectionId) =>
     topics
       .toSorted((left, right) => Number(left.isInternal) - Number(right.isInternal))
       .map(({ name }) => ({

@@ -2,14 +2,14 @@ import type { PartitionDetail } from '#contract/topics'
 import { BrokerChip, ReplicaChips } from '../../domain/broker-chip.tsx'
 import { Bytes, Count, Missing, OffsetText } from '../../domain/values.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
-import { ShareBar } from '../../ui/progress.tsx'
-import { skewOf } from './topic-totals.ts'
+import { RatioBar } from '../../ui/progress.tsx'
+import { relativeSize } from './topic-totals.ts'
 
 export function partitionColumns(partitions: readonly PartitionDetail[]): readonly Column<PartitionDetail>[] {
-  return [...perPartitionColumns, shareColumn(partitions)]
+  return [...perPartitionColumns, relativeSizeColumn(partitions)]
 }
 
-/** Columns that need only the data of their partition. */
+/** Columns whose cells depend only on the partition in the same row. */
 const perPartitionColumns: readonly Column<PartitionDetail>[] = [
   {
     id: 'partition',
@@ -40,7 +40,7 @@ const perPartitionColumns: readonly Column<PartitionDetail>[] = [
     hint: 'Leader epoch',
     width: 64,
     isNumeric: true,
-    isHiddenAtFirst: true,
+    isHiddenByDefault: true,
     sortBy: ({ leaderEpoch }) => leaderEpoch,
     cell: ({ leaderEpoch }) => leaderEpoch,
   },
@@ -66,8 +66,8 @@ const perPartitionColumns: readonly Column<PartitionDetail>[] = [
     hint: 'End minus start offset',
     width: 100,
     isNumeric: true,
-    sortBy: recordsOf,
-    cell: (row) => <Count value={recordsOf(row)} />,
+    sortBy: recordCountOf,
+    cell: (row) => <Count value={recordCountOf(row)} />,
   },
   {
     id: 'size',
@@ -79,7 +79,7 @@ const perPartitionColumns: readonly Column<PartitionDetail>[] = [
   },
 ]
 
-function shareColumn(partitions: readonly PartitionDetail[]): Column<PartitionDetail> {
+function relativeSizeColumn(partitions: readonly PartitionDetail[]): Column<PartitionDetail> {
   return {
     id: 'skew',
     header: 'Share',
@@ -89,16 +89,16 @@ function shareColumn(partitions: readonly PartitionDetail[]): Column<PartitionDe
     isFlexible: true,
     cell: ({ sizeBytes, error }) => {
       if (sizeBytes === null) return <Missing reason={error ?? 'not known'} />
-      const { ratio, average } = skewOf(sizeBytes, partitions)
+      const { ratio, average } = relativeSize(sizeBytes, partitions)
       return (
         <span className="skew">
-          <ShareBar ratio={ratio} mark={average} />
+          <RatioBar ratio={ratio} markerRatio={average} />
         </span>
       )
     },
   }
 }
 
-function recordsOf({ startOffset, endOffset }: PartitionDetail): number | null {
+function recordCountOf({ startOffset, endOffset }: PartitionDetail): number | null {
   return startOffset === null || endOffset === null ? null : endOffset - startOffset
 }

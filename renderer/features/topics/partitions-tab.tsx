@@ -8,9 +8,9 @@ import { useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 import { partitionColumns } from './partition-columns.tsx'
-import { PartitionHeat } from './partition-heat.tsx'
+import { PartitionHeatMap } from './partition-heat-map.tsx'
 
 const SearchParams = z.object({ view: z.enum(['table', 'brokers']).catch('table') })
 
@@ -40,7 +40,7 @@ export function PartitionsTab({ detail }: { readonly detail: TopicDetail | undef
         />
       </div>
       {view === 'brokers' && detail !== undefined ? (
-        <PartitionHeat partitions={partitions} />
+        <PartitionHeatMap partitions={partitions} />
       ) : (
         <DataTable
           label="Partitions"
@@ -68,11 +68,11 @@ export function PartitionsTab({ detail }: { readonly detail: TopicDetail | undef
         />
       )}
       {detail !== undefined && (
-        <StatusScope>
+        <StatusBarText>
           <span>
             {plural(partitions.length, 'partition')}, {plural(detail.replicationFactor, 'replica')} each
           </span>
-        </StatusScope>
+        </StatusBarText>
       )}
     </>
   )

@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/queries.ts'
 
-/** After a change, all queries of topics and brokers are refreshed. */
+/** Returns a function that invalidates all cached topic and broker queries. Call it after a change. */
 function useRefresh(): () => Promise<unknown> {
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
@@ -31,8 +31,8 @@ export interface DeleteOutcome {
   readonly error: string | null
 }
 
-/** Returns the text that confirms a deletion: the name of the topic, or the number of topics. */
-export function deleteConfirmation(names: readonly string[]): string {
+/** Returns the text that the user must type to confirm a deletion: the name of the topic, or the number of topics. */
+export function deleteConfirmationText(names: readonly string[]): string {
   return names.length === 1 ? (names[0] ?? '') : `${names.length} topics`
 }
 
@@ -47,12 +47,12 @@ export function useDeleteTopics() {
       readonly onBatch: (outcomes: readonly DeleteOutcome[]) => void
     }) => {
       const outcomes: DeleteOutcome[] = []
-      for (let at = 0; at < input.names.length; at += MAX_STATS_TOPICS) {
-        const names = input.names.slice(at, at + MAX_STATS_TOPICS)
+      for (let batchStart = 0; batchStart < input.names.length; batchStart += MAX_STATS_TOPICS) {
+        const names = input.names.slice(batchStart, batchStart + MAX_STATS_TOPICS)
         const results = await client.changes.apply({
           connectionId,
           changes: names.map((topic) => ({ change: { type: 'deleteTopic', topic } })),
-          confirmation: deleteConfirmation(names),
+          confirmation: deleteConfirmationText(names),
         })
         const batch = results.map(({ error }, index) => ({ name: names[index] ?? '', error }))
         outcomes.push(...batch)
@@ -64,8 +64,10 @@ export function useDeleteTopics() {
   })
 }
 
-/** Deletes all records of a topic. The result has an error or null for each partition. */
-export function useEmptyTopic() {
+/**
+ * Deletes all records of a topic. The result has one entry per partition; `error` is null if the deletion succeeded.
+ */
+export function useDeleteAllRecords() {
   const client = useClient()
   const connectionId = useConnectionId()
   const refresh = useRefresh()

@@ -2,16 +2,16 @@ import type { ReactNode } from 'react'
 import type { TopicStats } from '#contract/topics'
 import { Missing } from '../../domain/values.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
-import { recordCountMark } from './record-count-mark.ts'
+import { recordCountPrefix } from './record-count-prefix.ts'
 
-/** The number of records of a topic, with a mark if it is not exact. */
+/** Shows the record count of a topic, prefixed with ≈ or ≥ if the count is not exact. */
 export function RecordCount({ stats }: { readonly stats: TopicStats }) {
   const { recordCount } = stats
   if (recordCount === null) return <Missing reason="no partition could be read" />
-  const { mark, reason } = recordCountMark(stats)
+  const { symbol, reason } = recordCountPrefix(stats)
   return (
-    <span className={recordCount === 0 && mark === '' ? 'muted nowrap' : 'nowrap'} title={reason}>
-      {mark !== '' && `${mark} `}
+    <span className={recordCount === 0 && symbol === '' ? 'muted nowrap' : 'nowrap'} title={reason}>
+      {symbol !== '' && `${symbol} `}
       {formatInteger(recordCount)}
     </span>
   )
@@ -26,7 +26,7 @@ interface AtLeastProps {
 export function AtLeast({ isPartial, children }: AtLeastProps) {
   if (!isPartial) return children
   return (
-    <span className="nowrap" title="Without the partitions that could not be read">
+    <span className="nowrap" title="Excludes the partitions that could not be read">
       ≥ {children}
     </span>
   )

@@ -3,11 +3,11 @@ import { Count } from '../../domain/values.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { Badge } from '../../ui/badge.tsx'
 
-/** Marks a topic with staged changes. */
+/** Shows a badge if the topic has staged changes. */
 export function StagedBadge({ topic }: { readonly topic: string }) {
-  const staged = usePlan().changes.filter((change) => 'topic' in change && change.topic === topic)
-  if (staged.length === 0) return null
-  return staged.some(({ type }) => type === 'deleteTopic') ? (
+  const stagedChanges = usePlan().changes.filter((change) => 'topic' in change && change.topic === topic)
+  if (stagedChanges.length === 0) return null
+  return stagedChanges.some(({ type }) => type === 'deleteTopic') ? (
     <Badge tone="bad" title="The deletion is staged">
       delete
     </Badge>
@@ -16,14 +16,16 @@ export function StagedBadge({ topic }: { readonly topic: string }) {
   )
 }
 
-/** Shows the number of partitions. If more partitions are staged, also shows the new number. */
+/** Shows the number of partitions. If a staged change adds partitions, also shows the new number. */
 export function PartitionCount({ topic, count }: { readonly topic: string; readonly count: number }) {
-  const staged = usePlan().changes.find((change) => change.type === 'addPartitions' && change.topic === topic)
-  if (staged?.type !== 'addPartitions') return <Count value={count} />
+  const stagedChange = usePlan().changes.find(
+    (change) => change.type === 'addPartitions' && change.topic === topic,
+  )
+  if (stagedChange?.type !== 'addPartitions') return <Count value={count} />
   return (
     <span className="figure" title="More partitions are staged">
       <span className="muted">{formatInteger(count)} → </span>
-      <strong>{formatInteger(staged.partitionCount)}</strong>
+      <strong>{formatInteger(stagedChange.partitionCount)}</strong>
     </span>
   )
 }

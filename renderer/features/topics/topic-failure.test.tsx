@@ -5,7 +5,7 @@ import { renderWithClient } from '../../testing/render-with-client.tsx'
 import { OutageContext } from '../../ui/stale-context.ts'
 import { TopicFailure } from './topic-failure.tsx'
 
-it('says that the draft is kept while the cluster does not respond', async () => {
+it('says that the draft in the Produce panel is kept if the cluster is unreachable', async () => {
   const screen = await renderWithClient(
     <OutageContext value={true}>
       <TopicFailure name="orders" error={new AppError('timeout', 'No response.')} onRetry={() => {}} />
@@ -13,5 +13,5 @@ it('says that the draft is kept while the cluster does not respond', async () =>
     createFakeClient({ latencyMs: 0 }),
   )
   await expect.element(screen.getByText('The topic cannot be loaded now')).toBeVisible()
-  await expect.element(screen.getByText(/your draft in Produce are kept/)).toBeVisible()
+  await expect.element(screen.getByText(/your draft in the Produce panel are kept/)).toBeVisible()
 })

@@ -11,7 +11,7 @@ export interface TopicFailureProps {
   readonly onRetry: () => void
 }
 
-/** Explains why the page of a topic has no data. */
+/** Shows why a topic could not be loaded. */
 export function TopicFailure({ name, error, onRetry }: TopicFailureProps) {
   const connectionId = useConnectionId()
   if (!(error instanceof AppError) || error.code !== 'not-found')
@@ -20,7 +20,7 @@ export function TopicFailure({ name, error, onRetry }: TopicFailureProps) {
         what="The topic"
         error={error}
         onRetry={onRetry}
-        outageNote="Your filters and your draft in Produce are kept."
+        outageNote="Your filters and your draft in the Produce panel are kept."
       />
     )
   return (
@@ -32,7 +32,7 @@ export function TopicFailure({ name, error, onRetry }: TopicFailureProps) {
         </PageLink>
       }
     >
-      It was deleted, or it is on another connection.
+      It was deleted, or it is in another cluster.
     </EmptyState>
   )
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { TopicStats, TopicSummary } from '#contract/topics'
-import { PRESETS, parseTopicFilter } from './topic-filter.ts'
+import { FILTER_PRESETS, parseTopicFilter } from './topic-filter.ts'
 import type { TopicRow } from './topic-row.ts'
 
-const topic = (part: Partial<TopicSummary> = {}): TopicSummary => ({
+const topic = (overrides: Partial<TopicSummary> = {}): TopicSummary => ({
   name: 'shop.orders',
   topicId: null,
   isInternal: false,
@@ -11,9 +11,9 @@ const topic = (part: Partial<TopicSummary> = {}): TopicSummary => ({
   replicationFactor: 3,
   leaderlessCount: 0,
   underReplicatedCount: 0,
-  ...part,
+  ...overrides,
 })
-const stats = (part: Partial<TopicStats> = {}): TopicStats => ({
+const stats = (overrides: Partial<TopicStats> = {}): TopicStats => ({
   name: 'shop.orders',
   recordCount: 10,
   isRecordCountExact: true,
@@ -25,17 +25,17 @@ const stats = (part: Partial<TopicStats> = {}): TopicStats => ({
   recordsPerSec: 0,
   lastWriteMs: 1,
   error: null,
-  ...part,
+  ...overrides,
 })
 const lag = { topic: 'shop.orders', groupCount: 2, groupId: 'billing', lagRecords: 7 }
-const row = (part: Partial<TopicRow> = {}): TopicRow => ({
+const row = (overrides: Partial<TopicRow> = {}): TopicRow => ({
   topic: topic(),
   stats: stats(),
   lag,
   rates: undefined,
-  ...part,
+  ...overrides,
 })
-const passes = (text: string, summary = topic(), topicStats: TopicStats | undefined = stats()) =>
+const matchesFilter = (text: string, summary = topic(), topicStats: TopicStats | undefined = stats()) =>
   parseTopicFilter(text).test(row({ topic: summary, stats: topicStats }))
 
 describe('parseTopicFilter', () => {
@@ -54,8 +54,8 @@ describe('parseTopicFilter', () => {
     'group:bill',
     'rf:',
     'size:>',
-  ])('matches a topic with %j', (text) => {
-    expect(passes(text)).toBe(true)
+  ])('matches the topic for the filter %j', (text) => {
+    expect(matchesFilter(text)).toBe(true)
   })
 
   it.each([
@@ -70,24 +70,24 @@ describe('parseTopicFilter', () => {
     'under-replicated',
     'unused',
     'rate:>0',
-  ])('does not match a topic with %j', (text) => {
-    expect(passes(text)).toBe(false)
+  ])('does not match the topic for the filter %j', (text) => {
+    expect(matchesFilter(text)).toBe(false)
   })
 
   it('does not match a topic if its statistics are not loaded', () => {
     expect(parseTopicFilter('size:<10GB').test(row({ stats: undefined }))).toBe(false)
   })
 
-  it('treats a quoted keyword as a word', () => {
-    expect(passes('"empty"', topic({ name: 'carts.empty' }))).toBe(true)
-    expect(passes('-"empty"', topic({ name: 'carts.empty' }))).toBe(false)
+  it('treats a quoted keyword as text to find in the topic name', () => {
+    expect(matchesFilter('"empty"', topic({ name: 'carts.empty' }))).toBe(true)
+    expect(matchesFilter('-"empty"', topic({ name: 'carts.empty' }))).toBe(false)
   })
 
-  it('selects topics with an out-of-sync replica for the keyword unhealthy', () => {
-    expect(passes('unhealthy', topic({ underReplicatedCount: 1 }))).toBe(true)
+  it('selects topics with an out-of-sync replica for the keyword `unhealthy`', () => {
+    expect(matchesFilter('unhealthy', topic({ underReplicatedCount: 1 }))).toBe(true)
   })
 
-  it('matches unused topics only when no group reads them', () => {
+  it('matches the keyword `unused` only if the lag is loaded and no group reads the topic', () => {
     const { test } = parseTopicFilter('unused')
     expect([row({ lag: null }), row({ lag: undefined }), row()].map(test)).toEqual([true, false, false])
   })
@@ -100,7 +100,7 @@ describe('parseTopicFilter', () => {
   it('reports an invalid condition and ignores it', () => {
     expect(parseTopicFilter('nope:3').problem).toContain('Unknown operator nope')
     expect(parseTopicFilter('size:big').problem).toContain('is not a comparison')
-    expect(passes('nope:3')).toBe(true)
+    expect(matchesFilter('nope:3')).toBe(true)
   })
 
   it('needs the statistics of all topics only for conditions on statistics', () => {
@@ -108,7 +108,7 @@ describe('parseTopicFilter', () => {
     expect(parseTopicFilter('empty').needsStats).toBe(true)
   })
 
-  it.each(PRESETS.map(({ filter }) => filter))('accepts the quick filter %j', (filter) => {
+  it.each(FILTER_PRESETS.map(({ filter }) => filter))('accepts the quick filter %j', (filter) => {
     expect(parseTopicFilter(filter).problem).toBeNull()
   })
 })

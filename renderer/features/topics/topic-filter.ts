@@ -5,13 +5,13 @@
  */
 import type { TopicSummary } from '#contract/topics'
 import {
+  type FilterCondition,
   type FilterLanguage,
-  type FilterPart,
   type FilterPreset,
-  filterWords,
   numberOperator,
   parseFilter,
   textOperator,
+  tokenizeFilter,
 } from '../../domain/filter-text.ts'
 import type { TopicRow } from './topic-row.ts'
 
@@ -23,14 +23,14 @@ export interface TopicFilter {
   readonly problem: string | null
 }
 
-interface TopicPart extends FilterPart<TopicRow> {
+interface TopicCondition extends FilterCondition<TopicRow> {
   readonly includesInternal?: boolean
 }
 
-const usesTopicList = { needsStats: false } as const
-const usesStatistics = { needsStats: true } as const
+const WITHOUT_STATS = { needsStats: false } as const
+const WITH_STATS = { needsStats: true } as const
 
-const LANGUAGE: FilterLanguage<TopicRow, TopicPart> = {
+const LANGUAGE: FilterLanguage<TopicRow, TopicCondition> = {
   textOf: ({ topic }) => topic.name,
   keywords: {
     empty: { test: ({ stats }) => stats?.recordCount === 0 && !stats.isPartial, needsStats: true },
@@ -41,41 +41,41 @@ const LANGUAGE: FilterLanguage<TopicRow, TopicPart> = {
     unused: { test: ({ lag }) => lag === null },
   },
   operators: {
-    rf: numberOperator<TopicRow>('rf', { valueOf: ({ topic }) => topic.replicationFactor, ...usesTopicList }),
+    rf: numberOperator<TopicRow>('rf', { valueOf: ({ topic }) => topic.replicationFactor, ...WITHOUT_STATS }),
     partitions: numberOperator<TopicRow>('partitions', {
       valueOf: ({ topic }) => topic.partitionCount,
-      ...usesTopicList,
+      ...WITHOUT_STATS,
     }),
-    size: numberOperator<TopicRow>('size', { valueOf: ({ stats }) => stats?.sizeBytes, ...usesStatistics }),
+    size: numberOperator<TopicRow>('size', { valueOf: ({ stats }) => stats?.sizeBytes, ...WITH_STATS }),
     records: numberOperator<TopicRow>('records', {
       valueOf: ({ stats }) => stats?.recordCount,
-      ...usesStatistics,
+      ...WITH_STATS,
     }),
     rate: numberOperator<TopicRow>('rate', {
       valueOf: ({ stats }) => stats?.recordsPerSec,
-      ...usesStatistics,
+      ...WITH_STATS,
     }),
-    lag: numberOperator<TopicRow>('lag', { valueOf: ({ lag }) => lag?.lagRecords, ...usesTopicList }),
-    group: textOperator<TopicRow>({ valueOf: ({ lag }) => (lag ? [lag.groupId] : []), ...usesTopicList }),
+    lag: numberOperator<TopicRow>('lag', { valueOf: ({ lag }) => lag?.lagRecords, ...WITHOUT_STATS }),
+    group: textOperator<TopicRow>({ valueOf: ({ lag }) => (lag ? [lag.groupId] : []), ...WITHOUT_STATS }),
     minisr: numberOperator<TopicRow>('minisr', {
       valueOf: ({ stats }) => stats?.minInSyncReplicas,
-      ...usesStatistics,
+      ...WITH_STATS,
     }),
     cleanup: textOperator<TopicRow>({
       valueOf: ({ stats }) => (typeof stats?.cleanupPolicy === 'string' ? [stats.cleanupPolicy] : []),
-      ...usesStatistics,
+      ...WITH_STATS,
     }),
   },
 }
 
 export function parseTopicFilter(text: string): TopicFilter {
-  const { parts, ...filter } = parseFilter(text, LANGUAGE)
+  const { conditions, ...filter } = parseFilter(text, LANGUAGE)
   return {
     ...filter,
     // Names of internal topics start with an underscore.
     includesInternal:
-      filterWords(text).some((word) => word.startsWith('_')) ||
-      parts.some((part) => 'includesInternal' in part && part.includesInternal === true),
+      tokenizeFilter(text).some((word) => word.startsWith('_')) ||
+      conditions.some((condition) => 'includesInternal' in condition && condition.includesInternal === true),
   }
 }
 
@@ -83,7 +83,7 @@ export function isUnhealthy(topic: TopicSummary): boolean {
   return topic.leaderlessCount > 0 || topic.underReplicatedCount > 0
 }
 
-export const PRESETS: readonly FilterPreset[] = [
+export const FILTER_PRESETS: readonly FilterPreset[] = [
   { label: 'Under-replicated', filter: 'under-replicated' },
   { label: 'With lag', filter: 'lag:>0' },
   { label: 'Unused', filter: 'unused' },

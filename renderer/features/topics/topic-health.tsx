@@ -19,7 +19,10 @@ export function topicHealth({
   return { tone: 'good', label: 'Healthy', rank: 0 }
 }
 
-/** Shows the health of a topic as an icon and a text. With `isLabelHidden`, only unhealthy topics have a text. */
+/**
+ * Shows the health of a topic as an icon and a label. If `isLabelHidden` is set, the label is shown only for unhealthy
+ * topics.
+ */
 export function TopicHealth({
   topic,
   isLabelHidden = false,

@@ -9,7 +9,7 @@ import { AtLeast, RecordCount } from './record-count.tsx'
 import { TopicHealth } from './topic-health.tsx'
 import type { TopicRow } from './topic-row.ts'
 
-/** Details of the active topic. */
+/** The side panel that shows the details of the active row of the topic list. */
 export function TopicInspector({ row }: { readonly row: TopicRow | undefined }) {
   const connectionId = useConnectionId()
   const subjects = useTopicSubjects(row?.topic.name ?? '')

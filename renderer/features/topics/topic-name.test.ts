@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { checkTopicName } from './topic-name.ts'
 
-const EXISTING = ['shop.orders', 'clicks']
+const EXISTING_TOPICS = ['shop.orders', 'clicks']
 
 describe('checkTopicName', () => {
   it.each(['a', 'Orders-2.v1', 'a'.repeat(249), '...', '_internal', ''])('accepts "%s"', (name) => {
-    expect(checkTopicName(name, EXISTING)).toEqual({ problem: null, notice: null })
+    expect(checkTopicName(name, EXISTING_TOPICS)).toEqual({ problem: null, notice: null })
   })
 
   it.each([
@@ -17,12 +17,12 @@ describe('checkTopicName', () => {
     ['a'.repeat(250), '249'],
     ['clicks', 'already exists'],
     ['shop_orders', 'collides with shop.orders'],
-  ])('rejects "%s"', (name, words) => {
-    expect(checkTopicName(name, EXISTING).problem).toContain(words)
+  ])('rejects "%s"', (name, expectedMessage) => {
+    expect(checkTopicName(name, EXISTING_TOPICS).problem).toContain(expectedMessage)
   })
 
-  it('warns about a name with both . and _', () => {
-    expect(checkTopicName('shop.order_lines', EXISTING)).toMatchObject({ problem: null })
-    expect(checkTopicName('shop.order_lines', EXISTING).notice).toContain('metric names')
+  it('warns about a name that contains both `.` and `_`', () => {
+    expect(checkTopicName('shop.order_lines', EXISTING_TOPICS)).toMatchObject({ problem: null })
+    expect(checkTopicName('shop.order_lines', EXISTING_TOPICS).notice).toContain('metric names')
   })
 })

@@ -1,9 +1,9 @@
 import { TopicName } from '#contract/values'
 
 export interface NameCheck {
-  /** Why Kafka rejects the name. */
+  /** The reason why Kafka would reject the name, or null if the name is valid. */
   readonly problem: string | null
-  /** A warning about a valid name. */
+  /** A warning for a name that is valid but can cause problems. */
   readonly notice: string | null
 }
 
@@ -11,25 +11,25 @@ const VALID: NameCheck = { problem: null, notice: null }
 
 /**
  * Checks a topic name against Kafka's rules and the existing topics. An empty name is not reported, because the user
- * has not typed yet.
+ * has not typed anything yet.
  */
-export function checkTopicName(name: string, existing: readonly string[]): NameCheck {
+export function checkTopicName(name: string, existingNames: readonly string[]): NameCheck {
   if (name === '') return VALID
-  const parsed = TopicName.safeParse(name)
-  if (!parsed.success)
-    return { problem: parsed.error.issues[0]?.message ?? 'Not a topic name.', notice: null }
-  if (existing.includes(name)) return { problem: 'A topic with this name already exists.', notice: null }
-  const collidingName = existing.find((other) => metricName(other) === metricName(name))
+  const parseResult = TopicName.safeParse(name)
+  if (!parseResult.success)
+    return { problem: parseResult.error.issues[0]?.message ?? 'Not a topic name.', notice: null }
+  if (existingNames.includes(name)) return { problem: 'A topic with this name already exists.', notice: null }
+  const collidingName = existingNames.find((existingName) => metricName(existingName) === metricName(name))
   if (collidingName !== undefined) {
     return {
-      problem: `The name collides with ${collidingName}: Kafka replaces . by _ in metric names.`,
+      problem: `The name collides with ${collidingName}: Kafka replaces “.” with “_” in metric names.`,
       notice: null,
     }
   }
   if (name.includes('.') && name.includes('_')) {
     return {
       problem: null,
-      notice: 'Kafka replaces . by _ in metric names: use only one of them.',
+      notice: 'Kafka replaces “.” with “_” in metric names. Use either periods or underscores, not both.',
     }
   }
   return VALID

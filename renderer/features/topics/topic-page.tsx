@@ -32,36 +32,36 @@ const SearchParams = z.object({
   tab: z.enum(['messages', 'partitions', 'configuration', 'consumers', 'access']).catch('messages'),
   /** Whether the Messages tab shows the Produce panel. */
   produce: z.boolean().catch(false),
-  /** A dialog that the command palette opens. */
+  /** The dialog to open. The command palette sets this parameter. */
   dialog: z.enum(['addPartitions', 'delete']).optional().catch(undefined),
 })
 
 export function TopicPage() {
   const { params } = useCurrentPage()
   const name = params['topic'] ?? ''
-  // Reset the state when the topic changes.
+  // The `key` prop resets the component state when the topic changes.
   return <TopicPageContent key={name} name={name} />
 }
 
 function TopicPageContent({ name }: { readonly name: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const topic = useQuery(topicQueries.get(client, connectionId, name))
+  const topicQuery = useQuery(topicQueries.get(client, connectionId, name))
   const [{ tab, produce, dialog }, setSearch] = useSearchState(SearchParams)
-  const isProducing = tab === 'messages' && produce
+  const isProducePanelOpen = tab === 'messages' && produce
   const openPage = useOpenPage()
   const onDeleted = () => openPage(routes.topics(connectionId))
   const actions = useTopicActions(onDeleted)
-  const isDeleted = topic.error instanceof AppError && topic.error.code === 'not-found'
-  const detail = topic.data
-  const isMissing = topic.isError && detail === undefined
+  const isDeleted = topicQuery.error instanceof AppError && topicQuery.error.code === 'not-found'
+  const detail = topicQuery.data
+  const hasLoadFailed = topicQuery.isError && detail === undefined
   return (
     <Page
       title={<MiddleText text={name} />}
-      isTitleData
-      readAtMs={topic.dataUpdatedAt}
+      isTitleMonospaced
+      readAtMs={topicQuery.dataUpdatedAt}
       views={
-        isMissing ? undefined : (
+        hasLoadFailed ? undefined : (
           <>
             {detail !== undefined && !isDeleted && <HealthIcon detail={detail} />}
             <Tabs<TopicTab>
@@ -84,15 +84,15 @@ function TopicPageContent({ name }: { readonly name: string }) {
           </>
         )
       }
-      summary={isMissing ? undefined : <TopicSummaryLine name={name} detail={detail} />}
+      summary={hasLoadFailed ? undefined : <TopicSummaryLine name={name} detail={detail} />}
       actions={
         detail !== undefined &&
         !isDeleted && (
           <>
             <Button
               icon={<Send size={13} aria-hidden="true" />}
-              aria-pressed={isProducing}
-              onClick={() => setSearch({ tab: 'messages', produce: !isProducing })}
+              aria-pressed={isProducePanelOpen}
+              onClick={() => setSearch({ tab: 'messages', produce: !isProducePanelOpen })}
             >
               Produce
             </Button>
@@ -112,12 +112,12 @@ function TopicPageContent({ name }: { readonly name: string }) {
     >
       {isDeleted && detail !== undefined && (
         <p className="topic-deleted" role="alert">
-          Topic {name} was deleted. This page shows the data that was loaded before.
+          Topic {name} was deleted. This page shows the data from before the deletion.
         </p>
       )}
       <TabPanel id="topic" value={tab}>
-        {isMissing ? (
-          <TopicFailure name={name} error={topic.error} onRetry={() => void topic.refetch()} />
+        {hasLoadFailed ? (
+          <TopicFailure name={name} error={topicQuery.error} onRetry={() => void topicQuery.refetch()} />
         ) : (
           <TabContent tab={tab} name={name} detail={detail} />
         )}
@@ -125,7 +125,7 @@ function TopicPageContent({ name }: { readonly name: string }) {
       {actions.dialogs}
       {dialog !== undefined && detail !== undefined && (
         <TopicDialogs
-          open={{ ...detail, dialog, names: [name], partitionCount: detail.partitions.length }}
+          activeDialog={{ ...detail, dialog, names: [name], partitionCount: detail.partitions.length }}
           onClose={() => setSearch({ dialog: undefined })}
           onDeleted={onDeleted}
         />
@@ -192,22 +192,24 @@ function TopicSummaryLine({
         </PageLink>
       ))}
       <Stat label={recordsLabel(totals.records.value, detail.cleanupPolicy)}>
-        <AtLeast isPartial={isAtLeast(totals.records)}>
+        <AtLeast isPartial={isLowerBound(totals.records)}>
           <Count value={totals.records.value} />
         </AtLeast>
       </Stat>
-      <AtLeast isPartial={isAtLeast(totals.bytes)}>
+      <AtLeast isPartial={isLowerBound(totals.bytes)}>
         <Bytes value={totals.bytes.value} />
       </AtLeast>
     </>
   )
 }
 
-function isAtLeast({ isPartial, value }: Total): boolean {
+function isLowerBound({ isPartial, value }: Total): boolean {
   return isPartial && value !== null
 }
 
-/** The offsets of a compacted topic have gaps, so it has fewer records than its offset range. */
+/**
+ * Adds “at most” for a compacted topic, because its offsets have gaps and the count is computed from the offset range.
+ */
 function recordsLabel(count: number | null, cleanupPolicy: string | null): string {
   const noun = count === 1 ? 'record' : 'records'
   return cleanupPolicy?.includes('compact') === true ? `${noun} at most` : noun

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { PartitionDetail, TopicDetail } from '#contract/topics'
-import { healthSentence, skewOf, topicTotals } from './topic-totals.ts'
+import { healthSentence, relativeSize, topicTotals } from './topic-totals.ts'
 
-const partition = (index: number, part: Partial<PartitionDetail> = {}): PartitionDetail => ({
+const partition = (index: number, overrides: Partial<PartitionDetail> = {}): PartitionDetail => ({
   partition: index,
   leaderId: 1,
   leaderEpoch: 0,
@@ -13,7 +13,7 @@ const partition = (index: number, part: Partial<PartitionDetail> = {}): Partitio
   endOffset: 30,
   sizeBytes: 100,
   error: null,
-  ...part,
+  ...overrides,
 })
 const topic = (...partitions: PartitionDetail[]): TopicDetail => ({
   name: 't',
@@ -32,7 +32,7 @@ describe('topicTotals', () => {
     })
   })
 
-  it('marks a sum as partial if a value is unknown', () => {
+  it('marks a sum as partial if the value for one partition is unknown', () => {
     const totals = topicTotals(topic(partition(0), partition(1, { endOffset: null })))
     expect(totals.records).toEqual({ value: 20, isPartial: true })
     expect(topicTotals(topic(partition(0, { sizeBytes: null }))).bytes).toEqual({
@@ -58,9 +58,9 @@ describe('healthSentence', () => {
   })
 })
 
-describe('skewOf', () => {
-  it('returns the size and the average size relative to the largest partition', () => {
+describe('relativeSize', () => {
+  it('returns the partition size and the average size as fractions of the largest size', () => {
     const partitions = [partition(0, { sizeBytes: 300 }), partition(1, { sizeBytes: 100 })]
-    expect(skewOf(100, partitions)).toEqual({ ratio: 1 / 3, average: 2 / 3 })
+    expect(relativeSize(100, partitions)).toEqual({ ratio: 1 / 3, average: 2 / 3 })
   })
 })

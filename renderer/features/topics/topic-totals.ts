@@ -30,38 +30,41 @@ export function healthSentence({ partitions }: TopicDetail): {
   readonly tone: StateTone
   readonly text: string
 } {
-  const leaderless = partitions.filter(({ leaderId }) => leaderId < 0)
-  const underReplicated = partitions.filter(
+  const leaderlessPartitions = partitions.filter(({ leaderId }) => leaderId < 0)
+  const underReplicatedPartitions = partitions.filter(
     ({ replicas, inSyncReplicas, leaderId }) => leaderId >= 0 && inSyncReplicas.length < replicas.length,
   )
-  const leaderText = `${formatInteger(partitions.length - leaderless.length)}/${plural(partitions.length, 'partition')} have a leader`
-  if (leaderless.length > 0)
-    return { tone: 'bad', text: `${leaderText}, ${plural(leaderless.length, 'partition')} without a leader` }
-  if (underReplicated.length > 0) {
-    const brokers = [
+  const leaderText = `${formatInteger(partitions.length - leaderlessPartitions.length)}/${plural(partitions.length, 'partition')} have a leader`
+  if (leaderlessPartitions.length > 0)
+    return {
+      tone: 'bad',
+      text: `${leaderText}, ${plural(leaderlessPartitions.length, 'partition')} without a leader`,
+    }
+  if (underReplicatedPartitions.length > 0) {
+    const outOfSyncBrokerIds = [
       ...new Set(
-        underReplicated.flatMap(({ replicas, inSyncReplicas }) =>
+        underReplicatedPartitions.flatMap(({ replicas, inSyncReplicas }) =>
           replicas.filter((id) => !inSyncReplicas.includes(id)),
         ),
       ),
     ].sort((a, b) => a - b)
     return {
       tone: 'notice',
-      text: `${leaderText}, ${underReplicated.length} under-replicated, out of sync on broker ${brokers.join(', ')}`,
+      text: `${leaderText}, ${underReplicatedPartitions.length} under-replicated, out of sync on broker ${outOfSyncBrokerIds.join(', ')}`,
     }
   }
   return { tone: 'good', text: `${leaderText}, all replicas in sync` }
 }
 
-/** Returns the size of a partition and the average size. Both are relative to the largest partition. */
-export function skewOf(
+/** Returns the size of a partition and the average size. Both are fractions of the size of the largest partition. */
+export function relativeSize(
   sizeBytes: number | null,
   partitions: readonly { readonly sizeBytes: number | null }[],
 ): { readonly ratio: number; readonly average: number } {
   const sizes = partitions.map((partition) => partition.sizeBytes ?? 0)
-  const largest = Math.max(1, ...sizes)
-  const mean = sizes.reduce((sum, size) => sum + size, 0) / Math.max(1, sizes.length)
-  return { ratio: (sizeBytes ?? 0) / largest, average: mean / largest }
+  const maxSizeBytes = Math.max(1, ...sizes)
+  const meanSizeBytes = sizes.reduce((sum, size) => sum + size, 0) / Math.max(1, sizes.length)
+  return { ratio: (sizeBytes ?? 0) / maxSizeBytes, average: meanSizeBytes / maxSizeBytes }
 }
 
 function totalOf(values: readonly (number | null)[]): Total {

@@ -43,13 +43,13 @@ const NO_NAMES: readonly string[] = []
 export function TopicsPage() {
   const client = useClient()
   const connectionId = useConnectionId()
-  const list = useQuery(topicQueries.list(client, connectionId))
+  const topicsQuery = useQuery(topicQueries.list(client, connectionId))
   const [search, setSearch] = useSearchState(SearchParams)
   const [filterText, setFilterText] = useFilterText()
   const [visibleNames, setVisibleNames] = useState<readonly string[]>(NO_NAMES)
   const [selectedNames, setSelectedNames] = usePageState('selected', NO_NAMES, asStringList)
-  const selected = useMemo(() => new Set(selectedNames), [selectedNames])
-  const [active, setActive] = usePageState<string | null>('active', null, asText)
+  const selectedNameSet = useMemo(() => new Set(selectedNames), [selectedNames])
+  const [activeTopicName, setActiveTopicName] = usePageState<string | null>('active', null, asText)
   const preferences = useTablePreferences('topics', { columnId: 'name', isDescending: false })
   const table = useRef<DataTableHandle>(null)
   const inspector = useInspector()
@@ -60,27 +60,31 @@ export function TopicsPage() {
   const filter = useMemo(() => parseTopicFilter(filterText), [filterText])
   const { includesInternal } = filter
   const topics = useMemo(
-    () => (list.data ?? []).filter(({ isInternal }) => includesInternal || !isInternal),
-    [list.data, includesInternal],
+    () => (topicsQuery.data ?? []).filter(({ isInternal }) => includesInternal || !isInternal),
+    [topicsQuery.data, includesInternal],
   )
-  const needsAll = filter.needsStats || STATS_COLUMNS.has(preferences.sort?.columnId ?? '')
-  const { rows: allRows, loadedCount, error: statsError } = useTopicRows(topics, { visibleNames, needsAll })
-  const sorted = useSortedRows(allRows, topicColumns, preferences.sort)
-  const rows = useMemo(() => sorted.filter(filter.test), [sorted, filter])
+  const needsAllRows = filter.needsStats || STATS_COLUMNS.has(preferences.sort?.columnId ?? '')
+  const {
+    rows: allRows,
+    loadedCount,
+    error: statsError,
+  } = useTopicRows(topics, { visibleNames, needsAllRows })
+  const sortedRows = useSortedRows(allRows, topicColumns, preferences.sort)
+  const rows = useMemo(() => sortedRows.filter(filter.test), [sortedRows, filter])
   const onVisibleRows = useCallback(
-    (visible: readonly TopicRow[]) => setVisibleNames(visible.map(topicRowKey)),
+    (visibleRows: readonly TopicRow[]) => setVisibleNames(visibleRows.map(topicRowKey)),
     [],
   )
-  const open = (row: TopicRow) => switchToPage(routes.topic(connectionId, row.topic.name))
-  const hiddenCount = (list.data?.length ?? 0) - topics.length
+  const openTopic = (row: TopicRow) => switchToPage(routes.topic(connectionId, row.topic.name))
+  const hiddenInternalCount = (topicsQuery.data?.length ?? 0) - topics.length
 
   return (
     <Page
       title="Topics"
-      readAtMs={list.dataUpdatedAt}
+      readAtMs={topicsQuery.dataUpdatedAt}
       summary={
-        list.data !== undefined && (
-          <TopicsSummary topics={topics} onUnhealthy={() => setFilterText('unhealthy')} />
+        topicsQuery.data !== undefined && (
+          <TopicsSummary topics={topics} onShowUnhealthy={() => setFilterText('unhealthy')} />
         )
       }
       actions={
@@ -96,11 +100,11 @@ export function TopicsPage() {
       <TopicsToolbar
         rows={rows}
         totalCount={topics.length}
-        selected={selected}
+        selectedNames={selectedNameSet}
         onClearSelection={() => setSelectedNames(NO_NAMES)}
         filter={filter}
         filterText={filterText}
-        onFilter={setFilterText}
+        onFilterChange={setFilterText}
         onFocusRows={() => table.current?.focus()}
         preferences={preferences}
         actions={actions}
@@ -116,41 +120,41 @@ export function TopicsPage() {
         reusesRows
         storageKey="topics"
         preferences={preferences}
-        isLoading={list.isPending}
+        isLoading={topicsQuery.isPending}
         error={
-          list.isError && list.data === undefined ? (
-            <Failure what="Topics" error={list.error} onRetry={() => void list.refetch()} />
+          topicsQuery.isError && topicsQuery.data === undefined ? (
+            <Failure what="Topics" error={topicsQuery.error} onRetry={() => void topicsQuery.refetch()} />
           ) : undefined
         }
         empty={
-          <TopicsEmpty
+          <TopicsEmptyState
             filterText={filterText}
-            onFilter={setFilterText}
-            countOf={(condition) => sorted.filter(parseTopicFilter(condition).test).length}
-            hiddenCount={hiddenCount}
+            onFilterChange={setFilterText}
+            countMatchingRows={(condition) => sortedRows.filter(parseTopicFilter(condition).test).length}
+            hiddenInternalCount={hiddenInternalCount}
             onCreate={() => setSearch({ dialog: 'create' })}
             readOnlyReason={readOnlyReason}
           />
         }
         rowTone={({ topic }) => (topic.leaderlessCount > 0 ? 'bad' : undefined)}
-        selection={{ selected, onChange: (names) => setSelectedNames([...names]) }}
-        onOpen={open}
+        selection={{ selected: selectedNameSet, onChange: (names) => setSelectedNames([...names]) }}
+        onOpen={openTopic}
         onPreview={inspector.toggle}
-        initialActiveKey={active}
-        onActiveChange={(row) => setActive(row === null ? null : topicRowKey(row))}
-        rowMenu={(row) => actions.menuOf(row.topic, row.stats?.cleanupPolicy ?? null)}
+        initialActiveKey={activeTopicName}
+        onActiveChange={(row) => setActiveTopicName(row === null ? null : topicRowKey(row))}
+        rowMenu={(row) => actions.rowMenuItems(row.topic, row.stats?.cleanupPolicy ?? null)}
         onVisibleRows={onVisibleRows}
       />
       <TopicsStatusText
         shownCount={rows.length}
-        totalCount={list.data?.length ?? 0}
-        hiddenCount={hiddenCount}
-        readCount={needsAll ? loadedCount : null}
-        allCount={topics.length}
-        updatedAtMs={list.dataUpdatedAt}
+        totalCount={topicsQuery.data?.length ?? 0}
+        hiddenInternalCount={hiddenInternalCount}
+        loadedStatsCount={needsAllRows ? loadedCount : null}
+        expectedStatsCount={topics.length}
+        updatedAtMs={topicsQuery.dataUpdatedAt}
         statsError={statsError}
       />
-      <TopicInspector row={rows.find(({ topic }) => topic.name === active)} />
+      <TopicInspector row={rows.find(({ topic }) => topic.name === activeTopicName)} />
       {search.dialog === 'create' && <CreateTopicDialog onClose={() => setSearch({ dialog: undefined })} />}
       {actions.dialogs}
     </Page>
@@ -159,10 +163,10 @@ export function TopicsPage() {
 
 interface TopicsSummaryProps {
   readonly topics: readonly TopicSummary[]
-  readonly onUnhealthy: () => void
+  readonly onShowUnhealthy: () => void
 }
 
-function TopicsSummary({ topics, onUnhealthy }: TopicsSummaryProps) {
+function TopicsSummary({ topics, onShowUnhealthy }: TopicsSummaryProps) {
   const partitionCount = topics.reduce((sum, topic) => sum + topic.partitionCount, 0)
   const unhealthyCount = topics.filter(isUnhealthy).length
   return (
@@ -170,7 +174,7 @@ function TopicsSummary({ topics, onUnhealthy }: TopicsSummaryProps) {
       <Stat label={topics.length === 1 ? 'topic' : 'topics'}>{formatInteger(topics.length)}</Stat>
       <Stat label={partitionCount === 1 ? 'partition' : 'partitions'}>{formatInteger(partitionCount)}</Stat>
       {unhealthyCount > 0 && (
-        <button type="button" className="topics-unhealthy" onClick={onUnhealthy}>
+        <button type="button" className="topics-unhealthy" onClick={onShowUnhealthy}>
           <StateDot tone="notice" label={`${formatInteger(unhealthyCount)} unhealthy`} />
         </button>
       )}
@@ -178,26 +182,27 @@ function TopicsSummary({ topics, onUnhealthy }: TopicsSummaryProps) {
   )
 }
 
-interface TopicsEmptyProps {
+interface TopicsEmptyStateProps {
   readonly filterText: string
-  readonly onFilter: (text: string) => void
-  readonly countOf: (condition: string) => number
-  readonly hiddenCount: number
+  readonly onFilterChange: (text: string) => void
+  readonly countMatchingRows: (condition: string) => number
+  readonly hiddenInternalCount: number
   readonly onCreate: () => void
   readonly readOnlyReason: string | null
 }
 
-function TopicsEmpty(props: TopicsEmptyProps) {
-  const { filterText, onFilter, countOf, hiddenCount, onCreate, readOnlyReason } = props
+function TopicsEmptyState(props: TopicsEmptyStateProps) {
+  const { filterText, onFilterChange, countMatchingRows, hiddenInternalCount, onCreate, readOnlyReason } =
+    props
   if (filterText !== '') {
     return (
       <EmptyState
         title="No topic matches this filter"
-        action={<Button onClick={() => onFilter('')}>Clear filter</Button>}
+        action={<Button onClick={() => onFilterChange('')}>Clear filter</Button>}
       >
-        <ConditionCounts value={filterText} onChange={onFilter} countOf={countOf} />
-        {hiddenCount > 0 &&
-          `${plural(hiddenCount, 'internal topic')} not searched. To search internal topics, add internal to the filter.`}
+        <ConditionCounts value={filterText} onChange={onFilterChange} countMatchingRows={countMatchingRows} />
+        {hiddenInternalCount > 0 &&
+          `${plural(hiddenInternalCount, 'internal topic')} not searched. To search internal topics, add the keyword “internal” to the filter.`}
       </EmptyState>
     )
   }
@@ -212,7 +217,7 @@ function TopicsEmpty(props: TopicsEmptyProps) {
     >
       A topic is a named log of records, divided into partitions. Producers append to it, consumers read from
       it.
-      {hiddenCount > 0 && ` ${plural(hiddenCount, 'internal topic')} not shown.`}
+      {hiddenInternalCount > 0 && ` ${plural(hiddenInternalCount, 'internal topic')} not shown.`}
     </EmptyState>
   )
 }

@@ -1,40 +1,49 @@
 import { Age } from '../../domain/age.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
-import { StatusScope } from '../../ui/slots.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
 
 export interface TopicsStatusTextProps {
   readonly shownCount: number
   readonly totalCount: number
-  readonly hiddenCount: number
+  readonly hiddenInternalCount: number
   /**
    * Number of topics with loaded statistics. Null unless a sort order or a filter needs the statistics of all topics.
    */
-  readonly readCount: number | null
-  readonly allCount: number
+  readonly loadedStatsCount: number | null
+  readonly expectedStatsCount: number
   readonly updatedAtMs: number
   readonly statsError: unknown
 }
 
-/** The number of shown topics, in the status bar. */
+/** Shows in the status bar how many topics are listed. */
 export function TopicsStatusText(props: TopicsStatusTextProps) {
-  const { shownCount, totalCount, hiddenCount, readCount, allCount, updatedAtMs, statsError } = props
+  const {
+    shownCount,
+    totalCount,
+    hiddenInternalCount,
+    loadedStatsCount,
+    expectedStatsCount,
+    updatedAtMs,
+    statsError,
+  } = props
   if (updatedAtMs === 0) return null
   return (
-    <StatusScope>
+    <StatusBarText>
       <span>
         {formatInteger(shownCount)} of {plural(totalCount, 'topic')}
-        {hiddenCount > 0 && `, ${formatInteger(hiddenCount)} internal hidden`}
+        {hiddenInternalCount > 0 &&
+          `, ${formatInteger(hiddenInternalCount)} internal ${hiddenInternalCount === 1 ? 'topic' : 'topics'} hidden`}
       </span>
-      {readCount !== null && readCount < allCount && (
+      {loadedStatsCount !== null && loadedStatsCount < expectedStatsCount && (
         <span>
-          {formatInteger(readCount)} of {formatInteger(allCount)} topics loaded
+          {formatInteger(loadedStatsCount)} of {formatInteger(expectedStatsCount)} topics loaded
         </span>
       )}
       {statsError !== null && (
         <span title={errorMessage(statsError)}>Some values are out of date: the last request failed</span>
       )}
       <Age atMs={updatedAtMs} />
-    </StatusScope>
+    </StatusBarText>
   )
 }

@@ -9,29 +9,33 @@ import type { TablePreferences } from '../../ui/data-table/use-table-preferences
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { topicColumns } from './columns.tsx'
-import { PRESETS, type TopicFilter } from './topic-filter.ts'
+import { FILTER_PRESETS, type TopicFilter } from './topic-filter.ts'
 import { type TopicRow, topicRowKey } from './topic-row.ts'
 import type { TopicActions } from './use-topic-actions.tsx'
 
 export interface TopicsToolbarProps {
   readonly rows: readonly TopicRow[]
   readonly totalCount: number
-  readonly selected: ReadonlySet<string>
+  readonly selectedNames: ReadonlySet<string>
   readonly onClearSelection: () => void
   readonly filter: TopicFilter
   readonly filterText: string
-  readonly onFilter: (text: string) => void
-  /** Called to move the focus to the rows. */
+  readonly onFilterChange: (text: string) => void
+  /** Called to move the focus from the filter field to the table. */
   readonly onFocusRows: () => void
   readonly preferences: TablePreferences
   readonly actions: TopicActions
   readonly readOnlyReason: string | null
 }
 
-/** The filter of the list. The row below has quick filters, or actions if topics are selected. */
+/**
+ * The toolbar of the topic list. Its first row is the filter field. Its second row shows quick filters, or bulk actions
+ * if topics are selected.
+ */
 export function TopicsToolbar(props: TopicsToolbarProps) {
-  const { rows, totalCount, selected, filter, filterText, onFilter } = props
-  const selectedRows = selected.size === 0 ? [] : rows.filter((row) => selected.has(topicRowKey(row)))
+  const { rows, totalCount, selectedNames, filter, filterText, onFilterChange } = props
+  const selectedRows =
+    selectedNames.size === 0 ? [] : rows.filter((row) => selectedNames.has(topicRowKey(row)))
   return (
     <div className="list-head">
       <div className="list-row">
@@ -39,7 +43,7 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
           label="Filter topics"
           placeholder="Filter by name, rf:<3, size:>1GB, lag:>0"
           value={filterText}
-          onChange={onFilter}
+          onChange={onFilterChange}
           onFocusRows={props.onFocusRows}
           problem={filter.problem}
         />
@@ -47,10 +51,10 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
       </div>
       <div className="list-row">
         {selectedRows.length > 0 && filter.problem === null ? (
-          <SelectionActions {...props} chosen={selectedRows} />
+          <SelectionActions {...props} selectedRows={selectedRows} />
         ) : (
           <>
-            <QuickFilters presets={PRESETS} value={filterText} onChange={onFilter} />
+            <QuickFilters presets={FILTER_PRESETS} value={filterText} onChange={onFilterChange} />
             <ListCount count={rows.length} totalCount={totalCount} noun="topic" problem={filter.problem} />
           </>
         )}
@@ -61,16 +65,21 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
 
 interface SelectionActionsProps
   extends Pick<TopicsToolbarProps, 'actions' | 'readOnlyReason' | 'onClearSelection'> {
-  readonly chosen: readonly TopicRow[]
+  readonly selectedRows: readonly TopicRow[]
 }
 
-function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }: SelectionActionsProps) {
-  const names = chosen.map(topicRowKey)
-  const sizes = chosen.flatMap(({ stats }) => stats?.sizeBytes ?? [])
+function SelectionActions({
+  selectedRows,
+  actions,
+  readOnlyReason,
+  onClearSelection,
+}: SelectionActionsProps) {
+  const names = selectedRows.map(topicRowKey)
+  const sizes = selectedRows.flatMap(({ stats }) => stats?.sizeBytes ?? [])
   return (
     <>
-      <span className="list-count">{plural(chosen.length, 'topic')} selected</span>
-      {sizes.length === chosen.length && (
+      <span className="list-count">{plural(selectedRows.length, 'topic')} selected</span>
+      {sizes.length === selectedRows.length && (
         <span className="muted">
           <Bytes value={sizes.reduce((sum, size) => sum + size, 0)} />
         </span>
@@ -91,10 +100,10 @@ function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }:
         entries={[
           {
             id: 'delete',
-            label: `Delete ${plural(chosen.length, 'topic')}…`,
+            label: `Delete ${plural(selectedRows.length, 'topic')}…`,
             isDanger: true,
             disabledReason: readOnlyReason,
-            onSelect: () => actions.askDelete(names),
+            onSelect: () => actions.openDeleteDialog(names),
           },
         ]}
       >

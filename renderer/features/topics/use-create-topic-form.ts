@@ -8,11 +8,16 @@ import { brokerQueries, topicQueries } from '../../domain/queries.ts'
 import { plural } from '../../lib/format-number.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { configsOf, createTopicCommand, problemsOf, type TopicDraft } from './create-topic-form.ts'
+import {
+  configOverrides,
+  createTopicCommand,
+  type TopicDraft,
+  validateTopicDraft,
+} from './create-topic-form.ts'
 import { useCreateTopic } from './queries.ts'
 import { checkTopicName } from './topic-name.ts'
 
-/** The topic that is used as a template: its name, partition count and replication factor. */
+/** An existing topic whose settings are copied to the new topic. */
 export interface TopicTemplate {
   readonly name: string
   readonly partitionCount: number
@@ -20,7 +25,7 @@ export interface TopicTemplate {
 }
 
 const DEFAULT_PARTITIONS = 3
-const DEFAULT_REPLICAS = 3
+const DEFAULT_REPLICATION_FACTOR = 3
 
 const NO_NAMES: readonly string[] = []
 
@@ -29,75 +34,78 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   const client = useClient()
   const connection = useConnection()
   const brokerCount = useQuery(brokerQueries.summary(client, connection.id)).data?.brokers.length ?? null
-  const [replicasTouched, setReplicasTouched] = useState(template !== undefined)
+  const [isReplicationFactorEdited, setIsReplicationFactorEdited] = useState(template !== undefined)
   const [wasSubmitted, setWasSubmitted] = useState(false)
-  const [typed, setTyped] = useState<TopicDraft>(() => initialDraft(template))
-  const overrides = useOverrides(template)
+  const [enteredDraft, setEnteredDraft] = useState<TopicDraft>(() => initialDraft(template))
+  const templateConfigs = useTemplateConfigs(template)
   const draft: TopicDraft = {
-    ...typed,
-    replicationFactor: replicasTouched
-      ? typed.replicationFactor
-      : Math.min(DEFAULT_REPLICAS, brokerCount ?? DEFAULT_REPLICAS),
-    moreConfigs: typed.moreConfigs === '' && !wasSubmitted ? overrides : typed.moreConfigs,
+    ...enteredDraft,
+    replicationFactor: isReplicationFactorEdited
+      ? enteredDraft.replicationFactor
+      : Math.min(DEFAULT_REPLICATION_FACTOR, brokerCount ?? DEFAULT_REPLICATION_FACTOR),
+    moreConfigs:
+      enteredDraft.moreConfigs === '' && !wasSubmitted ? templateConfigs : enteredDraft.moreConfigs,
   }
-  const create = useCreateTopic()
+  const createMutation = useCreateTopic()
   const topics = useQuery(topicQueries.list(client, connection.id)).data
-  const existing = useMemo(() => (topics ?? []).map(({ name }) => name), [topics])
-  // Skip the duplicate check once creation has started, because the list may already contain the new topic.
-  const isNotCreated = create.isIdle || create.isError
+  const existingNames = useMemo(() => (topics ?? []).map(({ name }) => name), [topics])
+  // Skip the duplicate check once creation has started, because the topic list may already contain the new topic.
+  const checksForDuplicates = createMutation.isIdle || createMutation.isError
   const name = useMemo(
-    () => checkTopicName(typed.name, isNotCreated ? existing : NO_NAMES),
-    [typed.name, existing, isNotCreated],
+    () => checkTopicName(enteredDraft.name, checksForDuplicates ? existingNames : NO_NAMES),
+    [enteredDraft.name, existingNames, checksForDuplicates],
   )
-  const submit = useSubmit(create)
+  const submit = useSubmit(createMutation)
   return {
     draft,
     name,
-    problems: wasSubmitted ? problemsOf(draft, brokerCount, existing) : {},
+    problems: wasSubmitted ? validateTopicDraft(draft, brokerCount, existingNames) : {},
     brokerCount,
-    create,
-    cli: createTopicCommand(
+    create: createMutation,
+    cliCommand: createTopicCommand(
       draft,
       connection.profile?.bootstrapServers ?? '',
       securityFolderOf(connection.profile),
     ),
-    change: (part: Partial<TopicDraft>) => {
-      if (part.replicationFactor !== undefined) setReplicasTouched(true)
-      setTyped((current) => ({ ...current, moreConfigs: draft.moreConfigs, ...part }))
-      create.reset()
+    updateDraft: (changes: Partial<TopicDraft>) => {
+      if (changes.replicationFactor !== undefined) setIsReplicationFactorEdited(true)
+      setEnteredDraft((current) => ({ ...current, moreConfigs: draft.moreConfigs, ...changes }))
+      createMutation.reset()
     },
     submit: async () => {
-      setTyped(draft)
+      setEnteredDraft(draft)
       setWasSubmitted(true)
-      if (Object.keys(problemsOf(draft, brokerCount, existing)).length === 0) await submit(draft)
+      if (Object.keys(validateTopicDraft(draft, brokerCount, existingNames)).length === 0) await submit(draft)
     },
   }
 }
 
 /** Asks for confirmation if the connection requires it, creates the topic and opens its page. */
-function useSubmit(create: ReturnType<typeof useCreateTopic>): (draft: TopicDraft) => Promise<void> {
+function useSubmit(createMutation: ReturnType<typeof useCreateTopic>): (draft: TopicDraft) => Promise<void> {
   const connection = useConnection()
   const { confirm } = useGuardedAction()
   const openPage = useOpenPage()
   return async (draft) => {
     const { name, partitionCount, replicationFactor } = draft
     if (partitionCount === null || replicationFactor === null) return
-    const answer = await confirm({
+    const confirmation = await confirm({
       title: 'Create topic',
       description: `Creates ${name} on ${connection.name} with ${plural(partitionCount, 'partition')} and replication factor ${replicationFactor}.`,
       confirmLabel: 'Create topic',
       objectName: name,
     })
-    if (answer === null) return
-    create.mutate(
-      { name, partitionCount, replicationFactor, configs: configsOf(draft), ...answer },
+    if (confirmation === null) return
+    createMutation.mutate(
+      { name, partitionCount, replicationFactor, configs: configOverrides(draft), ...confirmation },
       { onSuccess: () => openPage(routes.topic(connection.id, name), { replaces: true }) },
     )
   }
 }
 
-/** The config overrides of the template as `name=value` lines; empty without a template. */
-function useOverrides(template: TopicTemplate | undefined): string {
+/**
+ * Returns the config overrides of the template topic as `name=value` lines, or an empty string if there is no template.
+ */
+function useTemplateConfigs(template: TopicTemplate | undefined): string {
   const client = useClient()
   const connection = useConnection()
   const { data } = useQuery({
@@ -115,7 +123,7 @@ function initialDraft(template: TopicTemplate | undefined): TopicDraft {
   return {
     name: '',
     partitionCount: template?.partitionCount ?? DEFAULT_PARTITIONS,
-    replicationFactor: template?.replicationFactor ?? DEFAULT_REPLICAS,
+    replicationFactor: template?.replicationFactor ?? DEFAULT_REPLICATION_FACTOR,
     cleanupPolicy: 'delete',
     retention: '',
     minInSyncReplicas: null,

@@ -23,8 +23,8 @@ import { CreateTopicDialog } from './create-topic-dialog.tsx'
 import { DeleteTopicsDialog } from './delete-topics-dialog.tsx'
 import { EmptyTopicDialog } from './empty-topic-dialog.tsx'
 
-/** The open dialog and its topics. */
-type OpenDialog =
+/** Identifies the dialog that is open and the topics that it acts on. */
+type ActiveDialog =
   | { readonly dialog: 'delete' | 'config'; readonly names: readonly string[] }
   | {
       readonly dialog: 'empty' | 'addPartitions' | 'clone'
@@ -36,11 +36,13 @@ type OpenDialog =
 type MenuBuilder = (topic: TargetTopic, cleanupPolicy: string | null) => readonly MenuEntry[]
 
 export interface TopicActions {
-  /** The row menu: tab links and topic actions. */
-  readonly menuOf: MenuBuilder
-  /** The topic page menu: actions only. */
+  /**
+   * Builds the context menu for a row of the topic list: links to the tabs of the topic page, and the topic actions.
+   */
+  readonly rowMenuItems: MenuBuilder
+  /** Builds the menu of the topic page, which contains only the topic actions. */
   readonly actionMenuItems: MenuBuilder
-  readonly askDelete: (names: readonly string[]) => void
+  readonly openDeleteDialog: (names: readonly string[]) => void
   /** Opens the dialog that changes a config of several topics. */
   readonly openConfigDialog: (names: readonly string[]) => void
   readonly dialogs: ReactNode
@@ -50,14 +52,14 @@ type TargetTopic = Pick<TopicSummary, 'name' | 'partitionCount' | 'replicationFa
 
 /** Provides the menus and dialogs for topics. */
 export function useTopicActions(onDeleted?: () => void): TopicActions {
-  const [open, setOpen] = useState<OpenDialog | null>(null)
+  const [activeDialog, setActiveDialog] = useState<ActiveDialog | null>(null)
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
-  const close = () => setOpen(null)
-  const askDelete = (names: readonly string[]) => setOpen({ dialog: 'delete', names })
+  const close = () => setActiveDialog(null)
+  const openDeleteDialog = (names: readonly string[]) => setActiveDialog({ dialog: 'delete', names })
 
-  const linksOf = ({ name }: TargetTopic): readonly MenuEntry[] =>
+  const tabLinkEntries = ({ name }: TargetTopic): readonly MenuEntry[] =>
     TABS.map(({ tab, label, icon }) => ({
       id: tab,
       label,
@@ -65,25 +67,31 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
       onSelect: () => openPage(routes.topic(connectionId, name, { tab })),
     }))
   const actionMenuItems = (topic: TargetTopic, cleanupPolicy: string | null): readonly MenuEntry[] => {
-    const copy: MenuEntry = {
+    const copyEntry: MenuEntry = {
       id: 'copy',
       label: 'Copy name',
       icon: <Copy size={14} />,
       shortcut: 'mod+c',
       onSelect: () => void copyText(topic.name),
     }
-    if (readOnlyReason !== null) return [copy, 'divider', { caption: readOnlyReason }]
-    const show = (dialog: 'empty' | 'addPartitions' | 'clone') => () => setOpen({ dialog, ...topic })
-    const internalReason = topic.isInternal ? 'Kafka stores its own state in this topic.' : null
+    if (readOnlyReason !== null) return [copyEntry, 'divider', { caption: readOnlyReason }]
+    const dialogOpener = (dialog: 'empty' | 'addPartitions' | 'clone') => () =>
+      setActiveDialog({ dialog, ...topic })
+    const internalTopicReason = topic.isInternal ? 'Kafka stores its own state in this topic.' : null
     return [
-      copy,
-      { id: 'clone', label: 'Create similar topic…', icon: <CopyPlus size={14} />, onSelect: show('clone') },
+      copyEntry,
+      {
+        id: 'clone',
+        label: 'Create similar topic…',
+        icon: <CopyPlus size={14} />,
+        onSelect: dialogOpener('clone'),
+      },
       {
         id: 'add',
         label: 'Add partitions…',
         icon: <SplitSquareHorizontal size={14} />,
-        disabledReason: internalReason,
-        onSelect: show('addPartitions'),
+        disabledReason: internalTopicReason,
+        onSelect: dialogOpener('addPartitions'),
       },
       'divider',
       {
@@ -91,29 +99,29 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
         label: 'Delete all records…',
         icon: <Eraser size={14} />,
         isDanger: true,
-        disabledReason: internalReason ?? compactedReason(cleanupPolicy),
-        onSelect: show('empty'),
+        disabledReason: internalTopicReason ?? compactedReason(cleanupPolicy),
+        onSelect: dialogOpener('empty'),
       },
       {
         id: 'delete',
         label: 'Delete topic…',
         icon: <Trash2 size={14} />,
         isDanger: true,
-        disabledReason: internalReason,
-        onSelect: () => askDelete([topic.name]),
+        disabledReason: internalTopicReason,
+        onSelect: () => openDeleteDialog([topic.name]),
       },
     ]
   }
   return {
-    menuOf: (topic, cleanupPolicy) => [
-      ...linksOf(topic),
+    rowMenuItems: (topic, cleanupPolicy) => [
+      ...tabLinkEntries(topic),
       'divider',
       ...actionMenuItems(topic, cleanupPolicy),
     ],
     actionMenuItems,
-    askDelete,
-    openConfigDialog: (names) => setOpen({ dialog: 'config', names }),
-    dialogs: <TopicDialogs open={open} onClose={close} onDeleted={onDeleted} />,
+    openDeleteDialog,
+    openConfigDialog: (names) => setActiveDialog({ dialog: 'config', names }),
+    dialogs: <TopicDialogs activeDialog={activeDialog} onClose={close} onDeleted={onDeleted} />,
   }
 }
 
@@ -126,36 +134,48 @@ const TABS = [
 
 function compactedReason(cleanupPolicy: string | null): string | null {
   return cleanupPolicy !== null && !cleanupPolicy.includes('delete')
-    ? 'Records can be deleted only if cleanup.policy includes delete.'
+    ? 'Records can be deleted only if cleanup.policy includes “delete”.'
     : null
 }
 
 export function TopicDialogs({
-  open,
+  activeDialog,
   onClose,
   onDeleted,
 }: {
-  readonly open: OpenDialog | null
+  readonly activeDialog: ActiveDialog | null
   readonly onClose: () => void
   readonly onDeleted: (() => void) | undefined
 }) {
-  if (open === null) return null
-  switch (open.dialog) {
+  if (activeDialog === null) return null
+  switch (activeDialog.dialog) {
     case 'delete':
       return (
         <DeleteTopicsDialog
-          names={open.names}
+          names={activeDialog.names}
           onClose={onClose}
           {...(onDeleted === undefined ? {} : { onDeleted })}
         />
       )
     case 'config':
-      return <ChangeConfigDialog topics={open.names} onClose={onClose} />
+      return <ChangeConfigDialog topics={activeDialog.names} onClose={onClose} />
     case 'empty':
-      return <EmptyTopicDialog name={open.name} partitionCount={open.partitionCount} onClose={onClose} />
+      return (
+        <EmptyTopicDialog
+          name={activeDialog.name}
+          partitionCount={activeDialog.partitionCount}
+          onClose={onClose}
+        />
+      )
     case 'addPartitions':
-      return <AddPartitionsDialog name={open.name} partitionCount={open.partitionCount} onClose={onClose} />
+      return (
+        <AddPartitionsDialog
+          name={activeDialog.name}
+          partitionCount={activeDialog.partitionCount}
+          onClose={onClose}
+        />
+      )
     case 'clone':
-      return <CreateTopicDialog like={open} onClose={onClose} />
+      return <CreateTopicDialog template={activeDialog} onClose={onClose} />
   }
 }

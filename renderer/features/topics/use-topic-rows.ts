@@ -17,19 +17,19 @@ const NO_NAMES: readonly string[] = []
 
 export interface TopicRows {
   readonly rows: readonly TopicRow[]
-  /** Number of topics whose statistics are loaded. */
+  /** Number of topics whose statistics are loaded. Always 0 unless the caller needs the statistics of all topics. */
   readonly loadedCount: number
   readonly error: unknown
 }
 
-/** Combines topics with their statistics, lag and rates. The values of visible topics are loaded first. */
+/** Combines topics with their statistics, lag and rates. Data for the visible topics is loaded first. */
 export function useTopicRows(
   topics: readonly TopicSummary[],
-  options: { readonly visibleNames: readonly string[]; readonly needsAll: boolean },
+  options: { readonly visibleNames: readonly string[]; readonly needsAllRows: boolean },
 ): TopicRows {
-  const { visibleNames, needsAll } = options
+  const { visibleNames, needsAllRows } = options
   const allNames = useMemo(() => topics.map(({ name }) => name), [topics])
-  const { byName, error } = useTopicStats({ visibleNames, allNames, needsAll })
+  const { byName, error } = useTopicStats({ visibleNames, allNames, needsAllRows })
   const { byName: ratesByName } = useTopicRates(visibleNames)
   const lagOf = useTopicLags()
   const rows = useMemo(
@@ -45,22 +45,22 @@ export function useTopicRows(
     [topics, byName, lagOf, ratesByName],
   )
   const loadedCount = useMemo(
-    () => (needsAll ? allNames.filter((name) => byName.has(name)).length : 0),
-    [needsAll, allNames, byName],
+    () => (needsAllRows ? allNames.filter((name) => byName.has(name)).length : 0),
+    [needsAllRows, allNames, byName],
   )
   return { rows, loadedCount, error }
 }
 
 /**
- * Returns a lookup for the highest lag of a topic. It yields null if no group reads the topic, and undefined if the lag
- * is unknown.
+ * Returns a function that looks up the highest consumer lag of a topic. The function returns null if no group reads the
+ * topic, and undefined if the lag is unknown.
  */
 function useTopicLags(): (topic: string) => TopicLag | null | undefined {
   const { data } = useQuery(topicQueries.lags(useClient(), useConnectionId()))
   return useMemo(() => {
     const byTopic = new Map(data?.lags.map((lag) => [lag.topic, lag]))
-    const missing = data === undefined || data.isPartial ? undefined : null
-    return (topic) => byTopic.get(topic) ?? missing
+    const fallback = data === undefined || data.isPartial ? undefined : null
+    return (topic) => byTopic.get(topic) ?? fallback
   }, [data])
 }
 
@@ -70,12 +70,12 @@ function useTopicRates(visibleNames: readonly string[]): StatsView<TopicRates> {
   const source = useMemo(
     (): StatsSource<TopicRates> => ({
       queryKey: [...topicQueries.all(connectionId), 'rates'],
-      maxBatch: MAX_RATES_TOPICS,
+      maxBatchSize: MAX_RATES_TOPICS,
       visibleMaxAgeMs: RATES_REFRESH_MS,
-      read: (names, signal) => client.topics.rates({ connectionId, names }, { signal }),
+      fetchStats: (names, signal) => client.topics.rates({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),
     [client, connectionId],
   )
-  return useBatchedStats(source, { visibleNames, allNames: NO_NAMES, needsAll: false })
+  return useBatchedStats(source, { visibleNames, allNames: NO_NAMES, needsAllRows: false })
 }

@@ -8,7 +8,7 @@ import { formatDuration } from '../../lib/format-duration.ts'
 import { StateDot, type StateTone } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { offerText } from './welcome-text.ts'
+import { introText } from './welcome-text.ts'
 
 export interface StartCardProps {
   readonly status: LocalClusterStatus | undefined
@@ -16,18 +16,21 @@ export interface StartCardProps {
   readonly onOpenLocalClusterPage: () => void
 }
 
-/** Starts the local cluster. Shows the startup steps with their times, then the bootstrap servers. */
+/**
+ * The card on the welcome page that starts the local cluster. It shows the progress of each startup step, and then the
+ * bootstrap servers.
+ */
 export function StartCard({ status, onOpen, onOpenLocalClusterPage }: StartCardProps) {
   const client = useClient()
-  const start = useMutation({ mutationFn: () => client.localCluster.start({}) })
+  const startMutation = useMutation({ mutationFn: () => client.localCluster.start({}) })
   const isRunning = status?.state === 'running'
-  const isChangingState = status?.state === 'starting' || start.isPending
-  const problem = start.isError ? errorMessage(start.error) : (status?.error ?? null)
+  const isStarting = status?.state === 'starting' || startMutation.isPending
+  const problem = startMutation.isError ? errorMessage(startMutation.error) : (status?.error ?? null)
   return (
     <section className="welcome-card" aria-live="polite">
       <h2>Local cluster</h2>
-      {status === undefined || (status.state === 'stopped' && !isChangingState) ? (
-        <p>{offerText(status)}</p>
+      {status === undefined || (status.state === 'stopped' && !isStarting) ? (
+        <p>{introText(status)}</p>
       ) : (
         <ol className="welcome-steps">
           {status.nodes.map((node) => (
@@ -74,8 +77,8 @@ export function StartCard({ status, onOpen, onOpenLocalClusterPage }: StartCardP
           </div>
         </>
       ) : (
-        <Button variant="primary" isBusy={isChangingState} onClick={() => start.mutate()}>
-          {isChangingState ? 'Starting' : 'Start local cluster'}
+        <Button variant="primary" isBusy={isStarting} onClick={() => startMutation.mutate()}>
+          {isStarting ? 'Starting' : 'Start local cluster'}
         </Button>
       )}
     </section>

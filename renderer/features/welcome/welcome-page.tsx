@@ -9,15 +9,18 @@ import { StartCard } from './start-card.tsx'
 import { demoText, summaryText } from './welcome-text.ts'
 import './welcome.css'
 
-/** The page for the first start. The user starts the local cluster or connects to another cluster. */
+/**
+ * The page that Loupe shows on first launch. From here, the user can start the local cluster or connect to another
+ * cluster.
+ */
 export function WelcomePage() {
   const { update } = useSettings()
   const status = useLocalCluster()
   const openPage = useOpenPage()
-  const [isExplained, setIsExplained] = useState(false)
+  const [isAboutExpanded, setIsAboutExpanded] = useState(false)
   const latestUpdate = useRef(update)
   latestUpdate.current = update
-  // Mark the welcome page as seen on unmount, because the user can also leave it with the side bar or a link.
+  // Mark the welcome page as seen on unmount, because the user can also leave it through the side bar or a link.
   useEffect(() => () => void latestUpdate.current({ hasSeenWelcome: true }), [])
   const leave = (target: ReturnType<typeof routes.overview>) => {
     openPage(target)
@@ -51,7 +54,7 @@ export function WelcomePage() {
           </section>
           <section className="welcome-card">
             <h2>About Loupe</h2>
-            {isExplained ? (
+            {isAboutExpanded ? (
               <ul className="welcome-facts">
                 <li>
                   The local cluster is compatible with Kafka. It uses Kafka’s protocol and log format, so any
@@ -65,8 +68,8 @@ export function WelcomePage() {
               <p>{summaryText(status)}</p>
             )}
             <div className="fill" />
-            <Button onClick={() => setIsExplained(!isExplained)} aria-expanded={isExplained}>
-              {isExplained ? 'Less' : 'Explain'}
+            <Button onClick={() => setIsAboutExpanded(!isAboutExpanded)} aria-expanded={isAboutExpanded}>
+              {isAboutExpanded ? 'Less' : 'Explain'}
             </Button>
           </section>
         </div>

@@ -11,27 +11,27 @@ function brokersText(count: number): string {
   return `${COUNT_LABELS[count] ?? count} ${count === 1 ? 'broker' : 'brokers'}`
 }
 
-/** Describes the cluster before its first start. */
-export function offerText(status: ClusterSettings | undefined): string {
-  const end = 'No installation or configuration, ready in a second or two.'
-  if (status === undefined) return `A Kafka cluster inside Loupe. ${end}`
-  const kafka = brokersText(status.brokerCount).replace(' ', ' Kafka ')
-  return `${kafka} inside Loupe, ${status.demo.isEnabled ? 'with demo data' : 'empty'}. ${end}`
+/** Describes the local cluster to a user who has not started it yet. */
+export function introText(status: ClusterSettings | undefined): string {
+  const closingSentence = 'No installation or configuration, ready in a second or two.'
+  if (status === undefined) return `A Kafka cluster inside Loupe. ${closingSentence}`
+  const brokersLabel = brokersText(status.brokerCount).replace(' ', ' Kafka ')
+  return `${brokersLabel} inside Loupe, ${status.demo.isEnabled ? 'with demo data' : 'empty'}. ${closingSentence}`
 }
 
 /** Describes the local cluster in one sentence. */
 export function summaryText(status: ClusterSettings | undefined): string {
-  if (status === undefined) return 'A Kafka cluster on this machine, and all screens to inspect it.'
+  if (status === undefined) return 'A Kafka cluster on this machine, and the tools to inspect it.'
   const brokers = `${brokersText(status.brokerCount)} on this machine`
   return status.demo.isEnabled
-    ? `${brokers}, with demo data from a small shop, and all screens to inspect the cluster.`
-    : `${brokers}, and all screens to inspect ${status.brokerCount === 1 ? 'it' : 'them'}.`
+    ? `${brokers}, with demo data from a small shop, and the tools to inspect the cluster.`
+    : `${brokers}, and the tools to inspect ${status.brokerCount === 1 ? 'it' : 'them'}.`
 }
 
 /** Describes the demo data. */
 export function demoText(status: ClusterSettings | undefined): string {
   const shop = 'a small shop with orders, payments and clicks. One consumer is slow on purpose.'
   return status?.demo.isEnabled === false
-    ? `Demo data is off. To turn it on, open the page “Local cluster”. The data comes from ${shop}`
+    ? `Demo data is off. To turn it on, open the “Local cluster” page. The data comes from ${shop}`
     : `Demo data comes from ${shop}`
 }

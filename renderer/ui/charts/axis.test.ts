@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { roundUp, timeTicks } from './axis.ts'
+import { roundUpAxisMax, timeTicks } from './axis.ts'
 
 const labels = (spanMs: number) => {
   const { ticksMs, format } = timeTicks({ fromMs: 1_234, toMs: 1_234 + spanMs }, 'utc')
@@ -17,7 +17,7 @@ describe('timeTicks', () => {
   })
 })
 
-describe('roundUp', () => {
+describe('roundUpAxisMax', () => {
   it.each([
     [0, 1],
     [1, 1],
@@ -26,7 +26,7 @@ describe('roundUp', () => {
     [101, 200],
     [2_300, 2_500],
     [9_165, 10_000],
-  ])('rounds %d up to %d', (value, top) => {
-    expect(roundUp(value)).toBe(top)
+  ])('rounds %d up to %d', (value, expectedMax) => {
+    expect(roundUpAxisMax(value)).toBe(expectedMax)
   })
 })

@@ -1,8 +1,8 @@
-/** Calculates round values for the labels of both axes. */
+/** Calculates round tick values for the time axis and the value axis of a chart. */
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import type { Series, TimeRange } from './time-series.ts'
 
-/** Sizes of the axes in px. The crosshair covers the rest of the chart. */
+/** Sizes of the axes in px. The crosshair overlay covers the chart area outside these margins. */
 export const VALUE_AXIS_WIDTH = 84
 export const TIME_AXIS_HEIGHT = 18
 export const PLOT_TOP = 7
@@ -12,7 +12,7 @@ const MINUTE = 60 * SECOND
 const HOUR = 60 * MINUTE
 const DAY = 24 * HOUR
 
-const TIME_STEPS = [
+const TIME_STEPS_MS = [
   ...[5, 10, 15, 30].map((count) => count * SECOND),
   ...[1, 2, 5, 10, 15, 30].map((count) => count * MINUTE),
   ...[1, 2, 3, 6, 12].map((count) => count * HOUR),
@@ -20,10 +20,10 @@ const TIME_STEPS = [
 
 const MAX_TIME_TICKS = 6
 /**
- * Minimum distance between a label and the end of the axis, as a fraction of the axis length. A closer label would
- * not fit.
+ * Minimum distance between a label and the end of the axis, as a fraction of the axis length. A label that is closer to
+ * the end would be clipped.
  */
-const TICK_MARGIN = 0.05
+const TICK_MARGIN_RATIO = 0.05
 
 export interface TimeTicks {
   readonly ticksMs: readonly number[]
@@ -33,17 +33,17 @@ export interface TimeTicks {
 export function timeTicks({ fromMs, toMs }: TimeRange, timeZone: TimeZone): TimeTicks {
   const spanMs = toMs - fromMs
   const stepMs =
-    TIME_STEPS.find((step) => spanMs / step <= MAX_TIME_TICKS) ??
+    TIME_STEPS_MS.find((step) => spanMs / step <= MAX_TIME_TICKS) ??
     Math.ceil(spanMs / MAX_TIME_TICKS / DAY) * DAY
   const ticksMs: number[] = []
-  const firstMs = fromMs + spanMs * TICK_MARGIN
-  const lastMs = toMs - spanMs * TICK_MARGIN
+  const firstMs = fromMs + spanMs * TICK_MARGIN_RATIO
+  const lastMs = toMs - spanMs * TICK_MARGIN_RATIO
   for (let atMs = Math.ceil(firstMs / stepMs) * stepMs; atMs <= lastMs; atMs += stepMs) ticksMs.push(atMs)
-  const length = stepMs < MINUTE ? 'hh:mm:ss'.length : 'hh:mm'.length
+  const labelLength = stepMs < MINUTE ? 'hh:mm:ss'.length : 'hh:mm'.length
   return {
     ticksMs,
     format: (atMs) =>
-      stepMs >= DAY ? formatDate(atMs, timeZone) : formatTimeOfDay(atMs, timeZone).slice(0, length),
+      stepMs >= DAY ? formatDate(atMs, timeZone) : formatTimeOfDay(atMs, timeZone).slice(0, labelLength),
   }
 }
 
@@ -57,7 +57,7 @@ export function maximumOf(series: readonly Series[]): number {
 }
 
 /** Rounds a value up to 1, 2, 2.5, 5 or 10 times a power of ten. The result is at least 1. */
-export function roundUp(value: number): number {
+export function roundUpAxisMax(value: number): number {
   if (value <= 1) return 1
   const power = 10 ** Math.floor(Math.log10(value))
   const step = [1, 2, 2.5, 5, 10].find((factor) => factor * power >= value) ?? 10

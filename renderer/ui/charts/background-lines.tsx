@@ -2,7 +2,10 @@ import { usePlotArea } from 'recharts'
 import { type LineScale, linesPath } from './lines-path.ts'
 import type { TimeSeries } from './time-series.ts'
 
-/** Draws many series as faint lines. They are one path, because Recharts is too slow for hundreds of lines. */
+/**
+ * Draws many series as faint lines. All lines are drawn as a single SVG path, because Recharts is too slow for hundreds
+ * of lines.
+ */
 export function BackgroundLines({ data, ...scale }: Omit<LineScale, 'area'> & { readonly data: TimeSeries }) {
   const area = usePlotArea()
   return (

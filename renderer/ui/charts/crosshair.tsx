@@ -5,7 +5,9 @@ import { formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 import { PLOT_TOP, TIME_AXIS_HEIGHT, VALUE_AXIS_WIDTH } from './axis.ts'
 import { nearestIndex, type TimeRange, type TimeSeries } from './time-series.ts'
 
-/** Stores the time at the mouse pointer. All charts with the same store show a crosshair at this time. */
+/**
+ * Stores the timestamp under the mouse pointer. All charts with the same store show a crosshair at this time.
+ */
 export type CrosshairStore = Store<number | null>
 
 export interface CrosshairProps {
@@ -17,18 +19,18 @@ export interface CrosshairProps {
 }
 
 /**
- * Draws a line at the sample that is nearest to the pointer, and shows the values of this sample. It is an overlay, so
- * moving it does not re-render the chart.
+ * Draws a line at the sample that is nearest to the pointer, and shows the values of this sample. The crosshair is an
+ * overlay, so moving it does not re-render the chart.
  */
 export function Crosshair({ store, data, colors, range, timeZone }: CrosshairProps) {
-  const pointedMs = useStore(store)
+  const hoveredMs = useStore(store)
   const spanMs = range.toMs - range.fromMs
   const onPointerMove = (event: PointerEvent<HTMLDivElement>) => {
     const box = event.currentTarget.getBoundingClientRect()
     const fraction = Math.min(1, Math.max(0, (event.clientX - box.left) / box.width))
     store.set(range.fromMs + fraction * spanMs)
   }
-  const index = pointedMs === null ? -1 : nearestIndex(data.timesMs, pointedMs)
+  const index = hoveredMs === null ? -1 : nearestIndex(data.timesMs, hoveredMs)
   const atMs = data.timesMs[index]
   const fraction = atMs === undefined ? 0 : (atMs - range.fromMs) / spanMs
   return (

@@ -1,6 +1,9 @@
 import type { TimeRange, TimeSeries } from './time-series.ts'
 
-/** Maps times and values to an area in px. */
+/**
+ * Defines how timestamps and values map to pixel coordinates. `bottom` and `top` are the data values at the lower and
+ * the upper edge of `area`.
+ */
 export interface LineScale {
   readonly range: TimeRange
   readonly bottom: number
@@ -8,11 +11,11 @@ export interface LineScale {
   readonly area: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
 }
 
-/** Returns an SVG path with a line for each series. A line is interrupted where a value is missing. */
+/** Returns an SVG path with a line for each series. A line has a gap where a value is missing. */
 export function linesPath({ timesMs, series }: TimeSeries, { range, bottom, top, area }: LineScale): string {
   const xs = timesMs.map((timeMs) => {
-    const share = Math.max(0, Math.min(1, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
-    return Math.round(area.x + share * area.width)
+    const fraction = Math.max(0, Math.min(1, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
+    return Math.round(area.x + fraction * area.width)
   })
   const yOf = (value: number) => (area.y + (area.height * (top - value)) / (top - bottom)).toFixed(1)
   return series

@@ -2,8 +2,8 @@ const WIDTH = 76
 const HEIGHT = 16
 
 /**
- * A small line chart without axes. Its scale starts at zero. Screen readers ignore the chart, so show the current
- * value as text.
+ * A small line chart without axes. Its scale starts at zero. Screen readers ignore the chart, so the caller must also
+ * show the current value as text.
  */
 export function Sparkline({ values }: { readonly values: readonly number[] }) {
   const largest = Math.max(...values)

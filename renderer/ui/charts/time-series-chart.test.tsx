@@ -7,7 +7,7 @@ import { TimeSeriesChart, type TimeSeriesChartProps } from './time-series-chart.
 
 const START_MS = Date.UTC(2026, 0, 2, 3, 4, 0)
 
-const lag: TimeSeries = {
+const lagData: TimeSeries = {
   timesMs: [0, 1_000, 2_000, 30_000].map((ms) => START_MS + ms),
   series: [{ name: 'lag', values: [5, 1_200, 40, 60] }],
 }
@@ -15,7 +15,7 @@ const lag: TimeSeries = {
 const chart = (props: Partial<TimeSeriesChartProps>) => (
   <TimeSeriesChart
     label="Total lag"
-    data={lag}
+    data={lagData}
     unit="records"
     timeZone="utc"
     gapMs={5_000}
@@ -25,18 +25,19 @@ const chart = (props: Partial<TimeSeriesChartProps>) => (
   />
 )
 
-// Load the plot before the tests, because loading can take longer than the timeout of an assertion.
+// Import the lazily loaded plot module before the tests, because the import can take longer than an assertion's
+// timeout.
 beforeAll(() => import('./time-series-plot.tsx').then(() => {}))
 
 describe('TimeSeriesChart', () => {
-  it('interrupts the line where samples are missing', async () => {
+  it('leaves a gap in the line where samples are missing', async () => {
     const screen = await renderWidget(chart({}))
-    const line = () => screen.container.querySelector('.recharts-area-curve')?.getAttribute('d') ?? ''
-    await expect.poll(line).toMatch(/^M.+M/)
+    const linePath = () => screen.container.querySelector('.recharts-area-curve')?.getAttribute('d') ?? ''
+    await expect.poll(linePath).toMatch(/^M.+M/)
     await expect.poll(() => screen.container.textContent).toMatch(/2\s000\srecords/)
   })
 
-  it('opens a table with the same numbers by keyboard, newest first', async () => {
+  it('lets a keyboard user open a table of the samples, newest first', async () => {
     const screen = await renderWidget(chart({}))
     await userEvent.tab()
     await userEvent.keyboard('{Enter}')
@@ -45,13 +46,13 @@ describe('TimeSeriesChart', () => {
     await expect.element(rows.nth(3)).toMatchTextContent(/^2026-01-02 03:04:01.0001\s200\+1\s195$/)
   })
 
-  it('shows the crosshair at the same time in charts with the same store', async () => {
+  it('shows the crosshair at the same timestamp in all charts that share a crosshair store', async () => {
     const crosshair = createStore<number | null>(null)
-    const other = { ...lag, series: [{ name: 'rate', values: [1, 2, 3, 4] }] }
+    const rateData = { ...lagData, series: [{ name: 'rate', values: [1, 2, 3, 4] }] }
     const screen = await renderWidget(
       <>
         {chart({ crosshair })}
-        {chart({ crosshair, label: 'Rate', data: other })}
+        {chart({ crosshair, label: 'Rate', data: rateData })}
       </>,
     )
     await expect.poll(() => screen.container.querySelectorAll('.crosshair-area').length).toBe(2)

@@ -7,7 +7,7 @@ import type { TimeZone } from '../../lib/format-time.ts'
 import { IconButton } from '../button.tsx'
 import { maximumOf } from './axis.ts'
 import { Crosshair, type CrosshairStore } from './crosshair.tsx'
-import { rangeOf, type TimeRange, type TimeSeries, withOthers } from './time-series.ts'
+import { mergeSmallestSeries, type TimeRange, type TimeSeries, timeRangeOf } from './time-series.ts'
 import { TimeSeriesTable } from './time-series-table.tsx'
 import './charts.css'
 
@@ -28,40 +28,40 @@ export interface TimeSeriesChartProps {
   /** The unit in the plural, for example `records`. */
   readonly unit: string
   readonly timeZone: TimeZone
-  /** The line is interrupted if two samples are further apart than this. */
+  /** The line has a gap between two samples that are further apart than this. */
   readonly gapMs: number
   /** Height in px, including the axes. */
   readonly height: number
-  /** The text if there are no samples. */
+  /** The text to show if there are no samples. */
   readonly emptyText: string
   /**
    * The range of the time axis. By default from the first to the last sample. Pass the same range to charts that the
    * user compares.
    */
   readonly range?: TimeRange
-  /** Charts with the same store show the crosshair at the same time. */
+  /** Charts that use the same store show their crosshairs at the same timestamp. */
   readonly crosshair?: CrosshairStore
   /** One colour for each series. By default the categorical colours, or the accent colour for a single series. */
   readonly colors?: readonly string[]
 }
 
 /**
- * A chart of values over time, with a crosshair and a table of the numbers. The height is the same while loading and
- * without samples.
+ * A time series chart with a crosshair and a button that shows the samples as a table. The chart keeps its height while
+ * it is loading or empty.
  */
 export function TimeSeriesChart(props: TimeSeriesChartProps) {
   const { label, unit, timeZone, gapMs, height } = props
   const [isTableOpen, setIsTableOpen] = useState(false)
   const [ownCrosshair] = useState(() => createStore<number | null>(null))
-  const data = useMemo(() => props.data && withOthers(props.data), [props.data])
-  const range = props.range ?? (data === undefined ? null : rangeOf(data.timesMs, MIN_SPAN_MS))
+  const data = useMemo(() => props.data && mergeSmallestSeries(props.data), [props.data])
+  const range = props.range ?? (data === undefined ? null : timeRangeOf(data.timesMs, MIN_SPAN_MS))
   const isEmpty = data === undefined || data.timesMs.length === 0
   const colors =
     props.colors ?? (data?.series.length === 1 ? ['var(--accent)'] : [...COLORS, 'var(--text-muted)'])
   return (
     <figure
       className="chart"
-      aria-label={isEmpty || range === null ? label : summaryOf(data, { label, unit, range })}
+      aria-label={isEmpty || range === null ? label : accessibleSummary(data, { label, unit, range })}
     >
       <div className="chart-plot" style={{ '--chart-height': `${height}px` } as CSSProperties}>
         {data === undefined && <div className="chart-wait" />}
@@ -113,7 +113,7 @@ interface SummaryOptions {
   readonly range: TimeRange
 }
 
-function summaryOf(data: TimeSeries, { label, unit, range }: SummaryOptions): string {
+function accessibleSummary(data: TimeSeries, { label, unit, range }: SummaryOptions): string {
   const seconds = Math.round((range.toMs - range.fromMs) / 1_000)
   return `${label}, up to ${formatInteger(maximumOf(data.series))} ${unit} in ${formatDuration(seconds * 1_000)}`
 }

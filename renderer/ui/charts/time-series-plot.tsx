@@ -10,7 +10,7 @@ import {
 } from 'recharts'
 import { formatCompact } from '../../lib/format-number.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
-import { maximumOf, PLOT_TOP, roundUp, TIME_AXIS_HEIGHT, timeTicks, VALUE_AXIS_WIDTH } from './axis.ts'
+import { maximumOf, PLOT_TOP, roundUpAxisMax, TIME_AXIS_HEIGHT, timeTicks, VALUE_AXIS_WIDTH } from './axis.ts'
 import { BackgroundLines } from './background-lines.tsx'
 import { type PlotRow, plotRows, type Series, type TimeRange, type TimeSeries } from './time-series.ts'
 
@@ -32,19 +32,22 @@ export interface TimeSeriesPlotProps {
   }
 }
 
-/** Recharts would wrap the label at a normal space. */
+/** Used in axis labels, because Recharts wraps a label at a normal space. */
 const NO_BREAK_SPACE = '\u00a0'
 
-const tick = { fill: 'var(--text-muted)', fontSize: 'var(--size-caption)' }
+const TICK_STYLE = { fill: 'var(--text-muted)', fontSize: 'var(--size-caption)' }
 
-/** The lines and axes of a chart. This file loads Recharts, so it is loaded when the first chart appears. */
+/**
+ * The lines and axes of a chart. This module imports the large Recharts library, so it is loaded lazily when the first
+ * chart appears.
+ */
 export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
   // Compute the rows with low priority, so that user input is not delayed.
   const data = useDeferredValue(props.data)
   const rows = useMemo(() => plotRows(data, props.gapMs), [data, props.gapMs])
-  const top = useMemo(() => roundUp(maximumOf(data.series)), [data])
+  const axisMax = useMemo(() => roundUpAxisMax(maximumOf(data.series)), [data])
   const { fromMs, toMs } = props.range
-  const times = timeTicks(props.range, props.timeZone)
+  const timeAxisTicks = timeTicks(props.range, props.timeZone)
   const { stackedAxis } = props
   const isFilled = stackedAxis?.isFilled === true || data.series.length === 1
   return (
@@ -62,27 +65,31 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
           scale="time"
           domain={[fromMs, toMs]}
           allowDataOverflow
-          ticks={times.ticksMs}
-          tickFormatter={times.format}
+          ticks={timeAxisTicks.ticksMs}
+          tickFormatter={timeAxisTicks.format}
           height={TIME_AXIS_HEIGHT}
           tickSize={3}
           tickMargin={1}
-          tick={tick}
+          tick={TICK_STYLE}
           stroke="var(--line-strong)"
         />
         <YAxis
           orientation="right"
           width={VALUE_AXIS_WIDTH}
-          domain={[stackedAxis?.bottom ?? 0, stackedAxis?.top ?? top]}
-          ticks={stackedAxis === undefined ? [0, top / 2, top] : [stackedAxis.bottom, stackedAxis.top]}
+          domain={[stackedAxis?.bottom ?? 0, stackedAxis?.top ?? axisMax]}
+          ticks={
+            stackedAxis === undefined ? [0, axisMax / 2, axisMax] : [stackedAxis.bottom, stackedAxis.top]
+          }
           interval={0}
           tickFormatter={(value: number) =>
             stackedAxis?.format(value) ??
-            (value === top ? `${formatCompact(value)}${NO_BREAK_SPACE}${props.unit}` : formatCompact(value))
+            (value === axisMax
+              ? `${formatCompact(value)}${NO_BREAK_SPACE}${props.unit}`
+              : formatCompact(value))
           }
           tickSize={0}
           tickMargin={6}
-          tick={tick}
+          tick={TICK_STYLE}
           axisLine={false}
         />
         {stackedAxis !== undefined && stackedAxis.backgroundSeries.length > 0 && (
@@ -105,7 +112,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
             strokeLinecap="round"
             fill={props.colors[index] ?? 'none'}
             fillOpacity={isFilled && !isDashed ? 0.09 : 0}
-            dot={stackedAxis !== undefined && dotsOfSingleSamples(rows, index, props.colors[index])}
+            dot={stackedAxis !== undefined && isolatedSampleDots(rows, index, props.colors[index])}
             activeDot={false}
             isAnimationActive={false}
           />
@@ -115,11 +122,11 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
   )
 }
 
-/** A sample between two gaps has no line, so it gets a dot. */
-function dotsOfSingleSamples(rows: readonly PlotRow[], series: number, color: string | undefined) {
-  const hasValue = (index: number) => typeof rows[index]?.values[series] === 'number'
-  const isSingle = (index: number) => hasValue(index) && !hasValue(index - 1) && !hasValue(index + 1)
-  if (!rows.some((_, index) => isSingle(index))) return false
+/** Draws a dot for each sample between two gaps, because no line connects such a sample. */
+function isolatedSampleDots(rows: readonly PlotRow[], seriesIndex: number, color: string | undefined) {
+  const hasValue = (index: number) => typeof rows[index]?.values[seriesIndex] === 'number'
+  const isIsolated = (index: number) => hasValue(index) && !hasValue(index - 1) && !hasValue(index + 1)
+  if (!rows.some((_, index) => isIsolated(index))) return false
   return ({ cx, cy, index }: DotItemDotProps) =>
-    isSingle(index) ? <circle key={index} cx={cx} cy={cy} r={2} fill={color} /> : null
+    isIsolated(index) ? <circle key={index} cx={cx} cy={cy} r={2} fill={color} /> : null
 }

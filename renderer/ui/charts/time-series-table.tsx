@@ -13,12 +13,12 @@ export interface TimeSeriesTableProps {
   readonly unit: string
   readonly data: TimeSeries
   readonly timeZone: TimeZone
-  /** By default, values are integers. */
+  /** Formats a value. The default formats it as an integer. */
   readonly format?: (value: number) => string
   readonly onClose: () => void
 }
 
-/** A table with the numbers of a chart, newest first, for keyboard users and screen readers. */
+/** Shows the samples of a chart as a table, newest first, for keyboard users and screen readers. */
 export function TimeSeriesTable({
   label,
   unit,
@@ -28,7 +28,10 @@ export function TimeSeriesTable({
   onClose,
 }: TimeSeriesTableProps) {
   const rows = useMemo(() => [...data.timesMs.keys()].reverse(), [data.timesMs])
-  const columns = useMemo(() => columnsOf(data, { unit, timeZone, format }), [data, unit, timeZone, format])
+  const columns = useMemo(
+    () => buildColumns(data, { unit, timeZone, format }),
+    [data, unit, timeZone, format],
+  )
   return (
     <Dialog
       isOpen
@@ -39,7 +42,7 @@ export function TimeSeriesTable({
         <>
           <span className="fill row muted">
             {plural(rows.length, 'sample')}
-            <CopyButton isSmall text={tabSeparated(data)} what="as tab-separated lines" />
+            <CopyButton isSmall text={toTabSeparated(data)} what="as tab-separated lines" />
           </span>
           <Button onClick={onClose}>Close</Button>
         </>
@@ -59,14 +62,14 @@ export function TimeSeriesTable({
 }
 
 /**
- * Each row is the index of a sample. A chart with one series also has a column with the change since the previous
- * sample.
+ * Builds the table columns. The table's `rows` array contains sample indexes. If there is only one series, an extra
+ * column shows the change since the previous sample.
  */
-function columnsOf(
+function buildColumns(
   { timesMs, series }: TimeSeries,
   { unit, timeZone, format }: Required<Pick<TimeSeriesTableProps, 'unit' | 'timeZone' | 'format'>>,
 ): readonly Column<number>[] {
-  const [only] = series
+  const [onlySeries] = series
   const columns: Column<number>[] = [
     {
       id: 'time',
@@ -78,7 +81,7 @@ function columnsOf(
     ...series.map(
       ({ name, values }, seriesIndex): Column<number> => ({
         id: `series-${seriesIndex}`,
-        header: series.length === 1 ? capitalized(unit) : name,
+        header: series.length === 1 ? capitalize(unit) : name,
         width: 130,
         isNumeric: true,
         isPinned: true,
@@ -86,14 +89,14 @@ function columnsOf(
       }),
     ),
   ]
-  if (series.length === 1 && only !== undefined) {
+  if (series.length === 1 && onlySeries !== undefined) {
     columns.push({
       id: 'change',
       header: 'Change',
       width: 110,
       isNumeric: true,
       isPinned: true,
-      cell: (index) => numberCell(changeAt(only.values, index), true, format),
+      cell: (index) => numberCell(changeAt(onlySeries.values, index), true, format),
     })
   }
   return columns
@@ -101,8 +104,8 @@ function columnsOf(
 
 function changeAt(values: readonly (number | null)[], index: number): number | null {
   const value = values[index] ?? null
-  const before = values[index - 1] ?? null
-  return value === null || before === null ? null : value - before
+  const previousValue = values[index - 1] ?? null
+  return value === null || previousValue === null ? null : value - previousValue
 }
 
 function numberCell(value: number | null, isChange: boolean, format: (value: number) => string) {
@@ -110,12 +113,12 @@ function numberCell(value: number | null, isChange: boolean, format: (value: num
   return `${isChange && value > 0 ? '+' : ''}${format(value)}`
 }
 
-function capitalized(text: string): string {
+function capitalize(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 }
 
 /** Returns the table as text for a spreadsheet, oldest sample first. */
-function tabSeparated({ timesMs, series }: TimeSeries): string {
+function toTabSeparated({ timesMs, series }: TimeSeries): string {
   const header = ['time', ...series.map(({ name }) => name)]
   const lines = timesMs.map((atMs, index) => [
     new Date(atMs).toISOString(),

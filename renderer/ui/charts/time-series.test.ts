@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import {
   MAX_SAMPLES_DRAWN,
   MAX_SERIES,
+  mergeSmallestSeries,
   nearestIndex,
   plotRows,
-  rangeOf,
   type TimeSeries,
-  withOthers,
+  timeRangeOf,
 } from './time-series.ts'
 
 const GAP_MS = 5_000
@@ -25,12 +25,12 @@ describe('plotRows', () => {
     ])
   })
 
-  it('interrupts the line where samples are missing', () => {
+  it('inserts a null value where samples are missing', () => {
     const data = { timesMs: [0, 1_000, 21_000], series: [{ name: 'lag', values: [1, 2, 3] }] }
     expect(plotRows(data, GAP_MS).map(({ values }) => values[0])).toEqual([1, 2, null, 3])
   })
 
-  it('reduces a long series and keeps its peaks, unknown values and gaps', () => {
+  it('downsamples a long series and keeps its peaks, unknown values and gaps', () => {
     const values: (number | null)[] = Array.from({ length: 20_000 }, (_, index) => index % 7)
     values[7_777] = 1_000
     values[12_345] = null
@@ -43,11 +43,11 @@ describe('plotRows', () => {
     expect(rows.filter(({ values: [value] }) => value === null)).toHaveLength(2)
   })
 
-  it('returns at most MAX_SAMPLES_DRAWN rows for many series', () => {
+  it('returns at most `MAX_SAMPLES_DRAWN` rows even if there are many series', () => {
     const values = Array.from({ length: 5_000 }, (_, index) => (index * 7_919) % 1_000)
-    const series = Array.from({ length: 7 }, (_, place) => ({
-      name: `${place}`,
-      values: values.map((value) => (value * (place + 1)) % 997),
+    const series = Array.from({ length: 7 }, (_, seriesIndex) => ({
+      name: `${seriesIndex}`,
+      values: values.map((value) => (value * (seriesIndex + 1)) % 997),
     }))
     const rows = plotRows({ timesMs: seriesOf(values).timesMs, series }, GAP_MS)
     expect(rows.length).toBeGreaterThan(MAX_SAMPLES_DRAWN / 3)
@@ -55,21 +55,21 @@ describe('plotRows', () => {
   })
 })
 
-describe('withOthers', () => {
-  it('adds up the smallest series', () => {
+describe('mergeSmallestSeries', () => {
+  it('merges the smallest series into one “others” series', () => {
     const series = [5, 1, 9, 8, null, 7, 6, 4].map((value, index) => ({ name: `s${index}`, values: [value] }))
-    const shown = withOthers({ timesMs: [0], series }).series
-    expect(shown).toHaveLength(MAX_SERIES + 1)
-    expect(shown.map(({ name }) => name)).toEqual(['s0', 's2', 's3', 's5', 's6', 's7', '2 others'])
-    expect(shown.at(-1)?.values).toEqual([1])
+    const resultSeries = mergeSmallestSeries({ timesMs: [0], series }).series
+    expect(resultSeries).toHaveLength(MAX_SERIES + 1)
+    expect(resultSeries.map(({ name }) => name)).toEqual(['s0', 's2', 's3', 's5', 's6', 's7', '2 others'])
+    expect(resultSeries.at(-1)?.values).toEqual([1])
   })
 })
 
-describe('rangeOf', () => {
+describe('timeRangeOf', () => {
   it('returns a range of at least the minimum length that ends with the last sample', () => {
-    expect(rangeOf([90_000, 95_000], 60_000)).toEqual({ fromMs: 35_000, toMs: 95_000 })
-    expect(rangeOf([0, 95_000], 60_000)).toEqual({ fromMs: 0, toMs: 95_000 })
-    expect(rangeOf([], 60_000)).toBeNull()
+    expect(timeRangeOf([90_000, 95_000], 60_000)).toEqual({ fromMs: 35_000, toMs: 95_000 })
+    expect(timeRangeOf([0, 95_000], 60_000)).toEqual({ fromMs: 0, toMs: 95_000 })
+    expect(timeRangeOf([], 60_000)).toBeNull()
   })
 })
 
@@ -79,7 +79,7 @@ describe('nearestIndex', () => {
     [14, 0],
     [16, 1],
     [99, 2],
-  ])('returns the sample nearest to %d ms: %d', (atMs, index) => {
+  ])('for the time %d ms, returns index %d, which is the nearest sample', (atMs, index) => {
     expect(nearestIndex([10, 20, 40], atMs)).toBe(index)
   })
 

@@ -1,9 +1,9 @@
-/** The data of a time-series chart, and functions that compute the drawn samples. */
+/** The data of a time-series chart, and functions that select which samples to draw. */
 
 export interface Series {
   readonly name: string
   readonly isDashed?: boolean
-  /** One value for each time; null if the value is unknown. */
+  /** One value for each entry of `timesMs`; null if the value is unknown. */
   readonly values: readonly (number | null)[]
 }
 
@@ -21,7 +21,7 @@ export interface TimeRange {
 
 export interface PlotRow {
   readonly atMs: number
-  /** One value for each series. Null interrupts the line. */
+  /** One value for each series. Null leaves a gap in the line. */
   readonly values: readonly (number | null)[]
 }
 
@@ -32,19 +32,22 @@ export const MAX_SERIES = 6
 export const MAX_SAMPLES_DRAWN = 300
 
 /**
- * Returns the `MAX_SERIES` series with the largest latest values, and the sum of the other series. The order does not
- * change.
+ * Returns the `MAX_SERIES` series with the largest latest values, in their original order, followed by one series that
+ * is the sum of all the others.
  */
-export function withOthers({ timesMs, series }: TimeSeries): TimeSeries {
+export function mergeSmallestSeries({ timesMs, series }: TimeSeries): TimeSeries {
   if (series.length <= MAX_SERIES) return { timesMs, series }
-  const latest = (one: Series) => one.values.findLast((value) => value !== null) ?? Number.NEGATIVE_INFINITY
-  const largest = new Set(series.toSorted((a, b) => latest(b) - latest(a)).slice(0, MAX_SERIES))
-  const others = series.filter((one) => !largest.has(one))
+  const latestValueOf = (candidate: Series) =>
+    candidate.values.findLast((value) => value !== null) ?? Number.NEGATIVE_INFINITY
+  const largestSeries = new Set(
+    series.toSorted((a, b) => latestValueOf(b) - latestValueOf(a)).slice(0, MAX_SERIES),
+  )
+  const otherSeries = series.filter((candidate) => !largestSeries.has(candidate))
   return {
     timesMs,
     series: [
-      ...series.filter((one) => largest.has(one)),
-      { name: `${others.length} others`, values: timesMs.map((_, index) => sumAt(others, index)) },
+      ...series.filter((candidate) => largestSeries.has(candidate)),
+      { name: `${otherSeries.length} others`, values: timesMs.map((_, index) => sumAt(otherSeries, index)) },
     ],
   }
 }
@@ -60,21 +63,21 @@ function sumAt(series: readonly Series[], index: number): number | null {
 
 /**
  * Returns the rows for the chart. If there are more than `MAX_SAMPLES_DRAWN` samples, they are divided into periods
- * of equal length. From each period, it keeps the minimum, the maximum and the first null of every series. If two
- * samples are more than `gapMs` apart, a row without values interrupts the lines.
+ * of equal length. Only the minimum, the maximum and the first null of every series are drawn for each period. If two
+ * samples are more than `gapMs` apart, a row of nulls is inserted to leave a gap in the lines.
  */
 export function plotRows(data: TimeSeries, gapMs: number): readonly PlotRow[] {
   const { timesMs, series } = data
   const rows: PlotRow[] = []
   let hasGap = false
-  const shown = shownIndexes(data)
+  const drawnIndexes = selectDrawnIndexes(data)
   for (const [index, atMs] of timesMs.entries()) {
-    const beforeMs = timesMs[index - 1]
-    hasGap ||= beforeMs !== undefined && atMs - beforeMs > gapMs
-    if (!shown.has(index)) continue
-    const lastMs = rows.at(-1)?.atMs
-    if (hasGap && lastMs !== undefined) {
-      rows.push({ atMs: (lastMs + atMs) / 2, values: series.map(() => null) })
+    const previousMs = timesMs[index - 1]
+    hasGap ||= previousMs !== undefined && atMs - previousMs > gapMs
+    if (!drawnIndexes.has(index)) continue
+    const lastDrawnMs = rows.at(-1)?.atMs
+    if (hasGap && lastDrawnMs !== undefined) {
+      rows.push({ atMs: (lastDrawnMs + atMs) / 2, values: series.map(() => null) })
     }
     rows.push({ atMs, values: series.map(({ values }) => values[index] ?? null) })
     hasGap = false
@@ -82,27 +85,27 @@ export function plotRows(data: TimeSeries, gapMs: number): readonly PlotRow[] {
   return rows
 }
 
-function shownIndexes({ timesMs, series }: TimeSeries): ReadonlySet<number> {
+function selectDrawnIndexes({ timesMs, series }: TimeSeries): ReadonlySet<number> {
   if (timesMs.length <= MAX_SAMPLES_DRAWN) return new Set(timesMs.keys())
   const bucketCount = Math.max(1, Math.floor(MAX_SAMPLES_DRAWN / (3 * series.length)))
   const fromMs = timesMs[0] ?? 0
   const bucketMs = ((timesMs.at(-1) ?? 0) - fromMs) / bucketCount
-  const shown = new Set<number>()
+  const drawnIndexes = new Set<number>()
   let start = 0
   for (let bucket = 1; bucket <= bucketCount; bucket++) {
     const endMs = fromMs + bucket * bucketMs
     let end = start
     while (end < timesMs.length && (bucket === bucketCount || (timesMs[end] ?? 0) < endMs)) end++
     for (const { values } of series) {
-      for (const index of extremes(values, start, end)) shown.add(index)
+      for (const index of extremeIndexes(values, start, end)) drawnIndexes.add(index)
     }
     start = end
   }
-  return shown
+  return drawnIndexes
 }
 
 /** Returns the indexes of the minimum, the maximum and the first unknown value in [start, end). */
-function extremes(values: readonly (number | null)[], start: number, end: number): readonly number[] {
+function extremeIndexes(values: readonly (number | null)[], start: number, end: number): readonly number[] {
   let minIndex = -1
   let maxIndex = -1
   let firstNullIndex = -1
@@ -122,14 +125,14 @@ function extremes(values: readonly (number | null)[], start: number, end: number
  * Returns the time range from the first to the last sample. The range is at least `minSpanMs` long, so that a new
  * sample does not change the scale of a short chart.
  */
-export function rangeOf(timesMs: readonly number[], minSpanMs: number): TimeRange | null {
+export function timeRangeOf(timesMs: readonly number[], minSpanMs: number): TimeRange | null {
   const fromMs = timesMs.at(0)
   const toMs = timesMs.at(-1)
   if (fromMs === undefined || toMs === undefined) return null
   return { fromMs: Math.min(fromMs, toMs - minSpanMs), toMs }
 }
 
-/** Returns the index of the time that is nearest to `atMs`, or -1 without times. */
+/** Returns the index of the time that is nearest to `atMs`, or -1 if `timesMs` is empty. */
 export function nearestIndex(timesMs: readonly number[], atMs: number): number {
   let low = 0
   let high = timesMs.length - 1
@@ -138,6 +141,6 @@ export function nearestIndex(timesMs: readonly number[], atMs: number): number {
     if ((timesMs[middle] ?? 0) < atMs) low = middle + 1
     else high = middle
   }
-  const before = timesMs[low - 1]
-  return before !== undefined && atMs - before <= (timesMs[low] ?? 0) - atMs ? low - 1 : high
+  const previousMs = timesMs[low - 1]
+  return previousMs !== undefined && atMs - previousMs <= (timesMs[low] ?? 0) - atMs ? low - 1 : high
 }

@@ -8,19 +8,19 @@ export interface TextRange {
 
 export interface TextProblem extends TextRange {
   readonly message: string
-  /** Corrects the problem. Called when the user presses Ctrl+. or Cmd+. */
+  /** Applies a quick fix for the problem. Called when the user presses `Ctrl+.` or `Cmd+.`. */
   readonly onFix?: (() => void) | undefined
 }
 
 /** An entry of the completion list. */
 export interface Suggestion {
   readonly label: string
-  /** Additional text on the right, for example the value of the suggested expression. */
+  /** Additional text to the right of the label, for example the value of the suggested expression. */
   readonly detail: string
   readonly insertText: string
 }
 
-/** The completion entries for the text at the cursor. The selected entry replaces this text. */
+/** The completion entries at the cursor. The entry that the user selects replaces the text from `start` to `end`. */
 export interface Suggestions extends TextRange {
   readonly items: readonly Suggestion[]
 }
@@ -28,7 +28,7 @@ export interface Suggestions extends TextRange {
 export interface CodeEditorHandle {
   /** Moves the cursor to a character offset, and focuses the editor. */
   goTo(offset: number): void
-  /** Replaces the selection, and focuses the editor. The user can undo this. */
+  /** Replaces the selection with `text`, and focuses the editor. The user can undo the edit. */
   insert(text: string): void
 }
 
@@ -48,7 +48,7 @@ export interface CodeEditorProps {
   /** Called when the user presses Ctrl+Enter or Cmd+Enter. */
   readonly onSubmit?: () => void
   readonly onSelectionChange?: (selection: TextRange) => void
-  /** A bar beside the line numbers marks the lines of this range. */
+  /** The editor draws a bar next to the line numbers of this range. */
   readonly activeRange?: TextRange | undefined
   /** Inline hints. Each is shown at the end of the line that contains its character offset. */
   readonly lineHints?: readonly { readonly offset: number; readonly text: string }[]
@@ -56,8 +56,8 @@ export interface CodeEditorProps {
   readonly describe?: (word: string) => readonly string[]
   /** The editor underlines these problems and shows their messages on hover. */
   readonly problems?: readonly TextProblem[]
-  /** Also shows the messages of the problems below their lines. */
-  readonly hasProblemLines?: boolean
+  /** If true, each problem's message is also shown inline, below the line that has the problem. */
+  readonly showsInlineProblems?: boolean
   /** The text to diff against. The editor marks added lines and shows removed lines. */
   readonly earlierValue?: string | undefined
   /** Highlighted parts of the text, such as template expressions. */
@@ -65,8 +65,8 @@ export interface CodeEditorProps {
   /** A JSON schema. The editor uses it to complete names and values, and shows descriptions on hover. */
   readonly textSchema?: string | undefined
   /**
-   * Returns completion suggestions for the cursor position in a line. Triggered by `{` and Ctrl+Space, and in SQL by
-   * typing.
+   * Returns completion suggestions for the cursor position in a line. Called when the user types `{` or presses
+   * Ctrl+Space. In SQL, it is called while the user types.
    */
   readonly suggest?: (line: string, caret: number) => Suggestions | null
 }

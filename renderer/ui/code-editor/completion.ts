@@ -1,32 +1,33 @@
-/** Connects the `suggest` function of each editor to the completion of Monaco. */
+/** Connects the `suggest` function of each editor to Monaco's completion provider API. */
 import type * as monaco from 'monaco-editor/editor/editor.api'
 import type { CodeEditorProps } from './code-editor-props.ts'
 
-type Assistance = Pick<CodeEditorProps, 'suggest' | 'describe'>
+type EditorProviders = Pick<CodeEditorProps, 'suggest' | 'describe'>
 
-const assistance = new WeakMap<monaco.editor.ITextModel, Assistance>()
+const providersByModel = new WeakMap<monaco.editor.ITextModel, EditorProviders>()
 
-/** Sets the completion and the hover texts for the text of an editor. */
-export function setAssistance(model: monaco.editor.ITextModel, functions: Assistance): void {
-  assistance.set(model, functions)
+/** Sets the functions that provide completions and hover text for a Monaco text model. */
+export function setEditorProviders(model: monaco.editor.ITextModel, providers: EditorProviders): void {
+  providersByModel.set(model, providers)
 }
 
 /**
- * Registers the completion for all editors. Monaco supports one completion provider per language, but not per editor.
+ * Registers completion and hover providers that all editors share, because Monaco registers providers per language and
+ * not per editor.
  */
 export function registerCompletion({ languages }: typeof monaco): void {
   const provider: monaco.languages.CompletionItemProvider = {
     provideCompletionItems: (model, { lineNumber, column }) => {
-      const found = assistance.get(model)?.suggest?.(model.getLineContent(lineNumber), column - 1)
-      if (found === undefined || found === null) return { suggestions: [] }
+      const completions = providersByModel.get(model)?.suggest?.(model.getLineContent(lineNumber), column - 1)
+      if (completions === undefined || completions === null) return { suggestions: [] }
       const range = {
         startLineNumber: lineNumber,
         endLineNumber: lineNumber,
-        startColumn: found.start + 1,
-        endColumn: found.end + 1,
+        startColumn: completions.start + 1,
+        endColumn: completions.end + 1,
       }
       return {
-        suggestions: found.items.map(({ label, detail, insertText }, index) => ({
+        suggestions: completions.items.map(({ label, detail, insertText }, index) => ({
           label: { label, description: detail },
           kind: languages.CompletionItemKind.Value,
           insertText,
@@ -42,8 +43,8 @@ export function registerCompletion({ languages }: typeof monaco): void {
   languages.registerHoverProvider('sql', {
     provideHover: (model, position) => {
       const paragraphs =
-        assistance.get(model)?.describe?.(model.getWordAtPosition(position)?.word ?? '') ?? []
-      // Monaco expects Markdown.
+        providersByModel.get(model)?.describe?.(model.getWordAtPosition(position)?.word ?? '') ?? []
+      // Monaco renders hover text as Markdown, so escape all punctuation.
       return { contents: paragraphs.map((text) => ({ value: text.replace(/[!-/:-@[-`{-~]/g, '\\$&') })) }
     },
   })

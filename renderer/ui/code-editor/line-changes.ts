@@ -1,61 +1,76 @@
-/** Compares two texts line by line, for the marks in the editor. */
+/** Computes a line diff of two texts, so that the editor can highlight the changes. */
 
-/** Lines that only the earlier text has. */
+/** Consecutive lines that exist only in the earlier text. */
 export interface RemovedLines {
-  /** The line of the current text that is before the removed lines; 0 for the start of the text. */
+  /** The removed lines came after this line of the current text. 0 means the start of the text. */
   readonly afterLine: number
   readonly lines: readonly string[]
 }
 
 export interface LineChanges {
-  /** Numbers of the lines that only the current text has. The first line is 1. */
-  readonly added: readonly number[]
-  readonly removed: readonly RemovedLines[]
+  /** The numbers of the lines that exist only in the current text. The first line is 1. */
+  readonly addedLineNumbers: readonly number[]
+  readonly removedBlocks: readonly RemovedLines[]
 }
 
-/** Maximum size of the comparison table. With more changed lines, the whole changed part counts as replaced. */
+/**
+ * Maximum size of the table for the longest common subsequence. If the table would be larger, the whole changed region
+ * is reported as replaced.
+ */
 const MAX_CELLS = 4_000_000
 
-/** Ignores commas at the end of lines, because appending a JSON element adds a comma to the previous line. */
+/**
+ * Returns the added and removed lines. Trailing commas are ignored, because appending a JSON element adds a comma to
+ * the previous line.
+ */
 export function lineChanges(before: string, after: string): LineChanges {
-  const old = before.split(/\r\n|\r|\n/)
-  const current = after.split(/\r\n|\r|\n/)
-  const isSame = (oldIndex: number, index: number) => keyOf(old[oldIndex]) === keyOf(current[index])
+  const oldLines = before.split(/\r\n|\r|\n/)
+  const currentLines = after.split(/\r\n|\r|\n/)
+  const isSame = (oldIndex: number, currentIndex: number) =>
+    normalizeLine(oldLines[oldIndex]) === normalizeLine(currentLines[currentIndex])
   let start = 0
-  while (start < old.length && start < current.length && isSame(start, start)) start++
-  let oldEnd = old.length
-  let end = current.length
-  while (oldEnd > start && end > start && isSame(oldEnd - 1, end - 1)) {
+  while (start < oldLines.length && start < currentLines.length && isSame(start, start)) start++
+  let oldEnd = oldLines.length
+  let currentEnd = currentLines.length
+  while (oldEnd > start && currentEnd > start && isSame(oldEnd - 1, currentEnd - 1)) {
     oldEnd--
-    end--
+    currentEnd--
   }
-  const kept = commonLines(old.slice(start, oldEnd).map(keyOf), current.slice(start, end).map(keyOf))
-  const added: number[] = []
-  const removed: RemovedLines[] = []
+  const commonIndexPairs = findCommonLineIndexes(
+    oldLines.slice(start, oldEnd).map(normalizeLine),
+    currentLines.slice(start, currentEnd).map(normalizeLine),
+  )
+  const addedLineNumbers: number[] = []
+  const removedBlocks: RemovedLines[] = []
   let oldIndex = start
-  let index = start
-  for (const [keptOld, keptCurrent] of [...kept, [oldEnd - start, end - start] as const]) {
-    const lines = old.slice(oldIndex, start + keptOld)
-    if (lines.length > 0) removed.push({ afterLine: index, lines })
-    for (; index < start + keptCurrent; index++) added.push(index + 1)
-    oldIndex = start + keptOld + 1
-    index++
+  let currentIndex = start
+  for (const [commonOldIndex, commonCurrentIndex] of [
+    ...commonIndexPairs,
+    [oldEnd - start, currentEnd - start] as const,
+  ]) {
+    const lines = oldLines.slice(oldIndex, start + commonOldIndex)
+    if (lines.length > 0) removedBlocks.push({ afterLine: currentIndex, lines })
+    for (; currentIndex < start + commonCurrentIndex; currentIndex++) addedLineNumbers.push(currentIndex + 1)
+    oldIndex = start + commonOldIndex + 1
+    currentIndex++
   }
-  return { added, removed }
+  return { addedLineNumbers, removedBlocks }
 }
 
-function keyOf(line: string | undefined): string {
+function normalizeLine(line: string | undefined): string {
   return (line ?? '').trimEnd().replace(/,$/, '')
 }
 
-/** Returns the indexes of a longest common subsequence. */
-function commonLines(
+/**
+ * Finds a longest common subsequence. For each of its lines, returns the index in `before` and the index in `after`.
+ */
+function findCommonLineIndexes(
   before: readonly string[],
   after: readonly string[],
 ): readonly (readonly [before: number, after: number])[] {
   const width = after.length + 1
   if ((before.length + 1) * width > MAX_CELLS) return []
-  // Each cell has the length of the longest common subsequence of the remaining lines.
+  // A cell stores the length of the longest common subsequence of `before.slice(row)` and `after.slice(column)`.
   const lengths = new Uint32Array((before.length + 1) * width)
   const lengthAt = (row: number, column: number) => lengths[row * width + column] ?? 0
   for (let row = before.length - 1; row >= 0; row--) {
@@ -66,13 +81,13 @@ function commonLines(
           : Math.max(lengthAt(row + 1, column), lengthAt(row, column + 1))
     }
   }
-  const common: (readonly [number, number])[] = []
+  const indexPairs: (readonly [number, number])[] = []
   let row = 0
   let column = 0
   while (row < before.length && column < after.length) {
-    if (before[row] === after[column]) common.push([row++, column++])
+    if (before[row] === after[column]) indexPairs.push([row++, column++])
     else if (lengthAt(row + 1, column) >= lengthAt(row, column + 1)) row++
     else column++
   }
-  return common
+  return indexPairs
 }

@@ -1,10 +1,10 @@
 /**
- * Keeps mixed line endings. Monaco uses the same line ending for the whole text. Without this class, lines that the
- * user did not edit would change.
+ * Preserves mixed line endings. Monaco normalizes the whole text to one line ending, so without this class an edit
+ * would also change the endings of all other lines.
  */
 
-/** A change event of Monaco: `text` replaces the lines of `range`. The first line is 1. */
-export interface LineChange {
+/** One edit in a Monaco change event: `text` replaces the content of `range`. The first line is 1. */
+export interface ContentChange {
   readonly range: { readonly startLineNumber: number; readonly endLineNumber: number }
   readonly text: string
 }
@@ -14,20 +14,20 @@ const LINE_ENDING = /\r\n|\r|\n/g
 export class LineEndings {
   /** The line endings of all lines except the last line. */
   #endings: string[]
-  /** New lines get the line ending of the first line. */
-  readonly #newLine: string
+  /** The line ending for inserted lines. It is the same as the ending of the first line. */
+  readonly #defaultEnding: string
 
   constructor(text: string) {
     this.#endings = text.match(LINE_ENDING) ?? []
-    this.#newLine = this.#endings[0] ?? '\n'
+    this.#defaultEnding = this.#endings[0] ?? '\n'
   }
 
   /** Applies changes in the order that Monaco reports them: from the end of the text to its start. */
-  apply(changes: readonly LineChange[]): void {
+  apply(changes: readonly ContentChange[]): void {
     for (const { range, text } of changes) {
-      const added = (text.match(LINE_ENDING) ?? []).map(() => this.#newLine)
+      const addedEndings = (text.match(LINE_ENDING) ?? []).map(() => this.#defaultEnding)
       const removedCount = range.endLineNumber - range.startLineNumber
-      this.#endings.splice(range.startLineNumber - 1, removedCount, ...added)
+      this.#endings.splice(range.startLineNumber - 1, removedCount, ...addedEndings)
     }
   }
 

@@ -9,37 +9,37 @@ type Editor = monaco.editor.IStandaloneCodeEditor
 export interface LineNote {
   readonly line: number
   readonly message: string
-  /** Whether Ctrl+. corrects the problem. */
+  /** True if the problem has a quick fix (`Ctrl+.`). */
   readonly hasFix: boolean
 }
 
 const LINE_HEIGHT = 18
 const NOTE_PADDING = 8
-/** Approximate width of a character in a message. Messages that are too long for one line need more space. */
+/** Approximate width of a character in a message. It is used to estimate how many lines the message needs. */
 const CHARACTER_WIDTH = 6.4
 /** Width of the icon and the shortcut hint in a message. */
-const NOTE_FRAME_WIDTH = 96
+const NOTE_ICON_AND_HINT_WIDTH = 96
 
 export class LineZones {
   readonly #editor: Editor
-  #ids: readonly string[] = []
-  #shownKey = ''
+  #zoneIds: readonly string[] = []
+  #contentKey = ''
 
   constructor(editor: Editor) {
     this.#editor = editor
   }
 
-  /** Replaces all zones if they have changed. */
-  show(removed: readonly RemovedLines[], notes: readonly LineNote[]): void {
+  /** Replaces all view zones. Does nothing if the content is the same as in the last call. */
+  show(removedBlocks: readonly RemovedLines[], notes: readonly LineNote[]): void {
     const width = this.#editor.getLayoutInfo().contentWidth
-    const key = JSON.stringify([removed, notes, notes.length > 0 ? width : 0])
-    if (key === this.#shownKey) return
-    this.#shownKey = key
+    const key = JSON.stringify([removedBlocks, notes, notes.length > 0 ? width : 0])
+    if (key === this.#contentKey) return
+    this.#contentKey = key
     this.#editor.changeViewZones((zones) => {
-      for (const id of this.#ids) zones.removeZone(id)
-      this.#ids = [
+      for (const id of this.#zoneIds) zones.removeZone(id)
+      this.#zoneIds = [
         ...notes.map((note) => zones.addZone(noteZone(note, width))),
-        ...removed.map((lines) => zones.addZone(removedZone(lines))),
+        ...removedBlocks.map((lines) => zones.addZone(removedZone(lines))),
       ]
     })
   }
@@ -48,31 +48,33 @@ export class LineZones {
 function removedZone({ afterLine, lines }: RemovedLines): monaco.editor.IViewZone {
   return {
     afterLineNumber: afterLine,
-    suppressMouseDown: true, // Monaco handles the click: it takes the focus and moves the cursor
+    suppressMouseDown: true, // lets Monaco handle the click, so it focuses the editor and moves the cursor
     heightInLines: lines.length,
-    domNode: element('code-removed', lines.join('\n')),
-    marginDomNode: element('code-removed-margin', lines.map(() => '-').join('\n')),
+    domNode: createDiv('code-removed', lines.join('\n')),
+    marginDomNode: createDiv('code-removed-margin', lines.map(() => '-').join('\n')),
   }
 }
 
 function noteZone({ line, message, hasFix }: LineNote, width: number): monaco.editor.IViewZone {
-  const note = element('code-note', '')
+  const note = createDiv('code-note', '')
   note.style.width = `${width}px`
-  note.append(element('code-note-text', message))
-  if (hasFix) note.append(element('code-note-keys', keyNames('mod+.').join(' ')))
-  const domNode = element('code-note-zone', '') // Monaco changes the style of this element
+  note.append(createDiv('code-note-text', message))
+  if (hasFix) note.append(createDiv('code-note-keys', keyNames('mod+.').join(' ')))
+  const domNode = createDiv('code-note-zone', '') // a wrapper, because Monaco overwrites this element's style
   domNode.append(note)
-  const lineCount = Math.ceil((message.length * CHARACTER_WIDTH) / Math.max(1, width - NOTE_FRAME_WIDTH))
+  const lineCount = Math.ceil(
+    (message.length * CHARACTER_WIDTH) / Math.max(1, width - NOTE_ICON_AND_HINT_WIDTH),
+  )
   return {
     afterLineNumber: line,
     suppressMouseDown: true,
     heightInPx: Math.max(1, lineCount) * LINE_HEIGHT + NOTE_PADDING,
     domNode,
-    marginDomNode: element('code-note-margin', ''),
+    marginDomNode: createDiv('code-note-margin', ''),
   }
 }
 
-function element(className: string, text: string): HTMLElement {
+function createDiv(className: string, text: string): HTMLElement {
   const node = document.createElement('div')
   node.className = className
   node.textContent = text

@@ -1,6 +1,6 @@
 import { useEffect, useImperativeHandle, useRef } from 'react'
 import type { CodeEditorProps, TextProblem, TextRange } from './code-editor-props.ts'
-import { setAssistance } from './completion.ts'
+import { setEditorProviders } from './completion.ts'
 import { type LineChanges, lineChanges } from './line-changes.ts'
 import { LineEndings } from './line-endings.ts'
 import { LineZones } from './line-zones.ts'
@@ -11,14 +11,14 @@ import { defineLoupeTheme } from './theme.ts'
 type Editor = ReturnType<ReturnType<typeof loadMonaco>['editor']['create']>
 
 /** The decorations and view zones that are derived from the props. */
-interface Marks {
+interface Annotations {
   readonly decorations: ReturnType<Editor['createDecorationsCollection']>
   readonly zones: LineZones
   /** The cached diff between `earlierValue` and `value`. */
   changes: { readonly before: string | undefined; readonly after: string; readonly lines: LineChanges }
 }
 
-const NO_CHANGES: LineChanges = { added: [], removed: [] }
+const NO_CHANGES: LineChanges = { addedLineNumbers: [], removedBlocks: [] }
 
 /** Maximum number of entries in `reportedTexts`. */
 const MAX_REPORTED_TEXTS = 64
@@ -26,84 +26,84 @@ const MAX_REPORTED_TEXTS = 64
 function MonacoEditor(props: CodeEditorProps) {
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<Editor | null>(null)
-  const marks = useRef<Marks | null>(null)
+  const annotations = useRef<Annotations | null>(null)
   const latestProps = useRef(props)
   const lineEndings = useRef(new LineEndings(props.value))
   /** Values passed to `onChange` that the parent has not yet passed back as `value`. */
   const reportedTexts = useRef<string[]>([])
   useEffect(() => {
     latestProps.current = props
-    const current = editor.current
-    if (current === null) return
-    // The parent passes typed text back as `value`, possibly after the user has typed more. Replace the editor's
-    // content only for external changes.
+    const currentEditor = editor.current
+    if (currentEditor === null) return
+    // The parent passes the text from `onChange` back as `value`, possibly after the user has typed more. Replace the
+    // editor's content only for external changes.
     const reportedIndex = reportedTexts.current.lastIndexOf(props.value)
     if (reportedIndex >= 0) reportedTexts.current.splice(0, reportedIndex)
-    else if (lineEndings.current.restore(current.getValue()) !== props.value) {
+    else if (lineEndings.current.restore(currentEditor.getValue()) !== props.value) {
       reportedTexts.current = []
       lineEndings.current = new LineEndings(props.value)
-      current.setValue(props.value)
+      currentEditor.setValue(props.value)
     }
-    current.updateOptions(optionsOf(props))
-    const model = current.getModel()
+    currentEditor.updateOptions(optionsFromProps(props))
+    const model = currentEditor.getModel()
     if (model !== null) loadMonaco().editor.setModelLanguage(model, props.language)
-    showMarks(current, marks.current, props)
+    showAnnotations(currentEditor, annotations.current, props)
   }, [props])
   useEffect(() => {
     if (host.current === null) return
     const monaco = loadMonaco()
     defineLoupeTheme(monaco.editor)
-    const created = monaco.editor.create(host.current, {
+    const newEditor = monaco.editor.create(host.current, {
       ...STATIC_OPTIONS,
-      ...optionsOf(latestProps.current),
+      ...optionsFromProps(latestProps.current),
       value: latestProps.current.value,
       language: latestProps.current.language,
     })
-    editor.current = created
-    marks.current = {
-      decorations: created.createDecorationsCollection(),
-      zones: new LineZones(created),
+    editor.current = newEditor
+    annotations.current = {
+      decorations: newEditor.createDecorationsCollection(),
+      zones: new LineZones(newEditor),
       changes: { before: undefined, after: '', lines: NO_CHANGES },
     }
-    const showLatest = () => showMarks(created, marks.current, latestProps.current)
-    showLatest()
-    created.onDidLayoutChange(showLatest)
-    const changes = created.onDidChangeModelContent(({ changes: edits, isFlush }) => {
+    const refreshAnnotations = () => showAnnotations(newEditor, annotations.current, latestProps.current)
+    refreshAnnotations()
+    newEditor.onDidLayoutChange(refreshAnnotations)
+    const changes = newEditor.onDidChangeModelContent(({ changes: edits, isFlush }) => {
       if (!isFlush) lineEndings.current.apply(edits)
-      const value = lineEndings.current.restore(created.getValue())
+      const value = lineEndings.current.restore(newEditor.getValue())
       if (value === latestProps.current.value && reportedTexts.current.length === 0) return
       reportedTexts.current = [...reportedTexts.current, value].slice(-MAX_REPORTED_TEXTS)
       latestProps.current.onChange?.(value)
     })
-    created.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => {
-      created.trigger('loupe', 'hideSuggestWidget', null)
+    newEditor.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => {
+      newEditor.trigger('loupe', 'hideSuggestWidget', null)
       latestProps.current.onSubmit?.()
     })
-    created.onDidChangeCursorSelection(({ selection }) => {
-      const model = created.getModel()
+    newEditor.onDidChangeCursorSelection(({ selection }) => {
+      const model = newEditor.getModel()
       if (model === null) return
       latestProps.current.onSelectionChange?.({
         start: model.getOffsetAt(selection.getStartPosition()),
         end: model.getOffsetAt(selection.getEndPosition()),
       })
     })
-    created.addAction({
+    newEditor.addAction({
       id: 'loupe.fix',
       label: 'Correct the problem',
       keybindings: [monaco.KeyMod.CtrlCmd | monaco.KeyCode.Period],
-      run: () => fixProblem(created, latestProps.current),
+      run: () => fixProblem(newEditor, latestProps.current),
     })
-    const scheme = new MutationObserver(() => {
+    const colorSchemeObserver = new MutationObserver(() => {
       defineLoupeTheme(monaco.editor)
       monaco.editor.setTheme('loupe')
     })
-    scheme.observe(document.documentElement, { attributeFilter: ['data-mantine-color-scheme'] })
+    colorSchemeObserver.observe(document.documentElement, { attributeFilter: ['data-mantine-color-scheme'] })
     return () => {
-      scheme.disconnect()
+      colorSchemeObserver.disconnect()
       changes.dispose()
-      const model = created.getModel()
+      const model = newEditor.getModel()
       if (model !== null) setTextSchema(model.uri.toString(), undefined)
-      created.dispose()
+      newEditor.dispose()
       model?.dispose()
       editor.current = null
     }
@@ -128,52 +128,55 @@ function MonacoEditor(props: CodeEditorProps) {
 // oxlint-disable-next-line import/no-default-export
 export default MonacoEditor
 
-/** Corrects the problem in the line of the cursor, or the first problem that can be corrected. */
+/**
+ * Applies the quick fix for the problem on the cursor's line. If that line has none, applies the first available quick
+ * fix.
+ */
 function fixProblem(editor: Editor, { value, problems = [] }: CodeEditorProps): void {
   const line = editor.getPosition()?.lineNumber
-  const fixable = problems.filter(({ onFix }) => onFix !== undefined)
-  const isHere = ({ start }: TextProblem) => positionAt(value, start).lineNumber === line
-  const problem = fixable.find(isHere) ?? fixable[0]
+  const fixableProblems = problems.filter(({ onFix }) => onFix !== undefined)
+  const isOnCursorLine = ({ start }: TextProblem) => positionAt(value, start).lineNumber === line
+  const problem = fixableProblems.find(isOnCursorLine) ?? fixableProblems[0]
   problem?.onFix?.()
 }
 
-/** Shows problems, highlights and changed lines, and connects the completion. */
-function showMarks(editor: Editor, marks: Marks | null, props: CodeEditorProps): void {
+/** Shows problems, highlights and changed lines, and updates the completion and hover providers. */
+function showAnnotations(editor: Editor, annotations: Annotations | null, props: CodeEditorProps): void {
   const model = editor.getModel()
-  if (model === null || marks === null) return
+  if (model === null || annotations === null) return
   const { editor: api, MarkerSeverity } = loadMonaco()
-  const rangeOf = ({ start, end }: TextRange) => {
-    const from = positionAt(props.value, start)
-    const to = positionAt(props.value, end)
+  const toMonacoRange = ({ start, end }: TextRange) => {
+    const startPosition = positionAt(props.value, start)
+    const endPosition = positionAt(props.value, end)
     return {
-      startLineNumber: from.lineNumber,
-      startColumn: from.column,
-      endLineNumber: to.lineNumber,
-      endColumn: to.column,
+      startLineNumber: startPosition.lineNumber,
+      startColumn: startPosition.column,
+      endLineNumber: endPosition.lineNumber,
+      endColumn: endPosition.column,
     }
   }
   const problems = (props.problems ?? []).map((problem) => ({
-    ...rangeOf(problem),
+    ...toMonacoRange(problem),
     message: problem.message,
     severity: MarkerSeverity.Error,
   }))
   api.setModelMarkers(model, 'loupe', problems)
-  const { added, removed } = changesOf(marks, props)
-  marks.decorations.set([
+  const { addedLineNumbers, removedBlocks } = cachedLineChanges(annotations, props)
+  annotations.decorations.set([
     ...(props.highlights ?? []).map((range) => ({
-      range: rangeOf(range),
+      range: toMonacoRange(range),
       options: { inlineClassName: 'code-placeholder' },
     })),
     ...(props.activeRange === undefined
       ? []
       : [
           {
-            range: rangeOf(props.activeRange),
+            range: toMonacoRange(props.activeRange),
             options: { isWholeLine: true, marginClassName: 'code-active' },
           },
         ]),
     ...(props.lineHints ?? []).map(({ offset, text }) => ({
-      range: rangeOf({ start: offset, end: `${props.value}\n`.indexOf('\n', offset) }),
+      range: toMonacoRange({ start: offset, end: `${props.value}\n`.indexOf('\n', offset) }),
       options: {
         after: {
           content: text,
@@ -183,30 +186,30 @@ function showMarks(editor: Editor, marks: Marks | null, props: CodeEditorProps):
         },
       },
     })),
-    ...added.map((line) => ({
+    ...addedLineNumbers.map((line) => ({
       range: { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: 1 },
       options: { isWholeLine: true, className: 'code-added', linesDecorationsClassName: 'code-added-mark' },
     })),
   ])
-  const notes = props.hasProblemLines === true ? (props.problems ?? []) : []
-  marks.zones.show(
-    removed,
+  const notes = props.showsInlineProblems === true ? (props.problems ?? []) : []
+  annotations.zones.show(
+    removedBlocks,
     notes.map((problem) => ({
       line: positionAt(props.value, problem.start).lineNumber,
       message: problem.message,
       hasFix: problem.onFix !== undefined,
     })),
   )
-  setAssistance(model, props)
+  setEditorProviders(model, props)
   setTextSchema(model.uri.toString(), props.textSchema)
 }
 
-function changesOf(marks: Marks, { earlierValue, value }: CodeEditorProps): LineChanges {
-  if (marks.changes.before !== earlierValue || marks.changes.after !== value) {
+function cachedLineChanges(annotations: Annotations, { earlierValue, value }: CodeEditorProps): LineChanges {
+  if (annotations.changes.before !== earlierValue || annotations.changes.after !== value) {
     const lines = earlierValue === undefined ? NO_CHANGES : lineChanges(earlierValue, value)
-    marks.changes = { before: earlierValue, after: value, lines }
+    annotations.changes = { before: earlierValue, after: value, lines }
   }
-  return marks.changes.lines
+  return annotations.changes.lines
 }
 
 const STATIC_OPTIONS = {
@@ -240,7 +243,7 @@ const STATIC_OPTIONS = {
   scrollbar: { verticalScrollbarSize: 8, horizontalScrollbarSize: 8, useShadows: false },
 } as const
 
-function optionsOf(props: CodeEditorProps) {
+function optionsFromProps(props: CodeEditorProps) {
   return {
     readOnly: props.onChange === undefined,
     domReadOnly: props.onChange === undefined,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { positionAt } from './text-position.ts'
 
-it('returns line and column for all types of line endings', () => {
+it('positionAt returns the line and column in a text with CRLF, LF and CR line endings', () => {
   const text = 'a\r\nbc\nd\re'
   expect(positionAt(text, 0)).toEqual({ lineNumber: 1, column: 1 })
   expect(positionAt(text, text.indexOf('c'))).toEqual({ lineNumber: 2, column: 2 })

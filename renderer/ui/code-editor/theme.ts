@@ -1,6 +1,6 @@
 import type * as monaco from 'monaco-editor/editor/editor.api'
 
-const BRACKET_COLORS = [
+const BRACKET_COLOR_IDS = [
   ...[1, 2, 3, 4, 5, 6].map((depth) => `editorBracketHighlight.foreground${depth}`),
   'editorBracketHighlight.unexpectedBracket.foreground',
 ]
@@ -8,8 +8,8 @@ const BRACKET_COLORS = [
 /** Creates the `loupe` theme from the current CSS variables. Call it again when the colour scheme changes. */
 export function defineLoupeTheme(editor: typeof monaco.editor): void {
   const isDark = document.documentElement.dataset['mantineColorScheme'] === 'dark'
-  const color = createColorResolver()
-  const rule = (token: string, name: string) => ({ token, foreground: color(name).slice(1, 7) })
+  const resolveColor = createColorResolver()
+  const rule = (token: string, name: string) => ({ token, foreground: resolveColor(name).slice(1, 7) })
   editor.defineTheme('loupe', {
     base: isDark ? 'vs-dark' : 'vs',
     inherit: true,
@@ -28,40 +28,40 @@ export function defineLoupeTheme(editor: typeof monaco.editor): void {
       rule('comment', '--text-muted'),
     ],
     colors: {
-      'editor.background': color('--surface-input'),
-      'editor.foreground': color('--text'),
-      'editor.placeholder.foreground': color('--text-muted'),
-      'editorLineNumber.foreground': color('--text-disabled'),
-      'editorLineNumber.activeForeground': color('--text-secondary'),
-      'editor.lineHighlightBackground': color('--surface-hover'),
+      'editor.background': resolveColor('--surface-input'),
+      'editor.foreground': resolveColor('--text'),
+      'editor.placeholder.foreground': resolveColor('--text-muted'),
+      'editorLineNumber.foreground': resolveColor('--text-disabled'),
+      'editorLineNumber.activeForeground': resolveColor('--text-secondary'),
+      'editor.lineHighlightBackground': resolveColor('--surface-hover'),
       'editor.lineHighlightBorder': '#00000000',
-      'editor.selectionBackground': color('--surface-selected'),
-      'editorCursor.foreground': color('--accent'),
-      'editorIndentGuide.background1': color('--line'),
-      'editorIndentGuide.activeBackground1': color('--line-strong'),
+      'editor.selectionBackground': resolveColor('--surface-selected'),
+      'editorCursor.foreground': resolveColor('--accent'),
+      'editorIndentGuide.background1': resolveColor('--line'),
+      'editorIndentGuide.activeBackground1': resolveColor('--line-strong'),
       // Monaco always colours brackets by their depth, even if bracket colouring is turned off, so give all depths the
       // same colour.
-      ...Object.fromEntries(BRACKET_COLORS.map((name) => [name, color('--code-punctuation')])),
-      'editorBracketMatch.border': color('--line-control'),
+      ...Object.fromEntries(BRACKET_COLOR_IDS.map((name) => [name, resolveColor('--code-punctuation')])),
+      'editorBracketMatch.border': resolveColor('--line-control'),
       'editorBracketMatch.background': '#00000000',
-      'editorWidget.background': color('--surface-float'),
-      'editorWidget.border': color('--line-strong'),
-      'editorSuggestWidget.background': color('--surface-float'),
-      'editorSuggestWidget.border': color('--line-strong'),
-      'editorSuggestWidget.foreground': color('--text'),
-      'editorSuggestWidget.selectedBackground': color('--surface-selected'),
-      'editorSuggestWidget.selectedForeground': color('--text'),
-      'editorSuggestWidget.highlightForeground': color('--accent-text'),
-      'editorSuggestWidget.focusHighlightForeground': color('--accent-text'),
-      'editorHoverWidget.background': color('--surface-float'),
-      'editorHoverWidget.border': color('--line-strong'),
-      'editorError.foreground': color('--bad'),
-      'input.background': color('--surface-input'),
-      'menu.background': color('--surface-float'),
-      'menu.foreground': color('--text'),
-      'menu.selectionBackground': color('--surface-selected'),
-      'menu.selectionForeground': color('--text'),
-      focusBorder: color('--accent'),
+      'editorWidget.background': resolveColor('--surface-float'),
+      'editorWidget.border': resolveColor('--line-strong'),
+      'editorSuggestWidget.background': resolveColor('--surface-float'),
+      'editorSuggestWidget.border': resolveColor('--line-strong'),
+      'editorSuggestWidget.foreground': resolveColor('--text'),
+      'editorSuggestWidget.selectedBackground': resolveColor('--surface-selected'),
+      'editorSuggestWidget.selectedForeground': resolveColor('--text'),
+      'editorSuggestWidget.highlightForeground': resolveColor('--accent-text'),
+      'editorSuggestWidget.focusHighlightForeground': resolveColor('--accent-text'),
+      'editorHoverWidget.background': resolveColor('--surface-float'),
+      'editorHoverWidget.border': resolveColor('--line-strong'),
+      'editorError.foreground': resolveColor('--bad'),
+      'input.background': resolveColor('--surface-input'),
+      'menu.background': resolveColor('--surface-float'),
+      'menu.foreground': resolveColor('--text'),
+      'menu.selectionBackground': resolveColor('--surface-selected'),
+      'menu.selectionForeground': resolveColor('--text'),
+      focusBorder: resolveColor('--accent'),
       'scrollbar.shadow': '#00000000',
       'editorOverviewRuler.border': '#00000000',
     },
@@ -87,6 +87,6 @@ function createColorResolver(): (name: string) => string {
     context.fillRect(0, 0, 1, 1)
     probe.remove()
     const [red = 0, green = 0, blue = 0] = context.getImageData(0, 0, 1, 1).data
-    return `#${[red, green, blue].map((part) => part.toString(16).padStart(2, '0')).join('')}`
+    return `#${[red, green, blue].map((channel) => channel.toString(16).padStart(2, '0')).join('')}`
   }
 }

@@ -1,7 +1,7 @@
 import { Columns3 } from 'lucide-react'
 import { Button } from '../button.tsx'
 import { MenuButton, type MenuEntry } from '../menu.tsx'
-import { type Column, DEFAULT_LAYOUT, isVisible } from './columns.ts'
+import { type Column, DEFAULT_LAYOUT, isColumnVisible } from './columns.ts'
 import type { TablePreferences } from './use-table-preferences.ts'
 
 /** Menu entries that show and hide columns. */
@@ -9,10 +9,10 @@ export function columnEntries<Row>(
   columns: readonly Column<Row>[],
   preferences: TablePreferences,
 ): readonly MenuEntry[] {
-  const choices = columns
+  const visibilityToggles = columns
     .filter((column) => column.isPinned !== true)
     .map((column): MenuEntry => {
-      const isChecked = isVisible(column, preferences.layout)
+      const isChecked = isColumnVisible(column, preferences.layout)
       return {
         id: column.id,
         label: column.header,
@@ -26,7 +26,7 @@ export function columnEntries<Row>(
     })
   return [
     { caption: 'Columns' },
-    ...choices,
+    ...visibilityToggles,
     'divider',
     { id: 'reset', label: 'Reset columns', onSelect: () => preferences.setLayout(() => DEFAULT_LAYOUT) },
   ]

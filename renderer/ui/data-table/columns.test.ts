@@ -17,18 +17,18 @@ const columns: readonly Column<Item>[] = [
     sortBy: (row) => row.name,
   },
   { id: 'size', header: 'Size', width: 80, cell: (row) => row.size, sortBy: (row) => row.size },
-  { id: 'note', header: 'Note', width: 80, cell: () => '', isHiddenAtFirst: true },
+  { id: 'note', header: 'Note', width: 80, cell: () => '', isHiddenByDefault: true },
 ]
 
 describe('column layout', () => {
-  it('hides columns with isHiddenAtFirst, and always shows pinned columns', () => {
+  it('hides an `isHiddenByDefault` column until the user enables it, and always shows pinned columns', () => {
     const layout = { widths: {}, visibility: { name: false, note: true } }
     expect(visibleColumns(columns, DEFAULT_LAYOUT).map(({ id }) => id)).toEqual(['name', 'size'])
     expect(visibleColumns(columns, layout).map(({ id }) => id)).toEqual(['name', 'size', 'note'])
   })
 
-  it('gives a resized column its width, and the remaining width to an empty column', () => {
-    const dragged = gridTemplate(columns.slice(0, 2), { widths: { name: 300 }, visibility: {} }, true)
-    expect(dragged).toEqual({ template: '34px 300px 80px minmax(0, 1fr)', minWidth: 414 })
+  it('uses the width that the user set for a resized column, and fills the remaining width with an empty column', () => {
+    const resizedTemplate = gridTemplate(columns.slice(0, 2), { widths: { name: 300 }, visibility: {} }, true)
+    expect(resizedTemplate).toEqual({ template: '34px 300px 80px minmax(0, 1fr)', minWidth: 414 })
   })
 })

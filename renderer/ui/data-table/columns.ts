@@ -6,21 +6,24 @@ export type SortValue = string | number | null
 export interface Column<Row> {
   readonly id: string
   readonly header: string
-  /** Tooltip of the header: units and definition. */
+  /** The tooltip of the header. It explains what the column shows, and in which unit. */
   readonly hint?: string
   readonly width: number
   readonly minWidth?: number
-  /** Uses the remaining width, up to `maxWidth`. Use it for one or two columns per table. */
+  /**
+   * If true, the column grows to fill the remaining width, up to `maxWidth`. Set it on only one or two columns per
+   * table.
+   */
   readonly isFlexible?: boolean
   readonly maxWidth?: number
-  /** Numbers are right-aligned. */
+  /** If true, the cells are right-aligned. */
   readonly isNumeric?: boolean
   readonly cell: (row: Row) => ReactNode
-  /** Makes the column sortable. */
+  /** Returns the value by which a row is sorted. Without this function, the column is not sortable. */
   readonly sortBy?: (row: Row) => SortValue
-  /** Hidden by default; the columns menu shows it. */
-  readonly isHiddenAtFirst?: boolean
-  /** Cannot be hidden. */
+  /** If true, the column is hidden until the user enables it in the Columns menu. */
+  readonly isHiddenByDefault?: boolean
+  /** If true, the user cannot hide the column. */
   readonly isPinned?: boolean
 }
 
@@ -40,21 +43,27 @@ export const DEFAULT_LAYOUT: ColumnLayout = { widths: {}, visibility: {} }
 
 export const SELECT_COLUMN_WIDTH = 34
 const MIN_WIDTH = 44
-/** Maximum width of a flexible column. In a wider column, the numbers of a row would be too far from its name. */
+/**
+ * Maximum width of a flexible column. If a name column were wider, the other cells of a row would be too far from the
+ * name.
+ */
 const MAX_FLEXIBLE_WIDTH = 560
 
 export function visibleColumns<Row>(
   columns: readonly Column<Row>[],
   layout: ColumnLayout,
 ): readonly Column<Row>[] {
-  return columns.filter((column) => isVisible(column, layout))
+  return columns.filter((column) => isColumnVisible(column, layout))
 }
 
-export function isVisible<Row>(column: Column<Row>, layout: ColumnLayout): boolean {
-  return column.isPinned === true || (layout.visibility[column.id] ?? column.isHiddenAtFirst !== true)
+export function isColumnVisible<Row>(column: Column<Row>, layout: ColumnLayout): boolean {
+  return column.isPinned === true || (layout.visibility[column.id] ?? column.isHiddenByDefault !== true)
 }
 
-/** The `grid-template-columns` of the table, and the width below which it scrolls horizontally. */
+/**
+ * The `grid-template-columns` of the table, and its minimum width. In a narrower container, the table scrolls
+ * horizontally.
+ */
 export function gridTemplate<Row>(
   columns: readonly Column<Row>[],
   layout: ColumnLayout,
@@ -66,9 +75,11 @@ export function gridTemplate<Row>(
     const userWidth = layout.widths[column.id]
     const isFlexible = column.isFlexible === true && userWidth === undefined
     const width = Math.max(column.minWidth ?? MIN_WIDTH, userWidth ?? column.width)
-    const floor = isFlexible ? (column.minWidth ?? column.width) : width
-    tracks.push(isFlexible ? `minmax(${floor}px, ${column.maxWidth ?? MAX_FLEXIBLE_WIDTH}px)` : `${width}px`)
-    minWidth += floor
+    const minTrackWidth = isFlexible ? (column.minWidth ?? column.width) : width
+    tracks.push(
+      isFlexible ? `minmax(${minTrackWidth}px, ${column.maxWidth ?? MAX_FLEXIBLE_WIDTH}px)` : `${width}px`,
+    )
+    minWidth += minTrackWidth
   }
   tracks.push('minmax(0, 1fr)')
   return { template: tracks.join(' '), minWidth }
@@ -77,7 +88,7 @@ export function gridTemplate<Row>(
 const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' })
 
 /** Returns the indexes of `values` in sorted order. The sort is stable. */
-export function sortOrder(values: readonly SortValue[], isDescending: boolean): readonly number[] {
+export function sortedIndexes(values: readonly SortValue[], isDescending: boolean): readonly number[] {
   const direction = isDescending ? -1 : 1
   return values
     .map((value, index) => ({ value, index }))

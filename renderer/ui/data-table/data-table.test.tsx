@@ -10,7 +10,7 @@ import { DataTable, type DataTableProps } from './data-table.tsx'
 
 interface Topic {
   readonly name: string
-  readonly records: number
+  readonly recordCount: number
 }
 
 const columns: readonly Column<Topic>[] = [
@@ -20,15 +20,15 @@ const columns: readonly Column<Topic>[] = [
     header: 'Records',
     width: 100,
     isNumeric: true,
-    cell: ({ records }) => records,
-    sortBy: ({ records }) => records,
+    cell: ({ recordCount }) => recordCount,
+    sortBy: ({ recordCount }) => recordCount,
   },
 ]
 
 const topics: readonly Topic[] = [
-  { name: 'orders', records: 30 },
-  { name: 'payments', records: 10 },
-  { name: 'clicks', records: 20 },
+  { name: 'orders', recordCount: 30 },
+  { name: 'payments', recordCount: 10 },
+  { name: 'clicks', recordCount: 20 },
 ]
 
 async function renderTable(props: Partial<DataTableProps<Topic>> = {}) {
@@ -46,16 +46,16 @@ async function renderTable(props: Partial<DataTableProps<Topic>> = {}) {
   )
   const grid = screen.getByRole('grid')
   await expect.element(grid).toBeVisible()
-  const names = () =>
+  const visibleNames = () =>
     grid
       .getByRole('gridcell')
       .elements()
       .map((cell) => cell.textContent)
       .filter((_, index) => index % columns.length === 0)
-  return { screen, grid, names }
+  return { screen, grid, visibleNames }
 }
 
-function activeRow(grid: Element): string {
+function activeRowText(grid: Element): string {
   const id = grid.getAttribute('aria-activedescendant')
   return id === null ? '' : (document.getElementById(id)?.textContent ?? '')
 }
@@ -66,8 +66,10 @@ beforeEach(() => {
 })
 
 describe('a data table', () => {
-  it('shows one heading above consecutive rows with the same heading', async () => {
-    const { grid } = await renderTable({ headingOf: ({ records }) => (records > 20 ? 'Large' : 'Small') })
+  it('shows a heading only once for consecutive rows that share it', async () => {
+    const { grid } = await renderTable({
+      headingOf: ({ recordCount }) => (recordCount > 20 ? 'Large' : 'Small'),
+    })
     const textsFromTop = () =>
       [...grid.element().querySelectorAll('.table-body > *')]
         .toSorted((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top)
@@ -75,40 +77,40 @@ describe('a data table', () => {
     await expect.poll(textsFromTop).toEqual(['Large', 'orders30', 'Small', 'payments10', 'clicks20'])
   })
 
-  it('moves between rows, opens them and previews them with the keyboard', async () => {
+  it('supports the keyboard for moving between rows, opening a row and previewing a row', async () => {
     const onOpen = vi.fn()
     const onPreview = vi.fn()
     const { grid } = await renderTable({ onOpen, onPreview })
     await userEvent.tab()
     expect(document.activeElement?.closest('[role=columnheader]')).toBeNull()
     expect(document.activeElement).toBe(grid.element())
-    expect(activeRow(grid.element())).toBe('orders30')
+    expect(activeRowText(grid.element())).toBe('orders30')
     await userEvent.keyboard('{ArrowDown}{Enter}')
     expect(onOpen).toHaveBeenCalledExactlyOnceWith(topics[1])
     await userEvent.keyboard('{End} ')
     expect(onPreview).toHaveBeenCalledExactlyOnceWith(topics[2])
     await userEvent.keyboard('{Home}')
-    expect(activeRow(grid.element())).toBe('orders30')
+    expect(activeRowText(grid.element())).toBe('orders30')
   })
 
   it('sorts by a column, and reverses the order after a second click', async () => {
-    const { screen, names } = await renderTable()
-    expect(names()).toEqual(['orders', 'payments', 'clicks'])
+    const { screen, visibleNames } = await renderTable()
+    expect(visibleNames()).toEqual(['orders', 'payments', 'clicks'])
     const header = screen.getByRole('button', { name: 'Records' })
     await header.click()
-    expect(names()).toEqual(['orders', 'clicks', 'payments'])
+    expect(visibleNames()).toEqual(['orders', 'clicks', 'payments'])
     await expect
       .element(screen.getByRole('columnheader', { name: 'Records' }))
       .toHaveAttribute('aria-sort', 'descending')
     await header.click()
-    expect(names()).toEqual(['payments', 'clicks', 'orders'])
+    expect(visibleNames()).toEqual(['payments', 'clicks', 'orders'])
   })
 
   it('selects single rows, a range and all rows', async () => {
-    let selected: ReadonlySet<string> = new Set()
-    function Selectable() {
+    let selectedKeys: ReadonlySet<string> = new Set()
+    function SelectableTable() {
       const [value, setValue] = useState<ReadonlySet<string>>(new Set())
-      selected = value
+      selectedKeys = value
       return (
         <DataTable
           label="Topics"
@@ -122,31 +124,31 @@ describe('a data table', () => {
     }
     const screen = await renderWidget(
       <div style={{ display: 'flex', height: 400 }}>
-        <Selectable />
+        <SelectableTable />
       </div>,
     )
     await screen.getByText('payments').click()
     await userEvent.keyboard('x')
-    expect([...selected]).toEqual(['payments'])
+    expect([...selectedKeys]).toEqual(['payments'])
     await userEvent.keyboard('{Shift>}{ArrowDown}{/Shift}')
-    expect([...selected]).toEqual(['payments', 'clicks'])
+    expect([...selectedKeys]).toEqual(['payments', 'clicks'])
     await screen.getByRole('checkbox', { name: 'Select all rows' }).click()
-    expect(selected.size).toBe(topics.length)
+    expect(selectedKeys.size).toBe(topics.length)
   })
 
-  it('restores its scroll position when the rows arrive', async () => {
+  it('restores its scroll position after the rows have loaded', async () => {
     const positions = new Map<string, number>()
     const memory: ScrollMemory = {
       read: (name) => positions.get(name) ?? 0,
       write: (name, scrollTop) => positions.set(name, scrollTop),
     }
-    const rows = Array.from({ length: 200 }, (_, index) => ({ name: `topic-${index}`, records: index }))
-    const table = (shown: readonly Topic[]) => (
+    const rows = Array.from({ length: 200 }, (_, index) => ({ name: `topic-${index}`, recordCount: index }))
+    const table = (tableRows: readonly Topic[]) => (
       <ScrollMemoryContext value={memory}>
         <div style={{ display: 'flex', height: 400 }}>
           <DataTable
             label="Topics"
-            rows={shown}
+            rows={tableRows}
             rowKey={({ name }) => name}
             columns={columns}
             storageKey="test"
@@ -154,24 +156,27 @@ describe('a data table', () => {
         </div>
       </ScrollMemoryContext>
     )
-    const first = await renderWidget(table(rows))
-    first.getByRole('grid').element().scrollTop = 2_000
+    const firstRender = await renderWidget(table(rows))
+    firstRender.getByRole('grid').element().scrollTop = 2_000
     await expect.poll(() => [...positions.values()]).toEqual([2_000])
-    const second = await renderWidget(table([]))
-    expect(second.getByRole('grid').element().scrollTop).toBe(0)
-    await second.rerender(<MantineProvider>{table(rows)}</MantineProvider>)
-    await expect.poll(() => second.getByRole('grid').element().scrollTop).toBe(2_000)
+    const secondRender = await renderWidget(table([]))
+    expect(secondRender.getByRole('grid').element().scrollTop).toBe(0)
+    await secondRender.rerender(<MantineProvider>{table(rows)}</MantineProvider>)
+    await expect.poll(() => secondRender.getByRole('grid').element().scrollTop).toBe(2_000)
   })
 
-  it('renders only the visible rows of 10,000, and scrolls to the last row', async () => {
-    const rows = Array.from({ length: 10_000 }, (_, index) => ({ name: `topic-${index}`, records: index }))
-    const { screen, grid, names } = await renderTable({ rows })
+  it('renders only the visible rows of a 10,000-row table, and scrolls to the last row', async () => {
+    const rows = Array.from({ length: 10_000 }, (_, index) => ({
+      name: `topic-${index}`,
+      recordCount: index,
+    }))
+    const { screen, grid, visibleNames } = await renderTable({ rows })
     await expect.element(grid).toHaveAttribute('aria-rowcount', '10001')
-    expect(names().length).toBeLessThan(60)
+    expect(visibleNames().length).toBeLessThan(60)
     await screen.getByText('topic-0').click()
     await userEvent.keyboard('{End}')
     await expect.element(screen.getByText('topic-9999')).toBeInViewport()
-    expect(activeRow(grid.element())).toBe('topic-99999999')
-    expect(names().length).toBeLessThan(60)
+    expect(activeRowText(grid.element())).toBe('topic-99999999')
+    expect(visibleNames().length).toBeLessThan(60)
   })
 })

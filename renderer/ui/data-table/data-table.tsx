@@ -27,13 +27,13 @@ import { TableBody } from './table-body.tsx'
 import { TableHeader } from './table-header.tsx'
 import type { RowActions, RowTone } from './table-row.tsx'
 import { TableSkeleton } from './table-skeleton.tsx'
-import { gridKeyHandler } from './use-grid-keys.ts'
+import { createGridKeyHandler } from './use-grid-keys.ts'
 import { type Selection, useGridRows, useVisibleRows } from './use-grid-rows.ts'
 import { type TablePreferences, useTablePreferences } from './use-table-preferences.ts'
 import './data-table.css'
 
 export interface DataTableHandle {
-  /** Focuses the rows. */
+  /** Moves the keyboard focus to the table. Activates the first row if no row is active. */
   focus(): void
   scrollToTop(): void
   /** Makes the row with this key active and scrolls to it. Returns false if there is no such row. */
@@ -45,8 +45,8 @@ export interface DataTableProps<Row> {
   readonly label: string
   readonly rows: readonly Row[]
   /**
-   * True if the rows are already sorted by `preferences.sort`. Filtered lists set this, because they sort before they
-   * filter.
+   * True if the rows are already sorted by `preferences.sort`. Pages with a filter set this, because they sort their
+   * rows before filtering them.
    */
   readonly isSorted?: boolean
   readonly rowKey: (row: Row) => string
@@ -54,16 +54,19 @@ export interface DataTableProps<Row> {
   /** Widths, visibility and sort order are stored under this key. */
   readonly storageKey: string
   readonly defaultSort?: Sort
-  /** The saved column layout and sort order. Pass it to share them with a `ColumnsButton`. */
+  /** The saved column layout and sort order. Pass this prop if a `ColumnsButton` must use the same preferences. */
   readonly preferences?: TablePreferences
-  /** Called after Enter or a double click. */
+  /** Called when the user presses Enter or double-clicks a row. */
   readonly onOpen?: (row: Row) => void
   /** Called when the user presses Space. */
   readonly onPreview?: (row: Row) => void
-  /** Called when the active row changes; null if there is none. */
+  /** Called when the active row changes. `row` is null if no row is active. */
   readonly onActiveChange?: (row: Row | null) => void
-  /** `place` is the clicked position. It is null if the menu was opened with the keyboard. */
-  readonly rowMenu?: (row: Row, place: CellPlace | null) => readonly MenuEntry[]
+  /**
+   * Returns the context menu of a row. `clickedCell` is the cell and position that the user clicked. It is null if the
+   * menu was opened with the keyboard.
+   */
+  readonly rowMenu?: (row: Row, clickedCell: CellPoint | null) => readonly MenuEntry[]
   readonly selection?: Selection
   /** The text that Ctrl/Cmd-C copies; the row key by default. */
   readonly copyText?: (row: Row) => string
@@ -74,7 +77,10 @@ export interface DataTableProps<Row> {
    * a cell must contain the same information.
    */
   readonly headingOf?: (row: Row) => string
-  /** Speeds up scrolling with the mouse: new rows reuse the components of removed rows. The cells must have no state. */
+  /**
+   * If true, rows that scroll into view reuse the components of rows that scroll out, which speeds up mouse scrolling.
+   * Set it only if the cells are stateless.
+   */
   readonly reusesRows?: boolean
   /** Shows a skeleton in place of rows. */
   readonly isLoading?: boolean
@@ -84,7 +90,7 @@ export interface DataTableProps<Row> {
   readonly empty?: ReactNode
   /** Content below the rows. */
   readonly footer?: ReactNode
-  /** Key of the row that is active at first. */
+  /** The key of the initially active row. */
   readonly initialActiveKey?: string | null
   readonly onScroll?: (scrollTop: number) => void
   /** Called with the visible rows and a few around them, after scrolling stops. */
@@ -92,8 +98,8 @@ export interface DataTableProps<Row> {
   readonly ref?: Ref<DataTableHandle>
 }
 
-/** A point in a cell. */
-export interface CellPlace {
+/** The cell that the user clicked, and the viewport coordinates of the click. */
+export interface CellPoint {
   readonly columnId: string
   readonly cell: HTMLElement
   readonly x: number
@@ -121,14 +127,14 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     scroller,
     initialActiveKey: props.initialActiveKey ?? null,
   })
-  const { sorted, activeIndex, virtualizer, activate, withRow } = grid
+  const { sortedRows, activeIndex, virtualizer, activate, withRow } = grid
   const shownColumns = useMemo(() => visibleColumns(columns, layout), [columns, layout])
   const { template, minWidth } = gridTemplate(shownColumns, layout, selection !== undefined)
-  const items = virtualizer.getVirtualItems()
+  const virtualItems = virtualizer.getVirtualItems()
   useVisibleRows(props.onVisibleRows, {
-    rows: sorted,
-    from: items.at(0)?.index ?? 0,
-    to: items.at(-1)?.index ?? -1,
+    rows: sortedRows,
+    from: virtualItems.at(0)?.index ?? 0,
+    to: virtualItems.at(-1)?.index ?? -1,
   })
   useImperativeHandle(props.ref, () => ({
     focus: () => {
@@ -137,16 +143,16 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     },
     scrollToTop: () => scroller.current?.scrollTo({ top: 0 }),
     activate: (key) => {
-      const index = sorted.findIndex((row) => rowKey(row) === key)
+      const index = sortedRows.findIndex((row) => rowKey(row) === key)
       if (index >= 0) activate(index)
       return index >= 0
     },
   }))
   useScrollMemory(scroller, `table.${props.storageKey}`)
-  const openMenu = (index: number, at: Point, place: CellPlace | null = null) =>
+  const openMenu = (index: number, position: Point, clickedCell: CellPoint | null = null) =>
     withRow((row) => {
-      const entries = props.rowMenu?.(row, place) ?? []
-      if (entries.length > 0) setMenu({ at, entries, label: 'Row actions' })
+      const entries = props.rowMenu?.(row, clickedCell) ?? []
+      if (entries.length > 0) setMenu({ at: position, entries, label: 'Row actions' })
     })(index)
   const rowActions = useRowActions({
     grid,
@@ -155,12 +161,12 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     onOpen: props.onOpen,
     openMenu,
   })
-  const onKeyDown = gridKeyHandler({
-    rowCount: sorted.length,
+  const onKeyDown = createGridKeyHandler({
+    rowCount: sortedRows.length,
     pageSize: grid.pageSize,
     activeIndex,
     onMove: (index, isExtending) => {
-      if (isExtending) grid.extendTo(index)
+      if (isExtending) grid.extendSelection(index)
       activate(index)
     },
     onOpen: props.onOpen && withRow(props.onOpen),
@@ -168,7 +174,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     onToggle: selection && grid.toggle,
     onSelectAll: selection && grid.selectAll,
     onClearSelection: (selection?.selected.size ?? 0) > 0 ? () => selection?.onChange(NO_KEYS) : undefined,
-    onMenu: (index) => openMenu(index, menuPoint(scroller.current, `${id}-row-${index}`)),
+    onMenu: (index) => openMenu(index, keyboardMenuPosition(scroller.current, `${id}-row-${index}`)),
     onCopy: withRow((row) => void copyText(props.copyText?.(row) ?? rowKey(row))),
   })
   const onFocus = (event: FocusEvent<HTMLDivElement>) => {
@@ -177,7 +183,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }
   const errorOrEmptyState =
     props.error ?? (props.isLoading !== true && rows.length === 0 ? props.empty : undefined)
-  const isActiveRendered = items.some((item) => item.index === activeIndex)
+  const isActiveRowRendered = virtualItems.some((item) => item.index === activeIndex)
 
   return (
     <div className="table-frame">
@@ -186,16 +192,16 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         className={errorOrEmptyState === undefined ? 'table' : 'table table--replaced'}
         role="grid"
         aria-label={props.label}
-        aria-rowcount={sorted.length + 1}
+        aria-rowcount={sortedRows.length + 1}
         aria-multiselectable={selection === undefined ? undefined : true}
         aria-busy={props.isLoading}
-        aria-activedescendant={isActiveRendered ? `${id}-row-${activeIndex}` : undefined}
+        aria-activedescendant={isActiveRowRendered ? `${id}-row-${activeIndex}` : undefined}
         tabIndex={0}
         data-grid=""
         onKeyDown={onKeyDown}
         onFocus={onFocus}
         onScroll={props.onScroll && ((event) => props.onScroll?.(event.currentTarget.scrollTop))}
-        // Set inline because it depends on the column widths of the user.
+        // The style is inline, because it depends on the column widths that the user has set.
         style={{ '--columns': template, '--table-min': `${minWidth}px` } as CSSProperties}
       >
         <TableHeader
@@ -206,12 +212,14 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
             preferences.setLayout((current) => withWidth(current, columnId, width))
           }
           selectAll={
-            selection === undefined ? null : <SelectAll selection={selection} rows={sorted} rowKey={rowKey} />
+            selection === undefined ? null : (
+              <SelectAll selection={selection} rows={sortedRows} rowKey={rowKey} />
+            )
           }
           onContextMenu={(event) => {
             event.preventDefault()
-            const at = { x: event.clientX, y: event.clientY }
-            setMenu({ at, entries: columnEntries(columns, preferences), label: 'Columns' })
+            const position = { x: event.clientX, y: event.clientY }
+            setMenu({ at: position, entries: columnEntries(columns, preferences), label: 'Columns' })
           }}
         />
         {errorOrEmptyState === undefined && props.isLoading === true && (
@@ -223,7 +231,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
             grid={grid}
             rowKey={rowKey}
             columns={shownColumns}
-            selected={selection?.selected}
+            selectedKeys={selection?.selected}
             rowTone={props.rowTone}
             reusesRows={props.reusesRows === true}
             actions={rowActions}
@@ -267,7 +275,7 @@ interface RowActionsOptions<Row> {
   readonly scroller: RefObject<HTMLElement | null>
   readonly hasSelection: boolean
   readonly onOpen: ((row: Row) => void) | undefined
-  readonly openMenu: (index: number, at: Point, place: CellPlace | null) => void
+  readonly openMenu: (index: number, at: Point, clickedCell: CellPoint | null) => void
 }
 
 /** Returns the row handlers in a stable ref, so that unchanged rows do not re-render. */
@@ -276,7 +284,7 @@ function useRowActions<Row>({ grid, scroller, hasSelection, onOpen, openMenu }: 
   useEffect(() => {
     actions.current = {
       click: (index, event) => {
-        if (event.shiftKey && hasSelection) grid.extendTo(index)
+        if (event.shiftKey && hasSelection) grid.extendSelection(index)
         else if ((event.ctrlKey || event.metaKey) && hasSelection) grid.toggle(index)
         grid.setActive(index)
       },
@@ -289,29 +297,29 @@ function useRowActions<Row>({ grid, scroller, hasSelection, onOpen, openMenu }: 
       menu: (index, event) => {
         event.preventDefault()
         grid.setActive(index)
-        const at = { x: event.clientX, y: event.clientY }
-        openMenu(index, at, placeOf(event.target, at))
+        const position = { x: event.clientX, y: event.clientY }
+        openMenu(index, position, cellPointOf(event.target, position))
       },
     }
   })
   return actions
 }
 
-function placeOf(target: EventTarget, at: Point): CellPlace | null {
+function cellPointOf(target: EventTarget, position: Point): CellPoint | null {
   const cell = target instanceof Element ? target.closest<HTMLElement>('[data-column]') : null
   const columnId = cell?.dataset['column']
-  return cell === null || columnId === undefined ? null : { columnId, cell, ...at }
+  return cell === null || columnId === undefined ? null : { columnId, cell, ...position }
 }
 
 function withWidth(layout: ColumnLayout, columnId: string, width: number | null): ColumnLayout {
-  const { [columnId]: _, ...others } = layout.widths
+  const { [columnId]: _, ...otherWidths } = layout.widths
   return {
     ...layout,
-    widths: width === null ? others : { ...others, [columnId]: Math.max(44, Math.round(width)) },
+    widths: width === null ? otherWidths : { ...otherWidths, [columnId]: Math.max(44, Math.round(width)) },
   }
 }
 
-function menuPoint(scroller: HTMLElement | null, rowId: string): Point {
+function keyboardMenuPosition(scroller: HTMLElement | null, rowId: string): Point {
   const box = (document.getElementById(rowId) ?? scroller)?.getBoundingClientRect()
   return { x: (box?.left ?? 0) + 48, y: box?.bottom ?? 0 }
 }

@@ -1,9 +1,9 @@
 import { createContext, useContext } from 'react'
 
 /** True inside the rows of a grid, where links are not tab stops. */
-export const InGrid = createContext(false)
+export const InGridContext = createContext(false)
 
-/** The tab index for a focusable element that can be inside a grid. */
+/** Returns the `tabIndex` for a focusable element: -1 inside a grid, and undefined elsewhere. */
 export function useCellTabIndex(): number | undefined {
-  return useContext(InGrid) ? -1 : undefined
+  return useContext(InGridContext) ? -1 : undefined
 }

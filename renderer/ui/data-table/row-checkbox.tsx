@@ -6,7 +6,7 @@ export interface RowCheckboxProps {
   readonly tabIndex?: number
 }
 
-/** A plain check box for rows. The check box of forms takes too long to render in every row. */
+/** A native check box for table rows. The `Checkbox` component that forms use is too slow to render in every row. */
 export function RowCheckbox({
   isChecked,
   isIndeterminate = false,

@@ -2,27 +2,27 @@
 export type RowSlots = ReadonlyMap<string, number>
 
 /**
- * Returns a function that assigns React keys to the rendered rows. A row keeps its key while it is rendered.
+ * Returns a function that assigns a slot (a React key) to each rendered row. A row keeps its slot while it is rendered.
  *
- * With `reuses`, new rows get the elements of removed rows, and no element moves in the document. This is much faster
- * than creating elements. Without `reuses`, the elements have the order of the rows, which screen readers and text
- * selection need.
+ * If `shouldReuse` is true, new rows reuse the DOM elements of removed rows, and no element moves in the document. This
+ * is much faster than creating elements. If it is false, the DOM order matches the row order, as screen readers and
+ * text selection require.
  */
-export function createRowSlots(): (rowKeys: readonly string[], reuses: boolean) => RowSlots {
-  let previous: RowSlots = new Map()
+export function createRowSlots(): (rowKeys: readonly string[], shouldReuse: boolean) => RowSlots {
+  let previousSlots: RowSlots = new Map()
   let slotCount = 0
-  return (rowKeys, reuses) => {
+  return (rowKeys, shouldReuse) => {
     const slots = new Map<string, number>()
-    if (reuses) {
-      const rendered = new Set(rowKeys)
-      const added = rowKeys.filter((key) => !previous.has(key))
-      for (const [previousKey, slot] of previous) {
-        const key = rendered.has(previousKey) ? previousKey : added.shift()
+    if (shouldReuse) {
+      const renderedKeys = new Set(rowKeys)
+      const addedKeys = rowKeys.filter((key) => !previousSlots.has(key))
+      for (const [previousKey, slot] of previousSlots) {
+        const key = renderedKeys.has(previousKey) ? previousKey : addedKeys.shift()
         if (key !== undefined) slots.set(key, slot)
       }
     }
-    for (const key of rowKeys) if (!slots.has(key)) slots.set(key, previous.get(key) ?? slotCount++)
-    previous = slots
+    for (const key of rowKeys) if (!slots.has(key)) slots.set(key, previousSlots.get(key) ?? slotCount++)
+    previousSlots = slots
     return slots
   }
 }

@@ -13,14 +13,14 @@ export function SelectAll<Row>({
   readonly rowKey: (row: Row) => string
 }) {
   const { selected } = selection
-  const count = useMemo(
+  const selectedCount = useMemo(
     () => (selected.size === 0 ? 0 : rows.filter((row) => selected.has(rowKey(row))).length),
     [selected, rows, rowKey],
   )
   return (
     <RowCheckbox
-      isChecked={rows.length > 0 && count === rows.length}
-      isIndeterminate={count > 0 && count < rows.length}
+      isChecked={rows.length > 0 && selectedCount === rows.length}
+      isIndeterminate={selectedCount > 0 && selectedCount < rows.length}
       label="Select all rows"
       onChange={(isChecked) => selection.onChange(new Set(isChecked ? rows.map(rowKey) : []))}
     />

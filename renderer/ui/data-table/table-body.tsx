@@ -1,6 +1,6 @@
 import { type MouseEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import type { Column } from './columns.ts'
-import { InGrid } from './in-grid.ts'
+import { InGridContext } from './in-grid.ts'
 import { createRowSlots } from './row-slots.ts'
 import { type RowActions, type RowTone, TableRow } from './table-row.tsx'
 import { HEADER_HEIGHT, type useGridRows } from './use-grid-rows.ts'
@@ -11,8 +11,8 @@ export interface TableBodyProps<Row> {
   readonly grid: ReturnType<typeof useGridRows<Row>>
   readonly rowKey: (row: Row) => string
   readonly columns: readonly Column<Row>[]
-  /** Undefined if the table has no selection. */
-  readonly selected: ReadonlySet<string> | undefined
+  /** Undefined if the table does not support row selection. */
+  readonly selectedKeys: ReadonlySet<string> | undefined
   readonly rowTone: ((row: Row) => RowTone | undefined) | undefined
   readonly reusesRows: boolean
   readonly actions: RefObject<RowActions | null>
@@ -21,31 +21,31 @@ export interface TableBodyProps<Row> {
 
 /** The visible rows of a table, and their headings. */
 export function TableBody<Row>(props: TableBodyProps<Row>) {
-  const { sorted, activeIndex, virtualizer, headings, rowHeight } = props.grid
-  const [slotsOf] = useState(createRowSlots)
+  const { sortedRows, activeIndex, virtualizer, headings, rowHeight } = props.grid
+  const [assignSlots] = useState(createRowSlots)
   const { isScrolling, scrollElement } = virtualizer
   const isWheelUsed = useRef(false)
   useEffect(() => {
     if (!isScrolling) isWheelUsed.current = false
   }, [isScrolling])
-  // The elements must not move while a mouse button is down, because the browser would cancel the click.
+  // Row elements must not be reordered while a mouse button is down, because the browser would cancel the click.
   const isMouseInUse = (isScrolling && isWheelUsed.current) || scrollElement?.matches(':active') === true
-  const items = virtualizer.getVirtualItems()
-  const rendered = new Map<string, { readonly row: Row; readonly index: number; readonly top: number }>()
-  for (const { index, end } of items) {
-    const row = sorted[index]
+  const virtualItems = virtualizer.getVirtualItems()
+  const renderedRows = new Map<string, { readonly row: Row; readonly index: number; readonly top: number }>()
+  for (const { index, end } of virtualItems) {
+    const row = sortedRows[index]
     if (row === undefined) continue
     const key = props.rowKey(row)
     // Make duplicate keys unique, so that no row is lost.
-    rendered.set(rendered.has(key) ? `${key}\n${index}` : key, {
+    renderedRows.set(renderedRows.has(key) ? `${key}\n${index}` : key, {
       row,
       index,
       top: end - rowHeight - HEADER_HEIGHT,
     })
   }
-  const slots = slotsOf([...rendered.keys()], props.reusesRows && isMouseInUse)
+  const slots = assignSlots([...renderedRows.keys()], props.reusesRows && isMouseInUse)
   return (
-    <InGrid value={true}>
+    <InGridContext value={true}>
       <div
         role="rowgroup"
         className="table-body"
@@ -56,22 +56,22 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
         }}
       >
         {[...slots].map(([key, slot]) => {
-          const item = rendered.get(key)
-          if (item === undefined) return null
+          const renderedRow = renderedRows.get(key)
+          if (renderedRow === undefined) return null
           return (
             <TableRow
               key={slot}
-              {...item}
-              id={`${props.id}-row-${item.index}`}
+              {...renderedRow}
+              id={`${props.id}-row-${renderedRow.index}`}
               columns={props.columns}
-              isActive={item.index === activeIndex}
-              isSelected={props.selected?.has(key)}
-              tone={props.rowTone?.(item.row)}
+              isActive={renderedRow.index === activeIndex}
+              isSelected={props.selectedKeys?.has(key)}
+              tone={props.rowTone?.(renderedRow.row)}
               actions={props.actions}
             />
           )
         })}
-        {items
+        {virtualItems
           .filter(({ index }) => headings.has(index))
           .map(({ index, start }) => (
             <div
@@ -84,6 +84,6 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
             </div>
           ))}
       </div>
-    </InGrid>
+    </InGridContext>
   )
 }

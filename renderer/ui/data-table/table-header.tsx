@@ -45,7 +45,7 @@ function HeaderCell<Row>({ column, sort, onSort, onResize }: HeaderCellProps<Row
     const startX = event.clientX
     const startWidth = cell.current?.offsetWidth ?? column.width
     handle.setPointerCapture(event.pointerId)
-    handle.onpointermove = (move) => onResize(column.id, startWidth + move.clientX - startX)
+    handle.onpointermove = (moveEvent) => onResize(column.id, startWidth + moveEvent.clientX - startX)
     handle.onpointerup = () => {
       handle.onpointermove = null
     }

@@ -12,7 +12,7 @@ export interface TableRowProps<Row> {
   readonly index: number
   readonly top: number
   readonly isActive: boolean
-  /** Undefined if the table has no selection. */
+  /** Undefined if the table does not support row selection. */
   readonly isSelected: boolean | undefined
   readonly tone: RowTone | undefined
   /** A stable ref with the current handlers, so that unchanged rows do not re-render. */

@@ -2,7 +2,7 @@ import { cx } from '../../lib/cx.ts'
 import { Skeleton } from '../skeleton.tsx'
 import type { Column } from './columns.ts'
 
-const ROWS = Array.from({ length: 14 }, (_, index) => index)
+const ROW_INDEXES = Array.from({ length: 14 }, (_, index) => index)
 
 /** Placeholder rows with the column layout of the table. */
 export function TableSkeleton<Row>(props: {
@@ -11,7 +11,7 @@ export function TableSkeleton<Row>(props: {
 }) {
   return (
     <div className="table-skeleton" aria-hidden="true">
-      {ROWS.map((row) => (
+      {ROW_INDEXES.map((row) => (
         <div key={row} className="table-row table-row--static">
           {props.hasSelection && <div className="table-cell" />}
           {props.columns.map((column, index) => (

@@ -10,26 +10,26 @@ export interface GridKeysOptions {
   readonly onPreview?: ((index: number) => void) | undefined
   readonly onToggle?: ((index: number) => void) | undefined
   readonly onSelectAll?: (() => void) | undefined
-  /** Called after Escape. Undefined if nothing is selected. */
+  /** Called when the user presses Escape. Undefined if nothing is selected. */
   readonly onClearSelection?: (() => void) | undefined
   readonly onMenu?: ((index: number) => void) | undefined
   readonly onCopy?: ((index: number) => void) | undefined
 }
 
 /**
- * Keyboard handling of a grid: the arrow keys, Page Up, Page Down, Home and End move; Enter opens; Space previews; X
- * selects the row; Shift with an arrow key selects several rows.
+ * Returns the `keydown` handler of a grid. The arrow keys, `PageUp`, `PageDown`, `Home` and `End` change the active
+ * row. `Enter` opens the row, `Space` previews it, and `X` selects it. `Shift` with an arrow key extends the selection.
  */
-export function gridKeyHandler(options: GridKeysOptions): (event: KeyboardEvent) => void {
+export function createGridKeyHandler(options: GridKeysOptions): (event: KeyboardEvent) => void {
   return (event) => {
     if (event.target !== event.currentTarget) return
-    const isHandled = moveByKey(event, options) || actByKey(event, options)
+    const isHandled = handleNavigationKey(event, options) || handleActionKey(event, options)
     // Preventing the default also stops the global keyboard shortcuts from handling the key.
     if (isHandled) event.preventDefault()
   }
 }
 
-function moveByKey(event: KeyboardEvent, options: GridKeysOptions): boolean {
+function handleNavigationKey(event: KeyboardEvent, options: GridKeysOptions): boolean {
   const { rowCount, pageSize, activeIndex, onMove } = options
   if (rowCount === 0 || event.altKey || event.ctrlKey || event.metaKey) return false
   const target = targetIndex(event.key, { rowCount, pageSize, activeIndex })
@@ -40,42 +40,42 @@ function moveByKey(event: KeyboardEvent, options: GridKeysOptions): boolean {
 
 function targetIndex(
   key: string,
-  at: { readonly rowCount: number; readonly pageSize: number; readonly activeIndex: number },
+  gridState: { readonly rowCount: number; readonly pageSize: number; readonly activeIndex: number },
 ): number | null {
   switch (key) {
     case 'ArrowDown':
-      return at.activeIndex + 1
+      return gridState.activeIndex + 1
     case 'ArrowUp':
-      return at.activeIndex - 1
+      return gridState.activeIndex - 1
     case 'PageDown':
-      return at.activeIndex + at.pageSize
+      return gridState.activeIndex + gridState.pageSize
     case 'PageUp':
-      return at.activeIndex - at.pageSize
+      return gridState.activeIndex - gridState.pageSize
     case 'Home':
       return 0
     case 'End':
-      return at.rowCount - 1
+      return gridState.rowCount - 1
     default:
       return null
   }
 }
 
-function actByKey(event: KeyboardEvent, options: GridKeysOptions): boolean {
+function handleActionKey(event: KeyboardEvent, options: GridKeysOptions): boolean {
   const index = options.activeIndex
   const hasModifier = event.ctrlKey || event.metaKey
-  if (hasModifier && event.key === 'a') return call(options.onSelectAll)
-  if (event.key === 'Escape') return call(options.onClearSelection)
+  if (hasModifier && event.key === 'a') return callIfDefined(options.onSelectAll)
+  if (event.key === 'Escape') return callIfDefined(options.onClearSelection)
   if (index < 0) return false
-  if (hasModifier) return event.key === 'c' && hasNoTextSelected() && call(options.onCopy, index)
-  if (event.key === 'Enter') return call(options.onOpen, index)
-  if (event.key === ' ') return call(options.onPreview ?? options.onToggle, index)
-  if (event.key === 'x') return call(options.onToggle, index)
+  if (hasModifier) return event.key === 'c' && hasNoTextSelected() && callIfDefined(options.onCopy, index)
+  if (event.key === 'Enter') return callIfDefined(options.onOpen, index)
+  if (event.key === ' ') return callIfDefined(options.onPreview ?? options.onToggle, index)
+  if (event.key === 'x') return callIfDefined(options.onToggle, index)
   if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey))
-    return call(options.onMenu, index)
+    return callIfDefined(options.onMenu, index)
   return false
 }
 
-function call<A extends unknown[]>(action: ((...args: A) => void) | undefined, ...args: A): boolean {
+function callIfDefined<A extends unknown[]>(action: ((...args: A) => void) | undefined, ...args: A): boolean {
   if (action === undefined) return false
   action(...args)
   return true

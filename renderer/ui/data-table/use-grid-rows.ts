@@ -26,20 +26,20 @@ export interface GridRowsOptions<Row> {
 export const HEADER_HEIGHT = 28
 const OVERSCAN_ROWS = 8
 
-/** The sorted, visible, active and selected rows of a grid. */
+/** Sorts and virtualizes the rows of a grid, and tracks the active row and the selection. */
 export function useGridRows<Row>(options: GridRowsOptions<Row>) {
   const { rows, rowKey, columns, sort, selection, headingOf, scroller } = options
   const [activeKey, setActiveKey] = useState(options.initialActiveKey)
   const [anchorKey, setAnchorKey] = useState<string | null>(null)
   const rowHeight = useRowHeight()
-  const sorted = useSortedRows(rows, columns, sort)
+  const sortedRows = useSortedRows(rows, columns, sort)
   const activeIndex = useMemo(
-    () => (activeKey === null ? -1 : sorted.findIndex((row) => rowKey(row) === activeKey)),
-    [sorted, rowKey, activeKey],
+    () => (activeKey === null ? -1 : sortedRows.findIndex((row) => rowKey(row) === activeKey)),
+    [sortedRows, rowKey, activeKey],
   )
-  const headings = useMemo(() => headingsOf(sorted, headingOf), [sorted, headingOf])
+  const headings = useMemo(() => headingsByRowIndex(sortedRows, headingOf), [sortedRows, headingOf])
   const virtualizer = useVirtualizer({
-    count: sorted.length,
+    count: sortedRows.length,
     getScrollElement: () => scroller.current,
     estimateSize: (index) => (headings.has(index) ? 2 * rowHeight : rowHeight),
     overscan: OVERSCAN_ROWS,
@@ -51,7 +51,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
   const withRow =
     (action: ((row: Row) => void) | undefined) =>
     (index: number): void => {
-      const row = sorted[index]
+      const row = sortedRows[index]
       if (row !== undefined) action?.(row)
     }
   const setActive = withRow((row) => {
@@ -59,50 +59,53 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     options.onActiveChange?.(row)
   })
   return {
-    sorted,
+    sortedRows,
     activeIndex,
     virtualizer,
     headings,
     rowHeight,
-    /** Rows that Page Up and Page Down move: the visible rows, minus an overlap of two. */
+    /**
+     * The number of rows that `PageUp` and `PageDown` move by: the number of visible rows minus two, so that pages
+     * overlap.
+     */
     pageSize: Math.max(1, Math.floor((virtualizer.scrollRect?.height ?? 400) / rowHeight) - 2),
     withRow,
-    /** Makes a row active and does not scroll. */
+    /** Makes a row active without scrolling to it. */
     setActive,
-    /** Makes a row active and scrolls to it. Used for the keyboard. */
+    /** Makes a row active and scrolls to it. Keyboard navigation uses this function. */
     activate: (index: number) => {
       setActive(index)
       virtualizer.scrollToIndex(index, { align: 'auto' })
     },
     toggle: withRow((row) => {
       if (selection === undefined) return
-      const next = new Set(selection.selected)
-      if (!next.delete(rowKey(row))) next.add(rowKey(row))
+      const nextSelection = new Set(selection.selected)
+      if (!nextSelection.delete(rowKey(row))) nextSelection.add(rowKey(row))
       setAnchorKey(rowKey(row))
-      selection.onChange(next)
+      selection.onChange(nextSelection)
     }),
-    extendTo: (index: number) => {
+    extendSelection: (index: number) => {
       if (selection === undefined) return
-      const anchorIndex = sorted.findIndex((row) => rowKey(row) === anchorKey)
-      const anchor = anchorKey === null ? activeIndex : anchorIndex < 0 ? index : anchorIndex
-      const [from, to] = anchor < index ? [anchor, index] : [index, anchor]
-      const keys = sorted.slice(Math.max(0, from), to + 1).map(rowKey)
+      const anchorIndex = sortedRows.findIndex((row) => rowKey(row) === anchorKey)
+      const rangeStartIndex = anchorKey === null ? activeIndex : anchorIndex < 0 ? index : anchorIndex
+      const [from, to] = rangeStartIndex < index ? [rangeStartIndex, index] : [index, rangeStartIndex]
+      const keys = sortedRows.slice(Math.max(0, from), to + 1).map(rowKey)
       selection.onChange(new Set([...selection.selected, ...keys]))
     },
-    selectAll: () => selection?.onChange(new Set(sorted.map(rowKey))),
+    selectAll: () => selection?.onChange(new Set(sortedRows.map(rowKey))),
   }
 }
 
 const NO_HEADINGS: ReadonlyMap<number, string> = new Map()
 
 /** Maps the index of each group's first row to the group's heading. */
-function headingsOf<Row>(
+function headingsByRowIndex<Row>(
   rows: readonly Row[],
   headingOf: ((row: Row) => string) | undefined,
 ): ReadonlyMap<number, string> {
   if (headingOf === undefined) return NO_HEADINGS
-  const texts = rows.map(headingOf)
-  return new Map([...texts.entries()].filter(([index, text]) => text !== texts[index - 1]))
+  const rowHeadings = rows.map(headingOf)
+  return new Map([...rowHeadings.entries()].filter(([index, text]) => text !== rowHeadings[index - 1]))
 }
 
 const VISIBLE_ROWS_DELAY_MS = 150
@@ -110,9 +113,9 @@ const VISIBLE_ROWS_DELAY_MS = 150
 /** Calls `onVisibleRows` with the visible rows and a few rows around them when scrolling has stopped. */
 export function useVisibleRows<Row>(
   onVisibleRows: ((rows: readonly Row[]) => void) | undefined,
-  view: { readonly rows: readonly Row[]; readonly from: number; readonly to: number },
+  renderedRange: { readonly rows: readonly Row[]; readonly from: number; readonly to: number },
 ): void {
-  const { rows, from, to } = view
+  const { rows, from, to } = renderedRange
   useEffect(() => {
     if (onVisibleRows === undefined || to < from) return
     const timer = setTimeout(() => onVisibleRows(rows.slice(from, to + 1)), VISIBLE_ROWS_DELAY_MS)

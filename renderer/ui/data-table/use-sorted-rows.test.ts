@@ -16,10 +16,10 @@ const rows: readonly Item[] = [
   { name: 'part-2', size: 7 },
   { name: 'Part-1', size: 30 },
 ]
-const names = (sorted: readonly Item[]) => sorted.map((row) => row.name)
+const names = (sortedRows: readonly Item[]) => sortedRows.map((row) => row.name)
 
 describe('createRowSorter', () => {
-  it('orders numbers within names by value and ignores case', () => {
+  it('sorts names in natural order (2 before 10) and ignores case', () => {
     expect(names(createRowSorter<Item>()(rows, columns, { columnId: 'name', isDescending: false }))).toEqual([
       'Part-1',
       'part-2',
@@ -27,27 +27,27 @@ describe('createRowSorter', () => {
     ])
   })
 
-  it.each([false, true])('sorts unknown values last when descending is %s', (isDescending) => {
-    const sorted = createRowSorter<Item>()(rows, columns, { columnId: 'size', isDescending })
-    expect(names(sorted).at(-1)).toBe('part-10')
+  it.each([false, true])('sorts null values last if `isDescending` is %s', (isDescending) => {
+    const sortedRows = createRowSorter<Item>()(rows, columns, { columnId: 'size', isDescending })
+    expect(names(sortedRows).at(-1)).toBe('part-10')
   })
 
-  it('keeps the order for an unknown column', () => {
+  it('returns the rows unchanged if the sort column does not exist', () => {
     expect(createRowSorter<Item>()(rows, columns, { columnId: 'gone', isDescending: true })).toBe(rows)
   })
 
-  it('compares names again only after a name has changed', () => {
+  it('reuses the previous order until a sort key changes', () => {
     const compare = vi.spyOn(Intl.Collator.prototype, 'compare', 'get')
     const sortRows = createRowSorter<Item>()
     const sort = { columnId: 'name', isDescending: false }
     sortRows(rows, columns, sort)
-    const count = compare.mock.calls.length
-    expect(count).toBeGreaterThan(0)
-    const resized = rows.map((row) => ({ ...row, size: 1 }))
-    expect(sortRows(resized, columns, sort).map(({ size }) => size)).toEqual([1, 1, 1])
-    expect(compare.mock.calls.length).toBe(count)
-    const renamed = rows.map((row) => (row.name === 'part-2' ? { ...row, name: 'part-20' } : row))
-    expect(names(sortRows(renamed, columns, sort)).at(-1)).toBe('part-20')
+    const initialCallCount = compare.mock.calls.length
+    expect(initialCallCount).toBeGreaterThan(0)
+    const rowsWithNewSizes = rows.map((row) => ({ ...row, size: 1 }))
+    expect(sortRows(rowsWithNewSizes, columns, sort).map(({ size }) => size)).toEqual([1, 1, 1])
+    expect(compare.mock.calls.length).toBe(initialCallCount)
+    const rowsWithNewName = rows.map((row) => (row.name === 'part-2' ? { ...row, name: 'part-20' } : row))
+    expect(names(sortRows(rowsWithNewName, columns, sort)).at(-1)).toBe('part-20')
     compare.mockRestore()
   })
 })

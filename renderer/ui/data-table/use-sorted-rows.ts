@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { type Column, type Sort, type SortValue, sortOrder } from './columns.ts'
+import { type Column, type Sort, type SortValue, sortedIndexes } from './columns.ts'
 
 /**
  * Returns a sorted copy of the rows. Comparing 10,000 names takes longer than a frame, so the previous order is reused
@@ -31,7 +31,7 @@ export function createRowSorter<Row>(): SortRows<Row> {
     const values = rows.map(sortBy)
     if (lastSort === null || lastSort.isDescending !== isDescending || !isSameList(lastSort.values, values)) {
       lastSort = { values, isDescending }
-      order = sortOrder(values, isDescending)
+      order = sortedIndexes(values, isDescending)
     }
     return order.flatMap((index) => rows[index] ?? [])
   }

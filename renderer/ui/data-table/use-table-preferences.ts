@@ -18,17 +18,17 @@ export function useTablePreferences(storageKey: string, defaultSort: Sort | null
   const setLayout = useCallback(
     (change: (layout: ColumnLayout) => ColumnLayout) => {
       replaceLayout((current) => {
-        const next = change(current)
-        writeStored(`table.${storageKey}`, next)
-        return next
+        const nextLayout = change(current)
+        writeStored(`table.${storageKey}`, nextLayout)
+        return nextLayout
       })
     },
     [storageKey],
   )
   const setSort = useCallback(
-    (next: Sort | null) => {
-      replaceSort(next)
-      writeStored(`sort.${storageKey}`, next)
+    (nextSort: Sort | null) => {
+      replaceSort(nextSort)
+      writeStored(`sort.${storageKey}`, nextSort)
     },
     [storageKey],
   )
@@ -39,9 +39,9 @@ function asLayout(value: unknown): ColumnLayout | null {
   if (typeof value !== 'object' || value === null) return null
   const widths = Object.entries(objectAt(value, 'widths')).filter(([, width]) => typeof width === 'number')
   const visibility = Object.entries(objectAt(value, 'visibility')).filter(
-    ([, shown]) => typeof shown === 'boolean',
+    ([, isVisible]) => typeof isVisible === 'boolean',
   )
-  // The filters above have checked the types.
+  // The cast is safe, because the filters above checked the value types.
   return { widths: Object.fromEntries(widths), visibility: Object.fromEntries(visibility) } as ColumnLayout
 }
 
@@ -54,6 +54,6 @@ function asSort(value: unknown): Sort | null {
 }
 
 function objectAt(value: object, key: string): object {
-  const found: unknown = Reflect.get(value, key)
-  return typeof found === 'object' && found !== null ? found : {}
+  const property: unknown = Reflect.get(value, key)
+  return typeof property === 'object' && property !== null ? property : {}
 }

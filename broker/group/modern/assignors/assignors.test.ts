@@ -3,7 +3,7 @@ import { SeededRandom } from '../../../base/random.ts'
 import { testSeeds } from '../../../testing/run-counts.ts'
 import type { Uuid } from '../../../wire/reader.ts'
 import { type Assignment, hasPartition, NO_PARTITIONS, partitionCount } from '../assignment.ts'
-import type { AssignedMember, Assignor, AssignorInput } from './assignor.ts'
+import type { Assignor, AssignorInput, AssignorMember } from './assignor.ts'
 import { assignRanges } from './range.ts'
 import { assignUniformly } from './uniform.ts'
 
@@ -12,15 +12,18 @@ const ASSIGNORS: readonly (readonly [string, Assignor])[] = [
   ['range', assignRanges],
 ]
 
-function member(topicIds: readonly Uuid[], options: Partial<AssignedMember> = {}): AssignedMember {
-  return { instanceId: null, topicIds: new Set(topicIds), last: NO_PARTITIONS, ...options }
+function member(topicIds: readonly Uuid[], options: Partial<AssignorMember> = {}): AssignorMember {
+  return { instanceId: null, topicIds: new Set(topicIds), previousAssignment: NO_PARTITIONS, ...options }
 }
 
 function inputOf(
-  members: Readonly<Record<string, AssignedMember>>,
-  counts: Readonly<Record<Uuid, number>>,
+  members: Readonly<Record<string, AssignorMember>>,
+  partitionCounts: Readonly<Record<Uuid, number>>,
 ): AssignorInput {
-  return { members: new Map(Object.entries(members)), partitionCount: (topicId) => counts[topicId] ?? 0 }
+  return {
+    members: new Map(Object.entries(members)),
+    partitionCount: (topicId) => partitionCounts[topicId] ?? 0,
+  }
 }
 
 /** Converts assignments to lists of partitions by member and topic. */
@@ -33,20 +36,20 @@ function asLists(assignments: ReadonlyMap<string, Assignment>): Record<string, R
   )
 }
 
-function loadsOf(assignments: ReadonlyMap<string, Assignment>): number[] {
+function partitionCountsByMember(assignments: ReadonlyMap<string, Assignment>): number[] {
   return [...assignments.values()].map(partitionCount)
 }
 
-/** Number of partitions that moved to another member although the previous member is still in the group. */
-function movedCount(
+/** Counts the partitions that moved to another member although their previous owner is still in the group. */
+function countMovedPartitions(
   previousAssignments: ReadonlyMap<string, Assignment>,
   newAssignments: ReadonlyMap<string, Assignment>,
 ): number {
   let count = 0
-  for (const [memberId, last] of previousAssignments) {
+  for (const [memberId, previousAssignment] of previousAssignments) {
     const newAssignment = newAssignments.get(memberId)
     if (newAssignment === undefined) continue
-    for (const [topicId, partitions] of last) {
+    for (const [topicId, partitions] of previousAssignment) {
       for (const partition of partitions) if (!hasPartition(newAssignment, topicId, partition)) count += 1
     }
   }
@@ -54,13 +57,16 @@ function movedCount(
 }
 
 /** Checks that every subscribed partition is assigned to exactly one subscriber. */
-function checkComplete(input: AssignorInput, assignments: ReadonlyMap<string, Assignment>): void {
+function checkAllPartitionsAssigned(
+  input: AssignorInput,
+  assignments: ReadonlyMap<string, Assignment>,
+): void {
   const owners = new Map<string, string>()
   for (const [memberId, assignment] of assignments) {
-    const assignedMember = input.members.get(memberId)
-    expect(assignedMember).toBeDefined()
+    const groupMember = input.members.get(memberId)
+    expect(groupMember).toBeDefined()
     for (const [topicId, partitions] of assignment) {
-      expect(assignedMember?.topicIds.has(topicId)).toBe(true)
+      expect(groupMember?.topicIds.has(topicId)).toBe(true)
       for (const partition of partitions) {
         expect(partition).toBeLessThan(input.partitionCount(topicId))
         const key = `${topicId}:${partition}`
@@ -69,15 +75,13 @@ function checkComplete(input: AssignorInput, assignments: ReadonlyMap<string, As
       }
     }
   }
-  const topicIds = new Set(
-    [...input.members.values()].flatMap((assignedMember) => [...assignedMember.topicIds]),
-  )
-  let expected = 0
-  for (const topicId of topicIds) expected += input.partitionCount(topicId)
-  expect(owners.size).toBe(expected)
+  const topicIds = new Set([...input.members.values()].flatMap((groupMember) => [...groupMember.topicIds]))
+  let expectedCount = 0
+  for (const topicId of topicIds) expectedCount += input.partitionCount(topicId)
+  expect(owners.size).toBe(expectedCount)
 }
 
-describe('range', () => {
+describe('the range assignor', () => {
   it('divides topics with equal partition counts in the same way, and assigns to static members first', () => {
     const input = inputOf(
       { b: member(['t1', 't2']), a: member(['t1', 't2']), z: member(['t1', 't2'], { instanceId: 'i' }) },
@@ -97,22 +101,22 @@ describe('range', () => {
 
   it('leaves some members without partitions when there are more members than partitions', () => {
     const input = inputOf({ a: member(['t']), b: member(['t']), c: member(['t']) }, { t: 2 })
-    expect(loadsOf(assignRanges(input))).toEqual([1, 1, 0])
+    expect(partitionCountsByMember(assignRanges(input))).toEqual([1, 1, 0])
   })
 })
 
-describe('uniform', () => {
+describe('the uniform assignor', () => {
   it('revokes partitions only from members that have too many partitions', () => {
-    const last = new Map([['t', new Set([0, 1, 2, 3])]])
-    const input = inputOf({ a: member(['t'], { last }), b: member(['t']) }, { t: 4 })
+    const previousAssignment = new Map([['t', new Set([0, 1, 2, 3])]])
+    const input = inputOf({ a: member(['t'], { previousAssignment }), b: member(['t']) }, { t: 4 })
     expect(asLists(assignUniformly(input))).toEqual({ a: { t: [0, 1] }, b: { t: [2, 3] } })
   })
 
-  it('keeps the extra partition on the same member', () => {
+  it('leaves the extra partition with its current owner if the partitions cannot be divided evenly', () => {
     const input = inputOf(
       {
-        a: member(['t'], { last: new Map([['t', new Set([0])]]) }),
-        b: member(['t'], { last: new Map([['t', new Set([1, 2])]]) }),
+        a: member(['t'], { previousAssignment: new Map([['t', new Set([0])]]) }),
+        b: member(['t'], { previousAssignment: new Map([['t', new Set([1, 2])]]) }),
       },
       { t: 3 },
     )
@@ -121,15 +125,15 @@ describe('uniform', () => {
 
   it('balances members with different subscriptions', () => {
     const input = inputOf({ a: member(['t1', 't2']), b: member(['t2']) }, { t1: 2, t2: 4 })
-    expect(loadsOf(assignUniformly(input))).toEqual([3, 3])
+    expect(partitionCountsByMember(assignUniformly(input))).toEqual([3, 3])
   })
 
   it('ignores deleted partitions and topics', () => {
-    const last = new Map([
+    const previousAssignment = new Map([
       ['gone', new Set([0])],
       ['t', new Set([0, 7])],
     ])
-    const input = inputOf({ a: member(['t'], { last }) }, { t: 1 })
+    const input = inputOf({ a: member(['t'], { previousAssignment }) }, { t: 1 })
     expect(asLists(assignUniformly(input))).toEqual({ a: { t: [0] } })
   })
 })
@@ -137,60 +141,64 @@ describe('uniform', () => {
 describe.each(ASSIGNORS)('%s under random changes', (_, assign) => {
   const seeds = testSeeds(40)
 
-  it.each(seeds)('assigns each partition once, evenly, and becomes stable (seed %i)', (seed) => {
-    const random = new SeededRandom(seed)
-    const isMixed = seed % 2 === 0
-    const counts: Record<Uuid, number> = {}
-    for (let index = 0; index < 6; index += 1) counts[`t${index}`] = 1 + random.below(12)
-    const topicIds = Object.keys(counts)
-    const pick = () => (isMixed ? topicIds.filter(() => random.below(2) === 0) : topicIds)
-    const members = new Map<string, { topicIds: readonly Uuid[]; instanceId: string | null }>()
-    let last: ReadonlyMap<string, Assignment> = new Map()
-    for (let step = 0; step < 30; step += 1) {
-      const memberId = `m${random.below(8)}`
-      if (members.has(memberId) && random.below(2) === 0) members.delete(memberId)
-      else
-        members.set(memberId, {
-          topicIds: pick(),
-          instanceId: random.below(3) === 0 ? `i-${memberId}` : null,
+  it.each(seeds)(
+    'assigns each partition exactly once, and moves no partition when it runs again on its own result (seed %i)',
+    (seed) => {
+      const random = new SeededRandom(seed)
+      const hasDifferentSubscriptions = seed % 2 === 0
+      const partitionCounts: Record<Uuid, number> = {}
+      for (let index = 0; index < 6; index += 1) partitionCounts[`t${index}`] = 1 + random.below(12)
+      const topicIds = Object.keys(partitionCounts)
+      const pickTopics = () =>
+        hasDifferentSubscriptions ? topicIds.filter(() => random.below(2) === 0) : topicIds
+      const members = new Map<string, { topicIds: readonly Uuid[]; instanceId: string | null }>()
+      let previousAssignments: ReadonlyMap<string, Assignment> = new Map()
+      for (let step = 0; step < 30; step += 1) {
+        const memberId = `m${random.below(8)}`
+        if (members.has(memberId) && random.below(2) === 0) members.delete(memberId)
+        else
+          members.set(memberId, {
+            topicIds: pickTopics(),
+            instanceId: random.below(3) === 0 ? `i-${memberId}` : null,
+          })
+        if (random.below(4) === 0) {
+          const topicId = topicIds[random.below(topicIds.length)] ?? ''
+          partitionCounts[topicId] = (partitionCounts[topicId] ?? 0) + random.below(3)
+        }
+        const input: AssignorInput = {
+          members: new Map(
+            [...members].map(([id, groupMember]) => [
+              id,
+              {
+                instanceId: groupMember.instanceId,
+                topicIds: new Set(groupMember.topicIds),
+                previousAssignment: previousAssignments.get(id) ?? NO_PARTITIONS,
+              },
+            ]),
+          ),
+          partitionCount: (topicId) => partitionCounts[topicId] ?? 0,
+        }
+        const newAssignments = assign(input)
+        checkAllPartitionsAssigned(input, newAssignments)
+        const repeatedAssignments = assign({
+          ...input,
+          members: new Map(
+            [...input.members].map(([id, groupMember]) => [
+              id,
+              { ...groupMember, previousAssignment: newAssignments.get(id) ?? NO_PARTITIONS },
+            ]),
+          ),
         })
-      if (random.below(4) === 0) {
-        const topicId = topicIds[random.below(topicIds.length)] ?? ''
-        counts[topicId] = (counts[topicId] ?? 0) + random.below(3)
+        expect(countMovedPartitions(newAssignments, repeatedAssignments)).toBe(0)
+        if (assign === assignUniformly) checkBalanced(input, newAssignments)
+        previousAssignments = newAssignments
       }
-      const input: AssignorInput = {
-        members: new Map(
-          [...members].map(([id, assignedMember]) => [
-            id,
-            {
-              instanceId: assignedMember.instanceId,
-              topicIds: new Set(assignedMember.topicIds),
-              last: last.get(id) ?? NO_PARTITIONS,
-            },
-          ]),
-        ),
-        partitionCount: (topicId) => counts[topicId] ?? 0,
-      }
-      const next = assign(input)
-      checkComplete(input, next)
-      const repeatedAssignments = assign({
-        ...input,
-        members: new Map(
-          [...input.members].map(([id, assignedMember]) => [
-            id,
-            { ...assignedMember, last: next.get(id) ?? NO_PARTITIONS },
-          ]),
-        ),
-      })
-      expect(movedCount(next, repeatedAssignments)).toBe(0)
-      if (assign === assignUniformly) checkEven(input, next)
-      last = next
-    }
-  })
+    },
+  )
 })
 
-/** Checks that no partition can move to a member with at least two partitions fewer. */
-function checkEven(input: AssignorInput, assignments: ReadonlyMap<string, Assignment>): void {
+/** Checks that the owner of a partition has at most one partition more than any other subscriber of that topic. */
+function checkBalanced(input: AssignorInput, assignments: ReadonlyMap<string, Assignment>): void {
   for (const [memberId, assignment] of assignments) {
     const load = partitionCount(assignment)
     for (const topicId of assignment.keys()) {
@@ -202,21 +210,25 @@ function checkEven(input: AssignorInput, assignments: ReadonlyMap<string, Assign
   }
 }
 
-describe('the uniform assignor', () => {
+describe('the uniform assignor with random groups', () => {
   it.each(testSeeds(30))('moves only the partitions that a new member needs (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
-    const counts: Record<Uuid, number> = { t1: 1 + random.below(30), t2: 1 + random.below(30) }
-    const totalCount = (counts['t1'] ?? 0) + (counts['t2'] ?? 0)
-    const ids = Array.from({ length: 2 + random.below(6) }, (_, index) => `m${index}`)
+    const partitionCounts: Record<Uuid, number> = { t1: 1 + random.below(30), t2: 1 + random.below(30) }
+    const totalCount = (partitionCounts['t1'] ?? 0) + (partitionCounts['t2'] ?? 0)
+    const memberIds = Array.from({ length: 2 + random.below(6) }, (_, index) => `m${index}`)
     const topics = ['t1', 't2']
-    const first = assignUniformly(inputOf(Object.fromEntries(ids.map((id) => [id, member(topics)])), counts))
+    const initialAssignments = assignUniformly(
+      inputOf(Object.fromEntries(memberIds.map((id) => [id, member(topics)])), partitionCounts),
+    )
     const largerGroup = Object.fromEntries(
-      [...ids, `n${random.below(100)}`].map((id) => [
+      [...memberIds, `n${random.below(100)}`].map((id) => [
         id,
-        member(topics, { last: first.get(id) ?? NO_PARTITIONS }),
+        member(topics, { previousAssignment: initialAssignments.get(id) ?? NO_PARTITIONS }),
       ]),
     )
-    const second = assignUniformly(inputOf(largerGroup, counts))
-    expect(movedCount(first, second)).toBeLessThanOrEqual(Math.ceil(totalCount / (ids.length + 1)))
+    const assignmentsAfterJoin = assignUniformly(inputOf(largerGroup, partitionCounts))
+    expect(countMovedPartitions(initialAssignments, assignmentsAfterJoin)).toBeLessThanOrEqual(
+      Math.ceil(totalCount / (memberIds.length + 1)),
+    )
   })
 })

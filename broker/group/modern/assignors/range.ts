@@ -11,13 +11,14 @@ export function assignRanges(input: AssignorInput): Map<string, Assignment> {
   const memberIds = sortedMemberIds(input.members)
   const draft = new AssignmentDraft(memberIds)
   for (const [topicId, subscribers] of subscribersByTopic(input, memberIds)) {
-    const count = input.partitionCount(topicId)
-    const quota = Math.floor(count / subscribers.length)
-    const extraCount = count % subscribers.length
-    let next = 0
+    const partitionCount = input.partitionCount(topicId)
+    const minPartitionsPerMember = Math.floor(partitionCount / subscribers.length)
+    const extraPartitionCount = partitionCount % subscribers.length
+    let nextPartition = 0
     for (const [index, memberId] of subscribers.entries()) {
-      const end = next + quota + (index < extraCount ? 1 : 0)
-      for (; next < end; next += 1) draft.add(memberId, { topicId, partition: next })
+      const end = nextPartition + minPartitionsPerMember + (index < extraPartitionCount ? 1 : 0)
+      for (; nextPartition < end; nextPartition += 1)
+        draft.add(memberId, { topicId, partition: nextPartition })
     }
   }
   return draft.toAssignments()

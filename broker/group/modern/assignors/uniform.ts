@@ -1,8 +1,8 @@
 /**
  * The uniform assignor balances the number of partitions per member and moves as few partitions as possible. If all
- * members subscribe to the same topics, their counts differ by at most one. Otherwise, the assignor moves partitions
- * to members that have at least two partitions fewer, until no such move is possible. Racks have no effect, as in
- * Kafka 4. Source: KIP-848, Kafka's UniformAssignor.
+ * members subscribe to the same topics, their partition counts differ by at most one. Otherwise, the assignor moves a
+ * partition whenever another subscriber of its topic has at least two partitions fewer than its owner, until no such
+ * move is possible. Racks have no effect, as in Kafka 4. Source: KIP-848, Kafka's UniformAssignor.
  *
  * If several members are equally suitable for a partition, Kafka may select a different member.
  */
@@ -27,28 +27,29 @@ function assignHomogeneous(input: AssignorInput): Map<string, Assignment> {
   const memberIds = sortedMemberIds(input.members)
   const draft = new AssignmentDraft(memberIds)
   const topicIds = [...subscribersByTopic(input, memberIds).keys()]
-  const all = topicIds.flatMap((topicId) => partitionsOf(input, topicId))
-  const quota = Math.floor(all.length / memberIds.length)
-  let extraCount = all.length % memberIds.length
+  const allPartitions = topicIds.flatMap((topicId) => partitionsOf(input, topicId))
+  const minPartitionsPerMember = Math.floor(allPartitions.length / memberIds.length)
+  let extraPartitionCount = allPartitions.length % memberIds.length
   const assignedKeys = new Set<string>()
   for (const memberId of memberIds) {
     const keptPartitions = partitionsToKeep(input, memberId, assignedKeys)
-    const mayHaveExtra = extraCount > 0 && keptPartitions.length > quota
-    if (mayHaveExtra) extraCount -= 1
-    for (const partition of keptPartitions.slice(0, quota + (mayHaveExtra ? 1 : 0))) {
+    const keepsExtraPartition = extraPartitionCount > 0 && keptPartitions.length > minPartitionsPerMember
+    if (keepsExtraPartition) extraPartitionCount -= 1
+    for (const partition of keptPartitions.slice(0, minPartitionsPerMember + (keepsExtraPartition ? 1 : 0))) {
       draft.add(memberId, partition)
-      assignedKeys.add(keyOf(partition))
+      assignedKeys.add(partitionKey(partition))
     }
   }
-  const freePartitions = all.filter((partition) => !assignedKeys.has(keyOf(partition)))
-  let next = 0
+  const freePartitions = allPartitions.filter((partition) => !assignedKeys.has(partitionKey(partition)))
+  let nextFreeIndex = 0
   for (const memberId of memberIds) {
-    const load = draft.load(memberId)
-    const hasExtra = load <= quota && extraCount > 0
-    if (hasExtra) extraCount -= 1
-    const end = next + Math.max(0, quota + (hasExtra ? 1 : 0) - load)
-    for (const partition of freePartitions.slice(next, end)) draft.add(memberId, partition)
-    next = end
+    const assignedCount = draft.assignedCount(memberId)
+    const getsExtraPartition = assignedCount <= minPartitionsPerMember && extraPartitionCount > 0
+    if (getsExtraPartition) extraPartitionCount -= 1
+    const end =
+      nextFreeIndex + Math.max(0, minPartitionsPerMember + (getsExtraPartition ? 1 : 0) - assignedCount)
+    for (const partition of freePartitions.slice(nextFreeIndex, end)) draft.add(memberId, partition)
+    nextFreeIndex = end
   }
   return draft.toAssignments()
 }
@@ -64,12 +65,13 @@ function assignHeterogeneous(input: AssignorInput): Map<string, Assignment> {
   for (const memberId of memberIds) {
     for (const partition of partitionsToKeep(input, memberId, assignedKeys)) {
       draft.add(memberId, partition)
-      assignedKeys.add(keyOf(partition))
+      assignedKeys.add(partitionKey(partition))
     }
   }
   for (const [topicId, subscribers] of topics) {
     for (const partition of partitionsOf(input, topicId)) {
-      if (!assignedKeys.has(keyOf(partition))) draft.add(findLeastLoaded(draft, subscribers), partition)
+      if (!assignedKeys.has(partitionKey(partition)))
+        draft.add(findLeastLoaded(draft, subscribers), partition)
     }
   }
   // Each move reduces the sum of the squared counts, so the loop ends.
@@ -84,27 +86,30 @@ function assignHeterogeneous(input: AssignorInput): Map<string, Assignment> {
 }
 
 /**
- * Moves a partition of a topic from the member with the most partitions to the member with the fewest, if
- * that improves the balance.
+ * Moves a partition of a topic from the member with the most partitions to the member with the fewest, if that improves
+ * the balance. Returns true if a partition was moved.
  */
 function movePartition(draft: AssignmentDraft, topicId: Uuid, subscribers: readonly string[]): boolean {
-  const target = findLeastLoaded(draft, subscribers)
-  let source: string | null = null
+  const toMemberId = findLeastLoaded(draft, subscribers)
+  let fromMemberId: string | null = null
   for (const memberId of subscribers) {
-    if (draft.of(memberId, topicId) === undefined) continue
-    if (source === null || draft.load(memberId) > draft.load(source)) source = memberId
+    if (draft.partitionsOf(memberId, topicId) === undefined) continue
+    if (fromMemberId === null || draft.assignedCount(memberId) > draft.assignedCount(fromMemberId))
+      fromMemberId = memberId
   }
-  if (source === null || draft.load(source) - draft.load(target) < 2) return false
-  const partition = Math.max(...(draft.of(source, topicId) ?? []))
-  draft.remove(source, { topicId, partition })
-  draft.add(target, { topicId, partition })
+  if (fromMemberId === null || draft.assignedCount(fromMemberId) - draft.assignedCount(toMemberId) < 2)
+    return false
+  const partition = Math.max(...(draft.partitionsOf(fromMemberId, topicId) ?? []))
+  draft.remove(fromMemberId, { topicId, partition })
+  draft.add(toMemberId, { topicId, partition })
   return true
 }
 
 function findLeastLoaded(draft: AssignmentDraft, memberIds: readonly string[]): string {
-  let result = memberIds[0] ?? ''
-  for (const memberId of memberIds) if (draft.load(memberId) < draft.load(result)) result = memberId
-  return result
+  let leastLoadedId = memberIds[0] ?? ''
+  for (const memberId of memberIds)
+    if (draft.assignedCount(memberId) < draft.assignedCount(leastLoadedId)) leastLoadedId = memberId
+  return leastLoadedId
 }
 
 /** The partitions of the previous assignment that a member can keep, in order. */
@@ -116,13 +121,14 @@ function partitionsToKeep(
   const member = input.members.get(memberId)
   if (member === undefined) return []
   const keptPartitions: TopicPartition[] = []
-  for (const topicId of [...member.last.keys()].sort()) {
+  for (const topicId of [...member.previousAssignment.keys()].sort()) {
     if (!member.topicIds.has(topicId)) continue
     const count = input.partitionCount(topicId)
-    const partitions = [...(member.last.get(topicId) ?? [])].sort((left, right) => left - right)
+    const partitions = [...(member.previousAssignment.get(topicId) ?? [])].sort((left, right) => left - right)
     for (const partition of partitions) {
       const topicPartition = { topicId, partition }
-      if (partition < count && !assignedKeys.has(keyOf(topicPartition))) keptPartitions.push(topicPartition)
+      if (partition < count && !assignedKeys.has(partitionKey(topicPartition)))
+        keptPartitions.push(topicPartition)
     }
   }
   return keptPartitions
@@ -132,6 +138,6 @@ function partitionsOf(input: AssignorInput, topicId: Uuid): TopicPartition[] {
   return Array.from({ length: input.partitionCount(topicId) }, (_, partition) => ({ topicId, partition }))
 }
 
-function keyOf({ topicId, partition }: TopicPartition): string {
+function partitionKey({ topicId, partition }: TopicPartition): string {
   return `${topicId}:${partition}`
 }

@@ -1,6 +1,6 @@
 /**
- * Decides whether a reader's schema can read data written with a writer's schema, with the rules of "Schema Resolution"
- * in the Avro specification. The kinds of differences and their paths match Avro's `SchemaCompatibility`.
+ * Decides whether a reader's schema can read data written with a writer's schema. It follows the rules of "Schema
+ * Resolution" in the Avro specification. The kinds of differences and their paths match Avro's `SchemaCompatibility`.
  */
 
 import {
@@ -30,16 +30,16 @@ class Comparison {
   /** The reader and writer type pairs that are being compared. Prevents endless recursion in recursive types. */
   readonly #pairsInProgress = new Map<AvroType, Set<AvroType>>()
   /** Cache of compatible pairs, so that a type that occurs many times is compared only once. */
-  readonly #compatible = new Map<AvroType, Set<AvroType>>()
+  readonly #compatiblePairs = new Map<AvroType, Set<AvroType>>()
 
   compare(reader: AvroType, writer: AvroType, path: string): readonly Incompatibility[] {
     const writersInProgress = this.#pairsInProgress.get(reader) ?? new Set()
-    const compatible = this.#compatible.get(reader) ?? new Set()
-    if (writersInProgress.has(writer) || compatible.has(writer)) return []
+    const compatibleWriters = this.#compatiblePairs.get(reader) ?? new Set()
+    if (writersInProgress.has(writer) || compatibleWriters.has(writer)) return []
     this.#pairsInProgress.set(reader, writersInProgress.add(writer))
     const problems = this.#compareTypes(reader, writer, path)
     writersInProgress.delete(writer)
-    if (problems.length === 0) this.#compatible.set(reader, compatible.add(writer))
+    if (problems.length === 0) this.#compatiblePairs.set(reader, compatibleWriters.add(writer))
     return problems
   }
 
@@ -47,7 +47,7 @@ class Comparison {
     if (writer.kind === 'union') return this.#compareBranches(reader, writer.branches, path)
     if (reader.kind === 'union') {
       const isReadable = reader.branches.some((branch) => this.compare(branch, writer, path).length === 0)
-      return isReadable ? [] : [missingBranch(writer, path)]
+      return isReadable ? [] : [missingBranchProblem(writer, path)]
     }
     if (reader.kind === 'array' && writer.kind === 'array')
       return this.compare(reader.items, writer.items, `${path}/items`)
@@ -73,7 +73,7 @@ class Comparison {
     return branches.flatMap((branch, index) => {
       const problems = this.compare(reader, branch, path)
       if (reader.kind !== 'union') return problems
-      return problems.length === 0 ? [] : [missingBranch(branch, `${path}/${index}`)]
+      return problems.length === 0 ? [] : [missingBranchProblem(branch, `${path}/${index}`)]
     })
   }
 
@@ -89,12 +89,12 @@ class Comparison {
   }
 }
 
-/** The writer's field with the same name, or with an alias of the reader's field. */
+/** Returns the writer's field whose name matches the name or an alias of the reader's field. */
 function findWriterField({ fields }: RecordType, { name, aliases }: RecordField): RecordField | undefined {
   return fields.find((field) => field.name === name) ?? fields.find((field) => aliases.includes(field.name))
 }
 
-/** Namespaces may differ: encoded data does not contain them. */
+/** Compares the unqualified names. Namespaces may differ, because encoded data does not contain them. */
 function compareNames(
   reader: RecordType | EnumType | FixedType,
   writer: RecordType | EnumType | FixedType,
@@ -112,13 +112,13 @@ function compareSizes(reader: FixedType, writer: FixedType, path: string): reado
 }
 
 function compareSymbols(reader: EnumType, writer: EnumType, path: string): readonly Incompatibility[] {
-  const missing = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol))
-  if (missing.length === 0 || reader.defaultSymbol !== null) return []
-  const message = `The enum ${reader.fullName} lacks the symbols ${missing.join(', ')} and has no default.`
+  const missingSymbols = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol))
+  if (missingSymbols.length === 0 || reader.defaultSymbol !== null) return []
+  const message = `The enum ${reader.fullName} lacks the symbols ${missingSymbols.join(', ')} and has no default.`
   return [{ type: 'MISSING_ENUM_SYMBOLS', path: `${path}/symbols`, message }]
 }
 
-function missingBranch(writer: AvroType, path: string): Incompatibility {
+function missingBranchProblem(writer: AvroType, path: string): Incompatibility {
   const message = `The union cannot read data of the type ${nameOfType(writer)}.`
   return { type: 'MISSING_UNION_BRANCH', path: path || '/', message }
 }

@@ -2,36 +2,43 @@ import { describe, expect, it } from 'vitest'
 import { PRIMITIVES, type Primitive } from '../../../serde/avro/avro-type.ts'
 import type { JsonValue } from '../../../serde/exact-json.ts'
 import type { ReferencedSchema } from '../../../serde/schema-source.ts'
-import { expectLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
+import { expectCompatibilityLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { avroFormat } from './avro-format.ts'
 
 const parse = (schema: JsonValue, references: readonly ReferencedSchema[] = []) =>
   avroFormat.parse(JSON.stringify(schema), references)
 
 /** Returns the incompatibility types as `backward | forward`, with `ok` for a compatible direction. */
-function verdict(old: JsonValue, next: JsonValue): string {
-  const [before, after] = [parse(old), parse(next)]
-  const kinds = (from: typeof before, to: typeof before) =>
+function compatibilitySummary(oldSchema: JsonValue, newSchema: JsonValue): string {
+  const [parsedOld, parsedNew] = [parse(oldSchema), parse(newSchema)]
+  const incompatibilityTypes = (from: typeof parsedOld, to: typeof parsedOld) =>
     [...new Set(avroFormat.findIncompatibilities(from, to).map(({ type }) => type))].sort().join(' ') || 'ok'
-  return `${kinds(before, after)} | ${kinds(after, before)}`
+  return `${incompatibilityTypes(parsedOld, parsedNew)} | ${incompatibilityTypes(parsedNew, parsedOld)}`
 }
 
 type Schema = JsonValue
-type Pair = readonly [rule: string, old: Schema, next: Schema, backwardAndForward: string]
+type CompatibilityCase = readonly [rule: string, old: Schema, next: Schema, backwardAndForward: string]
 
-const record = (fields: Schema, more = {}): Schema => ({ type: 'record', name: 'R', fields, ...more })
-const field = (type: Schema, more = {}): Schema => ({ name: 'f', type, ...more })
-const enumOf = (symbols: readonly string[], more = {}): Schema => ({
+const record = (fields: Schema, overrides = {}): Schema => ({
+  type: 'record',
+  name: 'R',
+  fields,
+  ...overrides,
+})
+const field = (type: Schema, overrides = {}): Schema => ({ name: 'f', type, ...overrides })
+const enumOf = (symbols: readonly string[], overrides = {}): Schema => ({
   type: 'enum',
   name: 'E',
   symbols,
-  ...more,
+  ...overrides,
 })
-const fixed = (size: number, more = {}): Schema => ({ type: 'fixed', name: 'F', size, ...more })
+const fixedOf = (size: number, overrides = {}): Schema => ({ type: 'fixed', name: 'F', size, ...overrides })
 const array = (items: Schema): Schema => ({ type: 'array', items })
 const map = (values: Schema): Schema => ({ type: 'map', values })
 
-/** "Schema Resolution" of the Avro specification: the types that a reader's type accepts besides itself. */
+/**
+ * For each reader type, the other writer types that it can read. Source: "Schema Resolution" in the Avro specification.
+ */
 const PROMOTABLE_TYPES: Readonly<Record<Primitive, readonly Primitive[]>> = {
   null: [],
   boolean: [],
@@ -43,35 +50,52 @@ const PROMOTABLE_TYPES: Readonly<Record<Primitive, readonly Primitive[]>> = {
   string: ['bytes'],
 }
 
-const PROMOTIONS: readonly Pair[] = PRIMITIVES.flatMap((old) =>
-  PRIMITIVES.map((next): Pair => {
-    const reads = (reader: Primitive, writer: Primitive) =>
+const PROMOTION_CASES: readonly CompatibilityCase[] = PRIMITIVES.flatMap((oldSchema) =>
+  PRIMITIVES.map((newSchema): CompatibilityCase => {
+    const expectedReadResult = (reader: Primitive, writer: Primitive) =>
       reader === writer || PROMOTABLE_TYPES[reader].includes(writer) ? 'ok' : 'TYPE_MISMATCH'
-    return ['promotion of primitive types', old, next, `${reads(next, old)} | ${reads(old, next)}`]
+    return [
+      'promotion of primitive types',
+      oldSchema,
+      newSchema,
+      `${expectedReadResult(newSchema, oldSchema)} | ${expectedReadResult(oldSchema, newSchema)}`,
+    ]
   }),
 )
 
-/** The same rules hold for the type of every item, value and field. */
-const NESTED_PAIRS: readonly Pair[] = PROMOTIONS.flatMap(([, old, next, expected]): Pair[] => [
-  ['arrays match if their item types match', array(old), array(next), expected],
-  ['maps match if their value types match', map(old), map(next), expected],
-  [
-    'fields with the same name match if their types match',
-    record([field(old)]),
-    record([field(next)]),
-    expected,
+/** The promotion rules also apply to array items, map values and record fields. */
+const NESTED_CASES: readonly CompatibilityCase[] = PROMOTION_CASES.flatMap(
+  ([, oldSchema, newSchema, expected]): CompatibilityCase[] => [
+    ['arrays match if their item types match', array(oldSchema), array(newSchema), expected],
+    ['maps match if their value types match', map(oldSchema), map(newSchema), expected],
+    [
+      'fields with the same name match if their types match',
+      record([field(oldSchema)]),
+      record([field(newSchema)]),
+      expected,
+    ],
   ],
-])
+)
 
-const REMOVED = 'ok | READER_FIELD_MISSING_DEFAULT_VALUE'
-const ADDED = 'READER_FIELD_MISSING_DEFAULT_VALUE | ok'
+const FIELD_REMOVED_RESULT = 'ok | READER_FIELD_MISSING_DEFAULT_VALUE'
+const FIELD_ADDED_RESULT = 'READER_FIELD_MISSING_DEFAULT_VALUE | ok'
 
-const OTHER_PAIRS: readonly Pair[] = [
-  ...PRIMITIVES.filter((type) => type !== 'null').flatMap((type): Pair[] => [
-    ['a union reads the types of its branches', type, ['null', type], 'ok | TYPE_MISMATCH'],
-    ['a union must have all branches of the writer', ['null', type], ['null'], 'MISSING_UNION_BRANCH | ok'],
+const OTHER_CASES: readonly CompatibilityCase[] = [
+  ...PRIMITIVES.filter((type) => type !== 'null').flatMap((type): CompatibilityCase[] => [
+    ['a reader union accepts the type of each of its branches', type, ['null', type], 'ok | TYPE_MISMATCH'],
+    [
+      'the reader’s union must have all branches of the writer’s union',
+      ['null', type],
+      ['null'],
+      'MISSING_UNION_BRANCH | ok',
+    ],
   ]),
-  ['a union reads a promoted type', 'int', ['null', 'long'], 'ok | TYPE_MISMATCH'],
+  [
+    'a reader union accepts a type that can be promoted to one of its branches',
+    'int',
+    ['null', 'long'],
+    'ok | TYPE_MISMATCH',
+  ],
   ['the order of branches does not matter', ['null', 'int'], ['int', 'null'], 'ok | ok'],
   ['a type reads a union if it reads all branches', ['int', 'long'], 'double', 'ok | MISSING_UNION_BRANCH'],
   [
@@ -80,16 +104,21 @@ const OTHER_PAIRS: readonly Pair[] = [
     'double',
     'TYPE_MISMATCH | MISSING_UNION_BRANCH',
   ],
-  ['a field without a default must be in the data', record([]), record([field('int')]), ADDED],
   [
-    'a field with a default can be missing from the data',
+    'a reader field without a default must exist in the writer schema',
+    record([]),
+    record([field('int')]),
+    FIELD_ADDED_RESULT,
+  ],
+  [
+    'a reader field with a default can be missing from the writer schema',
     record([]),
     record([field('int', { default: 0 })]),
     'ok | ok',
   ],
   ['null is a valid default', record([]), record([field(['null', 'int'], { default: null })]), 'ok | ok'],
-  ['a nullable field needs a default, too', record([]), record([field(['null', 'int'])]), ADDED],
-  ['the reader ignores unknown fields', record([field('int')]), record([]), REMOVED],
+  ['a nullable field needs a default, too', record([]), record([field(['null', 'int'])]), FIELD_ADDED_RESULT],
+  ['the reader ignores unknown fields', record([field('int')]), record([]), FIELD_REMOVED_RESULT],
   [
     'an alias renames a field',
     record([field('int')]),
@@ -120,8 +149,13 @@ const OTHER_PAIRS: readonly Pair[] = [
   ['a record is not a map', record([]), map('int'), 'TYPE_MISMATCH | TYPE_MISMATCH'],
   ['an array is not a map', array('int'), map('int'), 'TYPE_MISMATCH | TYPE_MISMATCH'],
   ['an enum is not a string', enumOf(['A']), 'string', 'TYPE_MISMATCH | TYPE_MISMATCH'],
-  ['a fixed is not bytes', fixed(4), 'bytes', 'TYPE_MISMATCH | TYPE_MISMATCH'],
-  ['the reader needs all symbols', enumOf(['A', 'B']), enumOf(['A']), 'MISSING_ENUM_SYMBOLS | ok'],
+  ['the type `fixed` does not match `bytes`', fixedOf(4), 'bytes', 'TYPE_MISMATCH | TYPE_MISMATCH'],
+  [
+    'the reader’s enum must have all symbols of the writer’s enum',
+    enumOf(['A', 'B']),
+    enumOf(['A']),
+    'MISSING_ENUM_SYMBOLS | ok',
+  ],
   ['symbols can be added', enumOf(['A']), enumOf(['A', 'B']), 'ok | MISSING_ENUM_SYMBOLS'],
   ['the order of symbols does not matter', enumOf(['A', 'B']), enumOf(['B', 'A']), 'ok | ok'],
   [
@@ -130,9 +164,14 @@ const OTHER_PAIRS: readonly Pair[] = [
     enumOf(['A'], { default: 'A' }),
     'ok | ok',
   ],
-  ['sizes must match', fixed(4), fixed(8), 'FIXED_SIZE_MISMATCH | FIXED_SIZE_MISMATCH'],
+  [
+    'the sizes of `fixed` types must match',
+    fixedOf(4),
+    fixedOf(8),
+    'FIXED_SIZE_MISMATCH | FIXED_SIZE_MISMATCH',
+  ],
   ['logical types do not matter', 'long', { type: 'long', logicalType: 'timestamp-millis' }, 'ok | ok'],
-  ['names must match', fixed(4), fixed(4, { name: 'G' }), 'NAME_MISMATCH | NAME_MISMATCH'],
+  ['names must match', fixedOf(4), fixedOf(4, { name: 'G' }), 'NAME_MISMATCH | NAME_MISMATCH'],
   ['names must match', enumOf(['A']), enumOf(['A'], { name: 'G' }), 'NAME_MISMATCH | NAME_MISMATCH'],
   [
     'all differences are found',
@@ -149,27 +188,27 @@ const OTHER_PAIRS: readonly Pair[] = [
   ],
 ]
 
-const PAIRS = [...PROMOTIONS, ...NESTED_PAIRS, ...OTHER_PAIRS]
+const ALL_CASES = [...PROMOTION_CASES, ...NESTED_CASES, ...OTHER_CASES]
 
 describe('the compatibility of Avro schemas', () => {
-  it('is tested with enough pairs', () => {
-    expect(PAIRS.length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
+  it('is tested with at least `MIN_PAIR_COUNT` schema pairs', () => {
+    expect(ALL_CASES.length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
   })
 
-  it.each(PAIRS)('%s: %j -> %j is %s', (_rule, old, next, expected) => {
-    expect(verdict(old, next)).toBe(expected)
-    expectLevels(avroFormat, {
-      previous: parse(old),
-      next: parse(next),
+  it.each(ALL_CASES)('%s: %j -> %j is %s', (_rule, oldSchema, newSchema, expected) => {
+    expect(compatibilitySummary(oldSchema, newSchema)).toBe(expected)
+    expectCompatibilityLevels(avroFormat, {
+      previous: parse(oldSchema),
+      next: parse(newSchema),
       isBackward: expected.startsWith('ok |'),
       isForward: expected.endsWith('| ok'),
     })
   })
 
-  it('reports the location and the reason', () => {
-    const old = record([field(record([], { name: 'Inner' }))])
-    const next = record([field(record([{ name: 'zip', type: 'int' }], { name: 'Inner' }))])
-    expect(avroFormat.findIncompatibilities(parse(old), parse(next))).toEqual([
+  it('reports the path and the reason of an incompatibility', () => {
+    const oldSchema = record([field(record([], { name: 'Inner' }))])
+    const newSchema = record([field(record([{ name: 'zip', type: 'int' }], { name: 'Inner' }))])
+    expect(avroFormat.findIncompatibilities(parse(oldSchema), parse(newSchema))).toEqual([
       {
         type: 'READER_FIELD_MISSING_DEFAULT_VALUE',
         path: '/fields/0/type/fields/0',
@@ -179,18 +218,18 @@ describe('the compatibility of Avro schemas', () => {
   })
 
   it('quickly compares schemas in which types occur many times', () => {
-    const levels = Array.from({ length: 60 }, (_, level) => `L${level}`)
-    const schema = levels.reduce<Schema>((inner, name, level) => {
-      const next = level === 0 ? 'int' : `L${level - 1}`
+    const typeNames = Array.from({ length: 60 }, (_, level) => `L${level}`)
+    const schema = typeNames.reduce<Schema>((inner, name, level) => {
+      const newSchema = level === 0 ? 'int' : `L${level - 1}`
       return record(
         [
           { name: 'a', type: inner },
-          { name: 'b', type: next },
+          { name: 'b', type: newSchema },
         ],
         { name },
       )
     }, 'int')
-    expect(verdict(schema, schema)).toBe('ok | ok')
+    expect(compatibilitySummary(schema, schema)).toBe('ok | ok')
   })
 })
 
@@ -206,24 +245,22 @@ describe('an Avro schema', () => {
     ['The type R is defined twice.', record([field(record([]))])],
     ['"a b" is not a valid symbol.', enumOf(['a b'])],
     ['The default "C" is not a symbol of E.', enumOf(['A'], { default: 'C' })],
-    ['Fixed F needs a size in bytes.', fixed(-1)],
+    ['Fixed F needs a size in bytes.', fixedOf(-1)],
     ['int is the name of a primitive type.', record([], { name: 'int' })],
   ])('is rejected with the message: %s', (message, schema) => {
     expect(() => parse(schema)).toThrow(message)
   })
 
-  it('keeps its identity if only white space changes, but not if a digit of a number changes', () => {
+  it('has the same `canonicalKey` if only white space changes, but not if a digit of a number changes', () => {
     const text = (value: string, space = '') =>
       `{"type":"record",${space}"name":"R","fields":[{"name":"f","type":"long","default":${value}}]}`
-    const first = avroFormat.parse(text('9223372036854775807'), [])
-    expect(first.text).toContain('9223372036854775807')
-    expect(avroFormat.parse(text('9223372036854775807', '\n  '), []).identity).toBe(first.identity)
-    expect(avroFormat.parse(text('9223372036854775806'), []).normalizedIdentity).not.toBe(
-      first.normalizedIdentity,
-    )
+    const original = avroFormat.parse(text('9223372036854775807'), [])
+    expect(original.text).toContain('9223372036854775807')
+    expect(avroFormat.parse(text('9223372036854775807', '\n  '), []).canonicalKey).toBe(original.canonicalKey)
+    expect(avroFormat.parse(text('9223372036854775806'), []).normalizedKey).not.toBe(original.normalizedKey)
   })
 
-  it('can use the types of its references', () => {
+  it('can use types that its referenced schemas define', () => {
     const references = [{ name: 'shop.Address', text: JSON.stringify(record([], { name: 'shop.Address' })) }]
     expect(() => parse(record([field('shop.Address')]), references)).not.toThrow()
     expect(() => parse(record([field('shop.Address')]))).toThrow('The type shop.Address is not defined.')

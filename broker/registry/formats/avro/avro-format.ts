@@ -20,14 +20,14 @@ export const avroFormat: SchemaFormat<AvroSchema> = {
     const json = /^[a-z]+$/.test(text.trim()) ? JSON.stringify(text.trim()) : text
     const schema = parseExactJson(json)
     const root = parseAvroType(schema, namedTypes)
-    const stored = compactJson(json)
+    const compactText = compactJson(json)
     return {
-      text: stored,
-      identity: stored,
-      normalizedIdentity: sortedJson(schema),
+      text: compactText,
+      canonicalKey: compactText,
+      normalizedKey: sortedJson(schema),
       root,
       get resolved() {
-        return resolveReferences(stored, references)
+        return resolveReferences(compactText, references)
       },
     }
   },

@@ -13,7 +13,7 @@ export function* avroOutline(node: JsonNode | undefined, namespace = ''): Genera
   if (node?.kind === 'string') yield { role: 'use', fullName: qualify(node.value, namespace), node }
   if (node?.kind === 'array') for (const branch of node.items) yield* avroOutline(branch, namespace)
   if (node?.kind !== 'object') return
-  const type = textOf(node, 'type')
+  const type = stringMember(node, 'type')
   const role = type === 'error' ? 'record' : type
   if (role !== 'record' && role !== 'enum' && role !== 'fixed') {
     yield* avroOutline(
@@ -22,11 +22,11 @@ export function* avroOutline(node: JsonNode | undefined, namespace = ''): Genera
     )
     return
   }
-  const fullName = qualify(textOf(node, 'name') ?? '', textOf(node, 'namespace') ?? namespace)
+  const fullName = qualify(stringMember(node, 'name') ?? '', stringMember(node, 'namespace') ?? namespace)
   yield { role, fullName, node }
   const fields = memberOf(node, 'fields')
   for (const field of fields?.kind === 'array' ? fields.items : []) {
-    yield { role: 'field', fullName: `${fullName}.${textOf(field, 'name')}`, node: field }
+    yield { role: 'field', fullName: `${fullName}.${stringMember(field, 'name')}`, node: field }
     yield* avroOutline(memberOf(field, 'type'), namespaceOf(fullName))
   }
 }
@@ -40,7 +40,7 @@ function qualify(name: string, namespace: string): string {
   return name.includes('.') || namespace === '' ? name : `${namespace}.${name}`
 }
 
-function textOf(node: JsonNode, key: string): string | undefined {
+function stringMember(node: JsonNode, key: string): string | undefined {
   const value = memberOf(node, key)
   return value?.kind === 'string' ? value.value : undefined
 }

@@ -3,7 +3,7 @@ import type { ReferencedSchema } from '../../../serde/schema-source.ts'
 import { applyEdits, type TextEdit } from '../../text-edit.ts'
 import { avroOutline, namespaceOf } from './avro-outline.ts'
 
-/** Returns an Avro schema that needs no references (`format=resolved`). It defines each type at its first use. */
+/** Inlines the referenced types into an Avro schema (`format=resolved`). Each type is defined at its first use. */
 export function resolveReferences(schema: string, references: readonly ReferencedSchema[]): string {
   const definitions = new Map<string, string>()
   for (const { text } of references)
@@ -30,7 +30,10 @@ export function resolveReferences(schema: string, references: readonly Reference
   return resolve(schema)
 }
 
-/** Without its own namespace, a definition would inherit the namespace of the schema that uses it. */
+/**
+ * Returns the text of a type definition with an explicit namespace. Without it, the definition would inherit the
+ * namespace of the schema into which it is inlined.
+ */
 function withNamespace(text: string, node: JsonNode, fullName: string): string {
   const namespace = memberOf(node, 'namespace') === undefined ? `,"namespace":"${namespaceOf(fullName)}"` : ''
   return `${text.slice(node.start, node.end - 1)}${namespace}}`

@@ -1,60 +1,78 @@
 /**
- * Rules for arrays. For the items after a tuple, the rules are the same as for additional properties of an
- * object.
+ * JSON Schema compatibility rules for arrays. The additional items of a tuple follow the same rules as the additional
+ * properties of an object.
  */
 
 import type { RuleContext } from './compatibility-rules.ts'
 import { pointerTo } from './json-reader.ts'
 import { ARRAY_LIMITS, compareLimit, compareLimits, type LimitRule } from './limit-rules.ts'
-import { compareAdditional, compareUnevaluated, isOpen, remainderSchema } from './remainder-rules.ts'
+import { compareAdditional, compareUnevaluated, isOpen, schemaForUnlistedValues } from './remainder-rules.ts'
 import type { ArrayShape, SchemaNode } from './schema-node.ts'
 
-const ADDITIONAL = { removed: 'ADDITIONAL_ITEMS_REMOVED', narrowed: 'ADDITIONAL_ITEMS_NARROWED' } as const
-const UNEVALUATED = { removed: 'UNEVALUATED_ITEMS_REMOVED', narrowed: 'UNEVALUATED_ITEMS_NARROWED' } as const
+const ADDITIONAL_ITEMS_ERRORS = {
+  removed: 'ADDITIONAL_ITEMS_REMOVED',
+  narrowed: 'ADDITIONAL_ITEMS_NARROWED',
+} as const
+const UNEVALUATED_ITEMS_ERRORS = {
+  removed: 'UNEVALUATED_ITEMS_REMOVED',
+  narrowed: 'UNEVALUATED_ITEMS_NARROWED',
+} as const
 
 const MAX_CONTAINS: LimitRule = {
   keyword: 'maxContains',
   isMaximum: true,
-  added: 'MAX_CONTAINS_ADDED',
-  tightened: 'MAX_CONTAINS_DECREASED',
+  addedError: 'MAX_CONTAINS_ADDED',
+  tightenedError: 'MAX_CONTAINS_DECREASED',
 }
 const MIN_CONTAINS: LimitRule = {
   keyword: 'minContains',
   isMaximum: false,
-  added: 'MIN_CONTAINS_ADDED',
-  tightened: 'MIN_CONTAINS_INCREASED',
+  addedError: 'MIN_CONTAINS_ADDED',
+  tightenedError: 'MIN_CONTAINS_INCREASED',
 }
 
-/** The previous and the next schema, with their shapes. */
+/** The old and the new schema, each with its parsed array keywords. */
 export interface ArrayPair {
   readonly previous: SchemaNode
   readonly next: SchemaNode
-  readonly before: ArrayShape
-  readonly after: ArrayShape
+  readonly previousShape: ArrayShape
+  readonly nextShape: ArrayShape
 }
 
 export function compareArrays(context: RuleContext, pair: ArrayPair): void {
-  const { previous, next, before, after } = pair
+  const { previous, next, previousShape, nextShape } = pair
   const { pointer } = next
-  if (after.items !== null) {
-    if (before.items !== null) context.include(before.items, after.items)
+  if (nextShape.items !== null) {
+    if (previousShape.items !== null) context.include(previousShape.items, nextShape.items)
     else
-      context.report('SCHEMA_ADDED', after.items.pointer, 'The new schema adds a schema for the array items.')
+      context.report(
+        'SCHEMA_ADDED',
+        nextShape.items.pointer,
+        'The new schema adds a schema for the array items.',
+      )
   }
   comparePrefixItems(context, pair)
-  compareAdditional(context, ADDITIONAL, {
-    previous: before.additionalItems,
-    next: after.additionalItems,
+  compareAdditional(context, ADDITIONAL_ITEMS_ERRORS, {
+    previous: previousShape.additionalItems,
+    next: nextShape.additionalItems,
     path: pointerTo(pointer, 'additionalItems'),
   })
-  compareUnevaluated(context, UNEVALUATED, {
-    previous: before.unevaluatedItems,
-    next: after.unevaluatedItems,
+  compareUnevaluated(context, UNEVALUATED_ITEMS_ERRORS, {
+    previous: previousShape.unevaluatedItems,
+    next: nextShape.unevaluatedItems,
     path: pointerTo(pointer, 'unevaluatedItems'),
   })
   compareLimits(context, { previous, next }, ARRAY_LIMITS)
-  compareLimit(context, MAX_CONTAINS, { previous: before.maxContains, next: after.maxContains, pointer })
-  compareLimit(context, MIN_CONTAINS, { previous: before.minContains, next: after.minContains, pointer })
+  compareLimit(context, MAX_CONTAINS, {
+    previous: previousShape.maxContains,
+    next: nextShape.maxContains,
+    pointer,
+  })
+  compareLimit(context, MIN_CONTAINS, {
+    previous: previousShape.minContains,
+    next: nextShape.minContains,
+    pointer,
+  })
   if (next.keywords.uniqueItems === true && previous.keywords.uniqueItems !== true) {
     context.report(
       'UNIQUE_ITEMS_ADDED',
@@ -64,19 +82,19 @@ export function compareArrays(context: RuleContext, pair: ArrayPair): void {
   }
 }
 
-function comparePrefixItems(context: RuleContext, { next, before, after }: ArrayPair): void {
-  const length = Math.max(before.prefixItems.length, after.prefixItems.length)
+function comparePrefixItems(context: RuleContext, { next, previousShape, nextShape }: ArrayPair): void {
+  const length = Math.max(previousShape.prefixItems.length, nextShape.prefixItems.length)
   for (let index = 0; index < length; index++) {
-    const [previousItem, nextItem] = [before.prefixItems[index], after.prefixItems[index]]
+    const [previousItem, nextItem] = [previousShape.prefixItems[index], nextShape.prefixItems[index]]
     if (previousItem !== undefined && nextItem !== undefined) context.include(previousItem, nextItem)
     else if (previousItem !== undefined) {
       compareRemovedItem(
         context,
         { item: previousItem, index, path: pointerTo(next.pointer, 'items', index) },
-        after,
+        nextShape,
       )
     } else if (nextItem !== undefined) {
-      compareAddedItem(context, { item: nextItem, index, path: nextItem.pointer }, before)
+      compareAddedItem(context, { item: nextItem, index, path: nextItem.pointer }, previousShape)
     }
   }
 }
@@ -87,12 +105,16 @@ interface PrefixItem {
   readonly path: string
 }
 
-function compareRemovedItem(context: RuleContext, { item, index, path }: PrefixItem, next: ArrayShape): void {
-  if (isOpen(next.additionalItems, next.unevaluatedItems)) return
-  const remainder = remainderSchema(next.additionalItems, next.unevaluatedItems)
-  if (remainder !== null) {
-    context.include(item, remainder)
-    if (context.accepts(item, remainder)) return
+function compareRemovedItem(
+  context: RuleContext,
+  { item, index, path }: PrefixItem,
+  nextShape: ArrayShape,
+): void {
+  if (isOpen(nextShape.additionalItems, nextShape.unevaluatedItems)) return
+  const additionalItemsSchema = schemaForUnlistedValues(nextShape.additionalItems, nextShape.unevaluatedItems)
+  if (additionalItemsSchema !== null) {
+    context.include(item, additionalItemsSchema)
+    if (context.accepts(item, additionalItemsSchema)) return
     const message = `The schema of item ${index} is removed, and the schema of additional items does not accept its values.`
     context.report('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
   } else if (item.shape.kind !== 'never') {
@@ -104,18 +126,21 @@ function compareRemovedItem(context: RuleContext, { item, index, path }: PrefixI
 function compareAddedItem(
   context: RuleContext,
   { item, index, path }: PrefixItem,
-  previous: ArrayShape,
+  previousShape: ArrayShape,
 ): void {
-  if (isOpen(previous.additionalItems, previous.unevaluatedItems)) {
+  if (isOpen(previousShape.additionalItems, previousShape.unevaluatedItems)) {
     if (item.shape.kind === 'any') return
-    const message = `The schema of item ${index} is new. The old schema allows every value there.`
+    const message = `The schema of item ${index} is new. The old schema allows any value at this position.`
     context.report('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)
     return
   }
-  const remainder = remainderSchema(previous.additionalItems, previous.unevaluatedItems)
-  if (remainder === null) return
-  context.include(remainder, item)
-  if (context.accepts(remainder, item)) return
-  const message = `The schema of item ${index} is new, and does not accept all values that the old schema allows there.`
+  const additionalItemsSchema = schemaForUnlistedValues(
+    previousShape.additionalItems,
+    previousShape.unevaluatedItems,
+  )
+  if (additionalItemsSchema === null) return
+  context.include(additionalItemsSchema, item)
+  if (context.accepts(additionalItemsSchema, item)) return
+  const message = `The schema of item ${index} is new, and does not accept all values that the old schema allows at this position.`
   context.report('ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
 }

@@ -1,13 +1,13 @@
-/** The functions that the compatibility rules call while they compare two schemas. */
+/** Types for the JSON Schema compatibility rules and their callbacks. */
 import type { IncompatibilityType } from './incompatibility-type.ts'
 import type { SchemaNode } from './schema-node.ts'
 
 export interface RuleContext {
-  /** Reports a reason why data written with the previous schema does not match the next schema. */
+  /** Reports a reason why data written with the old schema does not match the new schema. */
   report(type: IncompatibilityType, pointer: string, message: string): void
   /** Compares two subschemas, and includes their incompatibilities in the result. */
   include(previous: SchemaNode, next: SchemaNode): void
-  /** True when `next` accepts the data of `previous`. */
+  /** Returns true if `next` accepts all data that is valid for `previous`. */
   accepts(previous: SchemaNode, next: SchemaNode): boolean
 }
 

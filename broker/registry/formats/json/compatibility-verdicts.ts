@@ -1,13 +1,13 @@
 /**
- * Decides which pairs of schemas are compatible. A pair is compatible when the rules report nothing, and all pairs that
- * they include are compatible.
+ * Decides which pairs of schemas are compatible. A pair is compatible if the rules report no incompatibility for it,
+ * and all subschema pairs that the rules pass to `include` are compatible.
  *
- * References make the graph of pairs cyclic. Therefore each pair counts as compatible until the rules find an
- * incompatibility. Then the pairs that depend on it are compared again. An incompatible pair never becomes compatible
- * again, so the comparison terminates.
+ * References can make the graph of pairs cyclic. Therefore each pair counts as compatible until the rules find an
+ * incompatibility. When a pair becomes incompatible, the pairs that depend on it are compared again. An incompatible
+ * pair never becomes compatible again, so the comparison terminates.
  */
 import type { CompatibilityRules, RuleContext } from './compatibility-rules.ts'
-import { type SchemaNode, targetOf } from './schema-node.ts'
+import { followReferences, type SchemaNode } from './schema-node.ts'
 
 /**
  * Maximum number of subschema pairs in one comparison. A schema of 1 MB with 10,000 linked definitions has 20,000
@@ -37,27 +37,31 @@ export class CompatibilityVerdicts {
   #outdatedPairs: SchemaPair[] = []
   #readyPairs: SchemaPair[] = []
   readonly #representatives = new Map<SchemaNode, SchemaNode>()
-  readonly #unions = new Map<string, SchemaNode>()
+  readonly #representativesByUnionKey = new Map<string, SchemaNode>()
   readonly #nodeIds = new Map<SchemaNode, number>()
 
   constructor(rules: CompatibilityRules) {
     this.#rules = rules
   }
 
-  /** True when the schemas have too many pairs. Then the verdicts are not final. */
+  /** True if the comparison has exceeded `MAX_PAIRS`. In that case, the verdicts are not reliable. */
   get isTooComplex(): boolean {
     return this.#pairCount > MAX_PAIRS
   }
 
   isCompatible(previous: SchemaNode, next: SchemaNode): boolean {
-    const result = this.#pairOf(previous, next)
-    for (let pair = this.#nextPair(); pair !== undefined && !this.isTooComplex; pair = this.#nextPair()) {
-      if (pair.isCompatible && !this.#isAccepted(pair)) this.#markIncompatible(pair)
+    const rootPair = this.#getOrCreatePair(previous, next)
+    for (
+      let pair = this.#takePendingPair();
+      pair !== undefined && !this.isTooComplex;
+      pair = this.#takePendingPair()
+    ) {
+      if (pair.isCompatible && !this.#passesRules(pair)) this.#markIncompatible(pair)
     }
-    return result.isCompatible
+    return rootPair.isCompatible
   }
 
-  #nextPair(): SchemaPair | undefined {
+  #takePendingPair(): SchemaPair | undefined {
     const uncomparedPair = this.#uncomparedPairs.pop()
     if (uncomparedPair !== undefined) return uncomparedPair
     if (this.#readyPairs.length === 0) {
@@ -70,10 +74,10 @@ export class CompatibilityVerdicts {
   }
 
   /** Runs the rules on one pair, using the current verdicts for its subschemas. */
-  #isAccepted(pair: SchemaPair): boolean {
+  #passesRules(pair: SchemaPair): boolean {
     let isAccepted = true
     const accepts = (previous: SchemaNode, next: SchemaNode): boolean => {
-      const dependency = this.#pairOf(previous, next)
+      const dependency = this.#getOrCreatePair(previous, next)
       if (dependency.isCompatible) dependency.dependents.add(pair)
       return dependency.isCompatible
     }
@@ -100,45 +104,45 @@ export class CompatibilityVerdicts {
     pair.dependents.clear()
   }
 
-  #pairOf(previous: SchemaNode, next: SchemaNode): SchemaPair {
-    const [from, to] = [this.#representativeOf(previous), this.#representativeOf(next)]
-    const pairsOfPrevious = this.#pairs.get(from) ?? new Map<SchemaNode, SchemaPair>()
-    this.#pairs.set(from, pairsOfPrevious)
-    const existingPair = pairsOfPrevious.get(to)
+  #getOrCreatePair(previous: SchemaNode, next: SchemaNode): SchemaPair {
+    const [previousNode, nextNode] = [this.#representativeOf(previous), this.#representativeOf(next)]
+    const pairsOfPrevious = this.#pairs.get(previousNode) ?? new Map<SchemaNode, SchemaPair>()
+    this.#pairs.set(previousNode, pairsOfPrevious)
+    const existingPair = pairsOfPrevious.get(nextNode)
     if (existingPair !== undefined) return existingPair
     const pair: SchemaPair = {
-      previous: from,
-      next: to,
+      previous: previousNode,
+      next: nextNode,
       isCompatible: true,
       isOutdated: false,
       dependents: new Set(),
     }
-    pairsOfPrevious.set(to, pair)
+    pairsOfPrevious.set(nextNode, pair)
     this.#pairCount++
     this.#uncomparedPairs.push(pair)
     return pair
   }
 
   /**
-   * Returns one node for all unions with the same members. Generated schemas can repeat a union of references in every
-   * type. Without this, each combination of these unions would be compared separately.
+   * Maps all unions with the same members to a single representative node. Generated schemas can repeat a union of
+   * references in every type. Without this mapping, each combination of these unions would be compared separately.
    */
   #representativeOf(node: SchemaNode): SchemaNode {
-    const target = targetOf(node)
+    const target = followReferences(node)
     if (target.shape.kind !== 'combined') return target
     const cachedNode = this.#representatives.get(target)
     if (cachedNode !== undefined) return cachedNode
     const { criterion, members } = target.shape
-    const key = `${criterion} ${members.map((member) => this.#nodeIdOf(targetOf(member))).join()}`
-    const representative = this.#unions.get(key) ?? target
-    this.#unions.set(key, representative)
+    const key = `${criterion} ${members.map((member) => this.#nodeIdOf(followReferences(member))).join()}`
+    const representative = this.#representativesByUnionKey.get(key) ?? target
+    this.#representativesByUnionKey.set(key, representative)
     this.#representatives.set(target, representative)
     return representative
   }
 
   #nodeIdOf(node: SchemaNode): number {
-    const number = this.#nodeIds.get(node) ?? this.#nodeIds.size
-    this.#nodeIds.set(node, number)
-    return number
+    const nodeId = this.#nodeIds.get(node) ?? this.#nodeIds.size
+    this.#nodeIds.set(node, nodeId)
+    return nodeId
   }
 }

@@ -1,8 +1,8 @@
 /** Compares numbers from `parseExactJson`, including numbers that JavaScript cannot represent. */
 import { isExactNumber, type JsonValue } from '../../../serde/exact-json.ts'
 
-/** The tolerated relative error of a division: in JavaScript, 0.3 / 0.1 is less than 3. */
-const DIVISION_ERROR = 1e-9
+/** The tolerated relative error of a division: in JavaScript, `0.3 / 0.1` is slightly less than 3. */
+const DIVISION_TOLERANCE = 1e-9
 
 export function isJsonNumber(value: JsonValue | undefined): value is string | number {
   return typeof value === 'number' || (value !== undefined && isExactNumber(value))
@@ -26,6 +26,6 @@ export function compareNumbers(a: string | number, b: string | number): number {
 
 export function isMultipleOf(value: string | number, divisor: string | number): boolean {
   const ratio = Number(numberText(value)) / Number(numberText(divisor))
-  const nearest = Math.round(ratio)
-  return nearest !== 0 && Math.abs(ratio - nearest) <= DIVISION_ERROR * Math.abs(ratio)
+  const nearestInteger = Math.round(ratio)
+  return nearestInteger !== 0 && Math.abs(ratio - nearestInteger) <= DIVISION_TOLERANCE * Math.abs(ratio)
 }

@@ -24,7 +24,7 @@ export function stringsOf(value: JsonValue | undefined): Set<string> {
   return new Set(itemsOf(value).filter((item) => typeof item === 'string'))
 }
 
-/** Appends a key to a JSON pointer (RFC 6901). */
+/** Appends keys to a JSON pointer (RFC 6901). */
 export function pointerTo(parent: string, ...keys: readonly (string | number)[]): string {
   return keys.reduce<string>(
     (pointer, key) => `${pointer}/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { expectLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
+import { expectCompatibilityLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { jsonSchemaFormat } from './json-schema-format.ts'
 import { ARRAY_COMPATIBILITY_CASES } from './pairs/array-pairs.ts'
 import { DRAFT_COMPATIBILITY_CASES } from './pairs/draft-pairs.ts'
@@ -9,7 +9,7 @@ import type { Schema } from './pairs/schema-pair.ts'
 import { UNION_COMPATIBILITY_CASES } from './pairs/union-pairs.ts'
 import { VALUE_COMPATIBILITY_CASES } from './pairs/value-pairs.ts'
 
-const TABLES = [
+const CASES_BY_CATEGORY = [
   ['values', VALUE_COMPATIBILITY_CASES],
   ['objects', OBJECT_COMPATIBILITY_CASES],
   ['arrays', ARRAY_COMPATIBILITY_CASES],
@@ -20,15 +20,18 @@ const TABLES = [
 
 const parse = (schema: Schema) => jsonSchemaFormat.parse(JSON.stringify(schema), [])
 
-it('tests enough pairs of JSON Schemas', () => {
-  expect(TABLES.flatMap(([, pairs]) => pairs).length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
+it('covers at least `MIN_PAIR_COUNT` pairs of JSON Schemas', () => {
+  expect(CASES_BY_CATEGORY.flatMap(([, pairs]) => pairs).length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
 })
 
-describe.each(TABLES)('the compatibility of JSON Schemas: %s', (_group, pairs) => {
+describe.each(CASES_BY_CATEGORY)('the compatibility of JSON Schemas: %s', (_category, pairs) => {
   it.each(pairs)('%s', (_rule, previous, next, backward, forward) => {
-    const found = { backward: typesBetween(previous, next), forward: typesBetween(next, previous) }
-    expect(found).toEqual({ backward, forward })
-    expectLevels(jsonSchemaFormat, {
+    const actualTypes = {
+      backward: incompatibilityTypesOf(previous, next),
+      forward: incompatibilityTypesOf(next, previous),
+    }
+    expect(actualTypes).toEqual({ backward, forward })
+    expectCompatibilityLevels(jsonSchemaFormat, {
       previous: parse(previous),
       next: parse(next),
       isBackward: backward === '',
@@ -37,8 +40,8 @@ describe.each(TABLES)('the compatibility of JSON Schemas: %s', (_group, pairs) =
   })
 })
 
-/** Returns the types of the incompatibilities, each once, in alphabetical order. */
-function typesBetween(previous: Schema, next: Schema): string {
+/** Returns the distinct incompatibility types in alphabetical order. */
+function incompatibilityTypesOf(previous: Schema, next: Schema): string {
   const types = jsonSchemaFormat.findIncompatibilities(parse(previous), parse(next)).map(({ type }) => type)
   return [...new Set(types)].toSorted().join(' ')
 }

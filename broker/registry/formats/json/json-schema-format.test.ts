@@ -7,8 +7,11 @@ const DRAFT_2020 = 'https://json-schema.org/draft/2020-12/schema'
 const ADDRESS = { type: 'object', additionalProperties: false, properties: { zip: { type: 'string' } } }
 
 function parse(schema: unknown, references: Record<string, unknown> = {}) {
-  const referenced = Object.entries(references).map(([name, json]) => ({ name, text: JSON.stringify(json) }))
-  return jsonSchemaFormat.parse(JSON.stringify(schema), referenced)
+  const referencedSchemas = Object.entries(references).map(([name, json]) => ({
+    name,
+    text: JSON.stringify(json),
+  }))
+  return jsonSchemaFormat.parse(JSON.stringify(schema), referencedSchemas)
 }
 
 function incompatibilities(previous: unknown, next: unknown, references?: Record<string, unknown>) {
@@ -27,16 +30,16 @@ describe('the text of a JSON Schema', () => {
     expect(jsonSchemaFormat.parse(text, []).text).toBe(text)
   })
 
-  it('keeps its normalized identity if the order of its keywords changes', () => {
+  it('has the same `normalizedKey` if the order of its keywords changes', () => {
     const [schema, reordered] = [parse({ type: 'string', title: 'a' }), parse({ title: 'a', type: 'string' })]
-    expect(schema.identity).not.toBe(reordered.identity)
-    expect(schema.normalizedIdentity).toBe(reordered.normalizedIdentity)
+    expect(schema.canonicalKey).not.toBe(reordered.canonicalKey)
+    expect(schema.normalizedKey).toBe(reordered.normalizedKey)
   })
 })
 
 describe('an invalid JSON Schema', () => {
   it.each([
-    ['no JSON', '{"type":', 'not valid JSON'],
+    ['invalid JSON', '{"type":', 'not valid JSON'],
     ['an empty text', '', 'not valid JSON'],
     ['a string instead of a schema', '"string"', 'The schema must be object or boolean'],
     ['an array', '[]', 'The schema must be object or boolean'],
@@ -66,11 +69,11 @@ describe('an invalid JSON Schema', () => {
     ['an invalid escape in a reference', '{"$ref":"#/%zz"}', 'The schema refers to #/%zz'],
     ['a reference to itself', '{"$ref":"#"}', 'The schema refers to itself'],
     [
-      'a loop',
+      'a reference cycle',
       '{"items":{"$ref":"#/$defs/a"},"$defs":{"a":{"$ref":"#/$defs/b"},"b":{"$ref":"#/$defs/a"}}}',
       'refers to itself',
     ],
-    ['too many nested schemas', `${'{"not":'.repeat(201)}{}${'}'.repeat(201)}`, 'more than 200 nested'],
+    ['too many nested schemas', `${'{"not":'.repeat(201)}{}${'}'.repeat(201)}`, 'more than 200 levels deep'],
     [
       'a boolean limit in draft 7',
       '{"maximum":1,"exclusiveMaximum":true}',
@@ -101,8 +104,8 @@ describe('a JSON Schema of draft 4', () => {
 })
 
 describe('a reference to another JSON Schema', () => {
-  const order = (reference: string) => ({ type: 'object', properties: { to: { $ref: reference } } })
-  const inline = { type: 'object', properties: { to: ADDRESS } }
+  const orderSchema = (reference: string) => ({ type: 'object', properties: { to: { $ref: reference } } })
+  const inlinedSchema = { type: 'object', properties: { to: ADDRESS } }
 
   it.each([
     ['the name', 'address.json', { 'address.json': ADDRESS }],
@@ -123,24 +126,26 @@ describe('a reference to another JSON Schema', () => {
       { 'types.json': { $defs: { a: { $anchor: 'address', ...ADDRESS } } } },
     ],
     ['another reference', 'a.json', { 'address.json': ADDRESS, 'a.json': { $ref: 'address.json' } }],
-  ])('finds the schema by %s', (_by, reference, references) => {
-    expect(incompatibilities(inline, order(reference), references)).toEqual([])
-    expect(incompatibilities(order(reference), inline, references)).toEqual([])
+  ])('is resolved through %s', (_resolvedThrough, reference, references) => {
+    expect(incompatibilities(inlinedSchema, orderSchema(reference), references)).toEqual([])
+    expect(incompatibilities(orderSchema(reference), inlinedSchema, references)).toEqual([])
   })
 
   it('is relative to the $id of the schema', () => {
-    const schema = { $id: 'https://shop.test/order.json', ...order('address.json') }
-    expect(incompatibilities(inline, schema, { 'https://shop.test/address.json': ADDRESS })).toEqual([])
+    const schema = { $id: 'https://shop.test/order.json', ...orderSchema('address.json') }
+    expect(incompatibilities(inlinedSchema, schema, { 'https://shop.test/address.json': ADDRESS })).toEqual(
+      [],
+    )
   })
 
-  it('finds the meta-schema', () => {
+  it('can refer to the meta-schema', () => {
     expect(() =>
       parse({ properties: { schema: { $ref: 'http://json-schema.org/draft-07/schema#' } } }),
     ).not.toThrow()
     expect(() => parse({ $schema: DRAFT_2020, items: { $ref: DRAFT_2020 } })).not.toThrow()
   })
 
-  it('accepts schemas that refer to each other', () => {
+  it('can be part of a reference cycle between two schemas', () => {
     const references = {
       'a.json': { properties: { b: { $ref: 'b.json' } } },
       'b.json': { properties: { a: { $ref: 'a.json' } } },
@@ -150,7 +155,7 @@ describe('a reference to another JSON Schema', () => {
 })
 
 describe('an incompatibility of JSON Schemas', () => {
-  it('reports the location in the new schema and both values', () => {
+  it('contains the location in the new schema, the old value and the new value', () => {
     const previous = { properties: { 'a/b': { type: 'string', maxLength: 10 } } }
     const next = { properties: { 'a/b': { type: 'string', maxLength: 5 } } }
     expect(incompatibilities(previous, next)).toEqual([
@@ -165,24 +170,24 @@ describe('an incompatibility of JSON Schemas', () => {
   it('includes the reference name in its location', () => {
     const previous = { properties: { to: { type: 'object', properties: { zip: { type: 'integer' } } } } }
     const next = { properties: { to: { $ref: 'address.json' } } }
-    const found = incompatibilities(previous, next, { 'address.json': ADDRESS })
-    expect(found.map(({ path }) => path)).toEqual([
+    const problems = incompatibilities(previous, next, { 'address.json': ADDRESS })
+    expect(problems.map(({ path }) => path)).toEqual([
       'address.json#/additionalProperties',
       'address.json#/properties/zip',
     ])
   })
 
   it('is reported once if it is in a definition that two properties use', () => {
-    const order = (type: string) => ({
+    const orderSchema = (type: string) => ({
       properties: { from: { $ref: '#/definitions/city' }, to: { $ref: '#/definitions/city' } },
       definitions: { city: { type } },
     })
-    expect(incompatibilities(order('string'), order('number')).map(({ path }) => path)).toEqual([
+    expect(incompatibilities(orderSchema('string'), orderSchema('number')).map(({ path }) => path)).toEqual([
       '/definitions/city',
     ])
   })
 
-  it('is found between integers above Number.MAX_SAFE_INTEGER', () => {
+  it('is detected between integer limits above Number.MAX_SAFE_INTEGER', () => {
     const schema = (maximum: string) => jsonSchemaFormat.parse(`{"type":"integer","maximum":${maximum}}`, [])
     const [larger, smaller] = [schema('9223372036854775807'), schema('9223372036854775806')]
     expect(jsonSchemaFormat.findIncompatibilities(smaller, larger)).toEqual([])

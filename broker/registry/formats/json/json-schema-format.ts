@@ -13,7 +13,7 @@ export interface ParsedJsonSchema extends ParsedSchema {
   readonly root: SchemaNode
 }
 
-/** Maximum nesting depth of objects and arrays. It prevents a stack overflow. */
+/** Maximum nesting depth of objects and arrays. This limit prevents a stack overflow. */
 const MAX_NESTING = 200
 
 export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
@@ -27,7 +27,7 @@ export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
     assertMatchesMetaSchema(JSON.parse(text), draftOf(json))
     const root = new SchemaLoader(new SchemaDocuments(json, references)).load()
     const compactText = compactJson(text)
-    return { text: compactText, identity: compactText, normalizedIdentity: sortedJson(json), root }
+    return { text: compactText, canonicalKey: compactText, normalizedKey: sortedJson(json), root }
   },
 
   findIncompatibilities(
@@ -46,6 +46,8 @@ function assertLimitedNesting(text: string): void {
     if (token === '{' || token === '[') depth++
     else if (token === '}' || token === ']') depth--
     if (depth > MAX_NESTING)
-      throw new InvalidSchemaError(`The schema has more than ${MAX_NESTING} nested objects and arrays.`)
+      throw new InvalidSchemaError(
+        `The schema nests objects and arrays more than ${MAX_NESTING} levels deep.`,
+      )
   }
 }

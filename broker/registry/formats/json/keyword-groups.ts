@@ -7,8 +7,8 @@ export type KeywordGroup = 'array' | 'object' | 'number' | 'string'
 
 type KeywordGroups = Readonly<Record<KeywordGroup, readonly string[]>>
 
-const ARRAY = ['items', 'additionalItems', 'minItems', 'maxItems', 'uniqueItems', 'contains']
-const OBJECT = [
+const ARRAY_KEYWORDS = ['items', 'additionalItems', 'minItems', 'maxItems', 'uniqueItems', 'contains']
+const OBJECT_KEYWORDS = [
   'properties',
   'required',
   'minProperties',
@@ -16,24 +16,30 @@ const OBJECT = [
   'patternProperties',
   'additionalProperties',
 ]
-const NUMBER = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']
-const STRING = ['minLength', 'maxLength', 'pattern']
+const NUMBER_KEYWORDS = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']
+const STRING_KEYWORDS = ['minLength', 'maxLength', 'pattern']
 
 /**
  * As in Confluent's registry, `format` counts as a string keyword before draft 2019-09, even with `"type": "integer"`.
  */
 const GROUPS_BEFORE_2019: KeywordGroups = {
-  array: ARRAY,
-  object: [...OBJECT, 'propertyNames', 'dependencies'],
-  number: NUMBER,
-  string: [...STRING, 'format'],
+  array: ARRAY_KEYWORDS,
+  object: [...OBJECT_KEYWORDS, 'propertyNames', 'dependencies'],
+  number: NUMBER_KEYWORDS,
+  string: [...STRING_KEYWORDS, 'format'],
 }
 
 const GROUPS_SINCE_2019: KeywordGroups = {
-  array: [...ARRAY, 'prefixItems', 'minContains', 'maxContains', 'unevaluatedItems'],
-  object: [...OBJECT, 'propertyNames', 'dependentRequired', 'dependentSchemas', 'unevaluatedProperties'],
-  number: NUMBER,
-  string: STRING,
+  array: [...ARRAY_KEYWORDS, 'prefixItems', 'minContains', 'maxContains', 'unevaluatedItems'],
+  object: [
+    ...OBJECT_KEYWORDS,
+    'propertyNames',
+    'dependentRequired',
+    'dependentSchemas',
+    'unevaluatedProperties',
+  ],
+  number: NUMBER_KEYWORDS,
+  string: STRING_KEYWORDS,
 }
 
 const GROUP_OF_TYPE: ReadonlyMap<string, KeywordGroup> = new Map([
@@ -44,7 +50,7 @@ const GROUP_OF_TYPE: ReadonlyMap<string, KeywordGroup> = new Map([
   ['string', 'string'],
 ])
 
-/** Returns the groups with at least one keyword in the schema, except the groups of `types`. */
+/** Returns the keyword groups that the schema uses although `types` contains no matching type. */
 export function untypedGroups(
   schema: JsonObject,
   types: readonly string[],
@@ -52,13 +58,13 @@ export function untypedGroups(
 ): KeywordGroup[] {
   const groups: readonly KeywordGroup[] = ['array', 'object', 'number', 'string']
   const typedGroups = new Set(types.map((type) => GROUP_OF_TYPE.get(type)))
-  const keywords = groupsOf(draft)
+  const keywordsByGroup = keywordGroupsForDraft(draft)
   return groups.filter(
-    (group) => !typedGroups.has(group) && keywords[group].some((keyword) => keyword in schema),
+    (group) => !typedGroups.has(group) && keywordsByGroup[group].some((keyword) => keyword in schema),
   )
 }
 
-/** Returns only the keywords that belong to a type. */
+/** Returns a copy of `schema` with only the keywords that belong to `type`. */
 export function keywordsOfType(schema: JsonObject, type: string, draft: SchemaDraft): JsonObject {
   const group = GROUP_OF_TYPE.get(type)
   return group === undefined ? {} : keywordsOfGroup(schema, group, draft)
@@ -66,13 +72,13 @@ export function keywordsOfType(schema: JsonObject, type: string, draft: SchemaDr
 
 export function keywordsOfGroup(schema: JsonObject, group: KeywordGroup, draft: SchemaDraft): JsonObject {
   return Object.fromEntries(
-    groupsOf(draft)[group].flatMap((keyword) => {
+    keywordGroupsForDraft(draft)[group].flatMap((keyword) => {
       const value = schema[keyword]
       return value === undefined ? [] : [[keyword, value]]
     }),
   )
 }
 
-function groupsOf(draft: SchemaDraft): KeywordGroups {
+function keywordGroupsForDraft(draft: SchemaDraft): KeywordGroups {
   return isModernDraft(draft) ? GROUPS_SINCE_2019 : GROUPS_BEFORE_2019
 }

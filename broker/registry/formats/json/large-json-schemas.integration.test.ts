@@ -1,44 +1,47 @@
 import { describe, expect, it } from 'vitest'
 import { jsonSchemaFormat } from './json-schema-format.ts'
 
-const TEXT = { type: 'string' }
-const NUMBER = { type: 'number' }
+const STRING_SCHEMA = { type: 'string' }
+const NUMBER_SCHEMA = { type: 'number' }
 
 /** Returns an object with `count` members. */
-function membersOf(count: number, member: (index: number) => readonly [name: string, schema: unknown]) {
+function buildObject(count: number, member: (index: number) => readonly [name: string, schema: unknown]) {
   return Object.fromEntries(Array.from({ length: count }, (_, index) => member(index)))
 }
 
-/** An object with many properties. The last one has the type `last`. */
-function wideObject(last: object) {
+/** Returns an object schema with many properties. The last property has the schema `lastSchema`. */
+function wideObject(lastSchema: object) {
   const count = 15_000
   const description = 'A property of a large object'
-  const properties = membersOf(count, (index) => [
+  const properties = buildObject(count, (index) => [
     `property${index}`,
-    { description, ...(index === count - 1 ? last : TEXT) },
+    { description, ...(index === count - 1 ? lastSchema : STRING_SCHEMA) },
   ])
   return { type: 'object', properties }
 }
 
-/** Definitions that refer to each other in a cycle. The last one has a property with the type `last`. */
-function referenceCycle(count: number, last: object) {
-  const definitions = membersOf(count, (index) => {
+/**
+ * Returns a schema whose definitions refer to each other in a cycle. The last definition has a property with the schema
+ * `lastSchema`.
+ */
+function referenceCycle(count: number, lastSchema: object) {
+  const definitions = buildObject(count, (index) => {
     const next = { $ref: `#/definitions/d${(index + 1) % count}` }
-    return [`d${index}`, { properties: { next, value: index === count - 1 ? last : TEXT } }]
+    return [`d${index}`, { properties: { next, value: index === count - 1 ? lastSchema : STRING_SCHEMA } }]
   })
   return { $ref: '#/definitions/d0', definitions }
 }
 
 /**
- * Definitions that each contain a union of all definitions, as generated schemas do. `id` is the schema of the first
- * definition's `id` property.
+ * Returns a schema in which each definition contains a union of all definitions, as is common in generated schemas.
+ * `idSchema` is the schema of the first definition's `id` property.
  */
-function recursiveUnions(count: number, id: object) {
+function recursiveUnions(count: number, idSchema: object) {
   const anyType = {
     oneOf: Array.from({ length: count }, (_, index) => ({ $ref: `#/definitions/t${index}` })),
   }
-  const definitions = membersOf(count, (index) => {
-    const properties = { id: index === 0 ? id : TEXT, parent: anyType, related: anyType }
+  const definitions = buildObject(count, (index) => {
+    const properties = { id: index === 0 ? idSchema : STRING_SCHEMA, parent: anyType, related: anyType }
     return [`t${index}`, { type: 'object', properties }]
   })
   return { ...anyType, definitions }
@@ -56,28 +59,34 @@ function union(kind: string) {
   }
 }
 
-/** References that lead to other references. */
-function referenceChain(end: object) {
+/** Returns a schema with a long chain of references that ends at `lastSchema`. */
+function referenceChain(lastSchema: object) {
   const count = 30_000
-  const definitions = membersOf(count, (index) => [`d${index}`, { $ref: `#/definitions/d${index + 1}` }])
-  return { $ref: '#/definitions/d0', definitions: { ...definitions, [`d${count}`]: end } }
+  const definitions = buildObject(count, (index) => [`d${index}`, { $ref: `#/definitions/d${index + 1}` }])
+  return { $ref: '#/definitions/d0', definitions: { ...definitions, [`d${count}`]: lastSchema } }
 }
 
 // Each schema is about 1 MB. A comparison in quadratic time would exceed the time limit of the tests.
 describe('a large JSON Schema', () => {
   it.each([
-    ['properties', wideObject(TEXT), wideObject(NUMBER), 'TYPE_CHANGED', '/properties/property14999'],
+    [
+      'properties',
+      wideObject(STRING_SCHEMA),
+      wideObject(NUMBER_SCHEMA),
+      'TYPE_CHANGED',
+      '/properties/property14999',
+    ],
     [
       'definitions',
-      referenceCycle(10_000, TEXT),
-      referenceCycle(10_000, NUMBER),
+      referenceCycle(10_000, STRING_SCHEMA),
+      referenceCycle(10_000, NUMBER_SCHEMA),
       'TYPE_CHANGED',
       '/definitions/d9999/properties/value',
     ],
     [
       'recursive unions',
-      recursiveUnions(120, TEXT),
-      recursiveUnions(120, NUMBER),
+      recursiveUnions(120, STRING_SCHEMA),
+      recursiveUnions(120, NUMBER_SCHEMA),
       'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
       '',
     ],
@@ -85,8 +94,8 @@ describe('a large JSON Schema', () => {
     ['members of a union', union('a'), union('b'), 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', ''],
     [
       'references to references',
-      referenceChain(TEXT),
-      referenceChain(NUMBER),
+      referenceChain(STRING_SCHEMA),
+      referenceChain(NUMBER_SCHEMA),
       'TYPE_CHANGED',
       '/definitions/d30000',
     ],
@@ -96,9 +105,12 @@ describe('a large JSON Schema', () => {
     expect(jsonSchemaFormat.findIncompatibilities(from, to)).toMatchObject([{ type, path }])
   })
 
-  it('is incompatible when it has too many subschema pairs', () => {
+  it('is reported as incompatible if the comparison needs too many pairs of subschemas', () => {
     // The cycle lengths are coprime, so each definition is compared with every definition in the other cycle.
-    const [previous, next] = [parse(referenceCycle(997, TEXT)), parse(referenceCycle(1000, TEXT))]
+    const [previous, next] = [
+      parse(referenceCycle(997, STRING_SCHEMA)),
+      parse(referenceCycle(1000, STRING_SCHEMA)),
+    ]
     expect(jsonSchemaFormat.findIncompatibilities(previous, next)).toMatchObject([
       { message: expect.stringContaining('too complex') },
     ])

@@ -1,4 +1,7 @@
-/** Rules for limits such as `maxLength`: a schema may remove or relax a limit. */
+/**
+ * Compatibility rules for limits such as `maxLength`. The new schema may remove or relax a limit, but must not add or
+ * tighten one.
+ */
 import type { JsonValue } from '../../../serde/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { IncompatibilityType } from './incompatibility-type.ts'
@@ -9,32 +12,42 @@ import type { SchemaNode } from './schema-node.ts'
 export interface LimitRule {
   readonly keyword: string
   readonly isMaximum: boolean
-  /** The incompatibility when the previous schema has no such limit. */
-  readonly added: IncompatibilityType
+  /** The incompatibility to report when the new schema adds the limit. */
+  readonly addedError: IncompatibilityType
   /** The incompatibility to report when the new schema tightens the limit. */
-  readonly tightened: IncompatibilityType
+  readonly tightenedError: IncompatibilityType
 }
 
 export const STRING_LIMITS: readonly LimitRule[] = [
-  { keyword: 'maxLength', isMaximum: true, added: 'MAX_LENGTH_ADDED', tightened: 'MAX_LENGTH_DECREASED' },
-  { keyword: 'minLength', isMaximum: false, added: 'MIN_LENGTH_ADDED', tightened: 'MIN_LENGTH_INCREASED' },
+  {
+    keyword: 'maxLength',
+    isMaximum: true,
+    addedError: 'MAX_LENGTH_ADDED',
+    tightenedError: 'MAX_LENGTH_DECREASED',
+  },
+  {
+    keyword: 'minLength',
+    isMaximum: false,
+    addedError: 'MIN_LENGTH_ADDED',
+    tightenedError: 'MIN_LENGTH_INCREASED',
+  },
 ]
 
 /** As in Confluent's registry, the boolean `exclusiveMinimum` and `exclusiveMaximum` of draft 4 are ignored. */
 export const NUMBER_LIMITS: readonly LimitRule[] = [
-  { keyword: 'maximum', isMaximum: true, added: 'MAXIMUM_ADDED', tightened: 'MAXIMUM_DECREASED' },
-  { keyword: 'minimum', isMaximum: false, added: 'MINIMUM_ADDED', tightened: 'MINIMUM_INCREASED' },
+  { keyword: 'maximum', isMaximum: true, addedError: 'MAXIMUM_ADDED', tightenedError: 'MAXIMUM_DECREASED' },
+  { keyword: 'minimum', isMaximum: false, addedError: 'MINIMUM_ADDED', tightenedError: 'MINIMUM_INCREASED' },
   {
     keyword: 'exclusiveMaximum',
     isMaximum: true,
-    added: 'EXCLUSIVE_MAXIMUM_ADDED',
-    tightened: 'EXCLUSIVE_MAXIMUM_DECREASED',
+    addedError: 'EXCLUSIVE_MAXIMUM_ADDED',
+    tightenedError: 'EXCLUSIVE_MAXIMUM_DECREASED',
   },
   {
     keyword: 'exclusiveMinimum',
     isMaximum: false,
-    added: 'EXCLUSIVE_MINIMUM_ADDED',
-    tightened: 'EXCLUSIVE_MINIMUM_INCREASED',
+    addedError: 'EXCLUSIVE_MINIMUM_ADDED',
+    tightenedError: 'EXCLUSIVE_MINIMUM_INCREASED',
   },
 ]
 
@@ -42,20 +55,30 @@ export const OBJECT_LIMITS: readonly LimitRule[] = [
   {
     keyword: 'maxProperties',
     isMaximum: true,
-    added: 'MAX_PROPERTIES_ADDED',
-    tightened: 'MAX_PROPERTIES_DECREASED',
+    addedError: 'MAX_PROPERTIES_ADDED',
+    tightenedError: 'MAX_PROPERTIES_DECREASED',
   },
   {
     keyword: 'minProperties',
     isMaximum: false,
-    added: 'MIN_PROPERTIES_ADDED',
-    tightened: 'MIN_PROPERTIES_INCREASED',
+    addedError: 'MIN_PROPERTIES_ADDED',
+    tightenedError: 'MIN_PROPERTIES_INCREASED',
   },
 ]
 
 export const ARRAY_LIMITS: readonly LimitRule[] = [
-  { keyword: 'maxItems', isMaximum: true, added: 'MAX_ITEMS_ADDED', tightened: 'MAX_ITEMS_DECREASED' },
-  { keyword: 'minItems', isMaximum: false, added: 'MIN_ITEMS_ADDED', tightened: 'MIN_ITEMS_INCREASED' },
+  {
+    keyword: 'maxItems',
+    isMaximum: true,
+    addedError: 'MAX_ITEMS_ADDED',
+    tightenedError: 'MAX_ITEMS_DECREASED',
+  },
+  {
+    keyword: 'minItems',
+    isMaximum: false,
+    addedError: 'MIN_ITEMS_ADDED',
+    tightenedError: 'MIN_ITEMS_INCREASED',
+  },
 ]
 
 export function compareLimits(
@@ -84,11 +107,11 @@ export function compareLimit(
   if (!isJsonNumber(next)) return
   const path = pointerTo(pointer, rule.keyword)
   if (!isJsonNumber(previous)) {
-    context.report(rule.added, path, `${rule.keyword} ${numberText(next)} is new.`)
+    context.report(rule.addedError, path, `${rule.keyword} ${numberText(next)} is new.`)
     return
   }
   const order = compareNumbers(next, previous)
   if (rule.isMaximum ? order >= 0 : order <= 0) return
   const change = `from ${numberText(previous)} to ${numberText(next)}`
-  context.report(rule.tightened, path, `${rule.keyword} changes ${change}.`)
+  context.report(rule.tightenedError, path, `${rule.keyword} changes ${change}.`)
 }

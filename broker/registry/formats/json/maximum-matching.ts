@@ -4,29 +4,32 @@
 const MAX_MEMBER_PAIRS = 100_000
 
 /**
- * Returns the size of the largest matching, in which each member has at most one compatible partner. The keys are the
- * members' JSON text. Members with the same text are matched first, because most members of a new version are
- * unchanged.
+ * Returns the size of the largest matching, in which each member has at most one compatible partner. The keys of both
+ * maps are the JSON texts of the members. Members with the same text are matched first, because most members of a new
+ * version are unchanged.
  */
-export function maximumMatching<Member>(
+export function maximumMatchingSize<Member>(
   previous: ReadonlyMap<string, Member>,
   next: ReadonlyMap<string, Member>,
   accepts: (previous: Member, next: Member) => boolean,
 ): number {
-  const ownerByNext = new Map<string, string>()
+  const previousPartnerByNext = new Map<string, string>()
   for (const [text, member] of previous) {
     const identicalMember = next.get(text)
-    if (identicalMember !== undefined && accepts(member, identicalMember)) ownerByNext.set(text, text)
+    if (identicalMember !== undefined && accepts(member, identicalMember))
+      previousPartnerByNext.set(text, text)
   }
-  if (previous.size * next.size > MAX_MEMBER_PAIRS) return ownerByNext.size
+  if (previous.size * next.size > MAX_MEMBER_PAIRS) return previousPartnerByNext.size
 
   const candidates = new Map<string, readonly string[]>()
   const candidatesOf = (text: string, member: Member): readonly string[] => {
     const cachedCandidates = candidates.get(text)
     if (cachedCandidates !== undefined) return cachedCandidates
-    const found = [...next].filter(([, candidate]) => accepts(member, candidate)).map(([name]) => name)
-    candidates.set(text, found)
-    return found
+    const compatibleMembers = [...next]
+      .filter(([, candidate]) => accepts(member, candidate))
+      .map(([candidateText]) => candidateText)
+    candidates.set(text, compatibleMembers)
+    return compatibleMembers
   }
   /** Finds a partner for a member. If necessary, reassigns other members (an augmenting path). */
   const assign = (text: string, visited: Set<string>): boolean => {
@@ -35,15 +38,15 @@ export function maximumMatching<Member>(
     for (const candidate of candidatesOf(text, member)) {
       if (visited.has(candidate)) continue
       visited.add(candidate)
-      const owner = ownerByNext.get(candidate)
-      if (owner !== undefined && !assign(owner, visited)) continue
-      ownerByNext.set(candidate, text)
+      const currentPartner = previousPartnerByNext.get(candidate)
+      if (currentPartner !== undefined && !assign(currentPartner, visited)) continue
+      previousPartnerByNext.set(candidate, text)
       return true
     }
     return false
   }
   for (const text of previous.keys()) {
-    if (ownerByNext.get(text) !== text) assign(text, new Set())
+    if (previousPartnerByNext.get(text) !== text) assign(text, new Set())
   }
-  return ownerByNext.size
+  return previousPartnerByNext.size
 }

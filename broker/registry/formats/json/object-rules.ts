@@ -1,63 +1,74 @@
 /**
- * Rules for objects. The content model determines whether properties can be added or removed. An open model allows any
- * additional property, a closed model allows none, and a partially open model has a schema for them.
+ * JSON Schema compatibility rules for objects. The content model determines whether properties can be added or removed.
+ * An open model allows any additional property, a closed model allows none, and a partially open model allows only
+ * additional properties that match a schema.
  */
 
 import type { RuleContext } from './compatibility-rules.ts'
 import { pointerTo } from './json-reader.ts'
 import { compareLimits, OBJECT_LIMITS } from './limit-rules.ts'
 import { compilePattern } from './property-pattern.ts'
-import { compareAdditional, compareUnevaluated, isOpen, remainderSchema } from './remainder-rules.ts'
+import { compareAdditional, compareUnevaluated, isOpen, schemaForUnlistedValues } from './remainder-rules.ts'
 import type { ObjectShape, SchemaNode } from './schema-node.ts'
 
-const ADDITIONAL = {
+const ADDITIONAL_PROPERTIES_ERRORS = {
   removed: 'ADDITIONAL_PROPERTIES_REMOVED',
   narrowed: 'ADDITIONAL_PROPERTIES_NARROWED',
 } as const
-const UNEVALUATED = {
+const UNEVALUATED_PROPERTIES_ERRORS = {
   removed: 'UNEVALUATED_PROPERTIES_REMOVED',
   narrowed: 'UNEVALUATED_PROPERTIES_NARROWED',
 } as const
 
-/** The previous and the next schema, with their shapes. */
+/**
+ * The old and the new schema, each with its parsed object keywords.
+ */
 export interface ObjectPair {
   readonly previous: SchemaNode
   readonly next: SchemaNode
-  readonly before: ObjectShape
-  readonly after: ObjectShape
+  readonly previousShape: ObjectShape
+  readonly nextShape: ObjectShape
 }
 
 export function compareObjects(context: RuleContext, pair: ObjectPair): void {
-  const { previous, next, before, after } = pair
+  const { previous, next, previousShape, nextShape } = pair
   compareProperties(context, pair)
   compareDependencies(context, pair)
-  compareAdditional(context, ADDITIONAL, {
-    previous: before.additionalProperties,
-    next: after.additionalProperties,
+  compareAdditional(context, ADDITIONAL_PROPERTIES_ERRORS, {
+    previous: previousShape.additionalProperties,
+    next: nextShape.additionalProperties,
     path: pointerTo(next.pointer, 'additionalProperties'),
   })
-  compareUnevaluated(context, UNEVALUATED, {
-    previous: before.unevaluatedProperties,
-    next: after.unevaluatedProperties,
+  compareUnevaluated(context, UNEVALUATED_PROPERTIES_ERRORS, {
+    previous: previousShape.unevaluatedProperties,
+    next: nextShape.unevaluatedProperties,
     path: pointerTo(next.pointer, 'unevaluatedProperties'),
   })
   compareLimits(context, { previous, next }, OBJECT_LIMITS)
 }
 
-function compareProperties(context: RuleContext, { next, before, after }: ObjectPair): void {
-  const contentBefore = contentModelOf(before)
-  const contentAfter = contentModelOf(after)
-  for (const [name, schema] of before.properties) {
-    const nextSchema = after.properties.get(name)
+function compareProperties(context: RuleContext, { next, previousShape, nextShape }: ObjectPair): void {
+  const previousModel = contentModelOf(previousShape)
+  const nextModel = contentModelOf(nextShape)
+  for (const [name, schema] of previousShape.properties) {
+    const nextSchema = nextShape.properties.get(name)
     const property: Property = { name, schema, path: pointerTo(next.pointer, 'properties', name) }
-    if (nextSchema === undefined) compareRemovedProperty(context, property, contentAfter)
+    if (nextSchema === undefined) compareRemovedProperty(context, property, nextModel)
     else
-      compareKeptProperty(context, { ...property, schema: nextSchema }, { previous: schema, before, after })
+      compareSharedProperty(
+        context,
+        { ...property, schema: nextSchema },
+        { previous: schema, previousShape, nextShape },
+      )
   }
-  for (const [name, schema] of after.properties) {
-    if (before.properties.has(name)) continue
+  for (const [name, schema] of nextShape.properties) {
+    if (previousShape.properties.has(name)) continue
     const path = pointerTo(next.pointer, 'properties', name)
-    compareAddedProperty(context, { name, schema, path, isRequired: after.required.has(name) }, contentBefore)
+    compareAddedProperty(
+      context,
+      { name, schema, path, isRequired: nextShape.required.has(name) },
+      previousModel,
+    )
   }
 }
 
@@ -67,16 +78,16 @@ interface Property {
   readonly path: string
 }
 
-function compareKeptProperty(
+function compareSharedProperty(
   context: RuleContext,
   { name, schema, path }: Property,
   {
     previous,
-    before,
-    after,
-  }: { readonly previous: SchemaNode; readonly before: ObjectShape; readonly after: ObjectShape },
+    previousShape,
+    nextShape,
+  }: { readonly previous: SchemaNode; readonly previousShape: ObjectShape; readonly nextShape: ObjectShape },
 ): void {
-  if (after.required.has(name) && !before.required.has(name) && !schema.hasDefault) {
+  if (nextShape.required.has(name) && !previousShape.required.has(name) && !schema.hasDefault) {
     context.report(
       'REQUIRED_ATTRIBUTE_ADDED',
       path,
@@ -89,13 +100,13 @@ function compareKeptProperty(
 function compareRemovedProperty(
   context: RuleContext,
   { name, schema, path }: Property,
-  next: ContentModel,
+  nextModel: ContentModel,
 ): void {
-  if (next.isOpen) return
-  const remainder = next.schemaFor(name)
-  if (remainder !== null) {
-    context.include(schema, remainder)
-    if (context.accepts(schema, remainder)) return
+  if (nextModel.isOpen) return
+  const additionalPropertySchema = nextModel.schemaFor(name)
+  if (additionalPropertySchema !== null) {
+    context.include(schema, additionalPropertySchema)
+    if (context.accepts(schema, additionalPropertySchema)) return
     const message = `The property ${name} is removed, and the schema of additional properties does not accept its values.`
     context.report('PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
   } else if (schema.shape.kind !== 'never') {
@@ -107,9 +118,9 @@ function compareRemovedProperty(
 function compareAddedProperty(
   context: RuleContext,
   { name, schema, path, isRequired }: Property & { readonly isRequired: boolean },
-  previous: ContentModel,
+  previousModel: ContentModel,
 ): void {
-  if (previous.isOpen) {
+  if (previousModel.isOpen) {
     if (schema.shape.kind === 'any') return
     const type = isRequired
       ? schema.hasDefault
@@ -117,14 +128,14 @@ function compareAddedProperty(
         : 'REQUIRED_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL'
       : 'OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL'
     const reason =
-      'The old schema allows additional properties, so existing data can have another value under this name.'
+      'The old schema allows additional properties, so existing data can already contain this property with a value that does not match.'
     context.report(type, path, `The property ${name} is new. ${reason}`)
     return
   }
-  const remainder = previous.schemaFor(name)
-  if (remainder !== null) {
-    context.include(remainder, schema)
-    if (!context.accepts(remainder, schema)) {
+  const additionalPropertySchema = previousModel.schemaFor(name)
+  if (additionalPropertySchema !== null) {
+    context.include(additionalPropertySchema, schema)
+    if (!context.accepts(additionalPropertySchema, schema)) {
       const message = `The property ${name} is new, and does not accept all values that the old schema allows for it.`
       context.report('PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
     }
@@ -134,19 +145,20 @@ function compareAddedProperty(
   context.report('REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL', path, message)
 }
 
-function compareDependencies(context: RuleContext, { next, before, after }: ObjectPair): void {
-  for (const [name, names] of after.requiredByProperty) {
-    const previous = before.requiredByProperty.get(name)
-    const added = [...names].filter((required) => !previous?.has(required))
-    if (added.length === 0) continue
-    const isExtended = previous !== undefined && [...previous].every((required) => names.has(required))
+function compareDependencies(context: RuleContext, { next, previousShape, nextShape }: ObjectPair): void {
+  for (const [name, requiredNames] of nextShape.requiredByProperty) {
+    const previous = previousShape.requiredByProperty.get(name)
+    const addedNames = [...requiredNames].filter((requiredName) => !previous?.has(requiredName))
+    if (addedNames.length === 0) continue
+    const isExtended =
+      previous !== undefined && [...previous].every((requiredName) => requiredNames.has(requiredName))
     const type = isExtended ? 'DEPENDENCY_ARRAY_EXTENDED' : 'DEPENDENCY_ARRAY_CHANGED'
-    const message = `Objects with the property ${name} also need ${added.join(', ')}.`
+    const message = `Objects with the property ${name} also need ${addedNames.join(', ')}.`
     const path = pointerTo(next.pointer, 'dependencies', name)
     context.report(previous === undefined ? 'DEPENDENCY_ARRAY_ADDED' : type, path, message)
   }
-  for (const [name, schema] of after.schemaByProperty) {
-    const previous = before.schemaByProperty.get(name)
+  for (const [name, schema] of nextShape.schemaByProperty) {
+    const previous = previousShape.schemaByProperty.get(name)
     if (previous !== undefined) context.include(previous, schema)
     else
       context.report(
@@ -159,13 +171,13 @@ function compareDependencies(context: RuleContext, { next, before, after }: Obje
 
 interface ContentModel {
   readonly isOpen: boolean
-  /** Returns the schema of a property that `properties` does not contain, or null when there is none. */
+  /** Returns the schema that applies to a property that is not listed in `properties`, or null when there is none. */
   schemaFor(name: string): SchemaNode | null
 }
 
 function contentModelOf(shape: ObjectShape): ContentModel {
   const { patternProperties, additionalProperties, unevaluatedProperties } = shape
-  const remainder = remainderSchema(additionalProperties, unevaluatedProperties)
+  const additionalPropertySchema = schemaForUnlistedValues(additionalProperties, unevaluatedProperties)
   let patterns: { readonly matches: (name: string) => boolean; readonly schema: SchemaNode }[] | undefined
   return {
     isOpen: patternProperties.length === 0 && isOpen(additionalProperties, unevaluatedProperties),
@@ -174,7 +186,7 @@ function contentModelOf(shape: ObjectShape): ContentModel {
         matches: compilePattern(pattern),
         schema,
       }))
-      return patterns.find(({ matches }) => matches(name))?.schema ?? remainder
+      return patterns.find(({ matches }) => matches(name))?.schema ?? additionalPropertySchema
     },
   }
 }

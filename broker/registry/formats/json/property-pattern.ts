@@ -1,7 +1,10 @@
-/** The regular expressions of `pattern` and `patternProperties`. */
+/** Validates and compiles the regular expressions of `pattern` and `patternProperties`. */
 import { RE2JS } from 're2js'
 
-/** True when JavaScript or RE2 supports the expression. Confluent's registry uses Java's expressions, which are similar to both. */
+/**
+ * True when JavaScript or RE2 supports the expression. Confluent's registry uses Java regular expressions, whose syntax
+ * is similar to both.
+ */
 export function isValidPattern(pattern: string): boolean {
   return compileJavaScript(pattern) !== null || compileRe2(pattern) !== null
 }
@@ -25,7 +28,10 @@ function compileRe2(pattern: string): RE2JS | null {
   }
 }
 
-/** Tries the `u` flag first, for Unicode classes. Retries without it, because it rejects unnecessary escapes. */
+/**
+ * Tries the `u` flag first, for Unicode classes. Then retries without the flag, because Unicode mode rejects
+ * unnecessary escapes.
+ */
 function compileJavaScript(pattern: string): RegExp | null {
   for (const flags of ['u', '']) {
     try {

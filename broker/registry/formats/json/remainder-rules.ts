@@ -1,16 +1,16 @@
 /**
- * Rules for the values that no other keyword describes: `additionalProperties`, `additionalItems`,
- * `unevaluatedProperties` and `unevaluatedItems`.
+ * Compatibility rules for the properties and array items that a schema does not list explicitly:
+ * `additionalProperties`, `additionalItems`, `unevaluatedProperties` and `unevaluatedItems`.
  */
 
 import type { RuleContext } from './compatibility-rules.ts'
 import type { IncompatibilityType } from './incompatibility-type.ts'
 import type { SchemaNode } from './schema-node.ts'
 
-export interface RemainderRule {
-  /** The incompatibility when the next schema forbids the values. */
+export interface RemainderErrors {
+  /** The incompatibility to report when the new schema forbids unlisted properties or items. */
   readonly removed: IncompatibilityType
-  /** The incompatibility to report when only the new schema constrains these values. */
+  /** The incompatibility to report when only the new schema constrains unlisted properties or items. */
   readonly narrowed: IncompatibilityType
 }
 
@@ -23,14 +23,14 @@ interface Change<Value> {
 /** Compares `additionalProperties` or `additionalItems`. */
 export function compareAdditional(
   context: RuleContext,
-  rule: RemainderRule,
+  errors: RemainderErrors,
   { previous, next, path }: Change<SchemaNode | boolean>,
 ): void {
   if (next === false && previous !== false) {
-    context.report(rule.removed, path, 'The new schema does not allow additional values.')
+    context.report(errors.removed, path, 'The new schema does not allow additional values.')
   } else if (typeof next === 'object' && previous === true) {
     context.report(
-      rule.narrowed,
+      errors.narrowed,
       path,
       'The new schema restricts additional values, which were unrestricted.',
     )
@@ -42,15 +42,15 @@ export function compareAdditional(
 /** Compares `unevaluatedProperties` or `unevaluatedItems`. */
 export function compareUnevaluated(
   context: RuleContext,
-  rule: RemainderRule,
+  errors: RemainderErrors,
   { previous, next, path }: Change<SchemaNode | null>,
 ): void {
   if (next === null || previous?.shape.kind === 'never') return
   if (next.shape.kind === 'never') {
-    context.report(rule.removed, path, 'The new schema does not allow unevaluated values.')
+    context.report(errors.removed, path, 'The new schema does not allow unevaluated values.')
   } else if (previous === null || (previous.shape.kind === 'any' && next.shape.kind !== 'any')) {
     context.report(
-      rule.narrowed,
+      errors.narrowed,
       path,
       'The new schema restricts unevaluated values, which were unrestricted.',
     )
@@ -59,13 +59,13 @@ export function compareUnevaluated(
   }
 }
 
-/** True when values that no keyword describes can be anything. */
+/** True if the schema allows any value for unlisted properties or items. */
 export function isOpen(additional: SchemaNode | boolean, unevaluated: SchemaNode | null): boolean {
   return additional === true && (unevaluated === null || unevaluated.shape.kind === 'any')
 }
 
-/** Returns the schema of the values that no keyword describes, or null when there is none. */
-export function remainderSchema(
+/** Returns the schema that applies to unlisted properties or items, or null when there is none. */
+export function schemaForUnlistedValues(
   additional: SchemaNode | boolean,
   unevaluated: SchemaNode | null,
 ): SchemaNode | null {

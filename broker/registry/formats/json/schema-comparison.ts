@@ -2,9 +2,9 @@
 import type { Incompatibility } from '../schema-format.ts'
 import type { CompatibilityRules } from './compatibility-rules.ts'
 import { CompatibilityVerdicts, MAX_PAIRS } from './compatibility-verdicts.ts'
-import { type SchemaNode, targetOf } from './schema-node.ts'
+import { followReferences, type SchemaNode } from './schema-node.ts'
 
-type SchemaNodes = readonly [previous: SchemaNode, next: SchemaNode]
+type SchemaNodePair = readonly [previous: SchemaNode, next: SchemaNode]
 
 /** Returns each incompatibility once, even when several references lead to it. */
 export function compareNodes(
@@ -13,27 +13,28 @@ export function compareNodes(
   next: SchemaNode,
 ): Incompatibility[] {
   const verdicts = new CompatibilityVerdicts(rules)
-  const found: Incompatibility[] = []
-  const visited = new Map<SchemaNode, Set<SchemaNode>>()
-  const pending: SchemaNodes[] = [[previous, next]]
-  for (let nodes = pending.pop(); nodes !== undefined; nodes = pending.pop()) {
-    const [from, to] = [targetOf(nodes[0]), targetOf(nodes[1])]
-    const visitedWithPrevious = visited.get(from) ?? new Set()
-    if (visitedWithPrevious.has(to) || verdicts.isCompatible(from, to)) continue
-    visited.set(from, visitedWithPrevious.add(to))
-    const included: SchemaNodes[] = []
+  const incompatibilities: Incompatibility[] = []
+  const visitedPairs = new Map<SchemaNode, Set<SchemaNode>>()
+  const pendingPairs: SchemaNodePair[] = [[previous, next]]
+  for (let pair = pendingPairs.pop(); pair !== undefined; pair = pendingPairs.pop()) {
+    const [previousNode, nextNode] = [followReferences(pair[0]), followReferences(pair[1])]
+    const visitedWithPrevious = visitedPairs.get(previousNode) ?? new Set()
+    if (visitedWithPrevious.has(nextNode) || verdicts.isCompatible(previousNode, nextNode)) continue
+    visitedPairs.set(previousNode, visitedWithPrevious.add(nextNode))
+    const nestedPairs: SchemaNodePair[] = []
     const context = {
-      report: (type: string, path: string, message: string) => found.push({ type, path, message }),
-      include: (...inner: SchemaNodes) => included.push(inner),
-      accepts: (...inner: SchemaNodes) => verdicts.isCompatible(...inner),
+      report: (type: string, path: string, message: string) =>
+        incompatibilities.push({ type, path, message }),
+      include: (...nestedPair: SchemaNodePair) => nestedPairs.push(nestedPair),
+      accepts: (...nestedPair: SchemaNodePair) => verdicts.isCompatible(...nestedPair),
     }
-    rules(context, from, to)
-    for (const inner of included.toReversed()) pending.push(inner)
+    rules(context, previousNode, nextNode)
+    for (const nestedPair of nestedPairs.toReversed()) pendingPairs.push(nestedPair)
   }
-  return verdicts.isTooComplex ? [tooComplex(next)] : found
+  return verdicts.isTooComplex ? [tooComplexIncompatibility(next)] : incompatibilities
 }
 
-function tooComplex({ pointer }: SchemaNode): Incompatibility {
+function tooComplexIncompatibility({ pointer }: SchemaNode): Incompatibility {
   const limit = MAX_PAIRS.toLocaleString('en')
   const message = `The schemas are too complex to compare: they have more than ${limit} subschema pairs.`
   return { type: 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', path: pointer, message }

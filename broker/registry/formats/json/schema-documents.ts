@@ -4,7 +4,7 @@ import { draftOf, metaSchemaOf, type SchemaDraft } from '../../../serde/json/sch
 import { InvalidSchemaError, type ReferencedSchema } from '../../../serde/schema-source.ts'
 import { isJsonObject, type JsonObject, pointerTo } from './json-reader.ts'
 
-/** A schema in a document. */
+/** A schema or subschema, and its position in a schema document. */
 export interface SchemaLocation {
   readonly json: JsonValue
   /** A JSON pointer. In a referenced schema, it starts with the name of the reference and `#`. */
@@ -22,28 +22,42 @@ export interface SchemaDocument {
   readonly base: string
 }
 
-/** The URI of a schema without `$id`. */
-const DEFAULT_BASE = 'schema://registry/'
+/** The base URI for schemas that have no `$id`. */
+const DEFAULT_BASE_URI = 'schema://registry/'
 
-/** These keywords contain data: an `$id` in them identifies no schema. */
+/** The values of these keywords are data, not schemas, so an `$id` inside such a value is ignored. */
 const DATA_KEYWORDS: ReadonlySet<string> = new Set(['const', 'enum', 'default', 'examples'])
 
 export class SchemaDocuments {
   readonly root: SchemaLocation
   readonly #documentByName = new Map<string, SchemaDocument>()
-  /** The documents by URI. Scanning a document adds its subschemas that have an `$id` or an anchor. */
+  /**
+   * Schema locations by URI. At first, the map contains only the root of each document. Scanning a document adds its
+   * subschemas that have an `$id` or an anchor.
+   */
   readonly #locationByUri = new Map<string, SchemaLocation>()
-  /** Documents not yet scanned for `$id` and anchors. Most have none, so `resolve` scans them only on demand. */
+  /**
+   * Documents not yet scanned for `$id` and anchors. Most documents contain neither, so `resolve` scans them only on
+   * demand.
+   */
   readonly #unscannedDocuments: SchemaDocument[] = []
 
   constructor(json: JsonValue, references: readonly ReferencedSchema[]) {
-    const document = this.#open({ json, draft: draftOf(json), pointerPrefix: '', base: DEFAULT_BASE })
-    this.root = locationOf(document)
+    const document = this.#addDocument({
+      json,
+      draft: draftOf(json),
+      pointerPrefix: '',
+      base: DEFAULT_BASE_URI,
+    })
+    this.root = rootLocation(document)
     for (const { name, text } of references) {
-      const referenced = parseExactJson(text)
+      const referencedJson = parseExactJson(text)
       const base = absoluteUri(name, document.base)
-      const draft = draftOf(referenced, document.draft)
-      this.#documentByName.set(name, this.#open({ json: referenced, draft, pointerPrefix: `${name}#`, base }))
+      const draft = draftOf(referencedJson, document.draft)
+      this.#documentByName.set(
+        name,
+        this.#addDocument({ json: referencedJson, draft, pointerPrefix: `${name}#`, base }),
+      )
     }
   }
 
@@ -65,24 +79,26 @@ export class SchemaDocuments {
     if (keys === undefined) return undefined
     if (uri !== '') {
       const start = this.#findDocument(uri, from)
-      return start && locate(start, keys)
+      return start && followPointer(start, keys)
     }
     const start = this.#findByUri(from.base)
     // Fall back to the document root: some generators give every subschema an `$id`, but still write pointers relative
     // to the root.
-    return (start && locate(start, keys)) ?? locate(locationOf(from.document), keys)
+    return (start && followPointer(start, keys)) ?? followPointer(rootLocation(from.document), keys)
   }
 
   #findDocument(uri: string, from: SchemaLocation): SchemaLocation | undefined {
     const namedDocument = this.#documentByName.get(uri)
-    if (namedDocument !== undefined) return locationOf(namedDocument)
-    const absolute = absoluteUri(uri, from.base)
-    const identifiedSchema = this.#findByUri(absolute)
-    const metaSchema = identifiedSchema === undefined ? metaSchemaOf(absolute) : undefined
+    if (namedDocument !== undefined) return rootLocation(namedDocument)
+    const resolvedUri = absoluteUri(uri, from.base)
+    const identifiedSchema = this.#findByUri(resolvedUri)
+    const metaSchema = identifiedSchema === undefined ? metaSchemaOf(resolvedUri) : undefined
     if (metaSchema === undefined) return identifiedSchema
-    // A meta-schema is a JSON document.
+    // The cast is safe, because a meta-schema is a JSON object.
     const json = metaSchema as JsonObject
-    return locationOf(this.#open({ json, draft: draftOf(json), pointerPrefix: `${uri}#`, base: absolute }))
+    return rootLocation(
+      this.#addDocument({ json, draft: draftOf(json), pointerPrefix: `${uri}#`, base: resolvedUri }),
+    )
   }
 
   #findByUri(uri: string): SchemaLocation | undefined {
@@ -92,19 +108,19 @@ export class SchemaDocuments {
     return this.#locationByUri.get(uri)
   }
 
-  #open(source: SchemaDocument): SchemaDocument {
-    const document = { ...source, base: baseOf(source.json, source.base, source.draft) }
-    this.#locationByUri.set(source.base, locationOf(document))
-    this.#locationByUri.set(document.base, locationOf(document))
+  #addDocument(source: SchemaDocument): SchemaDocument {
+    const document = { ...source, base: resolveBaseUri(source.json, source.base, source.draft) }
+    this.#locationByUri.set(source.base, rootLocation(document))
+    this.#locationByUri.set(document.base, rootLocation(document))
     this.#unscannedDocuments.push(document)
     return document
   }
 
   #registerIdentifiers(document: SchemaDocument): void {
-    const pending = [locationOf(document)]
-    for (let location = pending.pop(); location !== undefined; location = pending.pop()) {
+    const pendingLocations = [rootLocation(document)]
+    for (let location = pendingLocations.pop(); location !== undefined; location = pendingLocations.pop()) {
       for (const uri of identifiersOf(location)) this.#locationByUri.set(uri, location)
-      for (const child of childrenOf(location)) pending.push(child)
+      for (const child of childrenOf(location)) pendingLocations.push(child)
     }
   }
 }
@@ -120,12 +136,12 @@ export function childAt(
   return {
     json: child,
     pointer: pointerTo(pointer, key),
-    base: baseOf(child, base, document.draft),
+    base: resolveBaseUri(child, base, document.draft),
     document,
   }
 }
 
-/** Returns the absolute URIs by which references find a schema. */
+/** Returns the absolute URIs that a `$ref` can use to refer to the schema. */
 function identifiersOf({ json, base, document }: SchemaLocation): string[] {
   if (!isJsonObject(json)) return []
   const id = json[idKeyword(document.draft)]
@@ -144,14 +160,14 @@ function childrenOf(location: SchemaLocation): SchemaLocation[] {
     .filter((child) => child !== undefined)
 }
 
-function locationOf(document: SchemaDocument): SchemaLocation {
+function rootLocation(document: SchemaDocument): SchemaLocation {
   return { json: document.json, pointer: document.pointerPrefix, base: document.base, document }
 }
 
-function locate(start: SchemaLocation, keys: readonly string[]): SchemaLocation | undefined {
+function followPointer(start: SchemaLocation, keys: readonly string[]): SchemaLocation | undefined {
   let location: SchemaLocation | undefined = start
   for (const key of keys) {
-    // As in Confluent's registry, `#/$defs/x` finds a schema in `definitions` too.
+    // As in Confluent's registry, `#/$defs/x` falls back to `#/definitions/x`.
     const alternative: SchemaLocation | undefined =
       key === '$defs' ? childAt(location, 'definitions') : undefined
     location = childAt(location, key) ?? alternative
@@ -160,7 +176,7 @@ function locate(start: SchemaLocation, keys: readonly string[]): SchemaLocation 
   return location
 }
 
-function baseOf(json: JsonValue, base: string, draft: SchemaDraft): string {
+function resolveBaseUri(json: JsonValue, base: string, draft: SchemaDraft): string {
   const id = isJsonObject(json) ? json[idKeyword(draft)] : undefined
   return typeof id === 'string' && !id.startsWith('#') ? withoutEmptyFragment(absoluteUri(id, base)) : base
 }

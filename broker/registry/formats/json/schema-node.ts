@@ -1,6 +1,7 @@
 /**
- * A JSON Schema as the compatibility rules see it: each schema has one shape, such as string, object or enum. A schema
- * with keywords of several shapes, such as `enum` beside `type`, is an `allOf` of them.
+ * The normalized form of a JSON Schema that the compatibility rules compare. Each node has one shape, such as string,
+ * object or enum. A schema with keywords of several shapes, such as `enum` and `type`, becomes an `allOf` with one
+ * member per shape.
  */
 import type { JsonValue } from '../../../serde/exact-json.ts'
 import type { JsonObject } from './json-reader.ts'
@@ -10,7 +11,7 @@ export interface SchemaNode {
   readonly pointer: string
   /** The keywords of this node. */
   readonly keywords: JsonObject
-  /** True when the schema has a default value for a missing property. */
+  /** True if the schema has a `default`, which applies when the property is missing. */
   readonly hasDefault: boolean
   readonly shape: SchemaShape
 }
@@ -31,10 +32,10 @@ export interface CombinedShape {
   readonly criterion: CombinedCriterion
   readonly members: readonly SchemaNode[]
   /**
-   * True for an implicit `allOf` that the loader created from the keywords of one schema (draft 2019-09 or later). An
-   * enclosing union replaces it with its members.
+   * True for an implicit `allOf` that the loader created from the keywords of one schema (draft 2019-09 or later). If
+   * such an `allOf` is a member of another union, it is flattened into that union.
    */
-  readonly isUnwrapped?: boolean
+  readonly isImplicit?: boolean
 }
 
 export type CombinedCriterion = 'allOf' | 'anyOf' | 'oneOf'
@@ -44,7 +45,10 @@ export interface ObjectShape {
   readonly properties: ReadonlyMap<string, SchemaNode>
   readonly patternProperties: readonly (readonly [pattern: string, schema: SchemaNode])[]
   readonly required: ReadonlySet<string>
-  /** The schema of all other properties. True if they can have any value, false if they are not allowed. */
+  /**
+   * The schema of the properties that neither `properties` nor `patternProperties` covers. True if they can have any
+   * value, false if they are not allowed.
+   */
   readonly additionalProperties: SchemaNode | boolean
   readonly unevaluatedProperties: SchemaNode | null
   readonly requiredByProperty: ReadonlyMap<string, ReadonlySet<string>>
@@ -55,7 +59,7 @@ export interface ArrayShape {
   readonly kind: 'array'
   /** The schema of all items. */
   readonly items: SchemaNode | null
-  /** The schemas of the first items. */
+  /** The schemas of the leading items of a tuple, by position. */
   readonly prefixItems: readonly SchemaNode[]
   /**
    * The schema of the items after `prefixItems`. True if they can have any value, false if they are not
@@ -63,13 +67,16 @@ export interface ArrayShape {
    */
   readonly additionalItems: SchemaNode | boolean
   readonly unevaluatedItems: SchemaNode | null
-  /** The limits for the number of items that match `contains`. */
+  /** `minContains` and `maxContains` limit the number of items that match `contains`. */
   readonly minContains: JsonValue | undefined
   readonly maxContains: JsonValue | undefined
 }
 
-/** Follows references. The parser has rejected references that form a loop. */
-export function targetOf(node: SchemaNode): SchemaNode {
+/**
+ * Follows references and returns the final target. Assumes that there are no reference cycles, because `SchemaLoader`
+ * rejects them.
+ */
+export function followReferences(node: SchemaNode): SchemaNode {
   let target = node
   while (target.shape.kind === 'reference') target = target.shape.target
   return target

@@ -1,4 +1,7 @@
-/** Splits a schema into parts that have one shape each. `{"type": "string", "enum": ["a"]}` has two parts. */
+/**
+ * Splits a schema into parts that have one shape each. For example, `{"type": "string", "enum": ["a"]}` has a string
+ * part and an enum part.
+ */
 import { sortedJson } from '../../../serde/exact-json.ts'
 import type { SchemaDraft } from '../../../serde/json/schema-draft.ts'
 import { itemsOf, type JsonObject, stringsOf } from './json-reader.ts'
@@ -18,12 +21,12 @@ export interface SchemaSource {
   readonly reader: SubschemaReader
 }
 
-export function partsOf(source: SchemaSource): SchemaNode[] {
+export function splitIntoParts(source: SchemaSource): SchemaNode[] {
   return [...valueParts(source), ...combinedParts(source), ...typeParts(source), ...conditionParts(source)]
 }
 
-/** Creates a node for a part of a schema. It has only the keywords of this part. */
-export function partOf(pointer: string, keywords: JsonObject, shape: SchemaShape): SchemaNode {
+/** Creates a node for a part of a schema. The node contains only the keywords of that part. */
+export function createPart(pointer: string, keywords: JsonObject, shape: SchemaShape): SchemaNode {
   return { pointer, keywords, hasDefault: false, shape }
 }
 
@@ -31,11 +34,11 @@ function valueParts({ pointer, keywords, draft }: SchemaSource): SchemaNode[] {
   const parts: SchemaNode[] = []
   if (Array.isArray(keywords.enum)) {
     const values = new Set(itemsOf(keywords.enum).map(sortedJson))
-    parts.push(partOf(pointer, { enum: keywords.enum }, { kind: 'enum', values }))
+    parts.push(createPart(pointer, { enum: keywords.enum }, { kind: 'enum', values }))
   }
   if (keywords.const !== undefined && draft !== 'draft-04') {
     parts.push(
-      partOf(pointer, { const: keywords.const }, { kind: 'const', value: sortedJson(keywords.const) }),
+      createPart(pointer, { const: keywords.const }, { kind: 'const', value: sortedJson(keywords.const) }),
     )
   }
   return parts
@@ -46,33 +49,38 @@ function combinedParts({ pointer, keywords, reader }: SchemaSource): SchemaNode[
     const members = reader.schemas(criterion).map(([, schema]) => schema)
     if (members.length === 0) return []
     return [
-      partOf(pointer, { [criterion]: keywords[criterion] ?? [] }, { kind: 'combined', criterion, members }),
+      createPart(
+        pointer,
+        { [criterion]: keywords[criterion] ?? [] },
+        { kind: 'combined', criterion, members },
+      ),
     ]
   })
   const schema = reader.schema('not')
   return schema === null
     ? parts
-    : [...parts, partOf(pointer, { not: keywords.not ?? {} }, { kind: 'not', schema })]
+    : [...parts, createPart(pointer, { not: keywords.not ?? {} }, { kind: 'not', schema })]
 }
 
 function typeParts(source: SchemaSource): SchemaNode[] {
   const { pointer, keywords, draft } = source
   const types = typeof keywords.type === 'string' ? [keywords.type] : [...stringsOf(keywords.type)]
-  const typed = types.map((type) =>
-    partOf(pointer, { type, ...keywordsOfType(keywords, type, draft) }, shapeOfType(type, source)),
+  const declaredTypeParts = types.map((type) =>
+    createPart(pointer, { type, ...keywordsOfType(keywords, type, draft) }, shapeOfType(type, source)),
   )
-  const untyped = untypedGroups(keywords, types, draft).map((group) =>
-    partOf(pointer, keywordsOfGroup(keywords, group, draft), shapeOfType(group, source)),
+  const impliedTypeParts = untypedGroups(keywords, types, draft).map((group) =>
+    createPart(pointer, keywordsOfGroup(keywords, group, draft), shapeOfType(group, source)),
   )
-  if (!Array.isArray(keywords.type) || typed.length === 0) return [...typed, ...untyped]
-  const union = { kind: 'combined', criterion: 'anyOf', members: typed } as const
-  return [partOf(pointer, { type: types }, union), ...untyped]
+  if (!Array.isArray(keywords.type) || declaredTypeParts.length === 0)
+    return [...declaredTypeParts, ...impliedTypeParts]
+  const union = { kind: 'combined', criterion: 'anyOf', members: declaredTypeParts } as const
+  return [createPart(pointer, { type: types }, union), ...impliedTypeParts]
 }
 
 function conditionParts({ pointer, keywords, draft }: SchemaSource): SchemaNode[] {
   const hasCondition = CONDITION_KEYWORDS.some((keyword) => keyword in keywords)
   if (!hasCondition || draft === 'draft-04' || draft === 'draft-06') return []
-  return [partOf(pointer, {}, { kind: 'condition' })]
+  return [createPart(pointer, {}, { kind: 'condition' })]
 }
 
 function shapeOfType(type: string, { keywords, reader }: SchemaSource): SchemaShape {

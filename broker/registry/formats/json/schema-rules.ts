@@ -1,8 +1,8 @@
 /**
- * The compatibility rules of Confluent's registry (`SchemaDiff`). As in Confluent's registry, they ignore `format`,
- * `contains`, `propertyNames`, `if`, and changed schemas in `patternProperties`.
+ * The compatibility rules of Confluent's registry (`SchemaDiff`). As in Confluent's registry, the rules ignore
+ * `format`, `contains`, `propertyNames`, `if`, and changed schemas in `patternProperties`.
  *
- * Unlike Confluent's registry, they follow references to references, and compare numbers exactly.
+ * Unlike Confluent's registry, these rules follow references to references, and compare numbers exactly.
  */
 import { compareArrays } from './array-rules.ts'
 import type { RuleContext } from './compatibility-rules.ts'
@@ -15,29 +15,30 @@ import { compareEnums, compareNumericSchemas, compareStrings } from './value-rul
 /** Compares two schemas that are not references. */
 export function compareSchemas(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   if (isMemberCompatible(context, previous, next)) return
-  const [before, after] = [previous.shape, next.shape]
-  if (before.kind === 'string' && after.kind === 'string') compareStrings(context, previous, next)
-  else if (before.kind === 'number' && after.kind === 'number') compareNumericSchemas(context, previous, next)
-  else if (before.kind === 'object' && after.kind === 'object')
-    compareObjects(context, { previous, next, before, after })
-  else if (before.kind === 'array' && after.kind === 'array')
-    compareArrays(context, { previous, next, before, after })
-  else if (before.kind === 'enum' && after.kind === 'enum') {
-    compareEnums(context, { previous: before.values, next: after.values }, next.pointer)
-  } else if (before.kind === 'combined' && after.kind === 'combined') {
-    compareCombined(context, { before, after, pointer: next.pointer })
-  } else if (before.kind === 'const' && after.kind === 'const') {
-    if (before.value === after.value) return
+  const [previousShape, nextShape] = [previous.shape, next.shape]
+  if (previousShape.kind === 'string' && nextShape.kind === 'string') compareStrings(context, previous, next)
+  else if (previousShape.kind === 'number' && nextShape.kind === 'number')
+    compareNumericSchemas(context, previous, next)
+  else if (previousShape.kind === 'object' && nextShape.kind === 'object')
+    compareObjects(context, { previous, next, previousShape, nextShape })
+  else if (previousShape.kind === 'array' && nextShape.kind === 'array')
+    compareArrays(context, { previous, next, previousShape, nextShape })
+  else if (previousShape.kind === 'enum' && nextShape.kind === 'enum') {
+    compareEnums(context, { previous: previousShape.values, next: nextShape.values }, next.pointer)
+  } else if (previousShape.kind === 'combined' && nextShape.kind === 'combined') {
+    compareCombined(context, { previousShape, nextShape, pointer: next.pointer })
+  } else if (previousShape.kind === 'const' && nextShape.kind === 'const') {
+    if (previousShape.value === nextShape.value) return
     context.report(
       'ENUM_ARRAY_CHANGED',
       next.pointer,
-      `The value changes from ${before.value} to ${after.value}.`,
+      `The value changes from ${previousShape.value} to ${nextShape.value}.`,
     )
-  } else if (before.kind === 'not' && after.kind === 'not') {
+  } else if (previousShape.kind === 'not' && nextShape.kind === 'not') {
     // `not` reverses the direction: the less it excludes, the more the schema accepts.
-    if (context.accepts(after.schema, before.schema)) return
+    if (context.accepts(nextShape.schema, previousShape.schema)) return
     context.report('NOT_TYPE_EXTENDED', next.pointer, 'The new schema forbids more values.')
-  } else if (before.kind !== after.kind) compareKinds(context, previous, next)
+  } else if (previousShape.kind !== nextShape.kind) compareKinds(context, previous, next)
 }
 
 /** Differences that the LENIENT policy accepts. */
@@ -60,20 +61,23 @@ export function compareLeniently(context: RuleContext, previous: SchemaNode, nex
 
 function compareKinds(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   if (previous.shape.kind === 'never' || next.shape.kind === 'any') return
-  // Kafka Connect's decimals are numbers or strings, depending on its version.
+  // Kafka Connect encodes decimals as numbers or as strings, depending on the Connect version.
   if (isConnectBytes(previous) && isConnectBytes(next)) return
   const change = `from ${kindName(previous)} to ${kindName(next)}`
   context.report('TYPE_CHANGED', next.pointer, `The type changes ${change}.`)
 }
 
-/** True if exactly one of the schemas is a union, and one of its `candidates` is compatible with the other schema. */
+/**
+ * True if exactly one of the schemas is a union, and one of its members is compatible with the other schema. Only the
+ * members from `candidateMembers` are checked.
+ */
 function isMemberCompatible(context: RuleContext, previous: SchemaNode, next: SchemaNode): boolean {
-  const [before, after] = [previous.shape, next.shape]
-  if (before.kind !== 'combined' && after.kind === 'combined') {
-    return candidates(after, 'anyOf', 'oneOf').some((member) => context.accepts(previous, member))
+  const [previousShape, nextShape] = [previous.shape, next.shape]
+  if (previousShape.kind !== 'combined' && nextShape.kind === 'combined') {
+    return candidateMembers(nextShape, 'anyOf', 'oneOf').some((member) => context.accepts(previous, member))
   }
-  if (before.kind === 'combined' && after.kind !== 'combined') {
-    return candidates(before, 'allOf').some((member) => context.accepts(member, next))
+  if (previousShape.kind === 'combined' && nextShape.kind !== 'combined') {
+    return candidateMembers(previousShape, 'allOf').some((member) => context.accepts(member, next))
   }
   return false
 }
@@ -82,7 +86,7 @@ function isMemberCompatible(context: RuleContext, previous: SchemaNode, next: Sc
  * Returns the members of a union that uses one of `criteria` or has only one member. For such a union, a single
  * compatible member is enough. Returns an empty list for other unions.
  */
-function candidates(
+function candidateMembers(
   shape: CombinedShape,
   ...criteria: readonly CombinedShape['criterion'][]
 ): readonly SchemaNode[] {
@@ -95,8 +99,8 @@ function isConnectBytes({ keywords }: SchemaNode): boolean {
 }
 
 /**
- * Returns the name of the type for messages. If the keywords of a schema belong to several types, returns all
- * names.
+ * Returns the name of the schema's type, for use in messages. If the keywords of the schema belong to several types,
+ * joins their names.
  */
 function kindName({ shape, keywords }: SchemaNode): string {
   if (shape.kind === 'number' && shape.isInteger) return 'integer'

@@ -1,53 +1,53 @@
-/** The shapes of objects and arrays. */
+/** Builds an `ObjectShape` or an `ArrayShape` from the keywords of a schema. */
 import { entriesOf, type JsonObject, stringsOf } from './json-reader.ts'
 import type { ArrayShape, ObjectShape } from './schema-node.ts'
 import type { SubschemaReader } from './subschema-reader.ts'
 
 export function objectShape(keywords: JsonObject, reader: SubschemaReader): ObjectShape {
-  const { isModern } = reader
-  const dependencies = entriesOf(isModern ? keywords.dependentRequired : keywords.dependencies)
+  const { isModernDraft } = reader
+  const dependencies = entriesOf(isModernDraft ? keywords.dependentRequired : keywords.dependencies)
   return {
     kind: 'object',
     properties: new Map(reader.schemas('properties')),
     patternProperties: reader.schemas('patternProperties'),
     required: stringsOf(keywords.required),
-    additionalProperties: reader.remainder('additionalProperties'),
-    unevaluatedProperties: isModern ? reader.schema('unevaluatedProperties') : null,
+    additionalProperties: reader.additionalSchema('additionalProperties'),
+    unevaluatedProperties: isModernDraft ? reader.schema('unevaluatedProperties') : null,
     requiredByProperty: new Map(
       dependencies
         .map(([name, names]) => [name, stringsOf(names)] as const)
         .filter(([, names]) => names.size > 0),
     ),
-    schemaByProperty: new Map(reader.schemas(isModern ? 'dependentSchemas' : 'dependencies')),
+    schemaByProperty: new Map(reader.schemas(isModernDraft ? 'dependentSchemas' : 'dependencies')),
   }
 }
 
 export function arrayShape(keywords: JsonObject, reader: SubschemaReader): ArrayShape {
   const { minContains, maxContains } = keywords
-  const hasContains = !reader.isModern || keywords.contains !== undefined
-  const common = {
+  const hasContains = !reader.isModernDraft || keywords.contains !== undefined
+  const commonFields = {
     kind: 'array',
     // Since draft 2019-09, `minContains` defaults to 1.
-    minContains: hasContains ? (minContains ?? (reader.isModern ? 1 : undefined)) : undefined,
+    minContains: hasContains ? (minContains ?? (reader.isModernDraft ? 1 : undefined)) : undefined,
     maxContains: hasContains ? maxContains : undefined,
-    unevaluatedItems: reader.isModern ? reader.schema('unevaluatedItems') : null,
+    unevaluatedItems: reader.isModernDraft ? reader.schema('unevaluatedItems') : null,
   } as const
-  if (!reader.isModern || Array.isArray(keywords.items)) {
-    const hasTuple = Array.isArray(keywords.items)
+  if (!reader.isModernDraft || Array.isArray(keywords.items)) {
+    const isTuple = Array.isArray(keywords.items)
     return {
-      ...common,
-      items: hasTuple ? null : reader.schema('items'),
-      prefixItems: hasTuple ? reader.schemas('items').map(([, schema]) => schema) : [],
-      additionalItems: reader.remainder('additionalItems'),
+      ...commonFields,
+      items: isTuple ? null : reader.schema('items'),
+      prefixItems: isTuple ? reader.schemas('items').map(([, schema]) => schema) : [],
+      additionalItems: reader.additionalSchema('additionalItems'),
     }
   }
   const prefixItems = reader.schemas('prefixItems').map(([, schema]) => schema)
-  const remainder = reader.remainder('items')
-  const isForAllItems = prefixItems.length === 0 && typeof remainder === 'object'
+  const additionalItems = reader.additionalSchema('items')
+  const isForAllItems = prefixItems.length === 0 && typeof additionalItems === 'object'
   return {
-    ...common,
-    items: isForAllItems ? remainder : null,
+    ...commonFields,
+    items: isForAllItems ? additionalItems : null,
     prefixItems,
-    additionalItems: isForAllItems || remainder,
+    additionalItems: isForAllItems || additionalItems,
   }
 }

@@ -6,12 +6,12 @@ import { childAt, type SchemaLocation } from './schema-documents.ts'
 import type { SchemaNode } from './schema-node.ts'
 
 export class SubschemaReader {
-  readonly isModern: boolean
+  readonly isModernDraft: boolean
   readonly #location: SchemaLocation
   readonly #nodeAt: (location: SchemaLocation) => SchemaNode
 
   constructor(location: SchemaLocation, nodeAt: (location: SchemaLocation) => SchemaNode) {
-    this.isModern = isModernDraft(location.document.draft)
+    this.isModernDraft = isModernDraft(location.document.draft)
     this.#location = location
     this.#nodeAt = nodeAt
   }
@@ -26,13 +26,13 @@ export class SubschemaReader {
    * Returns the schema of additional properties or items. Returns true if they can have any value, and false if they
    * are not allowed.
    */
-  remainder(keyword: string): SchemaNode | boolean {
+  additionalSchema(keyword: string): SchemaNode | boolean {
     const child = childAt(this.#location, keyword)
     if (child === undefined) return true
     return typeof child.json === 'boolean' ? child.json : this.#nodeAt(child)
   }
 
-  /** Returns the schemas in an object or an array, with their keys. */
+  /** Returns the subschemas of a keyword whose value is an object or an array, each with its key or index. */
   schemas(keyword: string): [key: string, schema: SchemaNode][] {
     const parent = childAt(this.#location, keyword)
     if (parent === undefined || typeof parent.json !== 'object' || parent.json === null) return []

@@ -4,55 +4,65 @@
  */
 import { sortedJson } from '../../../serde/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
-import { maximumMatching } from './maximum-matching.ts'
+import { maximumMatchingSize } from './maximum-matching.ts'
 import type { CombinedShape, SchemaNode } from './schema-node.ts'
 
-/** Caches the members of each union. Serializing them is slow, and many comparisons use the same union. */
+/** Caches the members of each union. Serializing the members is slow, and many comparisons use the same union. */
 const distinctMembersByShape = new WeakMap<CombinedShape, ReadonlyMap<string, SchemaNode>>()
 
-/** The shapes of the previous and the next schema. */
+/** The shapes of the old and the new schema. */
 export interface CombinedPair {
-  readonly before: CombinedShape
-  readonly after: CombinedShape
+  readonly previousShape: CombinedShape
+  readonly nextShape: CombinedShape
   /** The location in the new schema, as a JSON pointer. */
   readonly pointer: string
 }
 
-export function compareCombined(context: RuleContext, { before, after, pointer }: CombinedPair): void {
-  if (isCriterionNarrowed(before, after)) {
-    const message = `The schema changes from ${before.criterion} to ${after.criterion}.`
+export function compareCombined(
+  context: RuleContext,
+  { previousShape, nextShape, pointer }: CombinedPair,
+): void {
+  if (isCriterionNarrowed(previousShape, nextShape)) {
+    const message = `The schema changes from ${previousShape.criterion} to ${nextShape.criterion}.`
     context.report('COMBINED_TYPE_CHANGED', pointer, message)
     return
   }
-  const previous = distinctMembers(before)
-  const next = distinctMembers(after)
-  if (previous.size < next.size && after.criterion === 'allOf') {
-    const message = `allOf has ${next.size} schemas instead of ${previous.size}. Data needs to match all of them.`
+  const previousMembers = distinctMembers(previousShape)
+  const nextMembers = distinctMembers(nextShape)
+  if (previousMembers.size < nextMembers.size && nextShape.criterion === 'allOf') {
+    const message = `allOf has ${nextMembers.size} schemas instead of ${previousMembers.size}. Data needs to match all of them.`
     context.report('PRODUCT_TYPE_EXTENDED', pointer, message)
-  } else if (previous.size > next.size && before.criterion !== 'allOf') {
-    const message = `${after.criterion} has ${next.size} schemas instead of ${previous.size}.`
+  } else if (previousMembers.size > nextMembers.size && previousShape.criterion !== 'allOf') {
+    const message = `${nextShape.criterion} has ${nextMembers.size} schemas instead of ${previousMembers.size}.`
     context.report('SUM_TYPE_NARROWED', pointer, message)
   }
-  const matched = maximumMatching(previous, next, (from, to) => context.accepts(from, to))
-  if (matched < Math.min(previous.size, next.size)) {
-    const message = `Only ${matched} of the ${previous.size} schemas in ${before.criterion} have a compatible schema in the new version.`
+  const matchedCount = maximumMatchingSize(previousMembers, nextMembers, (from, to) =>
+    context.accepts(from, to),
+  )
+  if (matchedCount < Math.min(previousMembers.size, nextMembers.size)) {
+    const message = `Only ${matchedCount} of the ${previousMembers.size} schemas in ${previousShape.criterion} have a compatible schema in the new version.`
     context.report('COMBINED_TYPE_SUBSCHEMAS_CHANGED', pointer, message)
   }
 }
 
-/** Returns the subschemas. Flattens those that are marked `isUnwrapped`, as Confluent's registry does. */
+/**
+ * Returns the subschemas. Replaces each implicit `allOf` (`isImplicit`) with its members, as Confluent's registry does.
+ */
 export function membersOf({ members }: CombinedShape): readonly SchemaNode[] {
   return members.flatMap((member) =>
-    member.shape.kind === 'combined' && member.shape.isUnwrapped ? member.shape.members : [member],
+    member.shape.kind === 'combined' && member.shape.isImplicit ? member.shape.members : [member],
   )
 }
 
 /** True when the new combining keyword (`oneOf`, `anyOf` or `allOf`) can reject data that the previous one accepts. */
-function isCriterionNarrowed(before: CombinedShape, after: CombinedShape): boolean {
-  if (before.criterion === after.criterion || after.criterion === 'anyOf') return false
-  const [hasOneBefore, hasOneAfter] = [membersOf(before).length === 1, membersOf(after).length === 1]
-  if (hasOneBefore && (hasOneAfter || after.criterion === 'oneOf')) return false
-  return !(hasOneAfter && before.criterion === 'allOf')
+function isCriterionNarrowed(previousShape: CombinedShape, nextShape: CombinedShape): boolean {
+  if (previousShape.criterion === nextShape.criterion || nextShape.criterion === 'anyOf') return false
+  const [previousHasOneMember, nextHasOneMember] = [
+    membersOf(previousShape).length === 1,
+    membersOf(nextShape).length === 1,
+  ]
+  if (previousHasOneMember && (nextHasOneMember || nextShape.criterion === 'oneOf')) return false
+  return !(nextHasOneMember && previousShape.criterion === 'allOf')
 }
 
 /** Returns the distinct members, keyed by their JSON text. */

@@ -6,16 +6,18 @@ import { pointerTo } from './json-reader.ts'
 import { compareLimits, NUMBER_LIMITS, STRING_LIMITS } from './limit-rules.ts'
 import type { SchemaNode } from './schema-node.ts'
 
-/** Maximum number of removed enumeration values in a message. */
-const MAX_NAMED_VALUES = 5
+/** The maximum number of removed enum values that an incompatibility message lists. */
+const MAX_LISTED_VALUES = 5
 
 export function compareStrings(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   compareLimits(context, { previous, next }, STRING_LIMITS)
-  const [before, after] = [previous.keywords.pattern, next.keywords.pattern]
-  if (typeof after !== 'string' || before === after) return
+  const [previousPattern, nextPattern] = [previous.keywords.pattern, next.keywords.pattern]
+  if (typeof nextPattern !== 'string' || previousPattern === nextPattern) return
   const path = pointerTo(next.pointer, 'pattern')
-  if (typeof before !== 'string') context.report('PATTERN_ADDED', path, `The pattern ${after} is new.`)
-  else context.report('PATTERN_CHANGED', path, `The pattern changes from ${before} to ${after}.`)
+  if (typeof previousPattern !== 'string')
+    context.report('PATTERN_ADDED', path, `The pattern ${nextPattern} is new.`)
+  else
+    context.report('PATTERN_CHANGED', path, `The pattern changes from ${previousPattern} to ${nextPattern}.`)
 }
 
 export function compareNumericSchemas(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
@@ -26,14 +28,21 @@ export function compareNumericSchemas(context: RuleContext, previous: SchemaNode
 }
 
 function compareMultipleOf(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
-  const [before, after] = [previous.keywords.multipleOf, next.keywords.multipleOf]
-  if (!isJsonNumber(after)) return
+  const [previousDivisor, nextDivisor] = [previous.keywords.multipleOf, next.keywords.multipleOf]
+  if (!isJsonNumber(nextDivisor)) return
   const path = pointerTo(next.pointer, 'multipleOf')
-  if (!isJsonNumber(before)) {
-    context.report('MULTIPLE_OF_ADDED', path, `multipleOf ${numberText(after)} is new.`)
-  } else if (compareNumbers(before, after) !== 0 && !isMultipleOf(before, after)) {
-    const type = isMultipleOf(after, before) ? 'MULTIPLE_OF_EXPANDED' : 'MULTIPLE_OF_CHANGED'
-    context.report(type, path, `multipleOf changes from ${numberText(before)} to ${numberText(after)}.`)
+  if (!isJsonNumber(previousDivisor)) {
+    context.report('MULTIPLE_OF_ADDED', path, `multipleOf ${numberText(nextDivisor)} is new.`)
+  } else if (
+    compareNumbers(previousDivisor, nextDivisor) !== 0 &&
+    !isMultipleOf(previousDivisor, nextDivisor)
+  ) {
+    const type = isMultipleOf(nextDivisor, previousDivisor) ? 'MULTIPLE_OF_EXPANDED' : 'MULTIPLE_OF_CHANGED'
+    context.report(
+      type,
+      path,
+      `multipleOf changes from ${numberText(previousDivisor)} to ${numberText(nextDivisor)}.`,
+    )
   }
 }
 
@@ -43,12 +52,12 @@ export function compareEnums(
   { previous, next }: { readonly previous: ReadonlySet<string>; readonly next: ReadonlySet<string> },
   pointer: string,
 ): void {
-  const removed = [...previous].filter((value) => !next.has(value))
-  if (removed.length === 0) return
+  const removedValues = [...previous].filter((value) => !next.has(value))
+  if (removedValues.length === 0) return
   const type = [...next].every((value) => previous.has(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED'
   const overflowText =
-    removed.length > MAX_NAMED_VALUES ? ` and ${removed.length - MAX_NAMED_VALUES} more` : ''
-  const values = `${removed.slice(0, MAX_NAMED_VALUES).join(', ')}${overflowText}`
+    removedValues.length > MAX_LISTED_VALUES ? ` and ${removedValues.length - MAX_LISTED_VALUES} more` : ''
+  const values = `${removedValues.slice(0, MAX_LISTED_VALUES).join(', ')}${overflowText}`
   context.report(type, pointer, `The new schema does not allow ${values}.`)
 }
 

@@ -1,7 +1,7 @@
 /**
  * Converts `.proto` files to serialized file descriptors, and back. Confluent's serializer for Python registers descriptors,
- * and its deserializer requests them with `format=serialized`. Services and extensions are left out, because records do not
- * contain them.
+ * and its deserializer requests them with `format=serialized`. The conversion omits services and extensions, because
+ * Kafka records do not contain them.
  */
 
 import protobuf from 'protobufjs'
@@ -14,7 +14,10 @@ import descriptor, {
 import type { ProtoFile } from '../../../serde/protobuf/parse-protobuf.ts'
 import { InvalidSchemaError } from '../../../serde/schema-source.ts'
 
-/** The names of `FieldDescriptorProto.Type`. Messages, groups and enums use their type name instead. */
+/**
+ * The scalar type names by `FieldDescriptorProto.Type` number. Message, group and enum fields use their `typeName`
+ * instead.
+ */
 const SCALARS: Readonly<Record<number, string>> = {
   1: 'double',
   2: 'float',
@@ -35,7 +38,10 @@ const SCALARS: Readonly<Record<number, string>> = {
 const LABELS: Readonly<Record<number, string>> = { 1: 'optional ', 2: 'required ', 3: 'repeated ' }
 const REPEATED = 3
 
-/** True for a descriptor in Base64. A `.proto` file always contains a space or a semicolon. */
+/**
+ * True if the text is a Base64-encoded descriptor. A `.proto` file never matches, because it always contains a space or
+ * a semicolon.
+ */
 export function isFileDescriptor(text: string): boolean {
   return text.length > 0 && /^[A-Za-z0-9+/]+={0,2}$/.test(text)
 }
@@ -71,35 +77,42 @@ class ProtoWriter {
   }
 
   message(message: IDescriptorProto, indent: string): string {
-    const inner = `${indent}  `
-    const nested = message.nestedType ?? []
-    const maps = new Map(nested.flatMap((type) => (type.options?.mapEntry ? [[type.name, type]] : [])))
+    const innerIndent = `${indent}  `
+    const nestedTypes = message.nestedType ?? []
+    const mapEntryTypes = new Map(
+      nestedTypes.flatMap((type) => (type.options?.mapEntry ? [[type.name, type]] : [])),
+    )
     const fields = message.field ?? []
     const oneofs = (message.oneofDecl ?? []).flatMap(({ name }, index) => {
       const members = fields.filter((field) => isInOneof(field) && field.oneofIndex === index)
       if (members.length === 0) return []
-      const lines = members.map((field) => `${inner}  ${this.#field(field, maps, '')}`)
-      return [`${inner}oneof ${name} {\n${lines.join('\n')}\n${inner}}`]
+      const lines = members.map((field) => `${innerIndent}  ${this.#formatField(field, mapEntryTypes, '')}`)
+      return [`${innerIndent}oneof ${name} {\n${lines.join('\n')}\n${innerIndent}}`]
     })
     const lines = [
-      ...nested.filter(({ name }) => !maps.has(name)).map((type) => this.message(type, inner)),
-      ...(message.enumType ?? []).map((type) => this.enumType(type, inner)),
+      ...nestedTypes
+        .filter(({ name }) => !mapEntryTypes.has(name))
+        .map((type) => this.message(type, innerIndent)),
+      ...(message.enumType ?? []).map((type) => this.enumType(type, innerIndent)),
       ...fields
         .filter((field) => !isInOneof(field))
-        .map((field) => `${inner}${this.#field(field, maps, this.#labelOf(field))}`),
+        .map((field) => `${innerIndent}${this.#formatField(field, mapEntryTypes, this.#labelOf(field))}`),
       ...oneofs,
       ...(message.reservedRange ?? []).map(
-        ({ start, end }) => `${inner}reserved ${start} to ${(end ?? 0) - 1};`,
+        ({ start, end }) => `${innerIndent}reserved ${start} to ${(end ?? 0) - 1};`,
       ),
     ]
     return `${indent}message ${message.name} {\n${lines.map((line) => `${line}\n`).join('')}${indent}}`
   }
 
   enumType({ name, value }: IEnumDescriptorProto, indent: string): string {
-    const numbers = (value ?? []).map((one) => one.number ?? 0)
-    const alias = new Set(numbers).size < numbers.length ? `${indent}  option allow_alias = true;\n` : ''
-    const lines = (value ?? []).map((one) => `${indent}  ${one.name} = ${one.number ?? 0};\n`)
-    return `${indent}enum ${name} {\n${alias}${lines.join('')}${indent}}`
+    const numbers = (value ?? []).map((enumValue) => enumValue.number ?? 0)
+    const aliasOption =
+      new Set(numbers).size < numbers.length ? `${indent}  option allow_alias = true;\n` : ''
+    const lines = (value ?? []).map(
+      (enumValue) => `${indent}  ${enumValue.name} = ${enumValue.number ?? 0};\n`,
+    )
+    return `${indent}enum ${name} {\n${aliasOption}${lines.join('')}${indent}}`
   }
 
   #labelOf({ label, proto3Optional }: IFieldDescriptorProto): string {
@@ -107,27 +120,30 @@ class ProtoWriter {
     return LABELS[Number(label)] ?? ''
   }
 
-  #field(
+  #formatField(
     field: IFieldDescriptorProto,
-    maps: ReadonlyMap<string | null | undefined, IDescriptorProto>,
+    mapEntryTypes: ReadonlyMap<string | null | undefined, IDescriptorProto>,
     label: string,
   ): string {
     const { name, number, defaultValue } = field
-    const entry = maps.get(field.typeName?.slice(field.typeName.lastIndexOf('.') + 1))
-    const [key, value] = entry?.field ?? []
+    const mapEntryType = mapEntryTypes.get(field.typeName?.slice(field.typeName.lastIndexOf('.') + 1))
+    const [key, value] = mapEntryType?.field ?? []
     const type =
       key === undefined || value === undefined
         ? `${label}${typeName(field)}`
         : `map<${typeName(key)}, ${typeName(value)}>`
-    const isText = [9, 12].includes(Number(field.type))
+    const isStringOrBytes = [9, 12].includes(Number(field.type))
     const defaultOption = defaultValue
-      ? ` [default = ${isText ? JSON.stringify(defaultValue) : defaultValue}]`
+      ? ` [default = ${isStringOrBytes ? JSON.stringify(defaultValue) : defaultValue}]`
       : ''
     return `${type} ${name} = ${number}${defaultOption};`
   }
 }
 
-/** Ignores the synthetic oneof that the parser adds for each `optional` field in proto3. */
+/**
+ * True if the field belongs to a declared oneof. Ignores the synthetic oneof that the parser adds for each `optional`
+ * field in proto3.
+ */
 function isInOneof(field: IFieldDescriptorProto): boolean {
   return Object.hasOwn(field, 'oneofIndex') && !field.proto3Optional
 }
@@ -145,7 +161,7 @@ export function textToDescriptor(text: string, { packageName, isProto2, types }:
     package: packageName,
     dependency: imports.map(([, name]) => name),
     messageType: types.flatMap((type) =>
-      type instanceof protobuf.Type ? [withEntryNames(type.toDescriptor(syntax))] : [],
+      type instanceof protobuf.Type ? [withMapEntryNames(type.toDescriptor(syntax))] : [],
     ),
     enumType: types.flatMap((type) => (type instanceof protobuf.Enum ? [type.toDescriptor()] : [])),
     syntax,
@@ -153,45 +169,49 @@ export function textToDescriptor(text: string, { packageName, isProto2, types }:
   return Buffer.from(descriptor.FileDescriptorProto.encode(file).finish()).toString('base64')
 }
 
-/** Sorts the synthetic oneofs of `optional` fields after the real ones, as descriptors require. */
+/** Sorts the synthetic oneofs of `optional` fields after the declared oneofs, as descriptors require. */
 function withSortedOneofs(message: IDescriptorProto): IDescriptorProto {
   const fields = message.field ?? []
-  const optional = new Set(fields.flatMap((field) => (field.proto3Optional ? [field.oneofIndex] : [])))
-  const oneofs = [...(message.oneofDecl ?? []).entries()].sort(
-    ([a], [b]) => Number(optional.has(a)) - Number(optional.has(b)),
+  const syntheticOneofIndexes = new Set(
+    fields.flatMap((field) => (field.proto3Optional ? [field.oneofIndex] : [])),
   )
-  const order = new Map(oneofs.map(([before], after) => [before, after]))
-  const indexOf = (field: IFieldDescriptorProto) =>
-    Object.hasOwn(field, 'oneofIndex') ? order.get(field.oneofIndex ?? 0) : undefined
+  const oneofs = [...(message.oneofDecl ?? []).entries()].sort(
+    ([a], [b]) => Number(syntheticOneofIndexes.has(a)) - Number(syntheticOneofIndexes.has(b)),
+  )
+  const newIndexByOldIndex = new Map(oneofs.map(([oldIndex], newIndex) => [oldIndex, newIndex]))
+  const newOneofIndex = (field: IFieldDescriptorProto) =>
+    Object.hasOwn(field, 'oneofIndex') ? newIndexByOldIndex.get(field.oneofIndex ?? 0) : undefined
   return {
     ...message,
     field: fields.map((field) => {
-      const oneofIndex = indexOf(field)
+      const oneofIndex = newOneofIndex(field)
       return oneofIndex === undefined ? field : { ...field, oneofIndex }
     }),
     oneofDecl: oneofs.map(([, oneof]) => oneof),
   }
 }
 
-/** The type of a map field must have a name such as `PricesEntry` for the field `prices`. */
-function withEntryNames(source: IDescriptorProto): IDescriptorProto {
+/** Renames the entry type of each map field as descriptors require: the field `prices` has the type `PricesEntry`. */
+function withMapEntryNames(source: IDescriptorProto): IDescriptorProto {
   const message = withSortedOneofs(source)
-  const names = new Map<string, string>()
+  const entryNamesByType = new Map<string, string>()
   for (const { name, typeName: type } of message.field ?? []) {
     const isMap = message.nestedType?.some((nested) => nested.options?.mapEntry && nested.name === type)
-    const camelCase = (name ?? '').replace(/(?:^|_)([a-z])/g, (_, letter: string) => letter.toUpperCase())
-    if (isMap && type) names.set(type, `${camelCase}Entry`)
+    const pascalCaseName = (name ?? '').replace(/(?:^|_)([a-z])/g, (_, letter: string) =>
+      letter.toUpperCase(),
+    )
+    if (isMap && type) entryNamesByType.set(type, `${pascalCaseName}Entry`)
   }
-  const renamed = (type: string | undefined) => names.get(type ?? '')
+  const entryNameOf = (type: string | undefined) => entryNamesByType.get(type ?? '')
   return {
     ...message,
     field: (message.field ?? []).map((field) => {
-      const entryName = renamed(field.typeName)
+      const entryName = entryNameOf(field.typeName)
       return entryName === undefined ? field : { ...field, typeName: entryName }
     }),
     nestedType: (message.nestedType ?? []).map((nested) => {
-      const entryName = nested.options?.mapEntry === true ? renamed(nested.name) : undefined
-      return entryName === undefined ? withEntryNames(nested) : { ...nested, name: entryName }
+      const entryName = nested.options?.mapEntry === true ? entryNameOf(nested.name) : undefined
+      return entryName === undefined ? withMapEntryNames(nested) : { ...nested, name: entryName }
     }),
   }
 }

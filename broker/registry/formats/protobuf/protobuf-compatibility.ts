@@ -1,13 +1,14 @@
 /**
  * Finds changes to a `.proto` file that make readers lose or misread old data. The rules, incompatibility types and
  * paths match Confluent's registry, which follows "Updating a Message Type" in the Protocol Buffers documentation.
- * Unlike Confluent's registry, Loupe does not compare messages of the same package in imported files again.
+ * Unlike Confluent's registry, Loupe does not compare the messages of imported files, even if they are in the same
+ * package.
  */
 import protobuf from 'protobufjs'
 import type { ProtoFile } from '../../../serde/protobuf/parse-protobuf.ts'
 import type { Incompatibility } from '../schema-format.ts'
 
-/** Scalar types with the same encoding. A field can change its type within one group. */
+/** The wire encoding of each scalar type. A field can change to another type that has the same encoding. */
 const ENCODING: Readonly<Record<string, string>> = {
   int32: 'varint',
   int64: 'varint',
@@ -34,7 +35,7 @@ export function findChangesThatLoseData(previous: ProtoFile, next: ProtoFile): r
     previous.packageName === next.packageName
       ? []
       : [
-          difference(
+          incompatibility(
             'PACKAGE_CHANGED',
             '/',
             `The package ${previous.packageName || '(none)'} was changed to ${next.packageName || '(none)'}.`,
@@ -45,12 +46,12 @@ export function findChangesThatLoseData(previous: ProtoFile, next: ProtoFile): r
 }
 
 class Comparison {
-  readonly #previous: ProtoFile
-  readonly #next: ProtoFile
+  readonly #previousFile: ProtoFile
+  readonly #nextFile: ProtoFile
 
   constructor(previous: ProtoFile, next: ProtoFile) {
-    this.#previous = previous
-    this.#next = next
+    this.#previousFile = previous
+    this.#nextFile = next
   }
 
   compareTypes(
@@ -58,33 +59,33 @@ class Comparison {
     next: readonly protobuf.ReflectionObject[],
     path: string,
   ): readonly Incompatibility[] {
-    const messages = new Map(
+    const nextMessages = new Map(
       next.flatMap((type) => (type instanceof protobuf.Type ? [[type.name, type]] : [])),
     )
     return previous.flatMap((type) => {
-      if (!(type instanceof protobuf.Type)) return [] // enums can change: unknown numbers are kept
+      if (!(type instanceof protobuf.Type)) return [] // enum changes are safe: readers preserve unknown values
       const childPath = `${path}/${type.name}`
-      const after = messages.get(type.name)
-      return after === undefined
-        ? [difference('MESSAGE_REMOVED', childPath, `The message ${type.name} was removed.`)]
-        : this.#compareMessage(type, after, childPath)
+      const nextMessage = nextMessages.get(type.name)
+      return nextMessage === undefined
+        ? [incompatibility('MESSAGE_REMOVED', childPath, `The message ${type.name} was removed.`)]
+        : this.#compareMessage(type, nextMessage, childPath)
     })
   }
 
   #compareMessage(previous: protobuf.Type, next: protobuf.Type, path: string): readonly Incompatibility[] {
-    const fields = new Map(next.fieldsArray.map((field) => [field.id, field]))
-    const removed = previous.fieldsArray.flatMap((field) => {
-      const after = fields.get(field.id)
+    const nextFields = new Map(next.fieldsArray.map((field) => [field.id, field]))
+    const existingFieldProblems = previous.fieldsArray.flatMap((field) => {
+      const nextField = nextFields.get(field.id)
       const childPath = `${path}/${field.id}`
-      return after === undefined
-        ? findRemoval(field, fields, childPath)
-        : this.#compareField(field, after, childPath)
+      return nextField === undefined
+        ? checkRemovedField(field, nextFields, childPath)
+        : this.#compareField(field, nextField, childPath)
     })
     const previousFieldIds = new Set(previous.fieldsArray.map(({ id }) => id))
-    const added = next.fieldsArray
+    const addedFieldProblems = next.fieldsArray
       .filter(({ id, required }) => required && !previousFieldIds.has(id))
       .map(({ id, name }) =>
-        difference(
+        incompatibility(
           'REQUIRED_FIELD_ADDED',
           `${path}/${id}`,
           `Old data does not have the required field ${name}.`,
@@ -92,25 +93,25 @@ class Comparison {
       )
     return [
       ...compareOneofs(previous, next, path),
-      ...removed,
-      ...added,
+      ...existingFieldProblems,
+      ...addedFieldProblems,
       ...this.compareTypes(previous.nestedArray, next.nestedArray, path),
     ]
   }
 
   #compareField(previous: protobuf.Field, next: protobuf.Field, path: string): readonly Incompatibility[] {
-    const [kind, nextKind] = [kindOf(previous), kindOf(next)]
-    if (kind !== nextKind)
+    const [previousKind, nextKind] = [kindOf(previous), kindOf(next)]
+    if (previousKind !== nextKind)
       return [
-        difference(
+        incompatibility(
           'FIELD_KIND_CHANGED',
           path,
-          `The field ${next.name} was changed from a ${kind} to a ${nextKind}.`,
+          `The field ${next.name} was changed from a ${previousKind} to a ${nextKind}.`,
         ),
       ]
-    if (kind === 'message') return this.#compareMessageNames(previous, next, path)
+    if (previousKind === 'message') return this.#compareMessageNames(previous, next, path)
     const typeChange = compareEncodings(previous, next, path)
-    if (typeChange.length > 0 || kind === 'map') return typeChange
+    if (typeChange.length > 0 || previousKind === 'map') return typeChange
     return this.#compareLabels(previous, next, path)
   }
 
@@ -119,18 +120,21 @@ class Comparison {
     next: protobuf.Field,
     path: string,
   ): readonly Incompatibility[] {
-    const [before, after] = [this.#localName(previous, this.#previous), this.#localName(next, this.#next)]
-    if (before === after) return []
+    const [previousName, nextName] = [
+      this.#localName(previous, this.#previousFile),
+      this.#localName(next, this.#nextFile),
+    ]
+    if (previousName === nextName) return []
     return [
-      difference(
+      incompatibility(
         'FIELD_NAMED_TYPE_CHANGED',
         path,
-        `The type of ${next.name} was changed from ${before} to ${after}.`,
+        `The type of ${next.name} was changed from ${previousName} to ${nextName}.`,
       ),
     ]
   }
 
-  /** The name of the message without the package of the file. */
+  /** Returns the name of the field's message type, without the package of the file. */
   #localName({ resolvedType, type }: protobuf.Field, { packageName }: ProtoFile): string {
     const fullName = (resolvedType?.fullName ?? type).replace(/^\./, '')
     return fullName.startsWith(`${packageName}.`) ? fullName.slice(packageName.length + 1) : fullName
@@ -141,34 +145,40 @@ class Comparison {
    * number. Ignores fields without a label.
    */
   #compareLabels(previous: protobuf.Field, next: protobuf.Field, path: string): readonly Incompatibility[] {
-    const before = labelOf(previous, this.#previous)
-    const after = labelOf(next, this.#next)
-    if (before === null || after === null || before === after || encodingOf(next) === 'bytes') return []
+    const previousLabel = labelOf(previous, this.#previousFile)
+    const nextLabel = labelOf(next, this.#nextFile)
+    if (
+      previousLabel === null ||
+      nextLabel === null ||
+      previousLabel === nextLabel ||
+      encodingOf(next) === 'bytes'
+    )
+      return []
     return [
-      difference(
+      incompatibility(
         'FIELD_NUMERIC_LABEL_CHANGED',
         path,
-        `The numeric field ${next.name} was changed from ${before} to ${after}.`,
+        `The numeric field ${next.name} was changed from ${previousLabel} to ${nextLabel}.`,
       ),
     ]
   }
 }
 
-function findRemoval(
+function checkRemovedField(
   field: protobuf.Field,
-  fields: ReadonlyMap<number, protobuf.Field>,
+  nextFields: ReadonlyMap<number, protobuf.Field>,
   path: string,
 ): readonly Incompatibility[] {
   if (field.required)
-    return [difference('REQUIRED_FIELD_REMOVED', path, `The required field ${field.name} was removed.`)]
+    return [incompatibility('REQUIRED_FIELD_REMOVED', path, `The required field ${field.name} was removed.`)]
   const oneof = oneofOf(field)
   // Removing a whole oneof is like removing an optional field.
-  const hasRemainingFields = oneof !== null && oneof.fieldsArray.some(({ id }) => fields.has(id))
+  const hasRemainingFields = oneof !== null && oneof.fieldsArray.some(({ id }) => nextFields.has(id))
   const isOneofKept =
-    oneof !== null && [...fields.values()].some((other) => oneofOf(other)?.name === oneof.name)
+    oneof !== null && [...nextFields.values()].some((nextField) => oneofOf(nextField)?.name === oneof.name)
   if (!hasRemainingFields && !isOneofKept) return []
   return [
-    difference(
+    incompatibility(
       'ONEOF_FIELD_REMOVED',
       path,
       `The field ${field.name} was removed from the oneof ${oneof?.name}.`,
@@ -176,22 +186,22 @@ function findRemoval(
   ]
 }
 
-/** Fields that could be set together before must not become mutually exclusive. */
+/** Reports fields that the old schema allows to be set together, but that are in the same oneof in the new schema. */
 function compareOneofs(
   previous: protobuf.Type,
   next: protobuf.Type,
   path: string,
 ): readonly Incompatibility[] {
-  const before = new Map(previous.fieldsArray.map((field) => [field.id, field]))
+  const previousFieldsById = new Map(previous.fieldsArray.map((field) => [field.id, field]))
   return next.oneofsArray.flatMap((oneof) => {
-    const previousFields = oneof.fieldsArray.flatMap(({ id }) => before.get(id) ?? [])
-    const moved = previousFields.filter((field) => oneofOf(field) === null)
+    const previousFields = oneof.fieldsArray.flatMap(({ id }) => previousFieldsById.get(id) ?? [])
+    const movedFields = previousFields.filter((field) => oneofOf(field) === null)
     const origins = new Set(previousFields.map((field) => oneofOf(field)?.name ?? field.id))
     if (origins.size <= 1) return []
-    const type = moved.length > 1 ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF'
+    const type = movedFields.length > 1 ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF'
     const names = previousFields.map(({ name }) => name).join(', ')
     return [
-      difference(
+      incompatibility(
         type,
         `${path}/${oneof.name}`,
         `Old data can set several of the fields ${names}, but the oneof keeps only one.`,
@@ -200,7 +210,10 @@ function compareOneofs(
   })
 }
 
-/** Null for a field outside a oneof. The parser adds a oneof for each `optional` field in proto3. */
+/**
+ * Returns the declared oneof of a field, or null. Ignores the synthetic oneof that the parser adds for each `optional`
+ * field in proto3.
+ */
 function oneofOf({ partOf }: protobuf.Field): protobuf.OneOf | null {
   return partOf === null || partOf === undefined || partOf.isProto3Optional ? null : partOf
 }
@@ -221,12 +234,12 @@ function compareEncodings(
   next: protobuf.Field,
   path: string,
 ): readonly Incompatibility[] {
-  const hasSameKeys =
+  const hasSameKeyEncoding =
     !(previous instanceof protobuf.MapField && next instanceof protobuf.MapField) ||
     ENCODING[previous.keyType] === ENCODING[next.keyType]
-  if (hasSameKeys && encodingOf(previous) === encodingOf(next)) return []
+  if (hasSameKeyEncoding && encodingOf(previous) === encodingOf(next)) return []
   const message = `The type of ${next.name} was changed from ${previous.type} to ${next.type}, which has a different encoding.`
-  return [difference('FIELD_SCALAR_KIND_CHANGED', path, message)]
+  return [incompatibility('FIELD_SCALAR_KIND_CHANGED', path, message)]
 }
 
 function labelOf(field: protobuf.Field, { isProto2 }: ProtoFile): Label {
@@ -235,6 +248,6 @@ function labelOf(field: protobuf.Field, { isProto2 }: ProtoFile): Label {
   return isProto2 || field.options?.['proto3_optional'] === true ? 'optional' : null
 }
 
-function difference(type: string, path: string, message: string): Incompatibility {
+function incompatibility(type: string, path: string, message: string): Incompatibility {
   return { type, path, message }
 }

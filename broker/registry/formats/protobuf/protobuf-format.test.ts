@@ -1,23 +1,25 @@
 import { describe, expect, it } from 'vitest'
 import type { ReferencedSchema } from '../../../serde/schema-source.ts'
-import { expectLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
+import { expectCompatibilityLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { protobufFormat } from './protobuf-format.ts'
 
 const file = (body: string, header = 'syntax = "proto3";') => `${header}\n${body}`
 const message = (fields: string) => file(`message M { ${fields} }`)
 const proto2 = (fields: string) => file(`message M { ${fields} }`, 'syntax = "proto2";')
 
-function verdict(old: string, next: string): string {
-  const [before, after] = [protobufFormat.parse(old, []), protobufFormat.parse(next, [])]
-  const kinds = (from: typeof before, to: typeof before) =>
+function compareBothDirections(old: string, next: string): string {
+  const [parsedOld, parsedNew] = [protobufFormat.parse(old, []), protobufFormat.parse(next, [])]
+  const incompatibilityTypes = (from: typeof parsedOld, to: typeof parsedOld) =>
     [...new Set(protobufFormat.findIncompatibilities(from, to).map(({ type }) => type))].sort().join(' ') ||
     'ok'
-  return `${kinds(before, after)} | ${kinds(after, before)}`
+  return `${incompatibilityTypes(parsedOld, parsedNew)} | ${incompatibilityTypes(parsedNew, parsedOld)}`
 }
 
-type Pair = readonly [rule: string, old: string, next: string, backwardAndForward: string]
+type CompatibilityCase = readonly [rule: string, old: string, next: string, backwardAndForward: string]
 
-/** "Updating a Message Type" in the Protocol Buffers documentation: types with the same encoding. */
+/**
+ * Groups of types with the same wire encoding. Source: "Updating a Message Type" in the Protocol Buffers documentation.
+ */
 const ENCODING_GROUPS = [
   ['int32', 'uint32', 'int64', 'uint64', 'bool'],
   ['sint32', 'sint64'],
@@ -29,32 +31,32 @@ const ENCODING_GROUPS = [
 ] as const
 const SCALARS = ENCODING_GROUPS.flat()
 
-const KIND_CHANGED = 'FIELD_SCALAR_KIND_CHANGED | FIELD_SCALAR_KIND_CHANGED'
+const SCALAR_KIND_CHANGED_RESULT = 'FIELD_SCALAR_KIND_CHANGED | FIELD_SCALAR_KIND_CHANGED'
 
-const TYPE_CHANGES: readonly Pair[] = SCALARS.flatMap((old) =>
-  SCALARS.map((next): Pair => {
-    const isSame = ENCODING_GROUPS.some((group) =>
+const TYPE_CHANGE_CASES: readonly CompatibilityCase[] = SCALARS.flatMap((old) =>
+  SCALARS.map((next): CompatibilityCase => {
+    const hasSameEncoding = ENCODING_GROUPS.some((group) =>
       [old, next].every((type) => (group as readonly string[]).includes(type)),
     )
     return [
       'a field can change to a type with the same encoding',
       message(`${old} f = 1;`),
       message(`${next} f = 1;`),
-      isSame ? 'ok | ok' : KIND_CHANGED,
+      hasSameEncoding ? 'ok | ok' : SCALAR_KIND_CHANGED_RESULT,
     ]
   }),
 )
 
-const KINDS: readonly Pair[] = SCALARS.flatMap((type): Pair[] => [
+const SCALAR_FIELD_CASES: readonly CompatibilityCase[] = SCALARS.flatMap((type): CompatibilityCase[] => [
   [
-    'a scalar is not a message',
+    'a scalar field cannot become a message field',
     message(`${type} f = 1;`),
     message('N f = 1; message N {}'),
     // In the other direction, the message N is removed, too.
     'FIELD_KIND_CHANGED | FIELD_KIND_CHANGED MESSAGE_REMOVED',
   ],
   [
-    'a scalar is not a map',
+    'a scalar field cannot become a map field',
     message(`${type} f = 1;`),
     message('map<string, string> f = 1;'),
     'FIELD_KIND_CHANGED | FIELD_KIND_CHANGED',
@@ -62,7 +64,7 @@ const KINDS: readonly Pair[] = SCALARS.flatMap((type): Pair[] => [
   ['fields can be added and removed', message(''), message(`${type} f = 1;`), 'ok | ok'],
   ['fields can be renamed', message(`${type} f = 1;`), message(`${type} g = 1;`), 'ok | ok'],
   [
-    'optional fields can become lists only if they are strings or bytes',
+    'optional fields can become repeated fields only if they are strings or bytes',
     proto2(`optional ${type} f = 1;`),
     proto2(`repeated ${type} f = 1;`),
     type === 'string' || type === 'bytes'
@@ -79,13 +81,15 @@ const KINDS: readonly Pair[] = SCALARS.flatMap((type): Pair[] => [
     'map values follow the same rules as fields',
     message('map<string, int32> f = 1;'),
     message(`map<string, ${type}> f = 1;`),
-    ENCODING_GROUPS[0].some((other) => other === type) ? 'ok | ok' : KIND_CHANGED,
+    ENCODING_GROUPS[0].some((compatibleType) => compatibleType === type)
+      ? 'ok | ok'
+      : SCALAR_KIND_CHANGED_RESULT,
   ],
 ])
 
 const ONEOF = 'oneof x { int32 a = 1; string b = 2; }'
 
-const OTHER_PAIRS: readonly Pair[] = [
+const OTHER_CASES: readonly CompatibilityCase[] = [
   [
     'the package must not change',
     file('package a;'),
@@ -98,7 +102,12 @@ const OTHER_PAIRS: readonly Pair[] = [
     file('message A {} message B {}'),
     'ok | MESSAGE_REMOVED',
   ],
-  ['messages can be moved', file('message A {} message B {}'), file('message B {} message A {}'), 'ok | ok'],
+  [
+    'messages can be reordered',
+    file('message A {} message B {}'),
+    file('message B {} message A {}'),
+    'ok | ok',
+  ],
   ['enums can be removed', file('enum E { Z = 0; }'), file(''), 'ok | ok'],
   ['enum values can be added', file('enum E { Z = 0; }'), file('enum E { Z = 0; Y = 1; }'), 'ok | ok'],
   [
@@ -107,7 +116,12 @@ const OTHER_PAIRS: readonly Pair[] = [
     message('int32 f = 1;'),
     'ok | ok',
   ],
-  ['an enum is not a string', message('E f = 1; enum E { Z = 0; }'), message('string f = 1;'), KIND_CHANGED],
+  [
+    'an enum field cannot become a string field',
+    message('E f = 1; enum E { Z = 0; }'),
+    message('string f = 1;'),
+    SCALAR_KIND_CHANGED_RESULT,
+  ],
   [
     'the name of a message type must not change',
     message('A f = 1; message A {} message B {}'),
@@ -133,7 +147,7 @@ const OTHER_PAIRS: readonly Pair[] = [
     'FIELD_MOVED_TO_EXISTING_ONEOF | ok',
   ],
   [
-    'a oneof can get a new field',
+    'a field can be added to a oneof, but not removed',
     message('oneof x { int32 a = 1; }'),
     message(ONEOF),
     'ok | ONEOF_FIELD_REMOVED',
@@ -144,38 +158,38 @@ const OTHER_PAIRS: readonly Pair[] = [
     'a type change inside a oneof is found',
     message(ONEOF),
     message(ONEOF.replace('int32', 'double')),
-    KIND_CHANGED,
+    SCALAR_KIND_CHANGED_RESULT,
   ],
   [
     'nested messages are compared',
     message('message N { int32 a = 1; }'),
     message('message N { string a = 1; }'),
-    KIND_CHANGED,
+    SCALAR_KIND_CHANGED_RESULT,
   ],
   [
     'recursive messages are compared',
     message('M next = 1; int32 a = 2;'),
     message('M next = 1; double a = 2;'),
-    KIND_CHANGED,
+    SCALAR_KIND_CHANGED_RESULT,
   ],
   [
-    'an optional field has the same encoding',
+    'the `optional` label can be added and removed in proto3',
     message('optional int32 a = 1;'),
     message('int32 a = 1;'),
     'ok | ok',
   ],
 ]
 
-const PAIRS = [...TYPE_CHANGES, ...KINDS, ...OTHER_PAIRS]
+const ALL_CASES = [...TYPE_CHANGE_CASES, ...SCALAR_FIELD_CASES, ...OTHER_CASES]
 
 describe('the compatibility of Protobuf schemas', () => {
-  it('is tested with enough pairs', () => {
-    expect(PAIRS.length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
+  it('is tested with at least the minimum number of schema pairs', () => {
+    expect(ALL_CASES.length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
   })
 
-  it.each(PAIRS)('%s: %s -> %s is %s', (_rule, old, next, expected) => {
-    expect(verdict(old, next)).toBe(expected)
-    expectLevels(protobufFormat, {
+  it.each(ALL_CASES)('%s: %s -> %s is %s', (_rule, old, next, expected) => {
+    expect(compareBothDirections(old, next)).toBe(expected)
+    expectCompatibilityLevels(protobufFormat, {
       previous: protobufFormat.parse(old, []),
       next: protobufFormat.parse(next, []),
       isBackward: expected.startsWith('ok |'),
@@ -183,11 +197,11 @@ describe('the compatibility of Protobuf schemas', () => {
     })
   })
 
-  it('reports the location and the reason', () => {
+  it('reports the location and the reason of an incompatibility', () => {
     const [old, next] = [message('int32 a = 7;'), message('string a = 7;')].map((text) =>
       protobufFormat.parse(text, []),
     )
-    if (old === undefined || next === undefined) throw new TypeError('both schemas are parsed')
+    if (old === undefined || next === undefined) throw new TypeError('expected two parsed schemas')
     expect(protobufFormat.findIncompatibilities(old, next)).toEqual([
       {
         type: 'FIELD_SCALAR_KIND_CHANGED',
@@ -222,13 +236,16 @@ describe('a Protobuf schema', () => {
     expect(protobufFormat.parse(text, [address]).file.types.map(({ name }) => name)).toEqual(['M'])
   })
 
-  it('keeps its identity when comments or white space change', () => {
-    const [first, second] = [message('int32 a = 1;'), message('\n  // The number.\n  int32 a = 1;\n')]
-    expect(protobufFormat.parse(second ?? '', []).identity).toBe(
-      protobufFormat.parse(first ?? '', []).identity,
+  it('has the same `canonicalKey` when comments or white space change', () => {
+    const [plainSchema, commentedSchema] = [
+      message('int32 a = 1;'),
+      message('\n  // The number.\n  int32 a = 1;\n'),
+    ]
+    expect(protobufFormat.parse(commentedSchema ?? '', []).canonicalKey).toBe(
+      protobufFormat.parse(plainSchema ?? '', []).canonicalKey,
     )
-    expect(protobufFormat.parse(message('int32 b = 1;'), []).identity).not.toBe(
-      protobufFormat.parse(first ?? '', []).identity,
+    expect(protobufFormat.parse(message('int32 b = 1;'), []).canonicalKey).not.toBe(
+      protobufFormat.parse(plainSchema ?? '', []).canonicalKey,
     )
   })
 
@@ -241,14 +258,14 @@ describe('a Protobuf schema', () => {
         message Line { string sku = 1; sint32 count = 2; }
       }
       enum State { NEW = 0; DONE = 1; }`)
-    const written = protobufFormat.parse(text, [])
-    const base64 = written.serialized
-    const read = protobufFormat.parse(base64, [])
-    expect(read.text).toContain('map<string, Order.Line> by_sku = 3;')
-    expect(read.text).toContain('optional string note = 4;')
-    expect(protobufFormat.findIncompatibilities(written, read)).toEqual([])
-    expect(protobufFormat.findIncompatibilities(read, written)).toEqual([])
-    expect(read.serialized).toBe(base64)
+    const parsedFromText = protobufFormat.parse(text, [])
+    const base64 = parsedFromText.serialized
+    const parsedFromDescriptor = protobufFormat.parse(base64, [])
+    expect(parsedFromDescriptor.text).toContain('map<string, Order.Line> by_sku = 3;')
+    expect(parsedFromDescriptor.text).toContain('optional string note = 4;')
+    expect(protobufFormat.findIncompatibilities(parsedFromText, parsedFromDescriptor)).toEqual([])
+    expect(protobufFormat.findIncompatibilities(parsedFromDescriptor, parsedFromText)).toEqual([])
+    expect(parsedFromDescriptor.serialized).toBe(base64)
     expect(() => protobufFormat.parse('bm90aGluZw==', [])).toThrow('neither a .proto file')
   })
 })

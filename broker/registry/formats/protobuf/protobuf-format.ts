@@ -21,11 +21,11 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
     checkFieldNumbers(file)
     const types = file.types.map((type) => [type.fullName, type.toJSON({ keepComments: false })])
     const { packageName, isProto2 } = file
-    const identity = JSON.stringify({ packageName, isProto2, types: Object.fromEntries(types) })
+    const canonicalKey = JSON.stringify({ packageName, isProto2, types: Object.fromEntries(types) })
     return {
       text: text.trim(),
-      identity,
-      normalizedIdentity: sortedJson(parseExactJson(identity)),
+      canonicalKey,
+      normalizedKey: sortedJson(parseExactJson(canonicalKey)),
       file,
       get serialized() {
         return textToDescriptor(text, file)
@@ -37,7 +37,7 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
 
 const MAX_FIELD_NUMBER = 2 ** 29 - 1
 
-/** Rejects field numbers that are out of range, because protobufjs accepts them. */
+/** Rejects field numbers that are out of range, because protobufjs does not check the range. */
 function checkFieldNumbers({ types }: ProtoFile): void {
   for (const { name, id } of allMessages(types).flatMap(({ fieldsArray }) => fieldsArray))
     if (id < 1 || id > MAX_FIELD_NUMBER)

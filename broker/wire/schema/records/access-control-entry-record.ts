@@ -1,4 +1,4 @@
-import { int8, message, string, uuid } from '../vocabulary.ts'
+import { int8, message, string, uuid } from '../schema-dsl.ts'
 
 /** An ACL was created. */
 export const accessControlEntryRecord = message({

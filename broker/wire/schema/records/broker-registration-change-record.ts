@@ -1,9 +1,9 @@
-import { array, clampedInt64, int8, int32, message, uuid } from '../vocabulary.ts'
+import { array, clampedInt64, int8, int32, message, uuid } from '../schema-dsl.ts'
 
-/** Changes the registration of a broker. A field with the default value means no change. */
+/** Changes the registration of a broker. Fields that have their default value leave the registration unchanged. */
 export const brokerRegistrationChangeRecord = message({
   name: 'BrokerRegistrationChangeRecord',
-  doc: 'Changes the registration of a broker. A field with the default value means no change.',
+  doc: 'Changes the registration of a broker. Fields that have their default value leave the registration unchanged.',
   versions: '0-2',
   flexible: '0+',
   recordType: 17,

@@ -1,4 +1,4 @@
-import { array, bool, float64, message, string, struct } from '../vocabulary.ts'
+import { array, bool, float64, message, string, struct } from '../schema-dsl.ts'
 
 /** A client quota was set or removed. */
 export const clientQuotaRecord = message({

@@ -1,4 +1,4 @@
-import { array, int8, int32, message, struct, uuid } from '../vocabulary.ts'
+import { array, int8, int32, message, struct, uuid } from '../schema-dsl.ts'
 
 const topicPartitions = {
   topicId: uuid('0+', 'The topic id.'),

@@ -1,9 +1,9 @@
-import { array, bytes, int32, message, string, struct } from '../vocabulary.ts'
+import { array, bytes, int32, message, string, struct } from '../schema-dsl.ts'
 
-/** A member (consumer protocol). */
+/** The metadata of a group member (KIP-848). */
 export const consumerGroupMemberMetadataValue = message({
   name: 'ConsumerGroupMemberMetadataValue',
-  doc: 'A member (consumer protocol).',
+  doc: 'The metadata of a group member (KIP-848).',
   versions: '0',
   flexible: '0+',
   fields: {

@@ -1,9 +1,9 @@
-import { clampedInt64, int32, message } from '../vocabulary.ts'
+import { clampedInt64, int32, message } from '../schema-dsl.ts'
 
-/** A group using the consumer protocol. */
+/** The metadata of a consumer group (KIP-848). */
 export const consumerGroupMetadataValue = message({
   name: 'ConsumerGroupMetadataValue',
-  doc: 'A group of the consumer protocol.',
+  doc: 'The metadata of a consumer group (KIP-848).',
   versions: '0',
   flexible: '0+',
   fields: {

@@ -1,4 +1,4 @@
-import { array, int32, message, string, struct, uuid } from '../vocabulary.ts'
+import { array, int32, message, string, struct, uuid } from '../schema-dsl.ts'
 
 /** The subscribed topics of a group (consumer protocol). Only brokers before Kafka 4.1 write it. */
 export const consumerGroupPartitionMetadataValue = message({

@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of a resolved regular expression (consumer protocol). */
+/** Key of the record that stores the topics matching a regex subscription (KIP-848). */
 export const consumerGroupRegularExpressionKey = message({
   name: 'ConsumerGroupRegularExpressionKey',
-  doc: 'Key of a resolved regular expression (consumer protocol).',
+  doc: 'Key of the record that stores the topics matching a regex subscription (KIP-848).',
   versions: '16',
   flexible: 'none',
   fields: {

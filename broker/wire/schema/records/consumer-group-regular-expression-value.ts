@@ -1,4 +1,4 @@
-import { array, clampedInt64, message, string } from '../vocabulary.ts'
+import { array, clampedInt64, message, string } from '../schema-dsl.ts'
 
 /** The topics that match a regular expression of a group (consumer protocol). */
 export const consumerGroupRegularExpressionValue = message({

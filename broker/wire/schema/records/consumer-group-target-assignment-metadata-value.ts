@@ -1,4 +1,4 @@
-import { int32, message } from '../vocabulary.ts'
+import { int32, message } from '../schema-dsl.ts'
 
 /** The epoch of a target assignment (consumer protocol). */
 export const consumerGroupTargetAssignmentMetadataValue = message({

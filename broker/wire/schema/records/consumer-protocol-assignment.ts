@@ -1,4 +1,4 @@
-import { array, bytes, int32, message, string, struct } from '../vocabulary.ts'
+import { array, bytes, int32, message, string, struct } from '../schema-dsl.ts'
 
 /** The assignment of a consumer, which the group leader creates. */
 export const consumerProtocolAssignment = message({

@@ -1,4 +1,4 @@
-import { array, bytes, int32, message, string, struct } from '../vocabulary.ts'
+import { array, bytes, int32, message, string, struct } from '../schema-dsl.ts'
 
 /** The subscription of a consumer, which it sends to the group leader. */
 export const consumerProtocolSubscription = message({

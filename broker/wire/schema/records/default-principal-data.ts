@@ -1,4 +1,4 @@
-import { bool, message, string } from '../vocabulary.ts'
+import { bool, message, string } from '../schema-dsl.ts'
 
 /** The principal in an Envelope request. */
 export const defaultPrincipalData = message({

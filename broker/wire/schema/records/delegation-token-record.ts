@@ -1,4 +1,4 @@
-import { array, clampedInt64, message, string } from '../vocabulary.ts'
+import { array, clampedInt64, message, string } from '../schema-dsl.ts'
 
 /** A delegation token was created or changed. */
 export const delegationTokenRecord = message({

@@ -1,4 +1,4 @@
-import { int16, message, string } from '../vocabulary.ts'
+import { int16, message, string } from '../schema-dsl.ts'
 
 /** The finalized level of a feature has changed. */
 export const featureLevelRecord = message({

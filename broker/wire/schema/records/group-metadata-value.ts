@@ -1,4 +1,4 @@
-import { array, bytes, clampedInt64, int32, message, string, struct } from '../vocabulary.ts'
+import { array, bytes, clampedInt64, int32, message, string, struct } from '../schema-dsl.ts'
 
 /** A classic group with its members. */
 export const groupMetadataValue = message({

@@ -1,4 +1,4 @@
-import { message } from '../vocabulary.ts'
+import { message } from '../schema-dsl.ts'
 
 /**
  * A record without content. The controller writes it periodically to advance the end of the metadata log.

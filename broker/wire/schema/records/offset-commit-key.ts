@@ -1,4 +1,4 @@
-import { int32, message, string } from '../vocabulary.ts'
+import { int32, message, string } from '../schema-dsl.ts'
 
 /** Key of a committed offset. */
 export const offsetCommitKey = message({

@@ -1,4 +1,4 @@
-import { clampedInt64, int32, int64, message, string, uuid } from '../vocabulary.ts'
+import { clampedInt64, int32, int64, message, string, uuid } from '../schema-dsl.ts'
 
 /** A committed offset. */
 export const offsetCommitValue = message({

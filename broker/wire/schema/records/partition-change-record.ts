@@ -1,9 +1,9 @@
-import { array, int8, int32, message, uuid } from '../vocabulary.ts'
+import { array, int8, int32, message, uuid } from '../schema-dsl.ts'
 
-/** Changes a partition. A field with the default value means no change. */
+/** Changes a partition. Fields that have their default value leave the partition unchanged. */
 export const partitionChangeRecord = message({
   name: 'PartitionChangeRecord',
-  doc: 'Changes a partition. A field with the default value means no change.',
+  doc: 'Changes a partition. Fields that have their default value leave the partition unchanged.',
   versions: '0-2',
   flexible: '0+',
   recordType: 5,

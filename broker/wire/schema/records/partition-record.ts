@@ -1,4 +1,4 @@
-import { array, int8, int32, message, uuid } from '../vocabulary.ts'
+import { array, int8, int32, message, uuid } from '../schema-dsl.ts'
 
 /** The complete state of a partition. */
 export const partitionRecord = message({

@@ -9,7 +9,7 @@ import {
   struct,
   uint16,
   uuid,
-} from '../vocabulary.ts'
+} from '../schema-dsl.ts'
 
 /** A broker was registered. */
 export const registerBrokerRecord = message({

@@ -1,4 +1,4 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
 /** A delegation token was removed. */
 export const removeDelegationTokenRecord = message({

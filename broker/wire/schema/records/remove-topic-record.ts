@@ -1,4 +1,4 @@
-import { message, uuid } from '../vocabulary.ts'
+import { message, uuid } from '../schema-dsl.ts'
 
 /** A topic was deleted. */
 export const removeTopicRecord = message({

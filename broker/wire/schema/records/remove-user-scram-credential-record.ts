@@ -1,4 +1,4 @@
-import { int8, message, string } from '../vocabulary.ts'
+import { int8, message, string } from '../schema-dsl.ts'
 
 /** A SCRAM credential was removed. */
 export const removeUserScramCredentialRecord = message({

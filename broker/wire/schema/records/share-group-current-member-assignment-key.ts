@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of the current assignment of a member (share groups). */
+/** Key of the record that stores the current assignment of a share group member. */
 export const shareGroupCurrentMemberAssignmentKey = message({
   name: 'ShareGroupCurrentMemberAssignmentKey',
-  doc: 'Key of the current assignment of a member (share groups).',
+  doc: 'Key of the record that stores the current assignment of a share group member.',
   versions: '14',
   flexible: 'none',
   fields: {

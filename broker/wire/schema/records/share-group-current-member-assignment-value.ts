@@ -1,4 +1,4 @@
-import { array, int8, int32, message, struct, uuid } from '../vocabulary.ts'
+import { array, int8, int32, message, struct, uuid } from '../schema-dsl.ts'
 
 /** The current assignment of a member (share groups). */
 export const shareGroupCurrentMemberAssignmentValue = message({
@@ -9,7 +9,7 @@ export const shareGroupCurrentMemberAssignmentValue = message({
   fields: {
     memberEpoch: int32('0+', 'The member epoch.'),
     previousMemberEpoch: int32('0+', 'The previous member epoch. Requests with this epoch are still valid.'),
-    state: int8('0+', 'State of the member: 0 stable.'),
+    state: int8('0+', 'State of the member. The only value is 0 (stable).'),
     assignedPartitions: array(
       struct({
         topicId: uuid('0+', 'The topic id.'),

@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of a member (share groups). */
+/** Key of the record that stores the metadata of a share group member. */
 export const shareGroupMemberMetadataKey = message({
   name: 'ShareGroupMemberMetadataKey',
-  doc: 'Key of a member (share groups).',
+  doc: 'Key of the record that stores the metadata of a share group member.',
   versions: '10',
   flexible: 'none',
   fields: {

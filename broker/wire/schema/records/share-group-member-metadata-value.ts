@@ -1,4 +1,4 @@
-import { array, message, string } from '../vocabulary.ts'
+import { array, message, string } from '../schema-dsl.ts'
 
 /** A member of a share group. */
 export const shareGroupMemberMetadataValue = message({

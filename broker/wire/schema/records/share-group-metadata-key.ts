@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of a share group. */
+/** Key of the record that stores the metadata of a share group. */
 export const shareGroupMetadataKey = message({
   name: 'ShareGroupMetadataKey',
-  doc: 'Key of a share group.',
+  doc: 'Key of the record that stores the metadata of a share group.',
   versions: '11',
   flexible: 'none',
   fields: {

@@ -1,4 +1,4 @@
-import { clampedInt64, int32, message } from '../vocabulary.ts'
+import { clampedInt64, int32, message } from '../schema-dsl.ts'
 
 /** A share group. */
 export const shareGroupMetadataValue = message({

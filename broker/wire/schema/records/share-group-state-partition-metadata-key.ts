@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of the list of share partitions that have a stored state. */
+/** Key of the record that lists which share partitions have a stored state. */
 export const shareGroupStatePartitionMetadataKey = message({
   name: 'ShareGroupStatePartitionMetadataKey',
-  doc: 'Key of the list of share partitions that have a stored state.',
+  doc: 'Key of the record that lists which share partitions have a stored state.',
   versions: '15',
   flexible: 'none',
   fields: {

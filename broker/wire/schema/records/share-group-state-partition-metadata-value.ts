@@ -1,4 +1,4 @@
-import { array, int32, message, string, struct, uuid } from '../vocabulary.ts'
+import { array, int32, message, string, struct, uuid } from '../schema-dsl.ts'
 
 /** The share partitions of a group that have a stored state. */
 export const shareGroupStatePartitionMetadataValue = message({

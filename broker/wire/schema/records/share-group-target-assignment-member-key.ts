@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of the target assignment of a member (share groups). */
+/** Key of the record that stores the target assignment of a share group member. */
 export const shareGroupTargetAssignmentMemberKey = message({
   name: 'ShareGroupTargetAssignmentMemberKey',
-  doc: 'Key of the target assignment of a member (share groups).',
+  doc: 'Key of the record that stores the target assignment of a share group member.',
   versions: '13',
   flexible: 'none',
   fields: {

@@ -1,4 +1,4 @@
-import { array, int32, message, struct, uuid } from '../vocabulary.ts'
+import { array, int32, message, struct, uuid } from '../schema-dsl.ts'
 
 /** The target assignment of a member (share groups). */
 export const shareGroupTargetAssignmentMemberValue = message({

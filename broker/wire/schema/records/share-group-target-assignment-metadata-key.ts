@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of the epoch of a target assignment (share groups). */
+/** Key of the record that stores the target assignment epoch of a share group. */
 export const shareGroupTargetAssignmentMetadataKey = message({
   name: 'ShareGroupTargetAssignmentMetadataKey',
-  doc: 'Key of the epoch of a target assignment (share groups).',
+  doc: 'Key of the record that stores the target assignment epoch of a share group.',
   versions: '12',
   flexible: 'none',
   fields: {

@@ -1,5 +1,5 @@
+import { clampedInt64, int32, message } from '../schema-dsl.ts'
 import { stateBatches } from '../share-fields.ts'
-import { clampedInt64, int32, message } from '../vocabulary.ts'
 
 /** The complete state of a share partition. */
 export const shareSnapshotValue = message({

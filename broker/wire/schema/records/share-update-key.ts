@@ -1,9 +1,9 @@
-import { int32, message, string, uuid } from '../vocabulary.ts'
+import { int32, message, string, uuid } from '../schema-dsl.ts'
 
-/** Key of a state change of a share partition. */
+/** Key of the record that stores a state change of a share partition. */
 export const shareUpdateKey = message({
   name: 'ShareUpdateKey',
-  doc: 'Key of a state change of a share partition.',
+  doc: 'Key of the record that stores a state change of a share partition.',
   versions: '0',
   flexible: 'none',
   fields: {

@@ -1,5 +1,5 @@
+import { clampedInt64, int32, message } from '../schema-dsl.ts'
 import { stateBatches } from '../share-fields.ts'
-import { clampedInt64, int32, message } from '../vocabulary.ts'
 
 /** A state change of a share partition, relative to the last snapshot. */
 export const shareUpdateValue = message({

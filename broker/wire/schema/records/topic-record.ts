@@ -1,4 +1,4 @@
-import { message, string, uuid } from '../vocabulary.ts'
+import { message, string, uuid } from '../schema-dsl.ts'
 
 /** A topic was created. */
 export const topicRecord = message({

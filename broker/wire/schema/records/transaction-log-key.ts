@@ -1,9 +1,9 @@
-import { message, string } from '../vocabulary.ts'
+import { message, string } from '../schema-dsl.ts'
 
-/** Key of a transactional id. */
+/** Key of the record that stores the state of a transactional id. */
 export const transactionLogKey = message({
   name: 'TransactionLogKey',
-  doc: 'Key of a transactional id.',
+  doc: 'Key of the record that stores the state of a transactional id.',
   versions: '0',
   flexible: 'none',
   fields: { transactionalId: string('0+', 'The transactional id.') },

@@ -1,4 +1,4 @@
-import { array, clampedInt64, int8, int16, int32, message, string, struct } from '../vocabulary.ts'
+import { array, clampedInt64, int8, int16, int32, message, string, struct } from '../schema-dsl.ts'
 
 /** The state of a transactional id. */
 export const transactionLogValue = message({
@@ -36,7 +36,7 @@ export const transactionLogValue = message({
     ),
     previousProducerId: clampedInt64(
       '1+',
-      'The previous producer id, or -1. The coordinator assigns a new id when all epochs of the old one are used.',
+      'The previous producer id, or -1. The coordinator assigns a new id when the producer epoch would overflow.',
       {
         tag: 0,
         default: -1,

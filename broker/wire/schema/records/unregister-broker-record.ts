@@ -1,4 +1,4 @@
-import { clampedInt64, int32, message } from '../vocabulary.ts'
+import { clampedInt64, int32, message } from '../schema-dsl.ts'
 
 /** The registration of a broker was removed. */
 export const unregisterBrokerRecord = message({

@@ -7,20 +7,20 @@ import (
 	"reflect"
 )
 
-// Failf prints the reason of the failure and ends the program. `npm run interop` shows this reason.
+// Failf prints the reason for the failure and exits. `npm run interop` shows this reason.
 func Failf(format string, args ...any) {
 	fmt.Printf("FAILED: "+format+"\n", args...)
 	os.Exit(1)
 }
 
-// OK ends the program if err is not nil.
+// OK fails the test program if err is not nil.
 func OK(what string, err error) {
 	if err != nil {
 		Failf("%s: %v", what, err)
 	}
 }
 
-// Same ends the program if the values differ.
+// Same fails the test program if the values differ.
 func Same(what string, actual, expected any) {
 	if !reflect.DeepEqual(actual, expected) {
 		Failf("%s: expected %v, got %v", what, expected, actual)
@@ -33,7 +33,8 @@ type Record struct {
 	Headers    map[string]string
 }
 
-// Records returns a long record, a record with headers, a record without a key, a tombstone and an empty value.
+// Records returns a long record, a record with headers, a record without a key, a tombstone and a record with an empty
+// value.
 func Records(codec string) []Record {
 	long := make([]byte, 20_000)
 	for i := range long {
@@ -48,7 +49,7 @@ func Records(codec string) []Record {
 	}
 }
 
-// SameRecords ends the program if the records differ. Null and empty values are different.
+// SameRecords fails the test program if the records differ. A null value does not equal an empty value.
 func SameRecords(what string, actual, expected []Record) {
 	Same(what+": number of records", len(actual), len(expected))
 	for i := range expected {

@@ -1,4 +1,4 @@
-// kafka-go BOOTSTRAP: codecs, headers, nulls, a consumer group and admin calls with segmentio/kafka-go.
+// Usage: kafka-go BOOTSTRAP. Tests codecs, headers, nulls, a consumer group and admin calls with segmentio/kafka-go.
 package main
 
 import (
@@ -34,7 +34,7 @@ func main() {
 		produce(ctx, client.Addr, codec, records)
 		for _, record := range records {
 			if len(record.Value) == 0 {
-				// kafka-go also returns nil for an empty value.
+				// kafka-go returns nil for both null and empty values.
 				record.Value = nil
 			}
 			expected = append(expected, record)

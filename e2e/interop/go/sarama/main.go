@@ -1,4 +1,5 @@
-// sarama BOOTSTRAP: codecs, headers, nulls, a consumer group, admin calls and transactions with IBM/sarama.
+// Usage: sarama BOOTSTRAP. Tests codecs, headers, nulls, a consumer group, admin calls and transactions with
+// IBM/sarama.
 package main
 
 import (
@@ -151,8 +152,8 @@ func checkGroup(admin sarama.ClusterAdmin, expected int64) {
 	check.Same("committed offset", offsets.GetBlock(topic, 0).Offset, expected)
 }
 
-// checkTransactions aborts a record, commits another record, and checks that a consumer receives only the committed
-// record.
+// checkTransactions writes one record in an aborted transaction and one in a committed transaction. It checks that a
+// read_committed consumer receives only the committed record.
 func checkTransactions(brokers []string, start int64) {
 	config := config()
 	config.Producer.Transaction.ID = "sarama-transaction"

@@ -1,4 +1,4 @@
-// transaction-edges BOOTSTRAP: edge cases of transactions over the raw protocol.
+// Usage: transaction-edges BOOTSTRAP. Tests edge cases of transactions by sending raw protocol requests.
 package main
 
 import (
@@ -65,7 +65,8 @@ func main() {
 	s.emptyTransactions()
 }
 
-// abortAfterCommit sends an abort immediately after a commit, while the coordinator still writes the transaction markers.
+// abortAfterCommit sends an abort immediately after a commit, while the coordinator is still writing the transaction
+// markers.
 func (s *session) abortAfterCommit() {
 	s.retry("produce", func() string { code, _ := s.produce(0, 0); return code })
 	check.Same("commit", s.end(true), "NONE")
@@ -82,17 +83,17 @@ func (s *session) abortAfterCommit() {
 func (s *session) sequencesOfUnknownProducer() {
 	s.retry("produce", func() string { code, _ := s.produce(0, 0); return code })
 	check.Same("commit", s.end(true), "NONE")
-	var first int64
+	var firstOffset int64
 	s.retry("produce sequence 0", func() string {
 		code, offset := s.produce(1, 0)
-		first = offset
+		firstOffset = offset
 		return code
 	})
 	code, _ := s.produce(1, 1)
 	check.Same("sequence 1", code, "NONE")
-	code, again := s.produce(1, 0)
+	code, repeatedOffset := s.produce(1, 0)
 	check.Same("sequence 0 again", code, "NONE")
-	check.Same("offset of the repeated sequence 0", again, first)
+	check.Same("offset of the repeated sequence 0", repeatedOffset, firstOffset)
 	s.retry("commit", func() string { return s.end(true) })
 }
 
@@ -106,7 +107,7 @@ func (s *session) emptyTransactions() {
 	check.Same("commit of an empty transaction", code, "INVALID_TXN_STATE")
 }
 
-// retry repeats a call after temporary errors, until the call returns NONE. Other errors end the program.
+// retry repeats a call after retriable errors, until the call returns NONE. Any other error fails the test program.
 func (s *session) retry(what string, call func() string) {
 	for {
 		switch code := call(); code {
@@ -172,7 +173,7 @@ func (s *session) produce(partition, sequence int32) (string, int64) {
 	return nameOf(result.ErrorCode), result.BaseOffset
 }
 
-// batch is a transactional batch of one record.
+// batch encodes a transactional record batch that contains one record.
 func (s *session) batch(sequence int32) []byte {
 	record := []byte{0, 0, 0, 1} // attributes, timestamp and offset deltas, a null key
 	record = append(binary.AppendVarint(record, 1), 'x', 0)

@@ -1,5 +1,6 @@
-// transaction-speed BOOTSTRAP: several producers with transactions over several partitions. A transaction normally takes
-// a few milliseconds. If it takes a second, a request probably waits for a timeout.
+// Usage: transaction-speed BOOTSTRAP. Measures the duration of transactions that span several partitions, with several
+// concurrent producers. A transaction normally takes a few milliseconds. If it takes a second, a request is probably
+// waiting for a timeout.
 package main
 
 import (
@@ -22,7 +23,7 @@ const (
 	partitions   = 4
 	producers    = 2
 	transactions = 8
-	// Maximum median duration. It is high, because the machine can be busy.
+	// The upper limit for the median duration of a transaction. The limit is generous, because the machine can be busy.
 	limit = 2 * time.Second
 )
 

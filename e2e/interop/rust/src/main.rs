@@ -1,4 +1,4 @@
-//! `rskafka-client BOOTSTRAP`: codecs, headers, nulls, offsets and admin calls with rskafka. It does not support groups.
+//! Tests codecs, headers, nulls, offsets and admin calls (rskafka has no groups). Usage: `rskafka-client BOOTSTRAP`
 
 use std::collections::BTreeMap;
 use std::error::Error;

@@ -1,4 +1,4 @@
-/** Lists the fields of an Avro schema. The schema is valid. */
+/** Lists the fields of an Avro schema. Assumes that the schema is valid. */
 import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { jsonText, plainText } from './exact-text.ts'
@@ -8,7 +8,10 @@ const NAMED_KINDS: readonly string[] = ['record', 'error', 'enum', 'fixed']
 
 type JsonObject = { readonly [key: string]: JsonValue }
 
-/** The name and the signature of a type, and the records in it. */
+/**
+ * Describes an Avro type: its display name, its full form for comparisons (`signature`), and the record types that it
+ * contains.
+ */
 interface TypeInfo {
   readonly text: string
   readonly signature: string
@@ -28,11 +31,14 @@ interface FieldContext {
   readonly ancestors: readonly string[]
 }
 
-export function avroFields(text: string, references: readonly ReferencedSchema[]): readonly ListedField[] {
+export function listAvroFields(
+  text: string,
+  references: readonly ReferencedSchema[],
+): readonly ListedField[] {
   const list = new AvroFieldList()
-  for (const reference of references) list.define(parseExactJson(reference.text), '')
+  for (const reference of references) list.registerNamedTypes(parseExactJson(reference.text), '')
   const json = /^[a-z]+$/.test(text.trim()) ? text.trim() : parseExactJson(text)
-  list.define(json, '')
+  list.registerNamedTypes(json, '')
   return list.read(json)
 }
 
@@ -40,24 +46,24 @@ class AvroFieldList {
   readonly #namedTypes = new Map<string, NamedType>()
   readonly #fields: ListedField[] = []
 
-  /** Finds all named types in a schema. */
-  define(schema: JsonValue, namespace: string): void {
-    if (Array.isArray(schema)) for (const branch of schema) this.define(branch, namespace)
+  /** Registers all named types of a schema, so that references to them can be resolved. */
+  registerNamedTypes(schema: JsonValue, namespace: string): void {
+    if (Array.isArray(schema)) for (const branch of schema) this.registerNamedTypes(branch, namespace)
     if (!isObject(schema)) return
     const fullName = fullNameOf(schema, namespace)
     if (fullName !== null) this.#namedTypes.set(fullName, { schema, fullName })
-    const inner = fullName === null ? namespace : namespaceOf(fullName)
+    const innerNamespace = fullName === null ? namespace : namespaceOf(fullName)
     for (const key of ['type', 'items', 'values'])
-      if (typeof schema[key] === 'object') this.define(schema[key], inner)
-    for (const field of listOf(schema['fields']))
-      if (isObject(field)) this.define(field['type'] ?? null, inner)
+      if (typeof schema[key] === 'object') this.registerNamedTypes(schema[key], innerNamespace)
+    for (const field of arrayOrEmpty(schema['fields']))
+      if (isObject(field)) this.registerNamedTypes(field['type'] ?? null, innerNamespace)
   }
 
   read(schema: JsonValue): readonly ListedField[] {
-    const { text, signature, records } = this.#typeOf(schema, '')
+    const { text, signature, records } = this.#describeType(schema, '')
     const [root] = records
     if (root === undefined || records.length > 1 || text !== shortName(root.fullName)) {
-      const doc = isObject(schema) ? stringOf(schema['doc']) : null
+      const doc = isObject(schema) ? stringOrNull(schema['doc']) : null
       this.#fields.push({
         path: '',
         type: text,
@@ -75,18 +81,18 @@ class AvroFieldList {
   #addFields({ schema, fullName }: NamedType, { path, ancestors }: FieldContext): void {
     if (ancestors.includes(fullName) || ancestors.length >= MAX_FIELD_DEPTH) return
     const namespace = namespaceOf(fullName)
-    for (const field of listOf(schema['fields'])) {
+    for (const field of arrayOrEmpty(schema['fields'])) {
       if (!isObject(field) || this.#fields.length >= MAX_FIELDS) return
-      const { text, signature, records } = this.#typeOf(field['type'] ?? null, namespace)
+      const { text, signature, records } = this.#describeType(field['type'] ?? null, namespace)
       const fieldPath = path + plainText(field['name'])
       const defaultValue = field['default']
       this.#fields.push({
         path: fieldPath,
         type: text,
         signature,
-        doc: stringOf(field['doc']),
+        doc: stringOrNull(field['doc']),
         defaultValue: defaultValue === undefined ? null : jsonText(defaultValue),
-        aliases: listOf(field['aliases']).map((alias) => path + plainText(alias)),
+        aliases: arrayOrEmpty(field['aliases']).map((alias) => path + plainText(alias)),
         isRequired: defaultValue === undefined,
       })
       for (const record of records)
@@ -94,9 +100,9 @@ class AvroFieldList {
     }
   }
 
-  #typeOf(schema: JsonValue, namespace: string): TypeInfo {
+  #describeType(schema: JsonValue, namespace: string): TypeInfo {
     if (Array.isArray(schema)) {
-      const branches = schema.map((branch: JsonValue) => this.#typeOf(branch, namespace))
+      const branches = schema.map((branch: JsonValue) => this.#describeType(branch, namespace))
       return {
         text: unionText(branches.map(({ text }) => text)),
         signature: branches.map(({ signature }) => signature).join(' or '),
@@ -105,25 +111,29 @@ class AvroFieldList {
     }
     if (typeof schema === 'string') {
       const namedType = this.#namedTypes.get(qualify(schema, namespace)) ?? this.#namedTypes.get(schema)
-      return namedType === undefined ? scalarType(schema) : this.#namedType(namedType)
+      return namedType === undefined ? scalarType(schema) : this.#describeNamedType(namedType)
     }
     if (!isObject(schema)) return scalarType('unknown')
     const { type } = schema
     const fullName = fullNameOf(schema, namespace)
-    if (fullName !== null) return this.#namedType({ schema, fullName })
+    if (fullName !== null) return this.#describeNamedType({ schema, fullName })
     if (type === 'array' || type === 'map') {
-      const inner = this.#typeOf(schema[type === 'array' ? 'items' : 'values'] ?? null, namespace)
-      return { ...inner, text: `${type} of ${inner.text}`, signature: `${type} of ${inner.signature}` }
+      const elementType = this.#describeType(schema[type === 'array' ? 'items' : 'values'] ?? null, namespace)
+      return {
+        ...elementType,
+        text: `${type} of ${elementType.text}`,
+        signature: `${type} of ${elementType.signature}`,
+      }
     }
     const logicalType = logicalTypeOf(schema)
-    return logicalType === null ? this.#typeOf(type ?? null, namespace) : scalarType(logicalType)
+    return logicalType === null ? this.#describeType(type ?? null, namespace) : scalarType(logicalType)
   }
 
-  #namedType(named: NamedType): TypeInfo {
-    const { schema, fullName } = named
+  #describeNamedType(namedType: NamedType): TypeInfo {
+    const { schema, fullName } = namedType
     const logicalType = logicalTypeOf(schema)
     if (schema['type'] === 'enum') {
-      const symbols = listOf(schema['symbols'])
+      const symbols = arrayOrEmpty(schema['symbols'])
       return {
         ...scalarType(`enum of ${symbols.length}`),
         signature: `enum ${symbols.map(plainText).join(', ')}`,
@@ -131,7 +141,7 @@ class AvroFieldList {
     }
     if (schema['type'] === 'fixed')
       return scalarType(logicalType ?? `fixed of ${plainText(schema['size'])} bytes`)
-    return { ...scalarType(shortName(fullName)), records: [named] }
+    return { ...scalarType(shortName(fullName)), records: [namedType] }
   }
 }
 
@@ -139,7 +149,7 @@ function scalarType(text: string): TypeInfo {
   return { text, signature: text, records: [] }
 }
 
-/** Null for a type without a logical type. */
+/** Returns the logical type as text, or null if the type has no logical type. */
 function logicalTypeOf({ logicalType, precision, scale }: JsonObject): string | null {
   if (typeof logicalType !== 'string') return null
   return logicalType === 'decimal'
@@ -147,10 +157,10 @@ function logicalTypeOf({ logicalType, precision, scale }: JsonObject): string | 
     : logicalType
 }
 
-/** Null for a type without a name. */
-function fullNameOf({ type, name, namespace }: JsonObject, outer: string): string | null {
+/** Returns the full name of a named type, or null for other types. */
+function fullNameOf({ type, name, namespace }: JsonObject, enclosingNamespace: string): string | null {
   if (typeof name !== 'string' || typeof type !== 'string' || !NAMED_KINDS.includes(type)) return null
-  return qualify(name, typeof namespace === 'string' ? namespace : outer)
+  return qualify(name, typeof namespace === 'string' ? namespace : enclosingNamespace)
 }
 
 function qualify(name: string, namespace: string): string {
@@ -165,11 +175,11 @@ function shortName(fullName: string): string {
   return fullName.slice(fullName.lastIndexOf('.') + 1)
 }
 
-function stringOf(value: JsonValue | undefined): string | null {
+function stringOrNull(value: JsonValue | undefined): string | null {
   return typeof value === 'string' ? value : null
 }
 
-function listOf(value: JsonValue | undefined): readonly JsonValue[] {
+function arrayOrEmpty(value: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(value) ? value : []
 }
 

@@ -1,79 +1,88 @@
 /** Lists the fields of schemas, and finds the differences between two versions. */
 import type { FieldChange } from '#contract/schemas'
 import type { ResolvedSchema } from '../parse-schema.ts'
-import { avroFields } from './avro-fields.ts'
+import { listAvroFields } from './avro-fields.ts'
 import type { ListedField } from './field-list.ts'
-import { jsonSchemaFields } from './json-fields.ts'
-import { protobufFields } from './protobuf-fields.ts'
+import { listJsonSchemaFields } from './json-fields.ts'
+import { listProtobufFields } from './protobuf-fields.ts'
 
-const LIST_FIELDS = { AVRO: avroFields, JSON: jsonSchemaFields, PROTOBUF: protobufFields } as const
+const FIELD_LISTER_BY_TYPE = {
+  AVRO: listAvroFields,
+  JSON: listJsonSchemaFields,
+  PROTOBUF: listProtobufFields,
+} as const
 
 export function listFields({
   type,
   text,
   references,
 }: Pick<ResolvedSchema, 'type' | 'text' | 'references'>): readonly ListedField[] {
-  return LIST_FIELDS[type](text, references)
+  return FIELD_LISTER_BY_TYPE[type](text, references)
 }
 
 /** Returns the changes in the order of the fields. Removed fields come last. */
 export function compareFields(
-  from: readonly ListedField[],
-  to: readonly ListedField[],
+  oldFields: readonly ListedField[],
+  newFields: readonly ListedField[],
 ): readonly FieldChange[] {
-  const before = new Map(from.map((field) => [field.path, field]))
-  const newPaths = new Set(to.map(({ path }) => path))
-  const byAlias = new Map(from.flatMap((field) => field.aliases.map((alias) => [alias, field] as const)))
+  const before = new Map(oldFields.map((field) => [field.path, field]))
+  const newPaths = new Set(newFields.map(({ path }) => path))
+  const oldFieldByAlias = new Map(
+    oldFields.flatMap((field) => field.aliases.map((alias) => [alias, field] as const)),
+  )
   const matchedPaths = new Set<string>()
-  const changes = to.flatMap((field): readonly FieldChange[] => {
-    const previousField = before.get(field.path)
-    const renamed =
-      previousField === undefined ? findRenamed(field, { before, byAlias, newPaths }) : undefined
-    const old = previousField ?? renamed
+  const changes = newFields.flatMap((field): readonly FieldChange[] => {
+    const fieldWithSamePath = before.get(field.path)
+    const renamedField =
+      fieldWithSamePath === undefined
+        ? findRenamedField(field, { before, oldFieldByAlias, newPaths })
+        : undefined
+    const oldField = fieldWithSamePath ?? renamedField
     const { path, type } = field
-    if (old === undefined) return [{ path, change: 'added', before: null, after: type }]
-    matchedPaths.add(old.path)
+    if (oldField === undefined) return [{ path, change: 'added', before: null, after: type }]
+    matchedPaths.add(oldField.path)
     return [
-      ...(renamed === undefined
+      ...(renamedField === undefined
         ? []
-        : [{ path, change: 'renamed' as const, before: renamed.path, after: path }]),
-      ...comparePair(old, field),
+        : [{ path, change: 'renamed' as const, before: renamedField.path, after: path }]),
+      ...comparePair(oldField, field),
     ]
   })
-  const removed = from
+  const removals = oldFields
     .filter(({ path }) => !matchedPaths.has(path))
     .map(({ path, type }): FieldChange => ({ path, change: 'removed', before: type, after: null }))
-  return [...changes, ...removed]
+  return [...changes, ...removals]
 }
 
 /** Finds a renamed field by its alias or, in Protobuf, by its field number. */
-function findRenamed(
+function findRenamedField(
   { aliases }: ListedField,
-  known: {
+  fieldIndex: {
     readonly before: ReadonlyMap<string, ListedField>
-    readonly byAlias: ReadonlyMap<string, ListedField>
+    readonly oldFieldByAlias: ReadonlyMap<string, ListedField>
     readonly newPaths: ReadonlySet<string>
   },
 ): ListedField | undefined {
   return aliases
-    .map((alias) => known.before.get(alias) ?? known.byAlias.get(alias))
-    .find((field) => field !== undefined && !known.newPaths.has(field.path))
+    .map((alias) => fieldIndex.before.get(alias) ?? fieldIndex.oldFieldByAlias.get(alias))
+    .find((field) => field !== undefined && !fieldIndex.newPaths.has(field.path))
 }
 
-function comparePair(old: ListedField, field: ListedField): readonly FieldChange[] {
+function comparePair(oldField: ListedField, field: ListedField): readonly FieldChange[] {
   const { path } = field
   const changes: FieldChange[] = []
-  if (old.signature !== field.signature) {
-    const hasDifferentTypeName = old.type !== field.type
+  if (oldField.signature !== field.signature) {
+    const hasDifferentTypeName = oldField.type !== field.type
     changes.push({
       path,
       change: 'type',
-      before: hasDifferentTypeName ? old.type : old.signature,
+      before: hasDifferentTypeName ? oldField.type : oldField.signature,
       after: hasDifferentTypeName ? field.type : field.signature,
     })
   }
-  if (old.defaultValue !== field.defaultValue)
-    changes.push({ path, change: 'default', before: old.defaultValue, after: field.defaultValue })
-  if (old.doc !== field.doc) changes.push({ path, change: 'doc', before: old.doc, after: field.doc })
+  if (oldField.defaultValue !== field.defaultValue)
+    changes.push({ path, change: 'default', before: oldField.defaultValue, after: field.defaultValue })
+  if (oldField.doc !== field.doc)
+    changes.push({ path, change: 'doc', before: oldField.doc, after: field.doc })
   return changes
 }

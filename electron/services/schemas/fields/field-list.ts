@@ -1,4 +1,4 @@
-/** The fields of a schema in any format, for lists and comparisons. */
+/** A format-independent description of schema fields, used to list and compare them. */
 import type { SchemaField } from '#contract/schemas'
 
 /** Maximum number of fields in a list. Schemas with unions of records can have millions of paths. */
@@ -11,14 +11,17 @@ export const MAX_FIELD_DEPTH = 20
 export interface ListedField extends SchemaField {
   /** The full type, for example with all symbols of an enum. Two types with the same signature are equal. */
   readonly signature: string
-  /** Other paths that identify the field after a rename: Avro aliases, or the path of Protobuf field numbers. */
+  /**
+   * Alternative paths that identify the field after a rename: its Avro aliases, or its path written with Protobuf field
+   * numbers.
+   */
   readonly aliases: readonly string[]
   /** True if data without the field cannot be read. */
   readonly isRequired: boolean
 }
 
-/** Joins the alternatives of a union: `string or null`. */
+/** Formats the types of a union with `null` last, for example `string or null`. */
 export function unionText(types: readonly string[]): string {
-  const others = types.filter((type) => type !== 'null')
-  return [...others, ...(others.length < types.length ? ['null'] : [])].join(' or ')
+  const nonNullTypes = types.filter((type) => type !== 'null')
+  return [...nonNullTypes, ...(nonNullTypes.length < types.length ? ['null'] : [])].join(' or ')
 }

@@ -7,7 +7,7 @@ import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS, unionText } from './fiel
 
 type JsonObject = { readonly [key: string]: JsonValue }
 
-/** A schema and the document in which its references are resolved. */
+/** A schema and the JSON document that contains it. A local `$ref` is resolved against this document. */
 interface SchemaWithDocument {
   readonly schema: JsonObject
   readonly document: JsonValue
@@ -21,7 +21,7 @@ interface TypeInfo {
   readonly objects: readonly SchemaWithDocument[]
 }
 
-export function jsonSchemaFields(
+export function listJsonSchemaFields(
   text: string,
   references: readonly ReferencedSchema[],
 ): readonly ListedField[] {
@@ -31,15 +31,15 @@ export function jsonSchemaFields(
 }
 
 class PropertyList {
-  readonly #documents: ReadonlyMap<string, string>
+  readonly #referencedTextByName: ReadonlyMap<string, string>
   readonly #fields: ListedField[] = []
 
   constructor(references: readonly ReferencedSchema[]) {
-    this.#documents = new Map(references.map(({ name, text }) => [name, text]))
+    this.#referencedTextByName = new Map(references.map(({ name, text }) => [name, text]))
   }
 
   read(root: SchemaWithDocument): readonly ListedField[] {
-    const { text, signature, objects } = this.#typeOf(root, 0)
+    const { text, signature, objects } = this.#describeType(root, 0)
     for (const object of objects) this.#addProperties(object, '', [])
     if (this.#fields.length === 0)
       this.#fields.push({
@@ -64,7 +64,7 @@ class PropertyList {
     for (const [name, value] of Object.entries(properties)) {
       if (this.#fields.length >= MAX_FIELDS) return
       const property = isObject(value) ? value : {}
-      const { text, signature, objects } = this.#typeOf({ schema: property, document }, 0)
+      const { text, signature, objects } = this.#describeType({ schema: property, document }, 0)
       const isRequired = Array.isArray(required) && required.includes(name)
       const defaultValue = property['default']
       this.#fields.push({
@@ -80,42 +80,42 @@ class PropertyList {
     }
   }
 
-  #typeOf(schemaWithDocument: SchemaWithDocument, depth: number): TypeInfo {
+  #describeType(schemaWithDocument: SchemaWithDocument, depth: number): TypeInfo {
     if (depth > MAX_FIELD_DEPTH) return scalarType('any')
-    const { schema, document } = this.#follow(schemaWithDocument)
-    const inner = (value: JsonValue | undefined) =>
-      this.#typeOf({ schema: isObject(value) ? value : {}, document }, depth + 1)
+    const { schema, document } = this.#resolveRef(schemaWithDocument)
+    const nestedTypeOf = (value: JsonValue | undefined) =>
+      this.#describeType({ schema: isObject(value) ? value : {}, document }, depth + 1)
     if (Array.isArray(schema['enum'])) {
       const values = schema['enum'].map(jsonText)
       return { ...scalarType(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
     }
     if (schema['const'] !== undefined) return scalarType(`always ${jsonText(schema['const'])}`)
     const members = schema['oneOf'] ?? schema['anyOf']
-    if (Array.isArray(members)) return unionType(members.map(inner))
-    const parts = Array.isArray(schema['allOf']) ? schema['allOf'].map(inner) : []
+    if (Array.isArray(members)) return unionType(members.map(nestedTypeOf))
+    const allOfTypes = Array.isArray(schema['allOf']) ? schema['allOf'].map(nestedTypeOf) : []
     const objects = [
       ...(isObject(schema['properties']) ? [{ schema, document }] : []),
-      ...parts.flatMap((part) => part.objects),
+      ...allOfTypes.flatMap((part) => part.objects),
     ]
     const { type } = schema
     if (type === 'array' || (type === undefined && schema['items'] !== undefined)) {
-      const items = inner(schema['items'])
+      const items = nestedTypeOf(schema['items'])
       return { ...items, text: `array of ${items.text}`, signature: `array of ${items.signature}` }
     }
-    const names = Array.isArray(type) ? type.map(String) : typeof type === 'string' ? [type] : []
+    const typeNames = Array.isArray(type) ? type.map(String) : typeof type === 'string' ? [type] : []
     const format = typeof schema['format'] === 'string' ? schema['format'] : null
-    const text = unionText(names.map((name) => (name === 'string' && format !== null ? format : name)))
+    const text = unionText(typeNames.map((name) => (name === 'string' && format !== null ? format : name)))
     return { ...scalarType(text || (objects.length > 0 ? 'object' : 'any')), objects }
   }
 
   /** Follows `$ref` to a schema with a type. Treats an unresolved reference as `any`. */
-  #follow(start: SchemaWithDocument): SchemaWithDocument {
+  #resolveRef(start: SchemaWithDocument): SchemaWithDocument {
     let schemaWithDocument = start
     for (let depth = 0; depth < MAX_FIELD_DEPTH; depth += 1) {
       const reference = schemaWithDocument.schema['$ref']
       if (typeof reference !== 'string') return schemaWithDocument
       const [name = '', pointer = ''] = reference.split('#')
-      const text = this.#documents.get(name)
+      const text = this.#referencedTextByName.get(name)
       const document =
         name === '' ? schemaWithDocument.document : text === undefined ? null : parseExactJson(text)
       const target = pointerSteps(decodeURIComponent(pointer)).reduce<JsonValue>(

@@ -12,7 +12,7 @@ describe('valueAt', () => {
     ['home.city', undefined],
     ['note', null],
     ['missing.zip', undefined],
-  ])('finds %s', (path, expected) => {
+  ])('returns the value at the path %s', (path, expected) => {
     const value = {
       id: 7,
       note: null,

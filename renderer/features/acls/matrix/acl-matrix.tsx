@@ -3,12 +3,12 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { z } from 'zod'
 import {
+  ACL_WILDCARD,
   type Acl,
-  ANY_NAME,
   CLUSTER_RESOURCE,
   type ListedAcls,
+  listPrincipals,
   MAX_MATRIX_CELLS,
-  principalsOf,
   resourceNoun,
 } from '#contract/acls'
 import { useClient } from '../../../bridge/client-context.tsx'
@@ -24,7 +24,7 @@ import { FilterBox } from '../../../ui/filter-box.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { Skeleton } from '../../../ui/skeleton.tsx'
 import { FindingList } from './finding-list.tsx'
-import { findingsOf } from './findings.ts'
+import { findAclProblems } from './findings.ts'
 import { MatrixGrid, type MatrixGridProps } from './matrix-grid.tsx'
 import './matrix.css'
 
@@ -34,32 +34,32 @@ const TYPING_DELAY_MS = 200
 
 const Search = z.object({ type: z.enum(['TOPIC', 'GROUP', 'TRANSACTIONAL_ID', 'CLUSTER']).catch('TOPIC') })
 
-export interface AclMatrixProps extends Pick<MatrixGridProps, 'draft' | 'onAsk'> {
+export interface AclMatrixProps extends Pick<MatrixGridProps, 'draft' | 'onCheck'> {
   readonly listing: ListedAcls
   readonly onDelete: (acls: readonly Acl[]) => void
 }
 
 /** A permission matrix for one resource type, with warnings about problematic ACLs. */
-export function AclMatrix({ listing, draft, onAsk, onDelete }: AclMatrixProps) {
+export function AclMatrix({ listing, draft, onCheck, onDelete }: AclMatrixProps) {
   const client = useClient()
   const connectionId = useConnectionId()
   const [{ type }, setSearch] = useSearchState(Search)
   const [filter, setFilter] = useFilterText()
   const [appliedFilter] = useDebouncedValue(filter, TYPING_DELAY_MS)
-  const [host] = useDebouncedValue(draft.host.trim() || ANY_NAME, TYPING_DELAY_MS)
+  const [host] = useDebouncedValue(draft.host.trim() || ACL_WILDCARD, TYPING_DELAY_MS)
   const { data: topics } = useQuery({
     ...topicQueries.list(client, connectionId),
-    select: (all) => all.map(({ name }) => name),
+    select: (allTopics) => allTopics.map(({ name }) => name),
   })
   const groups = useQuery({ ...groupQueries.list(client, connectionId), enabled: type === 'GROUP' }).data
     ?.groups
   const users = useQuery(aclQueries.users(client, connectionId)).data
   const findings = useMemo(
-    () => findingsOf(listing, { topics, users: users?.map(({ name }) => name) }),
+    () => findAclProblems(listing, { topics, users: users?.map(({ name }) => name) }),
     [listing, topics, users],
   )
   const { names, principals } = useMemo(() => {
-    const existing = {
+    const namesByResourceType = {
       TOPIC: topics,
       GROUP: groups?.map(({ groupId }) => groupId),
       CLUSTER: [CLUSTER_RESOURCE],
@@ -67,12 +67,12 @@ export function AclMatrix({ listing, draft, onAsk, onDelete }: AclMatrixProps) {
         .filter(({ resourceType }) => resourceType === type)
         .map(({ resourceName }) => resourceName),
     }
-    const sorted = [...new Set(existing[type])]
+    const sortedNames = [...new Set(namesByResourceType[type])]
       .filter(Boolean)
       .sort((a, b) => Number(a.startsWith('_')) - Number(b.startsWith('_')))
-    return filterAxes({ names: sorted, principals: principalsOf(listing) }, appliedFilter)
+    return filterAxes({ names: sortedNames, principals: listPrincipals(listing) }, appliedFilter)
   }, [listing, topics, groups, type, appliedFilter])
-  const matrix = useQuery({
+  const matrixQuery = useQuery({
     ...aclQueries.matrix(client, connectionId, {
       resourceType: type,
       host,
@@ -94,7 +94,7 @@ export function AclMatrix({ listing, draft, onAsk, onDelete }: AclMatrixProps) {
             onChange={setFilter}
           />
           <Segmented
-            label="Type of the resources"
+            label="Resource type"
             value={type}
             onChange={(next) => setSearch({ type: next })}
             options={[
@@ -113,9 +113,9 @@ export function AclMatrix({ listing, draft, onAsk, onDelete }: AclMatrixProps) {
           others.
         </p>
       )}
-      {matrix.data === undefined ? (
-        matrix.isError ? (
-          <Failure what="The matrix" error={matrix.error} onRetry={() => void matrix.refetch()} />
+      {matrixQuery.data === undefined ? (
+        matrixQuery.isError ? (
+          <Failure what="The matrix" error={matrixQuery.error} onRetry={() => void matrixQuery.refetch()} />
         ) : (
           <p className="acl-legend">
             <Skeleton width={320} />
@@ -124,7 +124,7 @@ export function AclMatrix({ listing, draft, onAsk, onDelete }: AclMatrixProps) {
       ) : names.length === 0 ? (
         <EmptyState title={filter === '' ? `No ${noun}s` : `No principal or ${noun} matches this filter`} />
       ) : (
-        <MatrixGrid {...matrix.data} draft={draft} onAsk={onAsk} />
+        <MatrixGrid {...matrixQuery.data} draft={draft} onCheck={onCheck} />
       )}
       <FindingList findings={findings} onDelete={onDelete} />
     </div>

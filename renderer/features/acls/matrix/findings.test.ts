@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Acl } from '#contract/acls'
-import { findingsOf } from './findings.ts'
+import { findAclProblems } from './findings.ts'
 
-const READ: Acl = {
+const READ_ACL: Acl = {
   principal: 'User:a',
   host: '*',
   permission: 'ALLOW',
@@ -11,7 +11,7 @@ const READ: Acl = {
   pattern: 'LITERAL',
   resourceName: 'orders',
 }
-const existing = { topics: ['orders', 'clicks'], users: ['a'] }
+const existingNames = { topics: ['orders', 'clicks'], users: ['a'] }
 
 it.each<[string, Partial<Acl>[], string[]]>([
   ['a Deny for one topic under an allowed prefix', [{ pattern: 'PREFIXED' }, { permission: 'DENY' }], []],
@@ -27,13 +27,15 @@ it.each<[string, Partial<Acl>[], string[]]>([
     ['Too wide', 'Too wide'],
   ],
   ['a missing topic and user', [{ resourceName: 'carts' }, { principal: 'User:b' }], ['Unused', 'Unused']],
-])('classifies %s', (_, changes, kinds) => {
-  const acls = changes.map((change) => ({ ...READ, ...change }))
-  expect(findingsOf({ acls, allowsWithoutAcl: false }, existing).map(({ kind }) => kind)).toEqual(kinds)
+])('returns the expected findings for %s', (_, changes, kinds) => {
+  const acls = changes.map((change) => ({ ...READ_ACL, ...change }))
+  expect(findAclProblems({ acls, allowsWithoutAcl: false }, existingNames).map(({ kind }) => kind)).toEqual(
+    kinds,
+  )
 })
 
-it('names the topics that are open to everybody', () => {
-  expect(findingsOf({ acls: [READ], allowsWithoutAcl: true }, existing)[0]?.text).toMatch(
+it('lists the topics without ACLs if `allow.everyone.if.no.acl.found` is true', () => {
+  expect(findAclProblems({ acls: [READ_ACL], allowsWithoutAcl: true }, existingNames)[0]?.text).toMatch(
     /everybody: clicks$/,
   )
 })

@@ -1,5 +1,5 @@
 /** Finds ACLs that are too broad, that contradict each other, or that are unused. */
-import { type Acl, ANY_NAME, kafkaName, type ListedAcls, resourceText } from '#contract/acls'
+import { ACL_WILDCARD, type Acl, type ListedAcls, resourceText, toKafkaCliName } from '#contract/acls'
 
 export interface Finding {
   readonly kind: 'Too wide' | 'Contradicting' | 'Unused'
@@ -23,10 +23,10 @@ const MODIFYING_OPERATIONS: ReadonlySet<Acl['operation']> = new Set([
   'ALTER_CONFIGS',
   'CLUSTER_ACTION',
 ])
-const SHOWN_NAMES = 3
+const MAX_LISTED_NAMES = 3
 
-/** Returns the most serious findings first. */
-export function findingsOf(
+/** Checks the ACLs for problems. Returns the findings, the most serious first. */
+export function findAclProblems(
   { acls, allowsWithoutAcl }: Pick<ListedAcls, 'acls' | 'allowsWithoutAcl'>,
   { topics, users }: ExistingNames,
 ): readonly Finding[] {
@@ -35,7 +35,7 @@ export function findingsOf(
   const topicAcls = acls.filter(({ resourceType }) => resourceType === 'TOPIC')
   const topicNames = new Set(topics)
   const userNames = new Set(users?.map((name) => `User:${name}`))
-  const operationText = (acl: Acl) => `${kafkaName(acl.operation)} on ${resourceText(acl)}`
+  const operationText = (acl: Acl) => `${toKafkaCliName(acl.operation)} on ${resourceText(acl)}`
   const fullText = (acl: Acl) => `${acl.principal} ${operationText(acl)}`
   const candidateFindings: readonly (Finding & { readonly nameOf: (acl: Acl) => string })[] = [
     {
@@ -58,11 +58,11 @@ export function findingsOf(
       kind: 'Contradicting',
       text: 'Allowed, but always denied by another ACL',
       nameOf: fullText,
-      acls: allowAcls.filter((allow) => denyAcls.some((deny) => overrides(deny, allow))),
+      acls: allowAcls.filter((allow) => denyAcls.some((deny) => fullyOverrides(deny, allow))),
     },
     {
       kind: 'Unused',
-      text: 'Topics that do not exist, or that you may not see',
+      text: 'Topics that do not exist, or that you are not authorized to describe',
       nameOf: ({ resourceName }) => resourceName,
       acls:
         topics === undefined
@@ -72,7 +72,7 @@ export function findingsOf(
                 acl.permission === 'ALLOW' &&
                 (isExact(acl)
                   ? !topicNames.has(acl.resourceName)
-                  : !topics.some((name) => matches(acl, name))),
+                  : !topics.some((name) => matchesResourceName(acl, name))),
             ),
     },
     {
@@ -90,19 +90,19 @@ export function findingsOf(
   return [
     ...(allowsWithoutAcl === true ? findUnprotectedTopics(topics ?? [], topicAcls) : []),
     ...candidateFindings
-      .filter((group) => group.acls.length > 0)
-      .map(({ nameOf, ...group }) => ({
-        ...group,
-        text: `${group.text}: ${listText(group.acls.map(nameOf))}`,
+      .filter((finding) => finding.acls.length > 0)
+      .map(({ nameOf, ...finding }) => ({
+        ...finding,
+        text: `${finding.text}: ${listText(finding.acls.map(nameOf))}`,
       })),
   ]
 }
 
 function findUnprotectedTopics(topics: readonly string[], acls: readonly Acl[]): readonly Finding[] {
   const literalNames = new Set(acls.filter(isExact).map(({ resourceName }) => resourceName))
-  const patterns = acls.filter((acl) => !isExact(acl))
+  const patternAcls = acls.filter((acl) => !isExact(acl))
   const unprotectedTopics = topics.filter(
-    (name) => !literalNames.has(name) && !patterns.some((acl) => matches(acl, name)),
+    (name) => !literalNames.has(name) && !patternAcls.some((acl) => matchesResourceName(acl, name)),
   )
   return unprotectedTopics.length === 0
     ? []
@@ -115,29 +115,34 @@ function findUnprotectedTopics(topics: readonly string[], acls: readonly Acl[]):
       ]
 }
 
-const isWildcard = ({ pattern, resourceName }: Acl) => pattern === 'LITERAL' && resourceName === ANY_NAME
+const isWildcard = ({ pattern, resourceName }: Acl) => pattern === 'LITERAL' && resourceName === ACL_WILDCARD
 const isExact = (acl: Acl) => acl.pattern === 'LITERAL' && !isWildcard(acl)
 
-function matches(acl: Acl, name: string): boolean {
+function matchesResourceName(acl: Acl, name: string): boolean {
   return acl.pattern === 'PREFIXED'
     ? name.startsWith(acl.resourceName)
     : isWildcard(acl) || acl.resourceName === name
 }
 
-/** Returns true if `deny` cancels all of `allow`. A narrower Deny is assumed to be intentional. */
-export function overrides(deny: Acl, allow: Acl): boolean {
+/**
+ * Returns true if `deny` blocks every access that `allow` grants. A Deny ACL that blocks only part of that access is
+ * assumed to be intentional.
+ */
+export function fullyOverrides(deny: Acl, allow: Acl): boolean {
   return (
     (deny.principal === allow.principal || deny.principal === ALL_USERS) &&
     deny.resourceType === allow.resourceType &&
-    (deny.host === allow.host || deny.host === ANY_NAME) &&
+    (deny.host === allow.host || deny.host === ACL_WILDCARD) &&
     (deny.operation === allow.operation || deny.operation === 'ALL') &&
-    matches(deny, allow.resourceName) &&
+    matchesResourceName(deny, allow.resourceName) &&
     (isExact(allow) || !isExact(deny))
   )
 }
 
 function listText(texts: readonly string[]): string {
   const names = [...new Set(texts)]
-  const namesText = names.slice(0, SHOWN_NAMES).join(', ')
-  return names.length > SHOWN_NAMES ? `${namesText} and ${names.length - SHOWN_NAMES} more` : namesText
+  const namesText = names.slice(0, MAX_LISTED_NAMES).join(', ')
+  return names.length > MAX_LISTED_NAMES
+    ? `${namesText} and ${names.length - MAX_LISTED_NAMES} more`
+    : namesText
 }

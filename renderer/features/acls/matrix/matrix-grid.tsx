@@ -1,17 +1,17 @@
 import { type KeyboardEvent, useState } from 'react'
 import {
+  ACL_WILDCARD,
   type AclOperation,
-  ANY_NAME,
   type Grant,
-  kafkaName,
-  type MatrixQuestion,
+  type MatrixRequest,
   type MatrixRow,
-  OPERATIONS,
+  OPERATIONS_BY_RESOURCE_TYPE,
+  toKafkaCliName,
 } from '#contract/acls'
 import { grantReason } from '../../../domain/resource-access.tsx'
 import type { PermissionCheckForm } from '../permission-check.ts'
 
-/** The operations that a cell shows as a letter. A dot represents all others. */
+/** The operations that a cell shows as a letter. If only other operations apply, the cell shows a dot. */
 const OPERATIONS_WITH_LETTER: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
 const STEP_BY_ARROW_KEY: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [-1, 0],
@@ -21,26 +21,32 @@ const STEP_BY_ARROW_KEY: Readonly<Record<string, readonly [number, number]>> = {
 }
 
 export interface MatrixGridProps {
-  readonly question: MatrixQuestion
+  readonly question: MatrixRequest
   readonly rows: readonly MatrixRow[]
   readonly draft: PermissionCheckForm
-  readonly onAsk: (draft: PermissionCheckForm) => void
+  readonly onCheck: (draft: PermissionCheckForm) => void
 }
 
-/** One row for each principal, and one column for each resource. The arrow keys move between the cells. */
-export function MatrixGrid({ question: { names, resourceType }, rows, draft, onAsk }: MatrixGridProps) {
-  const [focused, setFocused] = useState({ row: 0, column: 0 })
-  const letters = OPERATIONS_WITH_LETTER.filter((operation) => OPERATIONS[resourceType].includes(operation))
-  const users = rows.filter(({ isSuperUser }) => !isSuperUser)
+/**
+ * The permission matrix, with one row per principal and one column per resource. The arrow keys move the focus between
+ * cells.
+ */
+export function MatrixGrid({ question: { names, resourceType }, rows, draft, onCheck }: MatrixGridProps) {
+  const [focusedCell, setFocusedCell] = useState({ row: 0, column: 0 })
+  const letterOperations = OPERATIONS_WITH_LETTER.filter((operation) =>
+    OPERATIONS_BY_RESOURCE_TYPE[resourceType].includes(operation),
+  )
+  const regularUserRows = rows.filter(({ isSuperUser }) => !isSuperUser)
   const selectedName = draft.resourceType === resourceType ? draft.resourceName : null
   const isTabStop = (row: number, column: number) =>
-    row === Math.min(focused.row, users.length - 1) && column === Math.min(focused.column, names.length - 1)
-  const move = (event: KeyboardEvent<HTMLElement>) => {
+    row === Math.min(focusedCell.row, regularUserRows.length - 1) &&
+    column === Math.min(focusedCell.column, names.length - 1)
+  const moveFocus = (event: KeyboardEvent<HTMLElement>) => {
     const step = STEP_BY_ARROW_KEY[event.key]
     if (step === undefined) return
     event.preventDefault()
-    const row = event.currentTarget.closest('tbody')?.rows[focused.row + step[0]]
-    row?.querySelectorAll('button')[focused.column + step[1]]?.focus()
+    const row = event.currentTarget.closest('tbody')?.rows[focusedCell.row + step[0]]
+    row?.querySelectorAll('button')[focusedCell.column + step[1]]?.focus()
   }
   return (
     <>
@@ -63,7 +69,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
             </tr>
           </thead>
           <tbody>
-            {users.map(({ principal, cells }, row) => (
+            {regularUserRows.map(({ principal, cells }, row) => (
               <tr key={principal}>
                 <th scope="row" className="mono truncate" title={principal}>
                   {principal}
@@ -72,19 +78,21 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
                   const grants = cells[column] ?? []
                   const operation =
                     (grants.find(({ isAllowed }) => !isAllowed) ?? grants[0])?.operation ??
-                    OPERATIONS[resourceType][0]
+                    OPERATIONS_BY_RESOURCE_TYPE[resourceType][0]
                   return (
                     <td key={resourceName} data-asked={resourceName === selectedName}>
                       <button
                         type="button"
                         tabIndex={isTabStop(row, column) ? 0 : -1}
                         aria-pressed={draft.principal === principal && resourceName === selectedName}
-                        onFocus={() => setFocused({ row, column })}
-                        onKeyDown={move}
-                        onClick={() => onAsk({ ...draft, principal, resourceType, resourceName, operation })}
+                        onFocus={() => setFocusedCell({ row, column })}
+                        onKeyDown={moveFocus}
+                        onClick={() =>
+                          onCheck({ ...draft, principal, resourceType, resourceName, operation })
+                        }
                       >
                         <span className="visually-hidden">{`${principal} on ${resourceName}: ${grantsText(grants)}`}</span>
-                        <Letters letters={letters} grants={grants} />
+                        <OperationLetters letterOperations={letterOperations} grants={grants} />
                       </button>
                     </td>
                   )
@@ -107,7 +115,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
         </table>
       </div>
       <p className="acl-legend">
-        {letters.map((operation) => (
+        {letterOperations.map((operation) => (
           <span key={operation}>
             <strong>{operation[0]}</strong> {operation.toLowerCase()}
           </span>
@@ -142,15 +150,18 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
   )
 }
 
-/** Each letter has a fixed position, so that the letters line up across rows. */
-function Letters({
-  letters,
+/**
+ * Shows the first letter of each allowed or denied operation in a cell. Each letter has a fixed position, so that the
+ * letters line up across rows.
+ */
+function OperationLetters({
+  letterOperations,
   grants,
 }: {
-  readonly letters: readonly AclOperation[]
+  readonly letterOperations: readonly AclOperation[]
   readonly grants: readonly Grant[]
 }) {
-  const visibleGrants = grants.filter(({ operation }) => letters.includes(operation))
+  const visibleGrants = grants.filter(({ operation }) => letterOperations.includes(operation))
   if (visibleGrants.length === 0)
     return (
       grants.length > 0 && (
@@ -168,8 +179,8 @@ function Letters({
     <span
       key={grant.operation}
       className="acl-letter"
-      style={{ gridColumn: letters.indexOf(grant.operation) + 1 }}
-      data-kind={kindOf(grant)}
+      style={{ gridColumn: letterOperations.indexOf(grant.operation) + 1 }}
+      data-kind={grantKind(grant)}
       title={grantReason(grant)}
       aria-hidden="true"
     >
@@ -178,10 +189,10 @@ function Letters({
   ))
 }
 
-function kindOf({ isAllowed, acl }: Grant): string {
+function grantKind({ isAllowed, acl }: Grant): string {
   if (!isAllowed) return 'denied'
-  if (acl !== null && acl.host !== ANY_NAME) return 'host'
-  return acl?.pattern === 'LITERAL' && acl.resourceName !== ANY_NAME && acl.principal !== 'User:*'
+  if (acl !== null && acl.host !== ACL_WILDCARD) return 'host'
+  return acl?.pattern === 'LITERAL' && acl.resourceName !== ACL_WILDCARD && acl.principal !== 'User:*'
     ? 'named'
     : 'pattern'
 }
@@ -189,7 +200,7 @@ function kindOf({ isAllowed, acl }: Grant): string {
 function grantsText(grants: readonly Grant[]): string {
   return (
     grants
-      .map(({ operation, isAllowed }) => kafkaName(operation) + (isAllowed ? '' : ' denied'))
+      .map(({ operation, isAllowed }) => toKafkaCliName(operation) + (isAllowed ? '' : ' denied'))
       .join(', ') || 'nothing'
   )
 }

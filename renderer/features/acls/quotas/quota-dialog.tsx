@@ -3,49 +3,64 @@ import { type EntityQuotas, entityKey, entityText, type QuotaEntity, QuotaName }
 import { ChangeDialog } from '../../../domain/change-dialog.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
-import { appliesTo, editableQuota, parseQuota, QUOTA_TEXTS } from './quota-values.ts'
+import { appliesTo, formatQuotaForInput, parseQuota, QUOTA_TEXTS } from './quota-values.ts'
 
-const KINDS = { user: ['user'], client: ['client-id'], both: ['user', 'client-id'], ip: ['ip'] } as const
+const ENTITY_TYPES_BY_KIND = {
+  user: ['user'],
+  client: ['client-id'],
+  both: ['user', 'client-id'],
+  ip: ['ip'],
+} as const
 const LABELS = { user: 'User', 'client-id': 'Client id', ip: 'IP address' } as const
 
 export interface QuotaDialogProps {
   readonly quotas: readonly EntityQuotas[]
   /** The entity whose quotas are edited, or null to add quotas for an entity that the user enters. */
-  readonly edited: QuotaEntity | null
+  readonly editedEntity: QuotaEntity | null
   readonly onClose: () => void
 }
 
 /** Sets and removes the quotas of one entity. */
-export function QuotaDialog({ quotas, edited, onClose }: QuotaDialogProps) {
-  const [kind, setKind] = useState<keyof typeof KINDS>('user')
+export function QuotaDialog({ quotas, editedEntity, onClose }: QuotaDialogProps) {
+  const [kind, setKind] = useState<keyof typeof ENTITY_TYPES_BY_KIND>('user')
   const [names, setNames] = useState({ user: '', 'client-id': '', ip: '' })
-  const [texts, setTexts] = useState<Partial<Record<QuotaName, string>>>({})
+  const [inputTexts, setInputTexts] = useState<Partial<Record<QuotaName, string>>>({})
   const entity: QuotaEntity =
-    edited ??
-    Object.fromEntries(KINDS[kind].map((type) => [type, names[type].trim().replace(/^User:/, '') || null]))
-  const current = quotas.find((other) => entityKey(other.entity) === entityKey(entity))?.values ?? {}
+    editedEntity ??
+    Object.fromEntries(
+      ENTITY_TYPES_BY_KIND[kind].map((type) => [type, names[type].trim().replace(/^User:/, '') || null]),
+    )
+  const currentValues =
+    quotas.find((entityQuotas) => entityKey(entityQuotas.entity) === entityKey(entity))?.values ?? {}
   const fields = QuotaName.options
     .filter((quota) => appliesTo(quota, entity))
     .map((quota) => {
-      const text = texts[quota] ?? editableQuota(quota, current[quota])
+      const text = inputTexts[quota] ?? formatQuotaForInput(quota, currentValues[quota])
       return { quota, text, value: parseQuota(quota, text) }
     })
-  const changed = fields.filter(({ quota, value }) => quota in texts && value !== (current[quota] ?? null))
-  const invalid = changed.find(({ value }) => Number.isNaN(value))
-  const missing = edited === null && changed.length === 0 ? 'Enter at least one limit.' : null
+  const changedFields = fields.filter(
+    ({ quota, value }) => quota in inputTexts && value !== (currentValues[quota] ?? null),
+  )
+  const invalidField = changedFields.find(({ value }) => Number.isNaN(value))
+  const missingLimitMessage =
+    editedEntity === null && changedFields.length === 0 ? 'Enter at least one limit.' : null
   const problem =
-    invalid === undefined ? missing : `${QUOTA_TEXTS[invalid.quota].label}: enter a number above 0.`
+    invalidField === undefined
+      ? missingLimitMessage
+      : `${QUOTA_TEXTS[invalidField.quota].label}: enter a number above 0.`
   return (
     <ChangeDialog
-      title={edited === null ? 'Add quota' : 'Edit quota'}
+      title={editedEntity === null ? 'Add quota' : 'Edit quota'}
       confirmLabel="Save quota"
       problem={problem}
       changes={
-        problem === null ? changed.map(({ quota, value }) => ({ type: 'quota', entity, quota, value })) : []
+        problem === null
+          ? changedFields.map(({ quota, value }) => ({ type: 'quota', entity, quota, value }))
+          : []
       }
       onClose={onClose}
     >
-      {edited === null && (
+      {editedEntity === null && (
         <>
           <Segmented
             label="Type of the entity"
@@ -58,7 +73,7 @@ export function QuotaDialog({ quotas, edited, onClose }: QuotaDialogProps) {
               { value: 'ip', label: LABELS.ip },
             ]}
           />
-          {KINDS[kind].map((type) => (
+          {ENTITY_TYPES_BY_KIND[kind].map((type) => (
             <TextField
               key={type}
               label={LABELS[type]}
@@ -79,7 +94,7 @@ export function QuotaDialog({ quotas, edited, onClose }: QuotaDialogProps) {
             {...QUOTA_TEXTS[quota]}
             placeholder="Not set"
             value={text}
-            onChange={(next) => setTexts({ ...texts, [quota]: next })}
+            onChange={(next) => setInputTexts({ ...inputTexts, [quota]: next })}
           />
         ))}
       </div>

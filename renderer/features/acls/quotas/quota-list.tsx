@@ -16,65 +16,79 @@ import type { MenuEntry } from '../../../ui/menu.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
 import { menuColumn } from '../menu-column.tsx'
 import { QuotaDialog } from './quota-dialog.tsx'
-import { appliesTo, formatQuota, QUOTA_TEXTS, type QuotaResolver, quotaResolver } from './quota-values.ts'
+import {
+  appliesTo,
+  createQuotaResolver,
+  formatQuota,
+  QUOTA_TEXTS,
+  type QuotaResolver,
+} from './quota-values.ts'
 
 const NO_QUOTAS: readonly EntityQuotas[] = []
 
-/** The quotas of each entity, and the limits that apply to one client. */
+/** Lists the quotas of each entity. Above the list, the user can look up which limits apply to a particular client. */
 export function QuotaList({
   isAdding,
-  onAdded,
+  onAddDialogClose,
 }: {
   readonly isAdding: boolean
-  readonly onAdded: () => void
+  readonly onAddDialogClose: () => void
 }) {
-  const list = useQuery(aclQueries.quotas(useClient(), useConnectionId()))
-  const quotas = list.data ?? NO_QUOTAS
-  const resolve = useMemo(() => quotaResolver(quotas), [quotas])
-  const columns = useMemo(() => columnsOf(resolve), [resolve])
-  const [edited, setEdited] = useState<QuotaEntity | null>(null)
-  const [removed, setRemoved] = useState<EntityQuotas | null>(null)
+  const quotasQuery = useQuery(aclQueries.quotas(useClient(), useConnectionId()))
+  const quotas = quotasQuery.data ?? NO_QUOTAS
+  const resolveQuota = useMemo(() => createQuotaResolver(quotas), [quotas])
+  const columns = useMemo(() => createColumns(resolveQuota), [resolveQuota])
+  const [editedEntity, setEditedEntity] = useState<QuotaEntity | null>(null)
+  const [quotasToRemove, setQuotasToRemove] = useState<EntityQuotas | null>(null)
   const { readOnlyReason: disabledReason } = useGuardedAction()
-  if (list.data === undefined && list.isError)
-    return <Failure what="Quotas" error={list.error} onRetry={() => void list.refetch()} />
-  const menuOf = (row: EntityQuotas): readonly MenuEntry[] => [
-    { id: 'edit', label: 'Edit…', disabledReason, onSelect: () => setEdited(row.entity) },
+  if (quotasQuery.data === undefined && quotasQuery.isError)
+    return <Failure what="Quotas" error={quotasQuery.error} onRetry={() => void quotasQuery.refetch()} />
+  const menuEntriesOf = (row: EntityQuotas): readonly MenuEntry[] => [
+    { id: 'edit', label: 'Edit…', disabledReason, onSelect: () => setEditedEntity(row.entity) },
     'divider',
-    { id: 'remove', label: 'Remove…', isDanger: true, disabledReason, onSelect: () => setRemoved(row) },
+    {
+      id: 'remove',
+      label: 'Remove…',
+      isDanger: true,
+      disabledReason,
+      onSelect: () => setQuotasToRemove(row),
+    },
   ]
   return (
     <>
-      {quotas.length > 0 && <ClientLimits quotas={quotas} resolve={resolve} />}
+      {quotas.length > 0 && <ClientLimits quotas={quotas} resolveQuota={resolveQuota} />}
       <DataTable
         label="Quotas"
         rows={quotas}
         rowKey={({ entity }) => entityKey(entity)}
-        columns={[...columns, menuColumn(({ entity }) => entityText(entity), menuOf)]}
+        columns={[...columns, menuColumn(({ entity }) => entityText(entity), menuEntriesOf)]}
         storageKey="quotas"
         defaultSort={{ columnId: 'entity', isDescending: false }}
-        isLoading={list.isPending}
+        isLoading={quotasQuery.isPending}
         empty={
           <EmptyState title="No quotas">
             No client is throttled. A quota limits the traffic of a user, a client id or an IP address.
           </EmptyState>
         }
-        onOpen={({ entity }) => setEdited(entity)}
-        rowMenu={menuOf}
+        onOpen={({ entity }) => setEditedEntity(entity)}
+        rowMenu={menuEntriesOf}
       />
-      {edited !== null && <QuotaDialog quotas={quotas} edited={edited} onClose={() => setEdited(null)} />}
-      {isAdding && <QuotaDialog quotas={quotas} edited={null} onClose={onAdded} />}
-      {removed !== null && (
+      {editedEntity !== null && (
+        <QuotaDialog quotas={quotas} editedEntity={editedEntity} onClose={() => setEditedEntity(null)} />
+      )}
+      {isAdding && <QuotaDialog quotas={quotas} editedEntity={null} onClose={onAddDialogClose} />}
+      {quotasToRemove !== null && (
         <ChangeDialog
           title="Remove quotas"
           confirmLabel="Remove quotas"
           changes={QuotaName.options
-            .filter((quota) => quota in removed.values)
-            .map((quota) => ({ type: 'quota', entity: removed.entity, quota, value: null }))}
-          onClose={() => setRemoved(null)}
+            .filter((quota) => quota in quotasToRemove.values)
+            .map((quota) => ({ type: 'quota', entity: quotasToRemove.entity, quota, value: null }))}
+          onClose={() => setQuotasToRemove(null)}
         >
           <p className="secondary">
-            Removes all quotas of the {entityText(removed.entity)}. Less specific quotas still apply. You can
-            undo this change.
+            Removes all quotas of the {entityText(quotasToRemove.entity)}. Less specific quotas still apply.
+            You can undo this change.
           </p>
         </ChangeDialog>
       )}
@@ -84,10 +98,10 @@ export function QuotaList({
 
 function ClientLimits({
   quotas,
-  resolve,
+  resolveQuota,
 }: {
   readonly quotas: readonly EntityQuotas[]
-  readonly resolve: QuotaResolver
+  readonly resolveQuota: QuotaResolver
 }) {
   const [user, setUser] = usePageState('quota.user', '', asText)
   const [clientId, setClientId] = usePageState('quota.clientId', '', asText)
@@ -122,7 +136,7 @@ function ClientLimits({
         {QuotaName.options
           .filter((name) => appliesTo(name, client))
           .map((name) => {
-            const limit = resolve(client, name)
+            const limit = resolveQuota(client, name)
             return (
               <div key={name}>
                 <dt className="muted">{QUOTA_TEXTS[name].label}</dt>
@@ -140,7 +154,7 @@ function ClientLimits({
   )
 }
 
-function columnsOf(resolve: QuotaResolver): readonly Column<EntityQuotas>[] {
+function createColumns(resolveQuota: QuotaResolver): readonly Column<EntityQuotas>[] {
   return [
     {
       id: 'entity',
@@ -155,12 +169,12 @@ function columnsOf(resolve: QuotaResolver): readonly Column<EntityQuotas>[] {
       (name): Column<EntityQuotas> => ({
         id: name,
         header: QUOTA_TEXTS[name].label,
-        hint: `${name} on each broker. A value in brackets comes from another entity`,
+        hint: `${name} on each broker. A value in parentheses is set on another entity`,
         width: 140,
         isNumeric: true,
-        sortBy: ({ entity }) => resolve(entity, name)?.value ?? null,
+        sortBy: ({ entity }) => resolveQuota(entity, name)?.value ?? null,
         cell: ({ entity, values }) => {
-          const limit = resolve(entity, name)
+          const limit = resolveQuota(entity, name)
           if (limit === null) return <span className="muted">–</span>
           const text = formatQuota(name, limit.value)
           if (entityKey(limit.source) === entityKey(entity)) return text

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import type { QuotaEntity } from '#contract/quotas'
-import { editableQuota, parseQuota, quotaResolver } from './quota-values.ts'
+import { createQuotaResolver, formatQuotaForInput, parseQuota } from './quota-values.ts'
 
 const RATE = 'producer_byte_rate'
 
-it('selects quotas in the order of the Kafka documentation', () => {
-  const order: readonly QuotaEntity[] = [
+it('resolves quotas in the order of precedence that Kafka documents', () => {
+  const entitiesByPrecedence: readonly QuotaEntity[] = [
     { user: 'u', 'client-id': 'c' },
     { user: 'u', 'client-id': null },
     { user: 'u' },
@@ -15,16 +15,18 @@ it('selects quotas in the order of the Kafka documentation', () => {
     { 'client-id': 'c' },
     { 'client-id': null },
   ]
-  const quotas = order.map((entity) => ({ entity, values: { [RATE]: 1 } }))
-  const sources = order.map(
-    (_, index) => quotaResolver(quotas.slice(index).reverse())({ user: 'u', 'client-id': 'c' }, RATE)?.source,
+  const quotas = entitiesByPrecedence.map((entity) => ({ entity, values: { [RATE]: 1 } }))
+  const sources = entitiesByPrecedence.map(
+    (_, index) =>
+      createQuotaResolver(quotas.slice(index).reverse())({ user: 'u', 'client-id': 'c' }, RATE)?.source,
   )
-  expect(sources).toEqual(order)
-  expect(quotaResolver(quotas)({ user: 'u' }, 'consumer_byte_rate')).toBeNull()
+  expect(sources).toEqual(entitiesByPrecedence)
+  expect(createQuotaResolver(quotas)({ user: 'u' }, 'consumer_byte_rate')).toBeNull()
 })
 
-it('edits a value without rounding it, and rejects invalid values', () => {
-  for (const value of [1_048_576, 1_048_577]) expect(parseQuota(RATE, editableQuota(RATE, value))).toBe(value)
+it('formats and parses a value without rounding it, and rejects invalid values', () => {
+  for (const value of [1_048_576, 1_048_577])
+    expect(parseQuota(RATE, formatQuotaForInput(RATE, value))).toBe(value)
   expect(parseQuota(RATE, '5 MiB/s')).toBe(5_242_880)
   for (const text of ['fast', '0', '-1']) expect(parseQuota(RATE, text)).toBeNaN()
 })

@@ -1,4 +1,4 @@
-/** The units of quotas, and the quota that applies to a client. */
+/** Formats and parses quota values, and finds the quota that applies to a client. */
 import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/quotas'
 import { formatBytes, parseBytes } from '../../../lib/format-bytes.ts'
 
@@ -10,7 +10,7 @@ export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; r
   connection_creation_rate: { label: 'Connections', help: 'New connections per second' },
 }
 
-const isBytes = (name: QuotaName) => name.endsWith('byte_rate')
+const isByteRate = (name: QuotaName) => name.endsWith('byte_rate')
 
 export function appliesTo(name: QuotaName, entity: QuotaEntity): boolean {
   return (name === 'connection_creation_rate') === (entity.ip !== undefined)
@@ -18,30 +18,32 @@ export function appliesTo(name: QuotaName, entity: QuotaEntity): boolean {
 
 export function formatQuota(name: QuotaName, value: number): string {
   if (name === 'request_percentage') return `${value} %`
-  return `${isBytes(name) ? formatBytes(value) : value}/s`
+  return `${isByteRate(name) ? formatBytes(value) : value}/s`
 }
 
 /** Formats a quota for an input field. Uses a unit only if no rounding is needed. */
-export function editableQuota(name: QuotaName, value: number | undefined): string {
+export function formatQuotaForInput(name: QuotaName, value: number | undefined): string {
   if (value === undefined) return ''
-  return isBytes(name) && parseBytes(formatBytes(value)) === value ? formatBytes(value) : String(value)
+  return isByteRate(name) && parseBytes(formatBytes(value)) === value ? formatBytes(value) : String(value)
 }
 
 /** Returns null for an empty string, and NaN for an invalid one. */
 export function parseQuota(name: QuotaName, text: string): number | null {
   if (text.trim() === '') return null
   const amount = text.trim().replace(/(\/s|%)$/, '')
-  const value = isBytes(name) ? (parseBytes(amount) ?? Number.NaN) : Number(amount)
+  const value = isByteRate(name) ? (parseBytes(amount) ?? Number.NaN) : Number(amount)
   return Number.isFinite(value) && value > 0 ? value : Number.NaN
 }
 
-/** Returns the entities that can limit a client, most specific first. Source: Kafka's DefaultQuotaCallback. */
-function candidatesOf(entity: QuotaEntity): readonly QuotaEntity[] {
+/**
+ * Returns the entities whose quotas can apply to a client, most specific first. Source: Kafka's DefaultQuotaCallback.
+ */
+function entitiesByPrecedence(entity: QuotaEntity): readonly QuotaEntity[] {
   const { user = null, 'client-id': clientId = null, ip } = entity
   if (ip !== undefined) return [{ ip }, { ip: null }]
-  const clients = [{ 'client-id': clientId }, { 'client-id': null }, {}]
+  const clientParts = [{ 'client-id': clientId }, { 'client-id': null }, {}]
   return [{ user }, { user: null }, {}].flatMap((userPart) =>
-    clients.map((clientPart) => ({ ...userPart, ...clientPart })),
+    clientParts.map((clientPart) => ({ ...userPart, ...clientPart })),
   )
 }
 
@@ -54,11 +56,11 @@ export type QuotaResolver = (
   name: QuotaName,
 ) => { readonly value: number; readonly source: QuotaEntity } | null
 
-export function quotaResolver(quotas: readonly EntityQuotas[]): QuotaResolver {
-  const byEntity = new Map(quotas.map(({ entity, values }) => [entityKey(entity), values]))
+export function createQuotaResolver(quotas: readonly EntityQuotas[]): QuotaResolver {
+  const valuesByEntity = new Map(quotas.map(({ entity, values }) => [entityKey(entity), values]))
   return (client, name) => {
-    for (const source of candidatesOf(client)) {
-      const value = byEntity.get(entityKey(source))?.[name]
+    for (const source of entitiesByPrecedence(client)) {
+      const value = valuesByEntity.get(entityKey(source))?.[name]
       if (value !== undefined) return { value, source }
     }
     return null

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Acl, aclText } from '#contract/acls'
-import { readAcls, writeAcls } from './acl-file.ts'
+import { formatAcls, parseAcls } from './acl-file.ts'
 
 const ACL: Acl = {
   principal: `User:CN=o'neil, O="Shop"`,
@@ -12,16 +12,16 @@ const ACL: Acl = {
   resourceName: '$a b',
 }
 
-it.each(['csv', 'json', 'sh'] as const)('reads its own export as %s', (format) => {
+it.each(['csv', 'json', 'sh'] as const)('reads back the ACLs that it exported as %s', (format) => {
   const acls: readonly Acl[] = [
     ACL,
     { ...ACL, host: '*', resourceType: 'CLUSTER', pattern: 'LITERAL', resourceName: 'kafka-cluster' },
   ]
-  expect(readAcls(writeAcls(acls, format))).toEqual({ acls, problem: null })
+  expect(parseAcls(formatAcls(acls, format))).toEqual({ acls, problem: null })
 })
 
 it('reads a multi-line command with the --consumer option', () => {
-  const { acls } = readAcls(
+  const { acls } = parseAcls(
     'bin/kafka-acls.sh --bootstrap-server b:9092 --add \\\n --allow-principal User:a --consumer --topic=t --group g',
   )
   expect(acls.map(aclText)).toEqual([
@@ -41,5 +41,5 @@ it.each([
   [JSON.stringify({ ...ACL, hosts: '1' }), 'unknown field “hosts”'],
   ['[{', 'JSON'],
 ])('rejects %s', (text, problem) => {
-  expect(readAcls(text)).toEqual({ acls: [], problem: expect.stringContaining(problem) })
+  expect(parseAcls(text)).toEqual({ acls: [], problem: expect.stringContaining(problem) })
 })

@@ -1,6 +1,6 @@
-/** Writes and reads ACLs as CSV, JSON and kafka-acls.sh commands. */
+/** Formats and parses ACLs as CSV, JSON and kafka-acls.sh commands. */
 import Papa from 'papaparse'
-import { Acl, ANY_NAME, aclCommand, aclKey } from '#contract/acls'
+import { ACL_WILDCARD, Acl, aclCommand, aclKey } from '#contract/acls'
 import { shellCommand } from '#contract/shell-command'
 import { readCommands } from './read-commands.ts'
 
@@ -24,7 +24,7 @@ const ALIASES: Readonly<Record<string, keyof Acl>> = {
   permissiontype: 'permission',
 }
 
-export function writeAcls(acls: readonly Acl[], format: AclFormat): string {
+export function formatAcls(acls: readonly Acl[], format: AclFormat): string {
   switch (format) {
     case 'json':
       return `${JSON.stringify(acls, [...COLUMNS], 2)}\n`
@@ -40,41 +40,46 @@ export function writeAcls(acls: readonly Acl[], format: AclFormat): string {
   }
 }
 
-/** Parses ACLs in any supported format. If one ACL is invalid, returns the problem and no ACLs. */
-export function readAcls(text: string): { readonly acls: readonly Acl[]; readonly problem: string | null } {
+/** Parses ACLs in any supported format. If any ACL is invalid, returns an error message and no ACLs. */
+export function parseAcls(text: string): { readonly acls: readonly Acl[]; readonly problem: string | null } {
   try {
-    const acls = rowsOf(text.trim()).map(toAcl)
+    const acls = parseRows(text.trim()).map(toAcl)
     return { acls: [...new Map(acls.map((acl) => [aclKey(acl), acl])).values()], problem: null }
   } catch (error) {
     return { acls: [], problem: error instanceof Error ? error.message : String(error) }
   }
 }
 
-function rowsOf(text: string): readonly unknown[] {
+function parseRows(text: string): readonly unknown[] {
   if (/^[[{]/.test(text)) return [JSON.parse(text)].flat()
   if (/^[^\s,]*kafka-acls(\.\w+)?\s/m.test(text)) return readCommands(text)
   return Papa.parse(text, { header: true, skipEmptyLines: 'greedy' }).data
 }
 
-/** @throws SyntaxError with the number of the ACL and its invalid field. */
+/**
+ * @throws SyntaxError if the row is invalid. The message gives the position of the ACL and the name of the invalid
+ * field.
+ */
 function toAcl(row: unknown, index: number): Acl {
   const fields = Object.entries(row ?? {}).map(([key, value]: [string, unknown]) => {
-    const lower = key.toLowerCase().replace(/[\s_]/g, '')
-    const name = COLUMNS.find((column) => column.toLowerCase() === lower) ?? ALIASES[lower]
+    const normalizedKey = key.toLowerCase().replace(/[\s_]/g, '')
+    const name = COLUMNS.find((column) => column.toLowerCase() === normalizedKey) ?? ALIASES[normalizedKey]
     // Reject unknown fields: if a misspelled `host` were ignored, the ACL would apply to all hosts.
     if (name === undefined)
       throw new SyntaxError(
         `ACL ${index + 1} has the unknown field “${key}”. The fields are ${COLUMNS.join(', ')}.`,
       )
     const schema = Acl.shape[name]
-    const constant = String(value).toUpperCase().replace(/[\s_]/g, '')
+    const normalizedValue = String(value).toUpperCase().replace(/[\s_]/g, '')
     return [
       name,
-      'options' in schema ? schema.options.find((option) => option.replaceAll('_', '') === constant) : value,
+      'options' in schema
+        ? schema.options.find((option) => option.replaceAll('_', '') === normalizedValue)
+        : value,
     ]
   })
-  const parsed = Acl.safeParse({ host: ANY_NAME, pattern: 'LITERAL', ...Object.fromEntries(fields) })
-  if (parsed.success) return parsed.data
-  const [issue] = parsed.error.issues
+  const parseResult = Acl.safeParse({ host: ACL_WILDCARD, pattern: 'LITERAL', ...Object.fromEntries(fields) })
+  if (parseResult.success) return parseResult.data
+  const [issue] = parseResult.error.issues
   throw new SyntaxError(`ACL ${index + 1} has no valid ${issue?.path.join('.')}. ${issue?.message}`)
 }

@@ -1,10 +1,10 @@
-/** Parses `kafka-acls.sh --add` commands into ACLs. Source: AclCommand. */
+/** Parses `kafka-acls.sh --add` commands into ACLs. Source: Kafka's AclCommand. */
 import { split } from 'shlex'
-import { AclResourceType, ANY_NAME, CLUSTER_RESOURCE, RESOURCE_FLAGS } from '#contract/acls'
+import { ACL_WILDCARD, AclResourceType, CLUSTER_RESOURCE, RESOURCE_FLAGS } from '#contract/acls'
 
 type Options = ReadonlyMap<string, readonly string[]>
 
-const SWITCHES: ReadonlySet<string> = new Set([
+const OPTIONS_WITHOUT_VALUE: ReadonlySet<string> = new Set([
   '--add',
   '--force',
   '--cluster',
@@ -24,20 +24,23 @@ const OPTIONS_WITH_VALUE: ReadonlySet<string> = new Set([
   '--resource-pattern-type',
 ])
 
-const ROLES: Readonly<Record<string, Partial<Record<AclResourceType, readonly string[]>>>> = {
-  '--producer': { TOPIC: ['Write', 'Describe', 'Create'], TRANSACTIONAL_ID: ['Write', 'Describe'] },
-  '--consumer': { TOPIC: ['Read', 'Describe'], GROUP: ['Read'] },
-}
+const OPERATIONS_BY_ROLE_FLAG: Readonly<Record<string, Partial<Record<AclResourceType, readonly string[]>>>> =
+  {
+    '--producer': { TOPIC: ['Write', 'Describe', 'Create'], TRANSACTIONAL_ID: ['Write', 'Describe'] },
+    '--consumer': { TOPIC: ['Read', 'Describe'], GROUP: ['Read'] },
+  }
 
-/** Returns ACLs that are not validated yet. @throws SyntaxError for a command that does not add ACLs. */
+/**
+ * Returns the ACLs of the commands without validating them. @throws SyntaxError for a command that does not add ACLs.
+ */
 export function readCommands(text: string): readonly object[] {
   const lines = text
     .replace(/\\\r?\n/g, ' ')
     .split('\n')
     .filter((line) => !/^\s*(#|$)/.test(line))
   return lines.flatMap((line, index) => {
-    const options = optionsOf(split(line).slice(1), index + 1)
-    const acls = resourcesOf(options).flatMap((resource) =>
+    const options = parseOptions(split(line).slice(1), index + 1)
+    const acls = resourceOperationsOf(options).flatMap((resource) =>
       principalsOf(options).map((principal) => ({ ...resource, ...principal })),
     )
     if (acls.length > 0 && options.has('--add')) return acls
@@ -45,24 +48,24 @@ export function readCommands(text: string): readonly object[] {
   })
 }
 
-function optionsOf(words: readonly string[], commandNumber: number): Options {
-  const rest = words.flatMap((word) => /^(--[\w-]+)=(.*)$/.exec(word)?.slice(1) ?? word)
+function parseOptions(words: readonly string[], commandNumber: number): Options {
+  const remainingArgs = words.flatMap((word) => /^(--[\w-]+)=(.*)$/.exec(word)?.slice(1) ?? word)
   const options = new Map<string, readonly string[]>()
-  for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
-    if (SWITCHES.has(name)) options.set(name, name === '--cluster' ? [CLUSTER_RESOURCE] : [])
+  for (let name = remainingArgs.shift(); name !== undefined; name = remainingArgs.shift()) {
+    if (OPTIONS_WITHOUT_VALUE.has(name)) options.set(name, name === '--cluster' ? [CLUSTER_RESOURCE] : [])
     else if (OPTIONS_WITH_VALUE.has(name))
-      options.set(name, [...(options.get(name) ?? []), rest.shift() ?? ''])
+      options.set(name, [...(options.get(name) ?? []), remainingArgs.shift() ?? ''])
     else throw new SyntaxError(`Command ${commandNumber} contains ${name}, which Loupe cannot import.`)
   }
   return options
 }
 
-function resourcesOf(options: Options): readonly object[] {
-  const roles = Object.entries(ROLES).filter(([name]) => options.has(name))
+function resourceOperationsOf(options: Options): readonly object[] {
+  const roles = Object.entries(OPERATIONS_BY_ROLE_FLAG).filter(([name]) => options.has(name))
   return AclResourceType.options.flatMap((resourceType) => {
     const operations =
       roles.length > 0
-        ? roles.flatMap(([, role]) => role[resourceType] ?? [])
+        ? roles.flatMap(([, operationsByResourceType]) => operationsByResourceType[resourceType] ?? [])
         : (options.get('--operation') ?? ['All'])
     const pattern =
       resourceType === 'CLUSTER' ? 'literal' : (options.get('--resource-pattern-type')?.[0] ?? 'literal')
@@ -74,7 +77,7 @@ function resourcesOf(options: Options): readonly object[] {
 
 function principalsOf(options: Options): readonly object[] {
   return ['allow', 'deny'].flatMap((permission) => {
-    const hosts = options.get(`--${permission}-host`) ?? [ANY_NAME]
+    const hosts = options.get(`--${permission}-host`) ?? [ACL_WILDCARD]
     return (options.get(`--${permission}-principal`) ?? []).flatMap((principal) =>
       hosts.map((host) => ({ principal, permission, host })),
     )

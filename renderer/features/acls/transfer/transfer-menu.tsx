@@ -11,17 +11,17 @@ import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { OpenFileButton } from '../../../ui/open-file-button.tsx'
 import { TextArea } from '../../../ui/text-field.tsx'
 import { AclPreview } from '../acl-preview.tsx'
-import { type AclFormat, readAcls, writeAcls } from './acl-file.ts'
+import { type AclFormat, formatAcls, parseAcls } from './acl-file.ts'
 
 /** Imports and exports ACLs. */
 export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
   const [isImporting, setIsImporting] = useState(false)
   const { readOnlyReason } = useGuardedAction()
-  const exportAs = (format: AclFormat, name: string): MenuEntry => ({
+  const exportMenuEntry = (format: AclFormat, name: string): MenuEntry => ({
     id: format,
     label: `Export as ${name}`,
     disabledReason: acls.length === 0 ? 'The cluster has no ACLs.' : null,
-    onSelect: () => saveFile(`acls.${format}`, writeAcls(acls, format)),
+    onSelect: () => saveFile(`acls.${format}`, formatAcls(acls, format)),
   })
   return (
     <>
@@ -36,30 +36,30 @@ export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
             onSelect: () => setIsImporting(true),
           },
           'divider',
-          exportAs('csv', 'CSV'),
-          exportAs('json', 'JSON'),
-          exportAs('sh', 'kafka-acls commands'),
+          exportMenuEntry('csv', 'CSV'),
+          exportMenuEntry('json', 'JSON'),
+          exportMenuEntry('sh', 'kafka-acls commands'),
         ]}
       >
         <IconButton label="Import and export" icon={<Ellipsis size={16} />} />
       </MenuButton>
-      {isImporting && <ImportDialog existing={acls} onClose={() => setIsImporting(false)} />}
+      {isImporting && <ImportDialog existingAcls={acls} onClose={() => setIsImporting(false)} />}
     </>
   )
 }
 
 function ImportDialog({
-  existing,
+  existingAcls,
   onClose,
 }: {
-  readonly existing: readonly Acl[]
+  readonly existingAcls: readonly Acl[]
   readonly onClose: () => void
 }) {
   const [text, setText] = useState('')
-  const { acls, problem } = useMemo(() => readAcls(text), [text])
-  const existingKeys = new Set(existing.map(aclKey))
-  const missing = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
-  const newAcls = missing.slice(0, MAX_CHANGES)
+  const { acls, problem } = useMemo(() => parseAcls(text), [text])
+  const existingKeys = new Set(existingAcls.map(aclKey))
+  const missingAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
+  const newAcls = missingAcls.slice(0, MAX_CHANGES)
   return (
     <ChangeDialog
       title="Import ACLs"
@@ -80,8 +80,9 @@ function ImportDialog({
       <OpenFileButton onOpen={setText} />
       {acls.length > 0 && (
         <p className="secondary">
-          {missing.length} new, {acls.length - missing.length} in the cluster already. No ACL is deleted.
-          {missing.length > MAX_CHANGES &&
+          {missingAcls.length} new, {acls.length - missingAcls.length} already in the cluster. No ACL is
+          deleted.
+          {missingAcls.length > MAX_CHANGES &&
             ` One import adds at most ${MAX_CHANGES} ACLs. Import the text again to add the rest.`}
         </p>
       )}

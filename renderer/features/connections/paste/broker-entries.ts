@@ -1,28 +1,29 @@
-import type { Entries } from './read-entries.ts'
+import type { ConfigEntries } from './read-entries.ts'
 
-const THIS_MACHINE = /^(localhost|127\.0\.0\.1):/
+const LOCALHOST_PATTERN = /^(localhost|127\.0\.0\.1):/
 
 /**
- * Derives settings for a client on this machine from broker configs, such as those in a Docker Compose file. Returns
- * null if the text configures no broker. It ignores the client settings of other services in the file, because their
- * addresses and paths exist only inside containers.
+ * Uses broker configs, such as those in a Docker Compose file, to derive the settings for a client that runs on this
+ * machine. Returns null if the entries contain no broker config. Ignores the client settings of other services in the
+ * file, because their addresses and paths exist only inside containers.
  */
-export function brokerEntries(entries: Entries): Entries | null {
-  const valuesOf = (suffix: string) =>
+export function clientEntriesFromBrokerConfig(entries: ConfigEntries): ConfigEntries | null {
+  const valuesBySuffix = (suffix: string) =>
     entries.filter(([name]) => name.endsWith(suffix)).flatMap(([, value]) => value.split(/\s*,\s*/))
-  const redpanda = entries.flatMap(
+  const redpandaListeners = entries.flatMap(
     ([, value]) => /--advertise-kafka-addr[\s=,]+(\S+?)(?=,?--|\s|$)/.exec(value)?.[1]?.split(',') ?? [],
   )
-  const listeners = [...valuesOf('advertised.listeners'), ...redpanda].map((listener) => {
+  const listeners = [...valuesBySuffix('advertised.listeners'), ...redpandaListeners].map((listener) => {
     const [address = '', name = ''] = listener.split('://').reverse()
     return { name, address: address.replace(/^:/, 'localhost:') }
   })
-  const selectedListener = listeners.findLast(({ address }) => THIS_MACHINE.test(address)) ?? listeners[0]
+  const selectedListener =
+    listeners.findLast(({ address }) => LOCALHOST_PATTERN.test(address)) ?? listeners[0]
   if (selectedListener === undefined) {
-    const port = /(\d+):9092\b/.exec(valuesOf('.ports').join())?.[1]
+    const port = /(\d+):9092\b/.exec(valuesBySuffix('.ports').join())?.[1]
     return port === undefined ? null : [['bootstrap.servers', `localhost:${port}`]]
   }
-  const protocolMapping = valuesOf('listener.security.protocol.map').find((pair) =>
+  const protocolMapping = valuesBySuffix('listener.security.protocol.map').find((pair) =>
     pair.startsWith(`${selectedListener.name}:`),
   )
   const protocol =
@@ -38,6 +39,6 @@ export function brokerEntries(entries: Entries): Entries | null {
         .join(),
     ],
     ['security.protocol', protocol],
-    ['sasl.mechanism', valuesOf('sasl.enabled.mechanisms')[0] ?? 'PLAIN'],
+    ['sasl.mechanism', valuesBySuffix('sasl.enabled.mechanisms')[0] ?? 'PLAIN'],
   ]
 }

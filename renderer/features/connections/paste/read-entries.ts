@@ -4,48 +4,51 @@
  */
 import { parseAllDocuments } from 'yaml'
 
-/** Names and values in the order of the text. The names are in lower case, with dots between their parts. */
-export type Entries = readonly (readonly [name: string, value: string])[]
+/**
+ * Config names and values, in the order in which they appear in the text. The names are in lower case, with dots
+ * between their parts.
+ */
+export type ConfigEntries = readonly (readonly [name: string, value: string])[]
 
-/** Maximum depth of YAML. Deeper values are ignored. */
+/** The maximum nesting depth of a YAML document. Values that are nested deeper are ignored. */
 const MAX_DEPTH = 20
 
 /** Returns the entries; an empty list if the text has none. */
-export function readEntries(text: string): Entries {
+export function readEntries(text: string): ConfigEntries {
   const readers = [readCommand, readYaml, readQuotedPairs, readProperties]
-  for (const read of readers) {
-    const entries = read(text)
+  for (const reader of readers) {
+    const entries = reader(text)
     if (entries.length > 0)
-      return entries.map(([name, value]) => [normalizeName(name), withDefaults(value.trim())])
+      return entries.map(([name, value]) => [normalizeName(name), substituteVariableDefaults(value.trim())])
   }
   return []
 }
 
 /** Replaces Spring and Docker Compose variables with their default values. */
-function withDefaults(value: string): string {
+function substituteVariableDefaults(value: string): string {
   return value.replaceAll(/\$\{[\w.-]+:-?([^{}]*)\}/g, '$1')
 }
 
-/** `SASL_MECHANISM`, `sasl-mechanism` and `sasl.mechanism` are the same setting. */
+/** Converts names such as `SASL_MECHANISM` and `sasl-mechanism` to the form `sasl.mechanism`. */
 function normalizeName(name: string): string {
   return name.trim().toLowerCase().replaceAll(/[_-]/g, '.')
 }
 
 /** Reads a command line such as `kcat -b broker:9093 -X security.protocol=SASL_SSL`. */
-function readCommand(text: string): Entries {
+function readCommand(text: string): ConfigEntries {
   if (!/^\s*(\$\s*)?(kcat|kafkacat|rpk)\s/.test(text)) return []
   const words = text.replaceAll('\\\n', ' ').match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []
-  const unquoted = words.map((word) => word.replaceAll(/(["'])(.*?)\1/g, '$2'))
-  return unquoted.flatMap((word, index): Entries => {
-    const next = unquoted[index + 1] ?? ''
-    if (word === '-b' || word === '--brokers') return [['bootstrap.servers', next]]
+  const unquotedWords = words.map((word) => word.replaceAll(/(["'])(.*?)\1/g, '$2'))
+  return unquotedWords.flatMap((word, index): ConfigEntries => {
+    const nextWord = unquotedWords[index + 1] ?? ''
+    if (word === '-b' || word === '--brokers') return [['bootstrap.servers', nextWord]]
     if (word === '-X')
-      return [splitPair(next.replace(/^(user|pass)=/, 'rpk.$&'))].filter((pair) => pair !== null)
+      return [splitPair(nextWord.replace(/^(user|pass)=/, 'rpk.$&'))].filter((pair) => pair !== null)
     return word.startsWith('-X') ? [splitPair(word.slice(2))].filter((pair) => pair !== null) : []
   })
 }
 
-function readProperties(text: string): Entries {
+function readProperties(text: string): ConfigEntries {
   return text
     .replaceAll(/\\\r?\n\s*/g, '')
     .replaceAll(/\\([\\:=])/g, '$1')
@@ -64,18 +67,20 @@ function splitPair(text: string): readonly [string, string] | null {
 }
 
 /** Reads pairs such as `"bootstrap.servers": "a:9092"` in JSON, Python or JavaScript, and Java `put` calls. */
-function readQuotedPairs(text: string): Entries {
+function readQuotedPairs(text: string): ConfigEntries {
   const pairs = text
     .replaceAll(/\b(?:put|setProperty)\(("[\w.]+"),/g, '$1:')
     .matchAll(/(["'])([\w.-]+)\1\s*(?:[:=]|=>)\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([\w.]+))/g)
-  return [...pairs].map(([, , name = '', double, single, plain]) => [
+  return [...pairs].map(([, , name = '', doubleQuotedValue, singleQuotedValue, unquotedValue]) => [
     name,
-    (double ?? single ?? plain ?? '').replaceAll('\\n', '\n').replaceAll(/\\(.)/g, '$1'),
+    (doubleQuotedValue ?? singleQuotedValue ?? unquotedValue ?? '')
+      .replaceAll('\\n', '\n')
+      .replaceAll(/\\(.)/g, '$1'),
   ])
 }
 
 /** Reads YAML or JSON and flattens nested keys. Ignores all documents after the first, such as Spring profiles. */
-function readYaml(text: string): Entries {
+function readYaml(text: string): ConfigEntries {
   let value: unknown
   try {
     value = parseAllDocuments(text, { schema: 'failsafe' })
@@ -87,7 +92,7 @@ function readYaml(text: string): Entries {
   return typeof value === 'object' && value !== null ? flatten(value, '', 0) : []
 }
 
-function flatten(value: unknown, path: string, depth: number): Entries {
+function flatten(value: unknown, path: string, depth: number): ConfigEntries {
   if (depth > MAX_DEPTH || value === null || value === undefined) return []
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value
@@ -101,8 +106,8 @@ function flatten(value: unknown, path: string, depth: number): Entries {
   }
   if (typeof value === 'object') {
     if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // rpk's `tls: {}`
-    return Object.entries(value).flatMap(([name, part]) =>
-      flatten(part, path === '' ? name : `${path}.${name}`, depth + 1),
+    return Object.entries(value).flatMap(([name, childValue]) =>
+      flatten(childValue, path === '' ? name : `${path}.${name}`, depth + 1),
     )
   }
   return [[path, typeof value === 'string' ? value : JSON.stringify(value)]]

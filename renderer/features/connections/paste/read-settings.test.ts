@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readSettings } from './read-settings.ts'
-import { understoodNames } from './understood-names.ts'
+import { recognizedSettingNames } from './recognized-setting-names.ts'
 
 describe('readSettings', () => {
   it.each([
@@ -20,7 +20,7 @@ describe('readSettings', () => {
     ['PLAINTEXT://a:9092', 'a:9092'],
     ['[::1]:9092', '[::1]:9092'],
     ["conf = {'bootstrap.servers': 'a:9092', 'client.id': socket.gethostname()}", 'a:9092'],
-  ])('finds the servers in %j', (text, expected) => {
+  ])('finds the bootstrap servers in %j', (text, expected) => {
     expect(readSettings(text)?.bootstrapServers).toBe(expected)
   })
 
@@ -59,7 +59,7 @@ describe('readSettings', () => {
         { name: 'acks', reason: 'not needed for a connection' },
       ],
     })
-    expect(settings && understoodNames(settings).join(', ')).toBe(
+    expect(settings && recognizedSettingNames(settings).join(', ')).toBe(
       '2 servers, SASL_SSL, SCRAM-SHA-512, user billing, password, trusted certificates',
     )
   })
@@ -83,7 +83,7 @@ spring:
     })
   })
 
-  it('reads the environment in a Docker Compose file', () => {
+  it('reads the environment variables in a Docker Compose file', () => {
     const settings = readSettings(`
 services:
   ui:
@@ -97,7 +97,7 @@ services:
     })
   })
 
-  it('selects the listener for this machine in a Docker Compose file', () => {
+  it('selects the `localhost` listener in a Docker Compose file', () => {
     const settings = readSettings(`
 services:
   one:
@@ -120,7 +120,7 @@ services:
     'rpk topic list -X brokers=a:1 -X tls.enabled=true -X sasl.mechanism=SCRAM-SHA-256 -X user=u -X pass="007"',
     'kafka_api:\n  brokers: [a:1]\n  tls: {}\n  sasl:\n    user: u\n    password: 007\n    mechanism: SCRAM-SHA-256',
     'KafkaProducer(\n bootstrap_servers=["a:1"],\n security_protocol="SASL_SSL",\n sasl_plain_username="u",\n sasl_plain_password="007",\n)',
-  ])('reads the login in %j', (text) => {
+  ])('reads the SASL credentials from %j', (text) => {
     expect(readSettings(text)).toMatchObject({
       bootstrapServers: 'a:1',
       security: { protocol: 'SASL_SSL', username: 'u' },
@@ -143,7 +143,7 @@ services:
       'ssl.truststore.certificates=-----BEGIN X----- \\\n AB \\\n -----END X-----',
       { trustStore: '-----BEGIN X-----\nAB\n-----END X-----' },
     ],
-  ])('reads %j', (text, security) => {
+  ])('reads the security settings from %j', (text, security) => {
     expect(readSettings(text)?.security).toMatchObject(security)
   })
 
@@ -206,7 +206,7 @@ sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;`)
     ['security.protocol=TLS', 'TLS is not a security protocol'],
     ['sasl.kerberos.keytab=/a.keytab', 'Loupe does not support this setting'],
     ['sasl.password={{ API_SECRET }}', 'has a placeholder. Enter the value below'],
-  ])('gives the reason why it does not use %s', (line, reason) => {
+  ])('reports why the setting %s is not used', (line, reason) => {
     expect(readSettings(`bootstrap.servers=a:1\n${line}`)?.unused).toMatchObject([{ reason }])
   })
 })

@@ -1,12 +1,12 @@
-/** Finds the settings of a connection in a pasted configuration of any Kafka client. */
+/** Extracts connection settings from a Kafka client configuration that the user has pasted. */
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
   SaslMechanism,
   SecurityProtocol,
 } from '#contract/connections'
-import { brokerEntries } from './broker-entries.ts'
-import { type Entries, readEntries } from './read-entries.ts'
+import { clientEntriesFromBrokerConfig } from './broker-entries.ts'
+import { type ConfigEntries, readEntries } from './read-entries.ts'
 
 /** The reason shown for ignored producer and consumer settings, such as `acks`. */
 export const NOT_NEEDED = 'not needed for a connection'
@@ -17,7 +17,10 @@ interface UnusedSetting {
   readonly reason: string
 }
 
-/** The connection settings found in pasted text. Missing values leave the form unchanged. */
+/**
+ * The connection settings found in pasted text. A setting that is missing from the text leaves its form field
+ * unchanged.
+ */
 export interface PastedSettings {
   readonly bootstrapServers: string | null
   readonly schemaRegistry: string | null
@@ -33,41 +36,49 @@ type CollectedSettings = {
   secrets: ConnectionSecrets
 }
 
-/** Reads one setting. Returns the reason if the connection cannot use its value. */
-type Reader = (value: string, found: CollectedSettings) => string | undefined
+/** Stores the value of one setting in `settings`. If Loupe cannot use the value, returns the reason. */
+type SettingReader = (value: string, settings: CollectedSettings) => string | undefined
 
 /** Returns the settings, or null if the text contains no bootstrap servers and no security settings. */
 export function readSettings(text: string): PastedSettings | null {
-  const found: CollectedSettings = { bootstrapServers: null, schemaRegistry: null, security: {}, secrets: {} }
-  const eventHub = /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"]+/.exec(text)
-  const entries = eventHub === null ? readEntries(text) : eventHubEntries(eventHub[0], eventHub[1] ?? '')
+  const settings: CollectedSettings = {
+    bootstrapServers: null,
+    schemaRegistry: null,
+    security: {},
+    secrets: {},
+  }
+  const eventHubMatch = /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"]+/.exec(text)
+  const entries =
+    eventHubMatch === null ? readEntries(text) : eventHubEntries(eventHubMatch[0], eventHubMatch[1] ?? '')
   const unused: UnusedSetting[] = []
-  // The connection has one trust store and one key store. Registry settings are read first, so that the Kafka client's
-  // settings overwrite them.
-  const isForRegistry = ([name]: Entries[number]) => Number(name.includes('schema.registry.'))
-  for (const [name, value] of brokerEntries(entries) ??
-    entries.toSorted((a, b) => isForRegistry(b) - isForRegistry(a))) {
-    const key = KEYS.find((known) => name === known || name.endsWith(`.${known}`))
-    const reason = key === undefined ? unusedReasonFor(name) : readValue(key, value, found)
+  // Loupe uses the same trust store and key store for Kafka and the schema registry. The registry settings are read
+  // first, so that the Kafka client settings take precedence.
+  const registryRank = ([name]: ConfigEntries[number]) => Number(name.includes('schema.registry.'))
+  for (const [name, value] of clientEntriesFromBrokerConfig(entries) ??
+    entries.toSorted((a, b) => registryRank(b) - registryRank(a))) {
+    const settingName = SETTING_NAMES.find(
+      (knownName) => name === knownName || name.endsWith(`.${knownName}`),
+    )
+    const reason = settingName === undefined ? unusedReasonFor(name) : readValue(settingName, value, settings)
     if (reason !== undefined) unused.push({ name, reason })
   }
-  if (!entries.some(([name]) => name.includes('.'))) found.bootstrapServers ??= readServers(text)
-  addImpliedSettings(found, entries)
-  const isEmpty = found.bootstrapServers === null && Object.keys(found.security).length === 0
-  return isEmpty ? null : { ...found, unused }
+  if (!entries.some(([name]) => name.includes('.'))) settings.bootstrapServers ??= readServers(text)
+  addImpliedSettings(settings, entries)
+  const isEmpty = settings.bootstrapServers === null && Object.keys(settings.security).length === 0
+  return isEmpty ? null : { ...settings, unused }
 }
 
 /** Matches a placeholder such as `{{ API_KEY }}` or `<password>`, even if it is quoted inside a longer value. */
 const PLACEHOLDER = /(?<=^|["':])(\$\{[\w.-]+\}|\{\{[\w -]+\}\}|<[\w -]+>)(?=$|["':])/g
 
-function readValue(key: string, value: string, found: CollectedSettings): string | undefined {
+function readValue(settingName: string, value: string, settings: CollectedSettings): string | undefined {
   const withoutPlaceholders = value.replaceAll(PLACEHOLDER, '')
-  const reason = READERS[key]?.(withPemLines(withoutPlaceholders), found)
+  const reason = READERS[settingName]?.(restorePemLineBreaks(withoutPlaceholders), settings)
   return withoutPlaceholders === value ? reason : 'has a placeholder. Enter the value below'
 }
 
 /** Restores the line breaks of PEM text, because a properties file removes or escapes them. */
-function withPemLines(value: string): string {
+function restorePemLineBreaks(value: string): string {
   if (!value.startsWith('-----BEGIN ') || value.includes('\n')) return value
   return (
     value
@@ -80,7 +91,7 @@ function withPemLines(value: string): string {
 /**
  * Infers missing settings: the security protocol (rpk has no such setting), and the AWS region from an MSK host name.
  */
-function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, entries: Entries): void {
+function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, entries: ConfigEntries): void {
   const hasTls = entries.some(([name, value]) => /(^|\.)tls\./.test(name) && value !== 'false')
   if (hasTls) security.protocol ??= security.mechanism === undefined ? 'SSL' : 'SASL_SSL'
   const region = /\.kafka(?:-serverless)?\.([\w-]+)\.amazonaws\./.exec(bootstrapServers ?? '')?.[1]
@@ -89,19 +100,19 @@ function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, e
   if (security.mechanism !== undefined) security.protocol ??= 'SASL_SSL'
 }
 
-/** Returns the servers in a list of `host:port`; null if there are none. */
+/** Extracts the `host:port` addresses from the text and joins them with commas. Returns null if there are none. */
 function readServers(text: string): string | null {
-  const servers = text
+  const addresses = text
     .split(/[\s,;"']+/)
     .map((part) => part.replace(/^[a-z_]+:\/\//i, ''))
     .filter((part) => /^(\[[0-9a-f:.]+\]|[^\s,:[\]="']+):\d{1,5}$/i.test(part))
-  return servers.length === 0 ? null : servers.join(',')
+  return addresses.length === 0 ? null : addresses.join(',')
 }
 
 /**
  * Azure Event Hubs uses SASL PLAIN with the user name `$ConnectionString`, and the connection string as the password.
  */
-function eventHubEntries(connectionString: string, host: string): Entries {
+function eventHubEntries(connectionString: string, host: string): ConfigEntries {
   return [
     ['bootstrap.servers', `${host}:9093`],
     ['security.protocol', 'SASL_SSL'],
@@ -111,12 +122,12 @@ function eventHubEntries(connectionString: string, host: string): Entries {
   ]
 }
 
-const servers: Reader = (value, found) => {
-  found.bootstrapServers = readServers(value)
-  return found.bootstrapServers === null ? 'has no host:port' : undefined
+const readBootstrapServers: SettingReader = (value, settings) => {
+  settings.bootstrapServers = readServers(value)
+  return settings.bootstrapServers === null ? 'has no host:port' : undefined
 }
 
-const settingReader =
+const securityFieldReader =
   (
     name:
       | 'username'
@@ -128,33 +139,36 @@ const settingReader =
       | 'region'
       | 'extensions'
       | 'serviceName',
-  ): Reader =>
+  ): SettingReader =>
   (value, { security }) => {
-    security[name] = value.replace(/^file:(\/\/)?/, '') // Spring writes paths as URLs
+    security[name] = value.replace(/^file:(\/\/)?/, '') // Spring configs use `file:` URLs for paths
     return undefined
   }
 
 const secretReader =
-  (name: keyof ConnectionSecrets): Reader =>
+  (name: keyof ConnectionSecrets): SettingReader =>
   (value, { secrets }) => {
     secrets[name] = value
     return undefined
   }
 
 /** Appends PEM text, because clients configure the key and the certificate separately. */
-const clientKey: Reader = (value, { secrets }) => {
+const readClientKeyPem: SettingReader = (value, { secrets }) => {
   secrets.clientKey = `${secrets.clientKey ?? ''}${value}\n`
   return undefined
 }
 
-const mechanism: Reader = (value, { security }) => {
-  const parsed = SaslMechanism.safeParse(value.split(',')[0]?.toUpperCase())
-  if (!parsed.success) return `Loupe does not support ${value}`
-  security.mechanism = parsed.data
+const readSaslMechanism: SettingReader = (value, { security }) => {
+  const parseResult = SaslMechanism.safeParse(value.split(',')[0]?.toUpperCase())
+  if (!parseResult.success) return `Loupe does not support ${value}`
+  security.mechanism = parseResult.data
   return undefined
 }
 
-/** Maps JAAS login modules to SASL mechanisms. ScramLoginModule maps to null, because it serves two mechanisms. */
+/**
+ * Maps JAAS login modules to SASL mechanisms. ScramLoginModule maps to null, because it is used for both SCRAM-SHA-256
+ * and SCRAM-SHA-512.
+ */
 const LOGIN_MODULES: readonly (readonly [RegExp, SaslMechanism | null])[] = [
   [/ScramLoginModule/, null],
   [/PlainLoginModule/, 'PLAIN'],
@@ -163,107 +177,112 @@ const LOGIN_MODULES: readonly (readonly [RegExp, SaslMechanism | null])[] = [
   [/IAMLoginModule/, 'AWS_MSK_IAM'],
 ]
 
-const readJaasConfig: Reader = (value, { security, secrets }) => {
-  const module = LOGIN_MODULES.find(([pattern]) => pattern.test(value))
-  if (module === undefined) return 'Loupe does not support this login module'
-  security.mechanism ??= module[1] ?? 'SCRAM-SHA-256'
-  const option = (name: string) =>
+const readJaasConfig: SettingReader = (value, { security, secrets }) => {
+  const loginModule = LOGIN_MODULES.find(([pattern]) => pattern.test(value))
+  if (loginModule === undefined) return 'Loupe does not support this login module'
+  security.mechanism ??= loginModule[1] ?? 'SCRAM-SHA-256'
+  const jaasOption = (name: string) =>
     new RegExp(`\\b${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s;]+))`).exec(value)?.slice(1).find(Boolean)
-  const username = option('username') ?? option('clientId')
-  const password = option('password') ?? option('clientSecret')
-  const scope = option('scope')
+  const username = jaasOption('username') ?? jaasOption('clientId')
+  const password = jaasOption('password') ?? jaasOption('clientSecret')
+  const scope = jaasOption('scope')
   if (username !== undefined) security.username = username
   if (password !== undefined) secrets.password = password
   if (scope !== undefined) security.scope = scope
-  const extensions = [...value.matchAll(/\bextension_(\w+)/g)].map(([key, name]) => `${name}=${option(key)}`)
+  const extensions = [...value.matchAll(/\bextension_(\w+)/g)].map(
+    ([key, name]) => `${name}=${jaasOption(key)}`,
+  )
   if (extensions.length > 0) security.extensions = extensions.join()
-  return option('keyTab') === undefined
+  return jaasOption('keyTab') === undefined
     ? undefined
     : 'Loupe does not read keytabs. Get a ticket with kinit -kt'
 }
 
-const userInfo: Reader = (value, { security, secrets }) => {
-  const separator = value.indexOf(':')
-  if (separator < 0) return 'has no user:password'
-  security.registryUsername = value.slice(0, separator)
-  secrets.registryPassword = value.slice(separator + 1)
+const readRegistryUserInfo: SettingReader = (value, { security, secrets }) => {
+  const separatorIndex = value.indexOf(':')
+  if (separatorIndex < 0) return 'has no user:password'
+  security.registryUsername = value.slice(0, separatorIndex)
+  secrets.registryPassword = value.slice(separatorIndex + 1)
   return undefined
 }
 
-const READERS: Readonly<Record<string, Reader>> = {
-  'bootstrap.servers': servers,
-  'bootstrap.server': servers,
-  bootstrapservers: servers,
-  brokers: servers,
-  'metadata.broker.list': servers,
+const READERS: Readonly<Record<string, SettingReader>> = {
+  'bootstrap.servers': readBootstrapServers,
+  'bootstrap.server': readBootstrapServers,
+  bootstrapservers: readBootstrapServers,
+  brokers: readBootstrapServers,
+  'metadata.broker.list': readBootstrapServers,
   'security.protocol': (value, { security }) => {
-    const parsed = SecurityProtocol.safeParse(value.toUpperCase())
-    if (!parsed.success) return `${value} is not a security protocol`
-    security.protocol = parsed.data
+    const parseResult = SecurityProtocol.safeParse(value.toUpperCase())
+    if (!parseResult.success) return `${value} is not a security protocol`
+    security.protocol = parseResult.data
     return undefined
   },
-  'sasl.mechanism': mechanism,
-  'sasl.mechanisms': mechanism,
-  'sasl.username': settingReader('username'),
+  'sasl.mechanism': readSaslMechanism,
+  'sasl.mechanisms': readSaslMechanism,
+  'sasl.username': securityFieldReader('username'),
   'sasl.password': secretReader('password'),
-  'sasl.plain.username': settingReader('username'),
+  'sasl.plain.username': securityFieldReader('username'),
   'sasl.plain.password': secretReader('password'),
-  'sasl.user': settingReader('username'),
-  'rpk.user': settingReader('username'),
+  'sasl.user': securityFieldReader('username'),
+  'rpk.user': securityFieldReader('username'),
   'rpk.pass': secretReader('password'),
-  'sasl.oauthbearer.extensions': settingReader('extensions'),
+  'sasl.oauthbearer.extensions': securityFieldReader('extensions'),
   'bearer.auth.token': secretReader('registryPassword'),
   'sasl.jaas.config': readJaasConfig,
-  'sasl.oauthbearer.token.endpoint.url': settingReader('tokenUrl'),
-  'sasl.oauthbearer.client.id': settingReader('username'),
-  'sasl.oauthbearer.client.credentials.client.id': settingReader('username'),
+  'sasl.oauthbearer.token.endpoint.url': securityFieldReader('tokenUrl'),
+  'sasl.oauthbearer.client.id': securityFieldReader('username'),
+  'sasl.oauthbearer.client.credentials.client.id': securityFieldReader('username'),
   'sasl.oauthbearer.client.secret': secretReader('password'),
   'sasl.oauthbearer.client.credentials.client.secret': secretReader('password'),
-  'sasl.oauthbearer.scope': settingReader('scope'),
-  'sasl.kerberos.service.name': settingReader('serviceName'),
-  'aws.region': settingReader('region'),
-  'ssl.truststore.location': settingReader('trustStore'),
-  'ssl.trust.store.location': settingReader('trustStore'),
-  'ssl.truststore.certificates': settingReader('trustStore'),
-  'ssl.ca.location': settingReader('trustStore'),
-  'ssl.ca.pem': settingReader('trustStore'),
+  'sasl.oauthbearer.scope': securityFieldReader('scope'),
+  'sasl.kerberos.service.name': securityFieldReader('serviceName'),
+  'aws.region': securityFieldReader('region'),
+  'ssl.truststore.location': securityFieldReader('trustStore'),
+  'ssl.trust.store.location': securityFieldReader('trustStore'),
+  'ssl.truststore.certificates': securityFieldReader('trustStore'),
+  'ssl.ca.location': securityFieldReader('trustStore'),
+  'ssl.ca.pem': securityFieldReader('trustStore'),
   'ssl.truststore.password': secretReader('trustStorePassword'),
   'ssl.trust.store.password': secretReader('trustStorePassword'),
-  'ssl.keystore.location': settingReader('keyStore'),
-  'ssl.key.store.location': settingReader('keyStore'),
+  'ssl.keystore.location': securityFieldReader('keyStore'),
+  'ssl.key.store.location': securityFieldReader('keyStore'),
   'ssl.keystore.password': secretReader('keyStorePassword'),
   'ssl.key.store.password': secretReader('keyStorePassword'),
   'ssl.key.password': secretReader('keyPassword'),
-  'ssl.keystore.key': clientKey,
-  'ssl.keystore.certificate.chain': clientKey,
-  'ssl.key.pem': clientKey,
-  'ssl.certificate.pem': clientKey,
-  'ssl.certificate.location': settingReader('keyStore'),
-  'ssl.key.location': settingReader('keyFile'),
-  'ssl.cafile': settingReader('trustStore'),
-  'ssl.certfile': settingReader('keyStore'),
-  'ssl.keyfile': settingReader('keyFile'),
-  'tls.ca': settingReader('trustStore'),
-  'tls.ca.file': settingReader('trustStore'),
-  'tls.cert': settingReader('keyStore'),
-  'tls.cert.file': settingReader('keyStore'),
-  'tls.key': settingReader('keyFile'),
-  'tls.key.file': settingReader('keyFile'),
+  'ssl.keystore.key': readClientKeyPem,
+  'ssl.keystore.certificate.chain': readClientKeyPem,
+  'ssl.key.pem': readClientKeyPem,
+  'ssl.certificate.pem': readClientKeyPem,
+  'ssl.certificate.location': securityFieldReader('keyStore'),
+  'ssl.key.location': securityFieldReader('keyFile'),
+  'ssl.cafile': securityFieldReader('trustStore'),
+  'ssl.certfile': securityFieldReader('keyStore'),
+  'ssl.keyfile': securityFieldReader('keyFile'),
+  'tls.ca': securityFieldReader('trustStore'),
+  'tls.ca.file': securityFieldReader('trustStore'),
+  'tls.cert': securityFieldReader('keyStore'),
+  'tls.cert.file': securityFieldReader('keyStore'),
+  'tls.key': securityFieldReader('keyFile'),
+  'tls.key.file': securityFieldReader('keyFile'),
   'ssl.endpoint.identification.algorithm': (value, { security }) => {
     security.checksHostName = !['', 'none'].includes(value.toLowerCase())
     return undefined
   },
-  'schema.registry.url': (value, found) => {
-    found.schemaRegistry = value.split(',')[0] ?? null
+  'schema.registry.url': (value, settings) => {
+    settings.schemaRegistry = value.split(',')[0] ?? null
     return undefined
   },
-  'basic.auth.user.info': userInfo,
+  'basic.auth.user.info': readRegistryUserInfo,
 }
 
-/** Longest first, because some setting names are suffixes of others. */
-const KEYS = Object.keys(READERS).sort((a, b) => b.length - a.length)
+/** The supported setting names, longest first, because some names are suffixes of others. */
+const SETTING_NAMES = Object.keys(READERS).sort((a, b) => b.length - a.length)
 
-/** Prefixes of security and network settings. Loupe warns if it ignores one, because the connection might need it. */
+/**
+ * Prefixes of security and network settings. Loupe shows a warning if it ignores such a setting, because the connection
+ * might not work without it.
+ */
 const SECURITY_OR_NETWORK_SETTINGS = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
 
 /** Settings that need no warning, because Loupe detects their values automatically. */

@@ -6,14 +6,14 @@ import { Segmented, type SegmentedOption } from '../../../ui/segmented.tsx'
 import { HistoryChart } from './history-chart.tsx'
 import { sampledRange } from './history-lines.ts'
 import type { HistoryRange, PartitionId, useGroupHistory } from './use-group-history.ts'
-import type { MomentMenu } from './use-moment-menu.tsx'
+import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'
 
 export interface GroupHistoryProps {
   readonly view: ReturnType<typeof useGroupHistory>
   /** The partition whose history is shown, or null for the whole group. */
   readonly partition: PartitionId | null
   readonly onShowAll: () => void
-  readonly menu: MomentMenu
+  readonly menu: PointInTimeMenu
 }
 
 const RANGES: readonly SegmentedOption<HistoryRange>[] = [
@@ -25,25 +25,28 @@ const RANGES: readonly SegmentedOption<HistoryRange>[] = [
 
 const LOADING_SPAN_MS = 3_600_000
 
-/** The chart with the sampled history, and the choice of its range. */
+/** Shows the lag history of a group as a chart, with a selector for the time range. */
 export function GroupHistory({ view, partition, onShowAll, menu }: GroupHistoryProps) {
   const { history, error, range, setRange, segments, changesMs } = view
-  const visible = useMemo(() => {
+  const visibleData = useMemo(() => {
     const now = nowMs()
     if (history === undefined)
       return { points: undefined, range: { fromMs: now - LOADING_SPAN_MS, toMs: now } }
-    const sampled = sampledRange(history.points, history.range)
-    return { points: history.points.filter(({ timeMs }) => timeMs >= sampled.fromMs), range: sampled }
+    const rangeWithSamples = sampledRange(history.points, history.range)
+    return {
+      points: history.points.filter(({ timeMs }) => timeMs >= rangeWithSamples.fromMs),
+      range: rangeWithSamples,
+    }
   }, [history])
   return (
     <HistoryChart
       partitionName={partition === null ? null : `${partition.topic} ${partition.partition}`}
-      points={visible.points}
-      range={visible.range}
+      points={visibleData.points}
+      range={visibleData.range}
       segments={segments}
       changesMs={changesMs}
       menu={menu}
-      message={messageOf(view, error)}
+      message={chartMessage(view, error)}
       controls={
         <>
           {partition !== null && (
@@ -58,7 +61,7 @@ export function GroupHistory({ view, partition, onShowAll, menu }: GroupHistoryP
   )
 }
 
-function messageOf({ history }: GroupHistoryProps['view'], error: Error | null): string | null {
+function chartMessage({ history }: GroupHistoryProps['view'], error: Error | null): string | null {
   if (history === undefined)
     return error === null ? '' : `The history is not available. ${errorMessage(error)}`
   const hasSamples = history.points.some(
@@ -66,5 +69,5 @@ function messageOf({ history }: GroupHistoryProps['view'], error: Error | null):
   )
   return hasSamples
     ? null
-    : 'No samples in this period. Loupe takes one every 10 seconds while it is connected.'
+    : 'No samples in this period. Loupe takes a sample every 10 seconds while it is connected.'
 }

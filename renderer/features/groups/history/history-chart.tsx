@@ -1,38 +1,38 @@
 import { Table2 } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useMemo, useState } from 'react'
-import type { GroupPoint } from '#contract/history'
+import type { GroupHistoryPoint } from '#contract/history'
 import type { MemberSegment } from '../../../domain/member-segments.ts'
 import { MembersBand } from '../../../domain/members-band.tsx'
 import { useSettings } from '../../../domain/settings-context.tsx'
 import { IconButton } from '../../../ui/button.tsx'
-import { roundUp, timeTicks } from '../../../ui/charts/axis.ts'
+import { roundUpAxisMax, timeTicks } from '../../../ui/charts/axis.ts'
 import type { TimeRange } from '../../../ui/charts/time-series.ts'
 import { TimeSeriesTable } from '../../../ui/charts/time-series-table.tsx'
 import { HistoryCursor } from './history-cursor.tsx'
 import { areaPath, type LinePoint, linePath } from './history-lines.ts'
 import { HistoryPlot } from './history-plot.tsx'
-import type { MomentMenu } from './use-moment-menu.tsx'
+import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'
 import './history.css'
 
 export interface HistoryChartProps {
   /** The name of the selected partition, or null for the whole group. */
   readonly partitionName: string | null
   /** Undefined while the history loads. */
-  readonly points: readonly GroupPoint[] | undefined
+  readonly points: readonly GroupHistoryPoint[] | undefined
   readonly range: TimeRange
   readonly segments: readonly MemberSegment[]
-  /** Times at which the members or the offsets changed. */
+  /** Times at which the membership of the group changed. */
   readonly changesMs: readonly number[]
-  readonly menu: MomentMenu
-  /** Shown if there are no lines to draw. */
+  readonly menu: PointInTimeMenu
+  /** The text to show instead of the chart if there is no data to plot. */
   readonly message: string | null
-  /** Controls at the right of the title. */
+  /** Controls that are placed to the right of the title. */
   readonly controls: ReactNode
 }
 
-const NO_POINTS: readonly GroupPoint[] = []
+const NO_POINTS: readonly GroupHistoryPoint[] = []
 
-/** Lag, rates and members of a group on one time axis. */
+/** Plots the lag, the read and write rates, and the members of a group on a shared time axis. */
 export function HistoryChart(props: HistoryChartProps) {
   const { partitionName, range, segments, changesMs, menu, message } = props
   const points = props.points ?? NO_POINTS
@@ -56,7 +56,7 @@ export function HistoryChart(props: HistoryChartProps) {
       <div className="history-body">
         <HistoryLines points={points} range={range} changesMs={changesMs} />
         <MembersBand segments={segments} range={range} />
-        <Ticks range={range} />
+        <TimeAxisTicks range={range} />
         {message === null ? (
           <HistoryCursor {...{ points, range, changesMs, menu }} />
         ) : (
@@ -87,29 +87,29 @@ function HistoryLines({
   points,
   range,
   changesMs,
-}: Pick<HistoryChartProps, 'range' | 'changesMs'> & { readonly points: readonly GroupPoint[] }) {
-  const lines = useMemo(() => {
-    const lag = lineOf(points, 'lagRecords')
-    const read = lineOf(points, 'readPerSecond')
-    const writeRateLine = lineOf(points, 'writtenPerSecond')
-    const lagTop = axisMaximumOf(lag)
-    const rateTop = axisMaximumOf([...read, ...writeRateLine])
-    const lagScale = { ...range, top: lagTop ?? 1 }
-    const rateScale = { ...range, top: rateTop ?? 1 }
+}: Pick<HistoryChartProps, 'range' | 'changesMs'> & { readonly points: readonly GroupHistoryPoint[] }) {
+  const paths = useMemo(() => {
+    const lagSeries = seriesOf(points, 'lagRecords')
+    const readRateSeries = seriesOf(points, 'readPerSecond')
+    const writeRateSeries = seriesOf(points, 'writtenPerSecond')
+    const lagAxisMax = axisMaximumOf(lagSeries)
+    const rateAxisMax = axisMaximumOf([...readRateSeries, ...writeRateSeries])
+    const lagScale = { ...range, top: lagAxisMax ?? 1 }
+    const rateScale = { ...range, top: rateAxisMax ?? 1 }
     return {
-      lagTop,
-      rateTop,
-      lag: linePath(lag, lagScale),
-      lagArea: areaPath(lag, lagScale),
-      read: linePath(read, rateScale),
-      written: linePath(writeRateLine, rateScale),
+      lagTop: lagAxisMax,
+      rateTop: rateAxisMax,
+      lag: linePath(lagSeries, lagScale),
+      lagArea: areaPath(lagSeries, lagScale),
+      read: linePath(readRateSeries, rateScale),
+      written: linePath(writeRateSeries, rateScale),
     }
   }, [points, range])
   return (
     <>
-      <HistoryPlot className="history-lag" range={range} top={lines.lagTop} changesMs={changesMs}>
-        <path className="history-area" d={lines.lagArea} />
-        <path className="history-line" d={lines.lag} />
+      <HistoryPlot className="history-lag" range={range} top={paths.lagTop} changesMs={changesMs}>
+        <path className="history-area" d={paths.lagArea} />
+        <path className="history-line" d={paths.lag} />
       </HistoryPlot>
       <p className="history-caption">
         <b>Read</b> and written per second
@@ -117,20 +117,20 @@ function HistoryLines({
       <HistoryPlot
         className="history-rates"
         range={range}
-        top={lines.rateTop}
+        top={paths.rateTop}
         unit="/s"
         changesMs={changesMs}
       >
-        <path className="history-written" d={lines.written} />
-        <path className="history-line" d={lines.read} />
+        <path className="history-written" d={paths.written} />
+        <path className="history-line" d={paths.read} />
       </HistoryPlot>
     </>
   )
 }
 
-function lineOf(
-  points: readonly GroupPoint[],
-  name: Exclude<keyof GroupPoint, 'timeMs'>,
+function seriesOf(
+  points: readonly GroupHistoryPoint[],
+  name: Exclude<keyof GroupHistoryPoint, 'timeMs'>,
 ): readonly LinePoint[] {
   return points.map((point) => ({ timeMs: point.timeMs, value: point[name] }))
 }
@@ -138,22 +138,24 @@ function lineOf(
 /** Returns the upper bound of the y-axis, or null if there are no values. */
 function axisMaximumOf(points: readonly LinePoint[]): number | null {
   const values = points.flatMap(({ value }) => value ?? [])
-  return values.length === 0 ? null : roundUp(values.reduce((most, value) => Math.max(most, value), 0))
+  return values.length === 0
+    ? null
+    : roundUpAxisMax(values.reduce((maximum, value) => Math.max(maximum, value), 0))
 }
 
 /** Ticks beyond this fraction of the axis get no label, because it would overlap the label "now". */
 const MAX_TICK_FRACTION = 0.94
 
-function Ticks({ range }: { readonly range: TimeRange }) {
+function TimeAxisTicks({ range }: { readonly range: TimeRange }) {
   const { timeZone } = useSettings().settings
   const { ticksMs, format } = timeTicks(range, timeZone)
-  const partOf = (timeMs: number) => (timeMs - range.fromMs) / (range.toMs - range.fromMs)
+  const axisFractionOf = (timeMs: number) => (timeMs - range.fromMs) / (range.toMs - range.fromMs)
   return (
     <div className="history-ticks" aria-hidden="true">
       {ticksMs
-        .filter((timeMs) => partOf(timeMs) < MAX_TICK_FRACTION)
+        .filter((timeMs) => axisFractionOf(timeMs) < MAX_TICK_FRACTION)
         .map((timeMs) => (
-          <span key={timeMs} style={{ '--x': partOf(timeMs) } as CSSProperties}>
+          <span key={timeMs} style={{ '--x': axisFractionOf(timeMs) } as CSSProperties}>
             {format(timeMs)}
           </span>
         ))}

@@ -26,21 +26,21 @@ async function renderCursor() {
       />
     </div>,
   )
-  return { open, slider: screen.getByRole('slider', { name: 'Time in the history' }) }
+  return { open, slider: screen.getByRole('slider', { name: 'Selected time in the lag history' }) }
 }
 
 describe('HistoryCursor', () => {
-  it('moves with the arrow keys, and opens the menu of the selected time with Enter', async () => {
+  it('moves with the arrow keys, and opens the context menu for the selected time when Enter is pressed', async () => {
     const { open, slider } = await renderCursor()
     await userEvent.tab()
     await userEvent.keyboard('{ArrowLeft}')
-    await expect.element(slider).toMatchTextContent(/3\s000 behind, 76 read, 46 written\/s/)
+    await expect.element(slider).toMatchTextContent(/Lag 3\s000, 76 read\/s, 46 written\/s/)
     await userEvent.keyboard('{Home}{ArrowRight}{Enter}')
-    await expect.element(slider).toMatchTextContent(/1\s000 behind, 76 read, \? written\/s/)
+    await expect.element(slider).toMatchTextContent(/Lag 1\s000, 76 read\/s, \? written\/s/)
     expect(open).toHaveBeenCalledWith(expect.objectContaining({ timeMs: START_MS + MINUTE_MS }))
   })
 
-  it('snaps a right-click to a nearby change, and opens its menu', async () => {
+  it('snaps a right-click to the time of a nearby group change, and opens the menu for that time', async () => {
     const { open, slider } = await renderCursor()
     await slider.click({ button: 'right', position: { x: 203, y: 50 } })
     expect(open).toHaveBeenCalledWith(expect.objectContaining({ timeMs: START_MS + 2 * MINUTE_MS + 500 }))

@@ -1,24 +1,24 @@
 import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, useState } from 'react'
-import type { GroupPoint } from '#contract/history'
+import type { GroupHistoryPoint } from '#contract/history'
 import { useSettings } from '../../../domain/settings-context.tsx'
 import { formatInteger } from '../../../lib/format-number.ts'
 import { formatTimeOfDay } from '../../../lib/format-time.ts'
 import { nearestIndex, type TimeRange } from '../../../ui/charts/time-series.ts'
-import type { MomentMenu } from './use-moment-menu.tsx'
+import type { PointInTimeMenu } from './use-point-in-time-menu.tsx'
 import './history.css'
 
 export interface HistoryCursorProps {
-  readonly points: readonly GroupPoint[]
+  readonly points: readonly GroupHistoryPoint[]
   readonly range: TimeRange
-  /** The cursor snaps to these times. */
+  /** The times at which the membership of the group changed. The cursor snaps to them. */
   readonly changesMs: readonly number[]
-  readonly menu: MomentMenu
+  readonly menu: PointInTimeMenu
 }
 
-/** Distance in px at which the cursor snaps to a change. */
+/** The cursor snaps to the time of a membership change if the pointer is within this many pixels of that time. */
 const SNAP_PX = 6
 
-/** Number of points that Shift+arrow moves the cursor. */
+/** An arrow key moves the cursor by this many data points while Shift is held down. */
 const LARGE_STEP = 10
 
 /**
@@ -30,22 +30,22 @@ export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorP
   const spanMs = range.toMs - range.fromMs
   const timeAt = (event: MouseEvent): number => {
     const { left, width } = event.currentTarget.getBoundingClientRect()
-    const part = Math.min(1, Math.max(0, (event.clientX - left) / Math.max(1, width)))
-    const pointedMs = range.fromMs + part * spanMs
+    const axisFraction = Math.min(1, Math.max(0, (event.clientX - left) / Math.max(1, width)))
+    const pointedMs = range.fromMs + axisFraction * spanMs
     const snapMs = (SNAP_PX / Math.max(1, width)) * spanMs
     return changesMs.find((changeMs) => Math.abs(changeMs - pointedMs) <= snapMs) ?? pointedMs
   }
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>) => {
     const index = selectedMs === null ? points.length - 1 : nearestIndex(timesOf(points), selectedMs)
     const step = event.shiftKey ? LARGE_STEP : 1
-    const next = { ArrowLeft: index - step, ArrowRight: index + step, Home: 0, End: points.length - 1 }[
+    const nextIndex = { ArrowLeft: index - step, ArrowRight: index + step, Home: 0, End: points.length - 1 }[
       event.key
     ]
     const isMenuKey =
       event.key === 'Enter' || event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)
-    if (next !== undefined) {
+    if (nextIndex !== undefined) {
       event.preventDefault()
-      setSelectedMs(points[Math.min(points.length - 1, Math.max(0, next))]?.timeMs ?? null)
+      setSelectedMs(points[Math.min(points.length - 1, Math.max(0, nextIndex))]?.timeMs ?? null)
     } else if (isMenuKey && selectedMs !== null) {
       event.preventDefault()
       const { left, top, width } = event.currentTarget.getBoundingClientRect()
@@ -57,13 +57,13 @@ export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorP
     selectedMs === null || point === undefined
       ? 'No time selected'
       : `${formatTimeOfDay(selectedMs, timeZone).slice(0, 'hh:mm:ss'.length)}\u2002${valuesText(point)}`
-  const part = selectedMs === null ? 0 : (selectedMs - range.fromMs) / spanMs
+  const axisFraction = selectedMs === null ? 0 : (selectedMs - range.fromMs) / spanMs
   return (
     <div
       className="history-cursor"
       role="slider"
       tabIndex={0}
-      aria-label="Time in the history"
+      aria-label="Selected time in the lag history"
       aria-valuemin={range.fromMs}
       aria-valuemax={range.toMs}
       aria-valuenow={selectedMs ?? range.toMs}
@@ -77,11 +77,11 @@ export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorP
         menu.open({ timeMs: timeAt(event), x: event.clientX, y: event.clientY })
       }}
     >
-      {point !== undefined && part >= 0 && part <= 1 && (
+      {point !== undefined && axisFraction >= 0 && axisFraction <= 1 && (
         <div
           className="history-cursor-line"
-          data-side={part > 0.5 ? 'left' : 'right'}
-          style={{ '--x': part } as CSSProperties}
+          data-side={axisFraction > 0.5 ? 'left' : 'right'}
+          style={{ '--x': axisFraction } as CSSProperties}
         >
           <span>{text}</span>
         </div>
@@ -90,12 +90,12 @@ export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorP
   )
 }
 
-function timesOf(points: readonly GroupPoint[]): readonly number[] {
+function timesOf(points: readonly GroupHistoryPoint[]): readonly number[] {
   return points.map(({ timeMs }) => timeMs)
 }
 
-function valuesText({ lagRecords, readPerSecond, writtenPerSecond }: GroupPoint): string {
+function valuesText({ lagRecords, readPerSecond, writtenPerSecond }: GroupHistoryPoint): string {
   if (lagRecords === null && readPerSecond === null) return 'not sampled'
-  const textOf = (value: number | null) => (value === null ? '?' : formatInteger(Math.round(value)))
-  return `${textOf(lagRecords)} behind, ${textOf(readPerSecond)} read, ${textOf(writtenPerSecond)} written/s`
+  const formatValue = (value: number | null) => (value === null ? '?' : formatInteger(Math.round(value)))
+  return `Lag ${formatValue(lagRecords)}, ${formatValue(readPerSecond)} read/s, ${formatValue(writtenPerSecond)} written/s`
 }

@@ -17,13 +17,13 @@ describe('areaPath', () => {
 })
 
 describe('sampledRange', () => {
-  const MINUTE = 60_000
-  const range = { fromMs: 0, toMs: 60 * MINUTE }
+  const MINUTE_MS = 60_000
+  const range = { fromMs: 0, toMs: 60 * MINUTE_MS }
   const pointsFrom = (firstMinute: number) =>
     Array.from({ length: 60 }, (_, index) => {
       const value = index + 1 < firstMinute ? null : 7
       return {
-        timeMs: (index + 1) * MINUTE,
+        timeMs: (index + 1) * MINUTE_MS,
         lagRecords: value,
         readPerSecond: value,
         writtenPerSecond: value,
@@ -35,7 +35,13 @@ describe('sampledRange', () => {
     [59, 55],
     [1, 1],
     [99, 0],
-  ])('starts with the first sample (minute %d) at minute %d, and has at least 5 minutes', (first, start) => {
-    expect(sampledRange(pointsFrom(first), range)).toEqual({ fromMs: start * MINUTE, toMs: range.toMs })
-  })
+  ])(
+    'with the first sample at minute %d, starts at minute %d and spans at least 5 minutes',
+    (firstSampleMinute, expectedStartMinute) => {
+      expect(sampledRange(pointsFrom(firstSampleMinute), range)).toEqual({
+        fromMs: expectedStartMinute * MINUTE_MS,
+        toMs: range.toMs,
+      })
+    },
+  )
 })

@@ -1,9 +1,9 @@
-/** Converts the points of the history to SVG paths. */
+/** Converts the data points of a group's lag history to SVG paths. */
 
-import type { GroupPoint } from '#contract/history'
+import type { GroupHistoryPoint } from '#contract/history'
 import type { TimeRange } from '../../../ui/charts/time-series.ts'
 
-/** The size of the drawing area. It is stretched to the size of the element. */
+/** The size of the SVG `viewBox`. The browser stretches it to the size of the element. */
 export const PLOT_WIDTH = 1_000
 export const PLOT_HEIGHT = 100
 
@@ -20,51 +20,56 @@ export interface Scale {
   readonly top: number
 }
 
-/** Shortest time axis. */
+/** The time axis spans at least this duration. */
 const MIN_SPAN_MS = 5 * 60_000
 
-/** Trims the start of the range to the first sample, so that a new history uses the whole width. */
-export function sampledRange(points: readonly GroupPoint[], { fromMs, toMs }: TimeRange): TimeRange {
-  const first = points.find(({ lagRecords, readPerSecond }) => (lagRecords ?? readPerSecond) !== null)
-  if (first === undefined) return { fromMs, toMs }
-  return { fromMs: Math.max(fromMs, Math.min(first.timeMs, toMs - MIN_SPAN_MS)), toMs }
+/**
+ * Moves the start of the time range to the first sample, so that a short history fills the whole width of the chart.
+ */
+export function sampledRange(points: readonly GroupHistoryPoint[], { fromMs, toMs }: TimeRange): TimeRange {
+  const firstSample = points.find(({ lagRecords, readPerSecond }) => (lagRecords ?? readPerSecond) !== null)
+  if (firstSample === undefined) return { fromMs, toMs }
+  return { fromMs: Math.max(fromMs, Math.min(firstSample.timeMs, toMs - MIN_SPAN_MS)), toMs }
 }
 
 /** Returns the path of a line. */
 export function linePath(points: readonly LinePoint[], scale: Scale): string {
-  return runsOf(points, scale)
-    .map((run) => `M${run.join('L')}${run.length === 1 ? 'h0' : ''}`)
+  return segmentsOf(points, scale)
+    .map((segment) => `M${segment.join('L')}${segment.length === 1 ? 'h0' : ''}`)
     .join('')
 }
 
 /** Returns the path of the area below a line. */
 export function areaPath(points: readonly LinePoint[], scale: Scale): string {
-  return runsOf(points, scale)
-    .map((run) => {
-      const [start = ''] = (run[0] ?? '').split(' ')
-      const [end = ''] = (run.at(-1) ?? '').split(' ')
-      return `M${start} ${PLOT_HEIGHT}L${run.join('L')}L${end} ${PLOT_HEIGHT}Z`
+  return segmentsOf(points, scale)
+    .map((segment) => {
+      const [start = ''] = (segment[0] ?? '').split(' ')
+      const [end = ''] = (segment.at(-1) ?? '').split(' ')
+      return `M${start} ${PLOT_HEIGHT}L${segment.join('L')}L${end} ${PLOT_HEIGHT}Z`
     })
     .join('')
 }
 
-/** Returns the coordinates of consecutive points with values. */
-function runsOf(points: readonly LinePoint[], { fromMs, toMs, top }: Scale): readonly (readonly string[])[] {
-  const runs: string[][] = []
-  let run: string[] = []
+/** Splits the points into segments wherever a value is null, and returns the SVG coordinates of each segment. */
+function segmentsOf(
+  points: readonly LinePoint[],
+  { fromMs, toMs, top }: Scale,
+): readonly (readonly string[])[] {
+  const segments: string[][] = []
+  let segment: string[] = []
   for (const { timeMs, value } of points) {
     if (value === null) {
-      run = []
+      segment = []
       continue
     }
-    if (run.length === 0) runs.push(run)
+    if (segment.length === 0) segments.push(segment)
     const x = ((timeMs - fromMs) / (toMs - fromMs)) * PLOT_WIDTH
     const y = PLOT_HEIGHT - (value / top) * PLOT_HEIGHT
-    run.push(`${round(x)} ${round(y)}`)
+    segment.push(`${roundToTwoDecimals(x)} ${roundToTwoDecimals(y)}`)
   }
-  return runs
+  return segments
 }
 
-function round(value: number): number {
+function roundToTwoDecimals(value: number): number {
   return Math.round(value * 100) / 100
 }

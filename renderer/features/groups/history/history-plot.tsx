@@ -10,13 +10,13 @@ export interface HistoryPlotProps {
   readonly top: number | null
   /** The unit for the top label of the y-axis, for example `/s`. */
   readonly unit?: string
-  /** Draws a dashed line at these times. */
+  /** The times at which the plot shows a dashed vertical line. */
   readonly changesMs: readonly number[]
   /** SVG paths. */
   readonly children?: ReactNode
 }
 
-/** The drawing area of one chart, with the values 0 and `top` on the right. */
+/** The drawing area of one chart, with y-axis labels for 0 and `top` on the right. */
 export function HistoryPlot({ className, range, top, unit = '', changesMs, children }: HistoryPlotProps) {
   const xOf = (timeMs: number) => ((timeMs - range.fromMs) / (range.toMs - range.fromMs)) * PLOT_WIDTH
   return (

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useLatest } from '../../../bridge/use-stream.ts'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
-import { changeTimes, memberSegments } from '../../../domain/member-segments.ts'
+import { memberSegments, membershipChangeTimes } from '../../../domain/member-segments.ts'
 import { historyQueries } from '../../../domain/queries.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { usePageState } from '../../../navigation/page-state.ts'
@@ -33,7 +33,10 @@ export interface PartitionId {
   readonly partition: number
 }
 
-/** Returns the sampled history of a group, or of one of its partitions. The range is stored with the tab. */
+/**
+ * Returns the sampled history of a group, or of one of its partitions. The selected time range is saved in the state of
+ * the current tab.
+ */
 export function useGroupHistory(groupId: string, partition: PartitionId | null) {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -61,7 +64,7 @@ export function useGroupHistory(groupId: string, partition: PartitionId | null) 
       const segments = memberSegments(spans)
       return {
         segments,
-        changesMs: changeTimes(spans, segments),
+        changesMs: membershipChangeTimes(spans, segments),
         events: groupEvents(groupId, spans, activity?.entries ?? []),
       }
     }, [groupId, members.data, activity]),

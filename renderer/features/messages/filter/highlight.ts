@@ -1,4 +1,4 @@
-/** Finds the parts of keys and values that the conditions search for. */
+/** Finds the substrings of record keys and values that match the filter conditions, so that they can be highlighted. */
 import { escapedTextPattern } from '#contract/escaped-text'
 import type { Condition } from '../../../domain/record-filter/condition.ts'
 
@@ -16,8 +16,8 @@ export type Highlighter = (text: string, part: 'key' | 'value') => readonly Matc
 
 export const NO_HIGHLIGHT: Highlighter = () => []
 
-/** Creates a highlighter for text searches, and for the values of conditions on the key or value. */
-export function highlighterFor(conditions: readonly Condition[], isCaseSensitive: boolean): Highlighter {
+/** Creates a highlighter from the free-text searches and from the conditions that target the record key or value. */
+export function createHighlighter(conditions: readonly Condition[], isCaseSensitive: boolean): Highlighter {
   const patterns = {
     key: patternFor(conditions, 'key', isCaseSensitive),
     value: patternFor(conditions, 'value', isCaseSensitive),
@@ -27,8 +27,8 @@ export function highlighterFor(conditions: readonly Condition[], isCaseSensitive
     const pattern = patterns[part]
     if (pattern === null) return []
     const matches: Match[] = []
-    for (const { index, 0: found } of text.matchAll(pattern)) {
-      if (found !== '') matches.push({ start: index, end: index + found.length })
+    for (const { index, 0: matchedText } of text.matchAll(pattern)) {
+      if (matchedText !== '') matches.push({ start: index, end: index + matchedText.length })
       if (matches.length >= MAX_MATCHES) break
     }
     return matches
@@ -42,16 +42,16 @@ function patternFor(
 ): RegExp | null {
   const sources = conditions
     .filter(({ target, isNegated }) => !isNegated && (target.type === 'any' || target.type === part))
-    .flatMap((condition) => sourceOf(condition, isCaseSensitive))
+    .flatMap((condition) => regexSourcesOf(condition, isCaseSensitive))
   if (sources.length === 0) return null
   try {
     return new RegExp(sources.join('|'), isCaseSensitive ? 'gu' : 'giu')
   } catch {
-    return null // the service reports the invalid expression
+    return null // the scan reports invalid regular expressions to the user
   }
 }
 
-function sourceOf({ operator, value }: Condition, isCaseSensitive: boolean): readonly string[] {
+function regexSourcesOf({ operator, value }: Condition, isCaseSensitive: boolean): readonly string[] {
   if (value === '') return []
   if (operator === 'contains' || operator === 'equals')
     return [escapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)]
@@ -59,8 +59,8 @@ function sourceOf({ operator, value }: Condition, isCaseSensitive: boolean): rea
 }
 
 /**
- * Returns true if the pattern has at most one quantifier. More quantifiers can cause catastrophic backtracking, which
- * would freeze the UI.
+ * Returns true if the pattern has at most one quantifier. A pattern with more quantifiers can cause catastrophic
+ * backtracking, which would freeze the UI.
  */
 function isSafePattern(pattern: string): boolean {
   return (pattern.match(/[*+{]/g) ?? []).length <= 1
@@ -81,7 +81,8 @@ export function previewStart(text: string, match: Match | undefined): number {
   if (match === undefined) return 0
   const lookbackStart = Math.max(0, match.start - MAX_CHARS_BEFORE_MATCH)
   const textBeforeMatch = text.slice(lookbackStart, match.start)
-  const property = Math.max(textBeforeMatch.lastIndexOf(',"'), textBeforeMatch.lastIndexOf('{"'))
-  if (property >= 0) return lookbackStart + property + 1 <= 1 ? 0 : lookbackStart + property + 1
+  const propertyIndex = Math.max(textBeforeMatch.lastIndexOf(',"'), textBeforeMatch.lastIndexOf('{"'))
+  if (propertyIndex >= 0)
+    return lookbackStart + propertyIndex + 1 <= 1 ? 0 : lookbackStart + propertyIndex + 1
   return lookbackStart === 0 ? 0 : match.start - MAX_CHARS_BEFORE_MATCH / 4
 }

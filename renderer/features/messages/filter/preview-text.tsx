@@ -13,7 +13,9 @@ export interface PreviewTextProps {
   readonly highlight: Highlighter
 }
 
-/** A key or value on one line. It starts near the first match, so that the match is visible. */
+/**
+ * Shows a record key or value on one line. The text starts near the first filter match, so that the match is visible.
+ */
 export const PreviewText = memo(function PreviewText({ payload, part, highlight }: PreviewTextProps) {
   const { kind, isTruncated } = payload
   if (kind === 'null') return <Placeholder>{part === 'key' ? 'null' : 'tombstone'}</Placeholder>
@@ -25,18 +27,18 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
   const matches = isExcerpt ? highlight(text, part) : matchesInPreview
   const start = previewStart(text, matches[0])
   const end = Math.min(text.length, start + MAX_CELL_CHARACTERS)
-  const isCut = end < text.length || (isTruncated && !isExcerpt)
+  const showsTrailingEllipsis = end < text.length || (isTruncated && !isExcerpt)
   return (
     <span className="preview mono truncate" title={payload.undecodedReason}>
       {kind === 'binary' && (
         <Placeholder>{payload.undecodedReason === undefined ? 'binary ' : 'not decoded '}</Placeholder>
       )}
       {(start > 0 || isExcerpt) && <Placeholder>…</Placeholder>}
-      {/* The context menu finds the clicked JSON field from this index. An excerpt has no known index. */}
+      {/* The context menu uses `data-start` to find the clicked JSON field. An excerpt's start is unknown. */}
       <span data-start={isExcerpt ? undefined : start}>
         {renderWithMatches(text, { start, end }, { matches, isJson: kind === 'json' })}
       </span>
-      {isCut && <Placeholder>…</Placeholder>}
+      {showsTrailingEllipsis && <Placeholder>…</Placeholder>}
     </span>
   )
 })
@@ -55,38 +57,40 @@ function renderWithMatches(
   { matches, isJson }: { readonly matches: readonly Match[]; readonly isJson: boolean },
 ): readonly ReactNode[] {
   const nodes: ReactNode[] = []
-  let at = start
+  let position = start
   for (const match of matches) {
-    if (match.end <= at || match.start >= end) continue
-    nodes.push(...renderPlainText(text, { start: at, end: match.start }, isJson))
-    nodes.push(<mark key={match.start}>{oneLine(text.slice(Math.max(at, match.start), match.end))}</mark>)
-    at = match.end
+    if (match.end <= position || match.start >= end) continue
+    nodes.push(...renderPlainText(text, { start: position, end: match.start }, isJson))
+    nodes.push(
+      <mark key={match.start}>{toSingleLine(text.slice(Math.max(position, match.start), match.end))}</mark>,
+    )
+    position = match.end
   }
-  if (at < end) nodes.push(...renderPlainText(text, { start: at, end }, isJson))
+  if (position < end) nodes.push(...renderPlainText(text, { start: position, end }, isJson))
   return nodes
 }
 
 function renderPlainText(text: string, { start, end }: Match, isJson: boolean): readonly ReactNode[] {
-  const part = oneLine(text.slice(start, end))
-  if (!isJson) return [part]
+  const segment = toSingleLine(text.slice(start, end))
+  if (!isJson) return [segment]
   const nodes: ReactNode[] = []
-  let at = 0
-  for (const { index, 0: punctuation } of part.matchAll(PUNCTUATION)) {
-    if (index > at) nodes.push(part.slice(at, index))
-    // The React key does not depend on the text, so that a reused row keeps its elements.
+  let position = 0
+  for (const { index, 0: punctuation } of segment.matchAll(PUNCTUATION)) {
+    if (index > position) nodes.push(segment.slice(position, index))
+    // Use the position as the React key, so that React reuses the elements when the virtualized table recycles a row.
     nodes.push(<i key={`${start}-${nodes.length}`}>{punctuation}</i>)
-    at = index + punctuation.length
+    position = index + punctuation.length
   }
-  if (at < part.length) nodes.push(part.slice(at))
+  if (position < segment.length) nodes.push(segment.slice(position))
   return nodes
 }
 
-function oneLine(text: string): string {
+function toSingleLine(text: string): string {
   return text.replace(/\s/g, ' ')
 }
 
-/** Returns the offset in the payload's text at a screen position, or null if the point is not on the text. */
-export function payloadOffsetAt(cell: HTMLElement, x: number, y: number): number | null {
+/** Returns the index of the payload character at a screen position, or null if there is no text at that position. */
+export function payloadCharIndexAt(cell: HTMLElement, x: number, y: number): number | null {
   const content = cell.querySelector<HTMLElement>('[data-start]')
   const caret = document.caretPositionFromPoint(x, y)
   if (content === null || caret === null || !content.contains(caret.offsetNode)) return null

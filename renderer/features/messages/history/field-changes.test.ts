@@ -10,8 +10,8 @@ const json = (text: string): PayloadPreview => ({
 })
 const tombstone: PayloadPreview = { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
 
-describe('the change between two records of a key', () => {
-  it('contains the fields that differ, with exact numbers', () => {
+describe('the change between two records with the same key', () => {
+  it('lists the fields that differ and does not round large numbers', () => {
     const before = json('{"id":9007199254740992,"state":{"name":"new"},"old":1,"same":[1,2]}')
     const after = json('{"id":9007199254740993,"state":{"name":"paid"},"added":true,"same":[1,2]}')
     expect(changeBetween(before, after)).toEqual({

@@ -1,5 +1,5 @@
 /** Finds the differences between two records with the same key. */
-import { type JsonSpan, jsonChildren, jsonRoot, jsonText } from '#contract/json-outline'
+import { type JsonSpan, jsonChildren, jsonRoot, jsonScalarText } from '#contract/json-outline'
 import type { PayloadPreview } from '#contract/messages'
 
 export interface FieldChange {
@@ -11,8 +11,8 @@ export interface FieldChange {
 }
 
 /**
- * `fields` lists the differences between two JSON objects. The other types apply if one of the values is not a JSON
- * object.
+ * How the value of a key changed. The type `fields` lists the differences between two JSON values. The type `replaced`
+ * means that the values cannot be compared, because one of them is truncated or is not JSON.
  */
 export type Change =
   | { readonly type: 'fields'; readonly fields: readonly FieldChange[] }
@@ -21,7 +21,7 @@ export type Change =
 const MAX_DEPTH = 4
 const MAX_FIELDS = 500
 
-/** @param before null for the first record of the key. */
+/** Compares the values of two records. `before` is null if there is no earlier record with this key. */
 export function changeBetween(before: PayloadPreview | null, after: PayloadPreview): Change {
   if (after.kind === 'null') return { type: 'deleted' }
   if (before === null || before.kind === 'null') return { type: 'created' }
@@ -29,31 +29,31 @@ export function changeBetween(before: PayloadPreview | null, after: PayloadPrevi
     return { type: 'same' }
   const isComparable = [before, after].every(({ kind, isTruncated }) => kind === 'json' && !isTruncated)
   if (!isComparable) return { type: 'replaced' }
-  const old = fieldsOf(before.text)
-  const current = fieldsOf(after.text)
-  const keys = new Set([...current.keys(), ...old.keys()])
-  const fields = [...keys].flatMap((key) => {
-    const [from = null, to = null] = [old.get(key), current.get(key)]
-    return from === to ? [] : [{ path: JSON.parse(key) as string[], before: from, after: to }] // written by `collect`
+  const oldFields = flattenJson(before.text)
+  const newFields = flattenJson(after.text)
+  const pathKeys = new Set([...newFields.keys(), ...oldFields.keys()])
+  const fields = [...pathKeys].flatMap((pathKey) => {
+    const [from = null, to = null] = [oldFields.get(pathKey), newFields.get(pathKey)]
+    return from === to ? [] : [{ path: JSON.parse(pathKey) as string[], before: from, after: to }] // written by `collectFields`
   })
   return fields.length === 0 ? { type: 'same' } : { type: 'fields', fields }
 }
 
-/** Returns the values of a JSON document by path. Numbers keep all digits, and arrays are not split into elements. */
-function fieldsOf(text: string): ReadonlyMap<string, string> {
+/** Returns the values of a JSON document by path. Large numbers do not lose precision. An array counts as one value. */
+function flattenJson(text: string): ReadonlyMap<string, string> {
   const fields = new Map<string, string>()
-  collect(text, { span: jsonRoot(text), path: [] }, fields)
+  collectFields(text, { span: jsonRoot(text), path: [] }, fields)
   return fields
 }
 
-function collect(
+function collectFields(
   text: string,
   { span, path }: { readonly span: JsonSpan; readonly path: readonly string[] },
   fields: Map<string, string>,
 ): void {
   if (span.type === 'object' && path.length < MAX_DEPTH) {
     for (const child of jsonChildren(text, span, MAX_FIELDS).children) {
-      collect(text, { span: child, path: [...path, child.name] }, fields)
+      collectFields(text, { span: child, path: [...path, child.name] }, fields)
     }
-  } else fields.set(JSON.stringify(path), jsonText(text, span))
+  } else fields.set(JSON.stringify(path), jsonScalarText(text, span))
 }

@@ -1,4 +1,4 @@
-/** The newest records with the key of the selected record, and the differences between them. */
+/** Lists the newest records that have the same key as the selected record, and shows what changed in each one. */
 import { useEffect, useRef } from 'react'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { errorMessage } from '../../../domain/describe-error.tsx'
@@ -10,7 +10,7 @@ import { type Change, changeBetween, type FieldChange } from './field-changes.ts
 import { useKeyHistory } from './use-key-history.ts'
 import './key-history.css'
 
-/** Starts a scan when it mounts, which can be slow in a large partition. */
+/** Scans the record's partition on mount. The scan can be slow if the partition is large. */
 export function KeyHistory({ record }: { readonly record: RecordDetail }) {
   const { rows, state, error, hasMore } = useKeyHistory(record)
   const { select } = useFilterActions()
@@ -19,17 +19,17 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
   useEffect(() => {
     if (hasRows) section.current?.scrollIntoView({ block: 'start' })
   }, [hasRows])
-  const count = plural(rows.length, 'record')
+  const recordCountText = plural(rows.length, 'record')
   return (
     <section ref={section} className="key-history" aria-label="Records with this key">
       <h3>
         Same key, newest first
         <span className="muted" role="status">
           {state === 'reading'
-            ? `${count}, reading partition ${record.partition}`
+            ? `${recordCountText}, reading partition ${record.partition}`
             : hasMore
-              ? `newest ${count}`
-              : count}
+              ? `newest ${recordCountText}`
+              : recordCountText}
         </span>
       </h3>
       {error !== null && <p role="alert">{errorMessage(error)}</p>}
@@ -43,7 +43,9 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
               onClick={() => select(row)}
             >
               <Timestamp ms={row.timestampMs} />
-              <ChangeText change={changeOf(rows, index, { isFirstKnown: state === 'ended' && !hasMore })} />
+              <ChangeText
+                change={changeFromOlderRow(rows, index, { hasOldestRecord: state === 'ended' && !hasMore })}
+              />
             </button>
           </li>
         ))}
@@ -52,16 +54,16 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
   )
 }
 
-/** Returns null while the previous record is unknown. */
-function changeOf(
+/** Compares a row with the next older row. Returns null if the older row has not been read. */
+function changeFromOlderRow(
   rows: readonly RecordPreview[],
   index: number,
-  { isFirstKnown: hasOldestRecord }: { readonly isFirstKnown: boolean },
+  { hasOldestRecord }: { readonly hasOldestRecord: boolean },
 ): Change | null {
   const row = rows[index]
-  const before = rows[index + 1]
-  if (row === undefined || (before === undefined && !hasOldestRecord)) return null
-  return changeBetween(before?.value ?? null, row.value)
+  const olderRow = rows[index + 1]
+  if (row === undefined || (olderRow === undefined && !hasOldestRecord)) return null
+  return changeBetween(olderRow?.value ?? null, row.value)
 }
 
 const CHANGE_LABELS = {

@@ -6,14 +6,14 @@ import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 
 /** Maximum number of records that are listed for a key. */
-export const MAX_HISTORY = 50
+export const MAX_HISTORY_RECORDS = 50
 
 export interface KeyHistoryState {
   /** Newest first. */
   readonly rows: readonly RecordPreview[]
   readonly state: 'reading' | 'ended' | 'failed'
   readonly error: AppError | null
-  /** True if the partition has more records with this key than `rows`. */
+  /** True if the scan stopped at `MAX_HISTORY_RECORDS` records, so the partition can have older records with this key. */
   readonly hasMore: boolean
 }
 
@@ -28,11 +28,11 @@ export function useKeyHistory({ topic, partition, key }: Pick<RecordDetail, 'top
   const connectionId = useConnectionId()
   const [history, setHistory] = useState(INITIAL_STATE)
   const { formats } = useFilterActions()
-  const text = key.text ?? ''
+  const keyText = key.text ?? ''
   useEffect(() => {
-    const abort = new AbortController()
-    const { signal } = abort
-    const show = (change: (current: KeyHistoryState) => KeyHistoryState) => {
+    const abortController = new AbortController()
+    const { signal } = abortController
+    const updateHistory = (change: (current: KeyHistoryState) => KeyHistoryState) => {
       if (!signal.aborted) setHistory(change)
     }
     const input: ScanInput = {
@@ -42,29 +42,35 @@ export function useKeyHistory({ topic, partition, key }: Pick<RecordDetail, 'top
       to: { type: 'latest' },
       order: 'newest',
       partitions: [partition],
-      limit: MAX_HISTORY,
+      limit: MAX_HISTORY_RECORDS,
       readLimit: null,
       filters: [
-        { target: { type: 'key' }, operator: 'equals', value: text, isNegated: false, isCaseSensitive: true },
+        {
+          target: { type: 'key' },
+          operator: 'equals',
+          value: keyText,
+          isNegated: false,
+          isCaseSensitive: true,
+        },
       ],
       predicate: '',
       isolation: 'readCommitted',
       formats,
     }
-    const read = async () => {
+    const scanPartition = async () => {
       for await (const event of client.messages.scan(input, { signal })) {
         if (event.type === 'records')
-          show((current) => ({ ...current, rows: [...current.rows, ...event.records] }))
+          updateHistory((current) => ({ ...current, rows: [...current.rows, ...event.records] }))
         else if (event.type === 'done')
-          show((current) => ({ ...current, state: 'ended', hasMore: event.reason === 'limit' }))
+          updateHistory((current) => ({ ...current, state: 'ended', hasMore: event.reason === 'limit' }))
       }
     }
     setHistory(INITIAL_STATE)
-    read().catch((cause: unknown) => {
+    scanPartition().catch((cause: unknown) => {
       const error = cause instanceof AppError ? cause : new AppError('internal', 'Reading failed.', { cause })
-      show((current) => ({ ...current, state: 'failed', error }))
+      updateHistory((current) => ({ ...current, state: 'failed', error }))
     })
-    return () => abort.abort()
-  }, [client, connectionId, topic, partition, text, formats])
+    return () => abortController.abort()
+  }, [client, connectionId, topic, partition, keyText, formats])
   return history
 }

@@ -6,7 +6,7 @@ export interface FieldActionsProps {
   readonly value: string
 }
 
-/** Filters the records by the value of a field, or shows the field as a column. */
+/** Buttons that filter the records by the value of a JSON field, or add the field as a column. */
 export function FieldActions({ path, value }: FieldActionsProps) {
   const { add, addColumn } = useFilterActions()
   // The buttons are not tab stops, because a value can have many fields. Keyboard users enter conditions in the

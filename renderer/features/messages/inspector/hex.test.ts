@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { decodeBase64, decodeBase64Range, hexRow, hexRowStarts } from './hex.ts'
 
-const hexRows = (bytes: Uint8Array, perRow = 16) =>
-  hexRowStarts(bytes.length, perRow).map((start) => hexRow(bytes.subarray(start), start, perRow))
+const hexRows = (bytes: Uint8Array, bytesPerRow = 16) =>
+  hexRowStarts(bytes.length, bytesPerRow).map((start) => hexRow(bytes.subarray(start), start, bytesPerRow))
 
 describe('hex rows', () => {
   it('contain sixteen bytes as hex digits and as characters', () => {

@@ -1,7 +1,7 @@
-/** A hex dump with sixteen bytes per row, or eight in a narrow view. */
+/** Formats bytes as a hex dump with sixteen bytes per row, or eight in a narrow view. */
 
 export interface HexRow {
-  /** Offset of the row's first byte, eight digits. */
+  /** Position of the row's first byte, as eight hex digits. */
   readonly address: string
   readonly hex: string
   readonly ascii: string
@@ -9,8 +9,8 @@ export interface HexRow {
 
 export const BYTES_PER_ROW = 16
 
-/** Index of the second half of a row. */
-const HALF = 8
+/** Number of bytes in half a row. An extra space separates the two halves. */
+const HALF_ROW_BYTES = 8
 
 export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
   const binary = atob(base64)
@@ -19,15 +19,15 @@ export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
   return bytes
 }
 
-/** Returns a part of the bytes. Decodes only this part, because decoding megabytes blocks the UI. */
+/** Decodes only `length` bytes from the byte offset `start`, because decoding several megabytes would block the UI. */
 export function decodeBase64Range(base64: string, start: number, length: number): Uint8Array<ArrayBuffer> {
-  const groupStart = Math.floor(start / 3) // 3 bytes are 4 characters
+  const groupStart = Math.floor(start / 3) // base64 encodes 3 bytes as 4 characters
   const groupEnd = Math.ceil((start + length) / 3)
   const bytes = decodeBase64(base64.slice(groupStart * 4, groupEnd * 4))
   return bytes.subarray(start - groupStart * 3, start - groupStart * 3 + length)
 }
 
-/** Returns the offset of each row. */
+/** Returns the byte offset at which each row starts. */
 export function hexRowStarts(sizeBytes: number, bytesPerRow = BYTES_PER_ROW): readonly number[] {
   return Array.from({ length: Math.ceil(sizeBytes / bytesPerRow) }, (_, index) => index * bytesPerRow)
 }
@@ -36,7 +36,9 @@ export function hexRowStarts(sizeBytes: number, bytesPerRow = BYTES_PER_ROW): re
 export function hexRow(bytes: Uint8Array, start: number, bytesPerRow = BYTES_PER_ROW): HexRow {
   const slice = [...bytes.subarray(0, bytesPerRow)]
   const pairs = slice.map((byte) => byte.toString(16).padStart(2, '0'))
-  const halves = [pairs.slice(0, HALF), pairs.slice(HALF)].filter(({ length }) => length > 0)
+  const halves = [pairs.slice(0, HALF_ROW_BYTES), pairs.slice(HALF_ROW_BYTES)].filter(
+    ({ length }) => length > 0,
+  )
   return {
     address: start.toString(16).padStart(8, '0'),
     hex: halves

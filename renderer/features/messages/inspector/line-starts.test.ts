@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
 import { lineStarts } from './line-starts.ts'
 
-const linesOf = (text: string) =>
+const splitLines = (text: string) =>
   lineStarts(text, 400).map((start, index, all) => text.slice(start, all[index + 1]))
 
 it('lineStarts returns the start of every line', () => {
-  expect(linesOf('a\n\nbc\n')).toEqual(['a\n', '\n', 'bc\n'])
-  expect(linesOf('')).toEqual([''])
+  expect(splitLines('a\n\nbc\n')).toEqual(['a\n', '\n', 'bc\n'])
+  expect(splitLines('')).toEqual([''])
 })
 
 it('lineStarts splits long lines without breaking a surrogate pair', () => {
   const text = `${'x'.repeat(399)}😀${'y'.repeat(500)}\nend`
-  const lines = linesOf(text)
+  const lines = splitLines(text)
   expect(lines.join('')).toBe(text)
   expect(lines.every((line) => line.length <= 400 && !/[\ud800-\udbff]$/.test(line))).toBe(true)
 })

@@ -15,10 +15,10 @@ export function lineStarts(text: string, maxCharacters: number): readonly number
   return starts.length === 0 ? [0] : starts
 }
 
-/** Moves the split so that it does not separate a surrogate pair. */
+/** Returns `end`, or `end - 1` if splitting the text at `end` would break a surrogate pair. */
 function splitPosition(text: string, end: number): number {
-  const last = text.charCodeAt(end - 1)
-  return last >= 0xd800 && last < 0xdc00 ? end - 1 : end
+  const lastCharCode = text.charCodeAt(end - 1)
+  return lastCharCode >= 0xd800 && lastCharCode < 0xdc00 ? end - 1 : end
 }
 
 /** Returns the index after the line break, or the end of the text. */

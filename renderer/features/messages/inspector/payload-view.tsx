@@ -1,7 +1,7 @@
-/** A complete key, value or header as a tree, as text, or as a hex dump. */
+/** Shows a complete record key, value or header as a JSON tree, as text, or as a hex dump. */
 import { Download } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
-import { MAX_WHOLE_VALUE_BYTES, type Payload } from '#contract/messages'
+import { MAX_UNTRUNCATED_VALUE_BYTES, type Payload } from '#contract/messages'
 import { JsonTree, type ScalarActions } from '../../../domain/json-tree.tsx'
 import { PayloadText } from '../../../domain/payload-text.tsx'
 import { Bytes } from '../../../domain/values.tsx'
@@ -14,8 +14,8 @@ import { VirtualList } from '../../../ui/virtual-list.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 import { FieldActions } from './field-actions.tsx'
 import { BYTES_PER_ROW, decodeBase64, decodeBase64Range, type HexRow, hexRow, hexRowStarts } from './hex.ts'
+import { HighlightedText } from './highlighted-text.tsx'
 import { lineStarts } from './line-starts.ts'
-import { Marked } from './marked.tsx'
 
 type View = 'tree' | 'text' | 'hex'
 
@@ -23,19 +23,20 @@ const LINE_HEIGHT = 18
 
 export interface PayloadViewProps {
   readonly payload: Payload
-  /** `key`, `value` or `header x`; used in button labels and the file name. */
+  /** The part of the record that is shown: `key`, `value` or `header <name>`. It appears in labels and messages. */
   readonly partLabel: string
   readonly fileName: string
-  /** Replaces the buttons to copy and save. */
+  /** Rendered instead of the default Copy and Save buttons. */
   readonly actions?: ReactNode
 }
 
 export function PayloadView({ payload, partLabel, fileName, actions }: PayloadViewProps) {
-  const [chosen, setChosen] = useState<View | null>(null)
-  // Large payloads are rendered line by line, and as a tree only on request, because parsing takes time.
-  const isLarge = payload.sizeBytes > MAX_WHOLE_VALUE_BYTES
-  const fallback: View = payload.kind === 'json' && !isLarge ? 'tree' : payload.text === null ? 'hex' : 'text'
-  const view = chosen ?? fallback
+  const [selectedView, setSelectedView] = useState<View | null>(null)
+  // Parsing is slow for a large payload, so show it as plain text until the user selects the tree view.
+  const isLarge = payload.sizeBytes > MAX_UNTRUNCATED_VALUE_BYTES
+  const defaultView: View =
+    payload.kind === 'json' && !isLarge ? 'tree' : payload.text === null ? 'hex' : 'text'
+  const view = selectedView ?? defaultView
   if (payload.kind === 'null' || payload.kind === 'empty') {
     return (
       <div className="payload-view">
@@ -61,7 +62,7 @@ export function PayloadView({ payload, partLabel, fileName, actions }: PayloadVi
           label={`View of the ${partLabel}`}
           value={view}
           options={views.map((value) => ({ value, label: VIEW_LABELS[value] }))}
-          onChange={setChosen}
+          onChange={setSelectedView}
         />
         {actions === undefined && (
           <span className="muted">
@@ -123,7 +124,7 @@ function PayloadBody({ payload, view, partLabel, isLarge }: PayloadBodyProps) {
     return (
       <JsonTree
         text={text}
-        {...(partLabel === 'value' ? { actions: fieldActions, renderScalar: markMatches } : {})}
+        {...(partLabel === 'value' ? { actions: fieldActions, renderScalar: renderHighlightedScalar } : {})}
       />
     )
   return isLarge ? (
@@ -133,28 +134,28 @@ function PayloadBody({ payload, view, partLabel, isLarge }: PayloadBodyProps) {
   )
 }
 
-const markMatches = (source: string) => <Marked text={source} />
+const renderHighlightedScalar = (source: string) => <HighlightedText text={source} />
 
 const fieldActions: ScalarActions = (path, value) => <FieldActions path={path} value={value} />
 
 function ShortText({ payload, text }: { readonly payload: Payload; readonly text: string }) {
   const [isPretty, setPretty] = useState(true)
-  const pretty = useMemo(() => {
+  const formattedJson = useMemo(() => {
     const parsed = payload.kind === 'json' ? parseJson(text) : null
     return parsed?.isOk === true ? formatJson(parsed.root) : null
   }, [payload.kind, text])
-  const displayText = isPretty && pretty !== null ? pretty : text
+  const displayText = isPretty && formattedJson !== null ? formattedJson : text
   const hasMatches = useFilterActions().highlight(displayText, 'value').length > 0
   return (
     <>
       {hasMatches ? (
         <span className="payload payload--block mono">
-          <Marked text={displayText} />
+          <HighlightedText text={displayText} />
         </span>
       ) : (
         <PayloadText kind={payload.kind} text={displayText} />
       )}
-      {pretty !== null && pretty !== text && (
+      {formattedJson !== null && formattedJson !== text && (
         <Button variant="quiet" isSmall onClick={() => setPretty(!isPretty)}>
           {isPretty ? 'Show original text' : 'Format'}
         </Button>
@@ -163,7 +164,7 @@ function ShortText({ payload, text }: { readonly payload: Payload; readonly text
   )
 }
 
-/** Width of a character in a line, and the padding and scroll bar next to the line, in pixels. */
+/** In pixels: the width of one character, and the horizontal space that the padding and the scroll bar use. */
 const CHARACTER_WIDTH = 6.6
 const LINE_PADDING = 34
 const MIN_LINE_CHARACTERS = 20
@@ -173,7 +174,7 @@ function LongText({ text, partLabel }: { readonly text: string; readonly partLab
   const [container, setContainer] = useState<HTMLDivElement | null>(null)
   const width = useWidth(container)
   const maxCharacters = Math.max(MIN_LINE_CHARACTERS, Math.floor((width - LINE_PADDING) / CHARACTER_WIDTH))
-  const lines = useMemo(
+  const lineStartIndexes = useMemo(
     () => (width === 0 ? [] : lineStarts(text, maxCharacters)),
     [text, width, maxCharacters],
   )
@@ -181,12 +182,12 @@ function LongText({ text, partLabel }: { readonly text: string; readonly partLab
     <div ref={setContainer} className="payload-view-lines">
       <VirtualList
         label={`Text of the ${partLabel}`}
-        items={lines}
+        items={lineStartIndexes}
         rowHeight={LINE_HEIGHT}
         keyOf={(start) => start}
         render={(start, index) => (
           <div className="payload-line mono">
-            <Marked text={text.slice(start, lines[index + 1]).replace(/\r?\n$/, '')} />
+            <HighlightedText text={text.slice(start, lineStartIndexes[index + 1]).replace(/\r?\n$/, '')} />
           </div>
         )}
       />
@@ -213,18 +214,18 @@ function HexView({ payload, partLabel }: { readonly payload: Payload; readonly p
   const sizeBytes = payload.isPartial === true ? (base64.length / 4) * 3 : payload.sizeBytes
   const [container, setContainer] = useState<HTMLDivElement | null>(null)
   const width = useWidth(container)
-  const perRow = width >= FULL_HEX_WIDTH ? BYTES_PER_ROW : BYTES_PER_ROW / 2
-  const rows = useMemo(() => hexRowStarts(sizeBytes, perRow), [sizeBytes, perRow])
+  const bytesPerRow = width >= FULL_HEX_WIDTH ? BYTES_PER_ROW : BYTES_PER_ROW / 2
+  const rowStarts = useMemo(() => hexRowStarts(sizeBytes, bytesPerRow), [sizeBytes, bytesPerRow])
   return (
     <div ref={setContainer} className="payload-view-lines">
       {width > 0 && (
         <VirtualList
           label={`Bytes of the ${partLabel}`}
-          items={rows}
+          items={rowStarts}
           rowHeight={LINE_HEIGHT}
           keyOf={(start) => start}
           render={(start) => (
-            <HexLine row={hexRow(decodeBase64Range(base64, start, perRow), start, perRow)} />
+            <HexLine row={hexRow(decodeBase64Range(base64, start, bytesPerRow), start, bytesPerRow)} />
           )}
         />
       )}
@@ -242,7 +243,7 @@ function HexLine({ row }: { readonly row: HexRow }) {
   )
 }
 
-/** Downloads the exact bytes. */
+/** Saves the raw bytes of the payload to a file. */
 export function savePayload(payload: Payload, fileName: string): void {
   const extension = payload.kind === 'json' ? 'json' : payload.kind === 'text' ? 'txt' : 'bin'
   saveFile(`${fileName}.${extension}`, decodeBase64(payload.base64 ?? ''))

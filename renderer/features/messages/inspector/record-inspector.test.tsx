@@ -15,10 +15,10 @@ const payload = (kind: Payload['kind'], text: string | null, base64: string | nu
   undecodedReason: kind === 'binary' ? 'The bytes are not valid UTF-8.' : null,
 })
 
-/** The inspector with one record, in a panel of the given width. */
-async function open(
+/** Renders the inspector for one record, in a panel of the given width. */
+async function renderInspector(
   offset: number,
-  change: Partial<RecordDetail>,
+  overrides: Partial<RecordDetail>,
   width = 1_000,
   readValue: AppClient['messages']['readValue'] | null = null,
 ) {
@@ -29,7 +29,7 @@ async function open(
     ...fake,
     messages: {
       ...fake.messages,
-      get: async (input) => ({ ...(await fake.messages.get(input)), ...change }),
+      get: async (input) => ({ ...(await fake.messages.get(input)), ...overrides }),
       ...(readValue === null ? {} : { readValue }),
     },
   }
@@ -49,24 +49,27 @@ async function open(
 
 describe('the record inspector', () => {
   it('shows value, key, time and headers in one view, side by side when there is space', async () => {
-    const { screen } = await open(1, {})
-    const facts = screen.getByText('traceparent:')
-    await expect.element(facts).toBeVisible()
+    const { screen } = await renderInspector(1, {})
+    const headerName = screen.getByText('traceparent:')
+    await expect.element(headerName).toBeVisible()
     const tree = screen.getByRole('tree', { name: 'JSON' })
     await expect.element(tree).toBeVisible()
-    expect(facts.element().getBoundingClientRect().left).toBeGreaterThan(
+    expect(headerName.element().getBoundingClientRect().left).toBeGreaterThan(
       tree.element().getBoundingClientRect().right,
     )
-    const narrow = await open(1, {}, 380)
-    await expect.element(narrow.screen.getByText('traceparent:')).toBeVisible()
-    const treeTop = narrow.screen.getByRole('tree', { name: 'JSON' }).element().getBoundingClientRect().top
-    expect(narrow.screen.getByText('traceparent:').element().getBoundingClientRect().top).toBeGreaterThan(
-      treeTop,
-    )
+    const narrowInspector = await renderInspector(1, {}, 380)
+    await expect.element(narrowInspector.screen.getByText('traceparent:')).toBeVisible()
+    const treeTop = narrowInspector.screen
+      .getByRole('tree', { name: 'JSON' })
+      .element()
+      .getBoundingClientRect().top
+    expect(
+      narrowInspector.screen.getByText('traceparent:').element().getBoundingClientRect().top,
+    ).toBeGreaterThan(treeTop)
   })
 
   it('explains how the value was decoded', async () => {
-    const { screen } = await open(2, { value: payload('binary', null, '/wA=') })
+    const { screen } = await renderInspector(2, { value: payload('binary', null, '/wA=') })
     await screen.getByRole('button', { name: 'why' }).click()
     await expect.element(screen.getByText('The bytes are not valid UTF-8.').first()).toBeVisible()
   })
@@ -75,9 +78,9 @@ describe('the record inspector', () => {
     ['Copy as JSON', /"offset": ?7/],
     ['Copy as CSV', /^2,7,\d+,c-\d+,/],
     ['Copy kcat command', /^kcat .*-p 2 -o 7/],
-  ])('has the menu item %s', async (name, expected) => {
+  ])('writes the record to the clipboard when the user selects "%s"', async (name, expected) => {
     const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue()
-    const { screen } = await open(7, {})
+    const { screen } = await renderInspector(7, {})
     await screen.getByRole('button', { name: 'Copy', exact: true }).click()
     await screen.getByRole('menuitem', { name }).click()
     await expect.poll(() => writeText.mock.lastCall?.[0]).toMatch(expected)
@@ -85,41 +88,47 @@ describe('the record inspector', () => {
   })
 
   it('passes a tombstone to the editor for new records', async () => {
-    const { screen, onEditAsNew } = await open(3, { value: payload('null', null, null) })
+    const { screen, onEditAsNew } = await renderInspector(3, { value: payload('null', null, null) })
     await expect.element(screen.getByText(/Tombstone/)).toBeVisible()
     await screen.getByRole('button', { name: 'Edit as new' }).click()
     expect(onEditAsNew).toHaveBeenCalledOnce()
   })
 
-  it('shows the beginning of a large value, and allows copying when the whole value has arrived', async () => {
-    const parts = ['first\n'.repeat(100_000), 'last\n']
+  it('shows the beginning of a large value, and enables "Edit as new" when the whole value has arrived', async () => {
+    const valueChunks = ['first\n'.repeat(100_000), 'last\n']
     const arrival = Promise.withResolvers<null>()
-    const start: Payload = {
-      ...payload('text', parts[0] ?? '', btoa(parts[0] ?? '')),
+    const partialValue: Payload = {
+      ...payload('text', valueChunks[0] ?? '', btoa(valueChunks[0] ?? '')),
       sizeBytes: 600_005,
       isPartial: true,
     }
-    const { screen, onEditAsNew } = await open(5, { value: start }, 1_000, async function* () {
-      await arrival.promise
-      for (const text of parts) yield { kind: 'text', text, base64: btoa(text), undecodedReason: null }
-    })
+    const { screen, onEditAsNew } = await renderInspector(
+      5,
+      { value: partialValue },
+      1_000,
+      async function* () {
+        await arrival.promise
+        for (const text of valueChunks)
+          yield { kind: 'text', text, base64: btoa(text), undecodedReason: null }
+      },
+    )
     await expect.element(screen.getByText('first').first()).toBeVisible()
-    const edit = screen.getByRole('button', { name: 'Edit as new' })
-    await expect.element(edit).toHaveAttribute('aria-disabled', 'true')
+    const editAsNewButton = screen.getByRole('button', { name: 'Edit as new' })
+    await expect.element(editAsNewButton).toHaveAttribute('aria-disabled', 'true')
     arrival.resolve(null)
-    await expect.element(edit).toHaveAttribute('aria-disabled', 'false')
-    await edit.click()
-    expect(onEditAsNew.mock.lastCall?.[0].value.text === parts.join('')).toBe(true)
+    await expect.element(editAsNewButton).toHaveAttribute('aria-disabled', 'false')
+    await editAsNewButton.click()
+    expect(onEditAsNew.mock.lastCall?.[0].value.text === valueChunks.join('')).toBe(true)
   })
 
-  it('loads the rest of a very large value only on request, and still shows the beginning if that fails', async () => {
-    const start: Payload = {
+  it('loads the rest of a very large value only on request, and still shows the beginning if loading fails', async () => {
+    const partialValue: Payload = {
       ...payload('text', 'first', btoa('first')),
       sizeBytes: 100_000_000,
       isPartial: true,
     }
     let attempts = 0
-    const { screen } = await open(6, { value: start }, 1_000, async function* () {
+    const { screen } = await renderInspector(6, { value: partialValue }, 1_000, async function* () {
       attempts += 1
       if (attempts === 1) throw new AppError('timeout', 'The broker did not respond.')
       yield { kind: 'text', text: 'first and last', base64: btoa('first and last'), undecodedReason: null }
@@ -134,7 +143,7 @@ describe('the record inspector', () => {
   })
 
   it('shows all bytes as hex, including a last row with fewer bytes', async () => {
-    const { screen } = await open(4, { value: payload('binary', null, btoa('a'.repeat(130))) })
+    const { screen } = await renderInspector(4, { value: payload('binary', null, btoa('a'.repeat(130))) })
     await expect.element(screen.getByText('00000080')).toBeVisible()
     expect(screen.container.ownerDocument.querySelectorAll('.hex-row')).toHaveLength(9)
   })

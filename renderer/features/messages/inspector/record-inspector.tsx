@@ -16,8 +16,8 @@ import { Inspector } from '../../../ui/slots.tsx'
 import { useFilterActions } from '../filter-actions.ts'
 import { copyAsEntries, useCopyAs } from '../use-copy-as.ts'
 import { PayloadView, savePayload } from './payload-view.tsx'
-import { RecordFacts } from './record-facts.tsx'
-import { recordQuery, recordStartQuery } from './record-query.ts'
+import { RecordProperties } from './record-properties.tsx'
+import { partialRecordQuery, recordQuery } from './record-query.ts'
 import './inspector.css'
 
 export interface RecordInspectorProps {
@@ -26,7 +26,7 @@ export interface RecordInspectorProps {
   readonly onEditAsNew: (record: RecordDetail) => void
 }
 
-/** The active record in one view: its value, and next to it the key, time and headers. */
+/** Shows the selected record: its value on one side, and its key, timestamp and headers on the other. */
 export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProps) {
   if (row === null) return null
   return (
@@ -48,8 +48,8 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
 }
 
 /**
- * Above this size, the full value is loaded only on request, because displaying it takes several times its size in
- * memory.
+ * Above this size, the full value is loaded only on request, because rendering a value uses several times as much
+ * memory as the value itself.
  */
 const MAX_AUTO_LOAD_BYTES = MAX_VALUE_BYTES
 
@@ -60,22 +60,26 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
   const copyAs = useCopyAs(topic, formats)
   const { topicId, partition, offset } = row
   const address = { topic, topicId, partition, offset, formats }
-  const query = useQuery(recordStartQuery(client, connectionId, address))
-  const isPartial = query.data?.value.isPartial === true
-  const [isRequested, setRequested] = useState(false)
-  const shouldLoadFullValue = isRequested || (query.data?.value.sizeBytes ?? 0) <= MAX_AUTO_LOAD_BYTES
+  const partialQuery = useQuery(partialRecordQuery(client, connectionId, address))
+  const isPartial = partialQuery.data?.value.isPartial === true
+  const [isFullValueRequested, setFullValueRequested] = useState(false)
+  const shouldLoadFullValue =
+    isFullValueRequested || (partialQuery.data?.value.sizeBytes ?? 0) <= MAX_AUTO_LOAD_BYTES
   const fullRecordQuery = useQuery({
     ...recordQuery(client, connectionId, address),
     enabled: isPartial && shouldLoadFullValue,
   })
-  const showsSkeleton = useDelayed(query.isPending)
-  if (query.isError) {
-    return <Failure what="The record" error={query.error} onRetry={() => void query.refetch()} />
+  const showsSkeleton = useDelayed(partialQuery.isPending)
+  if (partialQuery.isError) {
+    return (
+      <Failure what="The record" error={partialQuery.error} onRetry={() => void partialQuery.refetch()} />
+    )
   }
-  if (query.data === undefined) return <div className="record-wait">{showsSkeleton && <Skeleton />}</div>
-  const record = fullRecordQuery.data ?? query.data
+  if (partialQuery.data === undefined)
+    return <div className="record-wait">{showsSkeleton && <Skeleton />}</div>
+  const record = fullRecordQuery.data ?? partialQuery.data
   const isIncomplete = record.value.isPartial === true
-  const incompleteReason = isIncomplete ? 'The value is not loaded completely.' : null
+  const incompleteReason = isIncomplete ? 'Only part of the value is loaded.' : null
   return (
     <div className="record">
       <div className="record-columns">
@@ -83,7 +87,7 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
           {isIncomplete && !shouldLoadFullValue && (
             <p className="record-notice" role="note">
               This is the beginning of the value.
-              <Button isSmall onClick={() => setRequested(true)}>
+              <Button isSmall onClick={() => setFullValueRequested(true)}>
                 Load all {formatBytes(record.value.sizeBytes)}
               </Button>
             </p>
@@ -123,7 +127,7 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
             }
           />
         </div>
-        <RecordFacts record={record} fileName={fileNameOf(record)} />
+        <RecordProperties record={record} fileName={fileNameOf(record)} />
       </div>
     </div>
   )
@@ -135,17 +139,17 @@ function fileNameOf({ topic, partition, offset }: RecordDetail): string {
 
 function copyMenu(record: RecordDetail, formatEntries: readonly MenuEntry[]): readonly MenuEntry[] {
   const { topic, partition, offset, key, value, timestampMs } = record
-  const entry = (id: string, label: string, text: string | null): MenuEntry => ({
+  const copyEntry = (id: string, label: string, text: string | null): MenuEntry => ({
     id,
     label,
     disabledReason: text === null ? 'It is null' : null,
     onSelect: () => void copyText(text ?? ''),
   })
   return [
-    entry('value', 'Copy value', value.text ?? value.base64),
-    entry('key', 'Copy key', key.text ?? key.base64),
-    entry('address', 'Copy topic, partition and offset', `${topic}-${partition}@${offset}`),
-    entry('time', 'Copy time', timestampAsText(timestampMs)),
+    copyEntry('value', 'Copy value', value.text ?? value.base64),
+    copyEntry('key', 'Copy key', key.text ?? key.base64),
+    copyEntry('address', 'Copy topic, partition and offset', `${topic}-${partition}@${offset}`),
+    copyEntry('time', 'Copy time', timestampAsText(timestampMs)),
     'divider',
     ...formatEntries,
     'divider',

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
-import type { Payload, PayloadFormats, RecordDetail, ValuePart } from '#contract/messages'
+import type { Payload, PayloadFormats, RecordDetail, ValueChunk } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../domain/queries.ts'
 import { HAS_RECORDS } from '../../../domain/use-masking.ts'
@@ -14,55 +14,59 @@ export interface RecordAddress {
   readonly formats: PayloadFormats
 }
 
-/** Records never change, so they are cached without expiry. The topic id distinguishes recreated topics. */
-const OPTIONS = {
+/**
+ * Records never change, so a cached record never becomes stale. The query key includes the topic id, because a
+ * recreated topic reuses offsets.
+ */
+const RECORD_QUERY_OPTIONS = {
   staleTime: Number.POSITIVE_INFINITY,
   gcTime: 60_000,
   retry: false,
   meta: HAS_RECORDS,
 } as const
 
-/** A record with only the beginning of a large value. */
-export function recordStartQuery(client: AppClient, connectionId: ConnectionId, address: RecordAddress) {
+/** Query for one record. If the value is large, the result contains only its beginning. */
+export function partialRecordQuery(client: AppClient, connectionId: ConnectionId, address: RecordAddress) {
   return queryOptions({
-    ...OPTIONS,
+    ...RECORD_QUERY_OPTIONS,
     queryKey: [...connectionKey(connectionId), 'record-start', address],
     queryFn: ({ signal }) => client.messages.get({ connectionId, ...address }, { signal }),
   })
 }
 
-/** A record with its complete value. */
+/** Query for one record, including its complete value. */
 export function recordQuery(client: AppClient, connectionId: ConnectionId, address: RecordAddress) {
   return queryOptions({
-    ...OPTIONS,
+    ...RECORD_QUERY_OPTIONS,
     queryKey: [...connectionKey(connectionId), 'record', address],
-    queryFn: async ({ client: queries, signal }): Promise<RecordDetail> => {
-      const record = await queries.ensureQueryData(recordStartQuery(client, connectionId, address))
+    queryFn: async ({ client: queryClient, signal }): Promise<RecordDetail> => {
+      const record = await queryClient.ensureQueryData(partialRecordQuery(client, connectionId, address))
       if (record.value.isPartial !== true) return record
-      const parts: ValuePart[] = []
-      for await (const part of client.messages.readValue({ connectionId, ...address }, { signal })) {
-        parts.push(part)
-        // Yield after each part. The browser handles queued messages before it paints, so a fast stream would freeze
-        // the page.
+      const chunks: ValueChunk[] = []
+      for await (const chunk of client.messages.readValue({ connectionId, ...address }, { signal })) {
+        chunks.push(chunk)
+        // Wait for the next frame after each chunk. The browser handles all queued stream events before it paints, so
+        // without this pause a fast stream would freeze the page.
         await nextFrame()
       }
       signal.throwIfAborted()
-      const value = joinParts(record.value, parts)
+      const value = joinChunks(record.value, chunks)
       await nextFrame() // joining and rendering are both slow, so do them in separate frames
       return { ...record, value }
     },
   })
 }
 
-function joinParts({ sizeBytes, schema }: Payload, parts: readonly ValuePart[]): Payload {
-  const [first] = parts
+function joinChunks({ sizeBytes, schema }: Payload, chunks: readonly ValueChunk[]): Payload {
+  const [firstChunk] = chunks
   return {
     sizeBytes,
     ...(schema === undefined ? {} : { schema }),
-    kind: first?.kind ?? 'binary',
-    undecodedReason: first?.undecodedReason ?? null,
-    text: first === undefined || first.text === null ? null : parts.map(({ text }) => text).join(''),
-    // Unlike `join`, `+` does not copy the parts until the text is used.
-    base64: parts.reduce((text, { base64 }) => text + base64, ''),
+    kind: firstChunk?.kind ?? 'binary',
+    undecodedReason: firstChunk?.undecodedReason ?? null,
+    text:
+      firstChunk === undefined || firstChunk.text === null ? null : chunks.map(({ text }) => text).join(''),
+    // Unlike `join`, `+` does not copy the chunks until the text is used.
+    base64: chunks.reduce((text, { base64 }) => text + base64, ''),
   }
 }

@@ -7,10 +7,10 @@ export interface ComposerProps {
   readonly topic: string
   readonly partitionCount: number
   readonly onClose: () => void
-  /** Called after a record was stored, with its row for the list. */
+  /** Called after a record was produced, with a row for the record table. */
   readonly onSent: (row: RecordPreview) => void
-  /** Shows a sent record in the list. */
-  readonly onShow: (stored: ProducedRecord) => void
-  /** Starts a live tail of the records of a bulk produce run. */
+  /** Shows a produced record in the record table. */
+  readonly onShow: (record: ProducedRecord) => void
+  /** Starts a live tail that shows only the records from one bulk produce run. */
   readonly onFollowRun: (id: string) => void
 }

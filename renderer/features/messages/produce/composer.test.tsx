@@ -18,32 +18,43 @@ const text = (content: string): Payload => ({
 })
 
 /**
- * Renders a Produce panel and collects the records that it sends. Use a unique topic per test, because drafts persist.
+ * Renders the composer (the Produce panel) and collects the records that it sends. Use a unique topic per test, because
+ * drafts persist.
  */
-async function open(
+async function renderComposer(
   topic: string,
-  change: { readonly fail?: AppError; readonly copy?: Partial<RecordDetail> } = {},
+  options: { readonly sendError?: AppError; readonly recordOverrides?: Partial<RecordDetail> } = {},
 ) {
   const fake = createFakeClient({ latencyMs: 0 })
-  const sent: Parameters<AppClient['producing']['send']>[0][] = []
+  const sendRequests: Parameters<AppClient['producing']['send']>[0][] = []
   const client: AppClient = {
     ...fake,
     producing: {
       ...fake.producing,
-      partitionsOf: async ({ keys }) => keys.map((key) => (key.type === 'text' ? key.text.length % 6 : null)),
+      partitionsOf: async ({ keys }) =>
+        keys.map((keyInput) => (keyInput.type === 'text' ? keyInput.text.length % 6 : null)),
       send: async (input) => {
-        sent.push(input)
-        if (change.fail !== undefined) throw change.fail
-        return { partition: 3, offset: 41 + sent.length, timestampMs: 1, sizeBytes: 5, elapsedMs: 6 }
+        sendRequests.push(input)
+        if (options.sendError !== undefined) throw options.sendError
+        return { partition: 3, offset: 41 + sendRequests.length, timestampMs: 1, sizeBytes: 5, elapsedMs: 6 }
       },
     },
   }
-  const screen = await renderWithClient(<Page topic={topic} copy={change.copy ?? {}} />, client)
+  const screen = await renderWithClient(
+    <Page topic={topic} recordOverrides={options.recordOverrides ?? {}} />,
+    client,
+  )
   await screen.getByRole('button', { name: 'Copy record' }).click()
-  return { screen, sent }
+  return { screen, sendRequests }
 }
 
-function Page({ topic, copy }: { readonly topic: string; readonly copy: Partial<RecordDetail> }) {
+function Page({
+  topic,
+  recordOverrides,
+}: {
+  readonly topic: string
+  readonly recordOverrides: Partial<RecordDetail>
+}) {
   const { editAsNew, dialog } = useCopyToDraft(topic, () => {})
   const record: RecordDetail = {
     topic,
@@ -60,7 +71,7 @@ function Page({ topic, copy }: { readonly topic: string; readonly copy: Partial<
     key: text('k'),
     value: text('hello'),
     headers: [],
-    ...copy,
+    ...recordOverrides,
   }
   return (
     <div style={{ display: 'flex', flexDirection: 'column', height: 500 }}>
@@ -85,51 +96,54 @@ const EDITOR_LOAD_TIMEOUT = { timeout: 20_000 }
 
 describe('the composer', () => {
   it('clears the error message when the user changes the draft', async () => {
-    const { screen } = await open('corrected')
-    const key = screen.getByRole('combobox', { name: 'Key', exact: true })
-    await key.fill('{{nope}}')
+    const { screen } = await renderComposer('corrected')
+    const keyInput = screen.getByRole('combobox', { name: 'Key', exact: true })
+    await keyInput.fill('{{nope}}')
     await screen.getByRole('button', { name: /^Send/ }).click()
     const problem = screen.getByRole('alert').filter({ hasText: 'not a template value' })
     await expect.element(problem).toBeVisible()
-    await key.fill('k')
+    await keyInput.fill('k')
     await expect.element(problem).not.toBeInTheDocument()
   })
 
-  it('shows the partition of the key while typing, and sends with Ctrl+Enter', async () => {
-    const { screen, sent } = await open('typing')
-    const key = screen.getByRole('combobox', { name: 'Key', exact: true })
-    await key.fill('c-0')
+  it('shows the partition for the key while the user types, and sends with Ctrl+Enter', async () => {
+    const { screen, sendRequests } = await renderComposer('typing')
+    const keyInput = screen.getByRole('combobox', { name: 'Key', exact: true })
+    await keyInput.fill('c-0')
     await expect
       .element(screen.getByRole('combobox', { name: 'Partition' }))
       .toHaveValue('By key hash → partition 3')
-    await userEvent.type(key, '15')
+    await userEvent.type(keyInput, '15')
     await expect
       .element(screen.getByRole('combobox', { name: 'Partition' }))
       .toHaveValue('By key hash → partition 5')
     await userEvent.keyboard('{Control>}{Enter}{/Control}')
     await expect.element(screen.getByRole('status')).toMatchTextContent(/Stored in 6 ms/)
-    expect(sent).toMatchObject([
+    expect(sendRequests).toMatchObject([
       { key: { type: 'text', text: 'c-015' }, value: { type: 'text', text: 'hello' }, partition: null },
     ])
-    await expect.element(key).toHaveFocus()
+    await expect.element(keyInput).toHaveFocus()
   })
 
-  it('completes template values, and repeats the exact bytes with "Send again"', async () => {
-    const { screen, sent } = await open('templates')
-    const key = screen.getByRole('combobox', { name: 'Key', exact: true })
-    await key.fill('')
-    await userEvent.type(key, '{{{{u') // the test keyboard types `{{` as one brace
+  it('autocompletes template placeholders, and "Send again" resends the same bytes', async () => {
+    const { screen, sendRequests } = await renderComposer('templates')
+    const keyInput = screen.getByRole('combobox', { name: 'Key', exact: true })
+    await keyInput.fill('')
+    await userEvent.type(keyInput, '{{{{u') // the test keyboard types `{{` as one brace
     await expect.element(screen.getByRole('option', { name: /^uuid/ })).toBeVisible()
     await userEvent.keyboard('{Tab}')
-    await expect.element(key).toHaveValue('{{uuid}}')
+    await expect.element(keyInput).toHaveValue('{{uuid}}')
     await userEvent.keyboard('{Control>}{Enter}{/Control}')
     await screen.getByRole('button', { name: 'Send again' }).click()
-    await expect.poll(() => sent.length).toBe(2)
-    expect(sent[0]?.key).toMatchObject({ type: 'text', text: expect.stringMatching(/^[0-9a-f-]{36}$/) })
-    expect(sent[1]).toEqual(sent[0])
+    await expect.poll(() => sendRequests.length).toBe(2)
+    expect(sendRequests[0]?.key).toMatchObject({
+      type: 'text',
+      text: expect.stringMatching(/^[0-9a-f-]{36}$/),
+    })
+    expect(sendRequests[1]).toEqual(sendRequests[0])
     await screen.getByRole('button', { name: /^Send/ }).first().click()
-    await expect.poll(() => sent.length).toBe(3)
-    expect(sent[2]?.key).not.toEqual(sent[0]?.key)
+    await expect.poll(() => sendRequests.length).toBe(3)
+    expect(sendRequests[2]?.key).not.toEqual(sendRequests[0]?.key)
   })
 
   it('keeps the line breaks of a copied header, and distinguishes null from empty', async () => {
@@ -138,12 +152,12 @@ describe('the composer', () => {
       { key: 'none', value: { ...text(''), kind: 'null', text: null, base64: null, sizeBytes: -1 } as const },
       { key: 'empty', value: { ...text(''), kind: 'empty' } as const },
     ]
-    const { screen, sent } = await open('headers', { copy: { headers } })
+    const { screen, sendRequests } = await renderComposer('headers', { recordOverrides: { headers } })
     const row = screen.getByRole('group', { name: 'Header lines' })
     await expect.poll(() => row.element().querySelectorAll('.view-line').length, EDITOR_LOAD_TIMEOUT).toBe(3)
     await screen.getByRole('button', { name: /^Send/ }).first().click()
     await expect
-      .poll(() => sent[0]?.headers)
+      .poll(() => sendRequests[0]?.headers)
       .toEqual([
         { key: 'lines', value: { type: 'text', text: 'a\r\nb\nc' } },
         { key: 'none', value: { type: 'null' } },
@@ -151,39 +165,41 @@ describe('the composer', () => {
       ])
   })
 
-  it('asks before it sends invalid JSON', async () => {
-    const { screen, sent } = await open('json', { copy: { value: text('{"a": }') } })
+  it('asks for confirmation before it sends invalid JSON', async () => {
+    const { screen, sendRequests } = await renderComposer('json', {
+      recordOverrides: { value: text('{"a": }') },
+    })
     await screen.getByRole('button', { name: /^Send/ }).first().click()
     await expect
       .element(screen.getByRole('alert').last())
       .toMatchTextContent(/The value is not valid JSON. Line 1/)
-    expect(sent).toEqual([])
+    expect(sendRequests).toEqual([])
     await screen.getByRole('button', { name: 'Send as text' }).click()
-    await expect.poll(() => sent[0]?.value).toEqual({ type: 'text', text: '{"a": }' })
+    await expect.poll(() => sendRequests[0]?.value).toEqual({ type: 'text', text: '{"a": }' })
   })
 
   it('underlines invalid JSON, and does not underline plain text', async () => {
-    const { screen } = await open('plain', { copy: { value: text('{"a": }') } })
-    const underlined = () => screen.container.querySelector('.squiggly-error')
-    await expect.poll(underlined, EDITOR_LOAD_TIMEOUT).not.toBeNull()
+    const { screen } = await renderComposer('plain', { recordOverrides: { value: text('{"a": }') } })
+    const findErrorUnderline = () => screen.container.querySelector('.squiggly-error')
+    await expect.poll(findErrorUnderline, EDITOR_LOAD_TIMEOUT).not.toBeNull()
     await userEvent.click(screen.getByRole('textbox', { name: 'Value' }).element(), { force: true })
     await userEvent.keyboard('{Control>}a{/Control}hello "world" {{')
-    await expect.poll(underlined, EDITOR_LOAD_TIMEOUT).toBeNull()
+    await expect.poll(findErrorUnderline, EDITOR_LOAD_TIMEOUT).toBeNull()
   })
 
-  it('lists a rejected message, and restores its content', async () => {
-    const fail = new AppError('invalid-input', 'Partition 3 did not accept the record: it is too large.')
-    const { screen } = await open('refused', { fail })
+  it('lists a rejected record, and restores its content when the user clicks Edit', async () => {
+    const sendError = new AppError('invalid-input', 'Partition 3 did not accept the record: it is too large.')
+    const { screen } = await renderComposer('refused', { sendError })
     await screen.getByRole('button', { name: /^Send/ }).first().click()
     await expect.element(screen.getByRole('alert').last()).toMatchTextContent(/too large/)
-    const key = screen.getByRole('combobox', { name: 'Key', exact: true })
-    await key.fill('other')
+    const keyInput = screen.getByRole('combobox', { name: 'Key', exact: true })
+    await keyInput.fill('other')
     await screen.getByRole('button', { name: 'Edit', exact: true }).click()
-    await expect.element(key).toHaveValue('k')
+    await expect.element(keyInput).toHaveValue('k')
   })
 
-  it('overwrites an already sent draft without asking, even after its mode was toggled', async () => {
-    const { screen } = await open('sent')
+  it('overwrites a sent draft without confirmation, even if the value was switched to Null and back', async () => {
+    const { screen } = await renderComposer('sent')
     await screen.getByRole('button', { name: /^Send/ }).first().click()
     await expect.element(screen.getByRole('status')).toMatchTextContent(/Stored/)
     const modes = screen.getByRole('radiogroup', { name: 'Value is' })
@@ -193,8 +209,8 @@ describe('the composer', () => {
     await expect.element(screen.getByRole('dialog')).not.toBeInTheDocument()
   })
 
-  it('asks before a copy replaces a message that was not sent', async () => {
-    const { screen } = await open('replace')
+  it('asks for confirmation before a copied record replaces an unsent draft', async () => {
+    const { screen } = await renderComposer('replace')
     await screen.getByRole('combobox', { name: 'Key', exact: true }).fill('mine')
     await screen.getByRole('button', { name: 'Copy record' }).click()
     await screen.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()

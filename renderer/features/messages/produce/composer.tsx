@@ -9,20 +9,20 @@ import { Button, IconButton } from '../../../ui/button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
 import { MenuButton } from '../../../ui/menu.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
+import { BulkComposer } from './bulk-composer.tsx'
 import type { ComposerProps } from './composer-props.ts'
 import { type ProduceDraft, withMode, withSchemas } from './draft.ts'
 import { useDraft } from './draft-store.ts'
 import { HeaderTable } from './header-table.tsx'
-import { ManyComposer } from './many-composer.tsx'
 import { PartitionSelect } from './partition-select.tsx'
-import { PayloadLine } from './payload-input.tsx'
+import { PayloadLineEditor } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
 import { usePayloadSchema } from './payload-schema.ts'
 import { type Problem, prepareRecord } from './prepare-record.ts'
 import { RecordPreviewPane } from './record-preview.tsx'
 import { SchemaPicker } from './schema-picker.tsx'
 import { SentList } from './sent-list.tsx'
-import { sentRow } from './sent-row.ts'
+import { createSentRow } from './sent-row.ts'
 import { useSentList } from './sent-store.ts'
 import { templateSuggestions } from './template-suggestions.ts'
 import { type Sender, useSend } from './use-send.ts'
@@ -44,7 +44,7 @@ export function Composer(props: ComposerProps) {
     />
   )
   return draft.isMany ? (
-    <ManyComposer {...props} modeSwitch={modeSwitch} />
+    <BulkComposer {...props} modeSwitch={modeSwitch} />
   ) : (
     <SingleRecordComposer {...props} modeSwitch={modeSwitch} />
   )
@@ -54,24 +54,24 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
   const { topic, partitionCount, onClose } = props
   const { readOnlyReason } = useGuardedAction()
   const form = useMessageForm(props)
-  const { draft, setDraft, prepared, sender, sent, suggest, submit } = form
+  const { draft, setDraft, prepared, sender, sentList, suggest, submit } = form
   const [isPreview, setPreview] = useState(false)
-  const invalid = new Set(prepared.problems.map(({ part }) => part))
+  const invalidParts = new Set(prepared.problems.map(({ part }) => part))
   return (
     <section
       ref={props.panelRef}
       className="produce"
       aria-label={`Produce to ${topic}`}
       onKeyDown={(event) => {
-        const isSend = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
-        if (isSend && !event.defaultPrevented) submit()
+        const isSendShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
+        if (isSendShortcut && !event.defaultPrevented) submit()
       }}
     >
       <header className="produce-bar">
         <h2>Produce</h2>
         {props.modeSwitch}
         <span className="fill" />
-        <Outcome sender={sender} />
+        <SendResult sender={sender} />
         {sender.isBusy && <Button onClick={sender.cancel}>Cancel</Button>}
         <Button
           variant="primary"
@@ -83,7 +83,7 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
         </Button>
         <IconButton label="Close" icon={<X size={14} />} onClick={onClose} />
       </header>
-      <Notices reason={readOnlyReason} form={form} />
+      <Notices readOnlyReason={readOnlyReason} form={form} />
       <div className="produce-body">
         <div className="produce-main">
           <div className="produce-row">
@@ -93,10 +93,10 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
               mode={draft.key.mode}
               onChange={(mode) => setDraft({ ...draft, key: withMode(draft.key, mode) })}
             />
-            <PayloadLine
+            <PayloadLineEditor
               label="Key"
               draft={draft.key}
-              isInvalid={invalid.has('key')}
+              isInvalid={invalidParts.has('key')}
               suggest={suggest}
               onChange={(key) => setDraft({ ...draft, key })}
               onSubmit={submit}
@@ -126,7 +126,7 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
             fillsTemplates={draft.fillsTemplates}
             suggest={suggest}
             isPreview={isPreview}
-            preview={<RecordPreviewPane prepared={prepared} />}
+            preview={<RecordPreviewPane prepareResult={prepared} />}
             onPreviewChange={setPreview}
             onChange={(value) => setDraft({ ...draft, value })}
             onSubmit={submit}
@@ -135,20 +135,20 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
         <div className="produce-side">
           <HeaderTable
             headers={draft.headers}
-            invalid={new Set([...invalid].filter((part) => typeof part === 'number'))}
+            invalidIndexes={new Set([...invalidParts].filter((part) => typeof part === 'number'))}
             suggest={suggest}
             onChange={(headers) => setDraft({ ...draft, headers })}
             onSubmit={submit}
           />
-          <CompressionLine draft={draft} onChange={setDraft} />
+          <CompressionSelector draft={draft} onChange={setDraft} />
           <SentList
             topic={topic}
-            entries={sent.entries}
+            entries={sentList.entries}
             disabledReason={readOnlyReason}
             onShow={({ stored }) => stored !== null && props.onShow(stored)}
             onSendAgain={form.sendAgain}
             onEdit={(entry) => entry.draft !== null && setDraft(entry.draft)}
-            onClear={sent.clear}
+            onClear={sentList.clear}
           />
         </div>
       </div>
@@ -156,31 +156,34 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
   )
 }
 
-/** Returns a new seed, so that each message has different random values. */
+/** Returns a new seed, so that the templates generate different random values for each record. */
 function newSeed(): number {
   return crypto.getRandomValues(new Uint32Array(1))[0] ?? 0
 }
 
-/** The state of the form: the draft, the prepared record, and the function that sends it. */
+/**
+ * Returns the state of the form for a single record: the draft, the prepared record, and the function that sends the
+ * record.
+ */
 function useMessageForm({ topic, onSent }: ComposerProps) {
   const connectionId = useConnectionId()
   const { readOnlyReason } = useGuardedAction()
   const { draft, setDraft, markSent } = useDraft(connectionId, topic)
   const keySchema = usePayloadSchema(topic, 'key', draft.key)
   const valueSchema = usePayloadSchema(topic, 'value', draft.value)
-  const sent = useSentList(connectionId, topic)
-  const sender = useSend(topic, sent)
+  const sentList = useSentList(connectionId, topic)
+  const sender = useSend(topic, sentList)
   const [seed, setSeed] = useState(newSeed)
   const [blockingProblems, setBlockingProblems] = useState<readonly Problem[]>([])
   // Preparing a large value takes a few milliseconds. Deferring it keeps typing fast.
-  const deferred = useDeferredValue(draft)
+  const deferredDraft = useDeferredValue(draft)
   const prepared = useMemo(
     () =>
-      prepareRecord(withSchemas(deferred, { key: keySchema.schema, value: valueSchema.schema }), {
+      prepareRecord(withSchemas(deferredDraft, { key: keySchema.schema, value: valueSchema.schema }), {
         seed,
         nowMs: nowMs(),
       }),
-    [deferred, seed, keySchema.schema, valueSchema.schema],
+    [deferredDraft, seed, keySchema.schema, valueSchema.schema],
   )
   const submit = async (allowsInvalidJson = false) => {
     if (readOnlyReason !== null || sender.isBusy) return
@@ -190,16 +193,16 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
     })
     if (schemas === null) return
     const [key, value] = schemas
-    const final = prepareRecord(withSchemas(draft, { key, value }), { seed, nowMs: nowMs() })
-    const problems = final.problems.filter((problem) => !(problem.canSendAsText && allowsInvalidJson))
+    const finalRecord = prepareRecord(withSchemas(draft, { key, value }), { seed, nowMs: nowMs() })
+    const problems = finalRecord.problems.filter((problem) => !(problem.canSendAsText && allowsInvalidJson))
     setBlockingProblems(problems)
     sender.setProblem(problems[0]?.message ?? null)
     if (problems.length > 0) return
-    const producedRecord = await sender.send({ prepared: final, draft })
+    const producedRecord = await sender.send({ prepared: finalRecord, draft })
     if (producedRecord === null) return
     markSent(draft)
     setSeed(newSeed())
-    onSent(sentRow(final.record, producedRecord))
+    onSent(createSentRow(finalRecord.record, producedRecord))
   }
   const keyText = prepared.record.key.type === 'text' ? prepared.record.key.text : ''
   return {
@@ -214,14 +217,14 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
     keySchema: keySchema.schema,
     valueSchema: valueSchema.schema,
     sender,
-    sent,
+    sentList,
     isBlockedByJson:
       blockingProblems.length > 0 && blockingProblems.every(({ canSendAsText }) => canSendAsText),
     submit: (allowsInvalidJson?: boolean) => void submit(allowsInvalidJson),
-    sendAgain: async ({ record, sizeBytes }: (typeof sent.entries)[number]) => {
+    sendAgain: async ({ record, sizeBytes }: (typeof sentList.entries)[number]) => {
       const producedRecord =
         record === null ? null : await sender.send({ prepared: { record, sizeBytes }, draft: null })
-      if (producedRecord !== null && record !== null) onSent(sentRow(record, producedRecord))
+      if (producedRecord !== null && record !== null) onSent(createSentRow(record, producedRecord))
     },
     suggest: draft.fillsTemplates
       ? (line: string, caret: number) =>
@@ -232,8 +235,8 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
 
 type MessageForm = ReturnType<typeof useMessageForm>
 
-/** The result of the last message. It is next to the Send button. */
-function Outcome({ sender }: { readonly sender: Sender }) {
+/** Shows the result of the last produce request next to the Send button. */
+function SendResult({ sender }: { readonly sender: Sender }) {
   const { producedRecord } = sender
   return (
     <span className="produce-outcome" role="status">
@@ -247,13 +250,19 @@ function Outcome({ sender }: { readonly sender: Sender }) {
   )
 }
 
-function Notices({ reason, form }: { readonly reason: string | null; readonly form: MessageForm }) {
+function Notices({
+  readOnlyReason,
+  form,
+}: {
+  readonly readOnlyReason: string | null
+  readonly form: MessageForm
+}) {
   const { draft, setDraft, sender, isBlockedByJson, submit } = form
   return (
     <>
-      {reason !== null && (
+      {readOnlyReason !== null && (
         <p className="produce-notice" role="note">
-          {reason}
+          {readOnlyReason}
         </p>
       )}
       {sender.problem !== null && (
@@ -280,7 +289,7 @@ function Notices({ reason, form }: { readonly reason: string | null; readonly fo
 
 const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const
 
-function CompressionLine({
+function CompressionSelector({
   draft,
   onChange,
 }: {
@@ -290,7 +299,7 @@ function CompressionLine({
   return (
     <p className="produce-options">
       <span className="muted">
-        Time when sent, {draft.compression === 'none' ? 'no compression' : draft.compression}
+        Timestamp set on send, {draft.compression === 'none' ? 'no compression' : draft.compression}
       </span>
       <MenuButton
         position="bottom-end"

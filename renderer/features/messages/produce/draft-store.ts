@@ -1,5 +1,5 @@
 /**
- * Stores one draft of a message for each topic. Drafts are kept while the user views other pages, and after a reload.
+ * Stores the content of the Produce panel (the draft) for each topic. Drafts survive navigation and page reloads.
  */
 
 import { useCallback } from 'react'
@@ -58,10 +58,10 @@ type Drafts = ReadonlyMap<string, ProduceDraft>
 
 const drafts = createStore<Drafts>(readDrafts())
 
-/** The last sent content of each draft. */
+/** The version of each draft that was sent last, by `draftKey`. */
 const sentDrafts = new Map<string, ProduceDraft>()
 
-export interface Draft {
+export interface DraftState {
   readonly draft: ProduceDraft
   readonly setDraft: (draft: ProduceDraft) => void
   /** Marks the draft as sent, and increases the counter for `{{seq}}`. */
@@ -70,22 +70,22 @@ export interface Draft {
   readonly isUnsent: boolean
 }
 
-/** The draft of a topic. */
-export function useDraft(connectionId: ConnectionId, topic: string): Draft {
+/** Returns the draft for a topic, and functions to update it. */
+export function useDraft(connectionId: ConnectionId, topic: string): DraftState {
   const key = draftKey(connectionId, topic)
   const draft = useStore(drafts).get(key) ?? EMPTY_DRAFT
-  const setDraft = useCallback((next: ProduceDraft) => saveDraft(key, next), [key])
+  const setDraft = useCallback((nextDraft: ProduceDraft) => saveDraft(key, nextDraft), [key])
   const markSent = useCallback(
-    (sent: ProduceDraft) => {
+    (sentDraft: ProduceDraft) => {
       const current = drafts.get().get(key) ?? EMPTY_DRAFT
-      const next = { ...current, sentCount: current.sentCount + 1 }
-      sentDrafts.set(key, sent)
-      saveDraft(key, next)
+      const nextDraft = { ...current, sentCount: current.sentCount + 1 }
+      sentDrafts.set(key, sentDraft)
+      saveDraft(key, nextDraft)
     },
     [key],
   )
-  const sent = sentDrafts.get(key)
-  const isUnsent = hasContent(draft) && (sent === undefined || !hasSameContent(sent, draft))
+  const sentDraft = sentDrafts.get(key)
+  const isUnsent = hasContent(draft) && (sentDraft === undefined || !hasSameContent(sentDraft, draft))
   return { draft, setDraft, markSent, isUnsent }
 }
 
@@ -95,16 +95,16 @@ function draftKey(connectionId: ConnectionId, topic: string): string {
 
 function saveDraft(key: string, draft: ProduceDraft): void {
   drafts.update((current) => {
-    const others = [...current].filter(([other]) => other !== key).slice(-MAX_DRAFTS + 1)
-    return new Map([...others, [key, draft]])
+    const otherDrafts = [...current].filter(([otherKey]) => otherKey !== key).slice(-MAX_DRAFTS + 1)
+    return new Map([...otherDrafts, [key, draft]])
   })
   changedKeys.add(key)
   scheduleWrite()
 }
 
 /**
- * The drafts that this window has changed since the last write. Only these are replaced, because other windows store
- * their drafts under the same key.
+ * Keys of the drafts that this window has changed since the last write. A write replaces only these drafts, because all
+ * windows share one storage entry.
  */
 const changedKeys = new Set<string>()
 
@@ -120,14 +120,14 @@ function writeDrafts(): void {
   if (writeTimer !== null) clearTimeout(writeTimer)
   writeTimer = null
   removeEventListener('pagehide', writeDrafts)
-  const changed = [...drafts.get()].filter(([key]) => changedKeys.has(key))
-  const others = [...readDrafts()].filter(([key]) => !changedKeys.has(key))
-  const small = changed.filter(([, draft]) => sizeOf(draft) <= MAX_STORED_CHARACTERS)
-  writeStored(STORAGE_KEY, [...others, ...small].slice(-MAX_DRAFTS))
+  const changedDrafts = [...drafts.get()].filter(([key]) => changedKeys.has(key))
+  const otherDrafts = [...readDrafts()].filter(([key]) => !changedKeys.has(key))
+  const storableDrafts = changedDrafts.filter(([, draft]) => sizeInCharacters(draft) <= MAX_STORED_CHARACTERS)
+  writeStored(STORAGE_KEY, [...otherDrafts, ...storableDrafts].slice(-MAX_DRAFTS))
   changedKeys.clear()
 }
 
-function sizeOf({ key, value, headers }: ProduceDraft): number {
+function sizeInCharacters({ key, value, headers }: ProduceDraft): number {
   return [key, value, ...headers.map((header) => header.value)].reduce(
     (sum, { text, hex, file }) => sum + text.length + hex.length + (file?.base64.length ?? 0),
     0,
@@ -135,6 +135,6 @@ function sizeOf({ key, value, headers }: ProduceDraft): number {
 }
 
 function readDrafts(): Drafts {
-  const entries = z.array(z.tuple([z.string(), StoredDraft]))
-  return new Map(readStored(STORAGE_KEY, (value) => entries.safeParse(value).data ?? null) ?? [])
+  const entriesSchema = z.array(z.tuple([z.string(), StoredDraft]))
+  return new Map(readStored(STORAGE_KEY, (value) => entriesSchema.safeParse(value).data ?? null) ?? [])
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Payload, RecordDetail } from '#contract/messages'
 import {
-  draftOf,
+  draftFromRecord,
   EMPTY_DRAFT,
   EMPTY_PAYLOAD,
   MAX_EDITED_BYTES,
@@ -18,9 +18,9 @@ const textPayload = (text: string): Payload => ({
   base64: btoa(text),
   undecodedReason: null,
 })
-const nothing: Payload = { kind: 'null', sizeBytes: -1, text: null, base64: null, undecodedReason: null }
+const nullPayload: Payload = { kind: 'null', sizeBytes: -1, text: null, base64: null, undecodedReason: null }
 
-function aRecord(parts: Partial<RecordDetail>): RecordDetail {
+function createRecord(overrides: Partial<RecordDetail>): RecordDetail {
   return {
     topic: 'orders',
     topicId: null,
@@ -33,15 +33,16 @@ function aRecord(parts: Partial<RecordDetail>): RecordDetail {
     producerId: 1,
     isTransactional: false,
     sizeBytes: 0,
-    key: nothing,
-    value: nothing,
+    key: nullPayload,
+    value: nullPayload,
     headers: [],
-    ...parts,
+    ...overrides,
   }
 }
 
 const prepare = (draft: ProduceDraft) => prepareRecord(draft, { seed: 1, nowMs: 0 })
-const problem = (change: Partial<ProduceDraft>) => prepare({ ...EMPTY_DRAFT, ...change }).problems[0]?.message
+const firstProblemMessage = (overrides: Partial<ProduceDraft>) =>
+  prepare({ ...EMPTY_DRAFT, ...overrides }).problems[0]?.message
 
 describe('a draft', () => {
   it('distinguishes null, empty and text in the key, the value and headers', () => {
@@ -68,23 +69,23 @@ describe('a draft', () => {
 
   it('recreates a record with identical bytes', () => {
     const value = '{"id":9007199254740993}'
-    const record = aRecord({
+    const record = createRecord({
       key: textPayload('k'),
       value: { ...textPayload(value), kind: 'json' },
       headers: [
         { key: 'lines', value: textPayload('a\r\nb\nc') },
         { key: 'template', value: textPayload('{{uuid}}') },
-        { key: 'none', value: nothing },
+        { key: 'none', value: nullPayload },
         {
           key: 'bytes',
           value: { ...textPayload(''), kind: 'binary', text: null, sizeBytes: 2, base64: '/wA=' },
         },
-        // The decoder dropped the byte order mark.
+        // The bytes start with a byte order mark, which is missing from the decoded text.
         { key: 'mark', value: { ...textPayload('a'), sizeBytes: 4, base64: '77u/YQ==' } },
         { key: 'long', value: { ...textPayload('12345678'), sizeBytes: 8, base64: 'AAAAAAC8YU4=' } },
       ],
     })
-    expect(prepare(draftOf(record))).toMatchObject({
+    expect(prepare(draftFromRecord(record))).toMatchObject({
       problems: [],
       record: {
         key: { type: 'text', text: 'k' },
@@ -102,9 +103,9 @@ describe('a draft', () => {
     })
   })
 
-  it('keeps a large payload as bytes', () => {
+  it('uses the `file` mode for a payload that is too large to edit', () => {
     const text = 'x'.repeat(MAX_EDITED_BYTES + 1)
-    const draft = draftOf(aRecord({ value: textPayload(text) }))
+    const draft = draftFromRecord(createRecord({ value: textPayload(text) }))
     expect(draft.value).toMatchObject({ mode: 'file', text: '', file: { name: 'orders-1 @ 7' } })
     expect(prepare(draft).record.value).toEqual({ type: 'base64', base64: btoa(text) })
   })
@@ -118,7 +119,7 @@ describe('a draft', () => {
       headers: [{ id: 0, key: 'h', value: uuid }],
     })
     const texts = [record.key, record.value, record.headers[0]?.value].map(
-      (one) => one?.type === 'text' && one.text,
+      (payload) => payload?.type === 'text' && payload.text,
     )
     expect(new Set(texts).size).toBe(3)
     const value = { ...EMPTY_PAYLOAD, text: '{"key":"{{key}}","n":{{seq 9007199254740993}}}' }
@@ -131,25 +132,29 @@ describe('a draft', () => {
 
   it('explains invalid input', () => {
     const text = (content: string) => ({ ...EMPTY_PAYLOAD, text: content })
-    expect(problem({ headers: [{ id: 0, key: '', value: text('v') }] })).toBe('Header 1 needs a name.')
-    expect(problem({ value: { ...EMPTY_PAYLOAD, mode: 'hex', hex: '6g' } })).toContain(
+    expect(firstProblemMessage({ headers: [{ id: 0, key: '', value: text('v') }] })).toBe(
+      'Header 1 needs a name.',
+    )
+    expect(firstProblemMessage({ value: { ...EMPTY_PAYLOAD, mode: 'hex', hex: '6g' } })).toContain(
       '"g" is not a hex digit',
     )
-    expect(problem({ value: { ...EMPTY_PAYLOAD, mode: 'hex', hex: '6f 6' } })).toContain('two digits')
-    expect(problem({ value: { ...EMPTY_PAYLOAD, mode: 'file' } })).toContain('Choose a file')
-    expect(problem({ key: text('{{nope}}') })).toContain('nope is not a template value')
-    expect(problem({ value: text('{\n"a": }') })).toMatch(/not valid JSON. Line 2/)
+    expect(firstProblemMessage({ value: { ...EMPTY_PAYLOAD, mode: 'hex', hex: '6f 6' } })).toContain(
+      'two digits',
+    )
+    expect(firstProblemMessage({ value: { ...EMPTY_PAYLOAD, mode: 'file' } })).toContain('Choose a file')
+    expect(firstProblemMessage({ key: text('{{nope}}') })).toContain('nope is not a template value')
+    expect(firstProblemMessage({ value: text('{\n"a": }') })).toMatch(/not valid JSON. Line 2/)
   })
 
   it('accepts every text that does not start like a JSON object or array', () => {
     for (const text of ['hello', '"', '12 monkeys', 'a: {', '<xml/>']) {
-      expect(problem({ value: { ...EMPTY_PAYLOAD, text } }), text).toBeUndefined()
+      expect(firstProblemMessage({ value: { ...EMPTY_PAYLOAD, text } }), text).toBeUndefined()
     }
   })
 })
 
-describe('switching the mode', () => {
-  it('starts with the same bytes, and keeps the content of the previous mode', () => {
+describe('switching the input mode of a payload', () => {
+  it('converts the content to the new mode, and remembers the content of the previous mode', () => {
     const text = { ...EMPTY_PAYLOAD, text: 'ü\n' }
     const hex = withMode(text, 'hex')
     expect(hex).toMatchObject({ mode: 'hex', hex: 'c3 bc 0a', text: 'ü\n' })
@@ -162,7 +167,7 @@ describe('switching the mode', () => {
 })
 
 describe('a JSON syntax error in a template', () => {
-  it('reports its position in the unexpanded template', () => {
+  it('is reported at its position in the unexpanded template', () => {
     const text = '{"a": {{seq 1}}, "b": "{{uuid}}", "c": }'
     expect(templateProblem(text)?.offset).toBe(text.length - 1)
     expect(templateProblem(text.replace(', "c": ', ''))).toBeNull()

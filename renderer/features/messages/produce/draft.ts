@@ -1,10 +1,10 @@
-/** The draft of a message in the Produce panel. */
+/** The draft: the record that the user is editing in the Produce panel. */
 
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
 import type { ProtoSchema } from '#contract/proto-schema'
 import { hasTemplate } from '#contract/template'
-import { hexOfBytes, textOfBytes } from './bytes.ts'
+import { bytesToHex, decodeUtf8 } from './bytes.ts'
 
 /** How a key, value or header is entered. `empty` and `null` are separate modes, because Kafka distinguishes them. */
 export type PayloadMode = 'text' | 'hex' | 'file' | 'empty' | 'null'
@@ -16,12 +16,12 @@ export interface FileContent {
   readonly base64: string
 }
 
-/** The schema with which a text is encoded: a registered version, or `.proto` files. */
+/** The schema that serializes a key or value: either a version from the schema registry, or local `.proto` files. */
 export type DraftSchema =
   | (Exclude<EncodingSchema, ProtoSchema> & { readonly subject: string; readonly version: number })
   | ProtoSchema
 
-export function encodingOf(schema: DraftSchema): EncodingSchema {
+export function toEncodingSchema(schema: DraftSchema): EncodingSchema {
   return 'files' in schema ? schema : { id: schema.id, message: schema.message }
 }
 
@@ -32,11 +32,11 @@ export interface PayloadDraft {
   readonly hex: string
   readonly file: FileContent | null
   /**
-   * The schema that encodes the text. Null means none. Undefined means the default, normally the latest version of the
-   * topic's subject.
+   * The schema that serializes `text`. `null` means no schema. `undefined` selects the default, which is normally the
+   * latest version of the topic's subject.
    */
   readonly schema?: DraftSchema | null | undefined
-  /** Whether the user edits the text in a form. */
+  /** Whether the user edits the JSON in a form that is generated from the schema, instead of in the text editor. */
   readonly isForm?: boolean | undefined
 }
 
@@ -53,17 +53,17 @@ export interface ProduceDraft {
   /** The target partition, or null to let the partitioner choose. */
   readonly partition: number | null
   readonly compression: Compression
-  /** If false, text in double braces is sent unchanged. */
+  /** If false, placeholders such as `{{uuid}}` are sent literally instead of being expanded. */
   readonly fillsTemplates: boolean
-  /** Number of records sent from this draft, for `{{seq}}`. */
+  /** Number of records sent from this draft. The `{{seq}}` placeholder is based on it. */
   readonly sentCount: number
-  /** Whether the Produce panel produces many records. */
+  /** Whether the Produce panel is in bulk mode ("Many"). */
   readonly isMany: boolean
-  readonly many: ManySettings
+  readonly many: BulkSettings
 }
 
-/** The settings of a run, which produces many records from one template. */
-export interface ManySettings extends RunKeys {
+/** The settings for bulk mode, which produces many records from one template. */
+export interface BulkSettings extends RunKeys {
   readonly ratePerSecond: number
   readonly total: number
   readonly seed: number
@@ -83,7 +83,9 @@ export const EMPTY_DRAFT: ProduceDraft = {
   many: { ratePerSecond: 100, total: 1_000, distribution: 'zipf', count: 100, prefix: 'key-', seed: 1 },
 }
 
-/** Larger payloads of a copied record are not opened in an editor, because this would block the UI. */
+/**
+ * Maximum size of a copied key, value or header that is opened in the editor. Editing a larger one would block the UI.
+ */
 export const MAX_EDITED_BYTES = 512 * 1024
 
 /** Returns the draft with the given key and value schemas filled in. */
@@ -112,8 +114,12 @@ export function hasSameContent(left: ProduceDraft, right: ProduceDraft): boolean
     isSamePayload(left.value, right.value) &&
     left.headers.length === right.headers.length &&
     left.headers.every((header, index) => {
-      const other = right.headers[index]
-      return other !== undefined && header.key === other.key && isSamePayload(header.value, other.value)
+      const rightHeader = right.headers[index]
+      return (
+        rightHeader !== undefined &&
+        header.key === rightHeader.key &&
+        isSamePayload(header.value, rightHeader.value)
+      )
     })
   )
 }
@@ -133,8 +139,8 @@ function schemaKeyOf({ schema }: PayloadDraft): number | string | null {
   return 'id' in schema ? schema.id : schema.message
 }
 
-/** Creates a draft from a record. Sending it unchanged writes the same bytes. */
-export function draftOf(record: RecordDetail): ProduceDraft {
+/** Creates a draft from a record. Sending the draft unchanged produces the same bytes as the record. */
+export function draftFromRecord(record: RecordDetail): ProduceDraft {
   const name = `${record.topic}-${record.partition} @ ${record.offset}`
   const key = payloadDraft(record.key, `${name} key`)
   const value = payloadDraft(record.value, name)
@@ -160,30 +166,33 @@ function payloadDraft(payload: Payload, name: string): PayloadDraft {
   if (sizeBytes > MAX_EDITED_BYTES) {
     return { ...EMPTY_PAYLOAD, mode: 'file', file: { name, sizeBytes, base64: base64 ?? '' } }
   }
-  const schema = schemaOf(payload)
+  const schema = draftSchemaOf(payload)
   if (schema !== null && text !== null) return { ...EMPTY_PAYLOAD, text, schema }
   const bytes = Uint8Array.from(atob(base64 ?? ''), (character) => character.charCodeAt(0))
   // Encoding the text may not reproduce the original bytes, for example if the payload was decoded as a number.
-  if (text !== null && textOfBytes(bytes) === text) return { ...EMPTY_PAYLOAD, text, schema: null }
-  return { ...EMPTY_PAYLOAD, mode: 'hex', hex: hexOfBytes(bytes) }
+  if (text !== null && decodeUtf8(bytes) === text) return { ...EMPTY_PAYLOAD, text, schema: null }
+  return { ...EMPTY_PAYLOAD, mode: 'hex', hex: bytesToHex(bytes) }
 }
 
 /** Returns null if the payload has no schema, or if its schema cannot be selected in the Produce panel. */
-function schemaOf({ schema, protoSchema }: Payload): DraftSchema | null {
+function draftSchemaOf({ schema, protoSchema }: Payload): DraftSchema | null {
   if (protoSchema !== undefined) return protoSchema
   if (schema === undefined || schema.isInHeader || typeof schema.key !== 'number') return null
   const { key, subject, version, message } = schema
   return subject === null || version === null ? null : { id: key, subject, version, message }
 }
 
-/** Switches the mode. Between text and hex, the content is converted if the target editor is still empty. */
+/**
+ * Returns the draft in another mode. A switch between text and hex converts the content, unless the new mode already
+ * has content.
+ */
 export function withMode(draft: PayloadDraft, mode: PayloadMode): PayloadDraft {
   if (mode === 'hex' && draft.hex === '' && draft.text !== '') {
-    return { ...draft, mode, hex: hexOfBytes(new TextEncoder().encode(draft.text)) }
+    return { ...draft, mode, hex: bytesToHex(new TextEncoder().encode(draft.text)) }
   }
   if (mode === 'text' && draft.text === '' && draft.mode === 'hex') {
-    const digits = draft.hex.match(/[0-9a-f]{2}/gi) ?? []
-    const text = textOfBytes(Uint8Array.from(digits, (digit) => Number.parseInt(digit, 16)))
+    const hexPairs = draft.hex.match(/[0-9a-f]{2}/gi) ?? []
+    const text = decodeUtf8(Uint8Array.from(hexPairs, (hexPair) => Number.parseInt(hexPair, 16)))
     return { ...draft, mode, text: text ?? '' }
   }
   return { ...draft, mode }

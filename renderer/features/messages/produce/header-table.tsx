@@ -3,22 +3,22 @@ import { useRef } from 'react'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { EMPTY_PAYLOAD, type HeaderDraft, type PayloadMode, withMode } from './draft.ts'
-import { type PayloadInputProps, PayloadLine } from './payload-input.tsx'
+import { type PayloadInputProps, PayloadLineEditor } from './payload-input.tsx'
 
 export interface HeaderTableProps {
   readonly headers: readonly HeaderDraft[]
   /** The indexes of invalid headers. */
-  readonly invalid: ReadonlySet<number>
+  readonly invalidIndexes: ReadonlySet<number>
   readonly suggest: PayloadInputProps['suggest']
   readonly onChange: (headers: readonly HeaderDraft[]) => void
   readonly onSubmit: () => void
 }
 
-export function HeaderTable({ headers, invalid, suggest, onChange, onSubmit }: HeaderTableProps) {
+export function HeaderTable({ headers, invalidIndexes, suggest, onChange, onSubmit }: HeaderTableProps) {
   const table = useRef<HTMLDivElement>(null)
-  const change = (id: number, part: Partial<HeaderDraft>) =>
-    onChange(headers.map((header) => (header.id === id ? { ...header, ...part } : header)))
-  const add = () => {
+  const updateHeader = (id: number, changes: Partial<HeaderDraft>) =>
+    onChange(headers.map((header) => (header.id === id ? { ...header, ...changes } : header)))
+  const addHeader = () => {
     const id = headers.reduce((highest, header) => Math.max(highest, header.id + 1), 0)
     onChange([...headers, { id, key: '', value: EMPTY_PAYLOAD }])
     requestAnimationFrame(() =>
@@ -29,7 +29,7 @@ export function HeaderTable({ headers, invalid, suggest, onChange, onSubmit }: H
     <section className="produce-section" aria-label="Headers">
       <header className="produce-section-bar">
         <h3>Headers</h3>
-        <Button variant="quiet" isSmall icon={<Plus size={13} />} onClick={add}>
+        <Button variant="quiet" isSmall icon={<Plus size={13} />} onClick={addHeader}>
           Add
         </Button>
       </header>
@@ -40,33 +40,33 @@ export function HeaderTable({ headers, invalid, suggest, onChange, onSubmit }: H
               <input
                 className="header-name mono"
                 aria-label="Header name"
-                aria-invalid={invalid.has(index)}
+                aria-invalid={invalidIndexes.has(index)}
                 value={key}
                 placeholder="name"
                 spellCheck={false}
                 autoComplete="off"
-                onChange={(event) => change(id, { key: event.currentTarget.value })}
+                onChange={(event) => updateHeader(id, { key: event.currentTarget.value })}
               />
-              <PayloadLine
+              <PayloadLineEditor
                 label="Header value"
                 draft={value}
                 placeholder="value"
-                isInvalid={invalid.has(index)}
+                isInvalid={invalidIndexes.has(index)}
                 suggest={suggest}
-                onChange={(next) => change(id, { value: next })}
+                onChange={(next) => updateHeader(id, { value: next })}
                 onSubmit={onSubmit}
               />
               <MenuButton
                 position="bottom-end"
                 label="Header"
                 entries={headerMenu(value.mode, {
-                  setMode: (mode) => change(id, { value: withMode(value, mode) }),
+                  setMode: (mode) => updateHeader(id, { value: withMode(value, mode) }),
                   remove: () => onChange(headers.filter((header) => header.id !== id)),
                 })}
               >
                 <IconButton
                   isSmall
-                  label={`Options of header ${key || index + 1}`}
+                  label={`Options for header ${key || index + 1}`}
                   icon={<MoreHorizontal size={13} />}
                 />
               </MenuButton>
@@ -78,7 +78,7 @@ export function HeaderTable({ headers, invalid, suggest, onChange, onSubmit }: H
   )
 }
 
-const HEADER_MODES = {
+const MODE_LABELS = {
   text: 'Text',
   hex: 'Bytes as hex digits',
   file: 'Content of a file',
@@ -95,7 +95,7 @@ function headerMenu(
     { caption: 'Value' },
     ...modes.map((value) => ({
       id: value,
-      label: HEADER_MODES[value],
+      label: MODE_LABELS[value],
       disabledReason: value === mode ? 'Selected' : null,
       onSelect: () => actions.setMode(value),
     })),

@@ -1,37 +1,37 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { RunKeys } from '#contract/producing'
-import { runKey } from '#contract/run-keys'
-import { type TemplateTag, templateTags } from '#contract/template'
+import { generateRunKey } from '#contract/run-keys'
+import { parseTemplate, type TemplateExpression } from '#contract/template'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { connectionKey } from '../../../domain/queries.ts'
 
 const RECORD_COUNT = 3
 
-/** Maximum number of template values that have a column. */
+/** Maximum number of `{{…}}` placeholders that are shown as table columns. */
 const MAX_COLUMNS = 4
 
 export interface NextRecordsProps {
   readonly topic: string
   /** The target partition, or null to let the partitioner choose. */
   readonly partition: number | null
-  readonly keys: RunKeys
+  readonly keySettings: RunKeys
   readonly seed: number
-  /** Index of the next record. */
+  /** Zero-based position of the next record in the bulk run. */
   readonly index: number
-  /** The template of the value; empty for a value without a template. */
+  /** The template for the record value, or an empty string if the value is not a template. */
   readonly template: string
 }
 
-/** The template values of the next three records. The fixed parts of the template are not shown. */
-export function NextRecords({ topic, partition, keys, seed, index, template }: NextRecordsProps) {
+/** Previews the next three records of a bulk run: a table with the value that each `{{…}}` placeholder expands to. */
+export function NextRecords({ topic, partition, keySettings, seed, index, template }: NextRecordsProps) {
   const columns = useMemo(() => columnsOf(template), [template])
-  const records = Array.from({ length: RECORD_COUNT }, (_, offset) => {
-    const context = { seed, index: index + offset }
-    return { ...context, key: runKey(keys, context) }
+  const records = Array.from({ length: RECORD_COUNT }, (_, rowIndex) => {
+    const context = { seed, index: index + rowIndex }
+    return { ...context, key: generateRunKey(keySettings, context) }
   })
-  const partitions = usePartitions(
+  const partitions = usePartitionsForKeys(
     topic,
     records.map(({ key }) => key),
   )
@@ -69,25 +69,25 @@ function partitionText(partition: number | null): string {
   return partition === null ? 'Any partition' : `Partition ${partition}`
 }
 
-interface TagColumn {
+interface ExpressionColumn {
   readonly name: string
-  readonly tag: TemplateTag
+  readonly tag: TemplateExpression
   readonly isTime: boolean
 }
 
 /** Returns one column per template expression, named after its JSON field. */
-function columnsOf(template: string): readonly TagColumn[] {
-  return templateTags(template)
+function columnsOf(template: string): readonly ExpressionColumn[] {
+  return parseTemplate(template)
     .filter(({ problem, start, end }) => problem === null && template.slice(start, end) !== '{{key}}')
     .slice(0, MAX_COLUMNS)
     .map((tag) => {
-      const expression = template.slice(tag.start + 2, tag.end - 2).trim()
+      const expressionText = template.slice(tag.start + 2, tag.end - 2).trim()
       const field = /"([^"\\]+)"\s*:\s*"?$/.exec(template.slice(0, tag.start))?.[1]
-      return { name: field ?? expression, tag, isTime: /^now\b/.test(expression) }
+      return { name: field ?? expressionText, tag, isTime: /^now\b/.test(expressionText) }
     })
 }
 
-function usePartitions(
+function usePartitionsForKeys(
   topic: string,
   keys: readonly (string | null)[],
 ): readonly (number | null)[] | undefined {

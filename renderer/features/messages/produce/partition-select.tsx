@@ -5,10 +5,10 @@ import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { connectionKey } from '../../../domain/queries.ts'
 import { SelectField } from '../../../ui/select-field.tsx'
 
-/** Maximum number of partitions in a list without a search field. */
-const MAX_LISTED = 12
+/** The dropdown shows a search field if the topic has more partitions than this. */
+const MAX_PARTITIONS_WITHOUT_SEARCH = 12
 
-/** The partition preview is skipped for keys longer than this. */
+/** For keys longer than this, the dropdown does not show which partition the key hashes to. */
 const MAX_KEY_CHARACTERS = 100_000
 
 export interface PartitionSelectProps {
@@ -22,13 +22,13 @@ export interface PartitionSelectProps {
 }
 
 /**
- * Selects the partition of the record: by the key, or a fixed partition. Shows the partition of the key while the user
- * types.
+ * Lets the user choose between partitioning by key and a fixed partition. While the user types a key, shows which
+ * partition the key hashes to.
  */
 export function PartitionSelect(props: PartitionSelectProps) {
   const { partitionCount, value, onChange } = props
   const keyPartition = usePartitionOfKey(props)
-  const byKey =
+  const defaultOptionLabel =
     props.keyInput.type === 'null'
       ? 'Any partition'
       : `By key hash${typeof keyPartition === 'number' ? ` → partition ${keyPartition}` : ''}`
@@ -36,10 +36,10 @@ export function PartitionSelect(props: PartitionSelectProps) {
     <SelectField
       ariaLabel="Partition"
       width={190}
-      isSearchable={partitionCount > MAX_LISTED}
+      isSearchable={partitionCount > MAX_PARTITIONS_WITHOUT_SEARCH}
       value={value === null ? 'key' : String(value)}
       options={[
-        { value: 'key', label: byKey },
+        { value: 'key', label: defaultOptionLabel },
         ...Array.from({ length: partitionCount }, (_, partition) => ({
           value: String(partition),
           label: `Partition ${partition}`,
@@ -58,12 +58,12 @@ function usePartitionOfKey({
 }: PartitionSelectProps): number | null | undefined {
   const client = useClient()
   const connectionId = useConnectionId()
-  const characters = keyInput.type === 'text' ? keyInput.text.length : 0
+  const keyLength = keyInput.type === 'text' ? keyInput.text.length : 0
   const { data } = useQuery({
     queryKey: [...connectionKey(connectionId), 'partition-of-key', topic, partitionCount, keyInput],
     queryFn: ({ signal }) =>
       client.producing.partitionsOf({ connectionId, topic, keys: [keyInput] }, { signal }),
-    enabled: value === null && keyInput.type !== 'null' && characters <= MAX_KEY_CHARACTERS,
+    enabled: value === null && keyInput.type !== 'null' && keyLength <= MAX_KEY_CHARACTERS,
     placeholderData: keepPreviousData,
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 10_000,

@@ -19,8 +19,8 @@ export interface PayloadInputProps {
   readonly onSubmit: () => void
 }
 
-/** The content of a key or header on one line. */
-export function PayloadLine(props: PayloadInputProps) {
+/** Single-line editor for a record key or header value. */
+export function PayloadLineEditor(props: PayloadInputProps) {
   const { label, draft, onChange } = props
   switch (draft.mode) {
     case 'text':
@@ -51,22 +51,26 @@ export interface FileInputProps {
   readonly onChange: (file: FileContent) => void
 }
 
-/** Selects a file. Its bytes are sent unchanged. */
+/** Lets the user choose a file, whose bytes are sent unchanged. */
 export function FileInput({ label, file, onChange }: FileInputProps) {
   const input = useRef<HTMLInputElement>(null)
   const [problem, setProblem] = useState<string | null>(null)
-  const read = async (chosen: File) => {
+  const loadFile = async (selectedFile: File) => {
     setProblem(null)
-    if (chosen.size > MAX_VALUE_BYTES) {
+    if (selectedFile.size > MAX_VALUE_BYTES) {
       setProblem(
-        `${chosen.name} has ${formatBytes(chosen.size)}. The limit is ${formatBytes(MAX_VALUE_BYTES)}.`,
+        `The size of ${selectedFile.name} is ${formatBytes(selectedFile.size)}. The limit is ${formatBytes(MAX_VALUE_BYTES)}.`,
       )
       return
     }
     try {
-      onChange({ name: chosen.name, sizeBytes: chosen.size, base64: await readBase64(chosen) })
+      onChange({
+        name: selectedFile.name,
+        sizeBytes: selectedFile.size,
+        base64: await readBase64(selectedFile),
+      })
     } catch {
-      setProblem(`${chosen.name} could not be read.`)
+      setProblem(`${selectedFile.name} could not be read.`)
     }
   }
   return (
@@ -83,7 +87,7 @@ export function FileInput({ label, file, onChange }: FileInputProps) {
       ) : (
         <>
           <span className="mono truncate">{file.name}</span>
-          <span className="muted nowrap">{formatBytes(file.sizeBytes)}, sent as it is</span>
+          <span className="muted nowrap">{formatBytes(file.sizeBytes)}, sent unchanged</span>
         </>
       )}
       <input
@@ -92,16 +96,16 @@ export function FileInput({ label, file, onChange }: FileInputProps) {
         type="file"
         aria-label={`File for the ${label.toLowerCase()}`}
         onChange={(event) => {
-          const [chosen] = event.currentTarget.files ?? []
+          const [selectedFile] = event.currentTarget.files ?? []
           event.currentTarget.value = '' // reset, so that choosing the same file again fires a change event
-          if (chosen !== undefined) void read(chosen)
+          if (selectedFile !== undefined) void loadFile(selectedFile)
         }}
       />
     </span>
   )
 }
 
-/** Reads a file as base64. The browser does this in the background. */
+/** Reads a file as base64. `FileReader` encodes it without blocking the UI. */
 function readBase64(file: File): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader()

@@ -15,16 +15,16 @@ export const MODE_LABELS: Readonly<Record<PayloadMode, string>> = {
 const CONTENT_MODES = ['text', 'hex', 'file'] as const
 
 export interface PayloadModesProps {
-  /** `Key` or `Value`. */
+  /** The part of the record that this control applies to: `Key` or `Value`. */
   readonly partLabel: string
   readonly mode: PayloadMode
   readonly onChange: (mode: PayloadMode) => void
 }
 
-/** Selects text, empty or null. The menu also offers hex and file input. */
+/** Lets the user choose whether a key or value is text, empty or null. The menu also offers hex and file input. */
 export function PayloadModes({ partLabel, mode, onChange }: PayloadModesProps) {
-  const content = mode === 'hex' || mode === 'file' ? mode : 'text'
-  const visibleModes: readonly PayloadMode[] = [content, 'empty', 'null']
+  const contentMode = mode === 'hex' || mode === 'file' ? mode : 'text'
+  const visibleModes: readonly PayloadMode[] = [contentMode, 'empty', 'null']
   return (
     <span className="payload-modes">
       <Segmented

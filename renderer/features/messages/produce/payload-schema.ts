@@ -14,7 +14,7 @@ import type { DraftSchema, PayloadDraft } from './draft.ts'
 
 export type SchemaPart = 'key' | 'value'
 
-/** Serializers use this subject by default (TopicNameStrategy). */
+/** Returns the subject that serializers use by default (TopicNameStrategy). */
 export function defaultSubject(topic: string, part: SchemaPart): string {
   return `${topic}-${part}`
 }
@@ -23,52 +23,68 @@ export function defaultSubject(topic: string, part: SchemaPart): string {
 const CACHE_TTL_MS = 10_000
 
 export interface PayloadSchemaState {
-  /** Null if the text is sent as it is, or while the schema is loading. */
+  /** Null if the text is sent without a schema, or while the schema is loading. */
   readonly schema: DraftSchema | null
   /** Waits until the schema has loaded, and returns it. Rejects with an AppError if the registry does not respond. */
   readonly load: () => Promise<DraftSchema | null>
 }
 
-/** Returns the `.proto` files that the message browser uses for the key or value. */
+/**
+ * Returns the `.proto` files that the message browser uses to decode the key or value, if the user has selected any.
+ */
 export function useProtoSchema(part: SchemaPart): ProtoSchema | undefined {
   const format = useFilterActions().formats[part]
   return typeof format === 'object' ? format : undefined
 }
 
-/** Returns the selected schema. The default is the topic's `.proto` files, or else the latest version of the default subject. */
+/**
+ * Returns the selected schema. If the user has selected none, falls back to the topic's `.proto` files, and then to the
+ * latest version of the default subject.
+ */
 export function usePayloadSchema(topic: string, part: SchemaPart, payload: PayloadDraft): PayloadSchemaState {
   const client = useClient()
   const connectionId = useConnectionId()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   const protoSchema = useProtoSchema(part)
-  const { mode, schema: selected = protoSchema } = payload
-  const isAutomatic = mode === 'text' && selected === undefined
+  const { mode, schema: selectedSchema = protoSchema } = payload
+  const usesLatestSchema = mode === 'text' && selectedSchema === undefined
   const subject = defaultSubject(topic, part)
-  const latest = useQuery({ ...latestQuery(client, connectionId, queries, subject), enabled: isAutomatic })
+  const latest = useQuery({
+    ...latestSchemaQuery(client, connectionId, queryClient, subject),
+    enabled: usesLatestSchema,
+  })
   const load = useCallback(async () => {
     if (mode !== 'text') return null
-    return selected === undefined
-      ? queries.fetchQuery(latestQuery(client, connectionId, queries, subject))
-      : selected
-  }, [client, connectionId, queries, subject, mode, selected])
-  return { schema: mode === 'text' ? (selected ?? (isAutomatic ? (latest.data ?? null) : null)) : null, load }
+    return selectedSchema === undefined
+      ? queryClient.fetchQuery(latestSchemaQuery(client, connectionId, queryClient, subject))
+      : selectedSchema
+  }, [client, connectionId, queryClient, subject, mode, selectedSchema])
+  return {
+    schema: mode === 'text' ? (selectedSchema ?? (usesLatestSchema ? (latest.data ?? null) : null)) : null,
+    load,
+  }
 }
 
-function latestQuery(client: AppClient, id: ConnectionId, queries: QueryClient, subject: string) {
+function latestSchemaQuery(
+  client: AppClient,
+  connectionId: ConnectionId,
+  queryClient: QueryClient,
+  subject: string,
+) {
   return {
-    queryKey: [...schemaQueries.all(id), 'latest', subject],
+    queryKey: [...schemaQueries.all(connectionId), 'latest', subject],
     staleTime: CACHE_TTL_MS,
     retry: false,
     queryFn: async (): Promise<DraftSchema | null> => {
-      const { subjects } = await queries
-        .fetchQuery({ ...schemaQueries.list(client, id), staleTime: CACHE_TTL_MS, retry: false })
+      const { subjects } = await queryClient
+        .fetchQuery({ ...schemaQueries.list(client, connectionId), staleTime: CACHE_TTL_MS, retry: false })
         .catch((error: unknown) => {
           if (error instanceof AppError && error.code === 'unsupported')
             return { subjects: Array.of<string>() }
           throw error
         })
       if (!subjects.includes(subject)) return null
-      const versions = await queries.fetchQuery(schemaQueries.versions(client, id, subject))
+      const versions = await queryClient.fetchQuery(schemaQueries.versions(client, connectionId, subject))
       const latest = versions.find(({ isDeleted }) => !isDeleted)
       return latest === undefined ? null : { subject, version: latest.version, id: latest.id, message: null }
     },
@@ -76,7 +92,7 @@ function latestQuery(client: AppClient, id: ConnectionId, queries: QueryClient, 
 }
 
 /** Returns the subject name strategy that produces this subject. */
-export function strategyOf(subject: string, topic: string, part: SchemaPart): string {
+export function subjectNameStrategyOf(subject: string, topic: string, part: SchemaPart): string {
   if (subject === defaultSubject(topic, part)) return 'TopicNameStrategy'
   return subject.startsWith(`${topic}-`) ? 'TopicRecordNameStrategy' : 'RecordNameStrategy'
 }

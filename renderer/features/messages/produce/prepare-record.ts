@@ -1,14 +1,17 @@
-/** Converts a draft to a record: fills in template values, and checks the key, value and headers. */
+/**
+ * Converts the content of the Produce panel (the draft) to a record: expands `{{…}}` placeholders, and validates the
+ * key, value and headers.
+ */
 
 import type { PayloadInput, ProduceInput } from '#contract/producing'
-import { fillTemplate, type TemplateContext, templateTags } from '#contract/template'
+import { fillTemplate, parseTemplate, type TemplateContext } from '#contract/template'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { formatBytes } from '../../../lib/format-bytes.ts'
-import { base64OfBytes, bytesOfHex, utf8Size } from './bytes.ts'
-import { encodingOf, type PayloadDraft, type ProduceDraft } from './draft.ts'
+import { bytesToBase64, parseHex, utf8Size } from './bytes.ts'
+import { type PayloadDraft, type ProduceDraft, toEncodingSchema } from './draft.ts'
 import { jsonProblem } from './json-problem.ts'
 
-/** A record without its topic and partition. */
+/** A record that is ready to send. It does not include the connection or the topic. */
 export type PreparedRecord = Pick<
   ProduceInput,
   'partition' | 'key' | 'value' | 'headers' | 'timestampMs' | 'compression'
@@ -21,14 +24,14 @@ export interface PreparedPayload {
 }
 
 export interface Problem {
-  /** `key`, `value` or the index of a header. */
+  /** The invalid part of the record: `key`, `value` or the index of a header. */
   readonly part: 'key' | 'value' | number
   readonly message: string
   /** True if the only problem is invalid JSON. The value can then be sent as text. */
   readonly canSendAsText: boolean
 }
 
-export interface Preparation {
+export interface PrepareResult {
   readonly record: PreparedRecord
   readonly key: PreparedPayload
   readonly value: PreparedPayload
@@ -40,20 +43,25 @@ export interface Preparation {
 export type TemplateValues = Pick<TemplateContext, 'seed' | 'nowMs'>
 
 /**
- * Prepares a draft. The same seed and time always produce the same record, so the preview matches what is sent.
+ * Builds and validates the record for a draft. The same seed and time always produce the same record, so the preview
+ * matches what is sent.
  */
-export function prepareRecord(draft: ProduceDraft, values: TemplateValues): Preparation {
+export function prepareRecord(draft: ProduceDraft, templateValues: TemplateValues): PrepareResult {
   const { fillsTemplates, sentCount } = draft
   const problems: Problem[] = []
   const prepare = (payload: PayloadDraft, part: Problem['part'], context: TemplateContext) => {
     const partIndex = part === 'key' ? 0 : part === 'value' ? 1 : part + 2
-    const result = preparePayload(payload, { part: partIndex, context: fillsTemplates ? context : null })
-    if (result.problem !== null) problems.push({ part, message: result.problem, canSendAsText: false })
-    return result
+    const preparedPayload = preparePayload(payload, {
+      part: partIndex,
+      context: fillsTemplates ? context : null,
+    })
+    if (preparedPayload.problem !== null)
+      problems.push({ part, message: preparedPayload.problem, canSendAsText: false })
+    return preparedPayload
   }
-  const context = { ...values, index: sentCount, key: '' }
-  // A blank key is null, so that records without a key are distributed over the partitions. The `empty` mode sends an
-  // empty key.
+  const context = { ...templateValues, index: sentCount, key: '' }
+  // A blank key is sent as null, so that records without a key are distributed over the partitions. The `empty` mode
+  // sends an empty key.
   const isKeyBlank = draft.key.mode === 'text' && draft.key.text === ''
   const key = prepare(isKeyBlank ? { ...draft.key, mode: 'null' } : draft.key, 'key', context)
   const keyText = key.input.type === 'text' ? key.input.text : ''
@@ -90,8 +98,8 @@ export function prepareRecord(draft: ProduceDraft, values: TemplateValues): Prep
   }
 }
 
-/** Returns the content of a payload before template values are filled in. */
-export function templateInput(draft: PayloadDraft): PayloadInput {
+/** Returns the content of a payload without expanding its `{{…}}` placeholders. */
+export function unexpandedInputOf(draft: PayloadDraft): PayloadInput {
   return preparePayload(draft, { part: 1, context: null }).input
 }
 
@@ -105,22 +113,22 @@ function preparePayload(
     case 'empty':
       return NO_BYTES
     case 'file':
-      return fileInput(draft)
+      return prepareFilePayload(draft)
     case 'hex': {
-      const bytes = bytesOfHex(draft.hex)
+      const bytes = parseHex(draft.hex)
       if (typeof bytes === 'string') return { ...NO_BYTES, problem: bytes }
       return {
-        input: { type: 'base64', base64: base64OfBytes(bytes) },
+        input: { type: 'base64', base64: bytesToBase64(bytes) },
         sizeBytes: bytes.length,
         problem: null,
       }
     }
     case 'text': {
-      const tags = context === null ? [] : templateTags(draft.text, part)
-      const text = context === null ? draft.text : fillTemplate(draft.text, tags, context)
+      const expressions = context === null ? [] : parseTemplate(draft.text, part)
+      const text = context === null ? draft.text : fillTemplate(draft.text, expressions, context)
       if (text === '') return NO_BYTES
-      const problem = tags.find((tag) => tag.problem !== null)?.problem ?? null
-      const schema = draft.schema ? { schema: encodingOf(draft.schema) } : {}
+      const problem = expressions.find((expression) => expression.problem !== null)?.problem ?? null
+      const schema = draft.schema ? { schema: toEncodingSchema(draft.schema) } : {}
       return { input: { type: 'text', text, ...schema }, sizeBytes: utf8Size(text), problem }
     }
   }
@@ -128,11 +136,11 @@ function preparePayload(
 
 const NO_BYTES = { input: { type: 'empty' }, sizeBytes: 0, problem: null } as const
 
-function fileInput({ file }: PayloadDraft): PreparedPayload & { readonly problem: string | null } {
+function prepareFilePayload({ file }: PayloadDraft): PreparedPayload & { readonly problem: string | null } {
   if (file === null) return { ...NO_BYTES, problem: 'Choose a file.' }
   const problem =
     file.sizeBytes > MAX_VALUE_BYTES
-      ? `${file.name} has ${formatBytes(file.sizeBytes)}. The limit is ${formatBytes(MAX_VALUE_BYTES)}.`
+      ? `The size of ${file.name} is ${formatBytes(file.sizeBytes)}. The limit is ${formatBytes(MAX_VALUE_BYTES)}.`
       : null
   return { input: { type: 'base64', base64: file.base64 }, sizeBytes: file.sizeBytes, problem }
 }

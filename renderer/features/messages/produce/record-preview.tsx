@@ -3,14 +3,14 @@ import { PayloadText } from '../../../domain/payload-text.tsx'
 import { Bytes } from '../../../domain/values.tsx'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { looksLikeJson } from './json-problem.ts'
-import type { Preparation } from './prepare-record.ts'
+import type { PrepareResult } from './prepare-record.ts'
 
 /** Maximum length of a value in the preview. */
 const MAX_CHARACTERS = 100_000
 
-/** The complete record with all template values filled in. */
-export function RecordPreviewPane({ prepared }: { readonly prepared: Preparation }) {
-  const { record, sizeBytes } = prepared
+/** Previews the record that will be sent, after all `{{…}}` placeholders are expanded. */
+export function RecordPreviewPane({ prepareResult }: { readonly prepareResult: PrepareResult }) {
+  const { record, sizeBytes } = prepareResult
   return (
     <div className="produce-preview" role="region" aria-label="Preview">
       <dl>

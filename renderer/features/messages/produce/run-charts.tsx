@@ -10,11 +10,11 @@ import { TimeSeriesChart } from '../../../ui/charts/time-series-chart.tsx'
 const CHART_HEIGHT = 92
 
 /**
- * The chart shows a gap between samples that are more than this many intervals apart.
+ * The chart shows a gap between samples that are more than this many sampling intervals apart.
  */
-const GAP_SAMPLES = 4
+const GAP_THRESHOLD_INTERVALS = 4
 
-/** Charts of a run: rate, latency and records by partition. Rate and latency have the same time axis. */
+/** Charts for a bulk produce run: throughput, latency and records per partition. The first two share a time axis. */
 export function RunCharts({ run }: { readonly run: RunStatus }) {
   const { timeZone } = useSettings().settings
   const { samples } = run
@@ -22,12 +22,12 @@ export function RunCharts({ run }: { readonly run: RunStatus }) {
   const { rate, latency } = useMemo(() => {
     const timesMs = samples.map(({ atMs }) => atMs)
     return {
-      rate: { timesMs, series: [{ name: 'Rate', values: samples.map((one) => one.ratePerSecond) }] },
+      rate: { timesMs, series: [{ name: 'Rate', values: samples.map((sample) => sample.ratePerSecond) }] },
       latency: {
         timesMs,
         series: [
-          { name: 'p50', values: samples.map((one) => one.latencyP50Ms) },
-          { name: 'p99', values: samples.map((one) => one.latencyP99Ms) },
+          { name: 'p50', values: samples.map((sample) => sample.latencyP50Ms) },
+          { name: 'p99', values: samples.map((sample) => sample.latencyP99Ms) },
         ],
       },
     }
@@ -39,7 +39,7 @@ export function RunCharts({ run }: { readonly run: RunStatus }) {
   const chartProps = {
     timeZone,
     crosshair,
-    gapMs: intervalMs * GAP_SAMPLES,
+    gapMs: intervalMs * GAP_THRESHOLD_INTERVALS,
     height: CHART_HEIGHT,
     emptyText: 'The chart starts after the first second.',
   }
@@ -69,7 +69,7 @@ function latencyText(ms: number | null): string {
 const MAX_BARS = 24
 const MAX_BAR_HEIGHT_PX = 28
 
-/** The record count per partition. Hot keys cause skew. */
+/** Bar chart of the records produced to each partition. It reveals the skew that hot keys cause. */
 function PartitionBars({
   run: { partitionCounts, storedCount, failedCount, error },
 }: {

@@ -3,13 +3,13 @@ import { MAX_RUN_KEYS, MAX_RUN_RATE, MAX_RUN_RECORDS } from '#contract/producing
 import { formatInteger } from '../../../lib/format-number.ts'
 import { SelectField } from '../../../ui/select-field.tsx'
 import { TextField } from '../../../ui/text-field.tsx'
-import type { ManySettings } from './draft.ts'
+import type { BulkSettings } from './draft.ts'
 
 export interface RunSettingsProps {
-  readonly settings: ManySettings
+  readonly settings: BulkSettings
   /** While a run is active, only its rate and total can change. */
   readonly isRunning: boolean
-  readonly onChange: (settings: ManySettings) => void
+  readonly onChange: (settings: BulkSettings) => void
 }
 
 const DISTRIBUTIONS = [
@@ -20,14 +20,20 @@ const DISTRIBUTIONS = [
 ] as const
 
 export function RunSettings({ settings, isRunning, onChange }: RunSettingsProps) {
-  const number = (name: 'ratePerSecond' | 'total' | 'count' | 'seed') => ({
+  const numberInputProps = (name: 'ratePerSecond' | 'total' | 'count' | 'seed') => ({
     value: settings[name],
     onChange: (value: number) => onChange({ ...settings, [name]: value }),
   })
   return (
     <div className="run-settings">
-      <NumberInput label="Records/s" width={84} min={1} max={MAX_RUN_RATE} {...number('ratePerSecond')} />
-      <NumberInput label="Total" width={84} min={1} max={MAX_RUN_RECORDS} {...number('total')} />
+      <NumberInput
+        label="Records/s"
+        width={84}
+        min={1}
+        max={MAX_RUN_RATE}
+        {...numberInputProps('ratePerSecond')}
+      />
+      <NumberInput label="Total" width={84} min={1} max={MAX_RUN_RECORDS} {...numberInputProps('total')} />
       <fieldset disabled={isRunning} title={isRunning ? 'Stop the run to change the keys.' : undefined}>
         <SelectField
           label="Keys"
@@ -36,7 +42,13 @@ export function RunSettings({ settings, isRunning, onChange }: RunSettingsProps)
           options={DISTRIBUTIONS}
           onChange={(distribution) => onChange({ ...settings, distribution })}
         />
-        <NumberInput label="Different keys" width={92} min={1} max={MAX_RUN_KEYS} {...number('count')} />
+        <NumberInput
+          label="Different keys"
+          width={92}
+          min={1}
+          max={MAX_RUN_KEYS}
+          {...numberInputProps('count')}
+        />
         <div style={{ width: 70 }}>
           <TextField
             label="Prefix"
@@ -45,7 +57,7 @@ export function RunSettings({ settings, isRunning, onChange }: RunSettingsProps)
             onChange={(prefix) => onChange({ ...settings, prefix })}
           />
         </div>
-        <NumberInput label="Seed" width={56} min={0} max={4_294_967_295} {...number('seed')} />
+        <NumberInput label="Seed" width={56} min={0} max={4_294_967_295} {...numberInputProps('seed')} />
       </fieldset>
     </div>
   )
@@ -61,17 +73,17 @@ interface NumberInputProps {
 }
 
 /**
- * A number field. It reports the number when the user leaves the field or presses Enter, so that a run does not use an
- * incomplete number.
+ * A number field. It calls `onChange` only on blur or Enter, so that an active bulk run never uses a partly typed
+ * number.
  */
 function NumberInput({ label, width, min, max, value, onChange }: NumberInputProps) {
-  const [typed, setTyped] = useState<string | null>(null)
-  const text = typed ?? formatInteger(value)
+  const [pendingText, setPendingText] = useState<string | null>(null)
+  const text = pendingText ?? formatInteger(value)
   const number = Number(text.replace(/\s/g, ''))
   const isValid = text.trim() !== '' && Number.isInteger(number) && number >= min && number <= max
   const commit = () => {
     if (!isValid) return
-    setTyped(null)
+    setPendingText(null)
     if (number !== value) onChange(number)
   }
   return (
@@ -81,7 +93,7 @@ function NumberInput({ label, width, min, max, value, onChange }: NumberInputPro
         isData
         value={text}
         error={isValid ? null : `${formatInteger(min)} to ${formatInteger(max)}`}
-        onChange={setTyped}
+        onChange={setPendingText}
         onBlur={commit}
         onKeyDown={(event) => {
           if (event.key === 'Enter') commit()

@@ -7,8 +7,8 @@ import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import type { DraftSchema } from './draft.ts'
-import { defaultSubject, type SchemaPart, strategyOf, useProtoSchema } from './payload-schema.ts'
-import { useSchemaText } from './schema-text.ts'
+import { defaultSubject, type SchemaPart, subjectNameStrategyOf, useProtoSchema } from './payload-schema.ts'
+import { useSchemaDescription } from './schema-text.ts'
 
 export interface SchemaPickerProps {
   readonly topic: string
@@ -19,11 +19,14 @@ export interface SchemaPickerProps {
   readonly onInsertSample: (text: string) => void
 }
 
-/** Selects the schema of a key or value. Hidden if the connection has no registry, or the registry has no schemas. */
+/**
+ * Lets the user choose the schema for a key or value. Renders nothing if there is nothing to choose from: no registry
+ * subjects and no `.proto` files.
+ */
 export function SchemaPicker(props: SchemaPickerProps) {
   const { part, schema } = props
-  const list = useQuery(schemaQueries.list(useClient(), useConnectionId()))
-  const subjects = list.data?.subjects ?? []
+  const subjectsQuery = useQuery(schemaQueries.list(useClient(), useConnectionId()))
+  const subjects = subjectsQuery.data?.subjects ?? []
   const protoSchema = useProtoSchema(part)
   if (subjects.length === 0 && schema === null && protoSchema === undefined) return null
   return (
@@ -35,7 +38,7 @@ export function SchemaPicker(props: SchemaPickerProps) {
             ? schema.message
             : `${schema.subject} v${schema.version}`
       }
-      name={`Schema of the ${part}`}
+      panelLabel={`Schema of the ${part}`}
       title={`Schema of the ${part}`}
       width={340}
     >
@@ -49,7 +52,7 @@ const NO_SUBJECT = ''
  * The option value for the `.proto` files. It cannot collide with a subject, because subject names contain no control
  * characters.
  */
-const PROTO_FILES = '\tfiles'
+const PROTO_FILES_OPTION = '\tfiles'
 
 function SchemaForm(
   props: SchemaPickerProps & { readonly subjects: readonly string[]; readonly onClose: () => void },
@@ -57,19 +60,19 @@ function SchemaForm(
   const { topic, part, schema, subjects, onChange, onInsertSample, onClose } = props
   const client = useClient()
   const connectionId = useConnectionId()
-  const topicFiles = useProtoSchema(part)
-  const hasFiles = schema !== null && 'files' in schema
-  const protoSchema = hasFiles ? schema : topicFiles
-  const registered = hasFiles ? null : schema
-  const subject = registered?.subject ?? NO_SUBJECT
+  const topicProtoSchema = useProtoSchema(part)
+  const usesProtoFiles = schema !== null && 'files' in schema
+  const protoSchema = usesProtoFiles ? schema : topicProtoSchema
+  const registrySchema = usesProtoFiles ? null : schema
+  const subject = registrySchema?.subject ?? NO_SUBJECT
   const versions = useQuery({
     ...schemaQueries.versions(client, connectionId, subject),
     enabled: subject !== NO_SUBJECT,
   })
-  const text = useSchemaText(schema)
-  const select = async (next: string) => {
+  const schemaDescription = useSchemaDescription(schema)
+  const selectSubject = async (next: string) => {
     if (next === NO_SUBJECT) return onChange(null)
-    if (next === PROTO_FILES) return onChange(protoSchema ?? null)
+    if (next === PROTO_FILES_OPTION) return onChange(protoSchema ?? null)
     const [latest] = await client.schemas.versions({ connectionId, subject: next })
     if (latest !== undefined)
       onChange({ subject: next, version: latest.version, id: latest.id, message: null })
@@ -77,58 +80,60 @@ function SchemaForm(
   const topicSubjects = subjects.filter(
     (name) => name.startsWith(`${topic}-`) || name === defaultSubject(topic, part),
   )
-  const options = [...topicSubjects, ...subjects.filter((name) => !topicSubjects.includes(name))]
+  const sortedSubjects = [...topicSubjects, ...subjects.filter((name) => !topicSubjects.includes(name))]
   return (
     // Focus the panel instead of the field, because focusing the field would open the subject list.
     <div className="schema-picker" data-autofocus tabIndex={-1}>
       <SelectField
         label="Subject"
         isSearchable
-        value={hasFiles ? PROTO_FILES : subject}
+        value={usesProtoFiles ? PROTO_FILES_OPTION : subject}
         help={
           schema === null
-            ? 'The text is sent as it is.'
-            : hasFiles
+            ? 'The text is sent unchanged.'
+            : usesProtoFiles
               ? 'The message is sent without a schema id.'
-              : `Serializers find this subject with ${strategyOf(subject, topic, part)}.`
+              : `Serializers find this subject with ${subjectNameStrategyOf(subject, topic, part)}.`
         }
         options={[
           { value: NO_SUBJECT, label: 'Without a schema' },
-          ...(protoSchema === undefined ? [] : [{ value: PROTO_FILES, label: 'Your .proto files' }]),
-          ...options.map((value) => ({ value, label: value })),
+          ...(protoSchema === undefined ? [] : [{ value: PROTO_FILES_OPTION, label: 'Your .proto files' }]),
+          ...sortedSubjects.map((value) => ({ value, label: value })),
         ]}
-        onChange={(next) => void select(next)}
+        onChange={(next) => void selectSubject(next)}
       />
-      {registered !== null && (
+      {registrySchema !== null && (
         <SelectField
           label="Version"
-          value={String(registered.version)}
-          options={(versions.data ?? [registered]).map(({ version, id }) => ({
+          value={String(registrySchema.version)}
+          options={(versions.data ?? [registrySchema]).map(({ version, id }) => ({
             value: String(version),
             label: `${version} (id ${id})`,
           }))}
           onChange={(next) => {
             const selectedVersion = versions.data?.find(({ version }) => String(version) === next)
             if (selectedVersion !== undefined)
-              onChange({ ...registered, version: selectedVersion.version, id: selectedVersion.id })
+              onChange({ ...registrySchema, version: selectedVersion.version, id: selectedVersion.id })
           }}
         />
       )}
-      {schema !== null && (text.data?.messages.length ?? 0) > 1 && (
+      {schema !== null && (schemaDescription.data?.messages.length ?? 0) > 1 && (
         <SelectField
           label="Message"
-          value={schema.message ?? text.data?.messages[0] ?? ''}
-          options={(text.data?.messages ?? []).map((value) => ({ value, label: value }))}
+          value={schema.message ?? schemaDescription.data?.messages[0] ?? ''}
+          options={(schemaDescription.data?.messages ?? []).map((value) => ({ value, label: value }))}
           onChange={(message) => onChange({ ...schema, message })}
         />
       )}
-      {text.error !== null && <p className="payload-file-problem">{errorMessage(text.error)}</p>}
+      {schemaDescription.error !== null && (
+        <p className="payload-file-problem">{errorMessage(schemaDescription.error)}</p>
+      )}
       {schema !== null && (
         <Button
           isSmall
-          disabledReason={text.data === undefined ? 'The schema is not loaded.' : null}
+          disabledReason={schemaDescription.data === undefined ? 'The schema is not loaded.' : null}
           onClick={() => {
-            if (text.data !== undefined) onInsertSample(text.data.sample)
+            if (schemaDescription.data !== undefined) onInsertSample(schemaDescription.data.sample)
             onClose()
           }}
         >

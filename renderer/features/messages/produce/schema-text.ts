@@ -1,40 +1,43 @@
-/** Queries for editing a payload that uses a schema: its structure, an example, and its first validation error. */
+/**
+ * Queries that support editing a key or value with a schema. They return the schema's structure, a sample value, and
+ * the first validation error.
+ */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
-import { templateTags } from '#contract/template'
+import { parseTemplate } from '#contract/template'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { schemaQueries } from '../../../domain/queries.ts'
 import type { TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
-import { type DraftSchema, encodingOf } from './draft.ts'
+import { type DraftSchema, toEncodingSchema } from './draft.ts'
 
-/** Delay after the last change before a text is checked. */
+/** Debounce delay between the last edit and the schema validation. */
 const CHECK_DELAY_MS = 300
 
-/** Cache results only briefly: payloads are large, and each edit makes the result obsolete. */
-const CHECK_KEPT_MS = 5_000
+/** Validation results are cached only briefly: payloads are large, and each edit makes the result obsolete. */
+const CHECK_CACHE_TTL_MS = 5_000
 
-/** Longer texts are checked only when they are sent. */
+/** Maximum text length that is validated while the user types. A longer text is validated only when it is sent. */
 const MAX_CHECKED_CHARACTERS = 200_000
 
-export function useSchemaText(schema: DraftSchema | null) {
+export function useSchemaDescription(schema: DraftSchema | null) {
   const client = useClient()
   const connectionId = useConnectionId()
   return useQuery({
     queryKey: [...schemaQueries.all(connectionId), 'text', schema],
     queryFn: ({ signal }) => {
-      const input = schema === null ? { id: 0, message: null } : encodingOf(schema)
-      return client.producing.describeSchema({ connectionId, schema: input }, { signal })
+      const encodingSchema = schema === null ? { id: 0, message: null } : toEncodingSchema(schema)
+      return client.producing.describeSchema({ connectionId, schema: encodingSchema }, { signal })
     },
     enabled: schema !== null,
-    staleTime: Number.POSITIVE_INFINITY, // the schema of an id never changes
+    staleTime: Number.POSITIVE_INFINITY, // a schema id always refers to the same schema
     retry: false,
   })
 }
 
 /**
- * Validates the text against the schema, and returns the first error or null. Texts with template values are not
- * checked.
+ * Validates the text against the schema, and returns the first error or null. A text that contains `{{…}}` placeholders
+ * is not validated.
  */
 export function useSchemaProblem(
   schema: DraftSchema | null,
@@ -47,15 +50,18 @@ export function useSchemaProblem(
   const canCheck =
     debouncedText.trim() !== '' &&
     debouncedText.length <= MAX_CHECKED_CHARACTERS &&
-    !(fillsTemplates && templateTags(debouncedText).length > 0)
+    !(fillsTemplates && parseTemplate(debouncedText).length > 0)
   const { data } = useQuery({
     queryKey: [...schemaQueries.all(connectionId), 'check', schema, debouncedText],
     queryFn: ({ signal }) => {
-      const input = schema === null ? { id: 0, message: null } : encodingOf(schema)
-      return client.producing.checkText({ connectionId, schema: input, text: debouncedText }, { signal })
+      const encodingSchema = schema === null ? { id: 0, message: null } : toEncodingSchema(schema)
+      return client.producing.checkText(
+        { connectionId, schema: encodingSchema, text: debouncedText },
+        { signal },
+      )
     },
     enabled: schema !== null && canCheck,
-    gcTime: CHECK_KEPT_MS,
+    gcTime: CHECK_CACHE_TTL_MS,
     retry: false,
   })
   return schema !== null && canCheck && debouncedText === text ? (data?.problem ?? null) : null

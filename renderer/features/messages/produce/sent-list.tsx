@@ -5,12 +5,12 @@ import type { SentEntry } from './sent-store.ts'
 export interface SentListProps {
   readonly topic: string
   readonly entries: readonly SentEntry[]
-  /** The reason why no message can be sent, or null. */
+  /** Explains why sending is disabled, or null if sending is allowed. */
   readonly disabledReason: string | null
   /** Shows the record in the grid. */
   readonly onShow: (entry: SentEntry) => void
   readonly onSendAgain: (entry: SentEntry) => void
-  /** Loads a failed message back into the editor. */
+  /** Restores a rejected record in the editor. */
   readonly onEdit: (entry: SentEntry) => void
   readonly onClear: () => void
 }

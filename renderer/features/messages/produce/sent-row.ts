@@ -3,23 +3,29 @@ import type { PayloadInput, ProducedRecord } from '#contract/producing'
 import { looksLikeJson } from './json-problem.ts'
 import type { PreparedRecord } from './prepare-record.ts'
 
-/** Creates the row of a sent record. The list shows this row until a scan returns the record. */
-export function sentRow({ key, value, headers }: PreparedRecord, stored: ProducedRecord): RecordPreview {
-  const { partition, offset, timestampMs, sizeBytes } = stored
+/**
+ * Creates a temporary table row for a record that was just produced. The record table shows it until the record is
+ * fetched from the broker.
+ */
+export function createSentRow(
+  { key, value, headers }: PreparedRecord,
+  producedRecord: ProducedRecord,
+): RecordPreview {
+  const { partition, offset, timestampMs, sizeBytes } = producedRecord
   return {
     topicId: null,
     partition,
     offset,
     timestampMs,
     timestampType: 'createTime',
-    key: previewOf(key),
-    value: previewOf(value),
+    key: toPayloadPreview(key),
+    value: toPayloadPreview(value),
     headerCount: headers.length,
     sizeBytes,
   }
 }
 
-function previewOf(input: PayloadInput): PayloadPreview {
+function toPayloadPreview(input: PayloadInput): PayloadPreview {
   switch (input.type) {
     case 'null':
       return { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }

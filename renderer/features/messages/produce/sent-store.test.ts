@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type SentEntry, storedEntries } from './sent-store.ts'
+import { entriesToPersist, type SentEntry } from './sent-store.ts'
 
 const entry = (id: number, text: string): SentEntry => ({
   id,
@@ -21,26 +21,30 @@ const entry = (id: number, text: string): SentEntry => ({
 })
 
 describe('the stored list of sent messages', () => {
-  it('keeps entries of large records without their content', () => {
-    const small = entry(2, 'small')
-    const large = entry(1, 'x'.repeat(600_000))
-    expect(storedEntries(new Map([['local/orders', [small, large]]]))).toEqual([
-      ['local/orders', [small, { ...large, record: null }]],
+  it('stores the entry for a large record but omits the record’s content', () => {
+    const smallEntry = entry(2, 'small')
+    const largeEntry = entry(1, 'x'.repeat(600_000))
+    expect(entriesToPersist(new Map([['local/orders', [smallEntry, largeEntry]]]))).toEqual([
+      ['local/orders', [smallEntry, { ...largeEntry, record: null }]],
     ])
   })
 
-  it('keeps the content of the newest entries for the most recent topic', () => {
-    const entries = Array.from({ length: 5 }, (_, at) => entry(9 - at, 'x'.repeat(200_000)))
-    const stored = new Map(
-      storedEntries(
+  it('stores content only for the newest entries of the most recently used topic if the size limit is reached', () => {
+    const entries = Array.from({ length: 5 }, (_, index) => entry(9 - index, 'x'.repeat(200_000)))
+    const entriesByTopic = new Map(
+      entriesToPersist(
         new Map([
           ['local/old', entries],
           ['local/new', entries],
         ]),
       ),
     )
-    const withContent = (name: string) => stored.get(name)?.filter(({ record }) => record !== null).length
-    expect({ old: withContent('local/old'), new: withContent('local/new') }).toEqual({ old: 0, new: 2 })
-    expect(stored.get('local/old')).toHaveLength(5)
+    const countWithContent = (name: string) =>
+      entriesByTopic.get(name)?.filter(({ record }) => record !== null).length
+    expect({ old: countWithContent('local/old'), new: countWithContent('local/new') }).toEqual({
+      old: 0,
+      new: 2,
+    })
+    expect(entriesByTopic.get('local/old')).toHaveLength(5)
   })
 })

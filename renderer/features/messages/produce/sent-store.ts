@@ -1,4 +1,7 @@
-/** Stores the sent messages of each topic, newest first. They are kept after a reload. */
+/**
+ * Stores the history of records sent from the Produce panel, per topic and newest first. The history survives a page
+ * reload.
+ */
 import { z } from 'zod'
 import { ProducedRecord, ProduceInput } from '#contract/producing'
 import type { ConnectionId } from '#contract/values'
@@ -6,7 +9,7 @@ import { createStore, useStore } from '../../../lib/create-store.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
 import type { ProduceDraft } from './draft.ts'
 import { StoredDraft } from './draft-store.ts'
-import type { Preparation, PreparedRecord } from './prepare-record.ts'
+import type { PreparedRecord, PrepareResult } from './prepare-record.ts'
 
 export interface SentEntry {
   readonly id: number
@@ -19,7 +22,7 @@ export interface SentEntry {
   /** The partition and offset that the broker assigned. Null if the send failed. */
   readonly stored: ProducedRecord | null
   readonly problem: string | null
-  /** The draft of a rejected message. */
+  /** The editor content of a rejected record, so that the user can edit it again. */
   readonly draft: ProduceDraft | null
 }
 
@@ -29,8 +32,8 @@ const MAX_ENTRIES = 50
 /** Maximum number of topics with entries; the least recently used one is dropped first. */
 const MAX_TOPICS = 50
 
-/** Maximum size of the records that are kept for "Send again", per topic. */
-const MAX_KEPT_BYTES = 64 * 1024 * 1024
+/** Maximum total size of the records that are kept for "Send again", per topic. */
+const MAX_RETAINED_BYTES = 64 * 1024 * 1024
 
 /**
  * Maximum total size of the persisted entries in characters. The limit exists because each change rewrites all of them.
@@ -63,7 +66,7 @@ type SentEntries = ReadonlyMap<string, readonly SentEntry[]>
 
 const store = createStore<SentEntries>(readEntries())
 
-const NONE: readonly SentEntry[] = []
+const NO_ENTRIES: readonly SentEntry[] = []
 
 let nextId = 1 + Math.max(0, ...[...store.get().values()].flat().map(({ id }) => id))
 
@@ -74,64 +77,82 @@ export interface SentList {
 }
 
 export function useSentList(connectionId: ConnectionId, topic: string): SentList {
-  const name = `${connectionId}/${topic}`
-  const entries = useStore(store).get(name) ?? NONE
+  const topicKey = `${connectionId}/${topic}`
+  const entries = useStore(store).get(topicKey) ?? NO_ENTRIES
   return {
     entries,
-    add: (entry) => replace(name, withEntry(store.get().get(name) ?? NONE, { ...entry, id: nextId++ })),
-    clear: () => replace(name, NONE),
+    add: (entry) =>
+      replaceEntries(
+        topicKey,
+        prependEntry(store.get().get(topicKey) ?? NO_ENTRIES, { ...entry, id: nextId++ }),
+      ),
+    clear: () => replaceEntries(topicKey, NO_ENTRIES),
   }
 }
 
-function replace(name: string, entries: readonly SentEntry[]): void {
+function replaceEntries(topicKey: string, entries: readonly SentEntry[]): void {
   store.update((current) => {
-    const others = [...current].filter(([other]) => other !== name).slice(1 - MAX_TOPICS)
-    return new Map([...others, [name, entries]])
+    const otherTopics = [...current].filter(([otherKey]) => otherKey !== topicKey).slice(1 - MAX_TOPICS)
+    return new Map([...otherTopics, [topicKey, entries]])
   })
   // Reread the storage first, so that entries written by other windows are not overwritten.
-  const others = [...readEntries()].filter(([other]) => other !== name).slice(1 - MAX_TOPICS)
-  writeStored(STORAGE_KEY, storedEntries(new Map([...others, [name, entries]])))
+  const otherTopics = [...readEntries()].filter(([otherKey]) => otherKey !== topicKey).slice(1 - MAX_TOPICS)
+  writeStored(STORAGE_KEY, entriesToPersist(new Map([...otherTopics, [topicKey, entries]])))
 }
 
 function readEntries(): SentEntries {
   return new Map(readStored(STORAGE_KEY, (value) => StoredEntries.safeParse(value).data ?? null) ?? [])
 }
 
-/** Returns the newest entries within the size limit. Large records are stored without their content. */
-export function storedEntries(all: SentEntries): readonly (readonly [string, readonly SentEntry[]])[] {
-  let characters = 0
-  const fits = (entry: SentEntry) => {
+/**
+ * Returns the entries to persist: the newest ones that fit in `MAX_STORED_CHARACTERS`. If an entry is too large, its
+ * record content is omitted.
+ */
+export function entriesToPersist(
+  entriesByTopic: SentEntries,
+): readonly (readonly [string, readonly SentEntry[]])[] {
+  let usedCharacters = 0
+  const tryReserveSpace = (entry: SentEntry) => {
     const { length } = JSON.stringify(entry)
-    if (characters + length > MAX_STORED_CHARACTERS) return false
-    characters += length
+    if (usedCharacters + length > MAX_STORED_CHARACTERS) return false
+    usedCharacters += length
     return true
   }
-  return [...all]
+  return [...entriesByTopic]
     .reverse()
-    .map(([name, entries]) => {
-      const kept = entries.flatMap((entry) => {
-        const small = { ...entry, record: null, draft: null }
-        // Serializing a large record would be slow.
+    .map(([topicKey, entries]) => {
+      const persistedEntries = entries.flatMap((entry) => {
+        const entryWithoutContent = { ...entry, record: null, draft: null }
+        // Check `sizeBytes` first, because `tryReserveSpace` serializes the entry, which is slow for a large record.
         const isLarge = entry.sizeBytes > MAX_STORED_CHARACTERS
-        return !isLarge && fits(entry) ? [entry] : fits(small) ? [small] : []
+        return !isLarge && tryReserveSpace(entry)
+          ? [entry]
+          : tryReserveSpace(entryWithoutContent)
+            ? [entryWithoutContent]
+            : []
       })
-      return [name, kept] as const
+      return [topicKey, persistedEntries] as const
     })
     .reverse()
 }
 
-/** Adds an entry, and removes the oldest entries above the limits. */
-export function withEntry(entries: readonly SentEntry[], entry: SentEntry): readonly SentEntry[] {
-  let keptBytes = 0
-  return [entry, ...entries].slice(0, MAX_ENTRIES).map((one) => {
-    keptBytes += one.sizeBytes
-    return keptBytes <= MAX_KEPT_BYTES || one === entry ? one : { ...one, record: null, draft: null }
+/**
+ * Adds an entry at the front and keeps at most `MAX_ENTRIES`. If the total size exceeds `MAX_RETAINED_BYTES`, removes
+ * the record content from the oldest entries.
+ */
+export function prependEntry(entries: readonly SentEntry[], entry: SentEntry): readonly SentEntry[] {
+  let totalBytes = 0
+  return [entry, ...entries].slice(0, MAX_ENTRIES).map((currentEntry) => {
+    totalBytes += currentEntry.sizeBytes
+    return totalBytes <= MAX_RETAINED_BYTES || currentEntry === entry
+      ? currentEntry
+      : { ...currentEntry, record: null, draft: null }
   })
 }
 
 /** Creates the entry for a prepared record. */
-export function sentEntryOf(
-  { record, sizeBytes }: Pick<Preparation, 'record' | 'sizeBytes'>,
+export function createSentEntry(
+  { record, sizeBytes }: Pick<PrepareResult, 'record' | 'sizeBytes'>,
   outcome: Pick<SentEntry, 'atMs' | 'stored' | 'problem' | 'draft'>,
 ): Omit<SentEntry, 'id'> {
   const { key, value } = record

@@ -17,16 +17,16 @@ export interface TemplateInputProps {
 const LINE_BREAK = /[\r\n]/
 
 /**
- * A text field that suggests template values. A text with line breaks is shown in an editor, because a text field would
- * remove them.
+ * A text field that autocompletes `{{…}}` placeholders. It switches to a multi-line editor if the text has line breaks,
+ * because an `<input>` element would remove them.
  */
 export function TemplateInput(props: TemplateInputProps) {
   const { label, value, onChange, onSubmit, suggest } = props
-  // The editor stays open after the user has deleted the last line break, so that typing is not interrupted.
-  const [hadLines, setHadLines] = useState(false)
-  const hasLines = hadLines || LINE_BREAK.test(value)
-  if (hasLines !== hadLines) setHadLines(hasLines)
-  if (!hasLines) return <LineInput {...props} />
+  // The multi-line editor stays open after the user has deleted the last line break, so that typing is not interrupted.
+  const [wasMultiline, setWasMultiline] = useState(false)
+  const isMultiline = wasMultiline || LINE_BREAK.test(value)
+  if (isMultiline !== wasMultiline) setWasMultiline(isMultiline)
+  if (!isMultiline) return <LineInput {...props} />
   return (
     <CodeEditor
       label={label}
@@ -46,7 +46,7 @@ function LineInput(props: TemplateInputProps) {
   const input = useRef<HTMLInputElement>(null)
   const completion = useCompletion(props, input)
   const listId = useId()
-  const { items, active } = completion
+  const { items, activeIndex } = completion
   return (
     <span className="template-input">
       <input
@@ -58,7 +58,7 @@ function LineInput(props: TemplateInputProps) {
         aria-expanded={items.length > 0}
         aria-controls={listId}
         aria-autocomplete="list"
-        {...(items.length > 0 ? { 'aria-activedescendant': `${listId}-${active}` } : {})}
+        {...(items.length > 0 ? { 'aria-activedescendant': `${listId}-${activeIndex}` } : {})}
         value={value}
         placeholder={placeholder}
         spellCheck={false}
@@ -92,7 +92,7 @@ function LineInput(props: TemplateInputProps) {
             key={item.label}
             id={`${listId}-${index}`}
             role="option"
-            aria-selected={index === active}
+            aria-selected={index === activeIndex}
             onPointerDown={(event) => {
               event.preventDefault() // keeps the focus in the input
               completion.accept(index)
@@ -109,11 +109,11 @@ function LineInput(props: TemplateInputProps) {
 
 interface Completion {
   readonly items: Suggestions['items']
-  readonly active: number
+  readonly activeIndex: number
   readonly update: (input: HTMLInputElement) => void
   readonly accept: (index: number) => void
   readonly close: () => void
-  /** Returns true if the list of suggestions has handled the key. */
+  /** Returns true if the suggestion list handled the key press. */
   readonly onKeyDown: (event: React.KeyboardEvent<HTMLInputElement>) => boolean
 }
 
@@ -121,50 +121,61 @@ function useCompletion(
   { value, suggest, onChange }: TemplateInputProps,
   input: React.RefObject<HTMLInputElement | null>,
 ): Completion {
-  const [found, setFound] = useState<Suggestions | null>(null)
-  const [active, setActive] = useState(0)
-  const items = found?.items ?? []
-  const close = () => setFound(null)
-  const open = (element: HTMLInputElement, isRequested: boolean) => {
+  const [suggestions, setSuggestions] = useState<Suggestions | null>(null)
+  const [activeIndex, setActiveIndex] = useState(0)
+  const items = suggestions?.items ?? []
+  const close = () => setSuggestions(null)
+  const openSuggestions = (element: HTMLInputElement, isTriggeredManually: boolean) => {
     const caret = element.selectionStart ?? 0
     const line = element.value
     const isInBraces = /\{\{[^{}]*$/.test(line.slice(0, caret))
-    const next = isInBraces || isRequested ? (suggest?.(line, caret) ?? null) : null
-    const matching = next === null ? [] : matchingSuggestions(line, caret, next)
-    setFound(next === null || matching.length === 0 ? null : { ...next, items: matching })
-    setActive(0)
+    const allSuggestions = isInBraces || isTriggeredManually ? (suggest?.(line, caret) ?? null) : null
+    const matchingItems = allSuggestions === null ? [] : matchingSuggestions(line, caret, allSuggestions)
+    setSuggestions(
+      allSuggestions === null || matchingItems.length === 0
+        ? null
+        : { ...allSuggestions, items: matchingItems },
+    )
+    setActiveIndex(0)
   }
   const accept = (index: number) => {
     const item = items[index]
-    if (found === null || item === undefined) return
-    const caret = found.start + item.insertText.length
-    onChange(value.slice(0, found.start) + item.insertText + value.slice(found.end))
+    if (suggestions === null || item === undefined) return
+    const caret = suggestions.start + item.insertText.length
+    onChange(value.slice(0, suggestions.start) + item.insertText + value.slice(suggestions.end))
     close()
     requestAnimationFrame(() => input.current?.setSelectionRange(caret, caret))
   }
   const onKeyDown = (event: React.KeyboardEvent<HTMLInputElement>): boolean => {
     if (event.key === ' ' && event.ctrlKey) {
-      open(event.currentTarget, true)
+      openSuggestions(event.currentTarget, true)
       return true
     }
     if (items.length === 0) return false
     switch (event.key) {
       case 'ArrowDown':
       case 'ArrowUp':
-        setActive((active + (event.key === 'ArrowDown' ? 1 : -1) + items.length) % items.length)
+        setActiveIndex((activeIndex + (event.key === 'ArrowDown' ? 1 : -1) + items.length) % items.length)
         return true
       case 'Tab':
       case 'Enter':
         if (event.ctrlKey || event.metaKey || event.shiftKey) return false
-        accept(active)
+        accept(activeIndex)
         return true
       case 'Escape':
-        event.stopPropagation() // closes only the list
+        event.stopPropagation() // close only the suggestion list
         close()
         return true
       default:
         return false
     }
   }
-  return { items, active, update: (element) => open(element, false), accept, close, onKeyDown }
+  return {
+    items,
+    activeIndex,
+    update: (element) => openSuggestions(element, false),
+    accept,
+    close,
+    onKeyDown,
+  }
 }

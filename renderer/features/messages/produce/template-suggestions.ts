@@ -1,11 +1,11 @@
-/** Suggests template values, with an example for each value. */
-import { fillTemplate, TEMPLATE_VALUES, type TemplateContext, templateTags } from '#contract/template'
+/** Autocompletion for template placeholders such as `{{uuid}}`. Each suggestion includes an example result. */
+import { fillTemplate, parseTemplate, TEMPLATE_VALUES, type TemplateContext } from '#contract/template'
 import { nowMs } from '../../../lib/now.ts'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
 
 /**
- * Returns the template values that match the text after `{{`. If there is no `{{` before the cursor, the inserted text
- * contains the braces.
+ * Returns a suggestion for each placeholder, and the text range that it replaces. If there is no unclosed `{{` before
+ * the caret, the suggestions include the braces.
  */
 export function templateSuggestions(
   line: string,
@@ -13,31 +13,37 @@ export function templateSuggestions(
   context: Omit<TemplateContext, 'nowMs'>,
 ): Suggestions | null {
   const openBracesIndex = line.lastIndexOf('{{', caret - 1)
-  const typed =
+  const typedText =
     openBracesIndex < 0 || line.slice(openBracesIndex, caret).includes('}}')
       ? null
       : line.slice(openBracesIndex + 2, caret)
-  if (typed !== null && /[{}]/.test(typed)) return null
-  const start = typed === null ? caret : openBracesIndex + 2
+  if (typedText !== null && /[{}]/.test(typedText)) return null
+  const start = typedText === null ? caret : openBracesIndex + 2
   const closingBraceCount = /^\}{0,2}/.exec(line.slice(caret))?.[0].length ?? 0
   const items = TEMPLATE_VALUES.map(({ sample }) => {
     const expression = `{{${sample}}}`
     return {
       label: sample,
-      detail: fillTemplate(expression, templateTags(expression), { ...context, nowMs: nowMs() }),
-      insertText: typed === null ? expression : `${sample}}}`,
+      detail: fillTemplate(expression, parseTemplate(expression), { ...context, nowMs: nowMs() }),
+      insertText: typedText === null ? expression : `${sample}}}`,
     }
   })
-  return { start, end: typed === null ? caret : caret + closingBraceCount, items }
+  return { start, end: typedText === null ? caret : caret + closingBraceCount, items }
 }
 
-/** Returns the entries in which a word starts with the typed text. Entries whose first word matches come first. */
+/**
+ * Returns the suggestions in which any word starts with the typed text. Matches on the first word are
+ * listed first.
+ */
 export function matchingSuggestions(
   line: string,
   caret: number,
   { start, items }: Suggestions,
 ): Suggestions['items'] {
-  const typed = line.slice(start, caret).trimStart().toLowerCase()
-  const first = items.filter(({ label }) => label.startsWith(typed))
-  return [...first, ...items.filter((item) => !first.includes(item) && item.label.includes(` ${typed}`))]
+  const typedText = line.slice(start, caret).trimStart().toLowerCase()
+  const prefixMatches = items.filter(({ label }) => label.startsWith(typedText))
+  return [
+    ...prefixMatches,
+    ...items.filter((item) => !prefixMatches.includes(item) && item.label.includes(` ${typedText}`)),
+  ]
 }

@@ -2,28 +2,28 @@ import { type ReactNode, useCallback, useState } from 'react'
 import type { RecordDetail } from '#contract/messages'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
-import { draftOf, type ProduceDraft } from './draft.ts'
+import { draftFromRecord, type ProduceDraft } from './draft.ts'
 import { useDraft } from './draft-store.ts'
 
 export interface CopyToDraft {
-  /** Copies a record to the Produce panel. Asks for confirmation if this replaces a message that was not sent. */
+  /** Copies a record to the Produce panel. Asks for confirmation if the copy would replace an unsent draft. */
   readonly editAsNew: (record: RecordDetail) => void
   /** The confirmation dialog, which the caller must render. */
   readonly dialog: ReactNode
 }
 
-/** "Edit as new" for the records of a topic. */
-export function useCopyToDraft(topic: string, openComposer: () => void): CopyToDraft {
+/** Implements the "Edit as new" action, which copies an existing record to the Produce panel. */
+export function useCopyToDraft(topic: string, openProducePanel: () => void): CopyToDraft {
   const { setDraft, isUnsent } = useDraft(useConnectionId(), topic)
   const [replacement, setReplacement] = useState<ProduceDraft | null>(null)
   const editAsNew = useCallback(
     (record: RecordDetail) => {
-      const next = draftOf(record)
-      openComposer()
-      if (isUnsent) setReplacement(next)
-      else setDraft(next)
+      const copiedDraft = draftFromRecord(record)
+      openProducePanel()
+      if (isUnsent) setReplacement(copiedDraft)
+      else setDraft(copiedDraft)
     },
-    [isUnsent, setDraft, openComposer],
+    [isUnsent, setDraft, openProducePanel],
   )
   const dialog = replacement !== null && (
     <ConfirmDialog

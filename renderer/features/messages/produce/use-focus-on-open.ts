@@ -18,7 +18,7 @@ export function useFocusOnOpen(isOpen: boolean): RefObject<HTMLElement | null> {
   return panel
 }
 
-/** The key field. If there is none, the switch between One and Many. */
+/** Returns the element to focus: the Key field or, if there is none, the "One" / "Many" switch. */
 function firstControl(panel: HTMLElement | null): HTMLElement | null | undefined {
   return (
     panel?.querySelector<HTMLElement>('input[aria-label="Key"]') ??

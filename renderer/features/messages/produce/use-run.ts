@@ -10,10 +10,10 @@ import { formatDuration } from '../../../lib/format-duration.ts'
 import { formatInteger } from '../../../lib/format-number.ts'
 import { nowMs } from '../../../lib/now.ts'
 import type { ProduceDraft } from './draft.ts'
-import { prepareRecord, templateInput } from './prepare-record.ts'
+import { prepareRecord, unexpandedInputOf } from './prepare-record.ts'
 
 export interface RunControl {
-  /** The latest run of the topic, or null if there was none. */
+  /** The most recent bulk produce run for the topic, or null if there is none. */
   readonly run: RunStatus | null
   readonly isActive: boolean
   readonly isStarting: boolean
@@ -28,7 +28,7 @@ export interface RunControl {
  * Starts and controls a run: a background job that produces many records to a topic. The run continues when the Produce
  * panel closes.
  */
-export function useRun(topic: string): RunControl {
+export function useBulkRun(topic: string): RunControl {
   const client = useClient()
   const connectionId = useConnectionId()
   const { confirm } = useGuardedAction()
@@ -38,10 +38,10 @@ export function useRun(topic: string): RunControl {
     [client, connectionId, topic],
   )
   const run = useLatest(openStream).latest ?? null
-  const starting = useMutation({
+  const startMutation = useMutation({
     mutationFn: (input: Parameters<typeof client.producing.startRun>[0]) => client.producing.startRun(input),
   })
-  const attempt = async <T>(task: () => Promise<T>): Promise<T | null> => {
+  const runAndShowError = async <T>(task: () => Promise<T>): Promise<T | null> => {
     setProblem(null)
     try {
       return await task()
@@ -51,26 +51,26 @@ export function useRun(topic: string): RunControl {
     }
   }
   const start = async (loadDraft: () => Promise<ProduceDraft>) => {
-    const draft = await attempt(loadDraft)
+    const draft = await runAndShowError(loadDraft)
     if (draft === null) return null
     const { ratePerSecond, total, seed, ...keys } = draft.many
-    const [invalid] = prepareRecord(draft, { seed, nowMs: nowMs() }).problems.filter(
+    const [firstProblem] = prepareRecord(draft, { seed, nowMs: nowMs() }).problems.filter(
       ({ part }) => part !== 'key',
     )
-    if (invalid !== undefined) {
-      setProblem(invalid.message)
+    if (firstProblem !== undefined) {
+      setProblem(firstProblem.message)
       return null
     }
-    const answer = await confirm({
+    const confirmationResult = await confirm({
       title: `Produce ${formatInteger(total)} records`,
-      description: `They are written to ${topic} in about ${formatDuration((total / ratePerSecond) * 1_000)}. This cannot be undone.`,
+      description: `The records will be written to ${topic} in about ${formatDuration((total / ratePerSecond) * 1_000)}. This cannot be undone.`,
       confirmLabel: 'Start',
       objectName: topic,
       alwaysNeedsConfirmation: total > MAX_UNCONFIRMED_RECORDS,
     })
-    if (answer === null) return null
-    const started = await attempt(() =>
-      starting.mutateAsync({
+    if (confirmationResult === null) return null
+    const startedRun = await runAndShowError(() =>
+      startMutation.mutateAsync({
         connectionId,
         topic,
         ratePerSecond,
@@ -78,26 +78,26 @@ export function useRun(topic: string): RunControl {
         keys,
         seed,
         partition: draft.partition,
-        value: templateInput(draft.value),
-        headers: draft.headers.map(({ key, value }) => ({ key, value: templateInput(value) })),
+        value: unexpandedInputOf(draft.value),
+        headers: draft.headers.map(({ key, value }) => ({ key, value: unexpandedInputOf(value) })),
         fillsTemplates: draft.fillsTemplates,
         compression: draft.compression,
-        ...answer,
+        ...confirmationResult,
       }),
     )
-    return started?.id ?? null
+    return startedRun?.id ?? null
   }
   return {
     run,
     isActive: run?.state === 'running' || run?.state === 'paused',
-    isStarting: starting.isPending,
+    isStarting: startMutation.isPending,
     problem,
     start,
     change: (change) => {
-      if (run !== null) void attempt(() => client.producing.changeRun({ id: run.id, ...change }))
+      if (run !== null) void runAndShowError(() => client.producing.changeRun({ id: run.id, ...change }))
     },
     stop: () => {
-      if (run !== null) void attempt(() => client.jobs.cancel({ id: run.jobId }))
+      if (run !== null) void runAndShowError(() => client.jobs.cancel({ id: run.jobId }))
     },
   }
 }

@@ -10,18 +10,19 @@ import { useGuardedAction } from '../../../domain/guarded-action.tsx'
 import { connectionKey } from '../../../domain/queries.ts'
 import { nowMs } from '../../../lib/now.ts'
 import type { ProduceDraft } from './draft.ts'
-import type { Preparation } from './prepare-record.ts'
-import { type SentList, sentEntryOf } from './sent-store.ts'
+import type { PrepareResult } from './prepare-record.ts'
+import { createSentEntry, type SentList } from './sent-store.ts'
 
 /**
- * Caches the user's confirmation for each topic until the window closes. The service still checks it for every record.
+ * Caches the user's confirmation for each topic until the window closes. The back end still verifies the confirmation
+ * for every record.
  */
 const confirmations = new Map<string, string | undefined>()
 
-const CANCELLED = 'Cancelled. If the broker already received the record, it may still be written.'
+const CANCELLED_MESSAGE = 'Cancelled. If the broker already received the record, it may still be written.'
 
 export interface SendRequest {
-  readonly prepared: Pick<Preparation, 'record' | 'sizeBytes'>
+  readonly prepared: Pick<PrepareResult, 'record' | 'sizeBytes'>
   /** The draft to restore if the broker rejects the record. Null for a resend. */
   readonly draft: ProduceDraft | null
 }
@@ -37,42 +38,44 @@ export interface Sender {
 }
 
 /**
- * Sends records after the required confirmation, and lists the results. Closing the Produce panel does not cancel the
- * request.
+ * Sends records after asking for any required confirmation, and adds each result to the list of sent records. Closing
+ * the Produce panel does not cancel the request.
  */
-export function useSend(topic: string, sent: SentList): Sender {
+export function useSend(topic: string, sentList: SentList): Sender {
   const connectionId = useConnectionId()
-  const confirm = useConfirmedTopic(connectionId, topic)
+  const confirm = useTopicConfirmation(connectionId, topic)
   const produce = useProduce()
   const [outcome, setOutcome] = useState<Outcome>(NO_OUTCOME)
-  const sending = useRef<AbortController | null>(null)
+  const inFlightRequest = useRef<AbortController | null>(null)
   const send = async ({ prepared, draft }: SendRequest) => {
-    if (sending.current !== null) return null
-    const abort = new AbortController()
-    sending.current = abort
+    if (inFlightRequest.current !== null) return null
+    const abortController = new AbortController()
+    inFlightRequest.current = abortController
     setOutcome(NO_OUTCOME)
     try {
       const confirmation = await confirm()
       if (confirmation === null) return null
       const input = { ...prepared.record, connectionId, topic, ...confirmation }
-      const producedRecord = await produce.mutateAsync({ input, signal: abort.signal })
-      sent.add(sentEntryOf(prepared, { atMs: nowMs(), stored: producedRecord, problem: null, draft: null }))
+      const producedRecord = await produce.mutateAsync({ input, signal: abortController.signal })
+      sentList.add(
+        createSentEntry(prepared, { atMs: nowMs(), stored: producedRecord, problem: null, draft: null }),
+      )
       setOutcome({ producedRecord, problem: null })
       return producedRecord
     } catch (error) {
-      const problem = abort.signal.aborted ? CANCELLED : errorMessage(error)
+      const problem = abortController.signal.aborted ? CANCELLED_MESSAGE : errorMessage(error)
       if (error instanceof AppError && error.code === 'confirmation-required') confirmations.clear()
-      sent.add(sentEntryOf(prepared, { atMs: nowMs(), stored: null, problem, draft }))
+      sentList.add(createSentEntry(prepared, { atMs: nowMs(), stored: null, problem, draft }))
       setOutcome({ producedRecord: null, problem })
       return null
     } finally {
-      sending.current = null
+      inFlightRequest.current = null
     }
   }
   return {
     ...outcome,
     send,
-    cancel: () => sending.current?.abort(),
+    cancel: () => inFlightRequest.current?.abort(),
     isBusy: produce.isPending,
     setProblem: (problem) => setOutcome({ producedRecord: null, problem }),
   }
@@ -82,12 +85,15 @@ type Outcome = Pick<Sender, 'producedRecord' | 'problem'>
 
 const NO_OUTCOME: Outcome = { producedRecord: null, problem: null }
 
-/** Asks for the confirmation that the connection requires. Asks only once for each topic. */
-function useConfirmedTopic(connectionId: ConnectionId, topic: string) {
+/**
+ * Returns a function that asks the user to confirm the write, if the connection requires a confirmation. It asks only
+ * once per topic.
+ */
+function useTopicConfirmation(connectionId: ConnectionId, topic: string) {
   const { confirm } = useGuardedAction()
-  const name = `${connectionId}/${topic}`
+  const topicKey = `${connectionId}/${topic}`
   return async (): Promise<Pick<ProduceInput, 'confirmation'> | null> => {
-    if (!confirmations.has(name)) {
+    if (!confirmations.has(topicKey)) {
       const answer = await confirm({
         title: 'Produce records',
         description: `Messages that you send are written to ${topic}. This cannot be undone. Loupe asks once per topic and session.`,
@@ -95,9 +101,9 @@ function useConfirmedTopic(connectionId: ConnectionId, topic: string) {
         objectName: topic,
       })
       if (answer === null) return null
-      confirmations.set(name, answer.confirmation)
+      confirmations.set(topicKey, answer.confirmation)
     }
-    const confirmation = confirmations.get(name)
+    const confirmation = confirmations.get(topicKey)
     return confirmation === undefined ? {} : { confirmation }
   }
 }
@@ -109,10 +115,10 @@ interface ProduceCall {
 
 function useProduce() {
   const client = useClient()
-  const queries = useQueryClient()
+  const queryClient = useQueryClient()
   return useMutation({
     mutationFn: ({ input, signal }: ProduceCall) => client.producing.send(input, { signal }),
     onSuccess: (_result, { input }) =>
-      queries.invalidateQueries({ queryKey: [...connectionKey(input.connectionId), 'topics'] }),
+      queryClient.invalidateQueries({ queryKey: [...connectionKey(input.connectionId), 'topics'] }),
   })
 }

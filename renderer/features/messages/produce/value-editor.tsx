@@ -1,6 +1,6 @@
 import { Eye, ListTree } from 'lucide-react'
 import { useMemo } from 'react'
-import { templateTags } from '#contract/template'
+import { parseTemplate } from '#contract/template'
 import { Bytes } from '../../../domain/values.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
@@ -11,17 +11,17 @@ import { looksLikeJson, templateProblem } from './json-problem.ts'
 import { FileInput } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
 import { SchemaPicker } from './schema-picker.tsx'
-import { useSchemaProblem, useSchemaText } from './schema-text.ts'
+import { useSchemaDescription, useSchemaProblem } from './schema-text.ts'
 
 export interface ValueEditorProps {
   readonly topic: string
-  /** The schema with which the text is encoded, or null. */
+  /** The schema that serializes the value, or null. */
   readonly schema: DraftSchema | null
   readonly draft: PayloadDraft
   readonly sizeBytes: number
   readonly fillsTemplates: boolean
   readonly suggest: CodeEditorProps['suggest']
-  /** Whether the editor is read-only, because it shows the template of an active run. */
+  /** Whether the editor is read-only, because it shows the template of an active bulk produce run. */
   readonly isLocked?: boolean
   readonly isPreview: boolean
   readonly preview: React.ReactNode
@@ -33,9 +33,9 @@ export interface ValueEditorProps {
 /** The editor for the value, or the preview of the complete record. */
 export function ValueEditor(props: ValueEditorProps) {
   const { draft, sizeBytes, isPreview, onPreviewChange, onChange } = props
-  const sample = useSchemaText(props.schema).data?.sample
-  const hasForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
-  const isForm = hasForm && draft.isForm === true
+  const sample = useSchemaDescription(props.schema).data?.sample
+  const canShowForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
+  const showsForm = canShowForm && draft.isForm === true
   return (
     <div className="produce-value">
       <div className="produce-row">
@@ -59,7 +59,7 @@ export function ValueEditor(props: ValueEditorProps) {
           />
         )}
         <span className="fill" />
-        {draft.mode === 'text' && draft.text !== '' && !hasForm && (
+        {draft.mode === 'text' && draft.text !== '' && !canShowForm && (
           <span className="muted">{looksLikeJson(draft.text) ? 'JSON' : 'Text'}</span>
         )}
         {sizeBytes >= 0 && (
@@ -67,14 +67,14 @@ export function ValueEditor(props: ValueEditorProps) {
             <Bytes value={sizeBytes} />
           </span>
         )}
-        {hasForm && (
+        {canShowForm && (
           <Button
             isSmall
             icon={<ListTree size={13} />}
-            aria-pressed={isForm}
+            aria-pressed={showsForm}
             onClick={() => {
-              const text = !isForm && draft.text.trim() === '' ? sample : draft.text
-              onChange({ ...draft, text, isForm: !isForm })
+              const text = !showsForm && draft.text.trim() === '' ? sample : draft.text
+              onChange({ ...draft, text, isForm: !showsForm })
               onPreviewChange(false)
             }}
           >
@@ -92,7 +92,7 @@ export function ValueEditor(props: ValueEditorProps) {
       </div>
       {/* Hide the editor instead of unmounting it, so that it keeps its undo history. */}
       <div className="produce-editor" hidden={isPreview}>
-        <ValueContent {...props} isForm={isForm} />
+        <ValueContent {...props} isForm={showsForm} />
       </div>
       {isPreview && props.preview}
     </div>
@@ -101,13 +101,13 @@ export function ValueEditor(props: ValueEditorProps) {
 
 function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
   const { draft, schema, fillsTemplates, suggest, isLocked, onChange, onSubmit } = props
-  const textSchema = useSchemaText(schema).data?.textSchema
+  const textSchema = useSchemaDescription(schema).data?.textSchema
   const schemaProblem = useSchemaProblem(schema, draft.text, fillsTemplates)
-  const marks = useMemo(() => {
+  const decorations = useMemo(() => {
     if (draft.mode !== 'text') return {}
-    const { problems = [], ...others } = marksOf(draft.text, fillsTemplates)
+    const { problems = [], ...otherDecorations } = decorationsOf(draft.text, fillsTemplates)
     return {
-      ...others,
+      ...otherDecorations,
       problems: problems.length === 0 && schemaProblem !== null ? [schemaProblem] : problems,
     }
   }, [draft.mode, draft.text, fillsTemplates, schemaProblem])
@@ -135,7 +135,7 @@ function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
               ? 'JSON or any text. Ctrl+Space offers template values.'
               : 'JSON that matches the schema. Select Form to start with a sample.'
           }
-          {...marks}
+          {...decorations}
           {...(suggest === undefined ? {} : { suggest })}
           {...(isLocked === true ? {} : { onChange: (text: string) => onChange({ ...draft, text }) })}
           onSubmit={onSubmit}
@@ -166,13 +166,17 @@ function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
   }
 }
 
-/** Returns the positions of problems and template values in the text. */
-function marksOf(text: string, fillsTemplates: boolean): Pick<CodeEditorProps, 'problems' | 'highlights'> {
-  const tags = fillsTemplates ? templateTags(text) : []
-  const json = templateProblem(text, tags)
-  const problems: TextProblem[] = tags.flatMap(({ start, end, problem }) =>
+/** Returns the text ranges that the editor decorates: errors and `{{…}}` placeholders. */
+function decorationsOf(
+  text: string,
+  fillsTemplates: boolean,
+): Pick<CodeEditorProps, 'problems' | 'highlights'> {
+  const placeholders = fillsTemplates ? parseTemplate(text) : []
+  const jsonError = templateProblem(text, placeholders)
+  const problems: TextProblem[] = placeholders.flatMap(({ start, end, problem }) =>
     problem === null ? [] : [{ start, end, message: problem }],
   )
-  if (json !== null) problems.push({ start: json.offset, end: json.offset + 1, message: json.message })
-  return { problems, highlights: tags }
+  if (jsonError !== null)
+    problems.push({ start: jsonError.offset, end: jsonError.offset + 1, message: jsonError.message })
+  return { problems, highlights: placeholders }
 }

@@ -15,20 +15,20 @@ import { parseEnd, parseStart, RANGE_PRESETS, type Range, rangeLabel } from './r
 export interface RangeButtonProps {
   readonly topic: string
   readonly range: Range
-  /** A live tail ignores the range. */
+  /** True during a live tail, which ignores `range`. */
   readonly isLive: boolean
   readonly onChange: (range: Range) => void
 }
 
 /**
- * Selects the part of the topic to read: a predefined range, or a start and an end. These can be a time, an offset, or
- * the committed offsets of a group.
+ * Selects the part of the topic to read: a predefined range, or a start and an end. Each bound can be a time or an
+ * offset. The start can also be the committed offsets of a consumer group.
  */
 export function RangeButton({ topic, range, isLive, onChange }: RangeButtonProps) {
   return (
     <PopoverButton
       label={isLive ? 'From now' : rangeLabel(range)}
-      name="Range"
+      panelLabel="Range"
       title="The part of the topic that is read"
       width={420}
     >
@@ -50,7 +50,7 @@ export function RangeButton({ topic, range, isLive, onChange }: RangeButtonProps
 function RangePanel({ topic, range, isLive, onChange }: RangeButtonProps) {
   return (
     <div className="range-panel">
-      <ul className="range-presets" aria-label="Usual ranges">
+      <ul className="range-presets" aria-label="Preset ranges">
         {RANGE_PRESETS.map((preset) => {
           const isCurrent = !isLive && preset.from === range.from && preset.to === range.to
           return (
@@ -79,20 +79,20 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
   const context = { timeZone, nowMs: nowMs() }
   const start = parseStart(from, context)
   const end = parseEnd(to, context)
-  const problem = [start, end].find((one) => typeof one === 'string')
-  const isBackward =
+  const parseError = [start, end].find((bound) => typeof bound === 'string')
+  const isEndNotAfterStart =
     typeof start !== 'string' &&
     typeof end !== 'string' &&
     start.type === 'timestamp' &&
     end.type === 'timestamp' &&
     Number(end.timestampMs) <= Number(start.timestampMs)
-  const reason = problem ?? (isBackward ? 'The end is not after the start.' : null)
+  const disabledReason = parseError ?? (isEndNotAfterStart ? 'The end must be after the start.' : null)
   return (
     <form
       className="range-typed"
       onSubmit={(event) => {
         event.preventDefault()
-        if (reason === null) onChange({ from: from.trim(), to: to.trim() })
+        if (disabledReason === null) onChange({ from: from.trim(), to: to.trim() })
       }}
     >
       <TextField
@@ -111,10 +111,10 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
         placeholder="the end"
         onChange={setTo}
         help={timeHelp(end, timeZone)}
-        error={typeof end === 'string' ? end : isBackward && reason}
+        error={typeof end === 'string' ? end : isEndNotAfterStart && disabledReason}
       />
-      <GroupStarts topic={topic} onChoose={(groupId) => setFrom(`group ${groupId}`)} />
-      <Button type="submit" disabledReason={reason} className="range-apply">
+      <GroupStartButtons topic={topic} onChoose={(groupId) => setFrom(`group ${groupId}`)} />
+      <Button type="submit" disabledReason={disabledReason} className="range-apply">
         Apply
       </Button>
     </form>
@@ -123,22 +123,22 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
 
 /** Returns the help text of a field: the absolute time that the input resolves to, or examples if it is empty. */
 function timeHelp(
-  point: ReturnType<typeof parseStart> | ReturnType<typeof parseEnd>,
+  bound: ReturnType<typeof parseStart> | ReturnType<typeof parseEnd>,
   timeZone: 'local' | 'utc',
 ): string | undefined {
-  if (typeof point === 'string') return undefined
-  if (point.type === 'earliest') return 'yesterday, 2 h ago, 2026-03-01 09:15, offset 1200'
-  if (point.type === 'offset') return 'Includes this offset, in each partition'
-  if (point.type !== 'timestamp') return undefined
-  const timestampMs = Number(point.timestampMs)
-  return timestampMs < 253_402_300_800_000 ? formatDateTime(timestampMs, timeZone) : String(point.timestampMs)
+  if (typeof bound === 'string') return undefined
+  if (bound.type === 'earliest') return 'yesterday, 2 h ago, 2026-03-01 09:15, offset 1200'
+  if (bound.type === 'offset') return 'Includes this offset, in each partition'
+  if (bound.type !== 'timestamp') return undefined
+  const timestampMs = Number(bound.timestampMs)
+  return timestampMs < 253_402_300_800_000 ? formatDateTime(timestampMs, timeZone) : String(bound.timestampMs)
 }
 
 /** Maximum number of listed groups. The user can type the name of another group. */
 const MAX_GROUPS = 5
 
-/** Lists the groups that read the topic, to start at their committed offsets. */
-function GroupStarts({
+/** Lists the topic's consumer groups. Clicking a group uses the group's committed offsets as the start of the range. */
+function GroupStartButtons({
   topic,
   onChoose,
 }: {

@@ -3,7 +3,7 @@ import { parseEnd, parseStart, rangeLabel } from './range.ts'
 
 const context = { timeZone: 'utc', nowMs: Date.UTC(2026, 2, 1, 12) } as const
 
-describe('a typed range', () => {
+describe('a range that the user enters', () => {
   it('starts at a time, an offset, the offsets of a group, or the beginning', () => {
     expect(parseStart('', context)).toEqual({ type: 'earliest' })
     expect(parseStart('2 h ago', context)).toEqual({
@@ -20,7 +20,7 @@ describe('a typed range', () => {
     expect(parseEnd('group a', context)).toContain('is not a time')
   })
 
-  it('includes the offset at which it ends', () => {
+  it('includes its end offset', () => {
     expect(parseEnd('offset 2', context)).toEqual({ type: 'offset', offset: 3 })
     const offset = Number.MAX_SAFE_INTEGER
     expect(parseEnd(`offset ${offset}`, context)).toEqual({ type: 'offset', offset })
@@ -36,7 +36,7 @@ describe('a typed range', () => {
     [{ from: '3 h ago', to: '' }, 'Since 3 h ago'],
     [{ from: 'offset 12', to: '' }, 'From offset 12'],
     [{ from: '09:00', to: '10:00' }, '09:00 – 10:00'],
-  ])('has a short label: %o', (range, label) => {
+  ])('gets a short label for %o', (range, label) => {
     expect(rangeLabel(range)).toBe(label)
   })
 })

@@ -1,5 +1,6 @@
 /**
- * Parses the start and the end of a range, such as `2 h ago`, `yesterday`, `offset 1200` or `group order-fulfilment`.
+ * Parses the start and end of the range of records to read. Examples of input: `2 h ago`, `yesterday`, `offset 1200` or
+ * `group order-fulfilment`.
  */
 import { z } from 'zod'
 import type { ScanEnd, SeekPosition } from '#contract/messages'
@@ -31,34 +32,37 @@ const TIME_HELP = 'Enter yesterday, 2 h ago, 14:30, 2026-03-01 09:15, or an offs
 /** Larger offsets are valid in Kafka, but a JavaScript number cannot represent them exactly. */
 const INVALID_OFFSET_MESSAGE = `Enter an offset from 0 to ${Number.MAX_SAFE_INTEGER}.`
 
-/** Returns the start, or a description of the problem. */
+/** Parses the start position. Returns an error message if the text is invalid. */
 export function parseStart(text: string, context: TimeContext): SeekPosition | string {
   const [, groupId] = /^group\s+(\S.*)$/.exec(text.trim()) ?? []
   if (groupId !== undefined) return { type: 'group', groupId }
-  return text.trim() === '' ? { type: 'earliest' } : parsePoint(text, context)
+  return text.trim() === '' ? { type: 'earliest' } : parseTimeOrOffset(text, context)
 }
 
-/** Returns the exclusive end, or a description of the problem. The range includes a typed offset. */
+/**
+ * Parses the end position. Returns an error message if the text is invalid. The user enters an inclusive offset, but
+ * the result is exclusive.
+ */
 export function parseEnd(text: string, context: TimeContext): ScanEnd | string {
   if (text.trim() === '') return { type: 'latest' }
-  const point = parsePoint(text, context)
-  if (typeof point === 'string' || point.type !== 'offset') return point
-  return { type: 'offset', offset: Math.min(point.offset + 1, Number.MAX_SAFE_INTEGER) }
+  const position = parseTimeOrOffset(text, context)
+  if (typeof position === 'string' || position.type !== 'offset') return position
+  return { type: 'offset', offset: Math.min(position.offset + 1, Number.MAX_SAFE_INTEGER) }
 }
 
-/** The text of the range button. */
+/** Returns a short description of the range, for the toolbar button. */
 export function rangeLabel({ from, to }: Range): string {
-  const preset = RANGE_PRESETS.find((one) => one.from === from && one.to === to)
+  const preset = RANGE_PRESETS.find((candidate) => candidate.from === from && candidate.to === to)
   if (preset !== undefined) return preset.label
   if (to === '') return /^(offset|group)\s/.test(from) ? `From ${from}` : `Since ${from}`
   return from === '' ? `Until ${to}` : `${from} – ${to}`
 }
 
-function parsePoint(text: string, context: TimeContext) {
-  const [, digits] = /^offset\s+(\S.*)$/.exec(text.trim()) ?? []
-  if (digits !== undefined) {
-    const isOffset = /^\d{1,16}$/.test(digits) && Number.isSafeInteger(Number(digits))
-    return isOffset ? ({ type: 'offset', offset: Number(digits) } as const) : INVALID_OFFSET_MESSAGE
+function parseTimeOrOffset(text: string, context: TimeContext) {
+  const [, offsetText] = /^offset\s+(\S.*)$/.exec(text.trim()) ?? []
+  if (offsetText !== undefined) {
+    const isValidOffset = /^\d{1,16}$/.test(offsetText) && Number.isSafeInteger(Number(offsetText))
+    return isValidOffset ? ({ type: 'offset', offset: Number(offsetText) } as const) : INVALID_OFFSET_MESSAGE
   }
   const timestampMs = parseTime(text, context)
   return timestampMs === null

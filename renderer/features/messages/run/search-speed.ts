@@ -1,22 +1,22 @@
 /** Stores the speed of earlier scans, to estimate the duration of the next scan. */
 import type { ConnectionId } from '#contract/values'
 
-/** Shorter scans are ignored, because they spend most of their time on connecting and planning. */
+/** A scan below either minimum is not measured, because it spends most of its time connecting and resolving offsets. */
 const MIN_RECORDS = 5_000
-const MIN_MS = 50
+const MIN_DURATION_MS = 50
 
-const bytesPerMs = new Map<ConnectionId, number>()
+const bytesPerMsByConnection = new Map<ConnectionId, number>()
 
-/** Stores the speed of a scan that is long enough. */
-export function storeSpeed(
+/** Stores the speed of a scan, unless the scan was too short to measure reliably. */
+export function storeScanSpeed(
   connectionId: ConnectionId,
   { records, bytes, ms }: { readonly records: number; readonly bytes: number; readonly ms: number },
 ): void {
-  if (records >= MIN_RECORDS && ms >= MIN_MS) bytesPerMs.set(connectionId, bytes / ms)
+  if (records >= MIN_RECORDS && ms >= MIN_DURATION_MS) bytesPerMsByConnection.set(connectionId, bytes / ms)
 }
 
-/** Returns the expected time to read a number of bytes, or null without a measurement. */
-export function expectedMs(connectionId: ConnectionId, bytes: number | null): number | null {
-  const speed = bytesPerMs.get(connectionId)
+/** Returns the expected time to read a number of bytes, or null if no scan has been measured yet. */
+export function estimateScanDurationMs(connectionId: ConnectionId, bytes: number | null): number | null {
+  const speed = bytesPerMsByConnection.get(connectionId)
   return speed === undefined || bytes === null ? null : bytes / speed
 }

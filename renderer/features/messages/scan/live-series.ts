@@ -1,6 +1,6 @@
 /** Calculates the rate and the histogram of a live tail. */
 
-/** The counters of a progress event, with the time of the event. */
+/** The total numbers of scanned and matched records in a progress event, with the time of the event. */
 export interface LiveSample {
   readonly atMs: number
   readonly scanned: number
@@ -12,34 +12,46 @@ export const SAMPLE_INTERVAL_MS = 1_000
 const MAX_SAMPLES = 181
 
 /** The rate is averaged over this period. */
-const RATE_SPAN_MS = 4_000
+const RATE_WINDOW_MS = 4_000
 
 /**
- * The first moments of a live tail are excluded from the rate, because it reads its backlog of existing records then.
+ * This initial period of a live tail is excluded from the rate, because the tail first reads a backlog of existing
+ * records.
  */
-const BACKLOG_MS = 1_000
+const WARM_UP_MS = 1_000
 
 /**
- * Adds a sample. If the last sample is too recent, the new sample replaces it. @param elapsedMs time since the start of
- * the tail.
+ * Adds a sample. It replaces the last sample until `SAMPLE_INTERVAL_MS` has passed since the second-to-last sample.
+ * `elapsedMs` is the time since the live tail started.
  */
 export function addSample(
   samples: readonly LiveSample[],
   sample: LiveSample,
   elapsedMs: number,
 ): readonly LiveSample[] {
-  if (elapsedMs < BACKLOG_MS) return [sample]
-  const previous = samples.at(-2)
-  const isTooSoon = previous !== undefined && sample.atMs - previous.atMs < SAMPLE_INTERVAL_MS
+  if (elapsedMs < WARM_UP_MS) return [sample]
+  const secondToLastSample = samples.at(-2)
+  const isTooSoon =
+    secondToLastSample !== undefined && sample.atMs - secondToLastSample.atMs < SAMPLE_INTERVAL_MS
   return [...(isTooSoon ? samples.slice(0, -1) : samples), sample].slice(-MAX_SAMPLES)
 }
 
-/** Returns the records per second, or null with fewer than two samples. */
+/** Returns the records per second, or null if there are fewer than two samples. */
 export function recentRate(samples: readonly LiveSample[]): number | null {
-  const last = samples.at(-1)
-  const first = samples.find(({ atMs }) => last !== undefined && atMs >= last.atMs - RATE_SPAN_MS)
-  if (last === undefined || first === undefined || last.atMs <= first.atMs) return null
-  return ((last.scanned - first.scanned) * 1_000) / (last.atMs - first.atMs)
+  const latestSample = samples.at(-1)
+  const windowStartSample = samples.find(
+    ({ atMs }) => latestSample !== undefined && atMs >= latestSample.atMs - RATE_WINDOW_MS,
+  )
+  if (
+    latestSample === undefined ||
+    windowStartSample === undefined ||
+    latestSample.atMs <= windowStartSample.atMs
+  )
+    return null
+  return (
+    ((latestSample.scanned - windowStartSample.scanned) * 1_000) /
+    (latestSample.atMs - windowStartSample.atMs)
+  )
 }
 
 export interface LiveBars {
@@ -49,20 +61,20 @@ export interface LiveBars {
   readonly matches: readonly number[]
 }
 
-/** Returns one bar for each second until the last sample, or null with fewer than two samples. */
+/** Returns one bar per second, ending at the latest sample. Returns null if there are fewer than two samples. */
 export function liveBars(samples: readonly LiveSample[]): LiveBars | null {
-  const last = samples.at(-1)
-  if (last === undefined || samples.length < 2) return null
+  const latestSample = samples.at(-1)
+  if (latestSample === undefined || samples.length < 2) return null
   const barCount = MAX_SAMPLES - 1
-  const fromMs = last.atMs - barCount * SAMPLE_INTERVAL_MS
+  const fromMs = latestSample.atMs - barCount * SAMPLE_INTERVAL_MS
   const counts = Array.from({ length: barCount }, () => 0)
   const matches = Array.from({ length: barCount }, () => 0)
   for (const [index, sample] of samples.entries()) {
-    const before = samples[index - 1]
-    const bar = Math.min(barCount - 1, Math.floor((sample.atMs - fromMs - 1) / SAMPLE_INTERVAL_MS))
-    if (before === undefined || bar < 0) continue
-    counts[bar] = (counts[bar] ?? 0) + sample.scanned - before.scanned
-    matches[bar] = (matches[bar] ?? 0) + sample.matched - before.matched
+    const previousSample = samples[index - 1]
+    const barIndex = Math.min(barCount - 1, Math.floor((sample.atMs - fromMs - 1) / SAMPLE_INTERVAL_MS))
+    if (previousSample === undefined || barIndex < 0) continue
+    counts[barIndex] = (counts[barIndex] ?? 0) + sample.scanned - previousSample.scanned
+    matches[barIndex] = (matches[barIndex] ?? 0) + sample.matched - previousSample.matched
   }
-  return { fromMs, toMs: last.atMs, counts, matches }
+  return { fromMs, toMs: latestSample.atMs, counts, matches }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type RecordFilter, type RecordPreview, type ScanInput, searchFilter } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
-import { continueLive, continueWithAddedFilters, matchingRows } from './narrow.ts'
+import { continueLiveTail, continueWithAddedFilters, matchingRows } from './narrow.ts'
 import { applyEvents, EMPTY_SCAN } from './scan-model.ts'
 
 const INPUT: ScanInput = {
@@ -20,7 +20,7 @@ const INPUT: ScanInput = {
 
 const payload = { kind: 'text', sizeBytes: 1, text: 'k', isTruncated: false } as const
 
-function row(offset: number, value: string, change: Partial<RecordPreview> = {}): RecordPreview {
+function row(offset: number, value: string, overrides: Partial<RecordPreview> = {}): RecordPreview {
   return {
     topicId: null,
     partition: 0,
@@ -31,14 +31,15 @@ function row(offset: number, value: string, change: Partial<RecordPreview> = {})
     value: { ...payload, kind: 'json', text: value },
     headerCount: 0,
     sizeBytes: 2,
-    ...change,
+    ...overrides,
   }
 }
 
 const rows = [row(3, '{"total":100}'), row(2, '{"total":20}'), row(1, '{"name":"Ada"}')]
-const offsetsOf = (found: readonly RecordPreview[] | undefined) => found?.map(({ offset }) => offset)
+const offsetsOf = (matchedRows: readonly RecordPreview[] | undefined) =>
+  matchedRows?.map(({ offset }) => offset)
 
-const total: RecordFilter = {
+const totalFilter: RecordFilter = {
   target: { type: 'field', path: ['total'] },
   operator: 'atLeast',
   value: '50',
@@ -48,28 +49,28 @@ const total: RecordFilter = {
 
 describe('matchingRows', () => {
   it.each([
-    ['a comparison of a field', total, [3]],
+    ['a comparison of a field', totalFilter, [3]],
     ['a text search that ignores case', searchFilter('ada'), [1]],
-    ['a negated comparison', { ...total, isNegated: true }, [2, 1]],
-    ['an offset', { ...total, target: { type: 'offset' }, operator: 'less', value: '3' }, [2, 1]],
+    ['a negated comparison', { ...totalFilter, isNegated: true }, [2, 1]],
+    ['an offset', { ...totalFilter, target: { type: 'offset' }, operator: 'less', value: '3' }, [2, 1]],
   ] as const)('returns the rows that match %s', (_, filter, offsets) => {
-    const matching = matchingRows(rows, INPUT, { ...INPUT, filters: [filter as RecordFilter] })
-    expect(offsetsOf(matching?.rows)).toEqual(offsets)
-    expect(matching?.isComplete).toBe(true)
+    const result = matchingRows(rows, INPUT, { ...INPUT, filters: [filter as RecordFilter] })
+    expect(offsetsOf(result?.rows)).toEqual(offsets)
+    expect(result?.isComplete).toBe(true)
   })
 
-  it('is incomplete if the search term might be in a header or in the truncated part of a value', () => {
-    const long = row(5, '{"note":"lamp', { value: { ...payload, text: 'a lamp', isTruncated: true } })
-    const headers = row(4, 'x', { headerCount: 1 })
+  it('marks the result as incomplete if the search term might be in a header or in the truncated part of a value', () => {
+    const truncatedRow = row(5, '{"note":"lamp', { value: { ...payload, text: 'a lamp', isTruncated: true } })
+    const rowWithHeaders = row(4, 'x', { headerCount: 1 })
     const search = (text: string) =>
-      matchingRows([long, headers], INPUT, { ...INPUT, filters: [searchFilter(text)] })
-    expect(search('lamp')).toMatchObject({ rows: [long], isComplete: false })
+      matchingRows([truncatedRow, rowWithHeaders], INPUT, { ...INPUT, filters: [searchFilter(text)] })
+    expect(search('lamp')).toMatchObject({ rows: [truncatedRow], isComplete: false })
     expect(search('desk')).toMatchObject({ rows: [], isComplete: false })
   })
 
-  it('is incomplete after a condition was removed', () => {
-    const matching = matchingRows(rows, { ...INPUT, filters: [total] }, INPUT)
-    expect(matching).toEqual({ rows, isComplete: false })
+  it('marks the result as incomplete after a condition is removed', () => {
+    const result = matchingRows(rows, { ...INPUT, filters: [totalFilter] }, INPUT)
+    expect(result).toEqual({ rows, isComplete: false })
   })
 
   it('returns null for a new JavaScript condition', () => {
@@ -77,7 +78,7 @@ describe('matchingRows', () => {
   })
 })
 
-const read = (scannedRecords: number, rest: { partition: number; from: number; to: number }[]) =>
+const modelAfterScan = (scannedRecords: number, rest: { partition: number; from: number; to: number }[]) =>
   applyEvents(
     EMPTY_SCAN,
     [
@@ -97,11 +98,11 @@ const read = (scannedRecords: number, rest: { partition: number; from: number; t
   )
 
 describe('continueWithAddedFilters', () => {
-  const next = { ...INPUT, filters: [total] }
+  const nextInput = { ...INPUT, filters: [totalFilter] }
 
-  it('keeps the matches of a long scan, and continues with the other ranges', () => {
+  it('keeps the matches of a long scan, and continues with the unread offset ranges', () => {
     const rest = [{ partition: 0, from: 0, to: 1 }]
-    const continuation = continueWithAddedFilters(read(20_000, rest), INPUT, next)
+    const continuation = continueWithAddedFilters(modelAfterScan(20_000, rest), INPUT, nextInput)
     expect(offsetsOf(continuation?.model.rows)).toEqual([3])
     expect(continuation).toMatchObject({
       model: { matchedRecords: 1, scannedRecords: 20_000 },
@@ -109,15 +110,18 @@ describe('continueWithAddedFilters', () => {
     })
   })
 
-  it('returns null for a short scan, which is repeated to find the latest records', () => {
-    expect(continueWithAddedFilters(read(500, []), INPUT, next)).toBeNull()
+  it('returns null for a short scan, so that the scan restarts and includes the latest records', () => {
+    expect(continueWithAddedFilters(modelAfterScan(500, []), INPUT, nextInput)).toBeNull()
   })
 })
 
-it('continueLive resumes at the next unread offset and keeps the rows before it', () => {
-  const live = { ...INPUT, from: { type: 'live' } } as const
+it('continueLiveTail resumes at the next unread offset and keeps the rows before it', () => {
+  const liveInput = { ...INPUT, from: { type: 'live' } } as const
   const rest = [{ partition: 0, from: 3, to: Number.MAX_SAFE_INTEGER }]
-  const continuation = continueLive(read(500, rest), live, { ...live, filters: [{ ...total, value: '1' }] })
+  const continuation = continueLiveTail(modelAfterScan(500, rest), liveInput, {
+    ...liveInput,
+    filters: [{ ...totalFilter, value: '1' }],
+  })
   expect(offsetsOf(continuation?.model.rows)).toEqual([2])
   expect(continuation?.ranges).toEqual(rest)
 })

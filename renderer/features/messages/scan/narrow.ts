@@ -1,7 +1,7 @@
 /** Filters the loaded rows, so that the UI can show matches before the next scan returns records. */
 import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
-import { compileRowTest } from './row-test.ts'
-import { EMPTY_SCAN, resume, type ScanModel } from './scan-model.ts'
+import { compileRowPredicate } from './row-predicate.ts'
+import { EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
 import { NEWEST_RECORDS } from './scan-request.ts'
 
 /** The loaded rows that satisfy the conditions of the next scan. */
@@ -11,25 +11,29 @@ interface MatchingRows {
   readonly isComplete: boolean
 }
 
-/** Returns null if only the service can evaluate the conditions. */
+/**
+ * Applies the filters of the next scan to the loaded rows. Returns null if there is a new JavaScript predicate, which
+ * only the back end can evaluate.
+ */
 export function matchingRows(
   rows: readonly RecordPreview[],
-  before: ScanInput,
-  next: ScanInput,
+  previousInput: ScanInput,
+  nextInput: ScanInput,
 ): MatchingRows | null {
-  if (next.predicate !== before.predicate && next.predicate !== '') return null
-  const previousFilters = new Set(before.filters.map((filter) => JSON.stringify(filter)))
-  const nextFilters = new Set(next.filters.map((filter) => JSON.stringify(filter)))
-  const tests = next.filters
+  if (nextInput.predicate !== previousInput.predicate && nextInput.predicate !== '') return null
+  const previousFilters = new Set(previousInput.filters.map((filter) => JSON.stringify(filter)))
+  const nextFilters = new Set(nextInput.filters.map((filter) => JSON.stringify(filter)))
+  const addedFilterTests = nextInput.filters
     .filter((filter) => !previousFilters.has(JSON.stringify(filter)))
-    .map(compileRowTest)
+    .map(compileRowPredicate)
   let isComplete =
-    next.predicate === before.predicate && [...previousFilters].every((filter) => nextFilters.has(filter))
+    nextInput.predicate === previousInput.predicate &&
+    [...previousFilters].every((filter) => nextFilters.has(filter))
   const keptRows = rows.filter((row) => {
-    const results = tests.map((test) => test(row))
-    if (results.includes(false)) return false
-    if (results.includes(null)) isComplete = false
-    return !results.includes(null)
+    const filterResults = addedFilterTests.map((test) => test(row))
+    if (filterResults.includes(false)) return false
+    if (filterResults.includes(null)) isComplete = false
+    return !filterResults.includes(null)
   })
   return { rows: keptRows, isComplete }
 }
@@ -41,50 +45,55 @@ export interface Continuation {
 }
 
 /**
- * Continues a long scan with more conditions. Returns null if all records must be read again. A short scan always
- * restarts, so that it also finds new records.
+ * Returns the state from which a long scan can continue after the user has added filter conditions. Returns null if all
+ * records must be read again. A short scan always restarts, so that it also finds new records.
  */
 export function continueWithAddedFilters(
   model: ScanModel,
-  before: ScanInput,
-  next: ScanInput,
+  previousInput: ScanInput,
+  nextInput: ScanInput,
 ): Continuation | null {
   if (model.scannedRecords <= NEWEST_RECORDS) return null
-  const resumed = resume(model)
-  const matching = matchingRows(resumed.rows, before, next)
-  if (matching?.isComplete !== true) return null
-  const { rows } = matching
-  const isNeeded = (partition: number) => next.partitions.length === 0 || next.partitions.includes(partition)
-  const ranges = model.rest.filter(({ partition }) => isNeeded(partition))
+  const resumedModel = modelForResuming(model)
+  const matchResult = matchingRows(resumedModel.rows, previousInput, nextInput)
+  if (matchResult?.isComplete !== true) return null
+  const { rows } = matchResult
+  const isPartitionSelected = (partition: number) =>
+    nextInput.partitions.length === 0 || nextInput.partitions.includes(partition)
+  const ranges = model.rest.filter(({ partition }) => isPartitionSelected(partition))
   return {
     model: {
-      ...resumed,
+      ...resumedModel,
       rest: ranges,
       rows,
       matchedRecords: rows.length,
-      restRowCount: rows.length,
-      before: { ...resumed.before, rowCount: rows.length, matchedRecords: rows.length },
+      confirmedRowCount: rows.length,
+      previousTotals: { ...resumedModel.previousTotals, rowCount: rows.length, matchedRecords: rows.length },
     },
     ranges,
   }
 }
 
 /** Continues a live tail from its last offsets after the conditions change, so that no record is missed. */
-export function continueLive(model: ScanModel, before: ScanInput, next: ScanInput): Continuation | null {
+export function continueLiveTail(
+  model: ScanModel,
+  previousInput: ScanInput,
+  nextInput: ScanInput,
+): Continuation | null {
   const nextOffsets = new Map(model.rest.map(({ partition, from }) => [partition, from]))
   // Drop rows at or after the resume offset: the next scan reads them again.
-  const returnedRows = model.rows.filter(
+  const rowsBeforeResumeOffset = model.rows.filter(
     ({ partition, offset }) => offset < (nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY),
   )
-  const matching = matchingRows(returnedRows, before, next)
-  if (matching === null || model.rest.length === 0) return null
-  const { rows } = matching
+  const matchResult = matchingRows(rowsBeforeResumeOffset, previousInput, nextInput)
+  if (matchResult === null || model.rest.length === 0) return null
+  const { rows } = matchResult
   return {
     model: {
       ...EMPTY_SCAN,
       rows,
       matchedRecords: rows.length,
-      before: { ...EMPTY_SCAN.before, rowCount: rows.length, matchedRecords: rows.length },
+      previousTotals: { ...EMPTY_SCAN.previousTotals, rowCount: rows.length, matchedRecords: rows.length },
     },
     ranges: model.rest,
   }

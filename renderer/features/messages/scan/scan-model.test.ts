@@ -5,8 +5,8 @@ import {
   EMPTY_SCAN,
   failedPartitions,
   MAX_LIVE_ROWS,
+  modelForResuming,
   recordsBehind,
-  resume,
   skippedBatches,
 } from './scan-model.ts'
 
@@ -26,23 +26,30 @@ function row(partition: number, offset: number, timestampMs: number): RecordPrev
   }
 }
 
-const names = (rows: readonly RecordPreview[]) =>
+const addressesOf = (rows: readonly RecordPreview[]) =>
   rows.map(({ partition, offset }) => `${partition}@${offset}`)
-const records = (...found: RecordPreview[]) => ({ type: 'records', records: found }) as const
+const recordsEvent = (...rows: RecordPreview[]) => ({ type: 'records', records: rows }) as const
 
 describe('a scan', () => {
   it('keeps the order of the rows', () => {
     const input = { from: { type: 'earliest' } } as const
-    const first = applyEvents(EMPTY_SCAN, [records(row(0, 5, 50), row(0, 6, 40))], input)
-    const both = applyEvents(first, [records(row(1, 2, 45))], input)
-    expect(names(both.rows)).toEqual(['0@5', '0@6', '1@2'])
+    const firstModel = applyEvents(EMPTY_SCAN, [recordsEvent(row(0, 5, 50), row(0, 6, 40))], input)
+    const secondModel = applyEvents(firstModel, [recordsEvent(row(1, 2, 45))], input)
+    expect(addressesOf(secondModel.rows)).toEqual(['0@5', '0@6', '1@2'])
   })
 
-  it('adds rows and counters when it continues after its limit, and keeps earlier failures', () => {
+  it('keeps its rows, counters and partition errors when it resumes from the limit', () => {
     const input = { from: { type: 'earliest' } } as const
     const counters = { matchedRecords: 2, restScannedRecords: 0, scannedBytes: 10, elapsedMs: 5, rest: [] }
-    const one = { partition: 0, fromOffset: 0, toOffset: 4, position: 2, error: null, skipped: null }
-    const failed = {
+    const healthyPartition = {
+      partition: 0,
+      fromOffset: 0,
+      toOffset: 4,
+      position: 2,
+      error: null,
+      skipped: null,
+    }
+    const failedPartition = {
       partition: 1,
       fromOffset: 0,
       toOffset: 0,
@@ -51,37 +58,42 @@ describe('a scan', () => {
       skipped: null,
     }
     const rest = [{ partition: 0, from: 0, to: 2 }]
-    const limited = applyEvents(
+    const modelAtLimit = applyEvents(
       EMPTY_SCAN,
       [
-        records(row(0, 3, 3), row(0, 2, 2)),
-        { type: 'progress', partitions: [one, failed], scannedRecords: 2, ...counters },
+        recordsEvent(row(0, 3, 3), row(0, 2, 2)),
+        { type: 'progress', partitions: [healthyPartition, failedPartition], scannedRecords: 2, ...counters },
         { type: 'done', reason: 'limit', rest },
       ],
       input,
     )
-    expect(limited).toMatchObject({ end: 'limit', rest })
-    const next = applyEvents(
-      resume(limited),
+    expect(modelAtLimit).toMatchObject({ end: 'limit', rest })
+    const nextModel = applyEvents(
+      modelForResuming(modelAtLimit),
       [
-        records(row(0, 1, 1), row(0, 0, 0)),
-        { type: 'progress', partitions: [{ ...one, position: 4 }], scannedRecords: 3, ...counters },
+        recordsEvent(row(0, 1, 1), row(0, 0, 0)),
+        {
+          type: 'progress',
+          partitions: [{ ...healthyPartition, position: 4 }],
+          scannedRecords: 3,
+          ...counters,
+        },
         { type: 'done', reason: 'end', rest: [] },
       ],
       input,
     )
-    expect(names(next.rows)).toEqual(['0@3', '0@2', '0@1', '0@0'])
-    expect(next).toMatchObject({ end: 'end', rest: [], scannedRecords: 5, elapsedMs: 10 })
-    expect(failedPartitions(next)).toEqual([failed])
+    expect(addressesOf(nextModel.rows)).toEqual(['0@3', '0@2', '0@1', '0@0'])
+    expect(nextModel).toMatchObject({ end: 'end', rest: [], scannedRecords: 5, elapsedMs: 10 })
+    expect(failedPartitions(nextModel)).toEqual([failedPartition])
   })
 
   it('rereads the rows received since the last progress event when it resumes after a stop', () => {
     const input = { from: { type: 'earliest' } } as const
     const rest = [{ partition: 0, from: 2, to: 9 }]
-    const stopped = applyEvents(
+    const stoppedModel = applyEvents(
       EMPTY_SCAN,
       [
-        records(row(0, 0, 0), row(0, 1, 1)),
+        recordsEvent(row(0, 0, 0), row(0, 1, 1)),
         {
           type: 'progress',
           partitions: [],
@@ -92,27 +104,30 @@ describe('a scan', () => {
           elapsedMs: 0,
           rest,
         },
-        records(row(0, 2, 2)),
+        recordsEvent(row(0, 2, 2)),
       ],
       input,
     )
-    expect(stopped).toMatchObject({ end: null, rest })
-    expect(names(resume(stopped).rows)).toEqual(['0@0', '0@1'])
-    expect(resume(stopped).before).toMatchObject({ scannedRecords: 2, matchedRecords: 2 })
-    // The user can stop again before the next progress report.
-    expect(resume(stopped).rest).toEqual(rest)
+    expect(stoppedModel).toMatchObject({ end: null, rest })
+    expect(addressesOf(modelForResuming(stoppedModel).rows)).toEqual(['0@0', '0@1'])
+    expect(modelForResuming(stoppedModel).previousTotals).toMatchObject({
+      scannedRecords: 2,
+      matchedRecords: 2,
+    })
+    // The user can stop again before the next progress event.
+    expect(modelForResuming(stoppedModel).rest).toEqual(rest)
   })
 
   it('adds live records at the top and drops the oldest', () => {
     const input = { from: { type: 'live' }, limit: 1 } as const
-    const many = Array.from({ length: MAX_LIVE_ROWS }, (_, offset) => row(0, offset, offset))
-    const full = applyEvents(EMPTY_SCAN, [records(...many)], input)
-    const next = applyEvents(full, [records(row(0, MAX_LIVE_ROWS, 1))], input)
-    expect(next.rows).toHaveLength(MAX_LIVE_ROWS)
-    expect(next.rows[0]?.offset).toBe(MAX_LIVE_ROWS)
+    const liveRows = Array.from({ length: MAX_LIVE_ROWS }, (_, offset) => row(0, offset, offset))
+    const fullModel = applyEvents(EMPTY_SCAN, [recordsEvent(...liveRows)], input)
+    const nextModel = applyEvents(fullModel, [recordsEvent(row(0, MAX_LIVE_ROWS, 1))], input)
+    expect(nextModel.rows).toHaveLength(MAX_LIVE_ROWS)
+    expect(nextModel.rows[0]?.offset).toBe(MAX_LIVE_ROWS)
   })
 
-  it('sums skipped batches over all runs, and reports the first of each partition', () => {
+  it('sums skipped batches across resumed scans, and reports the first skipped offset of each partition', () => {
     const input = { from: { type: 'earliest' } } as const
     const counters = {
       scannedRecords: 0,
@@ -122,7 +137,7 @@ describe('a scan', () => {
       elapsedMs: 0,
       rest: [],
     }
-    const at = (partition: number, offset: number, batchCount: number) =>
+    const progressWithSkips = (partition: number, offset: number, batchCount: number) =>
       ({
         partition,
         fromOffset: 0,
@@ -131,21 +146,27 @@ describe('a scan', () => {
         error: null,
         skipped: { batchCount, offset, reason: 'r' },
       }) as const
-    const first = applyEvents(
+    const firstModel = applyEvents(
       EMPTY_SCAN,
-      [{ type: 'progress', partitions: [at(1, 5, 2)], ...counters }],
+      [{ type: 'progress', partitions: [progressWithSkips(1, 5, 2)], ...counters }],
       input,
     )
-    const next = applyEvents(
-      resume(first),
-      [{ type: 'progress', partitions: [at(1, 8, 1), at(0, 3, 1)], ...counters }],
+    const nextModel = applyEvents(
+      modelForResuming(firstModel),
+      [
+        {
+          type: 'progress',
+          partitions: [progressWithSkips(1, 8, 1), progressWithSkips(0, 3, 1)],
+          ...counters,
+        },
+      ],
       input,
     )
-    expect(skippedBatches(next)).toEqual([
+    expect(skippedBatches(nextModel)).toEqual([
       { partition: 0, offset: 3, batchCount: 1, reason: 'r' },
       { partition: 1, offset: 5, batchCount: 3, reason: 'r' },
     ])
-    expect(skippedBatches(resume(next))).toEqual(skippedBatches(next))
+    expect(skippedBatches(modelForResuming(nextModel))).toEqual(skippedBatches(nextModel))
   })
 })
 

@@ -1,6 +1,6 @@
 /**
- * The state of a scan: rows, progress and result. `scan-session.ts` feeds it the events from the back end. A scan
- * consists of several runs if the user resumes it.
+ * The state of a scan: rows, progress and result. `scan-session.ts` applies the events from the back end to this state.
+ * A scan consists of several runs if the user resumes it.
  */
 import type {
   PartitionProgress,
@@ -30,7 +30,7 @@ export interface SkippedPartition extends SkippedBatches {
 }
 
 export interface ScanModel {
-  /** The rows in display order. The service merges the partitions, so this is the order in which rows are received. */
+  /** The rows in display order. The back end has already merged the partitions, so rows are not sorted here. */
   readonly rows: readonly RecordPreview[]
   readonly partitions: readonly PartitionProgress[]
   readonly scannedRecords: number
@@ -38,12 +38,15 @@ export interface ScanModel {
   readonly scannedBytes: number
   readonly elapsedMs: number
   readonly end: 'end' | 'limit' | null
-  /** The offset ranges that the next run must read. They were reported when `restRowCount` rows had arrived. */
+  /**
+   * The remaining offset ranges, which the next run must read. The field `confirmedRowCount` is the number of rows that
+   * had arrived when the back end reported these ranges.
+   */
   readonly rest: readonly ScanRange[]
-  readonly restRowCount: number
+  readonly confirmedRowCount: number
   /** Number of scanned records that lie within `rest`, and will therefore be read again. */
   readonly restScannedRecords: number
-  readonly before: Totals
+  readonly previousTotals: Totals
 }
 
 const ZERO_TOTALS: Totals = {
@@ -64,67 +67,67 @@ export const EMPTY_SCAN: ScanModel = {
   elapsedMs: 0,
   end: null,
   rest: [],
-  restRowCount: 0,
+  confirmedRowCount: 0,
   restScannedRecords: 0,
-  before: ZERO_TOTALS,
+  previousTotals: ZERO_TOTALS,
 }
 
-/** Returns the model after the events. */
+/** Applies scan events to the model and returns the updated model. */
 export function applyEvents(
   model: ScanModel,
   events: readonly ScanEvent[],
   input: Pick<ScanInput, 'from'>,
 ): ScanModel {
   const newRows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
-  let next = newRows.length === 0 ? model : withRows(model, newRows, input)
+  let nextModel = newRows.length === 0 ? model : withRows(model, newRows, input)
   let rowCount = model.rows.length
   for (const event of events) {
     if (event.type === 'records') rowCount += event.records.length
     else if (event.type === 'progress') {
-      const { before } = next
+      const { previousTotals } = nextModel
       const reportedPartitions = new Set(event.partitions.map(({ partition }) => partition))
-      next = {
-        ...next,
+      nextModel = {
+        ...nextModel,
         partitions: [
-          ...next.partitions.filter(({ partition }) => !reportedPartitions.has(partition)),
+          ...nextModel.partitions.filter(({ partition }) => !reportedPartitions.has(partition)),
           ...event.partitions,
         ],
-        scannedRecords: before.scannedRecords + event.scannedRecords,
-        matchedRecords: before.matchedRecords + event.matchedRecords,
-        scannedBytes: before.scannedBytes + event.scannedBytes,
-        elapsedMs: before.elapsedMs + event.elapsedMs,
+        scannedRecords: previousTotals.scannedRecords + event.scannedRecords,
+        matchedRecords: previousTotals.matchedRecords + event.matchedRecords,
+        scannedBytes: previousTotals.scannedBytes + event.scannedBytes,
+        elapsedMs: previousTotals.elapsedMs + event.elapsedMs,
         rest: event.rest,
-        restRowCount: rowCount,
+        confirmedRowCount: rowCount,
         restScannedRecords: event.restScannedRecords,
       }
-    } else next = { ...next, end: event.reason, rest: event.rest, restRowCount: rowCount }
+    } else nextModel = { ...nextModel, end: event.reason, rest: event.rest, confirmedRowCount: rowCount }
   }
-  return next
+  return nextModel
 }
 
 /**
  * Returns the initial model for resuming a scan. It drops the rows received since the last progress event, and
  * subtracts the records in `rest` from the counters, because the next run reads both again.
  */
-export function resume(model: ScanModel): ScanModel {
-  const rows = model.rows.slice(0, model.restRowCount)
+export function modelForResuming(model: ScanModel): ScanModel {
+  const rows = model.rows.slice(0, model.confirmedRowCount)
   const { scannedBytes, elapsedMs } = model
   const counts = {
     scannedRecords: model.scannedRecords - model.restScannedRecords,
     matchedRecords: rows.length,
   }
   const skipped = skippedBatches(model)
-  const before = { rowCount: rows.length, ...counts, scannedBytes, elapsedMs, skipped }
-  const partitions = model.partitions.map((one) => ({ ...one, skipped: null }))
+  const previousTotals = { rowCount: rows.length, ...counts, scannedBytes, elapsedMs, skipped }
+  const partitions = model.partitions.map((partitionState) => ({ ...partitionState, skipped: null }))
   return {
     ...model,
     ...counts,
     rows,
     partitions,
     end: null,
-    restRowCount: rows.length,
+    confirmedRowCount: rows.length,
     restScannedRecords: 0,
-    before,
+    previousTotals,
   }
 }
 
@@ -135,17 +138,19 @@ export function recordsBehind(
   return partitions.reduce((sum, { position, toOffset }) => sum + Math.max(0, toOffset - position), 0)
 }
 
-/** Returns the batches that could not be decoded in all runs. */
-export function skippedBatches({ partitions, before }: ScanModel): readonly SkippedPartition[] {
-  const skippedByPartition = new Map(before.skipped.map((one) => [one.partition, one]))
+/** Returns the batches that could not be decoded, summed per partition over all runs of the scan. */
+export function skippedBatches({ partitions, previousTotals }: ScanModel): readonly SkippedPartition[] {
+  const skippedByPartition = new Map(
+    previousTotals.skipped.map((partitionState) => [partitionState.partition, partitionState]),
+  )
   for (const { partition, skipped } of partitions) {
     if (skipped === null) continue
-    const earlier = skippedByPartition.get(partition)
+    const earlierSkips = skippedByPartition.get(partition)
     skippedByPartition.set(partition, {
       ...skipped,
-      ...earlier,
+      ...earlierSkips,
       partition,
-      batchCount: skipped.batchCount + (earlier?.batchCount ?? 0),
+      batchCount: skipped.batchCount + (earlierSkips?.batchCount ?? 0),
     })
   }
   return [...skippedByPartition.values()].sort((a, b) => a.partition - b.partition)
@@ -158,10 +163,10 @@ export function failedPartitions({ partitions }: ScanModel): readonly PartitionP
 
 function withRows(
   model: ScanModel,
-  found: readonly RecordPreview[],
+  newRows: readonly RecordPreview[],
   { from }: Pick<ScanInput, 'from'>,
 ): ScanModel {
-  if (from.type !== 'live') return { ...model, rows: [...model.rows, ...found] }
-  const rows = [...[...found].reverse(), ...model.rows]
+  if (from.type !== 'live') return { ...model, rows: [...model.rows, ...newRows] }
+  const rows = [...[...newRows].reverse(), ...model.rows]
   return { ...model, rows: rows.slice(0, MAX_LIVE_ROWS) }
 }

@@ -1,16 +1,16 @@
-/** Creates the scan for a view. */
+/** Builds the scan request from the filter and range settings of the message browser (`MessagesView`). */
 import type { PayloadFormats, RecordFilter, ScanInput } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { parsePartitions } from '../../../domain/partition-picker-text.ts'
-import { type Condition, filterOf } from '../../../domain/record-filter/condition.ts'
+import { type Condition, toRecordFilter } from '../../../domain/record-filter/condition.ts'
 import type { TimeZone } from '../../../lib/format-time.ts'
 import { parseEnd, parseStart } from '../range/range.ts'
 import { isFiltered, type MessagesView } from '../view.ts'
 
-/** Number of records that a search reads if the user does not select the whole range. */
+/** Number of records that a search reads, unless the user chooses to search the whole range. */
 export const NEWEST_RECORDS = 10_000
 
-/** Maximum number of matches of a search. The user can then continue the search. */
+/** A search stops after this many matches. The user can then continue it. */
 const MAX_MATCHES = 10_000
 
 export interface RequestContext {
@@ -28,17 +28,17 @@ export interface RequestContext {
 
 export type ScanRequest =
   | { readonly isReady: true; readonly input: ScanInput }
-  /** The view contains invalid input. */
+  /** The filter or range settings are invalid. */
   | { readonly isReady: false; readonly problem: string }
 
-export function requestOf(view: MessagesView, context: RequestContext): ScanRequest {
+export function buildScanRequest(view: MessagesView, context: RequestContext): ScanRequest {
   const from = view.isLive ? ({ type: 'live' } as const) : parseStart(view.range.from, context)
   const to = view.isLive ? ({ type: 'latest' } as const) : parseEnd(view.range.to, context)
-  const partitions = partitionsOf(view, context)
+  const partitions = partitionsToRead(view, context)
   const filters = view.conditions.map((condition) =>
-    filterOf(condition, { ...context, isCaseSensitive: view.isCaseSensitive }),
+    toRecordFilter(condition, { ...context, isCaseSensitive: view.isCaseSensitive }),
   )
-  const problem = [from, to, partitions, ...filters].find((one) => typeof one === 'string')
+  const problem = [from, to, partitions, ...filters].find((parseResult) => typeof parseResult === 'string')
   if (
     typeof from === 'string' ||
     typeof to === 'string' ||
@@ -67,33 +67,37 @@ export function requestOf(view: MessagesView, context: RequestContext): ScanRequ
   }
 }
 
-/** Returns the key that all matches have, or null if the matches can have different keys. */
+/** Returns the record key that a `key = …` condition requires, or null if there is no such condition. */
 export function requiredKey({ conditions }: MessagesView): string | null {
-  return conditions.find((condition) => isEqual(condition) && condition.target.type === 'key')?.value ?? null
+  return (
+    conditions.find((condition) => isEqualityCondition(condition) && condition.target.type === 'key')
+      ?.value ?? null
+  )
 }
 
 /**
- * Returns the partitions to read, or a description of the problem. With a condition on a partition or a key, only one
- * partition is read.
+ * Returns the partitions to read, or a description of the problem. A `partition = …` or `key = …` condition restricts
+ * the scan to one partition.
  */
-function partitionsOf(view: MessagesView, context: RequestContext): readonly number[] | string {
+function partitionsToRead(view: MessagesView, context: RequestContext): readonly number[] | string {
   const { partitionCount, keyPartition } = context
-  const selected = parsePartitions(view.partitions, partitionCount)
-  if (selected === null) return `Enter partitions from 0 to ${partitionCount - 1}, for example 3, 7-12.`
-  const required = view.conditions
-    .filter((condition) => isEqual(condition) && condition.target.type === 'partition')
+  const selectedPartitions = parsePartitions(view.partitions, partitionCount)
+  if (selectedPartitions === null)
+    return `Enter partitions from 0 to ${partitionCount - 1}, for example 3, 7-12.`
+  const requiredPartitions = view.conditions
+    .filter((condition) => isEqualityCondition(condition) && condition.target.type === 'partition')
     .map(({ value }) => Number(value))
-  if (keyPartition !== null) required.push(keyPartition)
-  const missing = required.find((partition) => partition >= partitionCount)
-  if (missing !== undefined)
-    return `${context.topic} has no partition ${missing}. The last partition is ${partitionCount - 1}.`
-  const [first] = required
-  if (first === undefined) return selected
-  return selected.length === 0 || selected.includes(first)
-    ? [first]
-    : `Only records of partition ${first} can match, but other partitions are selected in Options.`
+  if (keyPartition !== null) requiredPartitions.push(keyPartition)
+  const nonexistentPartition = requiredPartitions.find((partition) => partition >= partitionCount)
+  if (nonexistentPartition !== undefined)
+    return `${context.topic} has no partition ${nonexistentPartition}. The last partition is ${partitionCount - 1}.`
+  const [requiredPartition] = requiredPartitions
+  if (requiredPartition === undefined) return selectedPartitions
+  return selectedPartitions.length === 0 || selectedPartitions.includes(requiredPartition)
+    ? [requiredPartition]
+    : `Only records of partition ${requiredPartition} can match, but other partitions are selected in Options.`
 }
 
-function isEqual({ operator, isNegated }: Condition): boolean {
+function isEqualityCondition({ operator, isNegated }: Condition): boolean {
   return operator === 'equals' && !isNegated
 }

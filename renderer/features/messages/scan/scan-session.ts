@@ -1,7 +1,7 @@
 /**
- * The scan of one open tab. It continues while the user views another tab, and keeps its records. The page is updated
- * at most a few times per second. A paused scan receives no events: flow control pauses the service, and no record is
- * lost.
+ * Runs the scan for one open tab. The scan continues, and retains its records, while the user views another tab. UI
+ * updates are throttled to a few per second. A paused scan stops reading events, so backpressure pauses the back end
+ * and no record is lost.
  */
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
@@ -9,8 +9,8 @@ import type { RecordPreview, ScanEvent, ScanInput } from '#contract/messages'
 import { createStore, type Store } from '../../../lib/create-store.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { addSample, type LiveSample } from './live-series.ts'
-import { type Continuation, continueLive, continueWithAddedFilters, matchingRows } from './narrow.ts'
-import { applyEvents, EMPTY_SCAN, resume, type ScanModel } from './scan-model.ts'
+import { type Continuation, continueLiveTail, continueWithAddedFilters, matchingRows } from './narrow.ts'
+import { applyEvents, EMPTY_SCAN, modelForResuming, type ScanModel } from './scan-model.ts'
 
 /** Minimum time between two updates of the page. */
 const RENDER_INTERVAL_MS = 120
@@ -20,11 +20,10 @@ export interface ScanSnapshot {
   readonly model: ScanModel
   readonly state: 'idle' | 'running' | 'paused' | 'ended' | 'failed'
   readonly error: AppError | null
-  /** Rows of the previous scan, shown at the start of this scan. */
+  /** Rows of the previous scan. The table shows them until this scan returns its own rows. */
   readonly staleRows: readonly RecordPreview[]
   /**
-   * Whether the stale rows satisfy the new conditions. If so, they are shown until this scan has found the same number
-   * of rows.
+   * True if the stale rows match the new filter. They stay visible until this scan has found at least as many rows.
    */
   readonly staleRowsMatchFilter: boolean
   readonly samples: readonly LiveSample[]
@@ -40,10 +39,10 @@ const IDLE: ScanSnapshot = {
   samples: [],
 }
 
-export interface ScanStart {
-  /** A scan with a different key replaces the current scan. */
+export interface ScanRequest {
+  /** Identifies the scan request. A request with a different `key` replaces the current scan. */
   readonly key: string
-  /** Scans that differ only in their conditions have the same range key. */
+  /** Like `key`, but the same for scans that differ only in their filter conditions. */
   readonly rangeKey: string
   readonly input: ScanInput
 }
@@ -53,40 +52,42 @@ export class ScanSession {
   #key: string | null = null
   #rangeKey: string | null = null
   /**
-   * The last records that a scan of this range returned. The user can filter them even if the cluster is unreachable.
+   * The most recent rows loaded for the current `rangeKey`. The user can filter them even if the cluster is
+   * unreachable.
    */
   #lastLoadedRows: { readonly rows: readonly RecordPreview[]; readonly input: ScanInput } | null = null
-  #abort = new AbortController()
+  #abortController = new AbortController()
   #gate = new Gate()
 
   /**
    * Starts a scan, unless the current scan has the same key. If only the conditions have changed, the loaded rows that
    * satisfy them are shown immediately.
    */
-  ensureStarted(client: AppClient, { key, rangeKey, input }: ScanStart): void {
+  ensureStarted(client: AppClient, { key, rangeKey, input }: ScanRequest): void {
     if (key === this.#key) return
     const isSameRange = rangeKey === this.#rangeKey
     this.#key = key
     this.#rangeKey = rangeKey
-    const { model, staleRows, input: before, state } = this.store.get()
-    if (before !== null && model.rows.length > 0) this.#lastLoadedRows = { rows: model.rows, input: before }
-    if (!isSameRange || before === null || this.#lastLoadedRows === null) {
+    const { model, staleRows, input: previousInput, state } = this.store.get()
+    if (previousInput !== null && model.rows.length > 0)
+      this.#lastLoadedRows = { rows: model.rows, input: previousInput }
+    if (!isSameRange || previousInput === null || this.#lastLoadedRows === null) {
       this.#lastLoadedRows = null
-      this.#run(client, { ...IDLE, input, staleRows: model.rows.length > 0 ? model.rows : staleRows })
+      this.#startRun(client, { ...IDLE, input, staleRows: model.rows.length > 0 ? model.rows : staleRows })
       return
     }
-    const continueScan = input.from.type === 'live' ? continueLive : continueWithAddedFilters
-    const continuation = state === 'failed' ? null : continueScan(model, before, input)
+    const continueScan = input.from.type === 'live' ? continueLiveTail : continueWithAddedFilters
+    const continuation = state === 'failed' ? null : continueScan(model, previousInput, input)
     if (continuation !== null) {
-      this.#continue(client, input, continuation)
+      this.#continueWithNewFilters(client, input, continuation)
       return
     }
-    const matching = matchingRows(this.#lastLoadedRows.rows, this.#lastLoadedRows.input, input)
-    this.#run(client, {
+    const matchResult = matchingRows(this.#lastLoadedRows.rows, this.#lastLoadedRows.input, input)
+    this.#startRun(client, {
       ...IDLE,
       input,
-      staleRows: matching?.rows ?? this.#lastLoadedRows.rows,
-      staleRowsMatchFilter: matching !== null,
+      staleRows: matchResult?.rows ?? this.#lastLoadedRows.rows,
+      staleRowsMatchFilter: matchResult !== null,
     })
   }
 
@@ -94,9 +95,9 @@ export class ScanSession {
   readMore(client: AppClient): void {
     const { input, model } = this.store.get()
     if (input === null || model.rest.length === 0) return
-    const rest = [...model.rest]
-    const next = { ...IDLE, input, model: resume(model) }
-    this.#run(client, next, { ...input, readLimit: null, ranges: rest })
+    const remainingRanges = [...model.rest]
+    const initialSnapshot = { ...IDLE, input, model: modelForResuming(model) }
+    this.#startRun(client, initialSnapshot, { ...input, readLimit: null, ranges: remainingRanges })
   }
 
   pause(): void {
@@ -113,7 +114,7 @@ export class ScanSession {
 
   /** Stops the scan and keeps the records. */
   stop(): void {
-    this.#abort.abort()
+    this.#abortController.abort()
     this.#gate.open()
     this.store.update((current) =>
       current.state === 'running' || current.state === 'paused' ? { ...current, state: 'ended' } : current,
@@ -129,9 +130,10 @@ export class ScanSession {
   }
 
   /**
-   * Resumes a scan with new conditions. If no ranges remain or the scan has a read limit, only shows the filtered rows.
+   * Resumes a scan with new filters. If no offset ranges are left to read, or the scan has a read limit, only filters
+   * the loaded rows.
    */
-  #continue(client: AppClient, input: ScanInput, { model, ranges }: Continuation): void {
+  #continueWithNewFilters(client: AppClient, input: ScanInput, { model, ranges }: Continuation): void {
     const isFinished = ranges.length === 0
     if (isFinished || (input.readLimit !== null && input.from.type !== 'live')) {
       this.stop()
@@ -141,37 +143,41 @@ export class ScanSession {
         model: { ...model, end: isFinished ? 'end' : 'limit', rest: ranges },
         state: 'ended',
       })
-    } else this.#run(client, { ...IDLE, input, model }, { ...input, ranges: [...ranges] })
+    } else this.#startRun(client, { ...IDLE, input, model }, { ...input, ranges: [...ranges] })
   }
 
-  #run(client: AppClient, start: ScanSnapshot, input: ScanInput | null = start.input): void {
-    this.#abort.abort()
+  #startRun(
+    client: AppClient,
+    initialSnapshot: ScanSnapshot,
+    input: ScanInput | null = initialSnapshot.input,
+  ): void {
+    this.#abortController.abort()
     this.#gate.open()
     if (input === null) return
-    this.#abort = new AbortController()
+    this.#abortController = new AbortController()
     this.#gate = new Gate()
-    const { signal } = this.#abort
-    this.store.set({ ...start, state: 'running' })
-    void this.#drain(client.messages.scan(input, { signal }), { input, signal, gate: this.#gate })
+    const { signal } = this.#abortController
+    this.store.set({ ...initialSnapshot, state: 'running' })
+    void this.#consumeEvents(client.messages.scan(input, { signal }), { input, signal, gate: this.#gate })
   }
 
-  async #drain(
+  async #consumeEvents(
     events: AsyncIterable<ScanEvent>,
     run: { readonly input: ScanInput; readonly signal: AbortSignal; readonly gate: Gate },
   ): Promise<void> {
-    let pending: ScanEvent[] = []
+    let pendingEvents: ScanEvent[] = []
     let timer: ReturnType<typeof setTimeout> | null = null
     const flush = (change: Partial<ScanSnapshot> = {}) => {
       if (timer !== null) clearTimeout(timer)
       timer = null
       if (run.signal.aborted) return
-      const found = pending
-      pending = []
-      this.store.update((current) => ({ ...withEvents(current, found, run.input), ...change }))
+      const eventBatch = pendingEvents
+      pendingEvents = []
+      this.store.update((current) => ({ ...withEvents(current, eventBatch, run.input), ...change }))
     }
     try {
       for await (const event of events) {
-        pending.push(event)
+        pendingEvents.push(event)
         timer ??= setTimeout(flush, RENDER_INTERVAL_MS)
         await run.gate.whenOpen()
       }
@@ -186,12 +192,12 @@ export class ScanSession {
 
 function withEvents(snapshot: ScanSnapshot, events: readonly ScanEvent[], input: ScanInput): ScanSnapshot {
   const model = applyEvents(snapshot.model, events, input)
-  const hasProgress = input.from.type === 'live' && events.some(({ type }) => type === 'progress')
+  const hasLiveProgress = input.from.type === 'live' && events.some(({ type }) => type === 'progress')
   return {
     ...snapshot,
     model,
     staleRows: hasReplacedStaleRows(snapshot, model.rows.length) ? [] : snapshot.staleRows,
-    samples: hasProgress
+    samples: hasLiveProgress
       ? addSample(
           snapshot.samples,
           { atMs: nowMs(), scanned: model.scannedRecords, matched: model.matchedRecords },
@@ -205,21 +211,21 @@ function hasReplacedStaleRows({ staleRows, staleRowsMatchFilter }: ScanSnapshot,
   return rowCount > 0 && (!staleRowsMatchFilter || rowCount >= staleRows.length)
 }
 
-/** While the gate is closed, the consumer of a stream waits. */
+/** Pauses the loop that reads the scan events. The loop waits in `whenOpen` while the gate is closed. */
 class Gate {
-  #open: (() => void) | null = null
+  #releaseBarrier: (() => void) | null = null
   #barrier: Promise<void> = Promise.resolve()
 
   close(): void {
-    if (this.#open !== null) return
+    if (this.#releaseBarrier !== null) return
     this.#barrier = new Promise((resolve) => {
-      this.#open = resolve
+      this.#releaseBarrier = resolve
     })
   }
 
   open(): void {
-    this.#open?.()
-    this.#open = null
+    this.#releaseBarrier?.()
+    this.#releaseBarrier = null
   }
 
   whenOpen(): Promise<void> {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '#contract/errors'
 import { EMPTY_SCAN } from './scan-model.ts'
-import { countText, failedText, namePartitions, skippedText } from './scan-text.ts'
+import { abbreviatePartitions, countText, failedPartitionsText, skippedBatchesText } from './scan-text.ts'
 
-const failed = (partition: number, error = 'It has no leader.') => ({
+const failedPartition = (partition: number, error = 'It has no leader.') => ({
   partition,
   fromOffset: 0,
   toOffset: 0,
@@ -12,37 +12,39 @@ const failed = (partition: number, error = 'It has no leader.') => ({
   skipped: null,
 })
 
-describe('the text about unread partitions', () => {
+describe('the message about unreadable partitions', () => {
   it('lists a few partitions and counts the others', () => {
-    const every3rd = Array.from({ length: 333 }, (_, at) => at * 3)
-    expect(namePartitions(every3rd)).toBe('0, 3, 6, 9, 12 and 328 more')
-    expect(namePartitions([0, 1, 2, 3, 4, 5, 6, 9])).toBe('0-6, 9')
-    const words = failedText(
-      every3rd.map((partition) => failed(partition)),
+    const everyThirdPartition = Array.from({ length: 333 }, (_, index) => index * 3)
+    expect(abbreviatePartitions(everyThirdPartition)).toBe('0, 3, 6, 9, 12 and 328 more')
+    expect(abbreviatePartitions([0, 1, 2, 3, 4, 5, 6, 9])).toBe('0-6, 9')
+    const message = failedPartitionsText(
+      everyThirdPartition.map((partition) => failedPartition(partition)),
       1_000,
     )
-    expect(words).toBe(
+    expect(message).toBe(
       '333 of 1\u202f000 partitions could not be read: 0, 3, 6, 9, 12 and 328 more. It has no leader.',
     )
-    expect(failedText([failed(2)], 3)).toBe('Partition 2 could not be read. It has no leader.')
+    expect(failedPartitionsText([failedPartition(2)], 3)).toBe(
+      'Partition 2 could not be read. It has no leader.',
+    )
   })
 
   it('omits the reason if the partitions have different reasons', () => {
-    expect(failedText([failed(1), failed(2, 'Its disk failed.')], 3)).toBe(
+    expect(failedPartitionsText([failedPartition(1), failedPartition(2, 'Its disk failed.')], 3)).toBe(
       '2 of 3 partitions could not be read: 1, 2.',
     )
   })
 
-  it('describes a single skipped batch, or counts them', () => {
-    const one = { partition: 0, batchCount: 1, offset: 5, reason: 'it is broken; it was skipped' }
-    expect(skippedText([one])).toBe('Partition 0, offset 5: it is broken; it was skipped.')
-    expect(skippedText([one, { ...one, partition: 4, batchCount: 2 }])).toBe(
-      '3 batches of partitions 0, 4 were skipped. The first is at partition 0, offset 5: it is broken; it was skipped.',
+  it('describes a single skipped batch, and gives the count if there are several', () => {
+    const skippedBatch = { partition: 0, batchCount: 1, offset: 5, reason: 'it is broken; it was skipped' }
+    expect(skippedBatchesText([skippedBatch])).toBe('Partition 0, offset 5: it is broken; it was skipped.')
+    expect(skippedBatchesText([skippedBatch, { ...skippedBatch, partition: 4, batchCount: 2 }])).toBe(
+      'Skipped 3 batches in partitions 0, 4. The first is at partition 0, offset 5: it is broken; it was skipped.',
     )
   })
 })
 
-describe('the count of an incomplete scan', () => {
+describe('the record count shown for an incomplete scan', () => {
   const payload = { kind: 'text', sizeBytes: 1, text: 'x', isTruncated: false } as const
   const row = {
     topicId: null,
@@ -73,7 +75,7 @@ describe('the count of an incomplete scan', () => {
     expect(countText({ ...scan, state: 'ended', error: null }, true)).toBe('0 matches')
   })
 
-  it('does not count rows that were not tested', () => {
+  it('does not count rows that the filter was not applied to', () => {
     expect(countText({ ...scan, staleRowsMatchFilter: false }, true)).toBe('Not searched')
   })
 })

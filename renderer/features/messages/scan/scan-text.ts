@@ -1,4 +1,4 @@
-/** Short texts about the result of a scan, and about partitions and batches that it could not read. */
+/** Formats the status messages of a scan: the result count, and the partitions and batches that could not be read. */
 import type { PartitionProgress } from '#contract/messages'
 import { formatPartitions } from '../../../domain/partition-picker-text.ts'
 import { formatInteger, plural } from '../../../lib/format-number.ts'
@@ -6,9 +6,12 @@ import type { SkippedPartition } from './scan-model.ts'
 import type { ScanSnapshot } from './scan-session.ts'
 
 /** Maximum number of partitions to list. The rest appear as a count. */
-const MAX_NAMED = 5
+const MAX_LISTED_PARTITIONS = 5
 
-/** The number of records or matches. After a failure, it describes the loaded rows that the list still shows. */
+/**
+ * Formats the number of records or matches. If the scan failed, counts the previously loaded rows that the table still
+ * shows.
+ */
 export function countText(scan: Omit<ScanSnapshot, 'samples'>, isFiltered: boolean): string {
   const { model, state, staleRows, staleRowsMatchFilter } = scan
   if (state === 'failed' && scan.error?.code === 'invalid-input') return 'Not searched'
@@ -23,36 +26,46 @@ export function countText(scan: Omit<ScanSnapshot, 'samples'>, isFiltered: boole
 }
 
 /** Returns a list such as `0, 3, 6, 9, 12 and 328 more`. Short lists are not abbreviated. */
-export function namePartitions(partitions: readonly number[]): string {
-  const all = formatPartitions(partitions)
-  const moreCount = partitions.length - MAX_NAMED
-  if (moreCount <= 0 || all.split(', ').length <= MAX_NAMED) return all
-  return `${partitions.slice(0, MAX_NAMED).join(', ')} and ${formatInteger(moreCount)} more`
+export function abbreviatePartitions(partitions: readonly number[]): string {
+  const fullList = formatPartitions(partitions)
+  const moreCount = partitions.length - MAX_LISTED_PARTITIONS
+  if (moreCount <= 0 || fullList.split(', ').length <= MAX_LISTED_PARTITIONS) return fullList
+  return `${partitions.slice(0, MAX_LISTED_PARTITIONS).join(', ')} and ${formatInteger(moreCount)} more`
 }
 
-/** The partitions that could not be read, and the reason if it is the same for all. */
-export function failedText(failed: readonly PartitionProgress[], partitionCount: number): string {
-  const names = namePartitions(failed.map(({ partition }) => partition))
-  const reasons = new Set(failed.map(({ error }) => error))
+/**
+ * Returns a message that lists the unreadable partitions. If all partitions failed with the same error, the message
+ * includes that error.
+ */
+export function failedPartitionsText(
+  partitionsWithErrors: readonly PartitionProgress[],
+  partitionCount: number,
+): string {
+  const partitionList = abbreviatePartitions(partitionsWithErrors.map(({ partition }) => partition))
+  const reasons = new Set(partitionsWithErrors.map(({ error }) => error))
   const [reason] = reasons.size === 1 ? reasons : [null]
-  const why = reason === null || reason === undefined ? '' : ` ${reason}`
-  if (failed.length === 1) return `Partition ${names} could not be read.${why}`
-  const count = `${formatInteger(failed.length)} of ${formatInteger(partitionCount)} partitions`
-  return `${count} could not be read: ${names}.${why}`
+  const reasonSuffix = reason === null || reason === undefined ? '' : ` ${reason}`
+  if (partitionsWithErrors.length === 1) return `Partition ${partitionList} could not be read.${reasonSuffix}`
+  const failedCountText = `${formatInteger(partitionsWithErrors.length)} of ${formatInteger(partitionCount)} partitions`
+  return `${failedCountText} could not be read: ${partitionList}.${reasonSuffix}`
 }
 
-/** The skipped batch, or the number of batches and their partitions. */
-export function skippedText(skipped: readonly SkippedPartition[]): string {
-  const [first] = skipped
-  if (first === undefined) return ''
-  const place = `partition ${first.partition}, offset ${formatInteger(first.offset)}`
-  const batchCount = countBatches(skipped)
-  if (batchCount === 1) return `P${place.slice(1)}: ${first.reason}.`
-  const names = namePartitions(skipped.map(({ partition }) => partition))
-  const where = skipped.length === 1 ? `partition ${names}` : `partitions ${names}`
-  return `${plural(batchCount, 'batch', 'batches')} of ${where} were skipped. The first is at ${place}: ${first.reason}.`
+/**
+ * Returns a message with the partition and offset of the first skipped batch. If several batches were skipped, the
+ * message adds their count and their partitions.
+ */
+export function skippedBatchesText(skippedPartitions: readonly SkippedPartition[]): string {
+  const [firstSkipped] = skippedPartitions
+  if (firstSkipped === undefined) return ''
+  const firstLocation = `partition ${firstSkipped.partition}, offset ${formatInteger(firstSkipped.offset)}`
+  const batchCount = countBatches(skippedPartitions)
+  if (batchCount === 1) return `P${firstLocation.slice(1)}: ${firstSkipped.reason}.`
+  const partitionList = abbreviatePartitions(skippedPartitions.map(({ partition }) => partition))
+  const partitionsText =
+    skippedPartitions.length === 1 ? `partition ${partitionList}` : `partitions ${partitionList}`
+  return `Skipped ${plural(batchCount, 'batch', 'batches')} in ${partitionsText}. The first is at ${firstLocation}: ${firstSkipped.reason}.`
 }
 
-export function countBatches(skipped: readonly SkippedPartition[]): number {
-  return skipped.reduce((sum, { batchCount }) => sum + batchCount, 0)
+export function countBatches(skippedPartitions: readonly SkippedPartition[]): number {
+  return skippedPartitions.reduce((sum, { batchCount }) => sum + batchCount, 0)
 }

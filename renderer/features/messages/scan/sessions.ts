@@ -1,4 +1,4 @@
-/** The scans of all open tabs. Their records stay in memory until the tab closes. */
+/** Holds one scan session per open tab. A session's records stay in memory until its tab closes. */
 import { onTabClosed } from '../../../navigation/page-state.ts'
 import { ScanSession } from './scan-session.ts'
 
@@ -14,11 +14,12 @@ onTabClosed((path) => {
   sessions.delete(path)
 })
 
-/** Returns the scan of the tab with this path. When the masking settings change, all scans are discarded. */
-export function sessionOf(path: string, maskingKey: string): ScanSession {
+/** Returns the scan session of the tab with this path. When the masking rules change, all sessions are discarded. */
+export function getOrCreateSession(path: string, maskingKey: string): ScanSession {
   if (maskingKey !== sessionsMaskingKey) {
-    // Deferred, because this function runs during rendering, when stores must not change.
-    for (const outdated of sessions.values()) queueMicrotask(() => outdated.clear())
+    // Clear the sessions in a microtask. This function runs while React renders, and a store must not change during a
+    // render.
+    for (const outdatedSession of sessions.values()) queueMicrotask(() => outdatedSession.clear())
     sessions.clear()
     sessionsMaskingKey = maskingKey
   }

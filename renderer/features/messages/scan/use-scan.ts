@@ -3,8 +3,8 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { useMaskingKey } from '../../../domain/use-masking.ts'
 import { useStore } from '../../../lib/create-store.ts'
 import { useCurrentPage } from '../../../navigation/navigation.tsx'
-import type { ScanSnapshot, ScanStart } from './scan-session.ts'
-import { sessionOf } from './sessions.ts'
+import type { ScanRequest, ScanSnapshot } from './scan-session.ts'
+import { getOrCreateSession } from './sessions.ts'
 
 export interface Scan extends ScanSnapshot {
   readonly pause: () => void
@@ -15,14 +15,14 @@ export interface Scan extends ScanSnapshot {
 }
 
 /**
- * The scan of the current tab.
+ * Runs the scan for the current tab, and returns its state and controls.
  * @param request The scan to run; it restarts when `request.key` changes. Pass null to keep the current records.
  */
-export function useScan(request: ScanStart | null): Scan {
+export function useScan(request: ScanRequest | null): Scan {
   const client = useClient()
   const { path } = useCurrentPage()
   const maskingKey = useMaskingKey()
-  const session = useMemo(() => sessionOf(path, maskingKey), [path, maskingKey])
+  const session = useMemo(() => getOrCreateSession(path, maskingKey), [path, maskingKey])
   const snapshot = useStore(session.store)
   useEffect(() => {
     if (request !== null) session.ensureStarted(client, request)

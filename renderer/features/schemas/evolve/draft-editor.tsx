@@ -9,59 +9,71 @@ import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { readableText } from '../readable-text.ts'
 import { changesInWords, LANGUAGES } from '../schema-text.ts'
 import { draftProblems } from './draft-problems.ts'
-import { type Evolution, validCheckOf } from './use-evolution.ts'
+import { type DraftState, validCheckOf } from './use-draft-state.ts'
 
 export interface DraftEditorProps {
   readonly ref: Ref<CodeEditorHandle>
   readonly versions: readonly SchemaVersion[]
-  readonly evolution: Evolution
+  readonly draftState: DraftState
 }
 
 /** Maximum number of versions in the menu. */
 const MAX_LISTED_VERSIONS = 20
 
-/** The version number that turns off the diff. */
+/** A sentinel version number that turns off the diff. */
 const NO_DIFF = 0
 
 const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)
 
-/** The text of the draft, with its problems and its changes since a registered version. */
-export function DraftEditor({ ref, versions, evolution }: DraftEditorProps) {
-  const { draft, nextVersion, latest, setText } = evolution
-  const [chosen, setChosen] = usePageState<number | null>('changes-since', null, asVersion)
+/**
+ * The editor for a new schema version. It marks errors, and highlights the changes compared with a registered version.
+ */
+export function DraftEditor({ ref, versions, draftState }: DraftEditorProps) {
+  const { draft, nextVersion, latestVersion, setText } = draftState
+  const [selectedBaseVersion, setSelectedBaseVersion] = usePageState<number | null>(
+    'changes-since',
+    null,
+    asVersion,
+  )
   const baseVersion =
-    chosen === NO_DIFF ? undefined : (versions.find(({ version }) => version === chosen) ?? latest)
-  const earlierValue = useMemo(
+    selectedBaseVersion === NO_DIFF
+      ? undefined
+      : (versions.find(({ version }) => version === selectedBaseVersion) ?? latestVersion)
+  const baseVersionText = useMemo(
     () => (baseVersion === undefined ? undefined : readableText(baseVersion.type, baseVersion.text)),
     [baseVersion],
   )
-  const problems = useMemo(() => draftProblems(evolution), [evolution])
-  const changes = validCheckOf(evolution)?.changes
-  const entries: readonly MenuEntry[] = [
+  const problems = useMemo(() => draftProblems(draftState), [draftState])
+  const changes = validCheckOf(draftState)?.changes
+  const menuEntries: readonly MenuEntry[] = [
     ...versions.slice(0, MAX_LISTED_VERSIONS).map(({ version }) => ({
       id: String(version),
       label: `Changes since version ${version}`,
       isChecked: baseVersion?.version === version,
-      onSelect: () => setChosen(version),
+      onSelect: () => setSelectedBaseVersion(version),
     })),
     'divider',
     {
       id: 'none',
       label: 'No changes',
       isChecked: baseVersion === undefined,
-      onSelect: () => setChosen(NO_DIFF),
+      onSelect: () => setSelectedBaseVersion(NO_DIFF),
     },
   ]
   return (
     <>
       <div className="schema-bar">
-        <h2>{evolution.isStored ? `Draft of version ${nextVersion}` : `Version ${latest?.version ?? 1}`}</h2>
-        {latest !== undefined && evolution.isStored && changes !== undefined && (
+        <h2>
+          {draftState.hasSavedDraft
+            ? `Draft of version ${nextVersion}`
+            : `Version ${latestVersion?.version ?? 1}`}
+        </h2>
+        {latestVersion !== undefined && draftState.hasSavedDraft && changes !== undefined && (
           <span className="muted truncate">{changesInWords(changes)}</span>
         )}
         <span className="fill" />
         {versions.length > 0 && (
-          <MenuButton position="bottom-end" label="Marked changes" entries={entries}>
+          <MenuButton position="bottom-end" label="Marked changes" entries={menuEntries}>
             <Button variant="quiet" isSmall>
               {baseVersion === undefined ? 'Changes hidden' : `Changes since version ${baseVersion.version}`}
               <ChevronDown size={13} aria-hidden="true" />
@@ -76,9 +88,9 @@ export function DraftEditor({ ref, versions, evolution }: DraftEditorProps) {
         value={draft.text}
         onChange={setText}
         problems={problems}
-        hasProblemLines
+        showsInlineProblems
         wrapsLines
-        earlierValue={earlierValue}
+        earlierValue={baseVersionText}
       />
     </>
   )

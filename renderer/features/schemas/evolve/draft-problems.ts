@@ -1,48 +1,52 @@
 /** Maps the errors of the schema being edited to text ranges, and provides quick fixes. */
 import type { CompatibilityProblem } from '#contract/schemas'
 import type { TextProblem, TextRange } from '../../../ui/code-editor/code-editor-props.ts'
-import { editedRange, moveRange, tokenAt } from '../text-range.ts'
-import type { Evolution } from './use-evolution.ts'
+import { editedRange, mapRangeToCurrentText, tokenRangeAt } from '../text-range.ts'
+import type { DraftState } from './use-draft-state.ts'
 import { problemsAtEffectiveLevel } from './verdict-text.ts'
 
-/** The syntax error of the draft, or the reasons why it breaks the effective compatibility level. */
-export function draftProblems(evolution: Evolution): readonly TextProblem[] {
-  const { check } = evolution
+/**
+ * Returns the errors to underline in the editor: a syntax error, or the violations of the effective compatibility
+ * level.
+ */
+export function draftProblems(draftState: DraftState): readonly TextProblem[] {
+  const { check } = draftState
   if (check === undefined) return []
   if (check.result.type === 'invalid') {
     const { position, message } = check.result
-    const range = position === null ? null : currentRange(evolution, tokenAt(check.draft.text, position))
+    const range =
+      position === null ? null : rangeInCurrentText(draftState, tokenRangeAt(check.draft.text, position))
     return range === null ? [] : [{ ...range, message }]
   }
-  return problemsAtEffectiveLevel(evolution).flatMap((problem) => {
-    const range = rangeOfProblem(evolution, problem)
+  return problemsAtEffectiveLevel(draftState).flatMap((problem) => {
+    const range = rangeOfProblem(draftState, problem)
     if (range === null) return []
-    const onFix = fixOf(evolution, problem)
+    const onFix = createQuickFix(draftState, problem)
     return [{ ...range, message: problem.message, ...(onFix === null ? {} : { onFix }) }]
   })
 }
 
 /**
- * Returns the range in the current text. Null if the user has edited that range, or if the problem is in the registered
- * version only.
+ * Returns the range of a compatibility problem in the current editor text. Null if the user has edited that range, or
+ * if the problem has no position in the draft because it refers only to a registered version.
  */
 export function rangeOfProblem(
-  evolution: Evolution,
+  draftState: DraftState,
   { position }: Pick<CompatibilityProblem, 'position'>,
 ): TextRange | null {
-  if (position === null || evolution.check === undefined) return null
-  return currentRange(evolution, tokenAt(evolution.check.draft.text, position))
+  if (position === null || draftState.check === undefined) return null
+  return rangeInCurrentText(draftState, tokenRangeAt(draftState.check.draft.text, position))
 }
 
 /** Returns a function that corrects the draft, or null if there is no fix for the current text. */
-export function fixOf(evolution: Evolution, { fix }: CompatibilityProblem): (() => void) | null {
-  const { check, draft, setText } = evolution
+export function createQuickFix(draftState: DraftState, { fix }: CompatibilityProblem): (() => void) | null {
+  const { check, draft, setText } = draftState
   if (fix === null || check === undefined) return null
-  const range = currentRange(evolution, editedRange(check.draft.text, fix.edit))
+  const range = rangeInCurrentText(draftState, editedRange(check.draft.text, fix.edit))
   if (range === null) return null
   return () => setText(draft.text.slice(0, range.start) + fix.edit.text + draft.text.slice(range.end))
 }
 
-function currentRange({ check, draft }: Evolution, range: TextRange): TextRange | null {
-  return check === undefined ? null : moveRange(range, check.draft.text, draft.text)
+function rangeInCurrentText({ check, draft }: DraftState, range: TextRange): TextRange | null {
+  return check === undefined ? null : mapRangeToCurrentText(range, check.draft.text, draft.text)
 }

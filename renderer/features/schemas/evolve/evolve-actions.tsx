@@ -8,22 +8,22 @@ import { Badge } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx'
 import { RegisterDialog } from './register-dialog.tsx'
-import type { Evolution } from './use-evolution.ts'
+import type { DraftState } from './use-draft-state.ts'
 
-/** Buttons in the header: discard the draft, or register it as a new version. */
-export function EvolveActions(props: { readonly subject: string; readonly evolution: Evolution }) {
-  const { subject, evolution } = props
+/** Page header buttons that discard the edited schema (the draft), or register it as a new version. */
+export function EvolveActions(props: { readonly subject: string; readonly draftState: DraftState }) {
+  const { subject, draftState } = props
   const [dialog, setDialog] = useState<'register' | 'discard' | null>(null)
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
   const { changes, setOpen } = usePlan()
   const isStaged = changes.some((change) => change.type === 'registerSchema' && change.subject === subject)
-  const isNew = evolution.latest === undefined
+  const isNew = draftState.latestVersion === undefined
   const discard = () => {
     setDialog(null)
-    evolution.discard()
-    if (isNew && evolution.nextVersion === 1) openPage(routes.schemas(connectionId), { replaces: true })
+    draftState.discard()
+    if (isNew && draftState.nextVersion === 1) openPage(routes.schemas(connectionId), { replaces: true })
   }
   return (
     <>
@@ -32,17 +32,17 @@ export function EvolveActions(props: { readonly subject: string; readonly evolut
           <Badge tone="accent">staged</Badge>
         </Button>
       )}
-      {evolution.isStored && (
+      {draftState.hasSavedDraft && (
         <Button variant="quiet" onClick={() => setDialog('discard')}>
           Discard draft
         </Button>
       )}
       <Button
         variant="primary"
-        disabledReason={readOnlyReason ?? draftProblemOf(evolution)}
+        disabledReason={readOnlyReason ?? registerDisabledReason(draftState)}
         onClick={() => setDialog('register')}
       >
-        Register version {evolution.nextVersion}
+        Register version {draftState.nextVersion}
       </Button>
       {dialog === 'discard' && (
         <ConfirmDialog
@@ -58,14 +58,17 @@ export function EvolveActions(props: { readonly subject: string; readonly evolut
         </ConfirmDialog>
       )}
       {dialog === 'register' && (
-        <RegisterDialog subject={subject} evolution={evolution} onClose={() => setDialog(null)} />
+        <RegisterDialog subject={subject} draftState={draftState} onClose={() => setDialog(null)} />
       )}
     </>
   )
 }
 
-/** Returns why the draft cannot be registered, or null. The dialog explains compatibility problems. */
-function draftProblemOf({ isStored, check }: Evolution): string | null {
-  if (!isStored) return 'Change the schema first'
+/**
+ * Returns why the draft cannot be registered, or null. Compatibility problems are not reported here; the Register
+ * dialog explains them.
+ */
+function registerDisabledReason({ hasSavedDraft, check }: DraftState): string | null {
+  if (!hasSavedDraft) return 'Change the schema first'
   return check?.result.type === 'invalid' ? 'The draft is not a valid schema' : null
 }

@@ -2,34 +2,37 @@ import { useRef } from 'react'
 import type { SchemaVersion } from '#contract/schemas'
 import type { CodeEditorHandle } from '../../../ui/code-editor/code-editor-props.ts'
 import { Skeleton } from '../../../ui/skeleton.tsx'
-import { StatusScope } from '../../../ui/slots.tsx'
+import { StatusBarText } from '../../../ui/slots.tsx'
 import { SplitPane } from '../../../ui/split-pane.tsx'
 import type { SubjectUsage } from '../queries.ts'
 import { DraftEditor } from './draft-editor.tsx'
 import { Impact } from './impact.tsx'
 import { LevelTable } from './level-table.tsx'
-import type { Evolution } from './use-evolution.ts'
+import type { DraftState } from './use-draft-state.ts'
 import { Verdict } from './verdict.tsx'
 import './evolve.css'
 
 export interface EvolveTabProps {
   readonly subject: string
   readonly versions: readonly SchemaVersion[] | undefined
-  readonly evolution: Evolution | null
+  readonly draftState: DraftState | null
   readonly usage: SubjectUsage | undefined
 }
 
-/** The draft of the next version, and its effect on compatibility, records and groups. */
-export function EvolveTab({ subject, versions, evolution, usage }: EvolveTabProps) {
+/**
+ * The tab where the user edits the next schema version and sees its effect on compatibility, existing records and
+ * consumer groups.
+ */
+export function EvolveTab({ subject, versions, draftState, usage }: EvolveTabProps) {
   const editor = useRef<CodeEditorHandle>(null)
-  if (evolution === null || versions === undefined) {
+  if (draftState === null || versions === undefined) {
     return (
       <div className="evolve-wait">
         <Skeleton width="40%" />
       </div>
     )
   }
-  const goTo = (offset: number) => editor.current?.goTo(offset)
+  const moveCursorTo = (offset: number) => editor.current?.goTo(offset)
   return (
     <>
       <SplitPane
@@ -38,21 +41,21 @@ export function EvolveTab({ subject, versions, evolution, usage }: EvolveTabProp
         initialSize={452}
         minSize={340}
         maxSize={720}
-        main={<DraftEditor ref={editor} versions={versions} evolution={evolution} />}
+        main={<DraftEditor ref={editor} versions={versions} draftState={draftState} />}
         side={
           <section className="evolve-results" aria-label="Effect of the draft" tabIndex={0}>
-            <Verdict evolution={evolution} goTo={goTo} />
-            <LevelTable evolution={evolution} goTo={goTo} />
-            <Impact subject={subject} evolution={evolution} usage={usage} />
+            <Verdict draftState={draftState} goTo={moveCursorTo} />
+            <LevelTable draftState={draftState} goTo={moveCursorTo} />
+            <Impact subject={subject} draftState={draftState} usage={usage} />
           </section>
         }
       />
-      <StatusScope>
-        {evolution.isStored && <span>Draft saved on this machine</span>}
+      <StatusBarText>
+        {draftState.hasSavedDraft && <span>Draft saved on this machine</span>}
         {versions.length > 0 && (
           <span>Compared with {versions.length === 1 ? 'version 1' : `${versions.length} versions`}</span>
         )}
-      </StatusScope>
+      </StatusBarText>
     </>
   )
 }

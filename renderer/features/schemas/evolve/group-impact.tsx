@@ -11,7 +11,7 @@ export interface GroupImpactProps {
   readonly groups: readonly LaggingGroup[]
 }
 
-/** The number of records of each version that the groups still have to read. */
+/** A table of each consumer group's unread records, broken down by schema version. */
 export function GroupImpact({ title, groups }: GroupImpactProps) {
   const columns = unreadRecordColumns(groups)
   return (

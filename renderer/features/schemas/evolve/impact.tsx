@@ -10,32 +10,34 @@ import { formatInteger, plural } from '../../../lib/format-number.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import type { SubjectUsage } from '../queries.ts'
 import { GroupImpact } from './group-impact.tsx'
-import type { Evolution } from './use-evolution.ts'
+import type { DraftState } from './use-draft-state.ts'
 
-/** Number of records that are read with the draft. */
+/** Number of recent records that are decoded with the edited schema to test it. */
 const RECORD_COUNT = 500
 
 export interface ImpactProps {
   readonly subject: string
-  readonly evolution: Evolution
+  readonly draftState: DraftState
   readonly usage: SubjectUsage | undefined
 }
 
-/** The effect of the draft on existing records, and the groups that still have to read them. */
-export function Impact({ subject, evolution, usage }: ImpactProps) {
+/**
+ * Shows how the edited schema would decode existing records, and which consumer groups have not read those records yet.
+ */
+export function Impact({ subject, draftState, usage }: ImpactProps) {
   if (usage === undefined || usage.topics.length === 0) return null
   return (
     <>
-      <RecordImpact subject={subject} evolution={evolution} />
-      {usage.groups.length > 0 && <GroupImpact title="Groups with records ahead" groups={usage.groups} />}
+      <RecordImpact subject={subject} draftState={draftState} />
+      {usage.groups.length > 0 && <GroupImpact title="Groups with unread records" groups={usage.groups} />}
     </>
   )
 }
 
-function RecordImpact({ subject, evolution }: Omit<ImpactProps, 'usage'>) {
+function RecordImpact({ subject, draftState }: Omit<ImpactProps, 'usage'>) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const { check, isStored } = evolution
+  const { check, hasSavedDraft } = draftState
   const draft = check?.draft
   const openStream = useCallback(
     (signal: AbortSignal) =>
@@ -45,11 +47,11 @@ function RecordImpact({ subject, evolution }: Omit<ImpactProps, 'usage'>) {
     [client, connectionId, subject, draft],
   )
   const isValid = check?.result.type === 'valid'
-  const { latest, state, error } = useStream(openStream, { capacity: 1, isEnabled: isStored && isValid })
-  if (!isStored || !isValid) return null
-  const isOld = !evolution.isCurrent || (state === 'open' && latest === undefined)
+  const { latest, state, error } = useStream(openStream, { capacity: 1, isEnabled: hasSavedDraft && isValid })
+  if (!hasSavedDraft || !isValid) return null
+  const isOutdated = !draftState.isCheckCurrent || (state === 'open' && latest === undefined)
   return (
-    <table className={cx('result-table', isOld && 'result-table--old')}>
+    <table className={cx('result-table', isOutdated && 'result-table--old')}>
       <thead>
         <tr>
           <th className="level-column">Impact on fields</th>
@@ -58,7 +60,7 @@ function RecordImpact({ subject, evolution }: Omit<ImpactProps, 'usage'>) {
         </tr>
       </thead>
       <tbody>
-        {error !== null && <WideRow>{errorMessage(error)}</WideRow>}
+        {error !== null && <FullWidthRow>{errorMessage(error)}</FullWidthRow>}
         {latest !== undefined && <ImpactRows impact={latest} isDone={state === 'ended'} />}
       </tbody>
     </table>
@@ -74,12 +76,12 @@ function scopeText({ readCount }: DraftImpact): string {
 function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly isDone: boolean }) {
   const { isMasking } = useMasking()
   const { fields, failedCount, failure, readCount } = impact
-  if (readCount === 0 && isDone) return <WideRow>The topic has no records.</WideRow>
+  if (readCount === 0 && isDone) return <FullWidthRow>The topic has no records.</FullWidthRow>
   if (fields.length === 0 && failedCount === 0 && isDone)
     return (
-      <WideRow>
+      <FullWidthRow>
         <StateDot tone="good" label="All records can be read, and no field is lost." />
-      </WideRow>
+      </FullWidthRow>
     )
   return (
     <>
@@ -101,7 +103,7 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
           </th>
           <td title={isMasking ? undefined : (example ?? undefined)}>
             <span className="truncate result-text">
-              {EFFECTS[effect]}
+              {EFFECT_LABELS[effect]}
               {example !== null && !isMasking && (
                 <>
                   {effect === 'lost' ? ', as in ' : ' '}
@@ -117,14 +119,14 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
   )
 }
 
-const EFFECTS: Readonly<Record<DraftImpact['fields'][number]['effect'], string>> = {
+const EFFECT_LABELS: Readonly<Record<DraftImpact['fields'][number]['effect'], string>> = {
   lost: 'Lost',
   misread: 'Gets a wrong value',
   defaulted: 'Gets the default',
-  missingWithoutDefault: 'Cannot be filled',
+  missingWithoutDefault: 'Missing, with no default',
 }
 
-function WideRow({ children }: { readonly children: ReactNode }) {
+function FullWidthRow({ children }: { readonly children: ReactNode }) {
   return (
     <tr>
       <td colSpan={3} className="secondary">

@@ -1,21 +1,22 @@
-import type { LevelCheck } from '#contract/schemas'
+import type { CompatibilityLevelCheck } from '#contract/schemas'
 import { cx } from '../../../lib/cx.ts'
 import { Badge, StateDot } from '../../../ui/badge.tsx'
-import { LEVEL_LABELS, SHOWN_LEVELS } from '../schema-text.ts'
+import { LEVEL_LABELS, LEVELS_IN_DISPLAY_ORDER } from '../schema-text.ts'
 import { rangeOfProblem } from './draft-problems.ts'
-import type { Evolution } from './use-evolution.ts'
+import type { DraftState } from './use-draft-state.ts'
 import type { VerdictProps } from './verdict.tsx'
-import { reasonOf, versionsOf } from './verdict-text.ts'
+import { incompatibleVersionsText, violationSummary } from './verdict-text.ts'
 
 /**
- * The effect of the draft on each compatibility level. Clicking a reason moves the cursor to its line in the editor.
+ * Shows whether the edited schema satisfies each compatibility level. Clicking a reason moves the cursor to its line in
+ * the editor.
  */
-export function LevelTable({ evolution, goTo }: VerdictProps) {
-  const { check, latest, level } = evolution
-  if (latest === undefined || !evolution.isStored || check?.result.type !== 'valid') return null
+export function LevelTable({ draftState, goTo }: VerdictProps) {
+  const { check, latestVersion, level } = draftState
+  if (latestVersion === undefined || !draftState.hasSavedDraft || check?.result.type !== 'valid') return null
   const { levels } = check.result
   return (
-    <table className={cx('result-table', !evolution.isCurrent && 'result-table--old')}>
+    <table className={cx('result-table', !draftState.isCheckCurrent && 'result-table--old')}>
       <thead>
         <tr>
           <th className="level-column">Level</th>
@@ -24,15 +25,15 @@ export function LevelTable({ evolution, goTo }: VerdictProps) {
         </tr>
       </thead>
       <tbody>
-        {SHOWN_LEVELS.map((name) => {
-          const levelCheck = levels.find((one) => one.level === name)
+        {LEVELS_IN_DISPLAY_ORDER.map((name) => {
+          const levelCheck = levels.find((candidate) => candidate.level === name)
           return (
             levelCheck !== undefined && (
               <LevelRow
                 key={name}
-                found={levelCheck}
-                isInForce={name === level}
-                evolution={evolution}
+                levelCheck={levelCheck}
+                isEffectiveLevel={name === level}
+                draftState={draftState}
                 goTo={goTo}
               />
             )
@@ -44,42 +45,44 @@ export function LevelTable({ evolution, goTo }: VerdictProps) {
 }
 
 interface LevelRowProps extends VerdictProps {
-  readonly found: LevelCheck
-  readonly isInForce: boolean
+  readonly levelCheck: CompatibilityLevelCheck
+  readonly isEffectiveLevel: boolean
 }
 
-function LevelRow({ found, isInForce, evolution, goTo }: LevelRowProps) {
-  const isBroken = found.problemCount > 0
-  const isCompared = found.level !== 'NONE'
-  const tone = isBroken ? 'bad' : isCompared ? 'good' : 'unknown'
+function LevelRow({ levelCheck, isEffectiveLevel, draftState, goTo }: LevelRowProps) {
+  const isViolated = levelCheck.problemCount > 0
+  const isCompared = levelCheck.level !== 'NONE'
+  const tone = isViolated ? 'bad' : isCompared ? 'good' : 'unknown'
   return (
-    <tr aria-current={isInForce}>
+    <tr aria-current={isEffectiveLevel}>
       <th scope="row">
         <span className="row">
-          <StateDot tone={tone} label={LEVEL_LABELS[found.level]} />
-          {isInForce && <Badge>in force</Badge>}
+          <StateDot tone={tone} label={LEVEL_LABELS[levelCheck.level]} />
+          {isEffectiveLevel && <Badge>in force</Badge>}
         </span>
       </th>
       <td>
-        {isBroken ? (
-          <Reason found={found} evolution={evolution} goTo={goTo} />
+        {isViolated ? (
+          <Reason levelCheck={levelCheck} draftState={draftState} goTo={goTo} />
         ) : (
           <span className="muted">{isCompared ? 'Compatible' : 'Nothing is compared'}</span>
         )}
       </td>
-      <td className="muted">{versionsOf(found.problems)}</td>
+      <td className="muted">{incompatibleVersionsText(levelCheck.problems)}</td>
     </tr>
   )
 }
 
-function Reason(props: { readonly found: LevelCheck; readonly evolution: Evolution } & VerdictProps) {
-  const { found, evolution, goTo } = props
-  const reason = reasonOf(found)
-  const title = [...new Set(found.problems.map(({ message }) => message))].join('\n')
-  const place = found.problems
-    .map((problem) => rangeOfProblem(evolution, problem))
+function Reason(
+  props: { readonly levelCheck: CompatibilityLevelCheck; readonly draftState: DraftState } & VerdictProps,
+) {
+  const { levelCheck, draftState, goTo } = props
+  const reason = violationSummary(levelCheck)
+  const title = [...new Set(levelCheck.problems.map(({ message }) => message))].join('\n')
+  const problemRange = levelCheck.problems
+    .map((problem) => rangeOfProblem(draftState, problem))
     .find((range) => range !== null)
-  if (place === undefined || place === null) {
+  if (problemRange === undefined || problemRange === null) {
     return (
       <span className="result-reason" title={title}>
         {reason}
@@ -91,7 +94,7 @@ function Reason(props: { readonly found: LevelCheck; readonly evolution: Evoluti
       type="button"
       className="result-reason result-link"
       title={title}
-      onClick={() => goTo(place.start)}
+      onClick={() => goTo(problemRange.start)}
     >
       {reason}
     </button>

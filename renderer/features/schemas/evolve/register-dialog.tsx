@@ -5,24 +5,27 @@ import { routes } from '../../../navigation/routes.ts'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Dialog, DialogFooter } from '../../../ui/dialog.tsx'
 import { changesInWords, LEVEL_LABELS } from '../schema-text.ts'
-import { type Evolution, validCheckOf } from './use-evolution.ts'
+import { type DraftState, validCheckOf } from './use-draft-state.ts'
 import { verdictOf } from './verdict-text.ts'
 
 export interface RegisterDialogProps {
   readonly subject: string
-  readonly evolution: Evolution
+  readonly draftState: DraftState
   readonly onClose: () => void
 }
 
-/** Registers or stages the draft. Explains what to change if the registry would refuse it. */
-export function RegisterDialog({ subject, evolution, onClose }: RegisterDialogProps) {
+/**
+ * Registers the edited schema as a new version, or stages the registration for later. If the registry would reject the
+ * schema, explains why instead.
+ */
+export function RegisterDialog({ subject, draftState, onClose }: RegisterDialogProps) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
-  const { nextVersion, draft, level, discard } = evolution
-  const check = validCheckOf(evolution)
-  const verdict = verdictOf(evolution)
-  const isRefused = verdict.tone === 'bad'
-  if (isRefused) {
+  const { nextVersion, draft, level, discard } = draftState
+  const check = validCheckOf(draftState)
+  const verdict = verdictOf(draftState)
+  const isRejected = verdict.tone === 'bad'
+  if (isRejected) {
     return (
       <Dialog
         isOpen
@@ -32,7 +35,7 @@ export function RegisterDialog({ subject, evolution, onClose }: RegisterDialogPr
       >
         <p className="secondary">{verdict.text}</p>
         <p className="secondary">
-          Correct the draft, or change the compatibility of the subject. The draft stays on this machine.
+          Correct the draft, or change the compatibility of the subject. Your draft is saved locally.
         </p>
       </Dialog>
     )

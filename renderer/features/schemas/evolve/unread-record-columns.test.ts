@@ -26,6 +26,6 @@ it('has a column for each of the latest versions, and one for all older versions
   ])
 })
 
-it('shows the lag if no version is known', () => {
+it('shows the total lag in one column if the schema versions of the records are unknown', () => {
   expect(tableOf([group(12, [])])).toEqual([['Records', 12]])
 })

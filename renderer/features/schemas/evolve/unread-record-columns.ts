@@ -1,4 +1,4 @@
-/** The columns for unread records by schema version. */
+/** Builds the table columns that break down a consumer group's unread records by schema version. */
 import type { LaggingGroup } from '#contract/schemas'
 
 export interface UnreadRecordColumn {
@@ -6,8 +6,8 @@ export interface UnreadRecordColumn {
   readonly countOf: (group: LaggingGroup) => number
 }
 
-/** Number of recent versions that get their own column. Older versions share one column. */
-const OWN_COLUMNS = 2
+/** Number of recent versions that get their own column. All older versions are combined in one column. */
+const MAX_VERSION_COLUMNS = 2
 
 /** Returns one column per schema version, or a single lag column if no version is known. */
 export function unreadRecordColumns(groups: readonly LaggingGroup[]): readonly UnreadRecordColumn[] {
@@ -15,15 +15,20 @@ export function unreadRecordColumns(groups: readonly LaggingGroup[]): readonly U
     (a, b) => a - b,
   )
   if (versions.length === 0) return [{ label: 'Records', countOf: ({ lagRecords }) => lagRecords }]
-  const others = versions.slice(0, -OWN_COLUMNS)
-  const columns = versions.slice(-OWN_COLUMNS).map((version) => ({
+  const olderVersions = versions.slice(0, -MAX_VERSION_COLUMNS)
+  const columns = versions.slice(-MAX_VERSION_COLUMNS).map((version) => ({
     label: `Version ${version}`,
-    countOf: countsOf([version]),
+    countOf: createCounter([version]),
   }))
-  return others.length === 0 ? columns : [{ label: 'Older', countOf: countsOf(others) }, ...columns]
+  return olderVersions.length === 0
+    ? columns
+    : [{ label: 'Older', countOf: createCounter(olderVersions) }, ...columns]
 }
 
-function countsOf(chosen: readonly number[]): UnreadRecordColumn['countOf'] {
+function createCounter(includedVersions: readonly number[]): UnreadRecordColumn['countOf'] {
   return ({ versions }) =>
-    versions.reduce((sum, { version, records }) => (chosen.includes(version) ? sum + records : sum), 0)
+    versions.reduce(
+      (sum, { version, records }) => (includedVersions.includes(version) ? sum + records : sum),
+      0,
+    )
 }

@@ -5,11 +5,17 @@ import {
   type DraftCheck,
   type SchemaVersion,
 } from '#contract/schemas'
-import type { Evolution } from './use-evolution.ts'
-import { problemsAtEffectiveLevel, reasonOf, shortReason, verdictOf, versionsOf } from './verdict-text.ts'
+import type { DraftState } from './use-draft-state.ts'
+import {
+  incompatibleVersionsText,
+  problemsAtEffectiveLevel,
+  shortReason,
+  verdictOf,
+  violationSummary,
+} from './verdict-text.ts'
 
 const draft = { type: 'AVRO', text: '"int"', references: [] } as const
-const latest: SchemaVersion = { ...draft, references: [], version: 2, id: 7, isDeleted: false }
+const latestVersion: SchemaVersion = { ...draft, references: [], version: 2, id: 7, isDeleted: false }
 
 const problem = (version: number, message: string): CompatibilityProblem => ({
   version,
@@ -21,7 +27,7 @@ const problem = (version: number, message: string): CompatibilityProblem => ({
   fix: null,
 })
 
-const valid = (
+const validCheck = (
   problems: readonly CompatibilityProblem[],
   sameAsVersion: number | null = null,
 ): DraftCheck => ({
@@ -29,56 +35,62 @@ const valid = (
   sameAsVersion,
   changes: [],
   levels: CompatibilityLevel.options.map((level) => {
-    const ofLevel = level === 'BACKWARD' ? [...problems] : []
-    return { level, problemCount: ofLevel.length, problems: ofLevel }
+    const levelProblems = level === 'BACKWARD' ? [...problems] : []
+    return { level, problemCount: levelProblems.length, problems: levelProblems }
   }),
 })
 
-const evolution = (result: DraftCheck, changes: Partial<Evolution> = {}): Evolution => ({
+const createDraftState = (result: DraftCheck, overrides: Partial<DraftState> = {}): DraftState => ({
   draft: { ...draft, references: [] },
-  isStored: true,
+  hasSavedDraft: true,
   setText: () => {},
   discard: () => {},
   nextVersion: 3,
-  latest,
+  latestVersion,
   level: 'BACKWARD',
   check: { draft: { ...draft, references: [] }, result },
-  isCurrent: true,
+  isCheckCurrent: true,
   error: null,
   retry: () => {},
-  ...changes,
+  ...overrides,
 })
 
 describe('verdictOf', () => {
   it('says whether the registry accepts the draft', () => {
-    expect(verdictOf(evolution(valid([])))).toMatchObject({
+    expect(verdictOf(createDraftState(validCheck([])))).toMatchObject({
       tone: 'good',
       title: 'Version 3 can be registered',
     })
-    expect(verdictOf(evolution(valid([problem(2, 'No.')])))).toMatchObject({
+    expect(verdictOf(createDraftState(validCheck([problem(2, 'No.')])))).toMatchObject({
       tone: 'bad',
       title: 'Version 3 breaks Backward',
     })
-    expect(verdictOf(evolution(valid([problem(2, 'No.')]), { level: 'FORWARD' }))).toMatchObject({
+    expect(verdictOf(createDraftState(validCheck([problem(2, 'No.')]), { level: 'FORWARD' }))).toMatchObject({
       tone: 'good',
     })
   })
 
-  it('explains invalid, unchanged and first schemas', () => {
-    const invalid: DraftCheck = { type: 'invalid', message: 'A comma is missing.', position: null }
-    expect(verdictOf(evolution(invalid))).toMatchObject({ tone: 'bad', text: 'A comma is missing.' })
-    expect(verdictOf(evolution(valid([], 1))).title).toBe('Same schema as version 1')
-    expect(verdictOf(evolution(valid([], 2), { isStored: false })).title).toBe('No changes yet')
-    expect(verdictOf(evolution(valid([]), { latest: undefined }))).toMatchObject({ title: 'Valid schema' })
+  it('explains an invalid schema, an unchanged schema, and the first version of a subject', () => {
+    const invalidCheck: DraftCheck = { type: 'invalid', message: 'A comma is missing.', position: null }
+    expect(verdictOf(createDraftState(invalidCheck))).toMatchObject({
+      tone: 'bad',
+      text: 'A comma is missing.',
+    })
+    expect(verdictOf(createDraftState(validCheck([], 1))).title).toBe('Same schema as version 1')
+    expect(verdictOf(createDraftState(validCheck([], 2), { hasSavedDraft: false })).title).toBe(
+      'No changes yet',
+    )
+    expect(verdictOf(createDraftState(validCheck([]), { latestVersion: undefined }))).toMatchObject({
+      title: 'Valid schema',
+    })
   })
 })
 
 it('problemsAtEffectiveLevel reports a problem once if several versions share it', () => {
   const problems = [problem(2, 'Same.'), problem(1, 'Same.'), problem(1, 'Other.')]
-  expect(problemsAtEffectiveLevel(evolution(valid(problems))).map(({ message }) => message)).toEqual([
-    'Same.',
-    'Other.',
-  ])
+  expect(
+    problemsAtEffectiveLevel(createDraftState(validCheck(problems))).map(({ message }) => message),
+  ).toEqual(['Same.', 'Other.'])
 })
 
 it.each([
@@ -89,13 +101,13 @@ it.each([
   expect(shortReason(message)).toBe(expected)
 })
 
-it('reasonOf counts distinct reasons, or all problems if the list is truncated', () => {
+it('violationSummary counts distinct reasons, or all problems if the list is truncated', () => {
   const problems = [problem(2, 'A is new.'), problem(1, 'A is new.'), problem(1, 'B is new.')]
-  expect(reasonOf({ level: 'FULL', problemCount: 3, problems })).toBe('A is new (+1)')
-  expect(reasonOf({ level: 'FULL', problemCount: 250, problems })).toBe('A is new (+249)')
+  expect(violationSummary({ level: 'FULL', problemCount: 3, problems })).toBe('A is new (+1)')
+  expect(violationSummary({ level: 'FULL', problemCount: 250, problems })).toBe('A is new (+249)')
 })
 
-it('versionsOf lists short sets of versions, and shows only a count for longer ones', () => {
-  expect(versionsOf([problem(2, ''), problem(1, ''), problem(2, '')])).toBe('1, 2')
-  expect(versionsOf([1, 2, 3, 4].map((version) => problem(version, '')))).toBe('4 versions')
+it('incompatibleVersionsText lists a few versions by number, and shows only a count for many', () => {
+  expect(incompatibleVersionsText([problem(2, ''), problem(1, ''), problem(2, '')])).toBe('1, 2')
+  expect(incompatibleVersionsText([1, 2, 3, 4].map((version) => problem(version, '')))).toBe('4 versions')
 })

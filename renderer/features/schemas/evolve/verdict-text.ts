@@ -1,8 +1,8 @@
-/** Texts that explain whether the registry would accept a draft. */
-import type { CompatibilityProblem, LevelCheck } from '#contract/schemas'
+/** Builds the messages that explain whether the registry would accept the schema being edited (the draft). */
+import type { CompatibilityLevelCheck, CompatibilityProblem } from '#contract/schemas'
 import type { StateTone } from '../../../ui/badge.tsx'
-import { breakText, LEVEL_EXPLANATIONS, LEVEL_LABELS } from '../schema-text.ts'
-import type { Evolution } from './use-evolution.ts'
+import { LEVEL_EXPLANATIONS, LEVEL_LABELS, violationText } from '../schema-text.ts'
+import type { DraftState } from './use-draft-state.ts'
 
 export interface Verdict {
   readonly tone: StateTone
@@ -10,10 +10,10 @@ export interface Verdict {
   readonly text: string
 }
 
-export function verdictOf(evolution: Evolution): Verdict {
-  const { check, level, latest, nextVersion, isStored } = evolution
-  if (!isStored) {
-    const text = 'Edit the schema to see the effect of a new version. The draft stays on this machine.'
+export function verdictOf(draftState: DraftState): Verdict {
+  const { check, level, latestVersion, nextVersion, hasSavedDraft } = draftState
+  if (!hasSavedDraft) {
+    const text = 'Edit the schema to see the effect of a new version. Your draft is saved locally.'
     return { tone: 'unknown', title: 'No changes yet', text }
   }
   if (check === undefined) return { tone: 'busy', title: 'Checking the draft', text: '' }
@@ -26,29 +26,29 @@ export function verdictOf(evolution: Evolution): Verdict {
       text: 'The registry would not add a version.',
     }
   }
-  if (latest === undefined) {
+  if (latestVersion === undefined) {
     const text = 'No registered version to compare with. Later versions are compared with this one.'
     return { tone: 'good', title: 'Valid schema', text }
   }
-  const problemCount = result.levels.find((one) => one.level === level)?.problemCount ?? 0
+  const problemCount = result.levels.find((levelCheck) => levelCheck.level === level)?.problemCount ?? 0
   const version = `Version ${nextVersion}`
   if (problemCount > 0) {
-    const text = `${breakText(level)} The registry refuses this version.`
+    const text = `${violationText(level)} The registry refuses this version.`
     return { tone: 'bad', title: `${version} breaks ${LEVEL_LABELS[level]}`, text }
   }
   return { tone: 'good', title: `${version} can be registered`, text: LEVEL_EXPLANATIONS[level] }
 }
 
 /** Returns the problems of the effective compatibility level, one for each position and reason. */
-export function problemsAtEffectiveLevel({ check, level }: Evolution): readonly CompatibilityProblem[] {
+export function problemsAtEffectiveLevel({ check, level }: DraftState): readonly CompatibilityProblem[] {
   if (check?.result.type !== 'valid') return []
-  const problems = check.result.levels.find((one) => one.level === level)?.problems ?? []
-  const first = new Map<string, CompatibilityProblem>()
+  const problems = check.result.levels.find((levelCheck) => levelCheck.level === level)?.problems ?? []
+  const firstProblemByKey = new Map<string, CompatibilityProblem>()
   for (const problem of problems) {
     const key = JSON.stringify([problem.position, problem.message])
-    if (!first.has(key)) first.set(key, problem)
+    if (!firstProblemByKey.has(key)) firstProblemByKey.set(key, problem)
   }
-  return [...first.values()]
+  return [...firstProblemByKey.values()]
 }
 
 /**
@@ -61,8 +61,8 @@ export function shortReason(message: string): string {
     .replace(/(?:, and |, but |\. ).*$|\.$/s, '')
 }
 
-/** Returns the reason why a draft breaks a level, and the number of further problems. */
-export function reasonOf({ problems, problemCount }: LevelCheck): string {
+/** Returns the first reason why a draft violates a compatibility level, followed by the number of other problems. */
+export function violationSummary({ problems, problemCount }: CompatibilityLevelCheck): string {
   const reasons = new Set(problems.map(({ message }) => shortReason(message)))
   const [first = ''] = reasons
   // Several versions often have the same problem.
@@ -71,7 +71,7 @@ export function reasonOf({ problems, problemCount }: LevelCheck): string {
 }
 
 /** Returns the versions that a draft is incompatible with, for example `1, 2` or `12 versions`. */
-export function versionsOf(problems: readonly CompatibilityProblem[]): string {
+export function incompatibleVersionsText(problems: readonly CompatibilityProblem[]): string {
   const versions = [...new Set(problems.map(({ version }) => version))].sort((a, b) => a - b)
   return versions.length <= MAX_LISTED_VERSIONS ? versions.join(', ') : `${versions.length} versions`
 }

@@ -2,29 +2,29 @@ import { errorMessage } from '../../../domain/describe-error.tsx'
 import { StateDot } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { KeyHint } from '../../../ui/key-hint.tsx'
-import { tokenAt } from '../text-range.ts'
-import { fixOf } from './draft-problems.ts'
-import type { Evolution } from './use-evolution.ts'
+import { tokenRangeAt } from '../text-range.ts'
+import { createQuickFix } from './draft-problems.ts'
+import type { DraftState } from './use-draft-state.ts'
 import { problemsAtEffectiveLevel, verdictOf } from './verdict-text.ts'
 
 export interface VerdictProps {
-  readonly evolution: Evolution
-  /** Moves the cursor to a character offset. */
+  readonly draftState: DraftState
+  /** Moves the editor's cursor to a character offset. */
   readonly goTo: (offset: number) => void
 }
 
 const MAX_FIXES = 3
 
 /** Shows whether the registry would accept the draft, and suggests fixes. */
-export function Verdict({ evolution, goTo }: VerdictProps) {
-  const { check, error, retry } = evolution
+export function Verdict({ draftState, goTo }: VerdictProps) {
+  const { check, error, retry } = draftState
   if (error !== null) {
     return (
       <div className="verdict" role="alert">
         <h2>
           <StateDot tone="unknown" label="Not checked" />
         </h2>
-        <p>{errorMessage(error)} The draft stays on this machine.</p>
+        <p>{errorMessage(error)} Your draft is saved locally.</p>
         <div className="row">
           <Button isSmall onClick={retry}>
             Retry
@@ -33,10 +33,10 @@ export function Verdict({ evolution, goTo }: VerdictProps) {
       </div>
     )
   }
-  const { tone, title, text } = verdictOf(evolution)
-  const invalidAt = check?.result.type === 'invalid' ? check.result.position : null
-  const fixes = problemsAtEffectiveLevel(evolution).flatMap((problem) => {
-    const apply = fixOf(evolution, problem)
+  const { tone, title, text } = verdictOf(draftState)
+  const syntaxErrorPosition = check?.result.type === 'invalid' ? check.result.position : null
+  const fixes = problemsAtEffectiveLevel(draftState).flatMap((problem) => {
+    const apply = createQuickFix(draftState, problem)
     return problem.fix === null || apply === null ? [] : [{ label: problem.fix.label, apply }]
   })
   return (
@@ -45,10 +45,13 @@ export function Verdict({ evolution, goTo }: VerdictProps) {
         <StateDot tone={tone} label={title} />
       </h2>
       <p>{text}</p>
-      {invalidAt !== null && (
+      {syntaxErrorPosition !== null && (
         <div className="row">
-          <Button isSmall onClick={() => goTo(tokenAt(evolution.draft.text, invalidAt).start)}>
-            Go to line {invalidAt.line}
+          <Button
+            isSmall
+            onClick={() => goTo(tokenRangeAt(draftState.draft.text, syntaxErrorPosition).start)}
+          >
+            Go to line {syntaxErrorPosition.line}
           </Button>
         </div>
       )}

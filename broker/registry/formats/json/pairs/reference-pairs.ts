@@ -1,27 +1,35 @@
-/** Pairs with `$ref`, including recursive ones. */
-import { closed, INTEGER, NULL, NUMBER, open, type SchemaPairRow, TEXT } from './schema-pair.ts'
+/** Compatibility test cases (old schema, new schema) for `$ref`, including recursive schemas. */
+import {
+  type CompatibilityCase,
+  closedObject,
+  INTEGER,
+  NULL,
+  NUMBER,
+  openObject,
+  TEXT,
+} from './schema-pair.ts'
 
 const ref = (name: string) => ({ $ref: `#/definitions/${name}` })
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 
-/** A property `a` that refers to a definition. */
+/** An object schema whose property `a` is a `$ref` to the given definition. */
 const objectWithRef = (definition: unknown, keywords = {}) =>
-  open({ a: ref('a') }, { definitions: { a: definition }, ...keywords })
+  openObject({ a: ref('a') }, { definitions: { a: definition }, ...keywords })
 
-/** A category with subcategories. */
-const tree = (name: unknown, keywords = {}) =>
-  closed({ name, children: { type: 'array', items: { $ref: '#' } } }, keywords)
+/** A recursive schema: an object whose `children` refer to the root schema. */
+const treeSchema = (name: unknown, keywords = {}) =>
+  closedObject({ name, children: { type: 'array', items: { $ref: '#' } } }, keywords)
 
 /** A linked list built from two definitions. */
-const chain = (value: unknown) => ({
+const linkedListSchema = (value: unknown) => ({
   ...ref('a'),
-  definitions: { a: closed({ b: ref('b') }), b: closed({ a: ref('a'), value }) },
+  definitions: { a: closedObject({ b: ref('b') }), b: closedObject({ a: ref('a'), value }) },
 })
 
-export const REFERENCE_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
+export const REFERENCE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   ['accepts the same definition', objectWithRef(TEXT), objectWithRef(TEXT), '', ''],
   [
-    'accepts only a wider limit in a definition',
+    'accepts removing `maxLength` from a definition, but not adding it',
     objectWithRef(SHORT_TEXT),
     objectWithRef(TEXT),
     '',
@@ -34,10 +42,10 @@ export const REFERENCE_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
-  ['accepts moving an inline schema to a definition', open({ a: TEXT }), objectWithRef(TEXT), '', ''],
+  ['accepts moving an inline schema to a definition', openObject({ a: TEXT }), objectWithRef(TEXT), '', ''],
   [
-    'rejects a definition with another type',
-    open({ a: NUMBER }),
+    'rejects replacing an inline schema with a definition of a different type',
+    openObject({ a: NUMBER }),
     objectWithRef(TEXT),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
@@ -45,7 +53,7 @@ export const REFERENCE_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   [
     'accepts a renamed definition',
     objectWithRef(TEXT),
-    open({ a: ref('b') }, { definitions: { b: TEXT } }),
+    openObject({ a: ref('b') }, { definitions: { b: TEXT } }),
     '',
     '',
   ],
@@ -58,71 +66,71 @@ export const REFERENCE_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   ],
   [
     'ignores changes in unused definitions',
-    open({}, { definitions: { b: TEXT } }),
-    open({}, { definitions: { b: NUMBER } }),
+    openObject({}, { definitions: { b: TEXT } }),
+    openObject({}, { definitions: { b: NUMBER } }),
     '',
     '',
   ],
   [
     'finds definitions by $id',
-    open({ a: TEXT }),
-    open({ a: { $ref: '#amount' } }, { definitions: { a: { $id: '#amount', ...NUMBER } } }),
+    openObject({ a: TEXT }),
+    openObject({ a: { $ref: '#amount' } }, { definitions: { a: { $id: '#amount', ...NUMBER } } }),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
   [
-    'finds definitions with special characters',
-    open({ a: TEXT }),
-    open({ a: { $ref: '#/definitions/a~1b%20c' } }, { definitions: { 'a/b c': TEXT } }),
+    'finds definitions whose names contain escaped characters',
+    openObject({ a: TEXT }),
+    openObject({ a: { $ref: '#/definitions/a~1b%20c' } }, { definitions: { 'a/b c': TEXT } }),
     '',
     '',
   ],
   [
-    'resolves #/$defs/ pointers against definitions too',
-    open({ a: TEXT }),
-    open({ a: { $ref: '#/$defs/a' } }, { definitions: { a: NUMBER } }),
+    'falls back to `definitions` for a `#/$defs/` pointer',
+    openObject({ a: TEXT }),
+    openObject({ a: { $ref: '#/$defs/a' } }, { definitions: { a: NUMBER } }),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
   [
-    'finds schemas in other properties',
-    open({ a: TEXT, b: TEXT }),
-    open({ a: TEXT, b: { $ref: '#/properties/a' } }),
+    'resolves a reference to the schema of another property',
+    openObject({ a: TEXT, b: TEXT }),
+    openObject({ a: TEXT, b: { $ref: '#/properties/a' } }),
     '',
     '',
   ],
   [
-    'ignores keywords beside $ref before draft 2019-09',
+    'ignores the sibling keywords of `$ref` before draft 2019-09',
     objectWithRef(TEXT),
-    open({ a: { ...ref('a'), maxLength: 5 } }, { definitions: { a: TEXT } }),
+    openObject({ a: { ...ref('a'), maxLength: 5 } }, { definitions: { a: TEXT } }),
     '',
     '',
   ],
   [
-    'ignores default values beside $ref',
-    closed({}),
-    closed({ a: { ...ref('a'), default: '' } }, { required: ['a'], definitions: { a: TEXT } }),
+    'ignores a `default` that is a sibling of `$ref`',
+    closedObject({}),
+    closedObject({ a: { ...ref('a'), default: '' } }, { required: ['a'], definitions: { a: TEXT } }),
     'REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL',
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
     'ignores default values in definitions',
-    closed({}),
-    closed({ a: ref('a') }, { required: ['a'], definitions: { a: { ...TEXT, default: '' } } }),
+    closedObject({}),
+    closedObject({ a: ref('a') }, { required: ['a'], definitions: { a: { ...TEXT, default: '' } } }),
     'REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL',
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
     'rejects a new reference to an empty schema in an open model',
-    open({}, { definitions: { a: {} } }),
+    openObject({}, { definitions: { a: {} } }),
     objectWithRef({}),
     'OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL',
     '',
   ],
   [
     'compares references in allOf',
-    open({ a: { allOf: [ref('a')] } }, { definitions: { a: TEXT } }),
-    open({ a: { allOf: [ref('a')] } }, { definitions: { a: SHORT_TEXT } }),
+    openObject({ a: { allOf: [ref('a')] } }, { definitions: { a: TEXT } }),
+    openObject({ a: { allOf: [ref('a')] } }, { definitions: { a: SHORT_TEXT } }),
     'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
     '',
   ],
@@ -134,86 +142,98 @@ export const REFERENCE_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
     'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
   ],
   [
-    'accepts a moved definition in a union',
+    'accepts inlining a definition into a union',
     { oneOf: [ref('a'), NULL], definitions: { a: TEXT } },
     { oneOf: [NULL, TEXT] },
     '',
     '',
   ],
   [
-    'compares references in items',
+    'compares references in `items`',
     { type: 'array', items: ref('a'), definitions: { a: INTEGER } },
     { type: 'array', items: ref('a'), definitions: { a: NUMBER } },
     '',
     'TYPE_NARROWED',
   ],
   [
-    'compares references in additional properties',
-    open({}, { additionalProperties: ref('a'), definitions: { a: INTEGER } }),
-    open({}, { additionalProperties: ref('a'), definitions: { a: TEXT } }),
+    'compares references in `additionalProperties`',
+    openObject({}, { additionalProperties: ref('a'), definitions: { a: INTEGER } }),
+    openObject({}, { additionalProperties: ref('a'), definitions: { a: TEXT } }),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
 
-  ['accepts the same recursive schema', tree(TEXT), tree(TEXT), '', ''],
-  ['reports a change in a recursive schema once', tree(TEXT), tree(NUMBER), 'TYPE_CHANGED', 'TYPE_CHANGED'],
+  ['accepts the same recursive schema', treeSchema(TEXT), treeSchema(TEXT), '', ''],
+  [
+    'reports a change in a recursive schema once',
+    treeSchema(TEXT),
+    treeSchema(NUMBER),
+    'TYPE_CHANGED',
+    'TYPE_CHANGED',
+  ],
   [
     'accepts a new property in a recursive schema',
-    tree(TEXT),
-    closed({ name: TEXT, note: TEXT, children: { type: 'array', items: { $ref: '#' } } }),
+    treeSchema(TEXT),
+    closedObject({ name: TEXT, note: TEXT, children: { type: 'array', items: { $ref: '#' } } }),
     '',
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
-    'rejects a limit in a recursive schema',
-    tree(TEXT),
-    tree(TEXT, { maxProperties: 2 }),
+    'rejects adding `maxProperties` to a recursive schema',
+    treeSchema(TEXT),
+    treeSchema(TEXT, { maxProperties: 2 }),
     'MAX_PROPERTIES_ADDED',
     '',
   ],
   [
     'accepts an unrolled recursive schema',
-    tree(TEXT),
-    closed(
+    treeSchema(TEXT),
+    closedObject(
       { name: TEXT, children: { type: 'array', items: ref('a') } },
-      { definitions: { a: closed({ name: TEXT, children: { type: 'array', items: { $ref: '#' } } }) } },
+      { definitions: { a: closedObject({ name: TEXT, children: { type: 'array', items: { $ref: '#' } } }) } },
     ),
     '',
     '',
   ],
-  ['accepts unchanged, mutually recursive definitions', chain(TEXT), chain(TEXT), '', ''],
+  [
+    'accepts unchanged, mutually recursive definitions',
+    linkedListSchema(TEXT),
+    linkedListSchema(TEXT),
+    '',
+    '',
+  ],
   [
     'reports a change in definitions that refer to each other',
-    chain(TEXT),
-    chain(NUMBER),
+    linkedListSchema(TEXT),
+    linkedListSchema(NUMBER),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
   [
-    'finds a change behind a recursive union',
-    { oneOf: [NULL, closed({ next: { $ref: '#' }, value: TEXT })] },
-    { oneOf: [NULL, closed({ next: { $ref: '#' }, value: NUMBER })] },
+    'reports a changed type inside a recursive union',
+    { oneOf: [NULL, closedObject({ next: { $ref: '#' }, value: TEXT })] },
+    { oneOf: [NULL, closedObject({ next: { $ref: '#' }, value: NUMBER })] },
     'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
     'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
   ],
   [
-    'accepts wider values behind a recursive union',
-    { oneOf: [NULL, closed({ next: { $ref: '#' }, value: INTEGER })] },
-    { oneOf: [NULL, closed({ next: { $ref: '#' }, value: NUMBER })] },
+    'accepts a wider type inside a recursive union',
+    { oneOf: [NULL, closedObject({ next: { $ref: '#' }, value: INTEGER })] },
+    { oneOf: [NULL, closedObject({ next: { $ref: '#' }, value: NUMBER })] },
     '',
     'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
   ],
   [
-    'compares a schema that refers to itself inside "not"',
-    closed({ a: { not: { $ref: '#' } } }),
-    closed({ a: { not: { $ref: '#' } } }, { maxProperties: 1 }),
+    'compares a schema that refers to itself inside `not`',
+    closedObject({ a: { not: { $ref: '#' } } }),
+    closedObject({ a: { not: { $ref: '#' } } }, { maxProperties: 1 }),
     'MAX_PROPERTIES_ADDED NOT_TYPE_EXTENDED',
     'NOT_TYPE_EXTENDED',
   ],
   [
     'follows references to references',
-    open({ a: ref('a') }, { definitions: { a: ref('b'), b: TEXT } }),
-    open({ a: ref('a') }, { definitions: { a: ref('b'), b: NUMBER } }),
+    openObject({ a: ref('a') }, { definitions: { a: ref('b'), b: TEXT } }),
+    openObject({ a: ref('a') }, { definitions: { a: ref('b'), b: NUMBER } }),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],

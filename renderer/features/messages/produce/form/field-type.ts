@@ -2,10 +2,13 @@
 import { z } from 'zod'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
-/** Maximum nesting depth of references, unions and required objects, so that recursive types terminate. */
+/**
+ * Maximum depth to which references, unions and required objects are expanded. It prevents infinite recursion in
+ * recursive types.
+ */
 const MAX_DEPTH = 6
 
-/** The keywords that the form uses. Nested schemas are checked when the form shows them. */
+/** The JSON Schema keywords that the form uses. A nested schema is validated only when the form renders it. */
 const Keywords = z
   .object({
     $ref: z.string(),
@@ -31,21 +34,26 @@ export interface FieldType extends z.infer<typeof Keywords> {
   readonly kind: string
 }
 
-/** Returns the types that a field can have: one, or the branches of a union. */
-export function typesOf(schema: unknown, root: unknown, depth = 0): readonly FieldType[] {
+/** Returns the possible types of a field: a single type, or one type per union branch. */
+export function resolveFieldTypes(schema: unknown, rootSchema: unknown, depth = 0): readonly FieldType[] {
   const keywords = Keywords.safeParse(schema).data
   if (keywords === undefined || depth > MAX_DEPTH) return [{ kind: 'any' }]
   const { $ref: reference, type, properties, examples } = keywords
   if (reference !== undefined) {
-    const steps = reference.split('/').map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
-    const target = steps.reduce<unknown>((value, step) => Reflect.get(Object(value), step), { '#': root })
-    const types = typesOf(target, root, depth + 1)
+    const pointerSegments = reference
+      .split('/')
+      .map((segment) => segment.replaceAll('~1', '/').replaceAll('~0', '~'))
+    const target = pointerSegments.reduce<unknown>((value, segment) => Reflect.get(Object(value), segment), {
+      '#': rootSchema,
+    })
+    const types = resolveFieldTypes(target, rootSchema, depth + 1)
     return types.length === 1
-      ? types.map((one) => ({ title: steps.at(-1)?.split('.').at(-1), ...one }))
+      ? types.map((fieldType) => ({ title: pointerSegments.at(-1)?.split('.').at(-1), ...fieldType }))
       : types
   }
   const branches = properties === undefined ? (keywords.anyOf ?? keywords.oneOf) : undefined
-  if (branches !== undefined) return branches.flatMap((branch) => typesOf(branch, root, depth + 1))
+  if (branches !== undefined)
+    return branches.flatMap((branch) => resolveFieldTypes(branch, rootSchema, depth + 1))
   const symbols = keywords.const === undefined ? keywords.enum : [keywords.const]
   if (symbols !== undefined) return [{ ...keywords, kind: 'enum', enum: symbols }]
   // Times and 64-bit integers can be strings or integers. If the schema's example is a string, the form writes strings
@@ -55,11 +63,11 @@ export function typesOf(schema: unknown, root: unknown, depth = 0): readonly Fie
   return [type ?? (properties === undefined ? 'any' : 'object')].flat().map((kind) => ({ ...keywords, kind }))
 }
 
-/** The name of a branch of a union. */
-export function labelOf({ kind, title, format, properties = {} }: FieldType): string {
+/** Returns the display name of a union branch. */
+export function branchLabel({ kind, title, format, properties = {} }: FieldType): string {
   if (kind === 'null') return kind
-  const [wrapper, ...others] = Object.keys(properties)
-  return title ?? format ?? (others.length === 0 ? wrapper : undefined) ?? kind
+  const [firstFieldName, ...otherFieldNames] = Object.keys(properties)
+  return title ?? format ?? (otherFieldNames.length === 0 ? firstFieldName : undefined) ?? kind
 }
 
 export function isNumeric({ kind }: FieldType): boolean {
@@ -84,14 +92,14 @@ const EMPTY_VALUES: Readonly<Record<string, string>> = {
 }
 
 /** Returns the JSON text of a minimal value of a type. Objects have only their required fields. */
-export function initialText(type: FieldType | undefined, root: unknown, depth = 0): string {
+export function initialValueJson(type: FieldType | undefined, rootSchema: unknown, depth = 0): string {
   if (type === undefined || type.kind === 'null' || depth > MAX_DEPTH) return 'null'
   const example = type.examples?.[0] ?? type.enum?.[0]
   if (example !== undefined) return JSON.stringify(example)
   if (type.kind !== 'object') return EMPTY_VALUES[type.kind] ?? 'null'
   const fields = (type.required ?? []).map((name) => {
-    const types = typesOf(type.properties?.[name], root)
-    return `${JSON.stringify(name)}:${initialText(types.find(({ kind }) => kind === 'null') ?? types[0], root, depth + 1)}`
+    const types = resolveFieldTypes(type.properties?.[name], rootSchema)
+    return `${JSON.stringify(name)}:${initialValueJson(types.find(({ kind }) => kind === 'null') ?? types[0], rootSchema, depth + 1)}`
   })
   return `{${fields.join(',')}}`
 }

@@ -1,4 +1,7 @@
-/** The rows of the form. A row passes the JSON text of its new value to its parent. */
+/**
+ * The rows of the form that edits a record value. After an edit, a row passes its new value to its parent row as JSON
+ * text.
+ */
 import { Plus, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
@@ -6,13 +9,13 @@ import { Button, IconButton } from '../../../../ui/button.tsx'
 import type { TextProblem } from '../../../../ui/code-editor/code-editor-props.ts'
 import { SelectField } from '../../../../ui/select-field.tsx'
 import { TextField } from '../../../../ui/text-field.tsx'
-import { type FieldType, hasType, initialText, labelOf, typesOf } from './field-type.ts'
+import { branchLabel, type FieldType, hasType, initialValueJson, resolveFieldTypes } from './field-type.ts'
 import { ScalarInput } from './scalar-input.tsx'
 
 interface ValueProps {
   /** The root schema and the first validation error in the JSON document. */
   readonly form: { readonly root: unknown; readonly problem: TextProblem | null }
-  /** For example `value.items[0].price`. */
+  /** The path of the field, for example `value.items[0].price`. */
   readonly path: string
   readonly onChange: (text: string) => void
 }
@@ -20,22 +23,22 @@ interface ValueProps {
 export interface FormFieldProps extends ValueProps {
   readonly label: ReactNode
   readonly schema: unknown
-  /** Undefined if the text does not have the field. */
+  /** The field's parsed value, or undefined if the JSON document does not contain the field. */
   readonly node: JsonNode | undefined
-  /** Undefined for a required field. */
+  /** Removes the field. It is undefined for a required field, which cannot be removed. */
   readonly onRemove?: (() => void) | undefined
 }
 
 export function FormField({ label, schema, node, onRemove, ...props }: FormFieldProps) {
   const { form, path, onChange } = props
-  const types = typesOf(schema, form.root)
-  // Keep the selected union type while the user types an incomplete value.
-  const [selected, setSelected] = useState<number | null>(null)
-  const index = selected ?? branchOf(node, types)
+  const types = resolveFieldTypes(schema, form.root)
+  // Keep the selected union branch while the user types an incomplete value.
+  const [selectedBranch, setSelectedBranch] = useState<number | null>(null)
+  const index = selectedBranch ?? findBranchIndex(node, types)
   const type = types[index] ?? { kind: 'any' }
-  const select = (branch: number) => {
-    setSelected(branch)
-    onChange(initialText(types[branch], form.root))
+  const selectBranch = (branch: number) => {
+    setSelectedBranch(branch)
+    onChange(initialValueJson(types[branch], form.root))
   }
   const isNested = node?.type === type.kind && (node.type === 'object' || node.type === 'array')
   return (
@@ -44,14 +47,19 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
         <span className="value-form-name mono truncate" title={path}>
           {label}
         </span>
-        {node === undefined && <AddButton label="Set" name={`Set ${path}`} onClick={() => select(index)} />}
+        {node === undefined && (
+          <AddButton label="Set" name={`Set ${path}`} onClick={() => selectBranch(index)} />
+        )}
         {node !== undefined && types.length > 1 && (
           <SelectField
             ariaLabel={`Type of ${path}`}
             width={112}
             value={String(index)}
-            options={types.map((fieldType, branch) => ({ value: String(branch), label: labelOf(fieldType) }))}
-            onChange={(branch) => select(Number(branch))}
+            options={types.map((fieldType, branch) => ({
+              value: String(branch),
+              label: branchLabel(fieldType),
+            }))}
+            onChange={(branch) => selectBranch(Number(branch))}
           />
         )}
         {node !== undefined && !isNested && type.kind !== 'null' && (
@@ -60,7 +68,7 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
             type={type}
             node={node}
             onChange={(text) => {
-              setSelected(index)
+              setSelectedBranch(index)
               onChange(text)
             }}
           />
@@ -90,8 +98,8 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
   )
 }
 
-/** Returns the index of the union type that matches the value, or of the first non-null type. */
-function branchOf(node: JsonNode | undefined, types: readonly FieldType[]): number {
+/** Returns the index of the union branch that matches the value. Falls back to the first branch that is not `null`. */
+function findBranchIndex(node: JsonNode | undefined, types: readonly FieldType[]): number {
   const index = types.findIndex((type) => node !== undefined && hasType(node, type))
   return index >= 0
     ? index
@@ -106,14 +114,14 @@ type NestedProps<Type> = ValueProps & {
   readonly node: Extract<JsonNode, { type: Type }>
 }
 
-/** The fields of a record, or the entries of a map. */
+/** Renders the fields of a JSON object, which represents either a record type or a map. */
 function ObjectFields({ form, path, type, node: { entries }, onChange }: NestedProps<'object'>) {
   const { properties = {}, required = [], additionalProperties } = type
   const isMap = type.properties === undefined
-  const write = (index: number, entry: readonly [string, string] | null) => {
+  const replaceEntry = (index: number, entry: readonly [string, string] | null) => {
     const texts = entries.map(({ keySource, value }) => `${keySource}:${formatJson(value, 0)}`)
-    const added = entry === null ? [] : [`${JSON.stringify(entry[0])}:${entry[1]}`]
-    onChange(`{${texts.toSpliced(index < 0 ? texts.length : index, 1, ...added).join(',')}}`)
+    const insertedTexts = entry === null ? [] : [`${JSON.stringify(entry[0])}:${entry[1]}`]
+    onChange(`{${texts.toSpliced(index < 0 ? texts.length : index, 1, ...insertedTexts).join(',')}}`)
   }
   return (
     <>
@@ -127,8 +135,8 @@ function ObjectFields({ form, path, type, node: { entries }, onChange }: NestedP
             label={name}
             schema={schema}
             node={entries[index]?.value}
-            onChange={(text) => write(index, [name, text])}
-            onRemove={required.includes(name) ? undefined : () => write(index, null)}
+            onChange={(text) => replaceEntry(index, [name, text])}
+            onRemove={required.includes(name) ? undefined : () => replaceEntry(index, null)}
           />
         )
       })}
@@ -147,14 +155,14 @@ function ObjectFields({ form, path, type, node: { entries }, onChange }: NestedP
                     isData
                     ariaLabel={`Key ${index + 1} of ${path}`}
                     value={key}
-                    onChange={(name) => write(index, [name, formatJson(value, 0)])}
+                    onChange={(name) => replaceEntry(index, [name, formatJson(value, 0)])}
                   />
                 ) : (
                   key
                 )
               }
-              onChange={(text) => write(index, [key, text])}
-              onRemove={() => write(index, null)}
+              onChange={(text) => replaceEntry(index, [key, text])}
+              onRemove={() => replaceEntry(index, null)}
             />
           ),
       )}
@@ -162,7 +170,12 @@ function ObjectFields({ form, path, type, node: { entries }, onChange }: NestedP
         <AddButton
           label="Add entry"
           name={`Add entry to ${path}`}
-          onClick={() => write(-1, ['', initialText(typesOf(additionalProperties, form.root)[0], form.root)])}
+          onClick={() =>
+            replaceEntry(-1, [
+              '',
+              initialValueJson(resolveFieldTypes(additionalProperties, form.root)[0], form.root),
+            ])
+          }
         />
       )}
     </>
@@ -170,17 +183,17 @@ function ObjectFields({ form, path, type, node: { entries }, onChange }: NestedP
 }
 
 function ArrayItems({ form, path, type, node: { items }, onChange }: NestedProps<'array'>) {
-  const write = (index: number, ...added: readonly string[]) =>
+  const replaceItem = (index: number, ...insertedTexts: readonly string[]) =>
     onChange(
       `[${items
         .map((item) => formatJson(item, 0))
-        .toSpliced(index, 1, ...added)
+        .toSpliced(index, 1, ...insertedTexts)
         .join(',')}]`,
     )
   return (
     <>
       {items.map((item, index) => (
-        // The React key includes the length, so removing an item resets the selected union types.
+        // The React key includes the length, so removing an item resets the selected union branches.
         <FormField
           key={`${index} of ${items.length}`}
           form={form}
@@ -188,14 +201,16 @@ function ArrayItems({ form, path, type, node: { items }, onChange }: NestedProps
           label={index}
           schema={type.items}
           node={item}
-          onChange={(text) => write(index, text)}
-          onRemove={() => write(index)}
+          onChange={(text) => replaceItem(index, text)}
+          onRemove={() => replaceItem(index)}
         />
       ))}
       <AddButton
         label="Add item"
         name={`Add item to ${path}`}
-        onClick={() => write(items.length, initialText(typesOf(type.items, form.root)[0], form.root))}
+        onClick={() =>
+          replaceItem(items.length, initialValueJson(resolveFieldTypes(type.items, form.root)[0], form.root))
+        }
       />
     </>
   )

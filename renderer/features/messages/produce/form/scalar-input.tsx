@@ -9,36 +9,36 @@ export interface ScalarInputProps {
   readonly path: string
   readonly type: FieldType
   readonly node: JsonNode
-  /** Receives JSON text. */
+  /** Called with the new value as JSON text. */
   readonly onChange: (text: string) => void
 }
 
-const now = () => new Date(nowMs()).toISOString()
+const nowIso = () => new Date(nowMs()).toISOString()
 
-/** Buttons that fill a field, by the format of the field. */
+/** Buttons that generate a value for a field, keyed by the JSON Schema `format`. */
 const GENERATORS = new Map([
-  ['date', { label: 'Today (UTC)', generate: () => now().slice(0, 10) }],
-  ['date-time', { label: 'Now', generate: now }],
-  ['date-time-local', { label: 'Now (UTC)', generate: () => now().slice(0, -1) }],
-  ['time-local', { label: 'Now (UTC)', generate: () => now().slice(11, -1) }],
+  ['date', { label: 'Today (UTC)', generate: () => nowIso().slice(0, 10) }],
+  ['date-time', { label: 'Now', generate: nowIso }],
+  ['date-time-local', { label: 'Now (UTC)', generate: () => nowIso().slice(0, -1) }],
+  ['time-local', { label: 'Now (UTC)', generate: () => nowIso().slice(11, -1) }],
   ['uuid', { label: 'Random', generate: () => crypto.randomUUID() }],
 ])
 
-/** The control for a string, a number, a boolean or an enum. Numbers keep all digits. */
+/** The form control for a string, number, boolean or enum. Large numbers are not rounded. */
 export function ScalarInput({ path, type, node, onChange }: ScalarInputProps) {
-  const source = formatJson(node, 0)
+  const valueJson = formatJson(node, 0)
   const symbols = type.kind === 'boolean' ? [false, true] : type.enum
   if (symbols !== undefined) {
-    const values = new Set([...symbols.map((symbol) => JSON.stringify(symbol)), source])
+    const values = new Set([...symbols.map((symbol) => JSON.stringify(symbol)), valueJson])
     const options = [...values].map((value) => ({ value, label: value.replace(/^"|"$/g, '') }))
-    return <SelectField ariaLabel={path} value={source} options={options} onChange={onChange} />
+    return <SelectField ariaLabel={path} value={valueJson} options={options} onChange={onChange} />
   }
-  const value = node.type === 'string' ? node.value : source
-  // A single-line input would remove line breaks.
+  const value = node.type === 'string' ? node.value : valueJson
+  // A string with line breaks is read-only here, because a single-line input would remove them.
   if ((type.kind !== 'string' && !isNumeric(type)) || /[\r\n]/.test(value))
     return (
       <>
-        <span className="mono truncate">{source}</span>
+        <span className="mono truncate">{valueJson}</span>
         <span className="muted nowrap">Edit this value as JSON.</span>
       </>
     )
@@ -50,7 +50,7 @@ export function ScalarInput({ path, type, node, onChange }: ScalarInputProps) {
         className="value-form-input"
         ariaLabel={path}
         value={value}
-        onChange={(text) => onChange(isNumeric(type) && isNumber(text) ? text : JSON.stringify(text))}
+        onChange={(text) => onChange(isNumeric(type) && isJsonNumber(text) ? text : JSON.stringify(text))}
       />
       {generator !== undefined && (
         <Button isSmall onClick={() => onChange(JSON.stringify(generator.generate()))}>
@@ -65,7 +65,7 @@ export function ScalarInput({ path, type, node, onChange }: ScalarInputProps) {
  * Returns true for a valid JSON number. The caller stores other input, such as `NaN` or an incomplete `1.`, as a
  * string.
  */
-function isNumber(text: string): boolean {
-  const parsed = parseJson(text)
-  return parsed.isOk && parsed.root.type === 'number'
+function isJsonNumber(text: string): boolean {
+  const parseResult = parseJson(text)
+  return parseResult.isOk && parseResult.root.type === 'number'
 }

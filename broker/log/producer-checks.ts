@@ -1,0 +1,27 @@
+import { decodeMarker } from '../wire/control-record.ts'
+import type { BatchHeader } from '../wire/record-batch.ts'
+import type { ProducedBatch, ProducerStates } from './producer-state.ts'
+
+/**
+ * Checks the producer epoch and the sequence numbers of batches before the leader appends them. If a batch is a
+ * duplicate, returns the original batch. Otherwise returns null.
+ * @throws KafkaError OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH.
+ */
+export function checkProducedBatches(
+  producers: ProducerStates,
+  records: Buffer,
+  headers: readonly BatchHeader[],
+): ProducedBatch | null {
+  for (const header of headers) {
+    if (header.producerId < 0) continue
+    if (header.isControl) {
+      const marker = decodeMarker(records, header)
+      if (marker !== null) producers.checkMarker(header, marker)
+      continue
+    }
+    const duplicate = producers.findDuplicate(header)
+    if (duplicate !== null) return duplicate
+    producers.check(header)
+  }
+  return null
+}

@@ -1,0 +1,129 @@
+/**
+ * Caches the schemas in the `_schemas` topic for broker-side schema validation. The broker reads this topic like any
+ * client, so it sends no request to the schema registry. It reads the topic only when a produced record refers to an
+ * unknown schema.
+ */
+import type { Logger } from '../base/logger.ts'
+import type { Runtime } from '../base/runtime.ts'
+import { type Consumer, KafkaClient } from '../client/index.ts'
+import type { SchemaLookup } from '../handlers/produce/schema-lookup.ts'
+import type { StoredSchema } from '../registry/registry-types.ts'
+import { guidOf } from '../registry/schema-guid.ts'
+import type { SchemaKey } from '../serde/schema-frame.ts'
+import { KafkaError } from '../wire/kafka-error.ts'
+import { parseSchemaChange, recordNameOf } from './schema-records.ts'
+
+const SCHEMAS_TOPIC = '_schemas'
+
+/** Timeout for reading new schemas. After the timeout, the produced batch fails with a retriable error. */
+const READ_TIMEOUT_MS = 5_000
+
+export interface RegisteredSchemasOptions {
+  readonly runtime: Runtime
+  readonly logger: Logger
+  readonly bootstrapServers: () => readonly string[]
+}
+
+export class SchemaCache implements SchemaLookup {
+  readonly #options: RegisteredSchemasOptions
+  #client: KafkaClient | null = null
+  #consumer: Consumer | null = null
+  /** The schema id of each version, by subject. */
+  readonly #schemaIdsBySubject = new Map<string, Map<number, number>>()
+  readonly #recordNamesBySchemaId = new Map<number, string>()
+  readonly #idsByGuid = new Map<string, number>()
+  /** The read that started last. Reads run one after another. */
+  #lastRead: Promise<void> = Promise.resolve()
+  /**
+   * The next read, or null if none is queued. All produced batches that arrive before it starts wait for this same
+   * read.
+   */
+  #nextRead: Promise<void> | null = null
+
+  constructor(options: RegisteredSchemasOptions) {
+    this.#options = options
+  }
+
+  async isRegistered(key: SchemaKey, subjectOf: (recordName: string) => string): Promise<boolean> {
+    if (this.#isInCache(key, subjectOf)) return true
+    await this.#refresh()
+    return this.#isInCache(key, subjectOf)
+  }
+
+  async stop(): Promise<void> {
+    await this.#client?.close()
+    await this.#lastRead.catch(() => {}) // the caller of `isRegistered` has received the error
+  }
+
+  #isInCache(key: SchemaKey, subjectOf: (recordName: string) => string): boolean {
+    const id = typeof key === 'number' ? key : this.#idsByGuid.get(key)
+    if (id === undefined) return false
+    const versions = this.#schemaIdsBySubject.get(subjectOf(this.#recordNamesBySchemaId.get(id) ?? ''))
+    return versions !== undefined && [...versions.values()].includes(id)
+  }
+
+  /** Reads the topic up to its current last stable offset. */
+  #refresh(): Promise<void> {
+    this.#nextRead ??= this.#lastRead
+      .catch(() => {}) // a failed read must not prevent the next read
+      .then(() => {
+        this.#nextRead = null
+        this.#lastRead = this.#readNewSchemas()
+        return this.#lastRead
+      })
+    return this.#nextRead
+  }
+
+  async #readNewSchemas(): Promise<void> {
+    const { runtime, logger, bootstrapServers } = this.#options
+    this.#client ??= new KafkaClient({
+      bootstrapServers: bootstrapServers(),
+      clientId: 'schema-validation',
+      runtime,
+      logger,
+    })
+    try {
+      const query = { topic: SCHEMAS_TOPIC, partition: 0, timestampMs: -1 }
+      const listOptions = { isolation: 'readCommitted', timeoutMs: READ_TIMEOUT_MS } as const
+      const [end] = await this.#client.admin.listOffsets([query], listOptions)
+      if (end?.error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return // no schema was registered
+      if (end === undefined || end.error !== null) throw end?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
+      await this.#readUntil(this.#client, end.offset)
+    } catch (error) {
+      await this.#consumer?.close()
+      this.#consumer = null
+      if (!(error instanceof KafkaError)) throw error
+      throw new KafkaError('REQUEST_TIMED_OUT', `The registered schemas cannot be read: ${error.message}`)
+    }
+  }
+
+  async #readUntil(client: KafkaClient, endOffset: number): Promise<void> {
+    const { clock } = this.#options.runtime
+    const deadlineMs = clock.monotonicMs() + READ_TIMEOUT_MS
+    if (this.#consumer === null) {
+      this.#consumer = client.consumer({ isolation: 'readCommitted', autoOffsetReset: 'earliest' })
+      this.#consumer.assign([{ topic: SCHEMAS_TOPIC, partition: 0, offset: 'earliest' }])
+    }
+    const consumer = this.#consumer
+    while ((consumer.position(SCHEMAS_TOPIC, 0) ?? 0) < endOffset) {
+      const maxWaitMs = deadlineMs - clock.monotonicMs()
+      if (maxWaitMs <= 0) throw new KafkaError('REQUEST_TIMED_OUT')
+      for (const { key, value } of await consumer.poll({ maxWaitMs })) {
+        const change = parseSchemaChange(key, value)
+        if (change !== null) this.#applySchemaChange(change.subject, change.version, change.stored)
+      }
+    }
+  }
+
+  #applySchemaChange(subject: string, version: number, storedSchema: StoredSchema | null): void {
+    const versions = this.#schemaIdsBySubject.get(subject) ?? new Map<number, number>()
+    this.#schemaIdsBySubject.set(subject, versions)
+    if (storedSchema === null) {
+      versions.delete(version)
+      return
+    }
+    versions.set(version, storedSchema.id)
+    this.#recordNamesBySchemaId.set(storedSchema.id, recordNameOf(storedSchema))
+    this.#idsByGuid.set(guidOf(storedSchema), storedSchema.id)
+  }
+}

@@ -1,0 +1,105 @@
+/** Finds the consumer groups that have unread records, and estimates the schema versions of these records. */
+import { type KafkaClient, readRecord } from '#broker'
+import type { Clock } from '#broker/base/clock'
+import type { Random } from '#broker/base/random'
+import type { LaggingGroup } from '#contract/schemas'
+import { GroupId } from '#contract/values'
+import { computeLag, type GroupWithOffsets, readGroupsWithOffsets } from '../group-offsets.ts'
+import { inParallel } from '../in-parallel.ts'
+import { partitionKey, readEndOffsets } from '../read-offsets.ts'
+import { payloadsOf } from './newest-payloads.ts'
+import type { SubjectTopics } from './subject-topics.ts'
+import { estimateVersions, planSamples, type Sample, type UnreadRange } from './unread-versions.ts'
+
+/** Maximum number of records that are read in parallel. */
+const MAX_PARALLEL_READS = 8
+
+/** Maximum time to read one record. A record that cannot be read is left out of the estimate. */
+const READ_TIMEOUT_MS = 3_000
+
+export interface LaggingGroupsOptions extends SubjectTopics {
+  readonly client: KafkaClient
+  readonly runtime: { readonly clock: Clock; readonly random: Random }
+  readonly signal: AbortSignal
+}
+
+interface GroupLag {
+  readonly groupId: string
+  readonly topic: string
+  readonly lagRecords: number
+  readonly ranges: readonly UnreadRange[]
+}
+
+/** Returns the groups that have unread records in the topics, highest lag first. */
+export async function readLaggingGroups(options: LaggingGroupsOptions): Promise<LaggingGroup[]> {
+  const { client, topics, signal } = options
+  if (topics.length === 0) return []
+  const { groups } = await client.admin.listGroups({ signal })
+  const groupsWithOffsets = await readGroupsWithOffsets(
+    client,
+    groups.map(({ groupId }) => groupId),
+    { signal },
+  )
+  const lags = await readLags(groupsWithOffsets, options)
+  const samples = await inParallel(
+    planSamples(lags.flatMap(({ ranges }) => ranges)),
+    MAX_PARALLEL_READS,
+    (recordPosition) => readSample(recordPosition, options),
+  )
+  return lags
+    .toSorted((a, b) => b.lagRecords - a.lagRecords)
+    .map(({ groupId, topic, lagRecords, ranges }) => ({
+      groupId: GroupId.parse(groupId),
+      topic,
+      lagRecords,
+      versions: estimateVersions({ ranges, lagRecords }, samples),
+    }))
+}
+
+/** Returns one entry for each group and topic with unread records. */
+async function readLags(
+  groups: readonly GroupWithOffsets[],
+  { client, topics, signal }: LaggingGroupsOptions,
+): Promise<readonly GroupLag[]> {
+  const groupTopics = groups.flatMap(({ group, offsets }) =>
+    topics.map((topic) => ({ group, topic, offsets: offsets.filter((offset) => offset.topic === topic) })),
+  )
+  const endOffsets = await readEndOffsets(
+    client,
+    groupTopics.flatMap(({ offsets }) => offsets),
+    signal,
+  )
+  return groupTopics.flatMap(({ group, topic, offsets }) => {
+    const ranges = offsets.flatMap((offset): readonly UnreadRange[] => {
+      const to = endOffsets.get(partitionKey(offset))
+      const lag = computeLag(group, offset, to ?? null)
+      return to === undefined || lag === null || lag === 0
+        ? []
+        : [{ topic, partition: offset.partition, from: to - lag, to }]
+    })
+    const lagRecords = ranges.reduce((sum, { from, to }) => sum + to - from, 0)
+    return lagRecords === 0 ? [] : [{ groupId: group.groupId, topic, lagRecords, ranges }]
+  })
+}
+
+/**
+ * Reads one record and returns its schema version. The version is null if the record does not use this subject, or if
+ * there is no record at the offset.
+ */
+async function readSample(
+  recordPosition: Omit<Sample, 'version'>,
+  { client, runtime, part, versionsByKey, signal }: LaggingGroupsOptions,
+): Promise<Sample> {
+  const address = { ...recordPosition, topicId: null }
+  const readResult = await readRecord(client, address, { runtime, signal, timeoutMs: READ_TIMEOUT_MS }).catch(
+    (error: unknown) => {
+      if (signal.aborted) throw error
+      return null
+    },
+  )
+  if (readResult === null) return { ...recordPosition, version: null }
+  const [version = null] = payloadsOf(readResult.record, part).flatMap(({ schemaKey }) =>
+    schemaKey === null ? [] : (versionsByKey.get(schemaKey) ?? []),
+  )
+  return { ...recordPosition, version }
+}

@@ -1,0 +1,130 @@
+/** Finds the topics that use a subject, for all three subject name strategies. */
+import { type KafkaClient, systemRuntime } from '#broker'
+import type { SchemaKey } from '#broker/serde/schema-frame'
+import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
+import { inParallel } from '../in-parallel.ts'
+import type { RegistryReader } from '../registry-reader.ts'
+import type { PayloadPart } from '../schema-payload.ts'
+import { readNewestPayloads } from './newest-payloads.ts'
+
+/** Number of records that are read from each topic to find its schemas. */
+const SAMPLE_RECORD_COUNT = 50
+const MAX_PARALLEL_TOPICS = 8
+
+/** Timeout for sampling all topics. Topics that are not read in time are skipped. */
+const SAMPLE_TIMEOUT_MS = 3_000
+
+/** The sampled schema ids of all topics are cached for this time, and shared by all subjects. */
+const SAMPLE_CACHE_TTL_MS = 60_000
+
+export interface SubjectTopics {
+  readonly topics: readonly string[]
+  /**
+   * With TopicNameStrategy, whether the subject describes the keys or the values. Null for the other strategies. With
+   * those, a topic can mix records of several subjects, and only the schema id shows which records belong to this
+   * subject.
+   */
+  readonly part: PayloadPart | null
+  /** The versions of the subject by schema id and by GUID, including deleted versions. */
+  readonly versionsByKey: ReadonlyMap<SchemaKey, number>
+}
+
+/**
+ * Returns the topics that use a subject. With RecordNameStrategy, the subject name contains no topic name, so this
+ * function looks for the schema ids of the subject in the newest records of each topic.
+ */
+export async function findSubjectTopics(
+  subject: string,
+  {
+    client,
+    reader,
+    signal,
+  }: { readonly client: KafkaClient; readonly reader: RegistryReader; readonly signal: AbortSignal },
+): Promise<SubjectTopics> {
+  const versionNumbers = await reader.versionNumbers(subject, { withDeleted: true, signal })
+  const versionsByKey = new Map<SchemaKey, number>()
+  for (const { id, guid, version } of await reader.versions(subject, versionNumbers))
+    versionsByKey.set(id, version).set(guid ?? id, version)
+  const part = subject.endsWith('-key') ? 'key' : subject.endsWith('-value') ? 'value' : null
+  const topicsInName = (await topicsBySubject(client, [subject], signal))(subject)
+  if (topicsInName.length > 0 || part !== null || versionNumbers.length === 0)
+    return { topics: topicsInName, part, versionsByKey }
+  const topics = (await getSampledTopics(client))
+    .filter(({ schemaKeys }) => schemaKeys.some((key) => versionsByKey.has(key)))
+    .map(({ topic }) => topic)
+  return { topics, part, versionsByKey }
+}
+
+/**
+ * Returns a function that maps a subject to the topic in its name (TopicNameStrategy or TopicRecordNameStrategy), if
+ * that topic exists.
+ */
+export async function topicsBySubject(
+  client: KafkaClient,
+  subjects: readonly string[],
+  signal: AbortSignal,
+): Promise<(subject: string) => readonly string[]> {
+  const topicNames = [...new Set(subjects.flatMap((subject) => topicOf(subject) ?? []))]
+  // If the cluster does not respond, the subjects are listed without their topics.
+  const topics =
+    topicNames.length === 0
+      ? null
+      : await client.metadata({ topics: topicNames, fresh: true, signal }).then(
+          (metadata) => metadata.topics,
+          () => null,
+        )
+  return (subject) => {
+    const topic = topicOf(subject)
+    return topic !== null && topics?.get(topic)?.error === null ? [topic] : []
+  }
+}
+
+/**
+ * Extracts the topic name from a subject name such as `orders-value`, `orders-shop.Order` or `:.staging:orders-value`.
+ */
+function topicOf(subject: string): string | null {
+  return /^(?::\.[^:]*:)?(.+)-[A-Za-z_][\w.]*$/s.exec(subject)?.[1] ?? null
+}
+
+type SampledTopics = readonly { readonly topic: string; readonly schemaKeys: readonly SchemaKey[] }[]
+
+const sampleCache = new WeakMap<
+  KafkaClient,
+  { readonly sample: Promise<SampledTopics>; readonly atMs: number }
+>()
+
+function getSampledTopics(client: KafkaClient): Promise<SampledTopics> {
+  const atMs = systemRuntime.clock.monotonicMs()
+  const cacheEntry = sampleCache.get(client)
+  if (cacheEntry !== undefined && atMs - cacheEntry.atMs < SAMPLE_CACHE_TTL_MS) return cacheEntry.sample
+  const sample = readSample(client).catch(() => {
+    sampleCache.delete(client) // failures are not cached, so that the next call retries
+    return []
+  })
+  sampleCache.set(client, { sample, atMs })
+  return sample
+}
+
+async function readSample(client: KafkaClient): Promise<SampledTopics> {
+  const signal = AbortSignal.timeout(SAMPLE_TIMEOUT_MS)
+  const metadata = await client.metadata({ fresh: true, signal })
+  const topics = [...metadata.topics.keys()].filter((topic) => !topic.startsWith('_')).sort()
+  return inParallel(topics.slice(0, MAX_SAMPLED_TOPICS), MAX_PARALLEL_TOPICS, async (topic) => {
+    const schemaKeys = new Set<SchemaKey>()
+    const options = {
+      client,
+      runtime: systemRuntime,
+      topic,
+      part: null,
+      recordCount: SAMPLE_RECORD_COUNT,
+      signal,
+    }
+    try {
+      for await (const payloads of readNewestPayloads(options))
+        for (const { schemaKey } of payloads) if (schemaKey !== null) schemaKeys.add(schemaKey)
+    } catch {
+      // Ignore a timeout or an authorization error for one topic, so that the other topics are still returned.
+    }
+    return { topic, schemaKeys: [...schemaKeys] }
+  })
+}

@@ -1,0 +1,28 @@
+import { plural } from '../../../lib/format-number.ts'
+import type { PastedSettings } from './read-settings.ts'
+
+/**
+ * Lists the settings that Loupe recognized in the pasted text. For secrets, it lists only the name, never the value.
+ */
+export function recognizedSettingNames({
+  bootstrapServers,
+  schemaRegistry,
+  security,
+  secrets,
+}: PastedSettings): string[] {
+  const serverCount = bootstrapServers?.split(',').length ?? 0
+  return [
+    serverCount > 0 && plural(serverCount, 'server'),
+    security.protocol,
+    security.protocol?.startsWith('SASL') && security.mechanism,
+    security.username && `user ${security.username}`,
+    secrets.password && 'password',
+    security.tokenUrl && 'token endpoint',
+    security.region && `region ${security.region}`,
+    security.trustStore && 'trusted certificates',
+    (security.keyStore || secrets.clientKey) && 'client certificate',
+    security.checksHostName === false && 'no host name check',
+    schemaRegistry && 'schema registry',
+    secrets.registryPassword && 'registry login',
+  ].flatMap((name) => name || [])
+}

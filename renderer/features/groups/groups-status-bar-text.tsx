@@ -1,0 +1,58 @@
+import type { GroupListing } from '#contract/groups'
+import { Age } from '../../domain/age.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { groupCountText } from '../../domain/missing-groups-text.ts'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { StatusBarText } from '../../ui/slots.tsx'
+
+export interface GroupsStatusBarTextProps {
+  readonly matchingCount: number
+  readonly totalCount: number
+  /**
+   * Number of groups with loaded statistics. Null if the sort order and the filter do not need the statistics of all
+   * groups.
+   */
+  readonly loadedCount: number | null
+  readonly updatedAtMs: number
+  readonly statsError: unknown
+  readonly isSlow: boolean
+}
+
+/** Shows the number of groups in the status bar. */
+export function GroupsStatusBarText(props: GroupsStatusBarTextProps) {
+  const { matchingCount, totalCount, loadedCount, updatedAtMs, statsError, isSlow } = props
+  if (updatedAtMs === 0) return null
+  return (
+    <StatusBarText>
+      <span>
+        {formatInteger(matchingCount)} of {plural(totalCount, 'group')}
+      </span>
+      {loadedCount !== null && loadedCount < totalCount && (
+        <span>
+          {formatInteger(loadedCount)} of {formatInteger(totalCount)} groups loaded
+        </span>
+      )}
+      {statsError !== null && (
+        <span title={errorMessage(statsError)}>Some values are out of date: the last request failed</span>
+      )}
+      {isSlow && statsError === null && <span>Some values are out of date: a broker is slow or down</span>}
+      <Age atMs={updatedAtMs} />
+    </StatusBarText>
+  )
+}
+
+interface GroupsSummaryProps {
+  readonly groups: readonly GroupListing[]
+  /** True if a broker did not respond, so groups might be missing. The count is then a lower bound. */
+  readonly isPartial: boolean
+}
+
+export function GroupsSummary({ groups, isPartial }: GroupsSummaryProps) {
+  const emptyCount = groups.filter(({ state }) => state === 'Empty').length
+  return (
+    <span title={isPartial ? 'Does not include groups whose coordinator did not respond' : undefined}>
+      {groupCountText(groups.length, isPartial)}
+      {emptyCount > 0 && `, ${formatInteger(emptyCount)} without members`}
+    </span>
+  )
+}

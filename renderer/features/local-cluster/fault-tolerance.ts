@@ -1,0 +1,85 @@
+import type { ClusterMap } from '#contract/cluster-map'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import type { StateTone } from '../../ui/badge.tsx'
+import { downBrokers } from './failure.ts'
+
+/** Describes the current state of the replicas, and what would happen if one more broker failed. */
+export interface FaultToleranceSummary {
+  readonly tone: StateTone
+  readonly title: string
+  readonly text: string
+}
+
+interface BrokerFailureEffect {
+  readonly brokerId: number
+  /** The number of partitions that would lose their last in-sync replica. */
+  readonly leaderlessCount: number
+  /** The number of partitions that would reject writes with `acks=all` after the failure. */
+  readonly underMinIsrCount: number
+  readonly minInSync: number
+}
+
+/** Describes what happens if one more broker stops. `minInSyncOf` returns `min.insync.replicas` of a topic. */
+export function describeFaultTolerance(
+  map: ClusterMap,
+  minInSyncOf: (topic: string) => number,
+): FaultToleranceSummary {
+  const downBrokerIds = downBrokers(map)
+  const allPartitions = map.topics.flatMap((topic) =>
+    topic.partitions.map(({ replicas, inSync }) => ({
+      replicas,
+      inSync: inSync.filter((id) => !downBrokerIds.has(id)),
+      minInSync: minInSyncOf(topic.name),
+    })),
+  )
+  // Ignore single-replica partitions, because they always go offline with their broker. Include them only if no
+  // partition is replicated.
+  const replicatedPartitions = allPartitions.filter(({ replicas }) => replicas.length > 1)
+  const partitions = replicatedPartitions.length > 0 ? replicatedPartitions : allPartitions
+  const underReplicatedCount = partitions.filter(
+    ({ replicas, inSync }) => inSync.length < replicas.length,
+  ).length
+  const tone = underReplicatedCount === 0 ? 'good' : 'notice'
+  const title = replicasText(underReplicatedCount, partitions.length)
+  const effects = map.brokers
+    .filter(({ id }) => !downBrokerIds.has(id))
+    .map(({ id: brokerId }): BrokerFailureEffect => {
+      const affectedPartitions = partitions.filter(({ inSync }) => inSync.includes(brokerId))
+      const atMinIsrPartitions = affectedPartitions.filter(
+        ({ inSync, minInSync }) => inSync.length > 1 && inSync.length === minInSync,
+      )
+      return {
+        brokerId,
+        leaderlessCount: affectedPartitions.filter(({ inSync }) => inSync.length === 1).length,
+        underMinIsrCount: atMinIsrPartitions.length,
+        minInSync: Math.max(0, ...atMinIsrPartitions.map(({ minInSync }) => minInSync)),
+      }
+    })
+  return { tone, title, text: effectText(effects) }
+}
+
+function replicasText(underReplicatedCount: number, partitionCount: number): string {
+  if (underReplicatedCount === 0) return 'All replicas are in sync'
+  if (partitionCount === 1) return 'The partition is under-replicated'
+  if (underReplicatedCount === partitionCount)
+    return `All ${formatInteger(partitionCount)} partitions are under-replicated`
+  return `${formatInteger(underReplicatedCount)} of ${formatInteger(partitionCount)} partitions are under-replicated`
+}
+
+function effectText(effects: readonly BrokerFailureEffect[]): string {
+  const [worstEffect] = effects.toSorted(
+    (left, right) =>
+      right.leaderlessCount - left.leaderlessCount || right.underMinIsrCount - left.underMinIsrCount,
+  )
+  if (worstEffect === undefined) return 'No broker is running'
+  const { brokerId, leaderlessCount, underMinIsrCount, minInSync } = worstEffect
+  const isEveryBrokerCritical =
+    effects.length > 1 && effects.every((effect) => effect.leaderlessCount + effect.underMinIsrCount > 0)
+  const condition =
+    isEveryBrokerCritical && leaderlessCount === 0 ? 'If another broker stops' : `If broker ${brokerId} stops`
+  if (leaderlessCount > 0)
+    return `${condition}, ${plural(leaderlessCount, 'partition has', 'partitions have')} no leader`
+  if (underMinIsrCount > 0)
+    return `${condition}, writes with acks=all fail on ${plural(underMinIsrCount, 'partition')}: min.insync.replicas is ${minInSync}`
+  return 'If another broker stops, all partitions stay available'
+}

@@ -1,0 +1,176 @@
+import { type ReactNode, useState } from 'react'
+import type { Payload, RecordDetail } from '#contract/messages'
+import { PayloadText } from '../../../domain/payload-text.tsx'
+import { Bytes, Timestamp } from '../../../domain/values.tsx'
+import { useFilterActions } from '../filter-actions.ts'
+import { KeyHistory } from '../history/key-history.tsx'
+import { formatLabel } from '../payload-formats.ts'
+import { decodeBase64, hexRow } from './hex.ts'
+import { PayloadView } from './payload-view.tsx'
+
+export interface RecordPropertiesProps {
+  readonly record: RecordDetail
+  readonly fileName: string
+}
+
+/** Shows the key, headers and metadata of a record, but not its value. */
+export function RecordProperties({ record, fileName }: RecordPropertiesProps) {
+  const { key, value, producerId } = record
+  const [showsHistory, setShowsHistory] = useState(false)
+  return (
+    <div className="record-facts">
+      <dl>
+        <PayloadRow label="Key" payload={key} partLabel="key" fileName={`${fileName}-key`}>
+          {key.text !== null && key.text !== '' && !showsHistory && (
+            <button type="button" className="record-link" onClick={() => setShowsHistory(true)}>
+              Records with this key
+            </button>
+          )}
+        </PayloadRow>
+        <PropertyRow label={record.timestampType === 'createTime' ? 'Created' : 'Appended'}>
+          <Timestamp ms={record.timestampMs} form="full" />
+        </PropertyRow>
+        {/* Header names can repeat, so the React key is the index. */}
+        {record.headers.map((header, index) => (
+          <PayloadRow
+            key={index}
+            label="Header"
+            name={header.key}
+            payload={header.value}
+            partLabel={`header ${header.key}`}
+            fileName={`${fileName}-header-${index}`}
+          />
+        ))}
+        <DecodingRow payload={value} />
+        <SchemaRow label="Schema" payload={value} />
+        <SchemaRow label="Key schema" payload={record.key} />
+        <PropertyRow label="Size">
+          <Bytes value={record.sizeBytes} />
+          {record.compression !== 'none' && <span className="muted">, {record.compression}</span>}
+        </PropertyRow>
+        <PropertyRow label="Producer">
+          {Number(producerId) < 0 ? <span className="muted">not idempotent</span> : producerId}
+          {record.isTransactional && ', transactional'}
+        </PropertyRow>
+        <PropertyRow label="Leader epoch">{record.leaderEpoch}</PropertyRow>
+      </dl>
+      {showsHistory && <KeyHistory record={record} />}
+    </div>
+  )
+}
+
+function PropertyRow({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+  return (
+    <div className="record-fact">
+      <dt>{label}</dt>
+      <dd>{children}</dd>
+    </div>
+  )
+}
+
+/** Shows how the value was decoded. A click shows the reason. */
+function DecodingRow({ payload }: { readonly payload: Payload }) {
+  const [isOpen, setOpen] = useState(false)
+  const { formats } = useFilterActions()
+  const decoding = DECODINGS[payload.kind]
+  if (decoding === null) return null
+  if (formats.value !== 'auto') {
+    return (
+      <PropertyRow label="Decoded as">
+        {payload.undecodedReason === null ? formatLabel(formats.value) : `Bytes. ${payload.undecodedReason}`}
+      </PropertyRow>
+    )
+  }
+  return (
+    <PropertyRow label="Decoded as">
+      {payload.schema?.type ? SCHEMA_TYPE_LABELS[payload.schema.type] : decoding.name},{' '}
+      <button type="button" className="record-link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        why
+      </button>
+      {isOpen && <p className="record-why">{decodingExplanation(payload) ?? decoding.reason}</p>}
+    </PropertyRow>
+  )
+}
+
+const SCHEMA_TYPE_LABELS = { AVRO: 'Avro', JSON: 'JSON with a schema', PROTOBUF: 'Protobuf' } as const
+
+/**
+ * Explains where the schema id was found, or why decoding failed. Returns null if the payload has no schema id and
+ * decoding did not fail.
+ */
+function decodingExplanation({ undecodedReason, schema }: Payload): string | null {
+  if (schema === undefined) return undecodedReason
+  const idLocationText = schema.isInHeader ? 'A header contains' : 'The value starts with'
+  const schemaIdText = `${idLocationText} the schema id ${schema.key}.`
+  if (undecodedReason !== null) return `${schemaIdText} ${undecodedReason}`
+  return schema.type === null
+    ? schemaIdText
+    : `${schemaIdText} This schema is registered with the type ${schema.type}.`
+}
+
+/** Shows the subject, version and id of the payload's schema, if it has one. */
+function SchemaRow({ label, payload: { schema } }: { readonly label: string; readonly payload: Payload }) {
+  if (schema === undefined) return null
+  const { key, subject, version, message } = schema
+  return (
+    <PropertyRow label={label}>
+      {subject !== null && `${subject}, version ${version}, `}
+      id {key}
+      {message !== null && <span className="muted">, {message}</span>}
+    </PropertyRow>
+  )
+}
+
+const DECODINGS = {
+  null: null,
+  empty: null,
+  json: { name: 'JSON', reason: 'The bytes are UTF-8 text, and the text is valid JSON.' },
+  text: { name: 'Text', reason: 'The bytes are UTF-8 text. The text is not JSON.' },
+  binary: { name: 'Bytes', reason: 'The bytes are not text.' },
+} as const
+
+interface PayloadRowProps {
+  readonly label: string
+  /** The name of a header. */
+  readonly name?: string
+  readonly payload: Payload
+  readonly partLabel: string
+  readonly fileName: string
+  /** Extra content, such as a link, to show next to the payload. */
+  readonly children?: ReactNode
+}
+
+/** Shows the beginning of a key or header. A click shows the complete text, with buttons to copy and save it. */
+function PayloadRow({ label, name, payload, partLabel, fileName, children }: PayloadRowProps) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <PropertyRow label={label}>
+      <button
+        type="button"
+        className="record-payload"
+        aria-expanded={isOpen}
+        title={`Show the complete ${partLabel}`}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {name !== undefined && <span className="json-key mono">{name}: </span>}
+        <CollapsedPayload payload={payload} />
+      </button>
+      {children}
+      {isOpen && <PayloadView payload={payload} partLabel={partLabel} fileName={fileName} />}
+    </PropertyRow>
+  )
+}
+
+/** Maximum number of characters shown for a collapsed key or header. */
+const MAX_CHARACTERS = 200
+
+/** Maximum number of bytes shown for a collapsed binary key or header. */
+const MAX_BYTES = 32
+
+function CollapsedPayload({ payload }: { readonly payload: Payload }) {
+  // Base64 encodes 3 bytes as 4 characters.
+  const base64 = payload.text === null ? (payload.base64 ?? '').slice(0, Math.ceil(MAX_BYTES / 3) * 4) : ''
+  const text = payload.text ?? hexRow(decodeBase64(base64), 0, MAX_BYTES).hex.trim()
+  const isTruncated = text.length > MAX_CHARACTERS || (payload.text === null && payload.sizeBytes > MAX_BYTES)
+  return <PayloadText kind={payload.kind} text={text.slice(0, MAX_CHARACTERS)} isTruncated={isTruncated} />
+}

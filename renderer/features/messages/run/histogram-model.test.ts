@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest'
+import { barIndexAt, countMatchesPerBar, estimateScannedBars, timeRangeOf } from './histogram-model.ts'
+
+const bars = { fromMs: 1_000, toMs: 2_000, counts: [10, 0, 10, 30, 10] }
+
+describe('the time histogram', () => {
+  it('marks bars as scanned, starting at the newest or oldest bar depending on the scan order', () => {
+    expect(estimateScannedBars(bars, { readCount: 40, order: 'newest' })).toEqual([
+      false,
+      false,
+      false,
+      true,
+      true,
+    ])
+    expect(estimateScannedBars(bars, { readCount: 20, order: 'oldest' })).toEqual([
+      true,
+      false,
+      true,
+      false,
+      false,
+    ])
+    expect(estimateScannedBars(bars, { readCount: 0, order: 'newest' })).not.toContain(true)
+    expect(estimateScannedBars(bars, { readCount: 60, order: 'newest' })).toEqual([
+      true,
+      false,
+      true,
+      true,
+      true,
+    ])
+  })
+
+  it('counts the matches of each bar, and ignores matches outside of the histogram', () => {
+    const rows = [999, 1_000, 1_199, 1_200, 1_999, 2_000, '1700000000000123456'].map((timestampMs) => ({
+      timestampMs,
+    }))
+    expect(countMatchesPerBar(bars, rows)).toEqual([2, 1, 0, 0, 1])
+  })
+
+  it('returns the same time range whether the user selects left to right or right to left', () => {
+    expect(timeRangeOf(bars, [1, 2])).toEqual({ fromMs: 1_200, toMs: 1_600 })
+    expect(timeRangeOf(bars, [2, 1])).toEqual({ fromMs: 1_200, toMs: 1_600 })
+    expect(barIndexAt({ ...bars, counts: [] }, 1_500)).toBeNull()
+  })
+})

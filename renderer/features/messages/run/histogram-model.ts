@@ -1,0 +1,102 @@
+/**
+ * Calculations for the time histogram of the message browser: which bars the scan has read, the filter matches per bar,
+ * and the SVG paths.
+ */
+import type { RecordPreview } from '#contract/messages'
+
+export interface TimeBars {
+  readonly fromMs: number
+  readonly toMs: number
+  /** Number of records in each bar. */
+  readonly counts: readonly number[]
+}
+
+/**
+ * Estimates for each bar whether the scan has covered it. A scan proceeds in time order, so the covered bars are
+ * contiguous and start at the oldest or newest bar.
+ */
+export function estimateScannedBars(
+  { counts }: TimeBars,
+  { readCount, order }: { readonly readCount: number; readonly order: 'newest' | 'oldest' },
+): readonly boolean[] {
+  const isBarScanned = counts.map(() => false)
+  let remainingCount = readCount
+  for (let step = 0; step < counts.length && remainingCount > 0; step += 1) {
+    const barIndex = order === 'newest' ? counts.length - 1 - step : step
+    const count = counts[barIndex] ?? 0
+    if (count > 0) isBarScanned[barIndex] = remainingCount >= count / 2
+    remainingCount -= count
+  }
+  return isBarScanned
+}
+
+/** Returns the number of matches in each bar. */
+export function countMatchesPerBar(
+  bars: TimeBars,
+  rows: readonly Pick<RecordPreview, 'timestampMs'>[],
+): readonly number[] {
+  const matchCounts = bars.counts.map(() => 0)
+  for (const { timestampMs } of rows) {
+    const barIndex = barIndexAt(bars, Number(timestampMs))
+    if (barIndex !== null) matchCounts[barIndex] = (matchCounts[barIndex] ?? 0) + 1
+  }
+  return matchCounts
+}
+
+/** Returns the index of the bar for a time, or null if the time is outside of the histogram. */
+export function barIndexAt({ fromMs, toMs, counts }: TimeBars, atMs: number): number | null {
+  if (atMs < fromMs || atMs >= toMs || counts.length === 0) return null
+  return Math.min(counts.length - 1, Math.floor(((atMs - fromMs) / (toMs - fromMs)) * counts.length))
+}
+
+/** Returns the time range that a selection of bars covers. The two bar indexes can be in either order. */
+export function timeRangeOf(
+  { fromMs, toMs, counts }: TimeBars,
+  [first, last]: readonly [number, number],
+): { readonly fromMs: number; readonly toMs: number } {
+  const barDurationMs = (toMs - fromMs) / counts.length
+  const [start, end] = first <= last ? [first, last] : [last, first]
+  return {
+    fromMs: Math.floor(fromMs + start * barDurationMs),
+    toMs: Math.ceil(fromMs + (end + 1) * barDurationMs),
+  }
+}
+
+/** Distance from the start of one bar to the start of the next, in SVG units. */
+export const BAR_STEP = 5
+const BAR_WIDTH = 4
+/** Record bars are drawn above this y position, and match bars below it. */
+const BASELINE_Y = 17
+const MAX_HEIGHT = 16
+const MAX_MATCH_HEIGHT = 9
+const MIN_MATCH_HEIGHT = 4
+
+/**
+ * Returns the SVG path for the record bars that `isIncluded` selects. The bars are drawn above the baseline. A bar with
+ * any records is at least one unit high.
+ */
+export function recordBarsPath(counts: readonly number[], isIncluded: (barIndex: number) => boolean): string {
+  const maxCount = Math.max(1, ...counts)
+  return counts
+    .map((count, barIndex) => {
+      if (count <= 0 || !isIncluded(barIndex)) return ''
+      return rectangle(barIndex, BASELINE_Y, -Math.max(1, Math.round((count / maxCount) * MAX_HEIGHT)))
+    })
+    .join('')
+}
+
+/** Returns the SVG path for the match bars, which are drawn below the baseline. */
+export function matchBarsPath(matchCounts: readonly number[]): string {
+  const maxCount = Math.max(1, ...matchCounts)
+  return matchCounts
+    .map((count, barIndex) => {
+      if (count <= 0) return ''
+      const height = Math.round((count / maxCount) * (MAX_MATCH_HEIGHT - MIN_MATCH_HEIGHT)) + MIN_MATCH_HEIGHT
+      return rectangle(barIndex, BASELINE_Y + 1, height)
+    })
+    .join('')
+}
+
+function rectangle(barIndex: number, top: number, height: number): string {
+  return `M${barIndex * BAR_STEP} ${top}v${height}h${BAR_WIDTH}v${-height}z`
+}

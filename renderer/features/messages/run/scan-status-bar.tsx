@@ -1,0 +1,191 @@
+/**
+ * The scan status bar below the filter field. It shows the record count, a histogram, the progress, and buttons that
+ * control the scan.
+ */
+import { useQuery } from '@tanstack/react-query'
+import { Pause, Play, Square } from 'lucide-react'
+import { useMemo } from 'react'
+import type { Histogram, ScanInput } from '#contract/messages'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { topicQueries } from '../../../domain/queries.ts'
+import { formatRate } from '../../../lib/format-bytes.ts'
+import { formatDuration } from '../../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../../lib/format-number.ts'
+import { Button } from '../../../ui/button.tsx'
+import { liveBars, recentRate } from '../scan/live-series.ts'
+import { failedPartitions, recordsBehind, type ScanModel } from '../scan/scan-model.ts'
+import { countText } from '../scan/scan-text.ts'
+import type { Scan } from '../scan/use-scan.ts'
+import { countMatchesPerBar, estimateScannedBars, type TimeBars } from './histogram-model.ts'
+import { TimeHistogram } from './time-histogram.tsx'
+import './scan-status-bar.css'
+
+export interface ScanStatusBarProps {
+  readonly scan: Scan
+  readonly isFiltered: boolean
+  readonly histogram: Histogram | null
+  readonly onSelectTimeRange: (timeRange: { readonly fromMs: number; readonly toMs: number }) => void
+}
+
+export function ScanStatusBar(props: ScanStatusBarProps) {
+  const { scan, isFiltered } = props
+  const { model, state } = scan
+  const isLive = scan.input?.from.type === 'live'
+  return (
+    <div className="run-row" role="region" aria-label="Progress">
+      <strong role="status" className="run-count">
+        {countText(scan, isFiltered)}
+      </strong>
+      {isLive ? <LiveHistogram {...props} /> : <RangeHistogram {...props} />}
+      <span className="secondary nowrap">
+        {isLive ? <LiveProgress scan={scan} /> : <ReadProgress {...props} />}
+      </span>
+      <span className="run-buttons">
+        {state === 'running' && (
+          <Button icon={<Pause size={13} />} onClick={scan.pause}>
+            Pause
+          </Button>
+        )}
+        {state === 'paused' && (
+          <Button icon={<Play size={13} />} onClick={scan.continue}>
+            Continue
+          </Button>
+        )}
+        {(state === 'running' || state === 'paused') && (
+          <Button icon={<Square size={13} />} title="Ctrl ." onClick={scan.stop}>
+            Stop
+          </Button>
+        )}
+        {state === 'ended' && !isLive && model.rest.length > 0 && <ReadMoreButton {...props} />}
+      </span>
+    </div>
+  )
+}
+
+/** The button that continues a scan that was stopped or has reached its limit. */
+function ReadMoreButton({ scan, isFiltered, histogram }: ScanStatusBarProps) {
+  const { model, input } = scan
+  const remainingCount = histogram === null ? null : Math.max(0, histogram.recordCount - model.scannedRecords)
+  const hasHitSearchLimit = isFiltered && input?.readLimit !== null && model.end === 'limit'
+  if (hasHitSearchLimit) {
+    return (
+      <Button onClick={scan.readMore}>
+        Search {remainingCount === null ? 'the rest' : `${formatInteger(remainingCount)} more`}
+      </Button>
+    )
+  }
+  return (
+    <Button icon={model.end === null ? <Play size={13} /> : undefined} onClick={scan.readMore}>
+      {model.end === null ? 'Continue' : 'Read more'}
+    </Button>
+  )
+}
+
+function RangeHistogram({ scan, histogram, isFiltered, onSelectTimeRange }: ScanStatusBarProps) {
+  const { model, input } = scan
+  const order = input?.order ?? 'newest'
+  const readCount = model.scannedRecords
+  const isBarScanned = useMemo(
+    () => (histogram === null ? [] : estimateScannedBars(histogram, { readCount, order })),
+    [histogram, readCount, order],
+  )
+  const matchCounts = useMemo(
+    () => (histogram === null || !isFiltered ? [] : countMatchesPerBar(histogram, model.rows)),
+    [histogram, isFiltered, model.rows],
+  )
+  if (histogram === null || histogram.counts.length === 0) return <span className="fill" />
+  return (
+    <TimeHistogram
+      bars={histogram}
+      isBarScanned={isBarScanned}
+      matchCounts={matchCounts}
+      onSelectTimeRange={onSelectTimeRange}
+    />
+  )
+}
+
+const NO_BARS: readonly boolean[] = []
+
+function LiveHistogram({ scan, isFiltered }: ScanStatusBarProps) {
+  const bars = useMemo(() => liveBars(scan.samples), [scan.samples])
+  const isBarScanned = useMemo(() => bars?.counts.map(() => true) ?? NO_BARS, [bars])
+  if (bars === null) return <span className="fill" />
+  const visibleBars: TimeBars = bars
+  return (
+    <TimeHistogram
+      bars={visibleBars}
+      isBarScanned={isBarScanned}
+      matchCounts={isFiltered ? bars.matches : []}
+      onSelectTimeRange={null}
+    />
+  )
+}
+
+/** Shows the rate and lag of a live tail, for example `2 480 rec/s · 38 records behind`. */
+function LiveProgress({ scan }: { readonly scan: Scan }) {
+  const { state, model, samples, input } = scan
+  if (state === 'paused' && input !== null) return <PausedProgress model={model} input={input} />
+  if (state !== 'running') return 'Stopped'
+  const failedCount = failedPartitions(model).length
+  // The lag cannot be calculated if a partition is unreadable, because its end offset is unknown.
+  const lag =
+    failedCount > 0
+      ? `${plural(failedCount, 'partition')} not readable`
+      : lagText(recordsBehind(model.partitions))
+  const rate = recentRate(samples)
+  return (
+    <span title="Recent read rate, and the number of records that have not been read yet">
+      {rate === null ? lag : `${formatRate(rate)} · ${lag}`}
+    </span>
+  )
+}
+
+/**
+ * Shows the lag of a paused live tail, for example `Paused, 1 204 records behind`. A paused scan receives no events, so
+ * this component fetches the end offsets.
+ */
+function PausedProgress({ model, input }: { readonly model: ScanModel; readonly input: ScanInput }) {
+  const { data } = useQuery(topicQueries.get(useClient(), input.connectionId, input.topic))
+  const endOffsets = new Map(data?.partitions.map(({ partition, endOffset }) => [partition, endOffset]))
+  const lagRecords = recordsBehind(
+    model.partitions.map(({ partition, position, toOffset }) => ({
+      position,
+      toOffset: Math.max(toOffset, endOffsets.get(partition) ?? 0),
+    })),
+  )
+  return `Paused, ${lagText(lagRecords)}`
+}
+
+function lagText(lagRecords: number): string {
+  return lagRecords === 0 ? 'up to date' : `${plural(lagRecords, 'record')} behind`
+}
+
+/** Shows the scan progress, for example `1 305 885 of 2 418 306 read · 2 s left`. */
+function ReadProgress({ scan, histogram }: ScanStatusBarProps) {
+  const { model, state, input } = scan
+  const readCountText = formatInteger(model.scannedRecords)
+  const rangeRecordCount = histogram === null ? null : Math.max(histogram.recordCount, model.scannedRecords)
+  if (state === 'idle' || (state === 'failed' && model.scannedRecords === 0)) return ''
+  if (model.end === 'end') {
+    const { length: partitionCount } = model.partitions
+    const { length: failedCount } = failedPartitions(model)
+    if (failedCount > 0)
+      return `${readCountText} read, ${partitionCount - failedCount} of ${plural(partitionCount, 'partition')}`
+    return model.scannedRecords === 0 ? '' : `All ${readCountText} read`
+  }
+  if (rangeRecordCount === null) return `${readCountText} read`
+  const recordsToRead =
+    input?.readLimit === null || state !== 'running'
+      ? rangeRecordCount
+      : Math.min(rangeRecordCount, input?.readLimit ?? rangeRecordCount)
+  const progress = `${readCountText} of ${formatInteger(recordsToRead)} read`
+  const remainingMs =
+    (model.elapsedMs * (recordsToRead - model.scannedRecords)) / Math.max(1, model.scannedRecords)
+  const showsTimeLeft = state === 'running' && model.elapsedMs > MIN_ESTIMATE_MS && remainingMs >= 1_000
+  return showsTimeLeft
+    ? `${progress} · ${formatDuration(Math.round(remainingMs / 1_000) * 1_000)} left`
+    : progress
+}
+
+/** Minimum scan duration before the remaining time is shown, because earlier estimates are unreliable. */
+const MIN_ESTIMATE_MS = 500

@@ -1,0 +1,83 @@
+/**
+ * Evaluates a filter against rows that are already loaded. A row contains only a preview of its record, so the result
+ * can be unknown.
+ */
+import { findJsonValue, jsonScalarText } from '#contract/json-outline'
+import type { FilterTarget, PayloadPreview, RecordFilter, RecordPreview } from '#contract/messages'
+import { compileTextPredicate } from '#contract/text-predicate'
+
+/** Returns whether the row matches, or null if its preview is not enough to decide. */
+export type RowPredicate = (row: RecordPreview) => boolean | null
+
+export function compileRowPredicate(filter: RecordFilter): RowPredicate {
+  // Leave regular expressions to the back end, which enforces a time limit. Here they could freeze the UI.
+  if (filter.operator === 'matches') return () => null
+  const test = compileTextPredicate(filter)
+  const isSubstringSearch = filter.operator === 'contains'
+  return (row) => {
+    const { texts, isComplete } = textsOf(row, filter.target, isSubstringSearch)
+    const isMatch = texts.some(test) ? true : isComplete ? false : null
+    return isMatch === null ? null : isMatch !== filter.isNegated
+  }
+}
+
+interface FilterInput {
+  readonly texts: readonly string[]
+  /**
+   * True if `texts` contains everything that the filter must compare. False if the preview is truncated or lacks that
+   * data.
+   */
+  readonly isComplete: boolean
+}
+
+const NO_TEXTS: FilterInput = { texts: [], isComplete: true }
+const UNKNOWN: FilterInput = { texts: [], isComplete: false }
+
+/**
+ * Returns the texts of a row that a filter compares. If `isSubstringSearch` is true (the `contains` operator), truncated
+ * previews are included, because they can contain the search text.
+ */
+function textsOf(row: RecordPreview, target: FilterTarget, isSubstringSearch: boolean): FilterInput {
+  const completeText = (text: string | number): FilterInput => ({ texts: [String(text)], isComplete: true })
+  switch (target.type) {
+    case 'partition':
+      return completeText(row.partition)
+    case 'offset':
+      return completeText(row.offset)
+    case 'time':
+      return completeText(row.timestampMs)
+    case 'key':
+    case 'value':
+      return payloadTexts(row[target.type], isSubstringSearch)
+    case 'any': {
+      const keyAndValueTexts = [
+        payloadTexts(row.key, isSubstringSearch),
+        payloadTexts(row.value, isSubstringSearch),
+      ]
+      return {
+        texts: keyAndValueTexts.flatMap(({ texts }) => texts),
+        isComplete: row.headerCount === 0 && keyAndValueTexts.every(({ isComplete }) => isComplete),
+      }
+    }
+    case 'header':
+      return row.headerCount === 0 ? NO_TEXTS : UNKNOWN
+    case 'field':
+      return fieldTexts(row.value, target.path)
+  }
+}
+
+function payloadTexts({ kind, text, isTruncated }: PayloadPreview, isSubstringSearch: boolean): FilterInput {
+  if (kind === 'null') return NO_TEXTS
+  if (kind === 'binary') return UNKNOWN
+  if (isTruncated) return isSubstringSearch ? { texts: [text], isComplete: false } : UNKNOWN
+  return { texts: [text], isComplete: true }
+}
+
+function fieldTexts({ kind, text, isTruncated }: PayloadPreview, path: readonly string[]): FilterInput {
+  if (kind === 'null' || kind === 'empty' || kind === 'text') return NO_TEXTS
+  if (kind === 'binary') return UNKNOWN
+  const span = findJsonValue(text, path)
+  if (span !== null && (span.end < text.length || !isTruncated))
+    return { texts: [jsonScalarText(text, span)], isComplete: true }
+  return isTruncated ? UNKNOWN : NO_TEXTS
+}

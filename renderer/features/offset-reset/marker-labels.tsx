@@ -1,0 +1,59 @@
+import { useSettings } from '../../domain/settings-context.tsx'
+import { cx } from '../../lib/cx.ts'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { formatDate, formatTimeOfDay } from '../../lib/format-time.ts'
+import { positionOf, type TimeAxis } from './time-axis.ts'
+
+export interface MarkerLabelsProps {
+  readonly axis: TimeAxis
+  readonly earliestMs: number
+  readonly commonTimeMs: number | null
+  /** The earliest timestamp among the committed offsets of the selected partitions. */
+  readonly committedMs: number | null
+  readonly isApplied: boolean
+}
+
+/**
+ * Minimum distances in px between the markers of the committed and the new offset. From `MIN_LABELS_PX`, their labels
+ * are shown. From `MIN_EFFECT_PX`, the duration between them is shown too.
+ */
+const MIN_LABELS_PX = 118
+const MIN_EFFECT_PX = 270
+const MIN_EARLIEST_PX = 110
+
+/** Labels the markers for the committed and new offsets, directly above the partition timelines. */
+export function MarkerLabels({ axis, earliestMs, commonTimeMs, committedMs, isApplied }: MarkerLabelsProps) {
+  const { timeZone } = useSettings().settings
+  const newMs = commonTimeMs === null ? null : Math.min(axis.toMs, Math.max(commonTimeMs, earliestMs))
+  const newPx = commonTimeMs === null ? null : positionOf(commonTimeMs, axis)
+  const committedPx = committedMs === null ? null : positionOf(committedMs, axis)
+  const firstPx = Math.min(newPx ?? axis.widthPx, committedPx ?? axis.widthPx)
+  const date = formatDate(earliestMs, timeZone)
+  const earliestText =
+    date === formatDate(axis.toMs, timeZone) ? formatTimeOfDay(earliestMs, timeZone).slice(0, 5) : date
+  const labels = isApplied ? ['Committed', 'Before'] : ['New', 'Committed']
+  const hasBothMarkers = newPx !== null && committedPx !== null
+  const distancePx = hasBothMarkers ? Math.abs(newPx - committedPx) : 0
+  const isSkip = hasBothMarkers && newPx > committedPx
+  const effectText = `${formatDuration(Math.round(Math.abs((newMs ?? 0) - (committedMs ?? 0)) / 1_000) * 1_000)} ${isSkip ? 'skipped' : 'read again'}`
+  return (
+    <span className="reset-names">
+      {earliestMs < axis.fromMs && firstPx > MIN_EARLIEST_PX && (
+        <span className="muted">‹ Earliest {earliestText}</span>
+      )}
+      {newPx !== null && <span className="lane-flag-line" style={{ left: newPx }} />}
+      {hasBothMarkers && distancePx >= MIN_LABELS_PX && (
+        <span
+          className={cx('reset-span', isSkip && 'reset-span--skip')}
+          style={{ left: firstPx, width: distancePx }}
+        >
+          <span>{isSkip ? labels[1] : labels[0]}</span>
+          <i />
+          {distancePx >= MIN_EFFECT_PX && effectText}
+          {distancePx >= MIN_EFFECT_PX && <i />}
+          <span>{isSkip ? labels[0] : labels[1]}</span>
+        </span>
+      )}
+    </span>
+  )
+}

@@ -1,0 +1,38 @@
+/** The initial text of a new schema. */
+import type { SchemaText, SchemaType } from '#contract/schemas'
+
+/** Returns a valid schema with one field. The name of the record comes from the subject: `order-items-value` gives `OrderItems`. */
+export function exampleSchema(type: SchemaType, subject: string): SchemaText {
+  return { type, text: TEMPLATES[type](recordName(subject)), references: [] }
+}
+
+const TEMPLATES: Readonly<Record<SchemaType, (name: string) => string>> = {
+  AVRO: (name) => `{
+  "type": "record",
+  "name": "${name}",
+  "fields": [
+    { "name": "id", "type": "long" }
+  ]
+}`,
+  JSON: (name) => `{
+  "$schema": "http://json-schema.org/draft-07/schema#",
+  "title": "${name}",
+  "type": "object",
+  "properties": {
+    "id": { "type": "integer" }
+  },
+  "required": ["id"]
+}`,
+  PROTOBUF: (name) => `syntax = "proto3";
+
+message ${name} {
+  int64 id = 1;
+}
+`,
+}
+
+function recordName(subject: string): string {
+  const words = subject.replace(/-(?:key|value)$/, '').match(/[a-z0-9]+/gi) ?? []
+  const name = words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('')
+  return /^[a-z]/i.test(name) ? name : `Record${name}`
+}

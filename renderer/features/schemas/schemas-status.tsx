@@ -1,0 +1,54 @@
+import { Age } from '../../domain/age.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { StateDot } from '../../ui/badge.tsx'
+import { Stat } from '../../ui/page.tsx'
+import { StatusBarText } from '../../ui/slots.tsx'
+import type { TypeCounts } from './subject-row.ts'
+
+export interface SchemasStatusBarProps {
+  readonly shownCount: number
+  readonly totalCount: number
+  readonly url: string | null
+  readonly updatedAtMs: number
+  /** The error of the last request, or null. */
+  readonly error: unknown
+}
+
+/** Shows the number of subjects, the registry and the age of the data in the status bar. */
+export function SchemasStatusBar({ shownCount, totalCount, url, updatedAtMs, error }: SchemasStatusBarProps) {
+  if (updatedAtMs === 0) return null
+  return (
+    <StatusBarText>
+      <span>
+        {shownCount === totalCount
+          ? plural(totalCount, 'subject')
+          : `${formatInteger(shownCount)} of ${plural(totalCount, 'subject')}`}
+      </span>
+      {url !== null && <span>{url}</span>}
+      {error !== null && <span title={errorMessage(error)}>Out of date: the registry does not respond</span>}
+      <Age atMs={updatedAtMs} />
+    </StatusBarText>
+  )
+}
+
+interface SchemasSummaryProps {
+  readonly count: number
+  readonly counts: TypeCounts | null
+}
+
+export function SchemasSummary({ count, counts }: SchemasSummaryProps) {
+  return (
+    <>
+      <Stat label={count === 1 ? 'subject' : 'subjects'}>{formatInteger(count)}</Stat>
+      {counts !== null && count > 0 && (
+        <Stat label={counts.versionCount === 1 ? 'version' : 'versions'}>
+          {formatInteger(counts.versionCount)}
+        </Stat>
+      )}
+      {counts !== null && counts.errorCount > 0 && (
+        <StateDot tone="bad" label={`${formatInteger(counts.errorCount)} cannot be read`} />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,73 @@
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Difference } from '../broker/handlers/differences.ts'
+import type { HandlerTable } from '../broker/handlers/handler.ts'
+import type { ApiSchema } from '../broker/wire/schema/schema-dsl.ts'
+import type { Generation } from './generate-files.ts'
+import { loadApiSchemas } from './generate-protocol.ts'
+import { renderApi } from './generate-protocol-docs.ts'
+
+/**
+ * Generates `docs/reference/protocol.md`: the supported APIs with their versions, and every deliberate difference
+ * from Apache Kafka. The handler tables import the generated codecs, so this generator runs last and imports the tables
+ * dynamically.
+ */
+export async function generateProtocolReference(root: string): Promise<Generation> {
+  const load = (file: string) => import(pathToFileURL(join(root, 'broker/handlers', file)).href)
+  const { brokerTable, controllerTable } = (await load('table.ts')) as {
+    brokerTable: HandlerTable<never>
+    controllerTable: HandlerTable<never>
+  } // the file exports these values
+  const { DIFFERENCES } = (await load('differences.ts')) as { DIFFERENCES: readonly Difference[] }
+  const text = renderProtocolPage({
+    schemas: await loadApiSchemas(root),
+    brokerTable,
+    controllerTable,
+    differences: DIFFERENCES,
+  })
+  return { files: [{ path: 'docs/reference/protocol.md', text }], ownedFolders: [] }
+}
+
+interface ProtocolInfo {
+  readonly schemas: readonly ApiSchema[]
+  readonly brokerTable: HandlerTable<never>
+  readonly controllerTable: HandlerTable<never>
+  readonly differences: readonly Difference[]
+}
+
+/** The text of `docs/reference/protocol.md`. */
+export function renderProtocolPage(protocol: ProtocolInfo): string {
+  const { schemas, brokerTable, controllerTable, differences } = protocol
+  const supportedApis = schemas.filter(({ key }) => brokerTable.has(key) || controllerTable.has(key))
+  const names = new Map(schemas.map(({ key, name }) => [key, name]))
+  return [
+    '<!-- Generated from broker/wire/schema and broker/handlers by scripts/generate-protocol-reference.ts; do not edit. -->',
+    '# Protocol',
+    '',
+    'The APIs that brokers and controllers of the local cluster support. ApiVersions responses list the same APIs.',
+    '',
+    '| key | name | broker | controller | flexible | sent by | purpose |',
+    '|--:|---|---|---|---|---|---|',
+    ...supportedApis.map(
+      (schema) =>
+        `| ${schema.key} | [${schema.name}](#${schema.name.toLowerCase()}) | ${formatVersionRange(brokerTable, schema.key)} | ${formatVersionRange(controllerTable, schema.key)} | ${schema.flexible} | ${schema.internal === true ? 'nodes' : 'clients'} | ${schema.doc} |`,
+    ),
+    '',
+    '## What differs from Apache Kafka',
+    '',
+    'All deliberate differences. Any other difference is a bug.',
+    '',
+    ...differences.map(({ key, text }) => {
+      const name = key === null ? undefined : names.get(key)
+      return name === undefined ? `- ${text}` : `- **${name}.** ${text}`
+    }),
+    ...schemas.flatMap(renderApi),
+    '',
+  ].join('\n')
+}
+
+function formatVersionRange(table: HandlerTable<never>, key: number): string {
+  const versions = table.get(key)?.versions
+  if (versions === undefined) return ''
+  return versions.min === versions.max ? String(versions.min) : `${versions.min}-${versions.max}`
+}
