@@ -72,8 +72,9 @@ async function replicaSizeOnBroker(fixture: ClusterFixture, broker: number): Pro
 async function startWithLaggingFollower(
   topicConfigs: Record<string, string>,
   throttle: { readonly broker: string; readonly rateConfigName: string },
+  brokerConfigs: Record<string, string> = {},
 ): Promise<ClusterFixture> {
-  cluster = await ClusterFixture.start({ brokers: 2, configs: SHORT_TIMEOUTS })
+  cluster = await ClusterFixture.start({ brokers: 2, configs: { ...SHORT_TIMEOUTS, ...brokerConfigs } })
   const fixture = cluster
   await setConfigs(fixture, BROKER_RESOURCE, throttle.broker, { [throttle.rateConfigName]: '1' })
   await fixture.topic('orders', { assignment: [[1, 2]], configs: topicConfigs })
@@ -102,6 +103,24 @@ describe('a throttled replica', () => {
       await fixture.until(() => isInSync(fixture, 2))
     })
   }
+
+  it('receives no records at the end of a long poll while the leader throttle is exceeded', async () => {
+    const fixture = await startWithLaggingFollower(
+      { 'leader.replication.throttled.replicas': '*' },
+      { broker: '1', rateConfigName: 'leader.replication.throttled.rate' },
+      { 'replication.quota.window.size.seconds': '600' },
+    )
+    const fetchSizeAsFollower = async () => {
+      const topics = [
+        { topic: 'orders', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 20_000 }] },
+      ]
+      const request = { replicaId: 2, maxWaitMs: 20, minBytes: 1, sessionEpoch: -1, topics }
+      const { responses } = await fixture.call(fetch, request, { version: 12, broker: 1 })
+      return responses[0]?.partitions[0]?.records?.length
+    }
+    expect(await fetchSizeAsFollower()).toBeGreaterThan(10_000)
+    expect(await fetchSizeAsFollower()).toBe(0)
+  })
 
   it('replicates at full speed if `leader.replication.throttled.replicas` does not list the leader', async () => {
     const fixture = await startWithLaggingFollower(

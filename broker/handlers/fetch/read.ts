@@ -93,7 +93,6 @@ function readPartition(
     }
     const isThrottled =
       options.follower !== null &&
-      options.isFirstRead &&
       partition.isThrottledAsLeader &&
       !partition.isInSync(options.follower.brokerId) &&
       services.replicas.leaderQuota.isExceeded
