@@ -6,6 +6,7 @@
  */
 export type TimerProfile = 'kafka' | 'fast'
 
+/** The values of `--profile`. */
 export const TIMER_PROFILES: readonly TimerProfile[] = ['kafka', 'fast']
 
 /** The static broker configs of each profile. */

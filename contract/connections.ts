@@ -182,6 +182,7 @@ export const ConnectionSecrets = z.object({
 })
 export type ConnectionSecrets = z.infer<typeof ConnectionSecrets>
 
+/** The name of one secret of a connection, such as its password. */
 export const SecretName = ConnectionSecrets.keyof()
 export type SecretName = z.infer<typeof SecretName>
 

@@ -4,6 +4,7 @@
  * before the first error are found.
  */
 
+/** The types of JSON values. */
 export type JsonType = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null'
 
 /** The type and position of a value in JSON text. `start` is inclusive and `end` is exclusive. */
@@ -13,11 +14,13 @@ export interface JsonSpan {
   readonly end: number
 }
 
+/** A property of an object or an item of an array, with the position of its value in the text. */
 export interface JsonChild extends JsonSpan {
   /** The key, or the index in an array. */
   readonly name: string
 }
 
+/** The listed children of an object or array, and the total number of its children. */
 export interface JsonChildren {
   /** The first `limit` children. */
   readonly children: readonly JsonChild[]

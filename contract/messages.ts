@@ -39,9 +39,11 @@ export const PayloadFormat = z
   .or(ProtoSchema)
 export type PayloadFormat = z.infer<typeof PayloadFormat>
 
+/** The formats in which keys and values are decoded. */
 export const PayloadFormats = z.object({ key: PayloadFormat, value: PayloadFormat })
 export type PayloadFormats = z.infer<typeof PayloadFormats>
 
+/** Detects the format of each key and value. */
 export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
 
 /** Returns the key under which the `workspace` service stores the `PayloadFormats` of a topic. */
@@ -164,6 +166,7 @@ export const FilterTarget = z.discriminatedUnion('type', [
 ])
 export type FilterTarget = z.infer<typeof FilterTarget>
 
+/** The comparison of a record filter. `matches` uses a regular expression. */
 export const FilterOperator = z.enum([
   'contains',
   'equals',

@@ -80,9 +80,11 @@ export type ProducedRecord = z.infer<typeof ProducedRecord>
  */
 export const MAX_UNCONFIRMED_RECORDS = 1_000
 
-/** Limits of a run: the total number of records, the rate in records per second, and the number of distinct keys. */
+/** Maximum number of records in a produce run. */
 export const MAX_RUN_RECORDS = 100_000_000
+/** Maximum rate of a produce run, in records per second. */
 export const MAX_RUN_RATE = 1_000_000
+/** Maximum number of distinct keys in a produce run. */
 export const MAX_RUN_KEYS = 10_000_000
 
 const RunRate = z.number().int().min(1).max(MAX_RUN_RATE)

@@ -12,6 +12,7 @@ export const MAX_SCHEMA_CHARACTERS = 2_000_000
  */
 export const MAX_SAMPLED_TOPICS = 100
 
+/** The format of a schema, as in `schemaType` of the registry's REST API. */
 export const SchemaType = z.enum(['AVRO', 'JSON', 'PROTOBUF'])
 export type SchemaType = z.infer<typeof SchemaType>
 

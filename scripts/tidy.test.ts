@@ -48,6 +48,11 @@ describe('tidy', () => {
       'finish the work',
     ],
     ['a focused test', { 'broker/log/a.test.ts': `it.only('x', f)` }, 'focused'],
+    [
+      'an export without a doc comment',
+      { 'broker/log/a.ts': '/** A. */\nexport const a = 1\nexport const b = 2' },
+      'doc comment to b',
+    ],
     ['a long file', { 'broker/log/a.ts': 'x\n'.repeat(601) }, 'split it'],
     ['a handler without a schema', { 'broker/handlers/99-nothing.ts': '' }, 'no schema'],
     [

@@ -82,12 +82,16 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
 const UNFINISHED_WORK_MARKERS = new RegExp(
   `\\b(${['TO', 'FIX'].map((start) => `${start}${start === 'TO' ? 'DO' : 'ME'}`).join('|')}|XXX)\\b`,
 )
+/** Matches an export. The groups are the end of the preceding doc comment, if there is one, and the exported name. */
+const EXPORT_DECLARATION =
+  /(\*\/\n(?:\/\/.*\n)*)?^export (?:async |abstract )?(?:function\*?|class|const|interface|type) (\w+)/gm
 const FOCUSED_OR_SKIPPED_TEST = /\b(it|describe|test)\.(only|skip)\(/
 
 /** Returns one message for each violation. */
 export function findStyleViolations(tree: RepositoryTree): string[] {
   return [
     ...tree.files.flatMap((file) => checkFile(file)),
+    ...tree.files.flatMap((file) => checkDocComments(file)),
     ...checkHandlers(tree),
     ...checkContractServices(tree),
     ...checkAdrNumbers(tree),
@@ -118,6 +122,20 @@ function checkFile({ name, text }: SourceFile): string[] {
       ? [`${name}: a test is focused or skipped`]
       : []),
   ]
+}
+
+/**
+ * Checks that every export of `broker/` and `contract/` has a doc comment. If several exports have the same name, such as
+ * a zod schema and its type, only the first one needs a comment.
+ */
+function checkDocComments({ name, text }: SourceFile): string[] {
+  if (!/^(broker|contract)\//.test(name) || /\/generated\/|[.]test[.]ts$/.test(name)) return []
+  const seenExports = new Set<string>()
+  return [...text.matchAll(EXPORT_DECLARATION)].flatMap(([, commentEnd, exportName = '']) => {
+    const isRepeated = seenExports.has(exportName)
+    seenExports.add(exportName)
+    return commentEnd !== undefined || isRepeated ? [] : [`${name}: add a doc comment to ${exportName}`]
+  })
 }
 
 /** Checks that every request handler has a schema with the same file name, and a row in the protocol reference. */

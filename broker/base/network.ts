@@ -3,6 +3,7 @@
  * provides the real network; the simulator replaces it.
  */
 
+/** The reasons why a network operation can fail. */
 export type NetworkErrorCode =
   | 'REFUSED'
   | 'ADDRESS_IN_USE'

@@ -1,5 +1,4 @@
 /** Bytes in a kibibyte. */
-
 export const KIB = 1024
 /** Bytes in a mebibyte. */
 export const MIB = 1024 * KIB

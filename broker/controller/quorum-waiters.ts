@@ -6,6 +6,7 @@ interface WaitingFetch {
   readonly wake: () => void
 }
 
+/** Holds the long polls on the metadata log. */
 export class QuorumWaiters {
   readonly #clock: Clock
   readonly #waiters = new Set<WaitingFetch>()

@@ -56,6 +56,7 @@ import type { TransactionalProducer } from './records.ts'
 import { GroupShard } from './shard.ts'
 import type { ShareRequests } from './share/share-requests.ts'
 
+/** The dependencies of `GroupCoordinator`. */
 export interface GroupCoordinatorOptions {
   readonly runtime: Pick<Runtime, 'clock' | 'random'>
   readonly replicas: CoordinatorReplicas

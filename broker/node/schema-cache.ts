@@ -18,14 +18,16 @@ const SCHEMAS_TOPIC = '_schemas'
 /** Timeout for reading new schemas. After the timeout, the produced batch fails with a retriable error. */
 const READ_TIMEOUT_MS = 5_000
 
-export interface RegisteredSchemasOptions {
+/** The dependencies of `SchemaCache`. */
+export interface SchemaCacheOptions {
   readonly runtime: Runtime
   readonly logger: Logger
   readonly bootstrapServers: () => readonly string[]
 }
 
+/** Looks up registered schemas for schema validation. */
 export class SchemaCache implements SchemaLookup {
-  readonly #options: RegisteredSchemasOptions
+  readonly #options: SchemaCacheOptions
   #client: KafkaClient | null = null
   #consumer: Consumer | null = null
   /** The schema id of each version, by subject. */
@@ -40,7 +42,7 @@ export class SchemaCache implements SchemaLookup {
    */
   #nextRead: Promise<void> | null = null
 
-  constructor(options: RegisteredSchemasOptions) {
+  constructor(options: SchemaCacheOptions) {
     this.#options = options
   }
 

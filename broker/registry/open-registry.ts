@@ -22,6 +22,7 @@ const MAX_CONNECTIONS = 256
 const DEFAULT_PORT = 8_081
 const LAST_PORT = 8_180
 
+/** The cluster, the port and the security settings of a registry. */
 export interface RegistryOptions {
   readonly bootstrapServers: readonly string[]
   /** Use 0 for any free port. Use null for 8081 or, if that port is in use, the next free port. */
@@ -32,6 +33,7 @@ export interface RegistryOptions {
   readonly security?: RegistrySecurity | undefined
 }
 
+/** A registry that is serving requests. */
 export interface RunningRegistry {
   readonly port: number
   stop(): Promise<void>

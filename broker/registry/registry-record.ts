@@ -30,6 +30,7 @@ export type RegistryChange =
   | { readonly type: 'deleteSubject'; readonly subject: string; readonly version: number }
   | { readonly type: 'context'; readonly context: string; readonly exists: boolean }
 
+/** The bytes of a record in `_schemas`. A null value is a tombstone. */
 export interface EncodedRecord {
   readonly key: Buffer
   readonly value: Buffer | null

@@ -13,6 +13,7 @@ import { configRoutes, modeRoutes } from './settings-routes.ts'
 import { DEFAULT_CONTEXT, normalizeSubject, parseSubject, qualifyReferences } from './subject-name.ts'
 import { changeTags, findTags, TagRequest } from './tags/schema-tags.ts'
 
+/** Returns all HTTP routes of the registry. */
 export function registryRoutes(registry: Registry): readonly HttpRoute[] {
   const routes = [
     ...subjectRoutes(registry),

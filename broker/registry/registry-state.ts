@@ -14,6 +14,7 @@ const contextKeyOf = (subject: string) => {
   return context === DEFAULT_CONTEXT ? null : `:${context}:`
 }
 
+/** The schemas, configs and modes of all subjects. */
 export class RegistryState {
   readonly #versionsBySubject = new Map<string, Map<number, StoredSchema>>()
   readonly #configs = new Map<string | null, RegistryConfig>()

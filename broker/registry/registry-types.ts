@@ -1,8 +1,10 @@
 /** The registry's data types. Their names follow Confluent's REST API. */
 import { z } from 'zod'
 
+/** The values of `schemaType`. */
 export const SCHEMA_TYPES = ['AVRO', 'JSON', 'PROTOBUF'] as const
 
+/** The compatibility levels that the `/config` routes accept. */
 export const COMPATIBILITY_LEVELS = [
   'NONE',
   'BACKWARD',
@@ -15,7 +17,9 @@ export const COMPATIBILITY_LEVELS = [
 /** A compatibility level. The levels without the suffix `_TRANSITIVE` check only the latest version. */
 export type CompatibilityLevel = (typeof COMPATIBILITY_LEVELS)[number]
 
+/** The modes that a subject or the registry can have. */
 export const MODES = ['READWRITE', 'READONLY', 'READONLY_OVERRIDE', 'IMPORT', 'FORWARD'] as const
+/** The mode of a subject or of the registry. It determines which writes are allowed. */
 export type RegistryMode = (typeof MODES)[number]
 
 /** A reference to a schema in another subject. */

@@ -24,6 +24,7 @@ const LATEST_ALIASES: readonly VersionText[] = ['latest', '-1']
 
 type SchemaKeys = Pick<ParsedSchema, 'canonicalKey' | 'normalizedKey'>
 
+/** Implements the operations of the REST API. It stores every change in the `_schemas` topic. */
 export class Registry {
   readonly #log: SchemaLog
   readonly #parser: SchemaParser

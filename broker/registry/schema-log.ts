@@ -32,12 +32,14 @@ const POLL_MS = 500
 /** Timeout for reading and applying committed records. */
 const READ_TIMEOUT_MS = 15_000
 
+/** The dependencies of `SchemaLog`. */
 export interface SchemaLogOptions {
   readonly bootstrapServers: readonly string[]
   readonly runtime: KafkaClientOptions['runtime']
   readonly logger: Logger
 }
 
+/** Replays `_schemas` into `state`, and appends the changes of this registry. */
 export class SchemaLog {
   readonly state = new RegistryState()
   readonly #options: SchemaLogOptions

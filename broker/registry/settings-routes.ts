@@ -16,6 +16,7 @@ const settingsSubject = (request: HttpRequest) => normalizeSubject(request.param
 
 const ConfigInput = RegistryConfig.extend({ compatibility: z.string().nullish() })
 
+/** Returns the `/config` routes. */
 export function configRoutes(registry: Registry): readonly HttpRoute[] {
   const getSettings = (subject: string | null, includesInherited: boolean) => {
     const config = includesInherited
@@ -72,6 +73,7 @@ export function configRoutes(registry: Registry): readonly HttpRoute[] {
   ]
 }
 
+/** Returns the `/mode` routes. */
 export function modeRoutes(registry: Registry): readonly HttpRoute[] {
   /** `recursive=true` removes the mode overrides of all subjects in the registry or context. */
   const overrideRemovals = (request: HttpRequest, subject: string | null): readonly RegistryChange[] =>

@@ -6,6 +6,7 @@
 /** The context of subjects whose name contains no context. */
 export const DEFAULT_CONTEXT = '.'
 
+/** A subject name, split into its context and its name within that context. */
 export interface QualifiedSubject {
   /** The context name, which always starts with a dot. */
   readonly context: string
@@ -15,6 +16,7 @@ export interface QualifiedSubject {
   readonly name: string
 }
 
+/** Splits a subject name into context and name. A name without a prefix belongs to the default context. */
 export function parseSubject(text: string): QualifiedSubject {
   // Fast path: a request can parse thousands of names, and most have no context.
   if (!text.startsWith(':')) return { context: DEFAULT_CONTEXT, name: text }

@@ -1,6 +1,7 @@
 /** Parses JSON without rounding large integers, such as the default of a `long` field. */
 import { InvalidSchemaError } from './schema-source.ts'
 
+/** A value from `parseExactJson`. */
 export type JsonValue =
   | string
   | number

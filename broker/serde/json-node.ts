@@ -10,6 +10,7 @@ interface Range {
   readonly end: number
 }
 
+/** A parsed JSON value and its range in the text. */
 export type JsonNode = Range &
   (
     | { readonly kind: 'null' }
@@ -20,6 +21,7 @@ export type JsonNode = Range &
     | { readonly kind: 'object'; readonly entries: readonly JsonEntry[] }
   )
 
+/** One key of a JSON object and its value. */
 export interface JsonEntry {
   readonly key: string
   readonly value: JsonNode

@@ -2,6 +2,7 @@
 import type { ReferencedSchema, SchemaType } from './schema-source.ts'
 import type { TextSchema } from './text-schema.ts'
 
+/** The source text of a schema and of the schemas that it references. */
 export interface SchemaText {
   readonly type: SchemaType
   readonly text: string
@@ -9,6 +10,7 @@ export interface SchemaText {
   readonly references: readonly ReferencedSchema[]
 }
 
+/** Decodes and encodes the payloads of one schema. */
 export interface SchemaCodec {
   /** Decodes the bytes after the magic byte and schema id. Numbers are not rounded. @throws PayloadError. */
   decode(bytes: Buffer): string
@@ -38,6 +40,7 @@ export interface SchemaCodec {
   messageNameOf?(bytes: Buffer): string
 }
 
+/** Selects the Protobuf message type, and a reader schema that differs from the writer schema. */
 export interface CodecOptions {
   /**
    * The full name of the Protobuf message to encode. By default, the first message. Decoding does not need this option,

@@ -6,6 +6,7 @@
 /** The id of a schema in its registry, or its GUID. */
 export type SchemaKey = number | string
 
+/** A parsed frame: the id or GUID of the schema, and the size of the frame in bytes. */
 export interface SchemaFrame {
   readonly key: SchemaKey
   /** Number of bytes before the payload. */

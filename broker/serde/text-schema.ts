@@ -4,6 +4,7 @@
  */
 import type { JsonValue } from './exact-json.ts'
 
+/** The subset of JSON Schema that describes the JSON text of a payload. */
 export interface TextSchema {
   readonly $ref?: string
   readonly type?: string | readonly string[]

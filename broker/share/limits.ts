@@ -48,6 +48,7 @@ export const MAX_PERSIST_ATTEMPTS = 40
  * `MAX_PERSIST_BACKOFF_MS`.
  */
 export const PERSIST_BACKOFF_MS = 20
+/** The longest delay between two retries of a request to the share coordinator. */
 export const MAX_PERSIST_BACKOFF_MS = SECOND_MS
 
 /** Maximum number of pending requests from one broker to share coordinators. */

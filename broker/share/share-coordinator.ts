@@ -28,6 +28,7 @@ import {
 } from './state-store.ts'
 import type { SnapshotRule } from './state-table.ts'
 
+/** The dependencies of `ShareCoordinator`. */
 export interface ShareCoordinatorOptions {
   readonly clock: Clock
   readonly replicas: CoordinatorReplicas

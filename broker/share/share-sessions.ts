@@ -10,8 +10,9 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { MAX_SESSION_PARTITIONS } from './limits.ts'
 
-/** The session epochs that open and close a session. */
+/** The session epoch that opens a share session. */
 export const INITIAL_EPOCH = 0
+/** The session epoch that closes a share session. */
 export const FINAL_EPOCH = -1
 
 const MAX_EPOCH = 0x7fff_ffff

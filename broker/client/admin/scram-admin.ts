@@ -46,6 +46,7 @@ export async function setScramPassword(
   })
 }
 
+/** Removes a user's password for one SCRAM mechanism (AlterUserScramCredentials). Rejects with KafkaError. */
 export function deleteScramCredential(
   core: ClientCore,
   { user, mechanism }: { readonly user: string; readonly mechanism: ScramName },

@@ -40,6 +40,7 @@ interface OpenBatch {
   repeatsRecord: boolean
 }
 
+/** Reads the records of one partition in a fetch response, in offset order. */
 export class FetchedBatches {
   /** Compressed size of all batches. */
   readonly sizeBytes: number

@@ -71,6 +71,7 @@ export interface ReadFailure {
   readonly isPermanent: boolean
 }
 
+/** The isolation level, time limits and callbacks of a `RecordReader`. */
 export interface RecordReaderOptions {
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly isolation: Isolation
@@ -127,6 +128,7 @@ interface SentFetch {
   readonly seekCount: number
 }
 
+/** Fetches records from the partition leaders and buffers them until the caller reads them. */
 export class RecordReader {
   readonly #source: RecordSource
   readonly #options: RecordReaderOptions

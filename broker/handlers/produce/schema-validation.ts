@@ -46,6 +46,7 @@ export function topicsWithSchemaValidation(
   return topicsToValidate
 }
 
+/** Validates the produced batches, and returns an error for each batch that fails schema validation. */
 export async function findRejectedBatches(
   topics: readonly TopicToValidate[],
   { services }: RequestContext<BrokerServices>,

@@ -6,6 +6,7 @@ import { jsonSchemaFormat } from './json/json-schema-format.ts'
 import { protobufFormat } from './protobuf/protobuf-format.ts'
 import type { SchemaFormat } from './schema-format.ts'
 
+/** The parser and the compatibility rules for each schema type. */
 export const schemaFormats: Readonly<Record<SchemaType, SchemaFormat>> = {
   AVRO: avroFormat,
   JSON: jsonSchemaFormat,

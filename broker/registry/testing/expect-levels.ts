@@ -7,6 +7,7 @@ import { COMPATIBILITY_LEVELS, type CompatibilityLevel } from '../registry-types
 /** The minimum number of compatibility test cases for each schema type. */
 export const MIN_PAIR_COUNT = 300
 
+/** An old and a new schema, and the directions in which they are expected to be compatible. */
 export interface SchemaPair<Schema> {
   readonly previous: Schema
   readonly next: Schema

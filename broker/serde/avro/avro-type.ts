@@ -6,7 +6,9 @@ import type { JsonValue } from '../exact-json.ts'
 import type { DecimalType } from './decimal.ts'
 import type { TimeType } from './logical-time.ts'
 
+/** The names of Avro's primitive types. */
 export const PRIMITIVES = ['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string'] as const
+/** The name of a primitive Avro type. */
 export type Primitive = (typeof PRIMITIVES)[number]
 
 /** An Avro logical type. It determines how a value is displayed and entered. */
@@ -17,21 +19,25 @@ export type LogicalType =
   /** 12 bytes: months, days and milliseconds. */
   | { readonly name: 'duration' }
 
+/** A primitive Avro type, with its logical type if it has one. */
 export interface PrimitiveType {
   readonly kind: Primitive
   readonly logical?: LogicalType
 }
 
+/** An Avro array. */
 export interface ArrayType {
   readonly kind: 'array'
   readonly items: AvroType
 }
 
+/** An Avro map. Its keys are always strings. */
 export interface MapType {
   readonly kind: 'map'
   readonly values: AvroType
 }
 
+/** An Avro union. The binary encoding identifies a branch by its index. */
 export interface UnionType {
   readonly kind: 'union'
   readonly branches: readonly AvroType[]
@@ -45,12 +51,14 @@ interface NamedType {
   readonly aliases: readonly string[]
 }
 
+/** An Avro type whose values have a fixed number of bytes. */
 export interface FixedType extends NamedType {
   readonly kind: 'fixed'
   readonly sizeBytes: number
   readonly logical?: LogicalType
 }
 
+/** An Avro enum. A reader uses `defaultSymbol` for symbols that it does not know. */
 export interface EnumType extends NamedType {
   readonly kind: 'enum'
   readonly symbols: readonly string[]
@@ -58,6 +66,7 @@ export interface EnumType extends NamedType {
   readonly defaultSymbol: string | null
 }
 
+/** A field of an Avro record. `defaultValue` is undefined if the field has no default. */
 export interface RecordField {
   readonly name: string
   readonly aliases: readonly string[]
@@ -67,6 +76,7 @@ export interface RecordField {
   readonly doc?: string
 }
 
+/** An Avro record. Its fields are encoded in this order. */
 export interface RecordType extends NamedType {
   readonly kind: 'record'
   /**
@@ -76,6 +86,7 @@ export interface RecordType extends NamedType {
   readonly fields: readonly RecordField[]
 }
 
+/** Any Avro type. */
 export type AvroType = PrimitiveType | ArrayType | MapType | UnionType | FixedType | EnumType | RecordType
 
 /** Returns the full name of a named type, or the kind (such as `int`) of any other type. */

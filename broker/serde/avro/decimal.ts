@@ -1,5 +1,6 @@
 /** Avro decimals: a big-endian two's complement integer, multiplied by `10 ** -scale`. */
 
+/** The parameters of the logical type `decimal`. */
 export interface DecimalType {
   /** Maximum number of digits. */
   readonly precision: number

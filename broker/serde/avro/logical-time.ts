@@ -3,6 +3,7 @@ import { type Int64, toInt64 } from '../../base/int64.ts'
 
 const DAY_SECONDS = 86_400
 
+/** A logical type for a date, a time or a timestamp. */
 export interface TimeType {
   /** `local`: a timestamp without a time zone. */
   readonly kind: 'date' | 'time' | 'timestamp' | 'local'

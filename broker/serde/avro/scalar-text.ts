@@ -12,6 +12,7 @@ export function floatJson(value: number, isDouble: boolean): string {
   return isDouble || Number.isInteger(value) ? String(value) : shortestFloat(value)
 }
 
+/** Returns the JSON text of an `int` or `long`. Dates and times become strings if they can be formatted. */
 export function integerJson(value: Int64, { logical }: PrimitiveType): string {
   const time = logical?.name === 'time' ? formatTime(value, logical) : null
   return time === null ? String(value) : `"${time}"`

@@ -37,6 +37,7 @@ export function jsonTypesOf(type: AvroType): readonly JsonType[] {
 
 const hasWrappersCache = new WeakMap<UnionType, boolean>()
 
+/** Returns true if the JSON text of this union's values must name the branch. */
 export function hasWrappers(union: UnionType): boolean {
   const cachedResult = hasWrappersCache.get(union)
   if (cachedResult !== undefined) return cachedResult

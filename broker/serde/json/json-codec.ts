@@ -13,6 +13,7 @@ import { createValidator, describeValidationError, draftOf } from './schema-draf
 /** Returns the validation error and its location, or null for a valid value. */
 type Validate = (value: unknown) => { readonly reason: string; readonly path: readonly string[] } | null
 
+/** Creates the codec for a JSON Schema. The schema is compiled when it is first needed. */
 export function openJsonCodec(schema: SchemaText): SchemaCodec {
   let validate: Validate | null = null // compiled lazily, because compiling takes several milliseconds
   return {

@@ -9,6 +9,7 @@ import { assert } from '../../base/assert.ts'
 import type { JsonValue } from '../exact-json.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 
+/** The supported versions of the JSON Schema specification. */
 export type SchemaDraft = 'draft-04' | 'draft-06' | 'draft-07' | '2019-09' | '2020-12'
 
 /** The draft to assume if `$schema` is missing or unknown, as in Confluent's registry. */

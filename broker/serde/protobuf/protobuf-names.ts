@@ -30,6 +30,7 @@ export function messagesUsedBy(messages: readonly protobuf.Type[]): ReadonlySet<
   return usedMessages
 }
 
+/** Returns true if the field is declared in an `extend` block. */
 export function isExtension({ name, declaringField }: protobuf.Field): boolean {
   return Boolean(declaringField) || name.startsWith('.')
 }

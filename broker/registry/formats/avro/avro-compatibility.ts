@@ -22,6 +22,7 @@ const PROMOTIONS: Readonly<Partial<Record<AvroType['kind'], readonly AvroType['k
   string: ['bytes'],
 }
 
+/** Returns the reasons why `reader` cannot read data written with `writer`. The list is empty if it can. */
 export function findReadProblems(reader: AvroType, writer: AvroType): readonly Incompatibility[] {
   return new Comparison().compare(reader, writer, '')
 }

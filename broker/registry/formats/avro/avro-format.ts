@@ -7,10 +7,12 @@ import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { findReadProblems } from './avro-compatibility.ts'
 import { resolveReferences } from './resolve-references.ts'
 
+/** A parsed Avro schema with its root type. */
 export interface AvroSchema extends ParsedSchema {
   readonly root: AvroType
 }
 
+/** Parses, normalizes and compares Avro schemas. */
 export const avroFormat: SchemaFormat<AvroSchema> = {
   type: 'AVRO',
   parse: (text, references) => {

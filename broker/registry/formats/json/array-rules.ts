@@ -39,6 +39,7 @@ export interface ArrayPair {
   readonly nextShape: ArrayShape
 }
 
+/** Reports the incompatibilities between an old and a new array schema. */
 export function compareArrays(context: RuleContext, pair: ArrayPair): void {
   const { previous, next, previousShape, nextShape } = pair
   const { pointer } = next

@@ -24,6 +24,7 @@ interface SchemaPair {
   readonly dependents: Set<SchemaPair>
 }
 
+/** Computes and caches whether pairs of schemas are compatible. */
 export class CompatibilityVerdicts {
   readonly #rules: CompatibilityRules
   readonly #pairs = new Map<SchemaNode, Map<SchemaNode, SchemaPair>>()

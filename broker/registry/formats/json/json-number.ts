@@ -4,6 +4,7 @@ import { isExactNumber, type JsonValue } from '../../../serde/exact-json.ts'
 /** The tolerated relative error of a division: in JavaScript, `0.3 / 0.1` is slightly less than 3. */
 const DIVISION_TOLERANCE = 1e-9
 
+/** Returns true for a JavaScript number, or for a large number that `parseExactJson` stored as a string. */
 export function isJsonNumber(value: JsonValue | undefined): value is string | number {
   return typeof value === 'number' || (value !== undefined && isExactNumber(value))
 }
@@ -24,6 +25,7 @@ export function compareNumbers(a: string | number, b: string | number): number {
   return isLess === numberA > 0 ? -1 : 1
 }
 
+/** Returns true if `value` is a non-zero multiple of `divisor`. Tolerates floating-point rounding errors. */
 export function isMultipleOf(value: string | number, divisor: string | number): boolean {
   const ratio = Number(numberText(value)) / Number(numberText(divisor))
   const nearestInteger = Math.round(ratio)

@@ -4,8 +4,10 @@
  */
 import type { JsonValue } from '../../../serde/exact-json.ts'
 
+/** A JSON object from `parseExactJson`. */
 export type JsonObject = { readonly [key: string]: JsonValue }
 
+/** Returns true for a JSON object, and false for arrays and null. */
 export function isJsonObject(value: JsonValue | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
@@ -20,6 +22,7 @@ export function itemsOf(value: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(value) ? value : []
 }
 
+/** Returns the strings in a JSON array. Ignores items of other types. */
 export function stringsOf(value: JsonValue | undefined): Set<string> {
   return new Set(itemsOf(value).filter((item) => typeof item === 'string'))
 }

@@ -9,6 +9,7 @@ import { SchemaLoader } from './schema-loader.ts'
 import type { SchemaNode } from './schema-node.ts'
 import { compareLeniently, compareSchemas } from './schema-rules.ts'
 
+/** A parsed JSON Schema with its root node. */
 export interface ParsedJsonSchema extends ParsedSchema {
   readonly root: SchemaNode
 }
@@ -16,6 +17,7 @@ export interface ParsedJsonSchema extends ParsedSchema {
 /** Maximum nesting depth of objects and arrays. This limit prevents a stack overflow. */
 const MAX_NESTING = 200
 
+/** Parses, normalizes and compares JSON Schemas. */
 export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
   type: 'JSON',
 

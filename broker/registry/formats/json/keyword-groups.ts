@@ -3,6 +3,7 @@
 import { isModernDraft, type SchemaDraft } from '../../../serde/json/schema-draft.ts'
 import type { JsonObject } from './json-reader.ts'
 
+/** The JSON types that have their own keywords, such as `maxLength` for strings. */
 export type KeywordGroup = 'array' | 'object' | 'number' | 'string'
 
 type KeywordGroups = Readonly<Record<KeywordGroup, readonly string[]>>
@@ -70,6 +71,7 @@ export function keywordsOfType(schema: JsonObject, type: string, draft: SchemaDr
   return group === undefined ? {} : keywordsOfGroup(schema, group, draft)
 }
 
+/** Returns only the keywords of `schema` that apply to the type `group`. */
 export function keywordsOfGroup(schema: JsonObject, group: KeywordGroup, draft: SchemaDraft): JsonObject {
   return Object.fromEntries(
     keywordGroupsForDraft(draft)[group].flatMap((keyword) => {

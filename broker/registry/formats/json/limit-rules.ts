@@ -9,6 +9,7 @@ import { compareNumbers, isJsonNumber, numberText } from './json-number.ts'
 import { pointerTo } from './json-reader.ts'
 import type { SchemaNode } from './schema-node.ts'
 
+/** A limit keyword, and the incompatibilities to report if the new schema adds or tightens it. */
 export interface LimitRule {
   readonly keyword: string
   readonly isMaximum: boolean
@@ -18,6 +19,7 @@ export interface LimitRule {
   readonly tightenedError: IncompatibilityType
 }
 
+/** The rules for `maxLength` and `minLength`. */
 export const STRING_LIMITS: readonly LimitRule[] = [
   {
     keyword: 'maxLength',
@@ -51,6 +53,7 @@ export const NUMBER_LIMITS: readonly LimitRule[] = [
   },
 ]
 
+/** The rules for `maxProperties` and `minProperties`. */
 export const OBJECT_LIMITS: readonly LimitRule[] = [
   {
     keyword: 'maxProperties',
@@ -66,6 +69,7 @@ export const OBJECT_LIMITS: readonly LimitRule[] = [
   },
 ]
 
+/** The rules for `maxItems` and `minItems`. */
 export const ARRAY_LIMITS: readonly LimitRule[] = [
   {
     keyword: 'maxItems',
@@ -81,6 +85,7 @@ export const ARRAY_LIMITS: readonly LimitRule[] = [
   },
 ]
 
+/** Reports each limit in `rules` that the new schema adds or tightens. */
 export function compareLimits(
   context: RuleContext,
   { previous, next }: { readonly previous: SchemaNode; readonly next: SchemaNode },
@@ -99,6 +104,7 @@ interface Limits {
   readonly pointer: string
 }
 
+/** Reports an incompatibility if the new schema adds or tightens this limit. */
 export function compareLimit(
   context: RuleContext,
   rule: LimitRule,

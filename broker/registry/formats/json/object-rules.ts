@@ -30,6 +30,7 @@ export interface ObjectPair {
   readonly nextShape: ObjectShape
 }
 
+/** Reports the incompatibilities between an old and a new object schema. */
 export function compareObjects(context: RuleContext, pair: ObjectPair): void {
   const { previous, next, previousShape, nextShape } = pair
   compareProperties(context, pair)

@@ -7,6 +7,7 @@ import type { RuleContext } from './compatibility-rules.ts'
 import type { IncompatibilityType } from './incompatibility-type.ts'
 import type { SchemaNode } from './schema-node.ts'
 
+/** The incompatibilities to report if the new schema forbids or restricts additional properties or items. */
 export interface RemainderErrors {
   /** The incompatibility to report when the new schema forbids unlisted properties or items. */
   readonly removed: IncompatibilityType

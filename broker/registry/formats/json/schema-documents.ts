@@ -14,6 +14,7 @@ export interface SchemaLocation {
   readonly document: SchemaDocument
 }
 
+/** One JSON document: the main schema, a referenced schema or a meta-schema. */
 export interface SchemaDocument {
   readonly json: JsonValue
   readonly draft: SchemaDraft
@@ -28,6 +29,7 @@ const DEFAULT_BASE_URI = 'schema://registry/'
 /** The values of these keywords are data, not schemas, so an `$id` inside such a value is ignored. */
 const DATA_KEYWORDS: ReadonlySet<string> = new Set(['const', 'enum', 'default', 'examples'])
 
+/** Holds the documents of one schema, and resolves `$ref` values to locations in them. */
 export class SchemaDocuments {
   readonly root: SchemaLocation
   readonly #documentByName = new Map<string, SchemaDocument>()

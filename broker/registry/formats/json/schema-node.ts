@@ -6,6 +6,7 @@
 import type { JsonValue } from '../../../serde/exact-json.ts'
 import type { JsonObject } from './json-reader.ts'
 
+/** One schema or subschema in normalized form. */
 export interface SchemaNode {
   /** A JSON pointer. In a referenced schema, it starts with the name of the reference and `#`. */
   readonly pointer: string
@@ -16,6 +17,7 @@ export interface SchemaNode {
   readonly shape: SchemaShape
 }
 
+/** The kind of values that a node accepts, with the parsed keywords for that kind. */
 export type SchemaShape =
   | { readonly kind: 'any' | 'never' | 'boolean' | 'null' | 'string' | 'condition' }
   | { readonly kind: 'number'; readonly isInteger: boolean }
@@ -27,6 +29,7 @@ export type SchemaShape =
   | ObjectShape
   | ArrayShape
 
+/** A schema that combines member schemas with `allOf`, `anyOf` or `oneOf`. */
 export interface CombinedShape {
   readonly kind: 'combined'
   readonly criterion: CombinedCriterion
@@ -38,8 +41,10 @@ export interface CombinedShape {
   readonly isImplicit?: boolean
 }
 
+/** The keyword that combines the member schemas. */
 export type CombinedCriterion = 'allOf' | 'anyOf' | 'oneOf'
 
+/** The parsed keywords of an object schema. */
 export interface ObjectShape {
   readonly kind: 'object'
   readonly properties: ReadonlyMap<string, SchemaNode>
@@ -55,6 +60,7 @@ export interface ObjectShape {
   readonly schemaByProperty: ReadonlyMap<string, SchemaNode>
 }
 
+/** The parsed keywords of an array or tuple schema. */
 export interface ArrayShape {
   readonly kind: 'array'
   /** The schema of all items. */

@@ -21,6 +21,7 @@ export interface SchemaSource {
   readonly reader: SubschemaReader
 }
 
+/** Returns one node for each shape in the schema. A valid value must match all of these nodes. */
 export function splitIntoParts(source: SchemaSource): SchemaNode[] {
   return [...valueParts(source), ...combinedParts(source), ...typeParts(source), ...conditionParts(source)]
 }

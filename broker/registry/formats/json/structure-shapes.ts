@@ -3,6 +3,7 @@ import { entriesOf, type JsonObject, stringsOf } from './json-reader.ts'
 import type { ArrayShape, ObjectShape } from './schema-node.ts'
 import type { SubschemaReader } from './subschema-reader.ts'
 
+/** Parses the object keywords of a schema, such as `properties` and `required`. */
 export function objectShape(keywords: JsonObject, reader: SubschemaReader): ObjectShape {
   const { isModernDraft } = reader
   const dependencies = entriesOf(isModernDraft ? keywords.dependentRequired : keywords.dependencies)
@@ -22,6 +23,7 @@ export function objectShape(keywords: JsonObject, reader: SubschemaReader): Obje
   }
 }
 
+/** Parses the array keywords of a schema, such as `items` and `contains`. */
 export function arrayShape(keywords: JsonObject, reader: SubschemaReader): ArrayShape {
   const { minContains, maxContains } = keywords
   const hasContains = !reader.isModernDraft || keywords.contains !== undefined

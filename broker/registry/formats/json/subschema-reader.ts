@@ -5,6 +5,7 @@ import { isJsonObject } from './json-reader.ts'
 import { childAt, type SchemaLocation } from './schema-documents.ts'
 import type { SchemaNode } from './schema-node.ts'
 
+/** Converts the values of keywords such as `items` and `properties` to nodes. */
 export class SubschemaReader {
   readonly isModernDraft: boolean
   readonly #location: SchemaLocation

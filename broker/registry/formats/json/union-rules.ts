@@ -18,6 +18,7 @@ export interface CombinedPair {
   readonly pointer: string
 }
 
+/** Reports the incompatibilities between an old and a new combined schema. */
 export function compareCombined(
   context: RuleContext,
   { previousShape, nextShape, pointer }: CombinedPair,

@@ -9,6 +9,7 @@ import type { SchemaNode } from './schema-node.ts'
 /** The maximum number of removed enum values that an incompatibility message lists. */
 const MAX_LISTED_VALUES = 5
 
+/** Reports added or tightened length limits, and an added or changed `pattern`. */
 export function compareStrings(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   compareLimits(context, { previous, next }, STRING_LIMITS)
   const [previousPattern, nextPattern] = [previous.keywords.pattern, next.keywords.pattern]
@@ -20,6 +21,7 @@ export function compareStrings(context: RuleContext, previous: SchemaNode, next:
     context.report('PATTERN_CHANGED', path, `The pattern changes from ${previousPattern} to ${nextPattern}.`)
 }
 
+/** Reports stricter limits, a stricter `multipleOf`, and a change from `number` to `integer`. */
 export function compareNumericSchemas(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   compareLimits(context, { previous, next }, NUMBER_LIMITS)
   compareMultipleOf(context, previous, next)

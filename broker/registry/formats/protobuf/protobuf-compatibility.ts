@@ -30,6 +30,7 @@ const ENCODING: Readonly<Record<string, string>> = {
 
 type Label = 'optional' | 'required' | 'repeated' | null
 
+/** Returns the changes from `previous` to `next` that are incompatible. The list is empty if there are none. */
 export function findChangesThatLoseData(previous: ProtoFile, next: ProtoFile): readonly Incompatibility[] {
   const packageChange =
     previous.packageName === next.packageName

@@ -8,11 +8,13 @@ import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { descriptorToText, isFileDescriptor, textToDescriptor } from './file-descriptor.ts'
 import { findChangesThatLoseData } from './protobuf-compatibility.ts'
 
+/** A parsed `.proto` file. */
 export interface ProtobufSchema extends ParsedSchema {
   readonly file: ProtoFile
   readonly serialized: string
 }
 
+/** Parses, normalizes and compares Protobuf schemas. Accepts `.proto` text and serialized file descriptors. */
 export const protobufFormat: SchemaFormat<ProtobufSchema> = {
   type: 'PROTOBUF',
   parse: (source, references) => {

@@ -5,6 +5,7 @@ const arraySchema = (items: unknown, keywords = {}) => ({ type: 'array', items, 
 const ANY_ARRAY = { type: 'array' }
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 
+/** Test cases for arrays and tuples. */
 export const ARRAY_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   ['accepts the same items', arraySchema(TEXT), arraySchema(TEXT), '', ''],
   ['rejects adding an `items` schema', ANY_ARRAY, arraySchema(TEXT), 'SCHEMA_ADDED', ''],

@@ -17,6 +17,7 @@ const draft2020 = withDraftUrl('https://json-schema.org/draft/2020-12/schema')
 const array2020 = (keywords: object) => draft2020({ type: 'array', ...keywords })
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 
+/** Test cases that depend on the JSON Schema draft. */
 export const DRAFT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   [
     'accepts a change from draft 4 to draft 6',

@@ -15,6 +15,7 @@ import {
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 const TEXT_WITH_DEFAULT = { type: 'string', default: '' }
 
+/** Test cases for objects. */
 export const OBJECT_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   ['accepts the same object', openObject({ id: TEXT }), openObject({ id: TEXT }), '', ''],
   [

@@ -26,6 +26,7 @@ const linkedListSchema = (value: unknown) => ({
   definitions: { a: closedObject({ b: ref('b') }), b: closedObject({ a: ref('a'), value }) },
 })
 
+/** Test cases for `$ref`. */
 export const REFERENCE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   ['accepts the same definition', objectWithRef(TEXT), objectWithRef(TEXT), '', ''],
   [

@@ -13,12 +13,18 @@ export type CompatibilityCase = readonly [
   forward: string,
 ]
 
+/** A JSON Schema in a test case. */
 export type Schema = boolean | { readonly [keyword: string]: unknown }
 
+/** A schema that accepts any string. */
 export const TEXT = { type: 'string' } as const
+/** A schema that accepts any number. */
 export const NUMBER = { type: 'number' } as const
+/** A schema that accepts any integer. */
 export const INTEGER = { type: 'integer' } as const
+/** A schema that accepts `true` and `false`. */
 export const BOOLEAN = { type: 'boolean' } as const
+/** A schema that accepts only `null`. */
 export const NULL = { type: 'null' } as const
 
 /** An object that allows additional properties. */

@@ -20,6 +20,7 @@ const SHORT_TEXT = { type: 'string', maxLength: 5 }
 const CARD = closedObject({ kind: { const: 'card' }, number: TEXT })
 const CASH = closedObject({ kind: { const: 'cash' }, till: INTEGER })
 
+/** Test cases for `oneOf`, `anyOf` and `allOf`. */
 export const UNION_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   ['accepts the same oneOf', oneOf(TEXT, NUMBER), oneOf(TEXT, NUMBER), '', ''],
   ['accepts reordered members in oneOf', oneOf(TEXT, NUMBER), oneOf(NUMBER, TEXT), '', ''],

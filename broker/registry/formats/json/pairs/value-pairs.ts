@@ -4,6 +4,7 @@ import { BOOLEAN, type CompatibilityCase, INTEGER, NULL, NUMBER, TEXT } from './
 const stringSchema = (keywords: object) => ({ ...TEXT, ...keywords })
 const numberSchema = (keywords: object) => ({ ...NUMBER, ...keywords })
 
+/** Test cases for scalar types and enumerations. */
 export const VALUE_COMPATIBILITY_CASES: readonly CompatibilityCase[] = [
   ['accepts the same type', TEXT, TEXT, '', ''],
   ['accepts a changed title', stringSchema({ title: 'Name' }), stringSchema({ title: 'Full name' }), '', ''],
