@@ -239,8 +239,8 @@ function tooManyPartitionsError(): KafkaError {
 function validateAssignments(
   image: ClusterImage,
   assignments: readonly (readonly number[])[],
+  replicationFactor = assignments[0]?.length ?? 0,
 ): readonly (readonly number[])[] {
-  const replicationFactor = assignments[0]?.length ?? 0
   for (const replicas of assignments) {
     if (replicas.length === 0)
       throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', 'A partition has no replicas')
@@ -399,6 +399,7 @@ function addPartitions(
       : validateAssignments(
           image,
           request.assignments.map((assignment) => assignment.brokerIds),
+          firstPartition.replicas.length,
         )
   if (assignments.length !== addedCount) {
     throw new KafkaError(

@@ -71,6 +71,11 @@ describe('CreatePartitions', () => {
       { count: 3, assignments: [{ brokerIds: [8] }] },
       'INVALID_REPLICA_ASSIGNMENT',
     ],
+    [
+      'an assignment with a different replication factor than the topic',
+      { count: 3, assignments: [{ brokerIds: [1, 2] }] },
+      'INVALID_REPLICA_ASSIGNMENT',
+    ],
     ['an empty assignment', { count: 3, assignments: [{ brokerIds: [] }] }, 'INVALID_REPLICA_ASSIGNMENT'],
   ])('rejects %s', async (_what, spec, error) => {
     expect(await increasePartitions([{ name: 't', ...spec }])).toEqual([['t', error]])
