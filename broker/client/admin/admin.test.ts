@@ -155,6 +155,35 @@ describe('changing configs', () => {
     await client.close()
   })
 
+  it('does not delete sensitive configs or copy cluster defaults when it falls back to AlterConfigs', async () => {
+    const broker = new FakeBroker({ brokerId: 1, versionRanges: KAFKA_2_1 })
+    serveMetadata([broker], {})
+    const resource = { errorCode: 0, resourceType: 4, resourceName: '1' }
+    const configs = [
+      { name: 'ssl.key.password', value: null, isSensitive: true, configSource: 2 },
+      { name: 'log.retention.ms', value: '5', isSensitive: false, configSource: 3 },
+    ].map((config) => ({ ...config, readOnly: false, synonyms: [] }))
+    broker.on(describeConfigs, () => ({ results: [{ ...resource, configs }] }))
+    broker.on(alterConfigs, () => ({ responses: [resource] }))
+    const { client, runWithClock } = createTestClient([broker])
+    const setConfigs = (...names: string[]) =>
+      runWithClock(
+        client.admin.alterConfigs(
+          { type: 'broker', name: '1' },
+          names.map((name) => ({ name, operation: 'set', value: '8' })),
+        ),
+      )
+    await expect(setConfigs('num.io.threads')).rejects.toThrow('would delete ssl.key.password')
+    await setConfigs('num.io.threads', 'ssl.key.password')
+    expect(broker.requestsOf(alterConfigs).map(({ request }) => request.resources[0]?.configs)).toEqual([
+      [
+        { name: 'num.io.threads', value: '8' },
+        { name: 'ssl.key.password', value: '8' },
+      ],
+    ])
+    await client.close()
+  })
+
   it('rejects with the error message from the broker if a config value is invalid', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})

@@ -22,10 +22,13 @@ import type {
 const RESOURCE_TYPE_IDS = { topic: 2, broker: 4, group: 32 } as const
 const OPERATION_IDS = { set: 0, delete: 1, append: 2, subtract: 3 } as const
 
+/** The id of the config source DYNAMIC_DEFAULT_BROKER_CONFIG: a cluster-wide default for all brokers. */
+const DEFAULT_BROKER_SOURCE_ID = 3
+
 /** Ids of the config sources for values that are set on the resource itself. */
 const RESOURCE_SOURCE_IDS: Readonly<Record<ConfigResource['type'], readonly number[]>> = {
   topic: [1],
-  broker: [2, 3],
+  broker: [2, DEFAULT_BROKER_SOURCE_ID],
   group: [8],
 }
 
@@ -129,7 +132,11 @@ async function alterIncrementally(
     throwIfError(resourceResult.errorCode, resourceResult.errorMessage, 'AlterConfigs')
 }
 
-/** AlterConfigs replaces all configs, so the request also contains the configs that do not change. */
+/**
+ * AlterConfigs replaces all configs, so the request also contains the configs that do not change. Brokers do not return
+ * the values of sensitive configs, so these cannot be sent again.
+ * @throws KafkaError INVALID_CONFIG if the resource has a sensitive config that `changes` does not set or delete.
+ */
 async function alterWithExistingConfigs(
   core: ClientCore,
   { resource, changes, validateOnly }: AlterConfigsInput,
@@ -139,10 +146,26 @@ async function alterWithExistingConfigs(
   if (description === undefined || description.error !== null) {
     throw description?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
   }
-  const dynamicConfigs = dynamicConfigsOf(description)
+  // The description of one broker also lists the cluster-wide defaults. They must not become overrides of that broker.
+  const overrides = dynamicConfigsOf(description).filter(
+    ({ sourceId }) => resource.name === '' || sourceId !== DEFAULT_BROKER_SOURCE_ID,
+  )
+  const lostConfig = overrides.find(
+    ({ name, isSensitive }) =>
+      isSensitive &&
+      !changes.some(
+        (change) => change.name === name && (change.operation === 'set' || change.operation === 'delete'),
+      ),
+  )
+  if (lostConfig !== undefined) {
+    throw new KafkaError(
+      'INVALID_CONFIG',
+      `This change would delete ${lostConfig.name}, because brokers before Kafka 2.3 replace all configs. Set ${lostConfig.name} in the same change`,
+    )
+  }
   const effectiveValues = new Map(description.configs.map(({ name, value }) => [name, value]))
   const newValues = new Map(
-    dynamicConfigs.filter(({ isSensitive }) => !isSensitive).map(({ name, value }) => [name, value]),
+    overrides.filter(({ isSensitive }) => !isSensitive).map(({ name, value }) => [name, value]),
   )
   for (const change of changes) applyChange(newValues, effectiveValues, change)
   const response = await core.request(
