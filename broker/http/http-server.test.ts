@@ -76,8 +76,8 @@ const echoRoute: HttpRoute = {
 describe('openHttpServer: routes', () => {
   it('decodes path parameters and query parameters', async () => {
     await startServer([subjectRoute])
-    const response = await send('GET', '/subjects/a%2Fb%20c/versions?deleted=true')
-    expect([response.status, response.text]).toEqual([200, '["a/b c","true"]\n'])
+    const response = await send('GET', '/subjects/a%2Fb%20c/versions?deleted=a?b')
+    expect([response.status, response.text]).toEqual([200, '["a/b c","a?b"]\n'])
     expect(response.headers).toMatchObject({
       'content-type': 'application/json; charset=utf-8',
       'cache-control': 'no-store',

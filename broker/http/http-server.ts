@@ -150,8 +150,9 @@ export function parsePathAndQuery(message: http.IncomingMessage): {
   readonly path: string
   readonly query: URLSearchParams
 } {
-  const [path = '/', query = ''] = (message.url ?? '/').split('?', 2)
-  return { path, query: new URLSearchParams(query) }
+  // The query can contain further question marks.
+  const [path = '/', ...queryParts] = (message.url ?? '/').split('?')
+  return { path, query: new URLSearchParams(queryParts.join('?')) }
 }
 
 /** Compares two secrets in constant time, so that response times reveal nothing about the secret. */
