@@ -7,6 +7,7 @@ import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { nodeRow, readBrokerAddress, selectAction } from '../screens/local-cluster.ts'
+import { saveScreenshots } from '../screens/screenshot.ts'
 import { goTo, goToRoute, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
@@ -57,6 +58,33 @@ test('shows the first records that arrive in an empty topic, and a count of newe
   await filter.fill('second')
   await expect(page.getByRole('option', { name: /The whole topic/ })).toContainText('2 records')
   await filter.fill('')
+})
+
+test('marks the record count of a transactional topic as inexact, and reads timestamps in nanoseconds', async ({
+  loupe: { page },
+}) => {
+  await goTo(page, 'Local cluster')
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+    const topic = 'e2e.transactional'
+    const configs = new Map([['message.timestamp.after.max.ms', '9223372036854775807']])
+    await createTopic(client, { name: topic, configs, values: [] })
+    const producer = client.transactionalProducer({ transactionalId: topic })
+    await producer.init()
+    await producer.begin()
+    await producer.send({ topic, key: null, value: Buffer.from('first'), timestampMs: Date.now() - 60_000 })
+    await producer.send({
+      topic,
+      key: null,
+      value: Buffer.from('second'),
+      timestampMs: 1_798_240_995_732_000_000n,
+    })
+    await producer.commit()
+    await goToRoute(page, `#/c/local/topics/${topic}`)
+    await expect(recordGrid(page, topic)).toContainText('second')
+    await expect(page.getByText('records at most')).toBeVisible()
+    await expect(page.getByRole('slider', { name: /^Records over time/ })).toBeVisible()
+    await saveScreenshots(page, 'transactional-topic')
+  })
 })
 
 test('opens a value of 8 MiB', async ({ loupe: { page } }) => {

@@ -76,6 +76,15 @@ describe('the histogram of a topic', () => {
     expect(listOffsets.mock.calls.length).toBeLessThan(15)
   })
 
+  it('has no bars if the timestamps are nanoseconds', async () => {
+    expect(await estimate([[1.798e18, 1.799e18]])).toMatchObject({ counts: [], recordCount: 2 })
+  })
+
+  it('ends at the current time if only the newest timestamp is in nanoseconds', async () => {
+    const { toMs, counts } = await estimate([timestampsEvery(10, 100), [1_000, 1.798e18]])
+    expect([toMs, counts.at(-1)]).toEqual([new ManualClock().nowMs() + 1, 1])
+  })
+
   it('includes only records in the requested time range', async () => {
     const histogram = await estimate([timestampsEvery(10, 100)], {
       from: { type: 'timestamp', timestampMs: 1_500 },

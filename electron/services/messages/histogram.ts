@@ -21,6 +21,12 @@ const LOOKUP_TIMEOUT_MS = 8_000
 /** The special ListOffsets timestamp that selects the record with the highest timestamp (KIP-734). */
 const MAX_TIMESTAMP = -3
 
+/**
+ * The last millisecond of the year 9999. Some producers send microseconds or nanoseconds, which exceed this value and do
+ * not fit on a time axis.
+ */
+const MAX_DATE_MS = 253_402_300_799_999
+
 /** If the records fill less than this fraction of the buckets, the time range is narrowed. */
 const MIN_FILLED_FRACTION = 0.25
 /** Maximum number of counting rounds. Each round narrows the time range. */
@@ -45,9 +51,11 @@ export async function estimateHistogram(
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => from < to)
   const recordCount = nonEmptyRanges.reduce((sum, { from, to }) => sum + to - from, 0)
   const missingPartitions = plan.unreadable.map(({ partition }) => partition)
-  if (recordCount === 0) return { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
+  const withoutBars = { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
+  if (recordCount === 0) return withoutBars
   const lookup = { source, input, signal, ranges: samplePartitions(nonEmptyRanges) }
   let span = await findTimeSpan(lookup, clock.nowMs())
+  if (span.fromMs > MAX_DATE_MS) return withoutBars
   let counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
     const narrowedSpan = narrowSpan(span, counts)
@@ -89,7 +97,9 @@ async function findTimeSpan(lookup: LookupContext, nowMs: number): Promise<TimeS
   ])
   const { from, to } = lookup.input
   const firstMs = firstTimestamps.length === 0 ? nowMs : Math.min(...firstTimestamps)
-  const lastMs = lastTimestamps.length === 0 ? nowMs : Math.max(...lastTimestamps)
+  // If the highest timestamp of a partition is not a date, its newest valid timestamp is unknown. Assume the current time.
+  const lastDatesMs = lastTimestamps.map((timestampMs) => (timestampMs > MAX_DATE_MS ? nowMs : timestampMs))
+  const lastMs = lastDatesMs.length === 0 ? nowMs : Math.max(...lastDatesMs)
   const fromMs = from.type === 'timestamp' ? Math.max(firstMs, Number(from.timestampMs)) : firstMs
   const toMs = to.type === 'timestamp' ? Math.min(lastMs + 1, Number(to.timestampMs)) : lastMs + 1
   return { fromMs, toMs: Math.max(toMs, fromMs + 1) }

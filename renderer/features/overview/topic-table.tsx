@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { TopicStats, TopicSummary } from '#contract/topics'
 import { useConnectionId } from '../../domain/connection-context.tsx'
+import { RecordCount } from '../../domain/record-count.tsx'
 import { TopicLink } from '../../domain/topic-link.tsx'
 import type { LoadedStatsByName } from '../../domain/use-batched-stats.ts'
 import { Bytes, Count, Rate } from '../../domain/values.tsx'
@@ -67,9 +68,7 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
                 <td>
                   <Count value={topic.partitionCount} />
                 </td>
-                <td>
-                  <Count value={stats?.recordCount ?? null} />
-                </td>
+                <td>{stats === undefined ? <Count value={null} /> : <RecordCount stats={stats} />}</td>
                 <td>
                   <Bytes value={stats?.sizeBytes ?? null} />
                 </td>

@@ -62,8 +62,8 @@ const perPartitionColumns: readonly Column<PartitionDetail>[] = [
   },
   {
     id: 'records',
-    header: 'Records',
-    hint: 'End minus start offset',
+    header: 'Offsets',
+    hint: 'End offset minus start offset. With compaction or transactions, a partition has fewer records than offsets',
     width: 100,
     isNumeric: true,
     sortBy: recordCountOf,

@@ -1,11 +1,11 @@
 import { useConnectionId } from '../../domain/connection-context.tsx'
+import { AtLeast, RecordCount } from '../../domain/record-count.tsx'
 import { SubjectLinks, useTopicSubjects } from '../../domain/topic-schemas.tsx'
 import { Bytes, Count, Duration, Missing, Rate, Timestamp } from '../../domain/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { Properties } from '../../ui/page.tsx'
 import { Inspector } from '../../ui/slots.tsx'
-import { AtLeast, RecordCount } from './record-count.tsx'
 import { TopicHealth } from './topic-health.tsx'
 import type { TopicRow } from './topic-row.ts'
 

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Ellipsis, Send } from 'lucide-react'
+import { useMemo } from 'react'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import type { TopicDetail } from '#contract/topics'
@@ -7,9 +8,11 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { useMessagesTab } from '../../domain/messages-tab.ts'
 import { topicQueries } from '../../domain/queries.ts'
+import { AtLeast } from '../../domain/record-count.tsx'
 import { ResourceAccess } from '../../domain/resource-access.tsx'
 import { useTopicSubjects } from '../../domain/topic-schemas.tsx'
 import { useMaskingKey } from '../../domain/use-masking.ts'
+import { useTopicStats } from '../../domain/use-topic-stats.ts'
 import { Bytes, Count } from '../../domain/values.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../../navigation/routes.ts'
@@ -23,7 +26,6 @@ import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { ConfigurationTab } from './configuration-tab.tsx'
 import { ConsumersTab } from './consumers-tab.tsx'
 import { PartitionsTab } from './partitions-tab.tsx'
-import { AtLeast } from './record-count.tsx'
 import { TopicFailure } from './topic-failure.tsx'
 import { healthSentence, type Total, topicTotals } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
@@ -181,7 +183,13 @@ function TopicSummaryLine({
 }) {
   const connectionId = useConnectionId()
   const subjects = useTopicSubjects(name)
+  const names = useMemo(() => [name], [name])
+  const stats = useTopicStats({ visibleNames: names, allNames: names, needsAllRows: false }).byName.get(
+    name,
+  )?.stats
   if (detail === undefined) return <Skeleton width={140} />
+  const hasOffsetGaps =
+    detail.cleanupPolicy?.includes('compact') === true || stats?.isRecordCountExact === false
   const totals = topicTotals(detail)
   return (
     <>
@@ -191,7 +199,7 @@ function TopicSummaryLine({
           {subject.endsWith('-key') ? 'Key schema' : 'Schema'}
         </PageLink>
       ))}
-      <Stat label={recordsLabel(totals.records.value, detail.cleanupPolicy)}>
+      <Stat label={recordsLabel(totals.records.value, hasOffsetGaps)}>
         <AtLeast isPartial={isLowerBound(totals.records)}>
           <Count value={totals.records.value} />
         </AtLeast>
@@ -207,10 +215,8 @@ function isLowerBound({ isPartial, value }: Total): boolean {
   return isPartial && value !== null
 }
 
-/**
- * Adds “at most” for a compacted topic, because its offsets have gaps and the count is computed from the offset range.
- */
-function recordsLabel(count: number | null, cleanupPolicy: string | null): string {
+/** The count is the size of the offset range. It is too high if the topic is compacted or has transaction markers. */
+function recordsLabel(count: number | null, hasOffsetGaps: boolean): string {
   const noun = count === 1 ? 'record' : 'records'
-  return cleanupPolicy?.includes('compact') === true ? `${noun} at most` : noun
+  return hasOffsetGaps ? `${noun} at most` : noun
 }

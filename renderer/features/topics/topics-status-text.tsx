@@ -37,7 +37,8 @@ export function TopicsStatusText(props: TopicsStatusTextProps) {
       </span>
       {loadedStatsCount !== null && loadedStatsCount < expectedStatsCount && (
         <span>
-          {formatInteger(loadedStatsCount)} of {formatInteger(expectedStatsCount)} topics loaded
+          Statistics loaded for {formatInteger(loadedStatsCount)} of {formatInteger(expectedStatsCount)}{' '}
+          topics
         </span>
       )}
       {statsError !== null && (

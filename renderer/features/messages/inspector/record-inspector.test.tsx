@@ -68,6 +68,38 @@ describe('the record inspector', () => {
     ).toBeGreaterThan(treeTop)
   })
 
+  it('stops showing a record after its topic was deleted and created again', async () => {
+    const fake = createFakeClient({ latencyMs: 0 })
+    let currentTopicId = 'old'
+    const client: AppClient = {
+      ...fake,
+      topics: {
+        ...fake.topics,
+        get: async (input) => ({ ...(await fake.topics.get(input)), topicId: currentTopicId }),
+      },
+      messages: {
+        ...fake.messages,
+        get: async (input) => {
+          if (input.topicId !== currentTopicId)
+            throw new AppError('not-found', 'The topic was created again.')
+          return fake.messages.get(input)
+        },
+      },
+    }
+    const row = { topicId: 'old', partition: 2, offset: 1 } as RecordPreview // the inspector uses only the address
+    const screen = await renderWithClient(
+      <>
+        <div ref={slotRefs.inspector} style={{ display: 'flex', width: 1_000, height: 400 }} />
+        <RecordInspector topic="shop.orders" row={row} onEditAsNew={() => {}} />
+      </>,
+      client,
+    )
+    await expect.element(screen.getByRole('button', { name: 'Edit as new' })).toBeVisible()
+    currentTopicId = 'new'
+    await expect.element(screen.getByText(/The topic was created again/)).toBeVisible()
+    await expect.element(screen.getByRole('button', { name: 'Edit as new' })).not.toBeInTheDocument()
+  })
+
   it('explains how the value was decoded', async () => {
     const { screen } = await renderInspector(2, { value: payload('binary', null, '/wA=') })
     await screen.getByRole('button', { name: 'why' }).click()

@@ -1,11 +1,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { ChevronDown, CopyPlus } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { RecordDetail, RecordPreview } from '#contract/messages'
 import { MAX_VALUE_BYTES } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { errorMessage, Failure } from '../../../domain/describe-error.tsx'
+import { topicQueries } from '../../../domain/queries.ts'
 import { copyText } from '../../../lib/clipboard.ts'
 import { formatBytes } from '../../../lib/format-bytes.ts'
 import { timestampAsText } from '../../../lib/record-time.ts'
@@ -17,7 +18,7 @@ import { useFilterActions } from '../filter-actions.ts'
 import { copyAsEntries, useCopyAs } from '../use-copy-as.ts'
 import { PayloadView, savePayload } from './payload-view.tsx'
 import { RecordProperties } from './record-properties.tsx'
-import { partialRecordQuery, recordQuery } from './record-query.ts'
+import { partialRecordQuery, type RecordAddress, recordQuery } from './record-query.ts'
 import './inspector.css'
 
 export interface RecordInspectorProps {
@@ -53,6 +54,18 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
  */
 const MAX_AUTO_LOAD_BYTES = MAX_VALUE_BYTES
 
+/**
+ * Loads the record again if the id of its topic differs from the current id. The request then reports that the topic was
+ * deleted. The current id is polled and can be outdated, so a difference alone does not prove this.
+ */
+function useRefetchIfTopicReplaced({ topic, topicId }: RecordAddress, refetch: () => unknown): void {
+  const currentTopicId =
+    useQuery(topicQueries.get(useClient(), useConnectionId(), topic)).data?.topicId ?? null
+  useEffect(() => {
+    if (topicId !== null && currentTopicId !== null && currentTopicId !== topicId) refetch()
+  }, [topicId, currentTopicId, refetch])
+}
+
 function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { readonly row: RecordPreview }) {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -61,6 +74,7 @@ function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { read
   const { topicId, partition, offset } = row
   const address = { topic, topicId, partition, offset, formats }
   const partialQuery = useQuery(partialRecordQuery(client, connectionId, address))
+  useRefetchIfTopicReplaced(address, partialQuery.refetch)
   const isPartial = partialQuery.data?.value.isPartial === true
   const [isFullValueRequested, setFullValueRequested] = useState(false)
   const shouldLoadFullValue =

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import type { TopicStats } from '#contract/topics'
-import { Missing } from '../../domain/values.tsx'
-import { formatInteger } from '../../lib/format-number.ts'
+import { formatInteger } from '../lib/format-number.ts'
 import { recordCountPrefix } from './record-count-prefix.ts'
+import { Missing } from './values.tsx'
 
 /** Shows the record count of a topic, prefixed with ≈ or ≥ if the count is not exact. */
 export function RecordCount({ stats }: { readonly stats: TopicStats }) {
