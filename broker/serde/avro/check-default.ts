@@ -59,7 +59,7 @@ export function findDefaultProblem(type: AvroType, value: JsonValue): string | n
     case 'record':
       if (!isObject(value)) return describeMismatch(`record ${type.fullName}`)
       for (const field of type.fields) {
-        const item = value[field.name] ?? field.defaultValue
+        const item = Object.hasOwn(value, field.name) ? value[field.name] : field.defaultValue
         if (item === undefined) return `has no value for the field ${field.name}`
         const nestedProblem = findDefaultProblem(field.type, item)
         if (nestedProblem !== null) return nestedProblem

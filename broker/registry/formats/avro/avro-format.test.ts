@@ -117,6 +117,17 @@ const OTHER_CASES: readonly CompatibilityCase[] = [
     'ok | ok',
   ],
   ['null is a valid default', record([]), record([field(['null', 'int'], { default: null })]), 'ok | ok'],
+  [
+    'the default of a record can set a nullable field to null',
+    record([]),
+    record([
+      field(
+        { type: 'record', name: 'Inner', fields: [{ name: 'a', type: ['null', 'int'] }] },
+        { default: { a: null } },
+      ),
+    ]),
+    'ok | ok',
+  ],
   ['a nullable field needs a default, too', record([]), record([field(['null', 'int'])]), FIELD_ADDED_RESULT],
   ['the reader ignores unknown fields', record([field('int')]), record([]), FIELD_REMOVED_RESULT],
   [
