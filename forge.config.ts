@@ -12,8 +12,8 @@ const DependencyMap = z.record(z.string(), z.string()).optional()
 const Manifest = z.object({ dependencies: DependencyMap, optionalDependencies: DependencyMap })
 
 /**
- * True if the file belongs in the packaged app, which contains the bundles, package.json, and packages that are not
- * bundled.
+ * True if the file belongs in the packaged app. The app contains the bundles, the unbundled packages, the icons, and a
+ * few files such as package.json.
  */
 function isPackagedFile(file: string): boolean {
   if (file === '') return true

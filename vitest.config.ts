@@ -2,7 +2,7 @@ import os from 'node:os'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { TEST_LIMIT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
-/** Tests that mock a module or measure the memory of their thread. Each of them runs in a new thread. */
+/** Test files that mock a module or measure the memory of their thread. Each file runs in a new thread. */
 const ISOLATED_TESTS = [
   'broker/wire/compression/portable-decoders.test.ts',
   'broker/node/fetch-memory.test.ts',

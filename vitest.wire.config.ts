@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config'
 import { scaledMs, TEST_LIMIT_MS, WAIT_TIMEOUT_MS } from './broker/testing/time-limits.ts'
 
-/** Configures the tests that use Kafka clients and a real cluster. The test files run sequentially. */
+/** Configures the tests that run Kafka clients against the built-in cluster. The test files run sequentially. */
 export default defineConfig({
   test: {
     include: ['e2e/wire/**/*.test.ts', '{broker,electron}/**/*.integration.test.ts'],

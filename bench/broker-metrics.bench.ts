@@ -73,8 +73,8 @@ export async function run(): Promise<readonly Metric[] | null> {
 }
 
 /**
- * Compares the Produce latency percentiles that the broker reports with those that the client measures. Uses a slow
- * disk, so that broker latency dominates the client's own overhead.
+ * Compares the Produce latency percentiles that the broker reports with those that the client measures. Simulates a
+ * slow disk, so that broker latency dominates the client's own overhead.
  */
 async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Promise<Metric[]> {
   const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'bench', runtime: systemRuntime })
@@ -147,8 +147,8 @@ async function percentileRatios(
 }
 
 /**
- * Measures the combined CPU time that the app and one node use per second when the app collects the node's metrics
- * every 10 seconds.
+ * Measures the cost of collecting one node's metrics every 10 seconds. The result is the CPU time per second of the app
+ * and the node together.
  */
 async function measureCollectorCpu(
   { bootstrap, supervisor }: RunningCluster,

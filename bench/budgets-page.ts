@@ -1,4 +1,4 @@
-/** Writes the results of a benchmark to the section with the same title in `docs/reference/budgets.md`. */
+/** Writes the results of a benchmark to its section in `docs/reference/budgets.md`. */
 import type { Metric } from './metric.ts'
 
 /** The benchmarks that have a section in `budgets.md`, and the conditions under which each one is measured. */

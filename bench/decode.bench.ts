@@ -1,6 +1,5 @@
 /**
- * Measures how fast payloads of 1 KiB are converted to JSON text, and how fast the message browser searches a topic with Avro
- * payloads.
+ * Measures how fast 1 KiB payloads are decoded to JSON text, and how fast the message browser searches Avro records.
  */
 import { KafkaClient, startCluster, systemRuntime } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
@@ -81,8 +80,8 @@ function encodePayload(schema: SchemaText, id: number): Buffer {
 }
 
 /**
- * Returns the CPU time that this thread needs to decode the records. CPU time depends less on other load on the machine
- * than wall-clock time does.
+ * Returns the CPU time that this thread needs to decode the records. Other load on the machine affects CPU time less
+ * than wall-clock time.
  */
 function measureDecodeSeconds(schema: SchemaText): number {
   const codec = openSchemaCodec(schema)

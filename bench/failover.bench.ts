@@ -1,6 +1,7 @@
 /**
- * Measures two failover times with the `fast` profile: from killing the active controller to the next successful
- * metadata change, and from killing a partition leader to the next acknowledged record.
+ * Measures two failover times with the `fast` profile. Controller failover lasts from killing the active controller to
+ * the next successful metadata change. Leader failover lasts from killing a partition leader to the next acknowledged
+ * record.
  */
 import fs from 'node:fs'
 import os from 'node:os'

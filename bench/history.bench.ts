@@ -150,7 +150,7 @@ async function insertDay(database: Database, fromS: number, intervalS: number): 
   }
 }
 
-/** Measures the combined CPU time that the brokers and the sampler use for sampling. */
+/** Measures the CPU time of sampling, for the brokers and the sampler together. */
 async function measureSampling(store: HistoryStore): Promise<Metric> {
   const cluster = await startCluster({ brokers: 3 })
   const client = new KafkaClient({

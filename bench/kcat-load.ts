@@ -30,7 +30,7 @@ export function writeRecordFile(folder: string, recordSizeBytes: number, count: 
   return { recordSizeBytes, count, file }
 }
 
-/** Runs the task three times. Returns the measurement with the median CPU time. */
+/** Runs the task three times. Returns the measurement of the run that has the median CPU time. */
 export async function measureMedianRun(task: (run: 0 | 1 | 2) => Promise<void>): Promise<Measurement> {
   const runs: Measurement[] = []
   for (const run of [0, 1, 2] as const) {

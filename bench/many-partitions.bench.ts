@@ -7,7 +7,7 @@ import type { Metric } from './metric.ts'
 
 const PARTITION_COUNT = 10_000
 const TOPIC_LAYOUTS = ['one', 'many'] as const
-/** The number of topics over which each layout spreads the partitions. */
+/** The number of topics in each layout. The partitions are divided evenly among them. */
 const TOPIC_COUNT_BY_LAYOUT = { one: 1, many: 1_000 } as const
 const REPLICATION_FACTOR = 1
 /**

@@ -3,8 +3,8 @@
  * (librdkafka) produces and consumes records of 100 B and 1 KiB. Four more runs consume records of 1 KiB: with large
  * fetches, with Loupe's client, from four partitions, and while another client produces.
  *
- * Sizes in MB include only the record values, without protocol and batch headers. The part of the CPU time that is
- * spent in system calls is reported as a separate metric. These calls copy data from the page cache to the socket.
+ * Sizes in MB include only the record values, without protocol and batch headers. A separate metric reports the CPU
+ * time of system calls. These calls copy data from the page cache to the socket.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'

@@ -138,8 +138,8 @@ async function sendExpensiveRequest({ client, metricsUrl }: WorkloadContext): Pr
 }
 
 /**
- * Returns the total time that the broker has spent processing Produce requests. This metric is independent of the
- * broker's quota accounting.
+ * Returns the total time that the broker has spent processing Produce requests. The broker measures this time
+ * separately from its quota accounting.
  */
 async function readTotalProduceTimeMs(metricsUrl: string): Promise<number> {
   const response = await globalThis.fetch(

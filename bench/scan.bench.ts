@@ -75,7 +75,7 @@ function connect(bootstrap: string): KafkaClient {
 }
 
 /**
- * Runs the fetches and the searches in turn for several rounds, and compares their median times. Wall-clock time is
+ * Alternates the fetches and the searches for several rounds, and compares their median times. Wall-clock time is
  * reliable only on an idle machine. The CPU time of this thread depends less on the machine's load, and does not
  * include the broker.
  */

@@ -43,7 +43,7 @@ export async function run(): Promise<readonly Metric[] | null> {
 
 /**
  * Creates the topics. On a secured cluster, also creates a user that is not a super user, so that the broker checks
- * ACLs. Returns an admin client, and the kcat arguments that log in as this user.
+ * ACLs. Returns an admin client, and the arguments that make kcat authenticate as that user.
  */
 async function setUpTopicsAndUser({ bootstrap, client: admin }: RunningCluster, protocol: string) {
   const runtime = createClientRuntime(

@@ -1,6 +1,6 @@
 /**
- * Measures SQL over topics. The broker has its own process, so the CPU time and the memory are measured for the app
- * alone.
+ * Measures SQL over topics. The broker runs in its own process, so the CPU time and memory results include only the
+ * app.
  */
 import { execFile, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
@@ -60,8 +60,8 @@ function medianTimes(runs: readonly Times[]): Times {
 }
 
 /**
- * Runs the same query with `sql-python.py`, which receives `args`, and compares the times. Returns no metrics if a
- * Python package is missing.
+ * Runs `sql-python.py` with `args`, and compares its times with Loupe's times for the same query. Returns no metrics if
+ * a Python package is missing.
  */
 async function compareWithPython(
   name: string,

@@ -87,7 +87,7 @@ async function measureSubjects(page: Page, bootstrap: string): Promise<Metric> {
       ]),
     ),
   )
-  await registerSchema(registryUrl, 'last', createSchemaRequest(0)) // waits until the registry has read all subjects
+  await registerSchema(registryUrl, 'last', createSchemaRequest(0)) // this request completes only after the registry has read all subjects
   const value = await measureOpening(page, 'schemas', 'Schemas')
   return { metric: 'List of 5,000 subjects: first rows', unit: 'ms', value, budget: 1_000 }
 }

@@ -67,7 +67,7 @@ export interface StartClusterOptions {
    * (default), the cluster uses Kafka's default timeouts.
    */
   readonly profile?: TimerProfile
-  /** The Kafka release that clients see, `2.8` to `4.3`. Default: the newest. */
+  /** The Kafka release that the cluster emulates, `2.8` to `4.3`. Default: the newest. */
   readonly kafkaVersion?: string
   /** Racks, assigned to the brokers round-robin, for example `['a', 'b', 'c']`. Default: none. */
   readonly racks?: readonly string[]
@@ -125,7 +125,7 @@ export interface RunningCluster {
 /** Maps each value of the `security` option to Kafka's name for that security protocol. */
 const PROTOCOLS = { ssl: 'SSL', sasl_plaintext: 'SASL_PLAINTEXT', sasl_ssl: 'SASL_SSL' } as const
 
-/** Replication factor of internal topics if there are enough brokers, as in Kafka. */
+/** Kafka's default replication factor for internal topics. A cluster with fewer brokers gets one replica per broker. */
 const INTERNAL_REPLICATION_FACTOR = 3
 
 /** Returns the configs that override Kafka's defaults in a small local cluster. */
@@ -176,7 +176,7 @@ export function openLocalCluster(options: {
   readonly racks?: readonly string[] | undefined
   /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
   readonly otlp?: string | undefined
-  /** The Kafka release that clients see. Default: the newest. */
+  /** The Kafka release that the cluster emulates. Default: the newest. */
   readonly release?: KafkaRelease | undefined
   readonly configs?: Readonly<Record<string, string>>
   /** How clients connect. Default: without authentication and encryption. */
@@ -240,7 +240,7 @@ export function planListeners(
 }
 
 /**
- * Returns the functions that check, drain and unregister a broker that is being removed. They send Kafka requests to
+ * Returns the steps that remove a broker: check, drain and unregister. They send Kafka requests to
  * the remaining brokers.
  */
 function createRemovalSteps(bootstrapServers: readonly string[], { options }: LocalCluster): RemovalSteps {

@@ -64,8 +64,8 @@ const CONFIGS_FROM_OPTIONS: ReadonlySet<string> = new Set([
 ])
 
 /**
- * @throws KafkaError INVALID_REQUEST for an invalid option, INVALID_CONFIG for an invalid config. The message contains
- * the name of the option or config.
+ * Validates the options. @throws KafkaError INVALID_REQUEST for an invalid option, INVALID_CONFIG for an invalid
+ * config. The message contains the name of the option or config.
  */
 export function checkStartOptions(options: unknown): void {
   if (!isObject(options)) {

@@ -35,8 +35,9 @@ export function registrySettingsOf(cluster: LocalCluster): Omit<RegistryWorkerDa
 }
 
 /**
- * Starts the registry and resolves when it accepts requests. If `port` is 0, any free port is used. If `port` is null,
- * 8081 or the next free port is used. Rejects with the system's error if the port is in use.
+ * Starts the registry and resolves when it accepts requests. If `port` is 0, the registry uses any free port. If `port`
+ * is null, it uses the first free port from 8081. For any other `port`, rejects with the system's error if that port is
+ * in use.
  */
 export async function startRegistry(
   data: Omit<RegistryWorkerData, 'credentials'> & Partial<RegistryWorkerData>,

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { query } from './define.ts'
 import { ConnectionId } from './values.ts'
 
-/** Types of resources, as in Kafka. */
+/** Kafka's ACL resource types. */
 export const AclResourceType = z.enum([
   'TOPIC',
   'GROUP',
@@ -14,7 +14,7 @@ export const AclResourceType = z.enum([
 ])
 export type AclResourceType = z.infer<typeof AclResourceType>
 
-/** Operations on a resource, as in Kafka. */
+/** Kafka's ACL operations, except `ALL`. */
 export const AclOperation = z.enum([
   'READ',
   'WRITE',

@@ -16,7 +16,7 @@ export const ActivityEntry = z.object({
   /** For example `Delete topic`. */
   action: z.string(),
   objectName: z.string(),
-  /** The values before and after the change. Each is null if the value does not exist or is unknown. */
+  /** The values before and after the change. Null means that the value is unset or unknown. */
   before: z.string().nullable(),
   after: z.string().nullable(),
   /** Null when the change succeeded. */

@@ -155,7 +155,7 @@ export const changes = {
           z.object({
             change: ClusterChange,
             /**
-             * The current value as it was shown to the user. If the cluster has a different value, the change fails.
+             * The old value that the user saw. If the cluster has a different value, the change fails.
              * Undefined skips this check.
              */
             expectedBefore: z.string().nullable().optional(),
@@ -191,9 +191,9 @@ export function isPermanentDeletion(change: ClusterChange): boolean {
 }
 
 /**
- * Returns the text that the user types to confirm changes. For one deletion, this is the name of the deleted object.
- * For several deletions, it is their count, for example `3 topics`. If there is no deletion, it is the name of the
- * object, or the name of the connection if several objects change.
+ * Returns the text that the user types to confirm changes. For several permanent deletions, it is their count, for
+ * example `3 topics`. For one, it is the name of the deleted object. Otherwise, it is the name of the changed object,
+ * or the connection name if the changes affect several objects or the whole registry.
  */
 export function confirmationNameOf(changes: readonly ClusterChange[], connectionName: string): string {
   const deletions = changes.filter(isPermanentDeletion)

@@ -6,8 +6,8 @@ import { z } from 'zod'
 import { BrokerId, PartitionIndex, TimestampMs } from './values.ts'
 
 /**
- * Maximum number of events that are kept per cluster, so that a page can show events that happened before the user
- * opened it.
+ * Maximum number of events that are kept per cluster. With these events, a page can show what happened before it was
+ * opened.
  */
 export const MAX_RETAINED_EVENTS = 2_000
 
@@ -55,7 +55,7 @@ export const Unavailability = z.object({
   partitionCount: z.number().int(),
   /** Number of partitions that still have no leader. */
   openCount: z.number().int(),
-  /** The longest time without a leader, among the partitions that have a leader again. */
+  /** The longest time that a partition had no leader. Counts only the partitions that have recovered. */
   longestMs: z.number(),
 })
 export type Unavailability = z.infer<typeof Unavailability>
@@ -70,8 +70,8 @@ export const ClusterMap = z.object({
   /** The latest period in which a partition had no leader; null before the first such period. */
   unavailability: Unavailability.nullable(),
   /**
-   * The error of the last metadata poll, or null. After an error, the other fields contain the result of the previous
-   * poll.
+   * The error of the last metadata poll, or null. After an error, the other fields contain the result of the last
+   * successful poll.
    */
   error: z.string().nullable(),
 })

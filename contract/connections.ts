@@ -4,8 +4,8 @@ import { mutation, query, stream } from './define.ts'
 import { BrokerId, ConnectionId, TimestampMs } from './values.ts'
 
 /**
- * The environment of a cluster. The app shows a coloured frame for a production cluster, and enables its write
- * protection by default.
+ * The environment of a cluster. For a production cluster, the app shows a coloured frame and enables write protection
+ * by default.
  */
 export const Environment = z.enum(['development', 'staging', 'production'])
 export type Environment = z.infer<typeof Environment>
@@ -135,7 +135,7 @@ export const ConnectionSecurity = z.object({
         'Enter socks5://host:port, http://host:port or ssh://user@host.',
       ),
   ]),
-  /** Maps an advertised address to the address to connect to instead, for example the local end of a tunnel. */
+  /** Maps an advertised address to a replacement address, for example the local end of a tunnel. */
   addresses: z
     .record(ServerAddress, ServerAddress)
     .refine((addresses) => Object.keys(addresses).length <= MAX_ADDRESS_OVERRIDES, 'Too many addresses.'),
@@ -277,8 +277,8 @@ export const TestStep = z.object({
   /** An alternative address that reaches the same broker. Set only if the advertised address is unreachable. */
   suggestedAddress: z.string().nullable().default(null),
   /**
-   * The tested broker, and how many of the partitions that the user can describe it leads. Set only for the
-   * `advertised` step.
+   * The tested broker and the number of partitions that it leads. The counts include only partitions that the user may
+   * describe. Set only for the `advertised` step.
    */
   broker: z
     .object({ id: z.number().int(), leaderCount: z.number().int(), partitionCount: z.number().int() })
@@ -303,12 +303,12 @@ const MAX_IMPORT_CHARACTERS = 4_194_304
 
 /** One connection of an imported file. */
 export const ImportedConnection = z.object({
-  /** The name after the import. */
+  /** The name under which the connection is saved. */
   name: z.string(),
   bootstrapServers: z.string(),
   /**
-   * If a saved connection has the same name, the imported connection is `skipped` when their settings are equal and
-   * `renamed` when they differ.
+   * `skipped`: a saved connection has the same name and settings. `renamed`: a saved connection has the same name but
+   * different settings.
    */
   outcome: z.enum(['added', 'renamed', 'skipped']),
 })

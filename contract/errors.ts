@@ -1,6 +1,6 @@
 /**
  * Errors that services send to the UI. Any error that is not an `AppError` is sent with the code `internal` and a
- * correlation id. Its stack trace is only written to the log.
+ * correlation id. Its stack trace is logged but not sent.
  */
 import { z } from 'zod'
 

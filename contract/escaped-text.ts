@@ -1,5 +1,5 @@
 /**
- * Matches the characters that some JSON serializers escape although JSON does not require it. Python escapes all
+ * Matches the characters whose escaping is optional in JSON, but which some serializers escape. Python escapes all
  * characters outside ASCII, PHP also escapes `/`, and Go, Gson and .NET escape characters that have a meaning in HTML.
  */
 const OPTIONAL_ESCAPE = /[&'+/<=>\u{80}-\u{10ffff}]/u

@@ -74,12 +74,12 @@ export const GroupPartition = z.object({
    * records before it are acknowledged. The start offset is null until the share group reads this partition.
    */
   committedOffset: Int64.nullable(),
-  /** The log start offset, also for a share group. */
+  /** The log start offset of the partition. The start offset of a share group is in `committedOffset`. */
   startOffset: Offset.nullable(),
   endOffset: Offset.nullable(),
   /**
    * End offset minus committed offset. For a share group, this is the number of unacknowledged records that the broker
-   * reports. Brokers before Kafka 4.2 do not report it, so it is null.
+   * reports. That number is null before Kafka 4.2, because older brokers do not report it.
    */
   lagRecords: z.number().int().nullable(),
   metadata: z.string(),

@@ -33,8 +33,7 @@ export const GroupHistoryPoint = z.object({
 export type GroupHistoryPoint = z.infer<typeof GroupHistoryPoint>
 
 /**
- * A period in which the membership of a group did not change. A gap between two spans means that Loupe took no samples
- * during the gap.
+ * A period in which the membership of a group did not change. A gap between two spans is a period without samples.
  */
 export const MemberSpan = z.object({
   fromMs: TimestampMs,

@@ -9,7 +9,7 @@ import { ConnectionId, TimestampMs } from './values.ts'
 /** The progress of a job. */
 export const JobProgress = z.object({
   done: z.number(),
-  /** Null when unknown. */
+  /** Null when the total is unknown. */
   total: z.number().nullable(),
   /** The unit of `done` and `total`, in the plural: `records`, `bytes`. */
   unit: z.string(),

@@ -59,7 +59,7 @@ export function jsonChildren(text: string, parent: JsonSpan, limit: number): Jso
       if (text.charCodeAt(position) !== QUOTE) break
       position = endOfString(text, position)
       const keyEnd = position
-      position = skipWhitespace(text, skipWhitespace(text, position) + 1) // after the colon
+      position = skipWhitespace(text, skipWhitespace(text, position) + 1) // skip the colon
       const end = endOfValue(text, position)
       if (end === position) break
       if (count < limit) {

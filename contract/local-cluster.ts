@@ -29,7 +29,10 @@ export const LocalNode = z.object({
   state: NodeState,
   /** True when the node was killed without a clean shutdown and has not started again. */
   isKilled: z.boolean(),
-  /** True when the broker runs, but the controller receives no heartbeats from it and has elected other leaders. */
+  /**
+   * True when the broker is running, but the controller receives no heartbeats from it and has elected new leaders for
+   * its partitions.
+   */
   isFenced: z.boolean(),
   host: z.string(),
   /** 0 before the first start. */
@@ -76,7 +79,7 @@ export type DemoState = z.infer<typeof DemoState>
 export const RollingRestart = z.object({
   state: z.enum(['running', 'done', 'cancelled', 'failed']),
   /**
-   * The broker that is being restarted. After the rolling restart has ended, this is the broker that was handled last.
+   * The broker that is being restarted. The field keeps its last value after the rolling restart ends.
    */
   nodeId: BrokerId,
   step: z.enum(['waiting', 'restarting']),
@@ -99,8 +102,8 @@ export const BrokerRemoval = z.object({
   nodeId: BrokerId,
   state: z.enum(['moving', 'stopping', 'done', 'cancelled', 'failed']),
   /**
-   * Number of replicas on the broker when the removal started. `movedCount` of them are already in sync on other
-   * brokers.
+   * Number of replicas on the broker when the removal started. `movedCount` counts those whose replacement on another
+   * broker is in sync.
    */
   replicaCount: z.number().int(),
   movedCount: z.number().int(),
@@ -122,7 +125,7 @@ export const LocalClusterStatus = z.object({
   securityFolder: z.string().nullable(),
   dataDirectory: z.string(),
   isEphemeral: z.boolean(),
-  /** Number of brokers. Before the first start, this is the configured number. */
+  /** Number of brokers. Before the first start, this is the configured broker count. */
   brokerCount: z.number().int(),
   nodes: z.array(LocalNode),
   /** Leader of the metadata quorum. The value is at most one second old; null while unknown. */

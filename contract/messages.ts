@@ -11,7 +11,7 @@ import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, 
  */
 export const PREVIEW_CHARACTERS = 2_048
 
-/** The `messages.get` query truncates record values that are larger than this size. */
+/** Maximum size of a value that `messages.get` returns in full. Larger values are truncated. */
 export const MAX_UNTRUNCATED_VALUE_BYTES = 524_288
 
 /**
@@ -43,7 +43,7 @@ export type PayloadFormat = z.infer<typeof PayloadFormat>
 export const PayloadFormats = z.object({ key: PayloadFormat, value: PayloadFormat })
 export type PayloadFormats = z.infer<typeof PayloadFormats>
 
-/** Detects the format of each key and value. */
+/** The default formats: automatic detection for both keys and values. */
 export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
 
 /** Returns the key under which the `workspace` service stores the `PayloadFormats` of a topic. */
@@ -125,8 +125,8 @@ export const RecordPreview = z.object({
   value: PayloadPreview,
   headerCount: z.number().int(),
   /**
-   * True for a record of an aborted transaction. A scan with the isolation `readUncommitted` returns these records. A
-   * live tail cannot detect that a record’s transaction was aborted.
+   * True for a record of an aborted transaction. Only a scan with the isolation level `readUncommitted` returns these
+   * records. A live tail cannot detect that a record’s transaction was aborted.
    */
   isAborted: z.boolean().optional(),
   /** Uncompressed size of key, value and headers. */
@@ -220,7 +220,7 @@ export type SeekPosition = z.infer<typeof SeekPosition>
 
 /** The exclusive end position of a scan. The scan ends earlier if it reaches its record limit. */
 export const ScanEnd = z.discriminatedUnion('type', [
-  /** The end offset that the partition has when the scan starts. */
+  /** The end offset of each partition at the start of the scan. */
   z.object({ type: z.literal('latest') }),
   z.object({ type: z.literal('offset'), offset: Offset.min(0) }),
   z.object({
@@ -243,13 +243,13 @@ export const ScanInput = z.object({
   topic: z.string(),
   from: SeekPosition,
   to: ScanEnd,
-  /** Whether the oldest or the newest records are read and returned first. Not used for a live tail. */
+  /** Whether the scan returns the oldest or the newest records first. Not used for a live tail. */
   order: z.enum(['oldest', 'newest']),
   /** An empty list selects all partitions. */
   partitions: z.array(PartitionIndex).max(10_000),
   /**
-   * Reads only these ranges. To continue an earlier scan, pass its remaining ranges (`rest`) here and do not change the
-   * other fields.
+   * Restricts the scan to these offset ranges. To continue an earlier scan, pass its remaining ranges (`rest` in
+   * `ScanEvent`) and leave the other fields unchanged.
    */
   ranges: z.array(ScanRange).max(10_000).optional(),
   /** Maximum number of matching records to return, in total for all partitions. Not used for a live tail. */

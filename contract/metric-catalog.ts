@@ -8,7 +8,7 @@ export interface MBeanSource {
   readonly mbean: string
   /** The attribute name. Use a dot to select a field of a composite attribute, for example `HeapMemoryUsage.used`. */
   readonly attribute: string
-  /** The key property in the MBean name that distinguishes the series of one node, for example `topic`. */
+  /** A key property of the MBean name, for example `topic`. A node has one series for each value of this property. */
   readonly itemKey?: string
   readonly ignoredItem?: string
   /** True if the attribute is a cumulative counter. Loupe stores its rate per second. */

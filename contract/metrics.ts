@@ -24,8 +24,8 @@ export const WebAddress = z
 const NodeName = z.string().min(1).max(200)
 
 /**
- * Selects series of a metric. An "item" is the label that distinguishes the series of one node: a topic, a group, an
- * API or an error code, depending on the metric.
+ * Selects series of a metric. A node can have several series of one metric, one for each "item". Depending on the
+ * metric, an item is a topic, a group, an API or an error code.
  */
 export const MetricQuery = z.object({
   metric: MetricName,
@@ -39,7 +39,7 @@ export type MetricQuery = z.infer<typeof MetricQuery>
 
 /** The result of a query: at most 100 series, most critical first (highest or lowest, depending on the metric). */
 export const MetricSeries = z.object({
-  /** A value is null where no sample exists. */
+  /** The series. A value is null if there is no sample for its time. */
   lines: z.array(z.object({ name: z.string(), values: z.array(z.number().nullable()) })),
   /** Total number of series, including those that are omitted from `lines`. */
   lineCount: z.number().int(),

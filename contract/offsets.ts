@@ -7,7 +7,7 @@ import { Confirmation, ConnectionId, GroupId, Int64, Offset, PartitionIndex, Tim
 /** Maximum number of partitions in one plan. */
 export const MAX_RESET_PARTITIONS = 10_000
 
-/** Maximum length of `topics` in a plan request. The list adds topics that the group does not consume yet. */
+/** Maximum number of topics that a plan request can add (`topics`) to those that the group already consumes. */
 export const MAX_ADDED_TOPICS = 100
 
 /** Maximum number of partitions in one `lanes` query. A lane shows the offsets of one partition over time. */
@@ -19,7 +19,7 @@ export const MAX_FIRST_RECORDS = 50
 const GroupIdentityFields = { connectionId: ConnectionId, groupId: GroupId }
 const TopicPartitionFields = { topic: z.string(), partition: PartitionIndex }
 
-/** An offset for a partition, from a file or entered by the user. */
+/** A partition offset that the user has entered or imported from a file. */
 export const PartitionOffset = z.object({ ...TopicPartitionFields, offset: Int64 })
 
 /** Determines how the new committed offsets of a group are chosen. */
@@ -29,7 +29,7 @@ export const ResetStrategy = z.discriminatedUnion('type', [
   /** The first record with this timestamp or a later timestamp. */
   z.object({ type: z.literal('time'), timestampMs: TimestampMs }),
   z.object({ type: z.literal('ago'), durationMs: z.number().int().min(0) }),
-  /** Moves the committed offset by a number of records. */
+  /** Adds `by`, which can be negative, to the committed offset. */
   z.object({ type: z.literal('shift'), by: z.number().int() }),
   z.object({ type: z.literal('offset'), offset: Offset }),
   z.object({ type: z.literal('group'), groupId: GroupId }),
@@ -261,7 +261,7 @@ export const offsets = {
       ...GroupIdentityFields,
       snapshotId: z.string(),
       /**
-       * When the restore undoes a reset, these are the offsets that the reset committed. If the group has committed
+       * To undo a reset, pass the offsets that the reset committed. If the group has committed
        * different offsets since then, nothing is restored.
        */
       expected: z

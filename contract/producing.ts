@@ -75,8 +75,8 @@ export const ProducedRecord = z.object({
 export type ProducedRecord = z.infer<typeof ProducedRecord>
 
 /**
- * A run is a job that produces records in bulk. A run with more records than this limit always needs a `confirmation`,
- * even if the connection does not require confirmations.
+ * Maximum number of records that a run (a job that produces records in bulk) can send without a `confirmation`. This
+ * limit applies even if the connection does not require confirmations.
  */
 export const MAX_UNCONFIRMED_RECORDS = 1_000
 
@@ -108,7 +108,7 @@ export const RunInput = z.object({
   ratePerSecond: RunRate,
   total: RunTotal,
   keys: RunKeys,
-  /** The same seed produces the same keys and random values. */
+  /** Runs with the same seed generate the same keys and random values. */
   seed: z.number().int().min(0).max(4_294_967_295),
   /** Null selects the partition by key. */
   partition: PartitionIndex.nullable(),
@@ -150,7 +150,10 @@ export const RunStatus = z.object({
   storedBytes: SizeBytes,
   /** Number of acknowledged records in each partition. The array index is the partition. */
   partitionCounts: z.array(z.number().int()),
-  /** At most 600 samples. When this limit is reached, the interval between samples is doubled. */
+  /**
+   * Throughput and latency over time. When there are 600 samples, the interval between samples is doubled to stay
+   * within that limit.
+   */
   samples: z.array(RunSample),
   /** Latency over the whole run. */
   latencyP50Ms: z.number().nullable(),
@@ -184,7 +187,7 @@ export const producing = {
     output: z.object({
       /** The names of the message types in a Protobuf schema; empty for other formats. */
       messages: z.array(z.string()),
-      /** A JSON Schema for the text that the user enters. */
+      /** A JSON Schema that describes the JSON text that the user can enter. */
       textSchema: z.string(),
       /** An example of a value. */
       sample: z.string(),

@@ -16,7 +16,7 @@ export interface TextRecord extends Pick<RecordPreview, 'partition' | 'offset' |
 }
 
 /**
- * Returns the record as one line of JSON. JSON payloads are copied unchanged, so numbers keep all digits.
+ * Returns the record as one line of JSON. JSON payloads are copied without parsing, so numbers keep all digits.
  * A binary payload is encoded as base64, and marked with an additional field such as `"valueEncoding":"base64"`.
  */
 export function recordAsJson({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
@@ -56,7 +56,7 @@ export function recordAsCsv({ partition, offset, timestampMs, key, value, header
   return `${[...cells, ...encodings].join(',')}\r\n`
 }
 
-/** Returns the headers as a JSON array and not as an object, because several headers can have the same key. */
+/** Returns the headers as a JSON array. An object would lose headers that have the same key. */
 function headersAsJson(headers: TextRecord['headers']): string {
   return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${encodingField('value', value)}}`).join(',')}]`
 }

@@ -1,7 +1,7 @@
 import type { RunKeys } from './producing.ts'
 import { type TemplateContext, TemplateRandom } from './template.ts'
 
-/** Makes the random numbers for keys independent of the random numbers in templates. */
+/** A salt that makes the random keys independent of the random values in templates. */
 const KEY_SALT = 0x4b45_5953
 
 /**

@@ -7,8 +7,8 @@ import { ConnectionId, GroupId } from './values.ts'
 export const MAX_SCHEMA_CHARACTERS = 2_000_000
 
 /**
- * If the name of a subject does not contain a topic name, Loupe samples up to this many topics to find records that use
- * the subject's schemas.
+ * Maximum number of topics that Loupe samples to find records that use a subject's schemas. Sampling is needed only if
+ * the subject name does not contain a topic name.
  */
 export const MAX_SAMPLED_TOPICS = 100
 
@@ -70,7 +70,7 @@ export const SubjectDetails = z.object({
   /** True when the subject has no compatibility level of its own and uses the registry's default. */
   isCompatibilityInherited: z.boolean(),
   /**
-   * The topics whose names appear in the subject name, in the form `TOPIC-key`, `TOPIC-value` or
+   * The topics that the subject is named after. Such a subject name has the form `TOPIC-key`, `TOPIC-value` or
    * `TOPIC-RECORD`.
    */
   topics: z.array(z.string()),
@@ -173,7 +173,7 @@ export const DraftCheck = z.discriminatedUnion('type', [
 ])
 export type DraftCheck = z.infer<typeof DraftCheck>
 
-/** The result of using a draft schema to decode the newest records in the topics of a subject. */
+/** Shows how a draft schema decodes the newest records in the topics of a subject. */
 export const DraftImpact = z.object({
   topics: z.array(z.string()),
   readCount: z.number().int(),

@@ -36,7 +36,7 @@ export type SqlColumn = z.infer<typeof SqlColumn>
 export const SqlRow = z.array(z.string().nullable())
 export type SqlRow = z.infer<typeof SqlRow>
 
-/** The records of one topic that a statement needs, estimated from offsets. */
+/** An estimate of how much a statement must read from one topic. It is computed from offsets. */
 export const TopicScan = z.object({
   topic: z.string(),
   partitionCount: z.number(),
@@ -47,8 +47,8 @@ export const TopicScan = z.object({
   /** The position in the SQL text of the last condition or `LIMIT` clause that excludes records. */
   textOffset: z.number().nullable(),
   /**
-   * False if records are skipped based on sampled keys or timestamps. In that case, the query might miss matching
-   * records.
+   * False if the decision to skip records relies on a sample of their keys or timestamps. In that case, the query might
+   * miss matching records.
    */
   isExact: z.boolean(),
   sizeBytes: z.number().nullable(),
@@ -92,7 +92,7 @@ export const SqlRun = SqlStatement.extend({
 })
 export type SqlRun = z.infer<typeof SqlRun>
 
-/** The current step of a run. `totalRecords` is 0 for steps that read no records. */
+/** The current step of a running statement. `totalRecords` is 0 for steps that read no records. */
 export const SqlProgress = z.object({
   step: z.string(),
   doneRecords: z.number(),

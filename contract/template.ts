@@ -1,13 +1,13 @@
 /**
  * Replaces template expressions such as `{{uuid}}`, `{{seq 100}}` and `{{pick a b}}` in the key, value and headers of
  * produced records. The UI (for previews) and the service use the same code. The result depends only on the template
- * and on `TemplateContext`. Therefore a preview is identical to the sent record, and two runs with the same seed
- * produce the same records, except for `{{now}}`.
+ * and on `TemplateContext`. Except for `{{now}}`, a preview therefore matches the sent record, and two runs with the
+ * same seed produce the same records.
  */
 
 /** The input for the template expressions of one record. */
 export interface TemplateContext {
-  /** The same seed produces the same random values. */
+  /** The seed for the random values. */
   readonly seed: number
   /** The zero-based index of the record. */
   readonly index: number
@@ -68,7 +68,7 @@ export function hasTemplate(text: string): boolean {
 }
 
 /**
- * Finds the expressions of a template. `part` is 0 for the key of the record, 1 for the value, and 2 or more for the
+ * Finds the expressions in a template. `part` is 0 for the key of the record, 1 for the value, and 2 or more for the
  * headers. Different parts get different random values.
  */
 export function parseTemplate(text: string, part = 1): readonly TemplateExpression[] {
@@ -207,7 +207,7 @@ function compileLetters(
 
 /**
  * Generates the random numbers of one expression in one record. The first generated number is different for every
- * record of a run, so UUIDs never repeat.
+ * record of a run, so an expression never repeats a UUID within a run.
  */
 export class TemplateRandom {
   readonly #recordHash: number

@@ -58,7 +58,7 @@ export type TopicStats = z.infer<typeof TopicStats>
 /** The group with the highest lag on a topic. */
 export const TopicLag = z.object({
   topic: z.string(),
-  /** Number of groups that have committed offsets for the topic, including share groups that have start offsets. */
+  /** Number of groups that have offsets for the topic: committed offsets, or start offsets for a share group. */
   groupCount: z.number().int(),
   groupId: GroupId,
   /** Null if the lag could not be read for any group. */

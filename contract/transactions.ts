@@ -13,7 +13,7 @@ import {
 } from './values.ts'
 
 /**
- * Maximum number of partitions whose producers are described. Further partitions are skipped and counted in
+ * Maximum number of partitions for which Loupe sends DescribeProducers. Further partitions are skipped and counted in
  * `unreadCount`.
  */
 export const MAX_PRODUCER_PARTITIONS = 10_000
@@ -63,8 +63,8 @@ export const TransactionOverview = z.object({
   /** Sorted by topic and partition. */
   producers: z.array(Producer),
   /**
-   * Brokers whose transactions could not be read. If this list is not empty, no transaction is reported as hanging,
-   * because one of these brokers might be its coordinator.
+   * Brokers whose transactions could not be read. If this list is not empty, Loupe reports no hanging transactions,
+   * because their coordinator might be one of these brokers.
    */
   unreachable: z.array(BrokerId),
   /** Number of partitions that were skipped, or whose producers could not be read. */

@@ -3,7 +3,7 @@ import { dataDirectoryOption, integerOption, parseOptions } from './options.ts'
 import { defaultDataDirectory } from './platform/data-directory.ts'
 
 export interface AppFlags {
-  /** The port on which the app is served over HTTP; 0 selects a free port. */
+  /** The port of the app's HTTP server; 0 selects a free port. */
   readonly port: number
   readonly dataDirectory: string
   /** If undefined, the broker count from the app's settings is used. */

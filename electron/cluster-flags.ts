@@ -208,7 +208,10 @@ function configsOption(pairs: readonly string[]): Readonly<Record<string, string
   return configs
 }
 
-/** Returns a hint that an even number of controllers adds no fault tolerance; null for an odd number. */
+/**
+ * Returns a hint if the controller count is even, because one controller fewer would tolerate as many failures. Returns
+ * null for an odd count.
+ */
 export function evenQuorumHint(controllerCount: number): string | null {
   if (controllerCount % 2 === 1) return null
   const toleratedCount = controllerCount / 2 - 1

@@ -1,6 +1,6 @@
 /**
  * The entry point of `npm run cluster`, which runs the local cluster without the app. Prints one JSON line when every
- * broker accepts requests, and runs until it receives a signal. All other output goes to stderr.
+ * broker accepts requests, and runs until it receives a signal. Logs, hints and errors go to stderr.
  */
 import fs from 'node:fs'
 import os from 'node:os'

@@ -64,7 +64,7 @@ export interface AppOptions {
   readonly logger: Logger
   /** Overrides the broker count in the settings, for this run of the app only. */
   readonly brokerCount?: number | undefined
-  /** If false, the demo data is disabled for this run of the app, regardless of the settings. */
+  /** If false, the app starts with the demo data disabled, regardless of the settings. */
   readonly isDemoAllowed: boolean
   /** Prints one line in the terminal. */
   readonly printNotice: (line: string) => void
@@ -74,7 +74,7 @@ export interface AppOptions {
 export interface App {
   readonly services: AppServices
   readonly runTerminalQuery: RunTerminalQuery
-  /** Opens the local endpoint for `npm run sql`. A failure is only logged. */
+  /** Opens the local endpoint for `npm run sql`. Logs a failure instead of throwing. */
   openSqlEndpoint(): Promise<void>
   /**
    * Starts the local cluster if automatic start is enabled in the settings. If the start fails, the UI shows the error.

@@ -7,8 +7,8 @@ import { asSentence } from './services/sentence.ts'
 export const USAGE_EXIT_CODE = 2
 
 /**
- * Exit code for a failed start that is not caused by Electron. The app has already printed the reason. `npm start` then
- * exits with 1.
+ * Exit code for a startup failure in the app itself, as opposed to a failure of Electron. The app has already printed
+ * the reason, so `npm start` just exits with 1.
  */
 export const START_FAILED_EXIT_CODE = 3
 

@@ -15,7 +15,7 @@ async function main(): Promise<number> {
   if (flags === 'help') return print(SQL_HELP).then(() => 0)
   const abortController = new AbortController()
   onStopRequest(() => abortController.abort())
-  process.stdout.on('error', () => abortController.abort()) // For example, the output is piped to `head`, which has exited.
+  process.stdout.on('error', () => abortController.abort()) // Writing fails if the reader of a pipe, such as `head`, has exited.
   let exitCode = 1
   for await (const output of runQuery(flags, abortController.signal)) {
     if (output.stdout !== undefined) await print(output.stdout)

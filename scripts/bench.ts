@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- [name] [--record]`: runs the benchmarks and prints the results. `--record` also appends
- * them to `bench/history.jsonl`, which is in the repository. Use `--record` only on the machine that measured
- * the earlier results.
+ * them to `bench/history.jsonl`, which is in the repository, and updates `docs/reference/budgets.md`. Use `--record`
+ * only on the machine that measured the earlier results.
  */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'

@@ -1,6 +1,6 @@
 /**
- * `npm run dev`: serves the UI with hot reload, connected to the real back-end services. The back end runs from source
- * and restarts after a change. Vite serves the UI and proxies the WebSocket connection to the back end.
+ * `npm run dev`: serves the UI with hot reload and connects it to the real back-end services. The back end runs from
+ * source and restarts after a change. Vite serves the UI and proxies the WebSocket connection to the back end.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import fs from 'node:fs'

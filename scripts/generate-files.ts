@@ -22,7 +22,7 @@ export function findStaleFiles(root: string, generation: Generation): string[] {
   return [...outdatedFiles.map((file) => file.path), ...findOrphans(root, generation)].sort()
 }
 
-/** Writes the files and returns the changed paths. */
+/** Writes the outdated files and deletes the files that are no longer generated. Returns the changed paths. */
 export function writeFiles(root: string, generation: Generation): string[] {
   const changedPaths = findStaleFiles(root, generation)
   const orphans = new Set(findOrphans(root, generation))

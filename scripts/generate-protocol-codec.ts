@@ -193,7 +193,7 @@ class StructRenderer {
 
   /**
    * Renders a run-time check that rejects null in versions where the field is not nullable. The TypeScript type cannot
-   * enforce this, because it is the same for all versions.
+   * enforce this, because one type covers all versions.
    */
   #renderNullCheck(field: FieldModel, localName: string): string[] {
     const guard =
@@ -328,7 +328,10 @@ class StructRenderer {
   }
 }
 
-/** True if `struct` is the type of an optional field, so that a default value must be generated for it. */
+/**
+ * True if the generated code needs a default value for `struct`: for an optional field, or inside the default of a
+ * parent struct.
+ */
 function needsDefault(message: MessageModel, struct: StructModel): boolean {
   return message.structs.some((parent) =>
     parent.fields.some(

@@ -9,8 +9,8 @@ import {
 } from '../broker/wire/schema/schema-dsl.ts'
 
 /**
- * The resolved schema of a message: structs have names, each field's version range is clamped to that of its struct,
- * and defaults are source text. The code generators use only this model.
+ * The resolved schema of a message. Every struct has a name, and every default is source text. The version range of a
+ * field is clamped to the range of its struct. The code generators use only this model.
  */
 
 /** The type of a field or of an array element. */
@@ -74,7 +74,7 @@ export function buildMessageModel(source: MessageSource): MessageModel {
   return { root, structs: resolver.structs, firstFlexibleVersion: resolver.firstFlexibleVersion }
 }
 
-/** Minimum encoded size of an element of this type over all versions of `range`. */
+/** Returns the smallest encoded size of one array element in any version of `range`. The result is at least 1. */
 export function minElementBytes(type: TypeModel, range: VersionRange, firstFlexibleVersion: number): number {
   let minBytes = Number.POSITIVE_INFINITY
   for (let version = range.min; version <= range.max; version++) {
@@ -243,7 +243,7 @@ function elementField(field: ArrayField): Exclude<Field, ArrayField> {
 function defaultText(field: Field, type: TypeModel): string {
   const defaultValue = field.options.default
   if (defaultValue === null) return 'null'
-  if (field.kind === 'array') return '[]' // A non-null array always defaults to empty.
+  if (field.kind === 'array') return '[]' // An array defaults to either null or empty.
   if (type.kind === 'struct') return `default${type.struct.typeName}`
   if (defaultValue === undefined) return DEFAULTS[type.kind]
   return typeof defaultValue === 'string' ? `'${defaultValue}'` : String(defaultValue)

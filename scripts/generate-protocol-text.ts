@@ -37,7 +37,7 @@ export interface VersionedCall {
   readonly text: string
 }
 
-/** Merges consecutive calls that have the same source text into one call with the combined version range. */
+/** Merges consecutive calls that have the same source text, and combines their version ranges. */
 function mergeCalls(calls: readonly VersionedCall[]): VersionedCall[] {
   const mergedCalls: VersionedCall[] = []
   for (const call of calls) {

@@ -1,4 +1,6 @@
-/** The import graph of the repository: static, type-only and dynamic imports, and re-exports. */
+/**
+ * The import graph of the repository. It includes static imports, type-only imports, dynamic imports and re-exports.
+ */
 import fs from 'node:fs'
 import path from 'node:path'
 

@@ -1,7 +1,7 @@
 /**
- * The allowed imports between folders. The comment of a rule is part of its error message. `import-rules.test.ts`
- * checks the repository, and checks that every rule detects a sample violation. Existing dependency checkers do not
- * support TypeScript 7, so `import-graph.ts` reads the imports.
+ * The allowed imports between folders. The `comment` field of a rule appears in its violation message.
+ * `import-rules.test.ts` checks the repository, and checks that every rule detects a sample violation. Existing
+ * dependency checkers do not support TypeScript 7, so `import-graph.ts` reads the imports.
  */
 import type { Import } from './import-graph.ts'
 
@@ -15,7 +15,7 @@ export interface ImportRule {
 const TEST_FILE = /[.]test[.]tsx?$|\/testing\//
 
 /**
- * Forbids imports from files that match `from` to files that match `to`. Files that match `allowedSources` or
+ * Creates a rule: files that match `from` must not import files that match `to`. Files that match `allowedSources` or
  * `allowedTargets` are exempt.
  */
 function forbid(

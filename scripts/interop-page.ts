@@ -28,7 +28,9 @@ const NOT_RUN_HERE = 'not run on this machine'
 const NO_DURATION = '–'
 const MAX_RESULT_CHARACTERS = 160
 
-/** Keeps the earlier result of a program that cannot run on this machine, and appends "not run on this machine". */
+/**
+ * Returns the result for a skipped program: its earlier result, if there is one, followed by "not run on this machine".
+ */
 export function markAsEarlierResult({ result, durationMs }: RunResult): RunResult {
   const needsRemark = durationMs !== null && !result.endsWith(NOT_RUN_HERE)
   return {

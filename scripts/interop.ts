@@ -137,7 +137,7 @@ function skip(name: string, skippedPrograms: readonly Program[], reason: string)
   }
 }
 
-/** Changes one result in the table. Discards the results of a program whose version or checks have changed. */
+/** Changes one result in the table. Also discards the results of every program whose version or checks have changed. */
 function saveResult(
   program: Program,
   brokerCount: BrokerCount,

@@ -11,13 +11,13 @@ import { LONG_RUNNING_NODE_FLAGS, runProgram } from './run-program.mjs'
 const root = path.resolve(import.meta.dirname, '..')
 const args = process.argv.slice(2)
 
-/** If Electron exits with an error within this time after its launch, the app runs in the browser instead. */
+/** If Electron exits with an unknown code within this time after its launch, the app runs in the browser instead. */
 const STARTUP_PERIOD_MS = 15_000
 
 /** Exit codes of the app. Any other code means that Electron could not start. */
 const APP_EXIT_CODES: ReadonlySet<number> = new Set([0, USAGE_EXIT_CODE, START_FAILED_EXIT_CODE])
 
-/** Flags for which the app opens no window. */
+/** With any of these flags, the app opens no window. */
 const FLAGS_WITHOUT_WINDOW = ['--headless', '--help', '--version']
 
 const host = chooseHost()

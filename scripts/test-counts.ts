@@ -17,8 +17,8 @@ export function addCounts(a: TestCounts, b: TestCounts): TestCounts {
 }
 
 /**
- * Reads the counts from Vitest's JSON report. If the run failed without a failed test, for example because a test file
- * did not load, this counts as one failure.
+ * Reads the counts from Vitest's JSON report. A run can fail without a failed test, for example if a test file does not
+ * load. Such a run counts as one failure.
  */
 export function readVitestReport(file: string): TestCounts {
   const report = readJson(file)
@@ -41,7 +41,7 @@ export function readVitestFailures(file: string): string[] {
   ])
 }
 
-/** Reads the counts from Playwright's JSON report. */
+/** Reads the counts from Playwright's JSON report. If no test ran, the run counts as one failure. */
 export function readPlaywrightReport(file: string): TestCounts {
   const stats = readJson(file)?.['stats']
   if (typeof stats !== 'object' || stats === null) return MISSING_REPORT

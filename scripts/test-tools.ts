@@ -1,6 +1,6 @@
 /**
- * Finds the programs that tests need. When run as root on Debian, each `find…` function tries to install a missing
- * program. If the program is still missing, the function returns the reason.
+ * Finds the programs that tests need. As root on Debian, the `find…` functions try to install Chromium, kcat or Xvfb if
+ * it is missing. If a program is not available, they return the reason.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'

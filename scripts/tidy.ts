@@ -82,7 +82,7 @@ const FORBIDDEN_USES: readonly ForbiddenUse[] = [
 const UNFINISHED_WORK_MARKERS = new RegExp(
   `\\b(${['TO', 'FIX'].map((start) => `${start}${start === 'TO' ? 'DO' : 'ME'}`).join('|')}|XXX)\\b`,
 )
-/** Matches an export. The groups are the end of the preceding doc comment, if there is one, and the exported name. */
+/** Matches an export. Group 1 is the end of its doc comment, if it has one. Group 2 is the exported name. */
 const EXPORT_DECLARATION =
   /(\*\/\n(?:\/\/.*\n)*)?^export (?:async |abstract )?(?:function\*?|class|const|interface|type) (\w+)/gm
 const FOCUSED_OR_SKIPPED_TEST = /\b(it|describe|test)\.(only|skip)\(/

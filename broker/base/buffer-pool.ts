@@ -1,6 +1,6 @@
 /**
  * Reusable memory for large requests and responses. For example, a fetch reads records into buffers of the
- * pool, and returns the buffers when the socket has sent them. Allocating memory for each read would take more time
+ * pool, and releases the buffers after the socket has sent them. Allocating memory for each read would take more time
  * than the read itself, because of page faults and garbage collection.
  *
  * A buffer is either free or belongs to one open lease. Do not use it after its lease is released. Buffers are
@@ -10,7 +10,7 @@
 import { assert } from './assert.ts'
 import { KIB, MIB } from './units.ts'
 
-/** Maximum total size of the free buffers. Buffers beyond this limit are left to the garbage collector. */
+/** Maximum total size of the free buffers. The pool drops free buffers that exceed this limit. */
 const DEFAULT_POOL_BYTES = 32 * MIB
 
 /** Smaller buffers are not pooled, because pooling them saves no time. */

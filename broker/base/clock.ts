@@ -1,6 +1,6 @@
 import { assert } from './assert.ts'
 
-/** Cancels a timer. Has no effect after the timer has fired or was cancelled. */
+/** Cancels a timer. Has no effect if the timer is no longer pending. */
 export type CancelTimer = () => void
 
 /**

@@ -10,7 +10,7 @@
  */
 export type DiskErrorCode = 'NOT_FOUND' | 'EXISTS' | 'DENIED' | 'DISK_FULL' | 'IO'
 
-/** A failed disk operation. All methods of `Disk` and `DiskFile` can throw this error. */
+/** A failed disk operation. The methods of `Disk` and `DiskFile` throw this error on failure. */
 export class DiskError extends Error {
   readonly code: DiskErrorCode
   readonly path: string
@@ -32,7 +32,7 @@ export interface DiskFile {
    * read. This number is smaller than the size of `target` only at the end of the file.
    */
   read(target: Uint8Array, position: number): number
-  /** Writes all `chunks` one after another, starting at `position`. Returns after every byte is written. */
+  /** Writes `chunks` consecutively, starting at `position`. Returns after every byte is written. */
   write(chunks: readonly Uint8Array[], position: number): void
   truncate(sizeBytes: number): void
   /** Flushes all earlier writes to the storage device (fsync). */

@@ -3,7 +3,7 @@ import { assert } from './assert.ts'
 /**
  * An exact signed 64-bit integer: a `number` if it is a safe integer, otherwise a `bigint`. Each value has only one
  * representation, so `===`, `<`, Map keys and template strings work. TypeScript rejects `+` and `-` on this type; use
- * `addInt64` and `subtractInt64`. Nearly all values are of type `number`, which is ten times faster to decode than
+ * `addInt64` and `subtractInt64`. Nearly all values fit in a `number`, which is ten times faster to decode than a
  * `bigint` (ADR 4).
  */
 export type Int64 = number | bigint

@@ -8,7 +8,7 @@ export type LogFields = Readonly<Record<string, string | number | boolean | null
 export interface LogRecord {
   readonly timeMs: number
   readonly level: LogLevel
-  /** The module that logs, for example `broker-1/log`. */
+  /** The module that wrote the record, for example `broker-1/log`. */
   readonly source: string
   /** A constant string. Variable values, such as numbers and names, are in `fields`. */
   readonly message: string

@@ -29,8 +29,8 @@ export class NetworkError extends Error {
 /** The callbacks of a connection. Set them once, in the same turn of the event loop in which the connection opens. */
 export interface ConnectionHandler {
   /**
-   * Called with received bytes. Incoming connections reuse their read buffer after `onData` returns, so copy the bytes
-   * that you keep. For outgoing connections, see `reusesMemory` in `Network.connect`.
+   * Called with received bytes. Incoming connections reuse their read buffer after `onData` returns, so copy any bytes
+   * that you need later. For outgoing connections, see `reusesMemory` in `Network.connect`.
    */
   onData(chunk: Buffer): void
   /**
@@ -130,7 +130,7 @@ export interface TlsServerOptions {
   readonly identity: TlsIdentity
   /** Whether clients need a certificate. With `requested`, a client without a certificate is accepted. */
   readonly clientAuth: 'none' | 'requested' | 'required'
-  /** Called if a client does not complete the TLS handshake. The message contains the address of the client. */
+  /** Called if a client does not complete the TLS handshake. The error message contains the address of the client. */
   readonly onRejected: (error: NetworkError) => void
 }
 
@@ -149,8 +149,8 @@ export interface NetworkListener {
 /** Opens listening sockets and connections. */
 export interface Network {
   /**
-   * Port 0 selects a free port. Accepted connections reuse their read buffer. Rejects with `NetworkError`, for example
-   * ADDRESS_IN_USE.
+   * Port 0 selects a free port. Incoming connections reuse their read buffer. On failure, rejects with a
+   * `NetworkError`, for example ADDRESS_IN_USE.
    */
   listen(options: {
     readonly host: string
@@ -159,7 +159,10 @@ export interface Network {
     /** If set, the listener accepts only TLS connections. */
     readonly tls?: TlsServerOptions | undefined
   }): Promise<NetworkListener>
-  /** Rejects with `NetworkError`, or with the abort reason if `signal` is aborted first. */
+  /**
+   * Opens a connection. On failure, rejects with `NetworkError`. If `signal` is aborted first, rejects with the abort
+   * reason.
+   */
   connect(options: {
     readonly host: string
     readonly port: number
@@ -173,7 +176,8 @@ export interface Network {
     /** If set, the connection uses TLS. */
     readonly tls?: TlsClientOptions | undefined
     /**
-     * The host name that the broker advertises, if it is not `host`. The broker's certificate may contain either name.
+     * The host name that the broker advertises, if it differs from `host`. The broker's certificate may contain either
+     * name.
      */
     readonly advertisedHost?: string
     readonly proxy?: ProxyServer | undefined

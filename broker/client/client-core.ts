@@ -1,7 +1,7 @@
 /**
- * State that the producers, consumers and admin methods of a client share: connections, metadata,
- * coordinators, and the method that sends requests. Callers must retry failed requests themselves; only
- * metadata requests are retried here.
+ * Sends requests, and manages the connections, metadata and coordinators of one client. The client's producers,
+ * consumers and admin methods all share it. Callers must retry failed requests themselves; only metadata requests are
+ * retried here.
  */
 import { type Logger, silentLogger } from '../base/logger.ts'
 import type { ApiCodec } from '../wire/codec.ts'
@@ -127,9 +127,9 @@ export class ClientCore {
 
   /**
    * Sends one request in the highest version that the client and the broker support. Returns the response, even if it
-   * contains error codes. Rejects with UnreachableError if the request was not sent, with NETWORK_EXCEPTION or
-   * REQUEST_TIMED_OUT if the request was sent but no response arrived, and with BROKER_NOT_AVAILABLE if `broker` is
-   * `'any'` and no broker is reachable.
+   * contains error codes. Rejects with UnreachableError if the client cannot connect to the broker, so the request was
+   * not sent. Rejects with NETWORK_EXCEPTION or REQUEST_TIMED_OUT if no response arrives. Rejects with
+   * BROKER_NOT_AVAILABLE if `broker` is `'any'` and no broker is reachable.
    */
   async request<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
@@ -149,8 +149,8 @@ export class ClientCore {
       })
     } catch (error) {
       scope.signal.throwIfAborted()
-      // If the whole request timeout has passed, close the connection: an unanswered request blocks all later requests
-      // on it.
+      // An unanswered request blocks all later requests on its connection. Close the connection if the request timeout
+      // expired, but not if only the call's deadline did.
       const isUnresponsive = error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT'
       if (isUnresponsive && scope.remainingMs > 0) openConnection.connection.close()
       throw error
@@ -158,8 +158,8 @@ export class ClientCore {
   }
 
   /**
-   * Returns the open connection to a broker, or opens one. Rejects with UnreachableError, or with BROKER_NOT_AVAILABLE
-   * if `broker` is `'any'` and no broker is reachable.
+   * Returns the open connection to a broker, or opens one. Rejects with UnreachableError if the broker is unreachable.
+   * If `broker` is `'any'` and no broker is reachable, rejects with BROKER_NOT_AVAILABLE instead.
    */
   async open(
     broker: number | 'any' | 'controller',

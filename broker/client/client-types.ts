@@ -26,7 +26,7 @@ export interface CallOptions {
 
 /**
  * The isolation level (`isolation.level`). With `readUncommitted`, a consumer receives all records below the high
- * watermark. With `readCommitted`, it does not receive records of open and aborted transactions.
+ * watermark. With `readCommitted`, it does not receive records of open or aborted transactions.
  */
 export type Isolation = 'readCommitted' | 'readUncommitted'
 

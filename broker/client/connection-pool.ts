@@ -55,8 +55,8 @@ export class ConnectionPool {
   }
 
   /**
-   * Returns the connection with this name, and opens it if necessary. Rejects with UnreachableError if it cannot be
-   * opened before the call times out.
+   * Returns the connection with this name, and opens it if necessary. Rejects with UnreachableError if the broker is
+   * unreachable, or with REQUEST_TIMED_OUT if the call times out first.
    */
   async acquire(endpoint: Endpoint, connectionName: string, scope: CallScope): Promise<OpenConnection> {
     this.#closeController.signal.throwIfAborted()

@@ -99,8 +99,8 @@ export class Coordinators {
     outcomeByKey: Map<string, number | KafkaError>,
     scope: CallScope,
   ): Promise<void> {
-    // Older brokers need one request per key. The first request reveals the negotiated version, and so whether more
-    // requests are needed.
+    // Older brokers need one request per key. The version that is negotiated for the first request determines whether
+    // more requests are needed.
     let isBatched = true
     const firstResponse = await this.#send((version) => {
       isBatched = version >= FIRST_VERSION_FOR_SEVERAL_KEYS

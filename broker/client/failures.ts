@@ -86,7 +86,7 @@ export const COORDINATOR_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'REQUEST_TIMED_OUT',
 ])
 
-/** Errors for a topic that does not exist. They can also mean that the topic was created a moment ago. */
+/** Errors that mean that a topic does not exist, or is too new to be in the broker's metadata. */
 export const MISSING_TOPIC_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'UNKNOWN_TOPIC_OR_PARTITION',
   'UNKNOWN_TOPIC_ID',

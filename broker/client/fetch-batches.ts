@@ -2,8 +2,8 @@
  * Sends Fetch requests to partition leaders on dedicated connections.
  *
  * The client opens several fetch connections to each broker, and sends only one fetch at a time on each, so that a long
- * poll does not delay other fetches. When a fetch is cancelled, its connection is closed, because the broker would not
- * process the next fetch on that connection until the long poll ends.
+ * poll does not delay other fetches. Cancelling a fetch closes its connection. Otherwise, the next fetch on that
+ * connection would have to wait for the cancelled long poll.
  */
 
 import { deferred } from '../base/deferred.ts'

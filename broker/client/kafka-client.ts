@@ -2,9 +2,9 @@
  * The Kafka client of Loupe, for local and remote clusters. It supports Kafka 2.1 and later.
  *
  * `close` closes all connections, producers and consumers of the client. The caller supplies the clock, the random
- * numbers and the network. If a call covers several topics or partitions, its result has an error for each one that
- * failed. Temporary errors are retried within the time limit of the call. Every call can be cancelled with an abort
- * signal.
+ * numbers and the network. If a call covers several topics or partitions, its result has an error for each topic or
+ * partition that failed. Temporary errors are retried within the time limit of the call. Every call can be cancelled
+ * with an abort signal.
  */
 import type { ApiCodec } from '../wire/codec.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -60,8 +60,9 @@ export class KafkaClient {
   }
 
   /**
-   * Sends one request without retries, in the highest version that the client and the broker support. Rejects with
-   * KafkaError: UNSUPPORTED_VERSION, NETWORK_EXCEPTION, REQUEST_TIMED_OUT, BROKER_NOT_AVAILABLE.
+   * Sends one request without retries, in the highest version that the client and the broker support. On failure,
+   * rejects with a KafkaError such as UNSUPPORTED_VERSION, NETWORK_EXCEPTION, REQUEST_TIMED_OUT or
+   * BROKER_NOT_AVAILABLE.
    */
   async send<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
@@ -125,8 +126,8 @@ export class KafkaClient {
   }
 
   /**
-   * Closes the client. Pending calls fail with NETWORK_EXCEPTION. To deliver all records and leave groups,
-   * close producers and consumers first.
+   * Closes the client. Pending calls fail with NETWORK_EXCEPTION. Close producers and consumers first, so that
+   * producers deliver their records and consumers leave their groups.
    */
   async close(): Promise<void> {
     if (this.#isClosed) return

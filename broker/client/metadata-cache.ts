@@ -17,7 +17,7 @@ export const METADATA_MAX_AGE_MS = 30_000
 /** Maximum number of cached topics; the oldest are removed first. */
 const MAX_CACHED_TOPICS = 20_000
 
-/** The controller id while no broker is known as the controller. */
+/** Placeholder id for an unknown controller. */
 const UNKNOWN_CONTROLLER = -1
 
 /** The requested topics. If `topics` is undefined, all topics are requested. */
@@ -48,8 +48,8 @@ export class MetadataCache {
   #generation = 0
 
   /**
-   * `send` sends one metadata request. The request has its own timeout and cannot be cancelled, because several callers
-   * can share it.
+   * `send` sends one metadata request. Several callers can share the request, so it has its own timeout and cannot be
+   * cancelled.
    */
   constructor(clock: Clock, send: (query: MetadataQuery) => Promise<MetadataResponse>) {
     this.#clock = clock

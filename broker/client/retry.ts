@@ -10,7 +10,7 @@ const FIRST_BACKOFF_MS = 50
 export const MAX_BACKOFF_MS = 1_000
 /** Maximum number of attempts. The time limit of the call usually ends the retries earlier. */
 export const MAX_ATTEMPTS = 60
-/** Maximum number of attempts if a topic does not exist. It may have been created a moment ago. */
+/** Maximum number of attempts if a topic is unknown. A new topic may not be in the broker's metadata yet. */
 export const MAX_MISSING_TOPIC_ATTEMPTS = 4
 /**
  * Maximum number of attempts if a broker cannot be reached. The number is low, because a user is waiting for the
@@ -49,8 +49,9 @@ export async function pauseBeforeRetry(
 }
 
 /**
- * Runs `attempt` until it succeeds, fails permanently, or the call times out or is aborted. Rejects with the last
- * error, or with the abort reason. Calls `onFailure` after every retriable error.
+ * Runs `attempt` until it succeeds. Rejects with the last error if that error is not retriable, or if the attempt limit
+ * or time limit is reached. If the call is aborted, rejects with the abort reason. Calls `onFailure` after every
+ * retriable error.
  */
 export async function withRetries<T>(
   runtime: { readonly clock: Clock; readonly random: Random },

@@ -29,7 +29,7 @@ class BrokerVersions {
 
   /**
    * Returns the highest version that the client and the broker support, up to `maxVersion`. @throws KafkaError
-   * UNSUPPORTED_VERSION.
+   * UNSUPPORTED_VERSION if there is no such version.
    */
   pick(api: Pick<AnyApiCodec, 'key' | 'name' | 'minVersion' | 'maxVersion'>, maxVersion?: number): number {
     const brokerRange = this.#versionRangeByApiKey.get(api.key)
@@ -53,8 +53,8 @@ export interface OpenConnection {
 }
 
 /**
- * Opens a connection and requests the supported versions. Rejects with the error of `options.open`, or with a
- * KafkaError.
+ * Opens a connection and requests the supported versions. On failure, rejects with the error of `options.open`, or with
+ * a KafkaError.
  */
 export async function negotiateVersions(options: {
   readonly open: () => Promise<ClientConnection>

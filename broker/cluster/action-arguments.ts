@@ -11,7 +11,7 @@ export type NodeAction = 'start' | 'stop' | 'kill' | 'restart' | 'unfreeze'
 
 const NODE_ACTIONS: readonly NodeAction[] = ['start', 'stop', 'kill', 'restart', 'unfreeze']
 
-/** Maximum time for which a node can be frozen (suspended), if the caller gives a duration. */
+/** Maximum duration of a timed freeze. A freeze suspends a node. */
 export const MAX_FREEZE_MS = DAY_MS
 
 /** @throws NodeStartError NO_SUCH_ACTION. */
@@ -46,8 +46,8 @@ export function checkLatency(latencyMs: unknown): void {
 }
 
 /**
- * Validates the node groups of a network partition: checks that at least two groups contain nodes, and that no node is
- * in two groups. An empty list is also valid. @throws NodeStartError INVALID_GROUPS.
+ * Validates the node groups of a network partition. At least two groups must contain nodes, and no node may be in two
+ * groups. An empty list is also valid. @throws NodeStartError INVALID_GROUPS if the groups are invalid.
  */
 export function checkNodeGroups(groups: unknown): void {
   if (!Array.isArray(groups) || !groups.every(isNodeGroup)) {

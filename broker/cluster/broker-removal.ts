@@ -54,7 +54,7 @@ export interface BrokerRemovalOptions {
 }
 
 /**
- * Removes the broker. Resolves with the final state of the removal, even if it has failed or was cancelled. Rejects
+ * Removes the broker. Resolves with the final state, even if the removal fails or is cancelled. Rejects
  * only after an unexpected error, which is a bug.
  */
 export async function removeBroker(options: BrokerRemovalOptions): Promise<BrokerRemoval> {

@@ -28,7 +28,7 @@ export interface StartMessage {
   /** All voters of the quorum. If there is only one controller, its port does not have to be known in advance. */
   readonly controllers: readonly { readonly nodeId: number; readonly host: string; readonly port: number }[]
   readonly dataDirectory: string
-  /** Log directories of a broker. The first one is the data directory. */
+  /** Log directories of a broker. The first one is `dataDirectory`. */
   readonly logDirectories: readonly string[]
   readonly rack: string | null
   /** The Kafka release whose API versions the node advertises to clients. */
@@ -94,7 +94,7 @@ export interface FaultsMessage {
 /** Messages from the supervisor to a node. */
 export type SupervisorMessage = StartMessage | StopMessage | FreezeMessage | FaultsMessage
 
-/** The status that the quorum leader reports. */
+/** The quorum state, as reported by its leader. */
 export interface QuorumLeadership {
   readonly epoch: number
   /** Ids of registered brokers that are fenced. */

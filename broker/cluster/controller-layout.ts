@@ -23,16 +23,16 @@ export interface RequestedLayout {
   readonly brokerCount: number
   readonly controllerCount: number | null
   readonly isCombined: boolean | null
-  /** Number of log directories per broker. It must not be lower than the number in the existing data directory. */
+  /** Number of log directories per broker. It cannot decrease for an existing cluster. */
   readonly logDirectoryCount: number
 }
 
 const DEFAULT_LAYOUT: ControllerLayout = { controllerCount: 1, isCombined: false }
 
 /**
- * Returns the controller layout of the cluster. Rejects a request for fewer controllers than the data directory
- * contains, because the remaining controllers could form a majority without the latest metadata. @throws
- * DataDirectoryError INCOMPATIBLE.
+ * Returns the controller layout of the cluster. The number of controllers cannot decrease, because the remaining
+ * controllers could form a majority without the latest metadata. @throws DataDirectoryError INCOMPATIBLE if the options
+ * conflict with the data directory.
  */
 export function resolveControllerLayout(
   directory: DataDirectory,

@@ -52,8 +52,8 @@ export class DataDirectory {
   }
 
   /**
-   * Locks the directory. Creates the directory if it is missing. @throws DataDirectoryError LOCKED,
-   * NOT_WRITABLE, INCOMPATIBLE.
+   * Locks the directory. Creates the directory if it is missing. @throws DataDirectoryError LOCKED, NOT_WRITABLE or
+   * INCOMPATIBLE if the directory cannot be used.
    */
   static lock(directory: string, newClusterId: () => string): DataDirectory {
     const absolutePath = path.resolve(directory)
@@ -72,7 +72,7 @@ export class DataDirectory {
     return fs.readdirSync(directory).filter(isClusterFile).sort()
   }
 
-  /** The first broker's port from the last run that chose ports automatically, or null. */
+  /** Returns the stored port of the first broker, or null. Only runs that choose ports automatically store it. */
   storedPort(): number | null {
     const { firstPort } = this.#readJsonFile(PORTS_FILE)
     if (typeof firstPort !== 'number' || !Number.isInteger(firstPort)) return null
@@ -185,8 +185,8 @@ export class DataDirectory {
   }
 
   /**
-   * Unlocks the directory. With `remove`, deletes the files of the cluster first. If the directory is then
-   * empty, deletes it too.
+   * Unlocks the directory. With `remove`, deletes the files of the cluster first. It then also deletes the directory if
+   * no other files remain.
    */
   release(options: { readonly remove: boolean }): void {
     if (this.#isReleased) return // another process may have locked the directory since it was released

@@ -26,8 +26,9 @@ export class DataDirectoryError extends Error {
 }
 
 /**
- * Creates `directory` if it is missing, and creates the lock `lockFile` in it. @returns a function that
- * removes the lock. Calling that function again has no effect. @throws DataDirectoryError LOCKED, NOT_WRITABLE.
+ * Creates `lockFile` in `directory`, and creates the directory if it is missing. Returns a function that removes the
+ * lock; calling that function again has no effect. @throws DataDirectoryError LOCKED or NOT_WRITABLE if the directory
+ * cannot be locked.
  */
 export function lockDirectory(directory: string, lockFile: string): () => void {
   const absolutePath = path.resolve(directory)
@@ -66,7 +67,7 @@ function makeDirectories(directory: string): void {
     try {
       fs.mkdirSync(missingDirectory)
     } catch (error) {
-      if (!isSystemError(error) || error.code !== 'EEXIST') throw error // another process has just created it
+      if (!isSystemError(error) || error.code !== 'EEXIST') throw error // EEXIST: another process has just created it
     }
   }
 }
@@ -208,8 +209,8 @@ const REASON_BY_ERROR_CODE: Readonly<Record<string, string>> = {
 }
 
 /**
- * Describes a system error: the reason and the error code. Includes the failing path unless it is `directory` or a file
- * in it.
+ * Describes a system error: the reason and the error code. Adds the path that failed, unless that path is `directory`
+ * or one of its files.
  */
 function describeSystemError(error: unknown, directory: string): string {
   if (!isSystemError(error) || error.code === undefined) return String(error)

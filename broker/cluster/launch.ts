@@ -8,11 +8,11 @@ import { type WorkerEntry, workerEntries } from './worker-entries.ts'
 /** True if the code runs from the sources. In a build, each worker entry point is a `.js` file next to this module. */
 const IS_SOURCE = import.meta.url.endsWith('.ts')
 
-/** Maximum heap size of a worker, not counting `Buffer` memory. If a worker needs more, it has a memory leak. */
+/** Maximum heap size of a worker, not counting `Buffer` memory. A worker that exceeds it probably has a memory leak. */
 const MAX_HEAP_MIB = 512
 
 /**
- * Maximum size of the young generation of a worker. V8's default is several times larger, and V8 does not
+ * Maximum size of the young generation in a worker's heap. V8's default is several times larger, and V8 does not
  * return this memory to the system. A much lower limit costs CPU time: with 12 MiB, a busy broker would spend 7 % of
  * its CPU time on garbage collection instead of 3 %.
  */

@@ -46,7 +46,7 @@ export interface LocalClusterOptions {
   readonly clock: Clock
   /** Creates the cluster id for a new data directory. */
   readonly newClusterId: () => string
-  /** Creates the admin operations that are needed to remove a broker, such as draining and unregistering it. */
+  /** Creates the admin operations that drain and unregister a broker. */
   readonly removalSteps: (bootstrapServers: readonly string[]) => RemovalSteps
 }
 

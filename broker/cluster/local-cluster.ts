@@ -2,8 +2,7 @@
  * The supervisor of the local cluster. It runs the controllers and one to nine brokers. Each node runs in its own
  * thread or process, and has its own directory and port. The supervisor starts, stops and kills nodes, adds and removes
  * brokers, simulates faults and reports the state. It communicates with the nodes only through control messages, and
- * does not access their partition logs. All operations on nodes are in this class, because they must run one after
- * another.
+ * does not access their partition logs. This class coordinates all operations on nodes, because their order matters.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
@@ -51,7 +50,7 @@ export class LocalCluster {
   #stopCount = 0
   #stopPromise: Promise<void> | null = null
 
-  /** Locks the data directory. Does not start any node. @throws DataDirectoryError. */
+  /** Locks the data directory. Does not start any node. @throws DataDirectoryError if the directory cannot be used. */
   static open(options: OpenOptions): LocalCluster {
     assert(options.brokerCount >= 1, 'a cluster has at least one broker')
     assert(options.brokerCount <= MAX_BROKERS, 'a local cluster has at most nine brokers')
@@ -116,7 +115,7 @@ export class LocalCluster {
       .join(',')
   }
 
-  /** Maps the name of each additional client listener to the `host:port` list of all brokers for that listener. */
+  /** The bootstrap servers of each additional client listener, by listener name. */
   get listenerServers(): Readonly<Record<string, string>> {
     const { host, security } = this.options
     const addressesForListener = (name: string) =>
@@ -153,8 +152,9 @@ export class LocalCluster {
 
   /**
    * Starts all stopped nodes. Resolves when every node serves requests. If the cluster is stopping, first waits until
-   * it has stopped. Rejects with a `NodeStartError`, for example ADDRESS_IN_USE (its message contains the port), or
-   * STOPPED if `stop` was called during the start. After a failure, nodes that have already started continue to run.
+   * it has stopped. On failure, rejects with a `NodeStartError`, for example ADDRESS_IN_USE (its message contains the
+   * port). The code is STOPPED if `stop` was called during the start. After a failure, nodes that have already started
+   * continue to run.
    */
   async start(): Promise<void> {
     await this.#stopPromise
@@ -202,7 +202,7 @@ export class LocalCluster {
 
   /**
    * Freezes a running node for `durationMs`, or until it is unfrozen, stopped or killed.
-   * @throws NodeStartError NO_SUCH_NODE, INVALID_TIME.
+   * @throws NodeStartError NO_SUCH_NODE or INVALID_TIME for an invalid argument.
    */
   freeze(nodeId: number, durationMs: number | null = null): void {
     const node = this.#requireNode(nodeId)
@@ -212,8 +212,8 @@ export class LocalCluster {
 
   /**
    * Adds a broker with the lowest free id. Resolves with the id when the broker serves requests. Rejects with
-   * NodeStartError STOPPED, NO_CONTROLLER, TOO_MANY_BROKERS, or with the reason why the broker did not start. If the
-   * broker did not start, its data is deleted.
+   * NodeStartError STOPPED, NO_CONTROLLER or TOO_MANY_BROKERS if no broker can be added. If the new broker fails to
+   * start, deletes its data and rejects with the start error.
    */
   async addBroker(): Promise<number> {
     if (this.state === 'stopped')
@@ -249,8 +249,8 @@ export class LocalCluster {
   /**
    * Starts the removal of a broker. In the background, the removal moves all replicas to other brokers, and then stops
    * and unregisters the broker. Resolves when the removal has started. The returned `ended` promise resolves with the
-   * result of the removal. Rejects with NodeStartError NO_SUCH_NODE, IS_VOTER, BUSY, NOT_ENOUGH_BROKERS, or with the
-   * cluster's KafkaError, for example INVALID_REPLICATION_FACTOR.
+   * result of the removal. If the removal cannot start, rejects with a NodeStartError (NO_SUCH_NODE, IS_VOTER, BUSY or
+   * NOT_ENOUGH_BROKERS) or a KafkaError such as INVALID_REPLICATION_FACTOR.
    */
   async removeBroker(nodeId: number): Promise<{ readonly ended: Promise<BrokerRemoval> }> {
     const node = this.#requireNode(nodeId)
@@ -304,7 +304,7 @@ export class LocalCluster {
   /**
    * Simulates a network partition: nodes in different groups cannot reach each other. Replaces any previous network
    * partition. An empty list reconnects all nodes. Clients can still reach all nodes. @throws NodeStartError
-   * NO_SUCH_NODE, INVALID_GROUPS.
+   * NO_SUCH_NODE or INVALID_GROUPS if `groups` is invalid.
    */
   cutOff(groups: readonly (readonly number[])[]): void {
     checkNodeGroups(groups)
@@ -318,8 +318,8 @@ export class LocalCluster {
   }
 
   /**
-   * Adds a latency to each write and flush of a node. 0 removes the latency. @throws NodeStartError NO_SUCH_NODE,
-   * INVALID_LATENCY.
+   * Adds a latency to each write and flush of a node. 0 removes the latency. @throws NodeStartError NO_SUCH_NODE or
+   * INVALID_LATENCY for an invalid argument.
    */
   slowDisk(nodeId: number, latencyMs: number): void {
     const node = this.#requireNode(nodeId)
@@ -518,8 +518,8 @@ export class LocalCluster {
         diskLatencyMs: this.#faults.diskLatencyMsOf(nodeId),
       }),
       onChange: () => {
-        // The node might have a new port. A network partition blocks nodes by port, so send the blocked ports to all
-        // nodes again.
+        // The node might have a new port. A network partition blocks traffic by port, so resend the list of blocked
+        // ports to all nodes.
         if (this.#faults.groups.length > 0) this.#applyFaults()
         this.#notifyChangeListeners()
       },

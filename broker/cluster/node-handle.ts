@@ -32,7 +32,7 @@ export const STOP_TIMEOUT_MS = 15 * SECOND_MS
  */
 const RESTART_DELAYS_MS = [500, 2 * SECOND_MS, 5 * SECOND_MS, 15 * SECOND_MS, 30 * SECOND_MS] as const
 
-/** If the node runs for this time without a crash, the failure count is reset. */
+/** Uptime after which the failure count is reset. */
 const STABLE_AFTER_MS = 60 * SECOND_MS
 
 /**
@@ -127,7 +127,7 @@ export class NodeHandle {
     return [this.port, this.controllerPort, ...Object.values(this.listenerPorts)].filter((port) => port > 0)
   }
 
-  /** The process id of the node. If the node is not running, the id of this process. */
+  /** The process id of the node. If the node has no process of its own, this is the supervisor's process id. */
   get pid(): number {
     return this.#host?.pid ?? process.pid
   }
@@ -139,7 +139,7 @@ export class NodeHandle {
 
   /**
    * Resolves when the node serves requests. If the node is stopping, first waits until it has stopped. Rejects with
-   * `NodeStartError`.
+   * `NodeStartError` if the node does not start.
    */
   async start(): Promise<void> {
     this.#cancelRestart()

@@ -49,18 +49,21 @@ export function usesSasl(protocol: SecurityProtocol): boolean {
  * configs.
  */
 export interface NodeSecurity {
-  /** The protocol of the first listener, which is also that listener's name. */
+  /** The protocol of the first listener. That listener is named after its protocol. */
   readonly protocol: SecurityProtocol
   /** The additional listeners of a broker, after the first listener. */
   readonly listeners: readonly ListenerSettings[]
-  /** The listener of a broker that other brokers and internal clients use. */
+  /** The listener that other brokers and internal clients connect to. */
   readonly interBroker: NodeListener
   readonly controller: NodeListener
   /** The user that nodes and internal clients authenticate as. */
   readonly internal: {
     readonly username: string
     readonly password: string
-    /** This user's key and certificate, and the dedicated CA that signed it. Set only if nodes connect over SSL. */
+    /**
+     * This user's key and certificate, and the dedicated CA that signed the certificate. Set only if nodes connect over
+     * SSL.
+     */
     readonly tls?: { readonly pem: string; readonly authority: string } | undefined
   }
   /** Passwords by user name. PLAIN accepts these users. The controller stores SCRAM credentials for them. */

@@ -19,9 +19,9 @@ export interface RunningWorker {
 }
 
 /**
- * Starts a worker thread. Resolves when the service has started. Rejects with the error of the service if it
- * cannot start. The code of the worker must call `runWorker()`, which receives `data`. `entry` can also be
- * the URL of a module, for tests.
+ * Starts a worker thread. Resolves when the service has started. If the service cannot start, rejects with its error.
+ * The code of the worker must call `runWorker()`, which receives `data`. `entry` can also be the URL of a module, for
+ * tests.
  */
 export async function startWorker<Data>(
   entry: WorkerEntry | URL,

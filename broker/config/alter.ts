@@ -58,8 +58,8 @@ export function validateConfig(scope: ConfigScope, name: string, value: string):
  * Kafka, unknown broker config names are accepted, because plugins can have their own configs.
  * @param defaults the broker configs. If a topic has no override for a config, APPEND and SUBTRACT start from the value
  * that the topic inherits from these configs.
- * @throws KafkaError INVALID_CONFIG; INVALID_REQUEST if a config appears in several operations, and for every error in
- * broker configs.
+ * @throws KafkaError INVALID_REQUEST for a malformed or duplicate operation, or if a broker config cannot be set to the
+ * value. All other errors are INVALID_CONFIG.
  */
 export function applyIncrementalChanges(
   scope: ConfigScope,
@@ -93,8 +93,8 @@ export function applyIncrementalChanges(
 }
 
 /**
- * Returns the new overrides when `entries` replace all existing overrides.
- * @throws KafkaError INVALID_CONFIG; INVALID_REQUEST for null values, and for every error in broker configs.
+ * Validates `entries` and returns them as the new overrides, which replace all existing ones.
+ * @throws KafkaError INVALID_REQUEST for a null value or an invalid broker config. All other errors are INVALID_CONFIG.
  */
 export function replaceOverrides(
   scope: ConfigScope,
@@ -111,7 +111,7 @@ export function replaceOverrides(
   return newOverrides
 }
 
-/** Validates the configs of a new topic. @throws KafkaError INVALID_CONFIG. */
+/** Validates the configs of a new topic. @throws KafkaError INVALID_CONFIG if a config is invalid. */
 export function validateTopicConfigs(configs: ReadonlyMap<string, string | null>): void {
   for (const [name, value] of configs) {
     if (value === null) throw invalidConfigError(`Null value not supported for topic configs: ${name}`)
@@ -156,7 +156,10 @@ function isBrokerScope(scope: ConfigScope): boolean {
   return scope === 'broker' || scope === 'all-brokers'
 }
 
-/** @throws KafkaError INVALID_REQUEST for brokers, INVALID_CONFIG for all other resources. */
+/**
+ * Throws a KafkaError if the config cannot be set to `value`: INVALID_REQUEST for brokers, INVALID_CONFIG for all other
+ * resources.
+ */
 function checkChange(scope: ConfigScope, name: string, value: string): void {
   const definition = definitionFor(scope, name)
   if (!isBrokerScope(scope)) {

@@ -40,7 +40,7 @@ export interface BrokerConfigs {
   readonly replicaFetchBackoffMs: number
   /**
    * Maximum bytes per second for throttled replicas. `leaderThrottledRate` limits the bytes that this broker
-   * sends to followers, `followerThrottledRate` the bytes that it fetches from leaders.
+   * sends to followers. `followerThrottledRate` limits the bytes that it fetches from leaders.
    */
   readonly leaderThrottledRate: number
   readonly followerThrottledRate: number

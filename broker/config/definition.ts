@@ -145,8 +145,8 @@ export function listItems(value: string): string[] {
 }
 
 /**
- * Parses a numeric value. Numbers above 2^53 become `Infinity`: Kafka uses 2^63-1 for "no limit", and any other value
- * this large is unlimited in practice.
+ * Parses a numeric value. Numbers above 2^53 become `Infinity`: Kafka uses 2^63-1 for "no limit", and other values
+ * above 2^53 are unlimited in practice.
  */
 export function parseNumericValue(value: string): number {
   const number = Number(value.trim())

@@ -33,7 +33,7 @@ export function groupSettingsFrom(
   }
 }
 
-/** Group configs whose minimum and maximum are set by two broker configs. */
+/** Group configs that have an allowed range. `min` and `max` are the names of the broker configs that define it. */
 const BOUNDED_CONFIGS: readonly {
   readonly name: string
   readonly min: string
@@ -66,7 +66,7 @@ const BOUNDED_CONFIGS: readonly {
   },
 ]
 
-/** Returns the reason why the overrides of a group are invalid on this broker, or null. */
+/** Validates a group's overrides against this broker's configs. Returns an error message, or null if they are valid. */
 export function findGroupConfigProblem(
   overrides: ConfigValues,
   brokerSources: BrokerConfigSources,

@@ -9,7 +9,7 @@ import { topicConfigs } from './topic-configs.ts'
  * Finds the effective value of a config. The order of precedence is: the override on the topic or group, the dynamic
  * config of the broker, the dynamic default of the cluster, the static config, and the default in the
  * catalogue. If a config has synonyms in several time units (such as `log.retention.ms` and `log.retention.hours`), the
- * smallest unit that has a value applies. All functions are pure.
+ * synonym with the smallest unit wins, if it is set. All functions are pure.
  */
 
 /** Config values by name. */

@@ -29,8 +29,8 @@ export interface DelegationTokenSettings {
 }
 
 /**
- * The paths and passwords of the key store and the trust store. The format is detected from the file content. Passwords
- * can be empty.
+ * The paths and passwords of the key store and the trust store. The format of a store is detected from its content.
+ * Passwords can be empty.
  */
 export interface TlsStoreSettings {
   readonly keyStore: string | null

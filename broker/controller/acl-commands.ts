@@ -33,7 +33,7 @@ export function createAcls(
   return { records, response }
 }
 
-/** Deletes all ACLs that match a filter. */
+/** Deletes the ACLs that match any of the filters. */
 export function deleteAcls(
   image: ClusterImage,
   { filters }: Pick<DeleteAclsRequest, 'filters'>,

@@ -28,7 +28,8 @@ const UNCHANGED = 0
 
 /**
  * Registers a new incarnation of a broker. The broker remains fenced until it has replayed its own
- * registration. @throws KafkaError INCONSISTENT_CLUSTER_ID, DUPLICATE_BROKER_REGISTRATION.
+ * registration. @throws KafkaError INCONSISTENT_CLUSTER_ID or DUPLICATE_BROKER_REGISTRATION if the registration is
+ * refused.
  */
 export function registerBroker(
   image: ClusterImage,
@@ -91,8 +92,8 @@ function registrationRecord(request: BrokerRegistrationRequest, brokerEpoch: num
 
 /**
  * Handles a heartbeat. Unfences a broker that has replayed its registration. Starts a controlled shutdown if
- * `wantShutDown` is set, and fences the broker if `wantFence` is set. @throws KafkaError BROKER_ID_NOT_REGISTERED,
- * STALE_BROKER_EPOCH.
+ * `wantShutDown` is set, and fences the broker if `wantFence` is set. @throws KafkaError BROKER_ID_NOT_REGISTERED or
+ * STALE_BROKER_EPOCH if the request does not match a current registration.
  */
 export function handleBrokerHeartbeat(
   image: ClusterImage,
@@ -136,7 +137,8 @@ export function handleBrokerHeartbeat(
 }
 
 /**
- * Removes a broker from the cluster. First elects new leaders for its partitions and removes it from every ISR.
+ * Removes a broker from the cluster. Before that, elects new leaders for the broker's partitions and removes the broker
+ * from every ISR.
  * @throws KafkaError BROKER_ID_NOT_REGISTERED.
  */
 export function unregisterBroker(

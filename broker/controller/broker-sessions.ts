@@ -1,7 +1,7 @@
 /**
- * The sessions of all registered brokers, with the time of their last heartbeats. The sessions are not part of the
- * metadata image. After a controller failover, each broker gets the full session timeout to send its first heartbeat to
- * the new controller.
+ * The sessions of all registered brokers, with the time of each broker's last heartbeat. The sessions are not part of
+ * the metadata image. After a controller failover, each broker gets the full session timeout to send its first
+ * heartbeat to the new controller.
  */
 import type { Clock } from '../base/clock.ts'
 

@@ -9,7 +9,7 @@ import type { MetadataRecord } from '../wire/metadata-record.ts'
 export class ControllerMetrics {
   startedCommandCount = 0
   expiredSessionCount = 0
-  /** Milliseconds between the creation of the latest metadata record and the moment when it was applied. */
+  /** Age of the latest metadata record when it was applied, in milliseconds. */
   appliedLagMs = 0
   readonly queueTimer: Timer
   readonly processingTimer: Timer

@@ -1,8 +1,8 @@
 /**
  * The controller. Every controller applies the metadata log to its metadata image. The active controller also
- * runs commands, one after another. A command creates metadata records. The response to the command is sent after these
- * records are committed. The image changes only when committed records are replayed. The broker sessions are not part
- * of the image, so a new active controller starts a new session for each registered broker.
+ * runs commands, one after another. A command creates metadata records, and its response is sent after the records are
+ * committed. The image changes only when committed records are replayed. The broker sessions are not part of the image,
+ * so a new active controller starts a new session for each registered broker.
  */
 
 import { assert } from '../base/assert.ts'
@@ -250,8 +250,8 @@ export class Controller implements QuorumListener {
 }
 
 /**
- * Returns true if a configured SCRAM credential is not stored yet, or if the stored credential is outdated. It is
- * outdated if it has the same salt but a different key, which means that the configured password has changed.
+ * Returns true if a configured SCRAM credential is not stored yet, or if its password has changed. A stored credential
+ * with the same salt but a different key indicates a changed password.
  */
 function isMissingOrOutdated(
   { security }: ClusterImage,

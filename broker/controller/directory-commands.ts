@@ -21,8 +21,8 @@ import { partitionChangeRecords } from './partition-change.ts'
 
 /**
  * Stores the log directories that a broker reports for its replicas. If a reported directory has already failed, the
- * replicas in that directory stop being leaders and are removed from the ISR. @throws KafkaError
- * BROKER_ID_NOT_REGISTERED, STALE_BROKER_EPOCH.
+ * replicas in that directory lose leadership and leave the ISR. @throws KafkaError
+ * BROKER_ID_NOT_REGISTERED or STALE_BROKER_EPOCH if the request does not match a current registration.
  */
 export function assignReplicas(
   image: ClusterImage,

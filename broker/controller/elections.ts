@@ -61,7 +61,8 @@ export function recordsForLostBroker(
 }
 
 /**
- * Removes the replicas in the failed directories of `brokerId` from the ISR and elects new leaders.
+ * Returns records that remove `brokerId` from the ISR of each partition in its failed directories, and elect new
+ * leaders.
  */
 export function recordsForLostDirectories(
   image: ClusterImage,
@@ -93,7 +94,10 @@ function recordsForLostReplicas(
   })
 }
 
-/** Elects leaders for the offline partitions of `brokerId`, which has just become available. */
+/**
+ * Called when `brokerId` becomes available. Elects leaders for the leaderless partitions that have a replica on that
+ * broker.
+ */
 export function recordsForAvailableBroker(
   image: ClusterImage,
   brokerId: number,

@@ -38,8 +38,8 @@ type FeatureUpdate = Pick<
 >
 
 /**
- * Changes feature levels. If one update is invalid, no level changes. @throws KafkaError
- * INVALID_UPDATE_VERSION; the message names the first invalid feature.
+ * Changes feature levels. @throws KafkaError INVALID_UPDATE_VERSION if any update is invalid. In that case, no level is
+ * changed, and the message names the first invalid feature.
  */
 export function updateFeatures(
   image: ClusterImage,

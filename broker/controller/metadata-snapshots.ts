@@ -16,7 +16,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { SnapshotStore } from './snapshot-store.ts'
 
-/** Number of snapshots to keep. The log starts at the end of the oldest snapshot. */
+/** Number of snapshots to keep. The log starts at the end offset of the oldest retained snapshot. */
 const RETAINED_SNAPSHOT_COUNT = 2
 
 /** A snapshot is written when one of these limits is reached. */

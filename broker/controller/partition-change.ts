@@ -11,7 +11,7 @@ import type { Uuid } from '../wire/reader.ts'
 
 /**
  * The type of a leader election. `online` keeps the current leader if it can still lead. `preferred` elects the first
- * replica. `unclean` can elect any live replica.
+ * replica if it can lead. `unclean` can elect any live replica.
  */
 export type Election = 'online' | 'preferred' | 'unclean'
 
@@ -107,8 +107,8 @@ function completeReassignment(after: ChangedPartition): void {
 
 /**
  * Updates the eligible leader replicas (KIP-966). While the ISR is smaller than min.insync.replicas, no write with
- * acks=all is acknowledged. A replica whose removal leaves the ISR below this minimum therefore still has all
- * acknowledged records, and remains eligible as leader.
+ * acks=all is acknowledged. So if a replica leaves the ISR and the ISR is then below this minimum, the replica still
+ * has all acknowledged records and remains eligible as leader.
  */
 function updateEligibleReplicas(after: ChangedPartition, { before, settings }: PartitionChange): void {
   const minInSync = Math.min(settings.minInSyncReplicas, after.replicas.length)

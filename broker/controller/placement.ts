@@ -17,8 +17,8 @@ export interface PlacementRequest {
 
 /**
  * Returns the list of replicas for each partition. The first replica is the preferred leader. The leaders are
- * assigned round-robin, starting with a random broker. The choice of followers varies, so that several different
- * brokers take over as leaders when one broker fails. @throws KafkaError INVALID_REPLICATION_FACTOR if there are fewer
+ * assigned round-robin, starting with a random broker. The followers vary between partitions, so that the leadership of
+ * a failed broker is spread over several brokers. @throws KafkaError INVALID_REPLICATION_FACTOR if there are fewer
  * brokers than replicas.
  */
 export function placeReplicas(request: PlacementRequest): number[][] {

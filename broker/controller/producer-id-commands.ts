@@ -14,8 +14,8 @@ export interface ProducerIdBlock {
 }
 
 /**
- * Allocates the next block of producer ids to a broker. @throws KafkaError STALE_BROKER_EPOCH,
- * BROKER_ID_NOT_REGISTERED.
+ * Allocates the next block of producer ids to a broker. @throws KafkaError STALE_BROKER_EPOCH or
+ * BROKER_ID_NOT_REGISTERED if the request does not match a current registration.
  */
 export function allocateProducerIds(
   image: ClusterImage,

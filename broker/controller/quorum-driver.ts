@@ -54,7 +54,7 @@ export interface QuorumListener {
   /** Called when this node leads the quorum and all records of earlier epochs are delivered. */
   onActive(epoch: number): void
   onInactive(): void
-  /** Receives a snapshot, which replaces all state that was delivered before. */
+  /** Receives a snapshot, which replaces all previously delivered state. */
   onSnapshot(snapshot: LoadedSnapshot): void
   /** Returns the records for a snapshot of the current metadata image. */
   snapshotRecords(): readonly MetadataRecord[]
@@ -113,8 +113,8 @@ export class QuorumDriver {
   readonly #follower: QuorumFollower
 
   /**
-   * @throws KafkaError KAFKA_STORAGE_ERROR if the log does not start at offset 0 and no snapshot contains the
-   * earlier records; DiskError.
+   * @throws KafkaError KAFKA_STORAGE_ERROR if the log does not start at offset 0 and no snapshot contains the earlier
+   * records. Throws `DiskError` if a disk operation fails.
    */
   constructor(options: QuorumDriverOptions) {
     const { runtime, log, logger } = options
@@ -259,9 +259,9 @@ export class QuorumDriver {
   }
 
   /**
-   * Appends one atomic batch. Resolves when its records are committed and delivered. Rejects with KafkaError
-   * NOT_CONTROLLER if this node is not the leader, or if it loses the leadership before the commit. If the leadership
-   * was lost, the new leader may still commit the records.
+   * Appends one atomic batch. Resolves when its records are committed and delivered. Rejects with NOT_CONTROLLER if
+   * this node is not the leader, or if it loses the leadership before the commit. If the leadership was lost, the new
+   * leader may still commit the records.
    */
   append(records: readonly MetadataRecord[]): Promise<void> {
     if (this.#activeEpoch === null) return Promise.reject(new KafkaError('NOT_CONTROLLER'))
@@ -399,8 +399,8 @@ export class QuorumDriver {
   }
 
   /**
-   * Flushes the log to disk. The leader counts itself towards the majority for a record only after that record is
-   * flushed. One flush covers all earlier appends.
+   * Flushes the log to disk. The leader's own copy of a record counts towards the majority only after it is flushed.
+   * One flush covers all earlier appends.
    */
   async #flushLog(): Promise<void> {
     this.#isFlushing = true

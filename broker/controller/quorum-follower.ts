@@ -173,8 +173,7 @@ export class QuorumFollower {
 }
 
 /**
- * Returns the largest leader epoch in the log that is less than or equal to `epoch`, and the end offset of that leader
- * epoch.
+ * Finds the largest leader epoch in the log that does not exceed `epoch`. Returns that epoch and its end offset.
  */
 export function endOffsetForEpoch(log: PartitionLog, epoch: number) {
   const { leaderEpoch, endOffset } = log.endOffsetForEpoch(epoch)
@@ -183,8 +182,8 @@ export function endOffsetForEpoch(log: PartitionLog, epoch: number) {
 
 /**
  * Resets the log to the snapshot's end offset if the log is behind the snapshot or diverges from it. The reset deletes
- * all records, because the snapshot replaces them. This happens when the snapshot came from another node, or when a
- * power failure lost records.
+ * all records, because the snapshot replaces them. A reset can be necessary if the snapshot came from another node, or
+ * if records were lost in a power failure.
  */
 export function startLogAtSnapshot(log: PartitionLog, id: SnapshotId): void {
   const isBehind = log.logEndOffset < id.endOffset

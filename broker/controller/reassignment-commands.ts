@@ -65,7 +65,7 @@ function findPartition(
   return { topic, before }
 }
 
-/** Returns the partition fields that restore the replicas from before the reassignment. */
+/** Returns the partition fields that restore the original replicas. */
 function fieldsToCancelReassignment(before: PartitionImage) {
   if (before.addingReplicas.length === 0 && before.removingReplicas.length === 0) {
     throw new KafkaError('NO_REASSIGNMENT_IN_PROGRESS')

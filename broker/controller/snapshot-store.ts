@@ -33,7 +33,7 @@ export class SnapshotStore {
   /** The ids of the snapshots, oldest first. */
   #ids: SnapshotId[]
 
-  /** @throws DiskError. */
+  /** @throws DiskError if the directory cannot be listed. */
   constructor(disk: Disk, directory: string) {
     this.#disk = disk
     this.#directory = directory
@@ -77,7 +77,8 @@ export class SnapshotStore {
   }
 
   /**
-   * Writes a snapshot and flushes it to disk. @throws KafkaError KAFKA_STORAGE_ERROR; the snapshot is then not stored.
+   * Writes a snapshot and flushes it to disk. @throws KafkaError KAFKA_STORAGE_ERROR if the write fails. The snapshot
+   * is then not stored.
    */
   write(id: SnapshotId, bytes: Buffer): void {
     const { latest } = this
@@ -88,7 +89,7 @@ export class SnapshotStore {
 
   /**
    * Returns one chunk of a snapshot (`bytes`) and the size of the whole snapshot (`sizeBytes`). @throws KafkaError
-   * SNAPSHOT_NOT_FOUND, POSITION_OUT_OF_RANGE, KAFKA_STORAGE_ERROR.
+   * SNAPSHOT_NOT_FOUND, POSITION_OUT_OF_RANGE or KAFKA_STORAGE_ERROR if the chunk cannot be read.
    */
   read(
     id: SnapshotId,

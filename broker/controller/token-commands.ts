@@ -19,7 +19,7 @@ export interface TokenContext {
 
 /**
  * Creates a token. If the request names no owner, the requester is the owner. @throws KafkaError
- * DELEGATION_TOKEN_AUTH_DISABLED.
+ * DELEGATION_TOKEN_AUTH_DISABLED if no secret key is configured.
  */
 export function createToken(
   request: Pick<
@@ -44,7 +44,10 @@ export function createToken(
   return { records: [{ type: 'DelegationTokenRecord', ...token }], response: token }
 }
 
-/** Renews a token. The response is the new expiry time. @throws KafkaError. */
+/**
+ * Renews a token. The response is the new expiry time. @throws KafkaError if the token has expired or `findToken`
+ * fails.
+ */
 export function renewToken(
   image: ClusterImage,
   { hmac, renewPeriodMs }: { readonly hmac: Buffer; readonly renewPeriodMs: Int64 },

@@ -49,8 +49,8 @@ export interface TopicCreationSettings {
 }
 
 /**
- * Creates topics. If a topic cannot be created, its result contains the error, and the metadata log contains
- * no records for it.
+ * Creates topics. If a topic cannot be created, its result contains the error, and no metadata records are written for
+ * that topic.
  */
 export function createTopics(
   image: ClusterImage,
@@ -163,7 +163,7 @@ function createTopic(
   }
 }
 
-/** @throws KafkaError INVALID_REQUEST, INVALID_CONFIG. */
+/** @throws KafkaError INVALID_REQUEST for a duplicate config, or INVALID_CONFIG for an invalid one. */
 function validateConfigs(
   topic: CreateTopicsRequestTopic,
   settings: TopicCreationSettings,

@@ -23,7 +23,7 @@ export function readVote(disk: Disk, directory: string): ElectionState | null {
   return vote
 }
 
-/** Replaces the stored vote atomically. @throws DiskError. */
+/** Replaces the stored vote atomically. @throws DiskError if the write fails. */
 export function writeVote(
   disk: Disk,
   directory: string,

@@ -33,7 +33,7 @@ export interface LoadOptions {
   readonly logger: Logger
   readonly visitor: RecordVisitor
   /**
-   * Called once, with the number of replayed records. If the log is empty, this is called before `loadLog`
+   * Called once, with the number of replayed records. If the log is empty, the callback runs before `loadLog`
    * returns.
    */
   readonly onLoaded: (recordCount: number) => void

@@ -58,7 +58,10 @@ export class ShardLog {
     return this.#phase === 'loading'
   }
 
-  /** @throws KafkaError COORDINATOR_LOAD_IN_PROGRESS, NOT_COORDINATOR. */
+  /**
+   * @throws KafkaError COORDINATOR_LOAD_IN_PROGRESS while the log is loading, or NOT_COORDINATOR if it is closed or
+   * failed to load.
+   */
   requireActive(): void {
     if (this.#phase === 'loading') throw new KafkaError('COORDINATOR_LOAD_IN_PROGRESS')
     if (this.#phase !== 'active') throw new KafkaError('NOT_COORDINATOR')
@@ -93,7 +96,7 @@ export class ShardLog {
 
   /**
    * Appends batches. Returns after the records are written to the local log, without waiting for replication (see
-   * `waitForCommit`). @throws KafkaError.
+   * `waitForCommit`). @throws KafkaError if the append fails.
    */
   append(records: Buffer): void {
     try {
@@ -110,7 +113,10 @@ export class ShardLog {
     return this.partition.highWatermark > this.#lastAppendedOffset
   }
 
-  /** Resolves when all previously appended records are committed. Rejects with KafkaError. */
+  /**
+   * Resolves when all previously appended records are committed. Rejects with NOT_COORDINATOR if this broker loses
+   * leadership, or with COORDINATOR_NOT_AVAILABLE if the commit fails or times out.
+   */
   waitForCommit(): Promise<void> {
     if (this.isCommitted) return Promise.resolve()
     const { partition } = this

@@ -101,7 +101,8 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
   }
 
   /**
-   * Returns the shard that stores `key`. @throws KafkaError NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS.
+   * Returns the shard that stores `key`. @throws KafkaError NOT_COORDINATOR or COORDINATOR_LOAD_IN_PROGRESS if that
+   * shard is not loaded on this broker.
    */
   require(key: string): Shard {
     const { topic, replicas, partitionOf } = this.#options
@@ -114,8 +115,9 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
   }
 
   /**
-   * Keeps the loaded shard and returns true if `survivesReelection` is set and the leader epoch has increased by
-   * exactly one. In that case, no other broker was the leader in between, so the state in memory still matches the log.
+   * Returns true if the loaded shard is kept. This requires `survivesReelection`, and a leader epoch that has increased
+   * by exactly one. No other broker can then have been the leader in between, so the state in memory still matches the
+   * log.
    */
   #tryKeepAfterReelection(partition: Partition): boolean {
     const log = this.find(partition.partition)?.log

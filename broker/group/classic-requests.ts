@@ -17,7 +17,7 @@ export interface LeaveOutcome extends LeavingMember {
   readonly errorCode: number
 }
 
-/** Handles a JoinGroup request. Rejects with KafkaError. */
+/** Handles a JoinGroup request. On failure, returns an error response or rejects with KafkaError. */
 export async function join(
   shard: GroupShard,
   request: JoinGroupRequest,
@@ -47,7 +47,7 @@ export async function join(
   return joinResponse
 }
 
-/** Handles a SyncGroup request. Fails with a KafkaError, synchronously or asynchronously. */
+/** Handles a SyncGroup request. On failure, can either throw a KafkaError or reject with one. */
 export function sync(
   shard: GroupShard,
   request: SyncGroupRequest,
@@ -62,7 +62,7 @@ export function sync(
   )
 }
 
-/** Handles a Heartbeat request. @throws KafkaError. */
+/** Handles a Heartbeat request. @throws KafkaError if the heartbeat is rejected. */
 export function heartbeat(shard: GroupShard, request: HeartbeatRequest): void {
   const consumerGroup = shard.consumer.find(request.groupId)
   if (consumerGroup !== undefined) shard.classicMembers.heartbeat(consumerGroup, request)
@@ -101,7 +101,7 @@ function buildLeaveOutcomes(
   }))
 }
 
-/** Returns the classic group of a request that requires membership. @throws KafkaError UNKNOWN_MEMBER_ID. */
+/** Returns the classic group for a member's request. @throws KafkaError UNKNOWN_MEMBER_ID if there is no such group. */
 function requireGroupOfMember(shard: GroupShard, groupId: string): ClassicGroup {
   const group = shard.groupsContaining(groupId) === shard.classic ? shard.classic.find(groupId) : undefined
   if (group === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')

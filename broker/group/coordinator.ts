@@ -140,7 +140,10 @@ export class GroupCoordinator implements LeadershipListener {
     return count
   }
 
-  /** Handles a JoinGroup request. Resolves when the rebalance is complete. Rejects with KafkaError. */
+  /**
+   * Handles a JoinGroup request. If a classic group rebalances, resolves when the join phase ends. On failure, rejects
+   * with KafkaError.
+   */
   async joinGroup(request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
     const shard = this.shardOf(request.groupId, 'named')
     return join(shard, request, {
@@ -175,8 +178,8 @@ export class GroupCoordinator implements LeadershipListener {
 
   /**
    * Handles a heartbeat of a consumer group (KIP-848): a client joins the group, leaves it or remains a member. The
-   * caller must validate the request first. Rejects with a KafkaError, whose error code the caller puts in the
-   * response.
+   * caller must validate the request first. On failure, rejects with a KafkaError. The caller puts its error code in
+   * the response.
    */
   async consumerHeartbeat(
     request: ConsumerGroupHeartbeatRequest,
@@ -272,7 +275,7 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Returns the committed offsets of a group, for the requested topics, or for all topics if `topics` is null. Rejects
+   * Returns a group's committed offsets for `topics`, or for all topics if `topics` is null. Rejects
    * with KafkaError.
    */
   async fetchOffsets(
@@ -432,7 +435,7 @@ export class GroupCoordinator implements LeadershipListener {
 }
 
 /**
- * Checks whether the client can commit offsets for the group. If the group does not exist, only commits
+ * Checks that the client may commit offsets for the group. If the group does not exist, only commits
  * without a generation are valid. @throws KafkaError.
  */
 function checkCommit(shard: GroupShard, request: CommitRequest): void {

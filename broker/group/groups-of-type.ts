@@ -34,7 +34,7 @@ export interface GroupsContext {
   /** Returns a new member id, which consists of the prefix, a dash and a random UUID. */
   readonly newMemberId: (prefix: string) => string
   /**
-   * Appends and replays the records before it returns. The promise resolves when they are committed. Rejects with
+   * Appends and replays the records synchronously. The promise resolves when they are committed. Rejects with
    * KafkaError if the append fails or the commit times out.
    */
   readonly write: (records: readonly CoordinatorRecord[]) => Promise<void>
@@ -107,9 +107,9 @@ export interface GroupsOfType {
   checkOffsetFetch(groupId: string, fetcher: OffsetFetcher): void
   /** The rule for the expiry of committed offsets, or null if they do not expire. */
   expiryRule(groupId: string): ExpiryRule | null
-  /** Returns the tombstones that delete the group. They do not include the tombstones for its committed offsets. */
+  /** Returns the tombstones that delete the group, but not its committed offsets. */
   decideRemoval(groupId: string): readonly CoordinatorRecord[]
-  /** Called after the records of a group were deleted, to remove it from memory. */
+  /** Removes a group from memory. Called after its records were deleted. */
   onRemoved(groupId: string): void
   /** Cancels all timers and rejects waiting requests with NOT_COORDINATOR. */
   close(): void

@@ -22,7 +22,7 @@ export const MAX_NAME_LENGTH = 8_000
 /** Maximum number of assignment protocols per member. */
 export const MAX_MEMBER_PROTOCOLS = 100
 
-/** Maximum size of a member's metadata in all protocols, in bytes. */
+/** Maximum size of a member's metadata, summed over all its protocols, in bytes. */
 export const MAX_MEMBER_METADATA_BYTES = MIB
 
 /** Maximum size of the metadata of all members of a group, in bytes. */
@@ -76,5 +76,5 @@ export const MAX_REGEX_LOOKUP_MS = 12 * SECOND_MS
  */
 export const REGEX_MIN_REFRESH_INTERVAL_MS = 10 * SECOND_MS
 
-/** Backoff before the coordinator tries again to remove a member after a failed append. */
+/** Retry backoff after the coordinator has failed to append the records that remove a member. */
 export const FENCE_RETRY_BACKOFF_MS = 500

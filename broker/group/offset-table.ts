@@ -1,5 +1,5 @@
 /**
- * The committed offsets of one shard by group, topic and partition, with an index of the groups by topic. Only the code
+ * Stores one shard's committed offsets by group, topic and partition. Also indexes the groups by topic. Only the code
  * that replays records of `__consumer_offsets` may call `put`, `remove` and `removeGroup`.
  */
 import type { StoredOffset } from './records.ts'

@@ -179,7 +179,7 @@ function isExpired(
 }
 
 /**
- * Returns the committed offsets of a group, for the requested topics, or for all topics if `request.topics` is null. A
+ * Returns a group's committed offsets for `request.topics`, or for all topics if that is null. A
  * group that does not exist is treated as having no committed offsets.
  */
 export function readOffsets(

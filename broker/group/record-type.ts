@@ -23,8 +23,8 @@ export interface RecordType<Key, Value> {
   readonly key: RecordCodec<Key, Key>
   readonly value: RecordCodec<Value, Value>
   /**
-   * Copies the buffers of a decoded value. Decoded buffers are slices of the large buffer that was read from the log,
-   * and would otherwise prevent it from being garbage collected.
+   * Copies the buffers of a decoded value. They are slices of a large buffer from the log, and would otherwise keep
+   * that buffer in memory.
    */
   readonly detach?: (value: Value) => Value
 }

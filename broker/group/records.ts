@@ -36,7 +36,7 @@ export type ConsumerOrShareRecord = ConsumerRecord | ShareRecord
 
 const RECORD_TYPES: RecordTypes<ConsumerOrShareRecord> = { ...consumerRecordTypes, ...shareRecordTypes }
 
-/** Any record of the topic. A null value is a tombstone. */
+/** Any record of `__consumer_offsets`. A null value is a tombstone. */
 export type CoordinatorRecord = ClassicRecord | ConsumerOrShareRecord
 
 /** A record of a classic group or a committed offset. */
@@ -155,8 +155,8 @@ function encodeWithExpiry(value: StoredOffset): Buffer {
 }
 
 /**
- * Copies the subscription and assignment of each member. They are slices of the large buffer that was read from the
- * log, and would otherwise prevent it from being garbage collected.
+ * Copies the subscription and assignment of each member. They are slices of a large buffer from the log, and would
+ * otherwise keep that buffer in memory.
  */
 function copyBuffers(group: StoredGroup): StoredGroup {
   return {

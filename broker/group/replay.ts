@@ -1,7 +1,7 @@
 /**
- * The committed offsets and classic groups of one shard. They change only when a record is replayed, which happens both
- * when the shard loads its log and after it appends a record for a request. `GroupsOfType.replay` replays the records
- * of consumer and share groups.
+ * The committed offsets and classic groups of one shard. They change only when a record is replayed. The shard replays
+ * records when it loads its log, and after each append. `GroupsOfType.replay` replays the records of consumer and share
+ * groups.
  */
 
 import { assert, assertNever } from '../base/assert.ts'

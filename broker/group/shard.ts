@@ -62,8 +62,8 @@ export class GroupShard implements CoordinatorShard {
   /** Handles requests to share groups. */
   readonly shareRequests: ShareRequests
   /**
-   * The group collections in lookup order. The classic groups must be last, because they match every group id that has
-   * committed offsets.
+   * The group collections in lookup order. `classic` must be last, because its `has` returns true for every group id
+   * with committed offsets.
    */
   readonly groupsByType: readonly GroupsOfType[]
   readonly #options: GroupShardOptions

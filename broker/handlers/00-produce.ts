@@ -35,7 +35,7 @@ const INTERNAL_CLIENT_ID = '__admin_client'
 
 interface AppendedPartition {
   readonly partitionResponse: ProduceResponsePartitionInput
-  /** The append whose replication the response must wait for (acks=all), or null. */
+  /** The append that must be committed before the broker responds, or null if there is nothing to wait for. */
   readonly pendingCommit: PendingCommit | null
 }
 
@@ -43,8 +43,8 @@ interface AppendedPartition {
  * Produce (key 0). The broker supports v3-v13, but advertises v0-v13.
  *
  * Batches are appended in the order in which their requests arrive. With acks=all, the broker responds after the high
- * watermark passes the appended records. While a request waits for the verification of its transaction or of its
- * schemas, later requests on the same connection also wait. With acks=0 there is no response, and an error closes the
+ * watermark passes the appended records. While a request waits for transaction verification or schema validation, later
+ * Produce requests on the same connection also wait. With acks=0 there is no response, and an error closes the
  * connection.
  *
  * v0-v2 use the message format from before Kafka 0.11, and the broker rejects them with UNSUPPORTED_VERSION. It still

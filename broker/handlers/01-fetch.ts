@@ -22,7 +22,7 @@ const FAILED_READ_ERRORS: ReadonlySet<number> = new Set([
   errorCode('UNKNOWN_SERVER_ERROR'),
 ])
 
-/** Limit for the unsent responses of a broker, in bytes. Above this limit, a fetch returns only one batch. */
+/** Maximum total size of a broker's unsent responses, in bytes. Above this limit, a fetch returns only one batch. */
 const MAX_UNSENT_FETCH_BYTES = 256 * MIB
 
 /** First version in which consumers can read from a follower (KIP-392). */
@@ -176,8 +176,8 @@ function isolationOf(request: FetchRequest): IsolationLevel {
 }
 
 /**
- * Returns true if the broker can respond immediately: after an error or a redirect to another replica, if the maximum
- * wait time is 0, or when the requested number of bytes is available.
+ * Returns true if the broker can respond immediately: a partition has an error, a preferred read replica or a diverging
+ * epoch, `maxWaitMs` is 0, or `minBytes` are available.
  */
 function canRespond(request: FetchRequest, results: readonly PartitionReadResult[]): boolean {
   if (request.maxWaitMs <= 0 || results.length === 0) return true
@@ -196,8 +196,8 @@ function totalSizeBytes(results: readonly PartitionReadResult[]): number {
 }
 
 /**
- * Returns a function that estimates how many bytes have become readable at this isolation level since this call. A long
- * poll uses it to avoid reading the log before `minBytes` are available.
+ * Starts tracking the partitions. The returned function estimates how many bytes have since become readable at this
+ * isolation level. A long poll uses it to avoid reading the log before `minBytes` are available.
  */
 function trackAppendedBytes(partitions: readonly Partition[], isolation: IsolationLevel): () => number {
   const before = partitions.map((partition) => ({
@@ -220,7 +220,7 @@ function trackAppendedBytes(partitions: readonly Partition[], isolation: Isolati
   }
 }
 
-/** Returns a function that checks whether a partition has a new leader epoch since this call. */
+/** Saves the current leader epochs. The returned function checks whether any of them has changed. */
 function trackLeadership(partitions: readonly Partition[]): () => boolean {
   const before = partitions.map(({ leaderEpoch }) => leaderEpoch)
   return () => partitions.some(({ leaderEpoch }, index) => leaderEpoch !== before[index])

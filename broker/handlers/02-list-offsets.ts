@@ -61,7 +61,7 @@ export const listOffsetsHandler = brokerHandler({
   }),
 })
 
-/** Followers read up to the log end offset. */
+/** Returns the isolation level of the request. Followers read up to the log end offset. */
 function isolationOf({ replicaId, isolationLevel }: ListOffsetsRequest): IsolationLevel {
   if (replicaId >= 0) return 'logEnd'
   return isolationLevel === READ_COMMITTED ? 'readCommitted' : 'readUncommitted'

@@ -31,9 +31,9 @@ const FIRST_VERSION_WITH_TOPIC_IDS = 12
 
 /**
  * Metadata (key 3), v0-v13. Reads this broker's metadata image. If `topics` is null (or empty in v0), the response
- * contains all topics. In later versions, an empty list selects no topics. If the client and the broker allow it, the
- * controller creates missing topics. The client then receives UNKNOWN_TOPIC_OR_PARTITION and retries, as in Apache
- * Kafka.
+ * contains all topics. From v1 onwards, an empty list selects no topics. If the client and the broker allow it, the
+ * controller creates missing topics. The response still reports UNKNOWN_TOPIC_OR_PARTITION for them, and the client
+ * retries, as in Apache Kafka.
  */
 export const metadataHandler = brokerHandler({
   api: metadata,

@@ -12,8 +12,8 @@ const FIRST_VERSION_WITH_NULLABLE_PROTOCOL = 7
 const FIRST_VERSION_WITH_SKIP_ASSIGNMENT = 9
 
 /**
- * JoinGroup (key 11), v0-v9: joins a classic group. The response is sent when the rebalance is complete. If
- * the client disconnects earlier, the coordinator is notified.
+ * JoinGroup (key 11), v0-v9: joins a classic group. During a rebalance, the response is sent when the join phase ends.
+ * If the client disconnects earlier, the coordinator is notified.
  */
 export const joinGroupHandler = brokerHandler({
   api: joinGroup,

@@ -4,8 +4,8 @@ import type { RequestContext } from './handler.ts'
 import { brokerHandler } from './services.ts'
 
 /**
- * First version after which the client sends SaslAuthenticate requests. After a v0 handshake, it sends raw SASL tokens,
- * which this broker does not support.
+ * First version in which SaslAuthenticate requests follow the handshake. After a v0 handshake, the client sends raw
+ * SASL tokens, which this broker does not support.
  */
 const FIRST_VERSION_WITH_SASL_AUTHENTICATE = 1
 

@@ -24,8 +24,8 @@ const FIRST_VERSION_WITH_LEVEL_ZERO = 4
 /**
  * ApiVersions (key 18), v0-v4. The response is built from the listener's handler table, so it lists only the API
  * versions that the broker implements. If the cluster emulates an older Kafka release (`--kafka-version`), clients see
- * fewer versions, but brokers and controllers can still use all versions with each other. For an unknown version of
- * this request, the request loop responds in version 0 with error 35 (UNSUPPORTED_VERSION).
+ * fewer versions, but brokers and controllers can still use all versions with each other. If the ApiVersions request
+ * itself has an unknown version, the broker responds in version 0 with error 35 (UNSUPPORTED_VERSION).
  */
 export const apiVersionsHandler = brokerHandler({
   api: apiVersions,

@@ -64,7 +64,8 @@ async function deleteRecordsBefore(
 }
 
 /**
- * Resolves when all online replicas have reached this log start offset. @throws KafkaError after the timeout.
+ * Resolves when all online replicas have reached this log start offset. Rejects with KafkaError after the timeout, or
+ * if the leader changes.
  */
 function waitForFollowers(
   services: BrokerServices,

@@ -10,8 +10,8 @@ const NO_PRODUCER = { producerId: -1, producerEpoch: -1 }
 
 /**
  * InitProducerId (key 22), v0-v5: assigns a producer id and epoch. A transactional producer fences all
- * earlier producers with the same transactional id. If a client without a transactional id sends its producer
- * id and epoch (KIP-360), it gets a new producer id.
+ * earlier producers with the same transactional id. A client without a transactional id always gets a new producer id,
+ * even if it sends its current id and epoch (KIP-360).
  */
 export const initProducerIdHandler = brokerHandler({
   api: initProducerId,

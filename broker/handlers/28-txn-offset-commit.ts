@@ -15,7 +15,10 @@ const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 4
 
 const DEFAULT_RETENTION = -1
 
-/** Marks a batch without sequence numbers. The group coordinator writes such batches on behalf of the producer. */
+/**
+ * The base sequence of a batch without sequence numbers. The group coordinator writes such batches on behalf of the
+ * producer.
+ */
 const NO_SEQUENCE = -1
 
 /** Verification errors after which the client retries with the same group coordinator. */
@@ -148,8 +151,8 @@ async function addOrVerifyOffsetsPartition(
 }
 
 /**
- * Converts an error from the transaction coordinator to an error for the TxnOffsetCommit response. Without the
- * conversion, clients would assume that an error such as NOT_COORDINATOR refers to the group coordinator.
+ * Converts an error from the transaction coordinator to an error for the TxnOffsetCommit response. Otherwise, clients
+ * would attribute errors such as NOT_COORDINATOR to the group coordinator.
  */
 function toGroupCoordinatorError(error: KafkaError, version: number): KafkaError {
   if (error.errorName === 'TRANSACTION_ABORTABLE' && version < FIRST_VERSION_WITH_TRANSACTION_ABORTABLE) {

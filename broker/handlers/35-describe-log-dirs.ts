@@ -18,8 +18,8 @@ export const describeLogDirsHandler = brokerHandler({
   versions: { min: 1, max: 5 },
   async handle(request, { services, session }) {
     session.requireCluster('DESCRIBE')
-    // The log of a new partition might not be open yet. A request for all topics waits until all logs are open. For a
-    // requested partition, `find` opens the log without waiting for other partitions.
+    // The log of a new partition might not be open yet. A request for all topics waits until all logs are open. If the
+    // request lists partitions, `find` opens their logs without waiting for the others.
     if (request.topics === null) await services.replicas.whenUpToDate()
     for (const { topic, partitions } of request.topics ?? []) {
       for (const partition of partitions) services.replicas.find(topic, partition)

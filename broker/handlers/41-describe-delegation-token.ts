@@ -7,8 +7,8 @@ import type { Session } from './session.ts'
 import { checkTokenRequestsAllowed } from './token-errors.ts'
 
 /**
- * DescribeDelegationToken (key 41), v1-v3: returns the tokens that the client owns, or is authorized to renew or
- * describe.
+ * DescribeDelegationToken (key 41), v1-v3: returns the tokens that the client owns or has requested, and those that it
+ * may renew or describe.
  */
 export const describeDelegationTokenHandler = brokerHandler({
   api: describeDelegationToken,

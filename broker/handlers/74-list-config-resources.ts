@@ -9,8 +9,8 @@ const SUPPORTED_RESOURCE_TYPES: readonly number[] = Object.values(CONFIG_RESOURC
 const FIRST_VERSION_WITH_RESOURCE_TYPES = 1
 
 /**
- * ListConfigResources (key 74), v0-v1: returns the resources that can have configs. v0 returns only client
- * metrics subscriptions. Groups and client metrics subscriptions are in the list only if they have a config.
+ * ListConfigResources (key 74), v0-v1: returns the resources that can have configs. Groups and client metrics
+ * subscriptions are listed only if they have a config. v0 lists only client metrics subscriptions.
  */
 export const listConfigResourcesHandler = brokerHandler({
   api: listConfigResources,

@@ -16,8 +16,8 @@ import type { Session } from './session.ts'
 
 /**
  * DescribeTopicPartitions (key 75), v0: returns topics in pages, sorted by name. Each partition includes its eligible
- * leader replicas (KIP-966). Both the request and a broker config limit the number of partitions per page. The cursor
- * points to the first partition of the next page.
+ * leader replicas (KIP-966). Both the request and a broker config limit the number of partitions per page. `nextCursor`
+ * in the response points to the first partition of the next page.
  */
 export const describeTopicPartitionsHandler = brokerHandler({
   api: describeTopicPartitions,

@@ -28,7 +28,7 @@ import { byTopicId, endpointsOfLeaders, leaderHint, NO_LEADER_HINT } from './sha
 type Context = RequestContext<BrokerServices>
 
 /**
- * The limit for the total size of a broker's unsent responses, in bytes. Above this limit, a fetch returns only one
+ * Maximum total size of a broker's unsent responses, in bytes. Above this limit, a fetch returns only one
  * batch.
  */
 const MAX_UNSENT_FETCH_BYTES = 256 * MIB
@@ -93,7 +93,7 @@ export const shareFetchHandler = brokerHandler({
   }),
 })
 
-/** Checks that a request that renews locks does not also fetch records. @throws KafkaError INVALID_REQUEST. */
+/** Checks that the request does not both renew locks and fetch records. @throws KafkaError INVALID_REQUEST. */
 function checkRenewal(request: ShareFetchRequest): void {
   const { isRenewAck, maxBytes, minBytes, maxRecords, maxWaitMs } = request
   if (isRenewAck && (maxBytes > 0 || minBytes > 0 || maxRecords > 0 || maxWaitMs > 0)) {

@@ -3,8 +3,8 @@ import { brokerHandler } from './services.ts'
 import { processSharePartitions } from './share/state-results.ts'
 
 /**
- * ReadShareGroupState (key 84), v0. The leader of a share partition sends it to load the state of the
- * partition.
+ * ReadShareGroupState (key 84), v0. The leader of a share partition sends this request to load the partition's state
+ * from the share coordinator.
  */
 export const readShareGroupStateHandler = brokerHandler({
   api: readShareGroupState,

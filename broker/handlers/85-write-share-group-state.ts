@@ -3,7 +3,8 @@ import { brokerHandler } from './services.ts'
 import { processSharePartitions } from './share/state-results.ts'
 
 /**
- * WriteShareGroupState (key 85), v0-v1. The leader of a share partition sends it to store acknowledgements.
+ * WriteShareGroupState (key 85), v0-v1. The leader of a share partition sends this request to store the partition's
+ * delivery state, for example after acknowledgements.
  */
 export const writeShareGroupStateHandler = brokerHandler({
   api: writeShareGroupState,

@@ -3,7 +3,7 @@ import { brokerHandler } from './services.ts'
 import { processSharePartitions } from './share/state-results.ts'
 
 /**
- * ReadShareGroupStateSummary (key 87), v0-v1. A broker sends it to read the start offsets of a share group.
+ * ReadShareGroupStateSummary (key 87), v0-v1. A broker sends this request to read the start offsets of a share group.
  */
 export const readShareGroupStateSummaryHandler = brokerHandler({
   api: readShareGroupStateSummary,

@@ -22,8 +22,8 @@ type RequestedTopics =
  * DescribeShareGroupOffsets (key 90), v0-v1: returns the start offsets of share groups, and their lag: the number of
  * records that are not yet processed.
  *
- * The lag is -1 before the first fetch of the group, or if the leader of the partition does not respond. If the group
- * does not exist, the broker returns no offsets and no error. Source: KIP-932, KIP-1226.
+ * The lag is -1 if the group has not fetched from the partition yet, or if the partition's leader does not respond. If
+ * the group does not exist, the broker returns no offsets and no error. Source: KIP-932, KIP-1226.
  */
 export const describeShareGroupOffsetsHandler = brokerHandler({
   api: describeShareGroupOffsets,

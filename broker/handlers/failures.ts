@@ -50,7 +50,7 @@ export function failAlterConfigs(
   }
 }
 
-/** Creates the error response of ElectLeaders, which has a field for a request-level error. */
+/** Creates the error response of ElectLeaders. Sets the error at the top level and for each partition. */
 export function failElectLeaders(error: KafkaError, request: ElectLeadersRequest): ElectLeadersResponseInput {
   const { errorCode, errorMessage } = errorFields(error)
   return {

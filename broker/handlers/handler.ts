@@ -36,8 +36,8 @@ export interface RequestContext<Services> {
 
 /**
  * The handler of one API. `handle` returns null only if the protocol requires no response (acks=0). `fail` creates the
- * response for a request-level error. If `fail` is missing, the connection is closed. This type erases the request and
- * response types; `defineHandler` checks them.
+ * response for a request-level error. Without `fail`, such an error closes the connection. This type erases the request
+ * and response types; `defineHandler` checks them.
  */
 export interface AnyHandler<Services> {
   readonly api: AnyApiCodec

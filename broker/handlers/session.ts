@@ -40,7 +40,7 @@ export interface SessionSecurity {
 /** The settings of an unsecured listener: every client is ANONYMOUS and has full access. */
 export const NO_SECURITY: SessionSecurity = { sasl: null, access: null, mapPrincipal: (name) => name }
 
-/** The error of a denied request for each resource type. */
+/** The authorization error for each resource type. */
 const AUTHORIZATION_ERRORS: Readonly<Record<ResourceType, ErrorName>> = {
   TOPIC: 'TOPIC_AUTHORIZATION_FAILED',
   GROUP: 'GROUP_AUTHORIZATION_FAILED',
@@ -170,7 +170,7 @@ export class Session {
     this.#connection.destroy()
   }
 
-  /** Sends the responses that are complete, and then closes the connection. No further requests are processed. */
+  /** Sends the responses that are ready, and then closes the connection. No further requests are processed. */
   end(): void {
     this.#connection.end()
   }

@@ -25,7 +25,7 @@ const MAX_CONNECTIONS = 64
 const MAX_RESPONSE_BYTES = 64 * MIB
 const MAX_REDIRECTS = 5
 
-/** How to connect to an HTTP service. Plain data, so it can be sent to a worker thread. */
+/** The connection settings for an HTTP service. They are plain data, so they can be sent to a worker thread. */
 export interface HttpEndpoint {
   readonly url: string
   /** The value of the `Authorization` header; null without authentication. */
@@ -124,7 +124,7 @@ export class HttpClient {
 }
 
 /**
- * Returns the endpoint for a redirect to another origin, without the `Authorization` header and the client certificate.
+ * Returns the endpoint for a cross-origin redirect. Drops the `Authorization` header and the client certificate.
  */
 function withoutCredentials(
   { proxy, tls: { trustedCertificates } = {} }: HttpEndpoint,
@@ -236,7 +236,8 @@ class ConnectionStream extends Duplex {
   }
 
   #fail(error: Error): null {
-    // The message of a TLS NetworkError gives advice about broker settings, so report its cause instead.
+    // For a TLS error, report the cause. The NetworkError's own message is about broker settings, which do not apply
+    // here.
     const isTls = error instanceof NetworkError && error.code === 'TLS'
     this.destroy(isTls && error.cause instanceof Error ? error.cause : error)
     return null

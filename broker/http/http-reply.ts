@@ -7,11 +7,11 @@ export interface HttpReply {
   /** The HTTP status. Default: 200. */
   readonly status?: number
   readonly headers?: Readonly<Record<string, string>>
-  /** An iterable is streamed at the speed at which the client reads. */
+  /** An async iterable is streamed with backpressure. */
   readonly body: string | Uint8Array | AsyncIterable<string | Uint8Array>
 }
 
-/** Returns a response with a JSON body that must not be cached. */
+/** Returns a JSON response with `Cache-Control: no-store`. */
 export function jsonReply(
   value: object,
   { status = 200, headers = {} }: Pick<HttpReply, 'status' | 'headers'> = {},

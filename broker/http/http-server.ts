@@ -1,7 +1,7 @@
 /**
- * A small HTTP server on 127.0.0.1. It serves the control port, the UI, and services such as the schema registry. Pages
- * of other web sites cannot send requests to it: the `Host` header must contain a loopback address, which prevents DNS
- * rebinding, and the `Origin` header must be allowed. Error responses have a JSON body.
+ * A small HTTP server on 127.0.0.1. It serves the control port, the UI, and services such as the schema registry. Two
+ * checks reject requests from other web sites. The `Host` header must be a loopback name, which prevents DNS rebinding.
+ * The `Origin` header, if present, must satisfy the `origins` option. Error responses have a JSON body.
  */
 import { timingSafeEqual } from 'node:crypto'
 import type http from 'node:http'
@@ -57,7 +57,7 @@ export interface HttpServer {
   close(): Promise<void>
 }
 
-/** Opens the port. Rejects with the error of the operating system when the port cannot be opened. */
+/** Opens the port. On failure, rejects with the operating system's error. */
 export async function openHttpServer(options: HttpServerOptions): Promise<HttpServer> {
   const { logger, upgrade } = options
   const server =

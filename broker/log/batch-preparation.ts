@@ -16,9 +16,9 @@ import { validateProducedBatch } from '../wire/record-batch-validation.ts'
 import { type AppendOrigin, type AppendResult, forcedCompression } from './log-types.ts'
 
 /**
- * Validates and converts produced batches before the log assigns their offsets. Usually only the header is
- * read. The records are read only for compacted topics (keys are required), when the topic enforces a compression type,
- * and for strict validation.
+ * Validates and converts produced batches before the log assigns their offsets. Usually reads only the batch header.
+ * Also reads the records if the topic is compacted (keys are required), if the batch must be recompressed, or if
+ * validation is strict.
  */
 
 /** Maximum number of record errors in one response. */
@@ -41,7 +41,7 @@ export class InvalidRecordsError extends KafkaError {
   }
 }
 
-/** Options of the validation and conversion of produced batches. */
+/** Options for validating and converting produced batches. */
 export interface PreparationOptions {
   readonly config: LogConfig
   readonly nowMs: number
@@ -49,7 +49,10 @@ export interface PreparationOptions {
   readonly isStrict: boolean
 }
 
-/** Returns the headers of the batches to append on the leader. @throws KafkaError; see `validateProducedBatch`. */
+/**
+ * Validates the batches that the leader is about to append, and returns their headers. @throws KafkaError; see
+ * `validateProducedBatch`.
+ */
 export function validateForAppend(
   records: Buffer,
   origin: AppendOrigin,
@@ -153,7 +156,7 @@ export function checkFetchedBatches(records: Buffer, endOffset: number): BatchHe
   return headers
 }
 
-/** Validates each record of the batch. Returns the number of bytes that had to be decompressed. */
+/** Validates each record of the batch. Returns the decompressed size in bytes, or 0 for an uncompressed batch. */
 function checkRecords(bytes: Buffer, header: BatchHeader, options: PreparationOptions): number {
   const errors: RecordError[] = []
   const requiresKeys = options.config.cleanupPolicy.isCompact

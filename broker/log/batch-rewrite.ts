@@ -13,8 +13,8 @@ import {
 } from '../wire/record-batch.ts'
 
 /**
- * Creates the compacted version of a batch, which has fewer records or only a header. Offsets, epochs, producer id,
- * sequence numbers and compression type do not change. Source: Kafka's MemoryRecords.filterTo.
+ * Creates the compacted version of a batch, which has fewer records or only a header. Offsets, epochs, producer id and
+ * sequence numbers do not change. Retained records keep their compression type. Source: Kafka's MemoryRecords.filterTo.
  */
 
 /** The records of a batch that compaction retains. */
@@ -66,7 +66,7 @@ export function rewriteBatch(
     batch.writeInt16BE(header.attributes | BATCH_ATTRIBUTES.deleteHorizon, BATCH_FIELD_POSITIONS.attributes)
     writeInt64(batch, BATCH_FIELD_POSITIONS.baseTimestamp, deleteHorizonMs)
   }
-  // LogAppendTime is the same for all records, so it does not change.
+  // With LogAppendTime, all records have the same timestamp, so the maximum does not change.
   if (header.timestampType === 'CreateTime') {
     writeInt64(batch, BATCH_FIELD_POSITIONS.maxTimestamp, retainedRecords.maxTimestampMs)
   }

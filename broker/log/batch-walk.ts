@@ -8,8 +8,8 @@ const HEADER_WINDOW_BYTES = 4 * KIB
 /** Bytes per read when complete batches are needed. */
 const SCAN_WINDOW_BYTES = MIB
 /**
- * Maximum size of a stored batch. The value is `socket.request.max.bytes` plus a margin for recompression. No request
- * can produce a larger batch, so a header that declares a larger size is corrupt.
+ * Maximum size of a stored batch. It exceeds the default `socket.request.max.bytes`, to leave a margin for
+ * recompression. No request can produce a larger batch, so a header that declares a larger size is corrupt.
  */
 export const MAX_STORED_BATCH_BYTES = 256 * MIB
 
@@ -53,7 +53,7 @@ export function walkHeaders(
  * be at least `minOffset`. Calls `visit` for each valid batch. If `visit` returns false, the scan treats the batch as
  * invalid and stops. The batch begins at `header.position` in the buffer that `visit` receives. This buffer is valid
  * only during the call.
- * @returns the position after the last valid batch. The bytes after this position are corrupt or incomplete.
+ * @returns the position after the last valid batch. Any remaining bytes of `range` are corrupt or incomplete.
  * @throws DiskError.
  */
 export function scanBatches(

@@ -4,7 +4,7 @@ import { PARTITION_METADATA_FILE } from './segment-names.ts'
 
 /**
  * Reads and writes the small text files of a log directory. They use Kafka's format: offset checkpoints, leader epochs,
- * `partition.metadata` and `meta.properties`. The broker ignores a corrupt file. This is safe, because the log
+ * `partition.metadata` and `meta.properties`. The broker ignores corrupt files. This is safe, because the log
  * itself contains all acknowledged data.
  */
 
@@ -22,7 +22,7 @@ export const CLEANER_OFFSET_FILE = 'cleaner-offset-checkpoint'
 export const HIGH_WATERMARK_FILE = 'replication-offset-checkpoint'
 /** This file exists only after a clean shutdown. */
 export const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown'
-/** The file with the ids of the node and the cluster to which the log directory belongs. */
+/** The file that identifies the log directory, its node and its cluster. */
 export const META_PROPERTIES_FILE = 'meta.properties'
 
 /** Returns the content of an offset checkpoint. */
@@ -95,7 +95,7 @@ export function readPartitionMetadata(disk: Disk, directory: string): string | n
   return match?.[1] ?? null
 }
 
-/** Content of `meta.properties`: the ids of the node and the cluster to which the log directory belongs. */
+/** The content of `meta.properties`, which identifies the log directory, its node and its cluster. */
 export interface MetaProperties {
   readonly clusterId: string
   readonly nodeId: number

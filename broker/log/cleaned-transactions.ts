@@ -43,7 +43,8 @@ export class CleanedTransactions {
    */
   onMarker(header: BatchHeader, marker: TransactionMarker | null): boolean {
     this.#openTransactionsUpTo(header.lastOffset)
-    // An earlier pass has removed the only record of the batch, or the record is not a transaction marker.
+    // Without a marker, the batch is either empty (an earlier pass removed its record) or another kind of control
+    // batch. Only an empty batch can be removed.
     if (marker === null) return header.recordCount === 0
     if (marker.isCommit) return !this.#producersWithCommittedRecords.delete(header.producerId)
     const ongoingAborted = this.#abortedByProducer.get(header.producerId)

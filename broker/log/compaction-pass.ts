@@ -36,8 +36,7 @@ export interface CompactionHost {
   /** Returns true if any of the segments has a transaction index. */
   hasTransactionIndex(segments: readonly Segment[]): boolean
   /**
-   * Returns true if this batch is the last batch of its producer. Returns false if the state of the producer
-   * has expired.
+   * Returns true if this is the last batch of its producer, and the producer's state has not expired.
    */
   isLastOfProducer(header: BatchHeader): boolean
   /**
@@ -66,7 +65,7 @@ export interface CompactionOptions {
 export interface CompactionResult {
   /** All records below this offset are compacted. */
   readonly endOffset: number
-  /** Number of distinct keys in the part of the log that was not compacted before. */
+  /** Number of distinct keys that the pass collected from the dirty (not yet compacted) part of the log. */
   readonly keyCount: number
   readonly bytesRead: number
   readonly bytesBefore: number
@@ -241,8 +240,8 @@ class CompactionPass {
         const { bytes, header } = batch
         const sizeBytesBefore = cleanedSegment.sizeBytes
         const cleanedBatch = yield* this.#cleanBatch(bytes, header, transactions)
-        // The last batch of a segment must remain, even without records. Otherwise, followers and consumers
-        // could not read up to the end of the segment.
+        // The last batch of the new segment and of each producer must remain, even without records. The former lets
+        // followers and consumers reach the end of the segment. The latter holds the producer's last sequence number.
         const mustRetainHeader =
           (segment === lastNonEmptySegment && reader.isAtEnd) || this.#host.isLastOfProducer(header)
         const isUnchanged =

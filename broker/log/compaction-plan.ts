@@ -14,7 +14,7 @@ export interface PlannedSegment {
   firstTimestampMs(): Int64 | null
 }
 
-/** The state of a log for which a compaction pass is planned. */
+/** The log state that `planCompaction` needs. */
 export interface PlanInput<ClosedSegment extends PlannedSegment> {
   /** All closed segments, oldest first. */
   readonly closedSegments: readonly ClosedSegment[]
@@ -23,7 +23,7 @@ export interface PlanInput<ClosedSegment extends PlannedSegment> {
   /** The first offset that is not compacted yet. */
   readonly cleanedOffset: number
   readonly logStartOffset: number
-  /** The last stable offset, but at most the high watermark. Later records can still be aborted or truncated. */
+  /** The last stable offset, capped at the high watermark. Later records can still be aborted or truncated. */
   readonly stableOffset: number
 }
 

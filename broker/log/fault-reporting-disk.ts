@@ -1,8 +1,8 @@
 /**
- * A disk wrapper that reports faults to the owner of a log directory. It delegates every call to the wrapped disk, and
- * reports and rethrows errors with the code `IO` or `DENIED`. It does not report other errors, such as `DISK_FULL` or
- * `NOT_FOUND`, because they usually do not mean that the directory has failed. `LogManager` and `LogDirectories` handle
- * the cases in which these errors do mean a failure.
+ * A disk wrapper that reports faults to the owner of a log directory. It delegates every call to the wrapped disk and
+ * rethrows all errors. A fault is an error with the code `IO` or `DENIED`. It does not report other errors, such as
+ * `DISK_FULL` or `NOT_FOUND`, because they usually do not mean that the directory has failed. `LogManager` and
+ * `LogDirectories` handle the cases in which these errors do mean a failure.
  */
 import { type Disk, DiskError, type DiskFile } from '../base/disk.ts'
 

@@ -4,7 +4,7 @@ import type { Logger } from '../base/logger.ts'
 import { MIB } from '../base/units.ts'
 
 /**
- * A large file is deleted in steps, and each step truncates it by this number of bytes. Deleting a file of 1 GiB in one
+ * Number of bytes by which each step truncates a large file before it is deleted. Deleting a file of 1 GiB in one
  * call would block the event loop for a long time.
  */
 export const REMOVAL_STEP_BYTES = 8 * MIB

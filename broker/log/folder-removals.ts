@@ -28,7 +28,7 @@ export class FolderRemovals {
     this.#timers.set(path, cancel)
   }
 
-  /** Immediately removes all folders that are scheduled for removal. */
+  /** Removes all scheduled folders immediately. */
   removeAll(): void {
     const paths = [...this.#duePaths, ...this.#timers.keys()]
     this.close()

@@ -110,7 +110,7 @@ export class FutureLogs {
     return future.folder
   }
 
-  /** Closes all future logs. The copying of replicas resumes after the next broker start. Never throws. */
+  /** Closes all future logs. Copying resumes when the broker restarts. Never throws. */
   async close(): Promise<void> {
     for (const { log } of this.#openLogs.values()) {
       await log.close().catch((error: unknown) => {

@@ -73,7 +73,7 @@ export async function syncFile(disk: Disk, path: string): Promise<void> {
   }
 }
 
-/** Measures the duration of `flush` with `timer`. Call it immediately after the flush has started. */
+/** Measures the duration of `flush` with `timer`. Call this function immediately after the flush has started. */
 export function timeFlush(timer: Timer | undefined, flush: Promise<void>): Promise<void> {
   return timer === undefined ? flush : flush.then(timer.start())
 }

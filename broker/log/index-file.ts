@@ -5,7 +5,7 @@ import type { FileHandles } from './file-handles.ts'
 const INITIAL_BYTES = 512
 
 /**
- * The entries of an index in memory, in the same format as in the file. An append changes only the in-memory copy.
+ * An in-memory copy of an index file, in the same binary format. An append changes only the in-memory copy.
  * `persist` writes the new entries. A crash before `persist` loses no data, because recovery can rebuild the
  * index. The file is created with the first entry.
  */

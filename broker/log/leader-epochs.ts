@@ -66,7 +66,7 @@ export class LeaderEpochs {
    */
   assign(epoch: number, startOffset: number): void {
     if (epoch < 0 || epoch <= this.latestEpoch) return
-    // Drop earlier epochs that have no records, that is, those that start at or after the new epoch's offset.
+    // Earlier epochs that start at or after `startOffset` have no records, so drop them.
     this.#entries = this.#entries.filter((entry) => entry.startOffset < startOffset)
     this.#entries.push({ epoch, startOffset })
     if (this.#entries.length > MAX_LEADER_EPOCHS) this.#entries.shift()

@@ -21,7 +21,7 @@ export const CLEANER_SLICE_MS = 4
 export const CLEANER_PAUSE_MS = 2
 
 /**
- * Settings of a broker's log cleaner. The defaults match Kafka's, except for the memory limit.
+ * Settings of a broker's log cleaner. The defaults match Kafka's.
  */
 export interface LogCleanerSettings {
   /** log.cleaner.enable */
@@ -91,8 +91,8 @@ export class LogCleaner {
   }
 
   /**
-   * Compacts all logs that are due. Returns immediately when the cleaner is already running. If compacting a log fails,
-   * the error is reported to the logger and does not reject the promise.
+   * Compacts all logs that are due. Returns immediately when the cleaner is already running. If compaction of a log
+   * fails, reports the error to the logger and continues with the next log.
    */
   async run(): Promise<void> {
     if (this.#isRunning) return
@@ -185,8 +185,8 @@ export class LogCleaner {
   }
 
   /**
-   * Marks a corrupt log as uncleanable. Other errors, for example a full disk, can be temporary, so the next run
-   * retries.
+   * Marks a corrupt log as uncleanable. Storage errors, such as a full disk, can be temporary, so the next run retries
+   * the log.
    */
   #handleFailure(log: PartitionLog, error: unknown): void {
     const fields = { log: logName(log), reason: describeError(error) }

@@ -16,7 +16,7 @@ export interface CompactionState {
   readonly config: LogConfig
   readonly closedSegments: readonly Segment[]
   readonly logStartOffset: number
-  /** The last stable offset, but at most the high watermark. Later records can still be aborted or truncated. */
+  /** The last stable offset, capped at the high watermark. Later records can still be aborted or truncated. */
   readonly stableOffset: number
 }
 
@@ -122,7 +122,7 @@ export class LogCompaction {
 
   /**
    * Syncs the log before planning. Compaction must not remove an old record until the newer record with the same key,
-   * and its transaction marker, are on disk. Otherwise, a power failure could delete both the old and the new record.
+   * and its transaction marker, are on disk. Otherwise, both records could be lost in a power failure.
    */
   async #syncAndPlan(pass: RunningPass, nowMs: number): Promise<CompactionPlan<Segment> | null> {
     if (this.plan(nowMs) === null) return null

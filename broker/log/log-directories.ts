@@ -205,7 +205,7 @@ export class LogDirectories {
   /**
    * Takes a directory with a full disk offline, so that the leadership of its partitions moves to other brokers. If no
    * other online directory has enough space, the full directory stays online, so that the broker does not lose all its
-   * directories. Writes to that directory then succeed again as soon as space is freed.
+   * directories. Writes to the full directory then succeed again as soon as space is freed.
    */
   failFullDirectory(log: PartitionLog, error: DiskError): void {
     assert(error.code === 'DISK_FULL', 'the error code must be DISK_FULL')
@@ -255,9 +255,9 @@ export class LogDirectories {
   }
 
   /**
-   * Replaces the log `current` with the complete copy in `target`. `current` is closed and its folder is
-   * deleted later. Each move increments a counter in the replica's folder (the move count). If a crash leaves both
-   * copies, the next startup keeps the copy with the higher move count.
+   * Replaces the log `current` with its future replica in `target`, which must have caught up. `current` is closed and
+   * its folder is deleted later. Each move increments a counter in the replica's folder (the move count). If a crash
+   * leaves both copies, the next startup keeps the copy with the higher move count.
    * @throws KafkaError KAFKA_STORAGE_ERROR; the broker then continues to use `current`.
    */
   replaceWithCopy(
@@ -356,7 +356,8 @@ export class LogDirectories {
   }
 
   /**
-   * After a crash during a move, a partition can exist in two directories. Deletes the copy with the lower move count.
+   * Deletes the copy with the lower move count if a partition exists in two directories. A crash during a move can
+   * leave both copies.
    */
   #deleteOutdatedCopies(): void {
     if (this.online.length === 1) return

@@ -1,7 +1,10 @@
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../base/units.ts'
 import { DEFAULT_LOG_CLEANER_SETTINGS, type LogCleanerSettings } from './log-cleaner.ts'
 
-/** Intervals of the periodic tasks. The defaults are the same as in Kafka. */
+/**
+ * Settings of a log manager, mostly intervals of periodic tasks. The default intervals match Kafka's, except for
+ * `flushCheckIntervalMs`.
+ */
 export interface LogManagerSettings extends LogCleanerSettings {
   /** log.retention.check.interval.ms */
   readonly retentionCheckIntervalMs: number

@@ -49,7 +49,7 @@ export interface LogManagerOptions {
 export interface StoredPartition {
   readonly topic: string
   readonly partition: number
-  /** Null when `partition.metadata` is missing or damaged. */
+  /** Null when `partition.metadata` is missing or corrupt. */
   readonly topicId: string | null
 }
 
@@ -172,9 +172,9 @@ export class LogManager {
   }
 
   /**
-   * Compares the topic id stored in a partition's folder with `topicId`. Returns `none` if there is no
-   * folder, `same` if the topic ids are equal, `other` if the folder belongs to another topic with the same name, and
-   * `unknown` if the stored id was lost in a power failure.
+   * Compares the topic id stored in a partition's folder with `topicId`. Returns `same` if they are equal, and `other`
+   * if the folder belongs to another topic with the same name. Returns `none` if there is no folder, and `unknown` if
+   * the stored id is missing or corrupt, for example after a power failure.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
   compareTopicId(topic: string, partition: number, topicId: string): 'same' | 'other' | 'unknown' | 'none' {
@@ -391,7 +391,7 @@ export class LogManager {
     this.#isClosed = true
   }
 
-  /** Closes all files and cancels all timers without writing anything to disk. Simulates a killed process. */
+  /** Closes all files and cancels all timers without writing anything to disk, as if the process had been killed. */
   closeWithoutWriting(): void {
     if (this.#isClosed) return
     this.#isClosed = true
@@ -527,9 +527,9 @@ export class LogManager {
   }
 
   /**
-   * Runs an operation on the log directory itself or on its checkpoint files. Every disk error of this
-   * operation means that the directory has failed, including NOT_FOUND. The exceptions are DISK_FULL, and EXISTS (a
-   * regular file has the name of a partition folder).
+   * Runs an operation on the log directory itself or on its checkpoint files. Reports disk errors, even NOT_FOUND, as a
+   * failure of the directory. The exceptions are DISK_FULL, and EXISTS (a regular file has the name of a partition
+   * folder).
    */
   #accessDirectory<Value>(task: () => Value): Value {
     try {
@@ -552,7 +552,10 @@ export class LogManager {
     this.#timers.clear()
   }
 
-  /** Runs a periodic task and logs its errors, because the next run tries again. Returns true if the task succeeded. */
+  /**
+   * Runs a task, and logs storage errors instead of throwing them. Periodic tasks retry on their next run. Returns true
+   * if the task succeeded.
+   */
   #runAndLogErrors(operation: string, task: () => void): boolean {
     try {
       task()

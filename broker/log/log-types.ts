@@ -58,8 +58,9 @@ export interface OpenLogOptions {
   readonly recoveryPoint?: number
   readonly hadCleanShutdown?: boolean
   /**
-   * All records below this offset are synced. This option is set only for the copy of a moved replica. Such a copy is
-   * opened with `hadCleanShutdown: true`, although it can contain unsynced records. Default: the log end offset.
+   * All records below this offset are synced. This option is set only for the copy of a moved replica. The log manager
+   * opens such a copy with `hadCleanShutdown: true`, although the copy can contain unsynced records. Default: the log
+   * end offset.
    */
   readonly syncedOffset?: number
   /** Offsets from the checkpoint files. The log corrects them if they are out of range. */

@@ -48,7 +48,7 @@ export class OffsetMap {
   }
 
   /**
-   * Stores the offset of the key `bytes[start, end)`. Returns false when the map is full and does not contain
+   * Stores `offset` for the key at `range` in `bytes`. Returns false when the map is full and does not contain
    * the key.
    */
   put(bytes: Buffer, range: { readonly start: number; readonly end: number }, offset: number): boolean {

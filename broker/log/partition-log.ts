@@ -391,7 +391,7 @@ export class PartitionLog {
   }
 
   /**
-   * Returns true if flush.messages requires a sync before the last append is acknowledged. The caller must then await
+   * Whether `flush.messages` requires a sync before the last append is acknowledged. The caller must then await
    * `flush`; concurrent callers share one sync. The append cannot sync by itself, because that would block the event
    * loop.
    */
@@ -541,11 +541,13 @@ export class PartitionLog {
     }
   }
 
-  /** Rolls the active segment before `headers` are appended, and syncs the closed segment in the background. */
+  /**
+   * Rolls the active segment and syncs the closed segment in the background. `headers` describes the batches that will
+   * be appended next.
+   */
   #roll(headers: readonly BatchHeader[]): void {
     const baseOffset = this.#store.roll(headers)
-    // The indexes of a closed segment must be synced too, so move the recovery point back into the segment that was
-    // just closed.
+    // The indexes of the closed segment must be synced too, so keep the recovery point below the end of that segment.
     this.#recoveryPoint = Math.min(this.#recoveryPoint, baseOffset - 1)
     try {
       this.#writeSnapshot(baseOffset)

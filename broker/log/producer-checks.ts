@@ -3,8 +3,8 @@ import type { BatchHeader } from '../wire/record-batch.ts'
 import type { ProducedBatch, ProducerStates } from './producer-state.ts'
 
 /**
- * Checks the producer epoch and the sequence numbers of batches before the leader appends them. If a batch is a
- * duplicate, returns the original batch. Otherwise returns null.
+ * Checks the producer epoch and the sequence numbers of batches before the leader appends them. If a batch duplicates
+ * one that is already in the log, returns the metadata of the earlier batch. Otherwise returns null.
  * @throws KafkaError OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH.
  */
 export function checkProducedBatches(

@@ -8,8 +8,8 @@ import { type UnverifiedBatch, type VerificationGuard, VerificationStates } from
 
 /**
  * Tracks the state of the idempotent producers of a partition. The last batches of each producer are stored to detect
- * duplicates and gaps in the sequence numbers. The state changes only in `apply`, once for each batch in the log, so it
- * can be rebuilt from a snapshot and the batches after it. Source: KIP-98.
+ * duplicates and gaps in the sequence numbers. Every batch in the log passes through `apply` once, so the state can be
+ * rebuilt from a snapshot and the batches after it. Source: KIP-98.
  */
 
 /** Number of recent batches that are kept per producer to detect duplicates. */
@@ -20,8 +20,8 @@ export const RETAINED_BATCHES = 5
 export const MAX_PRODUCERS = 100_000
 const MAX_SEQUENCE = 0x7fff_ffff
 /**
- * The highest producer epoch. It cannot be bumped, so at this epoch a marker legitimately has the same epoch as its
- * transaction's batches.
+ * The highest producer epoch. It cannot be bumped, so a marker with this epoch may belong to an open transaction with
+ * the same epoch.
  */
 const MAX_EPOCH = 0x7fff
 
@@ -130,8 +130,8 @@ export class ProducerStates {
   }
 
   /**
-   * Accepts a transactional batch only if its transaction is already open in this partition, or if the guard is valid,
-   * which means that the coordinator has verified the transaction.
+   * Rejects a transactional batch unless its transaction is already open in this partition or `guard` is valid. A valid
+   * guard means that the coordinator has verified the transaction.
    * @throws KafkaError INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE.
    */
   checkVerified(batch: UnverifiedBatch, guard: VerificationGuard | null): void {
@@ -194,7 +194,8 @@ export class ProducerStates {
   }
 
   /**
-   * The lowest offset of any transaction that is open or whose marker is not replicated yet. Null if there are none.
+   * The first offset of the oldest unstable transaction, or null if there is none. A transaction is unstable until its
+   * marker is replicated.
    */
   get firstUnstableOffset(): number | null {
     let lowestOffset: number | null = null

@@ -25,8 +25,8 @@ import type { TransactionIndex } from './transaction-index.ts'
 /**
  * Loads and recovers the segments of a partition directory. After a clean shutdown, recovery checks only the end of the
  * last segment. Otherwise, it reads all segments starting at the recovery point, truncates the log at the first corrupt
- * batch, and rebuilds the indexes and the producer state. The truncation removes no acknowledged record, because a
- * record is acknowledged only after it is fully written.
+ * batch, and rebuilds the indexes and the producer state. After a process crash, the truncation removes no acknowledged
+ * record, because a record is acknowledged only after it is fully written.
  */
 
 /** Options for recovering a partition directory. */
@@ -101,7 +101,7 @@ export function removeSnapshots(disk: Disk, directory: string, isStale: (offset:
 }
 
 /**
- * Restores the state of `producers` at `endOffset` from the newest valid snapshot and the batches after it.
+ * Restores `producers` to its state at `endOffset`. Loads the newest valid snapshot, then replays the batches after it.
  * @throws DiskError.
  */
 export function restoreProducers(

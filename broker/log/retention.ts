@@ -26,7 +26,7 @@ export interface RetentionInput {
  * Returns the number of segments that can be deleted, starting with the oldest segment. A segment can be deleted if it
  * is too old, if the log is too large, or if it is below the log start offset. Segments with records at or above the
  * high watermark are kept. For topics with only the `compact` policy, age and size are ignored. Only whole segments are
- * deleted, so a log can exceed the limits by one segment. Source: retention.ms, retention.bytes.
+ * deleted, so a log can exceed the limits by up to one segment. Source: retention.ms, retention.bytes.
  */
 export function countExpiredSegments(input: RetentionInput): number {
   const { segments, config } = input

@@ -16,10 +16,11 @@ export interface RollInput {
 }
 
 /**
- * Returns true if the active segment must be rolled before an append, because the segment is too large or too old, or
- * its index is full. The age is the difference between the timestamp of the segment's first batch and the latest
- * timestamp of the new batches. If either timestamp is missing, the age is the time since the segment was created.
- * Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms, max.compaction.lag.ms.
+ * Returns true if the active segment must be rolled before an append. A segment is rolled if it would become too large,
+ * if it is too old, or if its index is full. The age is the difference between the timestamp of the segment's first
+ * batch and the latest timestamp of the new batches. If either timestamp is missing, the age is the time since the
+ * segment was created. Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms,
+ * max.compaction.lag.ms.
  */
 export function mustRoll(input: RollInput): boolean {
   const { activeSegment, config, headers } = input

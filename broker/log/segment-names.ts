@@ -10,7 +10,7 @@ export const DELETED_SUFFIX = '.deleted'
 /** Suffix of a file that compaction is writing. After a crash, the file is deleted. */
 export const CLEANED_SUFFIX = '.cleaned'
 /**
- * Suffix of a file that compaction has written and that replaces old segments. After a crash, log recovery completes
+ * Suffix of a fully written cleaned file that is ready to replace old segments. After a crash, log recovery completes
  * the replacement.
  */
 export const SWAP_SUFFIX = '.swap'

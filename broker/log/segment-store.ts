@@ -109,9 +109,9 @@ export class SegmentStore {
 
   /**
    * Starts a new active segment. `headers` describes the batches that will be appended next. The segment begins at the
-   * log end offset, because recovery treats a gap between segments as corruption. If the offsets of these batches are
-   * too far beyond the log end offset to fit into the index, the segment begins at the first batch instead. If the
-   * index files of the old segment cannot be written, recovery rebuilds them.
+   * log end offset, because recovery treats a gap between segments as corruption. If the relative offsets of the
+   * batches would then overflow the index, the segment begins at the first batch instead. If the index files of the old
+   * segment cannot be written, recovery rebuilds them.
    * @returns the base offset of the new segment.
    */
   roll(headers: readonly BatchHeader[]): number {
@@ -205,7 +205,7 @@ export class SegmentStore {
     }
   }
 
-  /** Replaces adjacent segments with the synced segment that compaction has created from them. */
+  /** Replaces the adjacent segments in `group` with their cleaned segment, which must already be synced. */
   swap(group: readonly Segment[], newSegment: CleanedSegment, delayMs: number): void {
     const { directory, runtime, handles } = this.#options
     const { baseOffset, createdMs, sizeBytes } = newSegment
@@ -259,8 +259,8 @@ export class SegmentStore {
   }
 
   /**
-   * Finds the record with the latest timestamp by scanning all batches. This fallback is needed because the batch with
-   * the latest timestamp can be empty after compaction.
+   * Finds the record with the latest timestamp by scanning all batches. `findMaxTimestamp` needs this fallback because
+   * compaction can leave the batch with the latest timestamp empty.
    */
   #scanForMaxTimestamp(fromOffset: number): TimestampedOffset | null {
     let latest: { readonly segment: Segment; readonly timestampMs: Int64 } | null = null

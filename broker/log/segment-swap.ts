@@ -21,8 +21,8 @@ import {
  * renamed last.
  *
  * At startup, recovery deletes `.cleaned` files, and completes the replacement when it finds a `.log.swap` file. The
- * cleaned segment has all index files that the first old segment had, and its last batch ends at the same
- * offset as the last old segment. Source: Kafka's LocalLog.replaceSegments, LogLoader.
+ * cleaned segment has the same kinds of index files as the first old segment. It ends at the same offset as the last
+ * old segment. Source: Kafka's LocalLog.replaceSegments, LogLoader.
  */
 
 /** The location of a segment's files. */

@@ -143,8 +143,8 @@ export class Segment {
 
   /**
    * Appends batches in a single write. `bytes` must contain exactly the batches that `headers` describes. If the write
-   * fails, the segment does not change. Partially written bytes are truncated immediately, or before the next append if
-   * the truncation also fails.
+   * fails, the segment does not change. Partially written bytes are truncated immediately. If that also fails, the next
+   * append truncates them.
    * @throws DiskError.
    */
   append(bytes: Buffer, headers: readonly BatchHeader[], indexIntervalBytes: number): void {
@@ -188,7 +188,8 @@ export class Segment {
   }
 
   /**
-   * Calls `visit` with the batch headers. Starts at the last index entry before `fromOffset`.
+   * Calls `visit` with each batch header until it returns false. Starts at the last index entry at or before
+   * `fromOffset`.
    * @throws DiskError, KafkaError CORRUPT_MESSAGE.
    */
   walk(
@@ -244,7 +245,7 @@ export class Segment {
     this.#rescanTail()
   }
 
-  /** Sets the end offset of a segment. The caller passes the base offset of the next segment. */
+  /** Sets the end offset without scanning the segment. `offset` is the base offset of the next segment. */
   setNextOffset(offset: number): void {
     assert(offset >= this.baseOffset, 'a segment must end at or after its base offset')
     this.#nextOffset = offset
@@ -283,8 +284,8 @@ export class Segment {
   recover(options: {
     readonly indexIntervalBytes: number
     /**
-     * Called with each valid batch. The batch begins at `header.position` of the buffer, which is valid only
-     * during the call.
+     * Called with each valid batch. The batch begins at `header.position` in `bytes`. The buffer is valid only during
+     * the call.
      */
     readonly visit: (header: BatchHeader, bytes: Buffer) => void
   }): number {
@@ -354,8 +355,8 @@ export class Segment {
   }
 
   /**
-   * Marks only the log file as deleted. A segment swap uses this when the cleaned segment's files will overwrite the
-   * other files.
+   * Marks only the log file as deleted. A segment swap uses this for the first old segment, because the cleaned segment
+   * overwrites that segment's index files.
    * @throws DiskError.
    */
   markLogFileDeleted(): string[] {

@@ -30,7 +30,7 @@ export function describeDiskError(error: DiskError): string {
   return error.code === 'DISK_FULL' ? 'the disk is full' : error.message
 }
 
-/** Returns the disk error if a full disk caused the KAFKA_STORAGE_ERROR, or null. */
+/** If a full disk caused `error`, returns the underlying disk error. Otherwise returns null. */
 export function findFullDiskError(error: unknown): DiskError | null {
   if (!(error instanceof KafkaError) || !(error.cause instanceof DiskError)) return null
   return error.cause.code === 'DISK_FULL' ? error.cause : null

@@ -3,9 +3,10 @@ import type { BatchHeader } from '../wire/record-batch.ts'
 
 /**
  * Transaction verification (KIP-890): before the leader appends a transaction's first batch, it asks the transaction
- * coordinator whether the partition belongs to the transaction. Each verification has a guard (a token) that is valid
- * until a batch or a marker of the producer is written, so a late response cannot reopen an ended transaction. The
- * state exists only in memory. Source: Kafka's VerificationStateEntry.
+ * coordinator whether the partition belongs to the transaction. Each verification has a token, called a guard. The
+ * guard becomes invalid when a batch or a marker of the producer is written. A late response from the coordinator
+ * therefore cannot reopen an ended transaction. The state exists only in memory. Source: Kafka's
+ * VerificationStateEntry.
  */
 
 /**
@@ -79,9 +80,9 @@ export class VerificationStates {
   }
 
   /**
-   * Returns the required first sequence number, or null if any number is allowed. This prevents reordering: when a
-   * batch was rejected with a retriable error, later batches are rejected until the retry of that batch succeeds.
-   * `isKnownProducer` is true if the partition contains batches from the producer.
+   * Returns the base sequence that the pending verification requires for `batch`, or null if it adds no requirement.
+   * This prevents reordering: when a batch was rejected with a retriable error, later batches are rejected until the
+   * retry of that batch succeeds. `isKnownProducer` is true if the partition contains batches from the producer.
    */
   requiredSequence(batch: UnverifiedBatch, isKnownProducer: boolean): number | null {
     const verification = this.#verifications.get(batch.producerId)
@@ -90,7 +91,7 @@ export class VerificationStates {
     return batch.baseSequence > verification.lowestSequence ? verification.lowestSequence : null
   }
 
-  /** Removes the verification when a batch or marker of the producer was written. */
+  /** Removes the producer's verification after a transactional batch or a marker was written. */
   removeAfterAppend(header: BatchHeader): void {
     if (!header.isTransactional) return
     const verification = this.#verifications.get(header.producerId)

@@ -58,8 +58,8 @@ export function isDirectoryOnline(broker: BrokerImage | undefined, directoryId: 
 }
 
 /**
- * Returns the directory of a new replica on this broker. If the broker has several directories, the directory
- * is unassigned, because the broker chooses it.
+ * Returns the directory id for a new replica on this broker. Unless the broker has exactly one directory, returns
+ * `UNASSIGNED_DIRECTORY`, and the broker chooses the directory.
  */
 export function initialDirectory(broker: BrokerImage | undefined): Uuid {
   const [directoryId, ...otherIds] = broker?.logDirectoryIds ?? []

@@ -56,7 +56,7 @@ export function finalizedFeatures(
     .filter(({ level }) => level > 0)
 }
 
-/** Returns the features and levels that brokers of a release support. */
+/** Returns the features and levels that Loupe supports when it emulates `release`. */
 export function supportedFeatures(release: KafkaRelease): readonly Feature[] {
   return FEATURES.flatMap((feature) => {
     const max = maxFeatureLevel(release, feature.name)

@@ -16,7 +16,7 @@ export function usesKafkaKeyHash({ features }: Pick<ClusterImage, 'features'>): 
 
 /**
  * Returns the record that selects Kafka's hash function. Returns no record if an internal topic already exists, because
- * switching would map its stored groups and transactions to the wrong partitions.
+ * a different function would map the stored groups and transactions to the wrong partitions.
  */
 export function initialKeyHashRecords(image: Pick<ClusterImage, 'features' | 'topics'>): MetadataRecord[] {
   const hasInternalTopic = [...image.topics.all()].some(({ name }) => name.startsWith('__'))

@@ -1,12 +1,12 @@
 /**
- * Loads a snapshot into the existing image object, so that the references that handlers and replicas hold stay valid.
+ * Loads a snapshot into the existing image object, because handlers and replicas keep references to that object.
  * Everything that might have changed is added to `changes`.
  */
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import { ClusterImage, ImageChanges } from './cluster-image.ts'
 import { replay } from './replay.ts'
 
-/** Replaces the content of `image` with a snapshot that ends at `endOffset`. */
+/** Replaces the content of `image` with the content of `snapshot`. */
 export function loadSnapshot(
   image: ClusterImage,
   snapshot: {

@@ -199,7 +199,7 @@ function changePartition(
 }
 
 /**
- * Replaces a partition of a topic. Copies the topic only once per batch, because a copy for each partition
+ * Adds or replaces a partition of a topic. Copies the topic only once per batch, because a copy for each partition
  * would take quadratic time.
  */
 function replacePartition(

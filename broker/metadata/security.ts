@@ -62,7 +62,7 @@ export class SecurityImage {
     return this.#credentials.get(credentialKey(user))
   }
 
-  /** The quotas of exactly this entity. */
+  /** The quotas that are set for this entity. Does not fall back to a default entity. */
   quotasOf(entity: readonly ClientQuotaRecordEntity[]): ClientQuotas | undefined {
     return this.#quotas.get(entityKey(entity))
   }

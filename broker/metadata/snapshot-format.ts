@@ -15,8 +15,8 @@ import {
 } from '../wire/snapshot-control.ts'
 
 /**
- * Identifies a snapshot. The snapshot contains all records below `endOffset`. `epoch` is the epoch of the
- * last record.
+ * Identifies a snapshot. The snapshot contains the state after all log records below `endOffset`. `epoch` is the epoch
+ * of the last of these records.
  */
 export interface SnapshotId {
   readonly endOffset: number
@@ -35,7 +35,7 @@ export function encodeSnapshot(
   content: {
     readonly records: readonly MetadataRecord[]
     readonly nowMs: number
-    /** Timestamp of the last log record in the snapshot. */
+    /** Timestamp of the last log record that the snapshot covers. */
     readonly lastContainedLogTimestampMs: number
   },
 ): Buffer {

@@ -14,8 +14,8 @@ export interface PartitionImage {
   readonly removingReplicas: readonly number[]
   readonly addingReplicas: readonly number[]
   /**
-   * Replicas that left the ISR while it was below min.insync.replicas. These replicas still contain every acknowledged
-   * record (KIP-966).
+   * Replicas that left the ISR when it shrank below min.insync.replicas, or while it stayed below. They still contain
+   * every committed record (KIP-966).
    */
   readonly eligibleLeaderReplicas: readonly number[]
   /**

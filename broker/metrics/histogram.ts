@@ -51,7 +51,7 @@ export class Histogram {
     return this.#sum / Math.max(1, this.#count)
   }
 
-  /** Returns the MBean attributes `<name>-avg` and `<name>-max`. */
+  /** Returns the mean and the maximum as the MBean attributes `<name>-avg` and `<name>-max`. */
   averageAndMax(name: string): Record<string, number> {
     return { [`${name}-avg`]: this.mean, [`${name}-max`]: this.#max }
   }

@@ -75,7 +75,7 @@ export class MBeanRegistry {
     })
   }
 
-  /** Calls `visit` with each matching MBean. If `signal` is aborted, rejects with the abort reason. */
+  /** Passes each matching MBean to the callback. If `signal` is aborted, rejects with the abort reason. */
   async visit(pattern: NamePattern, signal: AbortSignal, visit: (mbean: MBean) => void): Promise<void> {
     for (const family of this.#families) {
       if (!matchesPartialName(pattern, family.name)) continue

@@ -54,7 +54,7 @@ export function formatObjectName({ domain, properties }: ObjectName): string {
 }
 
 /**
- * Returns true if a partial name matches the pattern so far. The name can lack properties that the pattern requires.
+ * Like `matchesName`, but also accepts a name that lacks some of the properties in the pattern.
  */
 export function matchesPartialName(pattern: NamePattern, { domain, properties }: ObjectName): boolean {
   if (!matchesGlob(pattern.domain, domain)) return false

@@ -86,7 +86,7 @@ export async function collectSamples<T>(
   return samplesByMetric
 }
 
-/** Returns true if the series with this name never decreases while the node runs. */
+/** Returns true if the metric is exported as a counter. All other metrics are exported as gauges. */
 export function isCounter(name: string): boolean {
   return name.endsWith('_total')
 }

@@ -8,12 +8,12 @@ import { Histogram } from './histogram.ts'
 import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 
-/** Approximate maximum number of requests per second and API whose duration is measured. */
+/** For each API, at most about this many requests per second are sampled. */
 const SAMPLES_PER_SECOND = 25
 
 /**
- * Limits the cost of bursts: between two calls of `tick`, the sampling ratio is halved each time this number of
- * requests has been sampled.
+ * The sampling ratio is halved each time this many requests have been sampled, until `tick` recalculates it. This
+ * limits the cost of bursts.
  */
 const BURST_SAMPLE_COUNT = 2 * SAMPLES_PER_SECOND
 
@@ -36,7 +36,7 @@ export interface RequestTimes {
   /** When the handler returned. The request might still be waiting in purgatory, for example for replication. */
   readonly handledMs: number
   readonly completedMs: number
-  /** When all earlier responses on the connection had been written. */
+  /** When the response left the response queue, after all earlier responses on the connection were written. */
   readonly sendingMs: number
 }
 

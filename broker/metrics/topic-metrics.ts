@@ -26,8 +26,8 @@ const METER_NAMES = [
 export type TopicMeterName = (typeof METER_NAMES)[number]
 
 /**
- * A meter for all topics, and one for each topic. As in Kafka, the meter of a topic is created when the first event for
- * that topic is counted.
+ * One meter for the total of all topics, and one meter per topic. As in Kafka, the meter of a topic is created when the
+ * first event for that topic is counted.
  */
 class PerTopicMeters {
   readonly total: Meter
@@ -59,7 +59,8 @@ class PerTopicMeters {
 export class TopicMetrics {
   readonly meters: Readonly<Record<TopicMeterName, PerTopicMeters>>
   /**
-   * Consecutive appends to one topic are accumulated here, then added to the request, message and byte meters at once.
+   * The next four fields accumulate consecutive appends to one topic. `#updateMeters` adds the sums to the request,
+   * message and byte meters.
    */
   #appendedTopic = ''
   #batchCount = 0

@@ -20,7 +20,7 @@ export interface BrokerChannelsOptions {
   readonly addressOf: (brokerId: number) => { readonly host: string; readonly port: number } | null
 }
 
-/** A set of connections to other brokers, used for one kind of request. */
+/** A set of connections to other nodes, used for one purpose, such as elections or transaction markers. */
 export class BrokerChannels {
   readonly #options: BrokerChannelsOptions
   readonly #connections = new Map<number, Promise<ClientConnection>>()

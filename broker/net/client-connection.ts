@@ -24,8 +24,8 @@ import { Writer } from '../wire/writer.ts'
 export const MAX_RESPONSE_BYTES = 128 * MIB
 
 /**
- * A response up to this size is read directly into a buffer of its final size. Growing the buffer would allocate twice
- * as much memory, and collecting this garbage is the main cost of a large fetch.
+ * A response up to this size is read directly into a buffer of its final size. Growing the buffer step by step would
+ * allocate twice as much memory, and garbage collection is the main cost of a large fetch.
  */
 const MAX_PREALLOCATED_BYTES = 32 * MIB
 
@@ -34,7 +34,7 @@ export const MAX_PENDING_REQUESTS = 256
 
 /**
  * The timeout of a request is extended while its response is still arriving. Data must then arrive every
- * `TRANSFER_CHECK_MS`, and the response must be complete within `MAX_TRANSFER_MS`.
+ * `TRANSFER_CHECK_MS`, and the extension is limited to `MAX_TRANSFER_MS`.
  */
 const TRANSFER_CHECK_MS = 2_000
 const MAX_TRANSFER_MS = 120_000
@@ -130,7 +130,10 @@ export class ClientConnection {
     return this.#closeReason !== null
   }
 
-  /** True shortly before the credentials expire. Use a new connection for the next request. */
+  /**
+   * Becomes true shortly before the credentials expire. The caller should then use a new connection for the next
+   * request.
+   */
   get isOutdated(): boolean {
     return this.#replaceAtMs !== null && this.#runtime.clock.nowMs() >= this.#replaceAtMs
   }

@@ -24,7 +24,7 @@ interface KerberosPackage {
 /** Safety limit for the GSSAPI exchange, which normally takes two steps. */
 const MAX_STEPS = 5
 
-/** The last message selects no security layer, because Kafka encrypts only with TLS. */
+/** The client's last message. It declines the GSSAPI security layer, because Kafka encrypts only with TLS. */
 const NO_SECURITY_LAYER = Buffer.from([1, 0, 0, 0])
 
 /** Loads the `kerberos` package. Returns null if the package is not installed or cannot be loaded. */

@@ -49,8 +49,8 @@ export interface ListenerOptions {
    */
   readonly mayConnect?: (address: string) => boolean
   /**
-   * Counts a new connection towards the connection rate limit. Returns the throttle time before its first request is
-   * read. Default: 0.
+   * Counts a new connection towards the connection rate limit. Returns how long to wait before reading the connection's
+   * first request. Default: 0.
    */
   readonly connectionDelayMs?: () => number
   readonly processor: FrameProcessor
@@ -93,7 +93,7 @@ export class Listener {
     return this.#connections.size
   }
 
-  /** The total queue sizes across all connections. */
+  /** The number of queued requests and responses across all connections. */
   get queueSizes(): ServerConnection['queueSizes'] {
     const total = { requests: 0, responses: 0 }
     for (const { queueSizes } of this.#connections.values()) {
@@ -132,8 +132,8 @@ export class Listener {
   }
 
   /**
-   * Logs a failed TLS handshake. Clients retry immediately, so the same message is logged at most once per
-   * `REPEATED_LOG_INTERVAL_MS`.
+   * Logs a failed TLS handshake. Clients retry immediately, so consecutive identical messages are logged at most once
+   * per `REPEATED_LOG_INTERVAL_MS`.
    */
   #logFailedHandshake({ message }: NetworkError): void {
     const nowMs = this.#runtime.clock.monotonicMs()

@@ -4,7 +4,7 @@ const DEFAULT_PORT = 9092
 
 /**
  * Matches `host`, `host:port` and `[ipv6]:port`. Also matches an IPv6 address without brackets, because brokers
- * advertise that form. Such an address must include a port.
+ * advertise that form. An IPv6 address without brackets must include a port.
  */
 const ADDRESS =
   /^(?:\[(?<v6>[^\]]+)\]|(?<name>[^:[\]\s]+|(?:[\da-f]*:){2,7}[\da-f.]+(?=:\d+$)))(?::(?<port>\d{1,5}))?$/i

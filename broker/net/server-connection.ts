@@ -1,10 +1,9 @@
 /**
  * The connection of one client to a broker. Requests start in the order in which they arrive, and their
- * responses are sent in the same order. Kafka processes one request per connection at a time. In this broker,
- * several consecutive Produce requests can be in progress, because each of them appends its records as soon
- * as it starts. Any other request waits until all earlier requests have responses. The number of waiting
- * requests and the size of unsent responses are limited. If a limit is exceeded, the broker stops reading from
- * the socket.
+ * responses are sent in the same order. Kafka processes one request per connection at a time. This broker pipelines
+ * consecutive Produce requests. The record order is preserved, because each request appends its records as soon as it
+ * starts. Any other request waits until all earlier requests have responses. The number of waiting requests and the
+ * size of unsent responses are limited. If a limit is exceeded, the broker stops reading from the socket.
  */
 import { assert } from '../base/assert.ts'
 import { BoundedQueue } from '../base/bounded-queue.ts'
@@ -99,8 +98,8 @@ export class ServerConnection {
   /** True when the connection is closing: it starts no further requests. */
   #isClosing = false
   /**
-   * Non-null while the client is throttled. The timer callback resets this field without checking the clock: a timer
-   * can fire early, and a time check would then leave the connection muted.
+   * Non-null while the client is throttled. The timer callback unmutes the connection without checking the clock. A
+   * timer can fire early, and a clock check would then leave the connection muted forever.
    */
   #cancelMute: (() => void) | null = null
   readonly #overflowFrames: Frame[] = []
@@ -152,7 +151,7 @@ export class ServerConnection {
     })
   }
 
-  /** True while a request is in progress. Such a connection is not idle. */
+  /** True while a request is waiting or in progress. The listener does not close a busy connection as idle. */
   get isBusy(): boolean {
     return this.#inFlight.length > 0 || this.#waitingFrames.size > 0
   }
@@ -188,7 +187,10 @@ export class ServerConnection {
     this.#assembler.maxFrameBytes = this.#maxRequestBytes
   }
 
-  /** Sends the queued responses, and then closes the connection. No further request starts. */
+  /**
+   * Flushes the responses that were already written to the socket, then closes the connection. No further request
+   * starts.
+   */
   end(): void {
     this.#isClosing = true
     this.#connection.close()

@@ -1,5 +1,5 @@
 /**
- * Creates topics automatically: missing topics in Metadata requests, and internal topics when they are first needed.
+ * Creates a missing topic when a Metadata request asks for it, and creates each internal topic when it is first needed.
  * Controller errors are only logged, because the client has already received UNKNOWN_TOPIC_OR_PARTITION and retries.
  */
 import { describeError, type Logger } from '../base/logger.ts'
@@ -10,7 +10,7 @@ import { type CreateTopicsRequestTopicInput, createTopics } from '../wire/genera
 import { errorNameOf } from '../wire/kafka-error.ts'
 
 /**
- * Maximum number of topics that are created at the same time. If this limit is reached, requests for further topics are
+ * Maximum number of pending topic creations. If this limit is reached, requests for further topics are
  * ignored, and their clients retry.
  */
 const MAX_PENDING_TOPICS = 1_000

@@ -171,13 +171,13 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Controlled shutdown: sends heartbeats until the controller has moved the leadership of all partitions to other
-   * brokers, or until the timeout.
+   * Performs a controlled shutdown. Sends heartbeats until the controller has moved this broker's partition leadership
+   * to other brokers, or until the timeout expires.
    */
   async shutDown(): Promise<void> {
     this.#stopAbort.abort()
     const timeoutAbort = new AbortController()
-    const timeout = delay(this.#clock, SHUTDOWN_TIMEOUT_MS, timeoutAbort.signal).catch(() => {}) // aborted when the controller has moved all partition leaders before the timeout
+    const timeout = delay(this.#clock, SHUTDOWN_TIMEOUT_MS, timeoutAbort.signal).catch(() => {}) // rejects if the shutdown request finishes before the timeout
     try {
       await Promise.race([this.#requestShutdown(timeoutAbort.signal), timeout])
     } catch (error) {

@@ -139,7 +139,7 @@ export class BrokerListeners {
 
   /**
    * Counts the connections of the other client listeners, because all client listeners share `max.connections`. The
-   * internal listener is counted separately, so that clients cannot exhaust its connections.
+   * internal listener is counted separately, so that clients cannot block inter-broker connections.
    */
   #otherConnectionCount(name: string): number {
     return this.#openListeners

@@ -12,8 +12,8 @@ import type { NodeMBeans } from './node-mbeans.ts'
 export const BROKER_STATE = { starting: 1, running: 3, pendingControlledShutdown: 6 } as const
 
 /**
- * A transaction counts as late if it stays open for longer than `transaction.max.timeout.ms` plus this margin
- * (KIP-664).
+ * An open transaction counts as late if its producer's last write is older than `transaction.max.timeout.ms` plus this
+ * margin (KIP-664).
  */
 const LATE_TRANSACTION_MARGIN_MS = 300 * SECOND_MS
 

@@ -83,8 +83,7 @@ class BrokerNode implements RunningNode {
   readonly #readyForClients = deferred<void>()
   readonly #metadataFollower: MetadataFollower
   /**
-   * Static configs. The listener configs, which contain the ports, are added after the listeners are opened and before
-   * the broker serves clients.
+   * Static configs. `start` adds the listener configs once the ports are known, before the broker serves clients.
    */
   readonly #staticConfigs: Map<string, string>
   readonly #configs: ClusterConfigs
@@ -320,7 +319,10 @@ class BrokerNode implements RunningNode {
     return replicas
   }
 
-  /** Creates connections to the other brokers. They close when this broker stops. `purpose` is part of the client id. */
+  /**
+   * Creates channels to the other brokers. The channels close when this broker stops. `purpose` is part of the client
+   * id.
+   */
   #createChannels(purpose: string): BrokerChannels {
     const channels = new BrokerChannels({
       runtime: this.#runtime,
@@ -464,7 +466,10 @@ class BrokerNode implements RunningNode {
     }
   }
 
-  /** Background tasks handle every KafkaError themselves. If a task rejects, the error is a bug. */
+  /**
+   * Treats a rejection of `task` as fatal. Background tasks handle every KafkaError themselves, so a rejection
+   * indicates a bug.
+   */
   #runInBackground(task: Promise<void>): void {
     task.catch((error: unknown) => this.#options.onFatal(error))
   }

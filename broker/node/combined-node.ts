@@ -1,6 +1,6 @@
 /**
  * A node with both roles: a controller and a broker in one process. Each role has its own listener. The broker
- * connects to the quorum over TCP, like a broker on a separate node.
+ * connects to the quorum over TCP, just as it would from a separate node.
  */
 import { DisposableStack } from '../base/disposable.ts'
 import type { Logger } from '../base/logger.ts'

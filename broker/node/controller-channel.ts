@@ -1,7 +1,6 @@
 /**
  * The connection from a broker to the active controller. Opens one connection per controller, on demand.
- * Retries a request for up to 5 seconds in two cases: the request was not sent, or the controller rejected it
- * because it is not active.
+ * Retries a request for up to 5 seconds if it could not be sent or if a standby controller rejected it.
  */
 import { delay } from '../base/clock.ts'
 import { NetworkError } from '../base/network.ts'
@@ -117,7 +116,7 @@ export class TcpControllerChannel implements ControllerChannel {
 }
 
 /**
- * Returns true if the controller rejected the request because it is not active. The error code is either at the top
+ * Returns true if the response is a rejection from a standby controller. The error code is either at the top
  * level of the response, or in each of its per-topic or per-resource results.
  */
 function isFromStandbyController(response: unknown): boolean {

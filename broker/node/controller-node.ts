@@ -106,7 +106,7 @@ async function openNode(context: StartContext): Promise<RunningNode> {
     runtime,
     staticConfigs: options.configs,
     tokenSettings: securitySettings.tokens,
-    // If the quorum has only one controller, its port is not known until its listener is open.
+    // If the quorum has only one controller, the port of that controller is not known until its listener is open.
     voters: () =>
       options.controllers.map((voter) =>
         voter.nodeId === options.nodeId ? { ...voter, port: ownPort } : voter,

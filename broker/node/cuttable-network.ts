@@ -172,8 +172,8 @@ class CuttableConnection implements NetworkConnection {
   }
 
   /**
-   * Keeps the real connection open until the port is unblocked. Otherwise, the other node would detect that
-   * this node has closed the connection.
+   * Reports the close to the handler now, but keeps the real connection open until the port is unblocked. Otherwise,
+   * the other node would notice the close despite the network partition.
    */
   #closeWhenUnblocked(): void {
     this.#hasLostData = true

@@ -22,7 +22,7 @@ const PASSWORD_BYTES = 18
 /** The super user. */
 const ADMIN_USER = 'admin'
 
-/** Clients read the password from this environment variable if their config file omits it. */
+/** If the generated client config files omit the password, they refer to this environment variable instead. */
 const PASSWORD_VARIABLE = 'KAFKA_PASSWORD'
 
 const INTERNAL_USER = 'loupe-internal'
@@ -133,7 +133,10 @@ class SecretFiles {
     return file
   }
 
-  /** Returns the saved passwords, or creates them. If `store` is given, moves them from the file into the store. */
+  /**
+   * Returns the saved passwords, or creates them. If `store` is given, saves them there and deletes the `passwords`
+   * file.
+   */
   loadOrCreatePasswords(store: PasswordStore | undefined): {
     readonly admin: string
     readonly internal: string
@@ -152,8 +155,8 @@ class SecretFiles {
   }
 
   /**
-   * Returns the stored certificate, or creates it. `NAME.pem` contains the key and the certificate. The key of the CA is
-   * in its own file, because clients receive `ca.pem`.
+   * Returns the stored certificate, or creates a new one if it is missing or unusable. `NAME.key` contains the key, and
+   * `NAME.pem` contains the key and the certificate. `ca.pem` omits the key, because clients receive that file.
    */
   loadOrCreateCertificate(
     name: string,

@@ -87,8 +87,9 @@ function selectListener<Listener extends NodeListener>(
 }
 
 /**
- * Rejects a PLAINTEXT inter-broker or controller listener unless `User:ANONYMOUS` is a super user, as in Kafka. This
- * must be an explicit choice, because every client of that listener then has the permissions of a node.
+ * Rejects a PLAINTEXT inter-broker or controller listener unless the authorizer is disabled or `User:ANONYMOUS` is a
+ * super user, as in Kafka. The user must opt in explicitly, because every client of that listener has the permissions
+ * of a node.
  */
 function checkAnonymousAccess({ name, protocol }: NodeListener, configs: Configs): void {
   if (protocol !== 'PLAINTEXT' || configs['authorizer.class.name'] === '') return
@@ -99,8 +100,8 @@ function checkAnonymousAccess({ name, protocol }: NodeListener, configs: Configs
 }
 
 /**
- * If brokers share a listener with clients, that listener must accept the SASL mechanism or the certificate of the
- * brokers.
+ * Rejects the configs if brokers could not authenticate on a listener that they share with clients. The listener must
+ * accept SASL PLAIN or client certificates, depending on its protocol.
  */
 function checkBrokersCanAuthenticate({ name, protocol }: NodeListener, configs: Configs): void {
   if (usesSasl(protocol) && configs['sasl.enabled.mechanisms']?.includes('PLAIN') === false)

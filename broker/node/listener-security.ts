@@ -61,7 +61,10 @@ function isOnlyForNodes({ name }: NodeListener, security: NodeSecurity | null): 
   return name === INTERNAL_LISTENER || name === security?.controller.name
 }
 
-/** Returns how a listener authenticates its connections. @throws KafkaError INVALID_CONFIG. */
+/**
+ * Creates the authentication and authorization settings for the connections of a listener. @throws KafkaError
+ * INVALID_CONFIG.
+ */
 export function createSessionSecurity(listener: NodeListener, context: SecurityContext): SessionSecurity {
   const { settings, security, access, clock, logger } = context
   if (security === null) return { ...NO_SECURITY, access }

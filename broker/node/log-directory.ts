@@ -43,8 +43,8 @@ export function claimLogDirectory(
 }
 
 /**
- * Like `claimLogDirectory`, but does not throw a `DiskError`, because a broker can have other directories that work. If
- * the disk has failed, `problem` describes the error and `directoryId` is null.
+ * Like `claimLogDirectory`, but does not throw a `DiskError`, because the broker can continue with its other
+ * directories. If the disk has failed, `problem` describes the error and `directoryId` is null.
  * @throws KafkaError INCONSISTENT_CLUSTER_ID if the directory belongs to another cluster or node.
  */
 export function tryClaimLogDirectory(

@@ -1,7 +1,7 @@
 /**
  * Keeps the metadata image of a broker up to date. It fetches the metadata log, replays the records and reports
- * the changes. If the next record was already deleted from the log, it loads a snapshot. It reports changes only after
- * the image has caught up to the high watermark in the first fetch response, so a starting broker does not act on
+ * the changes. If the next record was already deleted from the log, it loads a snapshot. It reports no changes until
+ * the image reaches the high watermark that the first fetch returned. This keeps a starting broker from acting on
  * outdated metadata.
  */
 
@@ -41,10 +41,10 @@ const NOT_LEADER_ERRORS: ReadonlySet<string> = new Set(['NOT_LEADER_OR_FOLLOWER'
  */
 export const NO_REPLICA = -1
 
-/** Receives the leader id from controllers that are not active. */
+/** Receives the leader id that a standby controller reports. */
 export interface LeaderListener {
   /**
-   * Called when a controller rejects a fetch because it is not active. `leaderId` is the id of the active controller,
+   * Called when a standby controller rejects a fetch. `leaderId` is the id of the active controller,
    * or -1 if it is unknown.
    */
   onNotLeader(leaderId: number): void
@@ -82,7 +82,7 @@ export class MetadataFollower {
     this.#onChange = options.onChange
   }
 
-  /** True after the image has caught up to the high watermark in the first fetch response. */
+  /** True once the image has reached the high watermark that the first fetch returned. */
   get isCaughtUp(): boolean {
     return this.#initialHighWatermark !== null && this.image.lastOffset + 1 >= this.#initialHighWatermark
   }

@@ -7,7 +7,10 @@ import type { RunningNode } from './node-options.ts'
 
 const REPORT_INTERVAL_MS = SECOND_MS
 
-/** How often the record count is sampled. The samples reveal short interruptions, such as a broker failure. */
+/**
+ * How often the record count is sampled. The samples reveal short gaps in the traffic, for example after a broker
+ * failure.
+ */
 const SAMPLE_INTERVAL_MS = 300
 
 /**

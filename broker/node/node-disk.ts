@@ -41,7 +41,7 @@ export function createNodeDisk(): Disk {
 
 class NodeFile implements DiskFile {
   readonly path: string
-  /** Null after `close`, because the operating system reuses the file descriptor for the next opened file. */
+  /** Null after `close`. The operating system reuses file descriptors, so a stale one could refer to another file. */
   #openDescriptor: number | null
 
   constructor(filePath: string, descriptor: number) {

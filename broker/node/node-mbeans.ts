@@ -84,8 +84,8 @@ export class NodeMBeans {
   }
 
   /**
-   * Measures the idle time and the delay of the event loop, which does the work of both Kafka's network threads and
-   * request handlers.
+   * Measures the idle time and the delay of the event loop. In Loupe, the event loop replaces both Kafka's network
+   * threads and its request handler threads.
    */
   #measureEventLoop(clock: Clock): void {
     const idleAtStartMs = performance.eventLoopUtilization().idle

@@ -1,6 +1,6 @@
 /**
- * Implements `Network` with Node's TCP sockets. Tests use an in-memory network instead. Only this file and
- * `port-listener.ts` import `node:net`. `tls-sockets.ts` adds TLS, and `proxy-tunnel.ts` connects through a proxy.
+ * Implements `Network` with Node's TCP sockets. Tests use an in-memory network instead. `port-listener.ts` opens the
+ * listening sockets, `tls-sockets.ts` adds TLS, and `proxy-tunnel.ts` connects through a proxy.
  */
 import net from 'node:net'
 import { type Duplex } from 'node:stream'
@@ -134,7 +134,7 @@ class SocketReader {
     this.#readBuffer = readBuffer
   }
 
-  /** Returns the buffer for the next bytes. */
+  /** Returns the buffer for the next socket read. */
   readonly buffer = (): Buffer => this.handler?.getReadBuffer?.() ?? this.#readBuffer
 
   readonly callback = (sizeBytes: number, memory: Uint8Array): boolean => {
@@ -206,9 +206,8 @@ class SocketConnection implements NetworkConnection {
 
   write(chunks: readonly Uint8Array[], onFlushed?: () => void): boolean {
     let canWriteMore = true
-    // Chunks are sent in order. When a socket is destroyed, Node first calls the callback of the chunk that is
-    // being sent, and then the callbacks of the queued chunks. When the callback of the last chunk runs, every chunk of
-    // this call has therefore been sent or has failed.
+    // Chunks are sent in order. Node also calls their callbacks in order, even when the socket is destroyed. So when
+    // the last chunk's callback runs, every chunk has been sent or has failed.
     const lastIndex = chunks.length - 1
     assert(lastIndex >= 0, 'a write must have at least one chunk')
     for (const [index, chunk] of chunks.entries()) {

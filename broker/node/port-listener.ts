@@ -1,5 +1,5 @@
 /**
- * Listens on a port. Node accepts one connection per listening socket in each turn of the event loop, so with a single
+ * Listens on a port. Node.js accepts one connection per listening socket in each turn of the event loop. With a single
  * socket, new connections wait a long time under load. If the system supports SO_REUSEPORT, this module therefore opens
  * several listening sockets on the same port.
  *
@@ -9,7 +9,7 @@
 import net from 'node:net'
 import { assert } from '../base/assert.ts'
 
-/** Number of sockets per port. The process accepts this number of connections in one turn of the event loop. */
+/** Number of sockets per port. The process accepts up to this many connections in one turn of the event loop. */
 const SOCKETS_PER_PORT = 16
 
 /** Number of connections that the operating system queues for each socket. */

@@ -19,7 +19,7 @@ export class QuorumLeader {
     return current
   }
 
-  /** Sets the leader id that another node has reported. */
+  /** Switches to the controller that another node has reported as the leader. Ignores an unknown id. */
   setLeader(nodeId: number): void {
     const index = this.#controllers.findIndex((controller) => controller.nodeId === nodeId)
     if (index >= 0) this.#selectLeader(index)

@@ -68,7 +68,7 @@ export function createRegistrySecurity({
       if (username === admin.username && isSameSecret(password, admin.password)) return true
       if (saslListener === null) return false
       const { trustedCertificates = admin.authority } = readTlsIdentity(settings)
-      // The brokers run on this machine, but a user-supplied certificate can be for any host name.
+      // Skip the host name check: the brokers run on this machine, but a user-supplied certificate can name any host.
       const tlsOptions =
         saslListener.protocol === 'SASL_SSL' ? { trustedCertificates, checksHostName: false } : null
       for (const mechanism of ['SCRAM-SHA-512', 'SCRAM-SHA-256'] as const) {

@@ -236,8 +236,8 @@ export class RequestLoop<Services> implements FrameProcessor {
   }
 
   /**
-   * Clients send ApiVersions to find the supported versions. An ApiVersions request with an unsupported version
-   * therefore gets a v0 response. Other requests with an unsupported version are rejected.
+   * Answers an unsupported ApiVersions version with a v0 response, so that the client can still learn the supported
+   * versions. For any other API, throws UNSUPPORTED_VERSION, which closes the connection.
    */
   #respondToUnsupportedVersion(handler: AnyHandler<Services>, header: RequestHeader): Response {
     if (handler.api.key !== apiVersions.key) {

@@ -40,7 +40,7 @@ export interface Measurement {
   end(responseBytes: number): number
 }
 
-/** The first API versions that support THROTTLING_QUOTA_EXCEEDED (KIP-599). */
+/** For each API key, the first version that supports THROTTLING_QUOTA_EXCEEDED (KIP-599). */
 const STRICT_QUOTA_VERSIONS: ReadonlyMap<number, number> = new Map([
   [createTopics.key, 6],
   [deleteTopics.key, 5],
@@ -52,7 +52,7 @@ const INTER_BROKER_API_KEYS: ReadonlySet<number> = new Set([writeTxnMarkers.key,
 
 const FIRST_INTER_BROKER_ADD_PARTITIONS_VERSION = 4
 
-/** 1 % of a second in milliseconds, the unit of request_percentage. */
+/** One unit of `request_percentage` is 1 % of a second. */
 const MS_PER_PERCENT = 10
 
 /** Applies a broker's quotas to its requests. */

@@ -37,8 +37,7 @@ export class SchemaCache implements SchemaLookup {
   /** The read that started last. Reads run one after another. */
   #lastRead: Promise<void> = Promise.resolve()
   /**
-   * The next read, or null if none is queued. All produced batches that arrive before it starts wait for this same
-   * read.
+   * The queued read, or null if there is none. All cache misses that occur before this read starts share it.
    */
   #nextRead: Promise<void> | null = null
 

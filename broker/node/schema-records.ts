@@ -16,8 +16,8 @@ export interface SchemaChange {
 
 /**
  * Parses a `_schemas` record. Returns null for records that do not describe a schema, and for schemas outside the
- * default context. Each context has its own ids, and the records that clients produce do not say which context their
- * schema id belongs to.
+ * default context. Other contexts cannot be validated: each context has its own schema ids, and a produced record does
+ * not name its context.
  */
 export function parseSchemaChange(key: Buffer | null, value: Buffer | null): SchemaChange | null {
   const { keytype, subject, version } = parseObject(key)

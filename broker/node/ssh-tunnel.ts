@@ -15,7 +15,7 @@ const CONNECTED_LOG_PATTERN = /channel \d+: open confirm/
  */
 const SSH_OPTIONS = ['BatchMode=yes', 'LogLevel=DEBUG2', 'ControlPath=none', 'ServerAliveInterval=15']
 
-/** Number of characters at the end of the log that are kept for an error message. */
+/** How many trailing characters of the `ssh` log are kept for an error message. */
 const KEPT_LOG_CHARACTERS = 8_192
 
 const ERROR_HINTS: readonly (readonly [RegExp, string])[] = [

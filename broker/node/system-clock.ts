@@ -1,13 +1,12 @@
-/** The real clock. Only this file uses `Date.now`, `performance.now` and timers. */
+/** Implements `Clock` with `Date.now`, `performance.now` and Node.js timers. */
 import type { CancelTimer, Clock } from '../base/clock.ts'
 
 /** Maximum delay of a Node.js timer in milliseconds. A timer with a longer delay would fire immediately. */
 const MAX_TIMER_MS = 2_147_483_647
 
 /**
- * If a timer is at least this late, the thread was blocked. The node then processes received
- * data before it runs the timer. If the timer ran first, a timeout could fire although the response has already
- * arrived.
+ * If a timer is at least this late, the thread was blocked. The timer's task is then postponed until received data has
+ * been processed. If the task ran first, a timeout could fire although the response has already arrived.
  */
 const OVERDUE_THRESHOLD_MS = 25
 

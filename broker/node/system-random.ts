@@ -1,4 +1,4 @@
-/** Random numbers from the operating system. This is the only file that uses an unseeded random number generator. */
+/** Implements `Random` with unseeded random numbers from the operating system. */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { Random } from '../base/random.ts'
 

@@ -71,9 +71,9 @@ export function secureContextOptions(identity: TlsIdentity): tls.SecureContextOp
 }
 
 /**
- * The options of an outgoing TLS connection. The certificate of the server must contain one of the `hosts`; the first
- * host is sent to the server as the SNI name. @throws NetworkError TLS if the key or a certificate of the client is
- * invalid.
+ * The options of an outgoing TLS connection. Unless `checksHostName` is false, the server certificate must match one of
+ * the `hosts`. The first host is sent as the SNI name, unless it is an IP address. @throws NetworkError TLS if the key
+ * or a certificate of the client is invalid.
  */
 export function tlsClientOptions(
   { checksHostName = true, ...identity }: TlsClientOptions,

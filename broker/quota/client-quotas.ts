@@ -85,7 +85,7 @@ export class ClientQuotas {
     }
   }
 
-  /** Records the client's usage of a quota. Returns the throttle time in milliseconds, or 0. */
+  /** Adds `value` to the client's usage of the quota `name`. Returns the throttle time in milliseconds, or 0. */
   record(name: ClientQuotaName, client: QuotaClient, value: number): number {
     const limit = this.#resolveQuota(name, client)
     return limit === null ? 0 : this.#recordAndGetThrottleMs(`${name} ${limit.key}`, limit.perSecond, value)
@@ -106,7 +106,7 @@ export class ClientQuotas {
       this.#limits.get(ipKey(DEFAULT_ENTITY))?.get('connection_creation_rate')
     if (perSecond === undefined || this.#recordAndGetThrottleMs(`connection ${address}`, perSecond, 1) === 0)
       return true
-    // Undo the count for a rejected connection. If it counted, a client that keeps retrying would stay above the quota
+    // Do not count a rejected connection. Otherwise, a client that keeps retrying would stay above the quota
     // forever.
     this.#recordAndGetThrottleMs(`connection ${address}`, perSecond, -1)
     return false
@@ -114,8 +114,8 @@ export class ClientQuotas {
 
   /**
    * Records a new connection for max.connection.creation.rate (KIP-612). Returns the throttle time in milliseconds, or
-   * 0. Kafka delays accepting the connection. Loupe delays the first request of the connection instead, because Node
-   * accepts connections itself.
+   * 0. Kafka delays accepting the connection. Loupe delays the first request of the connection instead, because Node.js
+   * accepts connections automatically.
    */
   connectionDelayMs(limitPerSecond: number): number {
     const { sampleCount, sampleMs } = this.#windowSize()
@@ -192,7 +192,7 @@ export class ClientQuotas {
   }
 }
 
-/** Represents the default entity. No user or client id can contain this character. */
+/** Represents the default entity. Real user names and client ids are assumed not to contain this character. */
 const DEFAULT_ENTITY = '\0'
 
 function limitKey(user: string | null, clientId: string | null): string {

@@ -31,9 +31,11 @@ export interface FetchPosition {
 export type FetchPositionCheck =
   /** The logs match: the response contains records. */
   | { readonly type: 'valid' }
-  /** The replica's log diverges at or before the end of this epoch. */
+  /** The replica's log diverges from the leader's at or before `endOffset`, where `epoch` ends in the leader's log. */
   | { readonly type: 'diverging'; readonly epoch: number; readonly endOffset: number }
-  /** The log no longer contains the fetch offset, so the replica must load this snapshot. */
+  /**
+   * The leader's log no longer contains the replica's fetch offset or epoch, so the replica must load this snapshot.
+   */
   | { readonly type: 'snapshot'; readonly epoch: number; readonly endOffset: number }
   | { readonly type: 'outOfRange' }
 

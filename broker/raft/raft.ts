@@ -53,7 +53,7 @@ export type RaftEffect =
   /** Write the election state to disk before running the effects that follow. */
   | { readonly type: 'persist'; readonly vote: ElectionState }
   | { readonly type: 'requestVote'; readonly voterId: number; readonly request: VoteRequest }
-  /** Send BeginQuorumEpoch to a voter that has not fetched in this epoch. */
+  /** Send BeginQuorumEpoch to a voter that has not fetched recently. */
   | { readonly type: 'beginQuorumEpoch'; readonly voterId: number; readonly epoch: number }
   /**
    * This node has become the leader. Append a record immediately, so that the records of earlier epochs can be
@@ -76,8 +76,8 @@ export interface RaftOptions {
   /** Returns the end of this node's log. */
   readonly logEnd: () => LogEnd
   /**
-   * Returns the offset up to which this node's log is synced to disk. The leader's own copy of a record counts towards
-   * the majority only below this offset.
+   * Returns the offset up to which this node's log is synced to disk. The leader counts itself towards the majority
+   * only for records below this offset.
    */
   readonly syncedEndOffset: () => number
   readonly vote: ElectionState
@@ -212,7 +212,7 @@ export class Raft {
     return this.#applyEpoch(leaderHint, nowMs)
   }
 
-  /** Handles BeginQuorumEpoch. Rejects it if the sender is not the current leader. */
+  /** Handles BeginQuorumEpoch. Accepts the sender as the leader unless its epoch is outdated. */
   onBeginQuorumEpoch(
     leader: { readonly epoch: number; readonly leaderId: number },
     nowMs: number,
@@ -266,8 +266,8 @@ export class Raft {
   }
 
   /**
-   * Call this after a snapshot was loaded and the log was reset to start at the end of the snapshot. All records below
-   * `endOffset` are committed.
+   * Advances the high watermark to `endOffset`, the end of a loaded snapshot. Call this after resetting the log to
+   * start at that offset.
    */
   onSnapshotLoaded(endOffset: number, nowMs: number): RaftEffect[] {
     assert(this.#role !== 'leader', 'a leader must not load a snapshot')
@@ -279,7 +279,7 @@ export class Raft {
     return this.#commit(endOffset)
   }
 
-  /** Call this after the leader has appended records to the log. */
+  /** Advances the high watermark if possible. Call this after the leader has appended records to the log. */
   onAppended(): RaftEffect[] {
     return this.#role === 'leader' ? this.#advanceHighWatermark() : []
   }
@@ -411,10 +411,11 @@ export class Raft {
     if (leaderHint.epoch > this.#electionState.epoch)
       return this.#enterEpoch(leaderHint.epoch, leaderHint.leaderId, nowMs)
     if (leaderHint.epoch < this.#electionState.epoch || leaderHint.leaderId === null) return []
-    // The other node might not know yet that this node has resigned or restarted.
+    // Ignore a hint that names this node as the leader: the sender might not know yet that this node has resigned or
+    // restarted.
     if (leaderHint.leaderId === this.#options.nodeId || this.#role === 'follower') return []
-    // This voter has received no response from the leader within the fetch timeout. A second-hand report from another
-    // node does not prove that the leader is alive.
+    // A prospective voter has had no response from the leader within the fetch timeout. A hint from another node does
+    // not prove that the leader is alive.
     if (this.#role === 'prospective' && leaderHint.leaderId === this.#electionState.leaderId) return []
     assert(
       this.#electionState.leaderId === null || this.#electionState.leaderId === leaderHint.leaderId,

@@ -41,7 +41,7 @@ export interface RunningRegistry {
 
 /**
  * Resolves when the registry accepts requests. The registry connects to the cluster on the first request, and creates
- * the `_schemas` topic on the first write. Rejects with the system's error if the port is in use.
+ * the `_schemas` topic on the first write. Rejects with `EADDRINUSE` if the port is in use.
  */
 export async function openRegistry({
   port,

@@ -31,7 +31,7 @@ const HTTP_STATUS_BY_ERROR_CODE = {
 /** An `error_code` of the REST API, for example 40401 for an unknown subject. */
 export type RegistryErrorCode = keyof typeof HTTP_STATUS_BY_ERROR_CODE
 
-/** An error that the registry returns to the client when it rejects a request. */
+/** The error that the registry returns for a failed request. */
 export class RegistryError extends HttpError {
   readonly code: RegistryErrorCode
 

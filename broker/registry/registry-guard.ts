@@ -1,6 +1,7 @@
 /**
  * Controls access to the registry of a secured cluster. The registry reads and writes `_schemas` on behalf of its
- * clients, so a client needs permissions on this topic: Read to read schemas, and Write to change them.
+ * clients. A client therefore needs the READ permission on this topic to read schemas, and the WRITE permission to
+ * change them.
  */
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'

@@ -303,7 +303,8 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
 }
 
 /**
- * Returns the subjects that match the requested prefix. With `aliases=true`, includes the targets of matching aliases.
+ * Returns the subjects that match the requested prefix. With `aliases=true`, also includes each subject that has an
+ * alias with this prefix.
  */
 function subjectsWithPrefix(
   { state }: Registry,

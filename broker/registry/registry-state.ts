@@ -6,8 +6,8 @@ import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from './subject-name.
 const DEFAULT_COMPATIBILITY_LEVEL: CompatibilityLevel = 'BACKWARD'
 
 /**
- * Returns the key under which the config and mode of a subject's context are stored. Returns null for the default
- * context, which uses the global settings.
+ * Returns the map key of a subject's context, for looking up the context's config and mode. Returns null for the
+ * default context, which uses the global settings.
  */
 const contextKeyOf = (subject: string) => {
   const { context } = parseSubject(subject)

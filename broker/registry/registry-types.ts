@@ -76,7 +76,7 @@ export const RegistryConfig = z.looseObject({
   compatibilityPolicy: z.enum(['STRICT', 'LENIENT']).nullish(),
   compatibilityLevel: z.enum(COMPATIBILITY_LEVELS).nullish(),
   normalize: z.boolean().nullish(),
-  /** The name of another subject. If it is set, requests for the versions of this subject use that subject instead. */
+  /** Makes this subject an alias of the named subject. Requests for versions are redirected to the named subject. */
   alias: z.string().nullish(),
   /**
    * The name of a metadata property. Compatibility checks compare only the versions that have the same value for this

@@ -198,8 +198,8 @@ export class Registry {
   }
 
   /**
-   * Adds the configured metadata and rules, and replaces the version -1 of a reference with the latest version. The
-   * version is pinned, so that the stored schema does not change when the referenced subject gets a new version.
+   * Adds the configured metadata and rules, and pins each reference with version -1 to the latest version. A pinned
+   * reference does not change when the referenced subject gets a new version.
    */
   #withDefaultsAndPinnedReferences(subject: string, requestedSchema: SchemaInput): SchemaInput {
     const { context } = parseSubject(subject)
@@ -361,7 +361,10 @@ export class Registry {
     })
   }
 
-  /** Returns null if the schema cannot be parsed, which can happen if another registry wrote it. */
+  /**
+   * Returns the comparison keys of a schema, or null if it cannot be parsed. That can happen if another registry wrote
+   * the schema.
+   */
   #getSchemaKeys(storedSchema: StoredSchema): SchemaKeys | null {
     const cachedKeys = this.#keysBySchema.get(storedSchema)
     if (cachedKeys !== undefined) return cachedKeys
@@ -403,8 +406,8 @@ export class Registry {
 }
 
 /**
- * Returns the change that creates the subject's context, unless the context exists. Confluent's registry also stores a
- * context when its first subject is registered.
+ * Returns the change that creates the subject's context, unless the context exists. Like Confluent's registry, this
+ * registry stores a context when the context gets its first subject.
  */
 function contextCreationChanges(subject: string, state: RegistryState): readonly RegistryChange[] {
   const { context } = parseSubject(subject)

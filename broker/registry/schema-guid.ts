@@ -6,8 +6,8 @@ import type { StoredSchema } from './registry-types.ts'
 const guids = new WeakMap<StoredSchema, string>()
 
 /**
- * Hashes the schema text, references, metadata and rules with MD5, and formats the hash as a UUID, as Confluent's
- * registry does.
+ * Computes the GUID as Confluent's registry does: the MD5 hash of the schema text, references, metadata and rules,
+ * formatted as a UUID.
  */
 export function guidOf(storedSchema: StoredSchema): string {
   const cachedGuid = guids.get(storedSchema)

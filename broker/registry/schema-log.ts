@@ -1,7 +1,8 @@
 /**
- * Reads and writes the `_schemas` topic. All registries of a cluster use the same transactional id as a lock: a
- * registry that initializes its producer fences the others. It then reads the topic to its end. If its commit succeeds,
- * it has therefore seen all earlier changes, so schema ids are unique even though the registries elect no leader.
+ * Reads and writes the `_schemas` topic. The registries of a cluster elect no leader. Instead, they share one
+ * transactional id, which acts as a lock. Before it writes, a registry initializes its producer, which fences the other
+ * registries, and reads the topic to its end. A commit therefore succeeds only if the registry has seen all earlier
+ * changes. This keeps schema ids unique.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -21,7 +22,7 @@ const MAX_REPLICATION_FACTOR = 3
 /** Maximum record size in `_schemas`. Kafka's default of 1 MiB is too small for some schemas. */
 const MAX_RECORD_BYTES = 8 * MIB
 
-/** Maximum number of attempts of a write. An attempt fails if another registry writes at the same time. */
+/** Maximum number of attempts per write. An attempt fails if another registry writes at the same time. */
 const MAX_WRITE_ATTEMPTS = 12
 const FIRST_RETRY_DELAY_MS = 25
 const MAX_RETRY_DELAY_MS = 1_000
@@ -61,8 +62,8 @@ export class SchemaLog {
   }
 
   /**
-   * Reads the `_schemas` topic to its end. Does nothing if the topic does not exist yet: the first write creates it.
-   * Rejects with KafkaError.
+   * Starts the read loop and waits until it reaches the end of `_schemas`. Does nothing if the loop has already
+   * started, or if the topic does not exist yet (the first write creates it). Rejects with KafkaError.
    */
   async load(): Promise<void> {
     if (this.#readLoop !== null) return

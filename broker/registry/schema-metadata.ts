@@ -27,7 +27,7 @@ export function withConfiguredMetadataAndRules(input: SchemaInput, config: Regis
 
 /**
  * Returns the metadata and rules after tags are added or removed. The metadata includes the new version number, so that
- * the result is never identical to an older version.
+ * the registry does not treat the tagged schema as a duplicate of an older version.
  */
 export function metadataAndRulesAfterTagging(
   previous: Pick<SchemaInput, 'metadata' | 'ruleSet'>,

@@ -23,7 +23,7 @@ export type SchemaSource = Pick<SchemaInput, 'schema' | 'schemaType' | 'referenc
   readonly subject: string
 }
 
-/** Parses schemas. It resolves their references in the state of the registry. */
+/** Parses schemas, and looks up their references in `RegistryState`. */
 export class SchemaParser {
   readonly #state: RegistryState
   /** An LRU cache. The most recently used schema is last. */

@@ -3,7 +3,7 @@
  * subjects and schema ids.
  */
 
-/** The context of subjects whose name contains no context. */
+/** The context of subjects that have no context prefix. */
 export const DEFAULT_CONTEXT = '.'
 
 /** A subject name, split into its context and its name within that context. */

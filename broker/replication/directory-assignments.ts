@@ -19,8 +19,7 @@ export const MAX_ASSIGNMENTS_PER_REQUEST = 2_250
 const BATCH_DELAY_MS = 20
 
 /**
- * Backoff before the next request after an error, or if the metadata image does not contain the reported directories
- * yet.
+ * Delay after a request. Replicas whose directories are still missing from the metadata image are then reported again.
  */
 const RETRY_DELAY_MS = SECOND_MS
 

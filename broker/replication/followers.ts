@@ -65,8 +65,8 @@ export class Followers {
       fetch.fetchOffset >= progress.leaderEndAtLastFetch &&
       progress.lastFetchMs > progress.lastCaughtUpMs
     ) {
-      // The follower has reached the offset where the leader's log ended at the previous fetch, so it counts as caught
-      // up as of that fetch.
+      // The follower now has every record that the leader had at the previous fetch, so it counts as caught up at the
+      // time of that fetch.
       progress.lastCaughtUpMs = progress.lastFetchMs
     }
     progress.brokerEpoch = fetch.brokerEpoch

@@ -1,7 +1,7 @@
 /**
- * A queue of topics that have changed in the metadata image, but whose local replicas have not been updated
- * yet. Topics are queued in the order in which they changed. If a topic changes again while its partitions are
- * processed, processing starts again with the first partition.
+ * A queue of topics whose metadata changes have not been applied to the local replicas yet. Topics are queued in the
+ * order in which they changed. If a topic changes again while its partitions are processed, processing starts again
+ * with the first partition.
  */
 import type { ClusterImage, ImageChanges } from '../metadata/cluster-image.ts'
 import type { PartitionImage, TopicImage } from '../metadata/topics.ts'
@@ -56,7 +56,7 @@ export class ImageBacklog {
     return null
   }
 
-  /** Call this when all replicas of a deleted topic have been removed. */
+  /** Removes a deleted topic from the queue. Call this after all its local replicas have been removed. */
   markRemoved(topic: TopicImage): void {
     this.#removedTopics.delete(topic.topicId)
   }

@@ -1,5 +1,5 @@
 /**
- * Sends the ISR changes that partition leaders propose to the controller. One AlterPartition request contains the
+ * Sends the ISR proposals of partition leaders to the controller. One AlterPartition request contains the
  * proposals of many partitions. At most one request is in flight. After a failure, proposals that are still valid
  * are sent again.
  */
@@ -14,7 +14,7 @@ import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import type { IsrProposal, Partition } from './partition.ts'
 
-/** Backoff before the next request after a failure. */
+/** Backoff after a failed request. */
 const RETRY_DELAY_MS = 100
 
 /** Maximum number of partitions per request. The remaining partitions are sent in the next request. */

@@ -2,7 +2,7 @@ import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { usesKafkaKeyHash } from '../metadata/key-hash.ts'
 
 /**
- * Returns the partition of an internal topic that stores a key, or -1 if the topic does not exist. The partition is the
+ * Maps a key to a partition of an internal topic. Returns -1 if the topic does not exist. The partition is the
  * absolute value of the hash code (Java's String.hashCode) modulo the number of partitions, as in Kafka. Clusters that
  * were created by early versions of Loupe clear the sign bit instead of taking the absolute value. Those clusters keep
  * this legacy rule, because their existing groups and transactions are stored in the partitions that it selects.

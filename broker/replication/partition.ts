@@ -33,7 +33,7 @@ export const LATEST_TIERED_TIMESTAMP = -5
 /** Special ListOffsets timestamp for the first offset that has not been copied to remote storage. */
 export const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6
 
-/** The leader epoch of a request that does not send one. `checkEpoch` always accepts this value. */
+/** The value used when a request has no leader epoch. `checkEpoch` always accepts this value. */
 const ANY_EPOCH = -1
 
 /**
@@ -101,7 +101,7 @@ export class Partition {
   #nextProposalAtMs = Number.NEGATIVE_INFINITY
   /** The log end offset at the time when this replica became the leader. */
   #epochStartOffset = 0
-  /** True if the last fsync that `flush.messages` required has failed. */
+  /** True if the last fsync triggered by `flush.messages` failed. */
   #hasSyncFailed = false
 
   constructor(options: {
@@ -213,7 +213,7 @@ export class Partition {
     this.#settings = settings
   }
 
-  /** True if the leader throttles the followers that fetch from this replica. */
+  /** True if this replica throttles follower fetches while it is the leader. */
   get isThrottledAsLeader(): boolean {
     return this.#settings.isThrottledAsLeader
   }
@@ -267,8 +267,7 @@ export class Partition {
 
   /**
    * Appends records as the leader. Increases the high watermark if there are no other in-sync replicas.
-   * @throws KafkaError from the log; NOT_ENOUGH_REPLICAS with acks=all if there are not enough in-sync
-   * replicas.
+   * @throws KafkaError from the log; NOT_ENOUGH_REPLICAS if acks=all and the ISR is smaller than min.insync.replicas.
    */
   append(records: Buffer, options: { readonly acks: number; readonly origin: AppendOrigin }): AppendResult {
     this.checkLeadership()
@@ -351,7 +350,7 @@ export class Partition {
     this.#nextProposalAtMs = this.#services.clock.monotonicMs() + REJECTED_ISR_BACKOFF_MS
   }
 
-  /** True if the partition still waits for the result of `proposal`. */
+  /** True if the partition is still waiting for the result of `proposal`. */
   isPendingProposal(proposal: IsrProposal): boolean {
     return this.#proposal === proposal
   }
@@ -364,7 +363,7 @@ export class Partition {
   }
 
   /**
-   * Handles the result of an fsync that `flush.messages` required. Returns true if consumers can read more
+   * Handles the result of an fsync triggered by `flush.messages`. Returns true if consumers can read more
    * records.
    */
   handleSyncResult(hasSucceeded: boolean): boolean {
@@ -422,8 +421,8 @@ export class Partition {
 
   /**
    * Returns the ListOffsets result for this partition. Returns null if no record matches `timestampMs`.
-   * @throws KafkaError UNSUPPORTED_VERSION for an unknown special timestamp; OFFSET_NOT_AVAILABLE after an
-   * election, until the high watermark reaches the start offset of the new leader epoch.
+   * @throws KafkaError UNSUPPORTED_VERSION for an unknown special timestamp; OFFSET_NOT_AVAILABLE for
+   * `LATEST_TIMESTAMP` after an election, until the high watermark reaches the start offset of the new leader epoch.
    */
   offsetForTimestamp(timestampMs: Int64, isolation: IsolationLevel): TimestampedOffset | null {
     switch (timestampMs) {

@@ -28,7 +28,7 @@ const CONNECT_TIMEOUT_MS = 2 * SECOND_MS
 const RESPONSE_POOL_BYTES = 8 * MIB
 
 /**
- * Timeout for a response, in addition to the maximum wait of the fetch. Source: replica.socket.timeout.ms.
+ * Response timeout. A fetch adds `replica.fetch.wait.max.ms` to it. Source: replica.socket.timeout.ms.
  */
 const RESPONSE_TIMEOUT_MS = 30 * SECOND_MS
 
@@ -88,7 +88,7 @@ interface FollowedPartition {
   readonly partition: Partition
   /** The partition is not fetched before this time. */
   notBeforeMs: number
-  /** True if the replica had reached the leader's high watermark after the last fetch response. Source: KIP-73. */
+  /** True if the last fetch brought the replica up to the leader's high watermark. Source: KIP-73. */
   hasCaughtUp: boolean
 }
 
@@ -125,8 +125,8 @@ export class ReplicaFetcher {
       hasCaughtUp: false,
     })
     this.#needsRefresh = true
-    // Start fetching as soon as there is one partition. The broker can take a long time to open the logs of the other
-    // partitions, so those partitions join later fetches.
+    // Start fetching as soon as there is one partition. Opening the logs of the other partitions can take a long time.
+    // They join later fetches.
     if (this.#followedPartitions.size === 1) this.#wake()
   }
 

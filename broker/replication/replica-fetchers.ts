@@ -1,6 +1,5 @@
 /**
- * Manages one fetcher per leader. A fetcher is created when this broker follows the first partition of that leader, and
- * stopped when no such partition remains.
+ * Manages one fetcher per leader. A fetcher runs as long as this broker follows at least one partition of that leader.
  */
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { NO_LEADER } from '../metadata/topics.ts'

@@ -30,7 +30,7 @@ export interface ReplicaManagerOptions {
   readonly assignReplicas: (
     request: AssignReplicasToDirsRequestInput,
   ) => Promise<AssignReplicasToDirsResponse>
-  /** Called after an unexpected error, which is a bug. */
+  /** Called after an unexpected error. Such an error indicates a bug. */
   readonly onFatal: (error: unknown) => void
 }
 

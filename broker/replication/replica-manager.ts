@@ -1,8 +1,7 @@
 /**
- * Manages all replicas of this broker. It applies changes of the metadata image. Handlers and coordinators
- * append and read records only through the manager. Opening and deleting many logs takes seconds, so the manager does
- * that work in the background. If a request needs a partition that has a pending change, the manager applies that
- * change immediately.
+ * Manages all replicas of this broker. Handlers and coordinators append and read records only through the manager. The
+ * manager applies metadata image changes in the background, because opening and deleting many logs takes seconds. If a
+ * request needs a partition with a pending change, the manager applies that change immediately.
  */
 
 import { assert } from '../base/assert.ts'
@@ -76,7 +75,7 @@ export class ReplicaManager {
   readonly #services: PartitionServices
   readonly #cancelIsrCheck: CancelTimer
   /**
-   * The leader replication quota, which counts the bytes that followers fetch from this broker's throttled replicas.
+   * The leader replication quota. It counts the bytes that followers fetch from this broker's throttled replicas.
    */
   readonly leaderQuota: ReplicationQuota
   readonly #replicasByTopic = new Map<string, Map<number, Partition>>()
@@ -210,7 +209,10 @@ export class ReplicaManager {
     return this.#image.topics.getById(topicId)?.name
   }
 
-  /** @throws KafkaError UNKNOWN_TOPIC_OR_PARTITION, NOT_LEADER_OR_FOLLOWER, KAFKA_STORAGE_ERROR. */
+  /**
+   * Returns this broker's replica of a partition. @throws KafkaError UNKNOWN_TOPIC_OR_PARTITION,
+   * NOT_LEADER_OR_FOLLOWER, KAFKA_STORAGE_ERROR.
+   */
   get(topic: string, partition: number): Partition {
     const replica = this.find(topic, partition)
     if (replica !== undefined) return replica
@@ -281,9 +283,9 @@ export class ReplicaManager {
   }
 
   /**
-   * Moves the replica to another log directory of this broker. If the broker does not host the partition yet, it stores
-   * the requested directory and uses it when the replica is created. @throws KafkaError LOG_DIR_NOT_FOUND,
-   * KAFKA_STORAGE_ERROR, UNKNOWN_TOPIC_OR_PARTITION, REPLICA_NOT_AVAILABLE.
+   * Moves the replica to another log directory of this broker. If the broker does not host the partition yet, it
+   * remembers the directory for the future replica and throws REPLICA_NOT_AVAILABLE. @throws KafkaError
+   * LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR, UNKNOWN_TOPIC_OR_PARTITION, REPLICA_NOT_AVAILABLE.
    */
   moveToDirectory(topic: string, partition: number, path: string): void {
     this.#logs.getByPath(path)
@@ -360,8 +362,8 @@ export class ReplicaManager {
   }
 
   /**
-   * Flushes the log to disk if `flush.messages` requires it. Records that are appended during a flush are all covered
-   * by the next flush.
+   * Flushes the log to disk if `flush.messages` requires it. If records are appended during a flush, the next flush
+   * writes all of them together.
    */
   async #flushIfDue(partition: Partition): Promise<void> {
     if (this.#syncingPartitions.has(partition)) return
@@ -400,16 +402,16 @@ export class ReplicaManager {
   }
 
   /**
-   * Completes the waiting requests of a partition that are ready. `append` does this automatically; call this method
-   * after any other change.
+   * Checks the requests that wait for a partition, and completes those that are ready. `append` does this
+   * automatically; call this method after any other change.
    */
   wake(partition: Partition): void {
     this.#purgatory.wake(partition.watchers)
   }
 
   /**
-   * Puts `operation` into the purgatory. It is checked again whenever one of `partitions` changes, until it completes,
-   * times out or `signal` aborts.
+   * Puts `operation` into the purgatory. The purgatory checks the operation again whenever one of `partitions` changes.
+   * The wait ends when the operation completes or times out, or when `signal` aborts.
    */
   wait(
     operation: WaitingOperation,

@@ -1,7 +1,6 @@
 /**
- * Moves replicas between the log directories of this broker. A move copies the log in small steps into a
- * future replica, which then replaces the original. The replica keeps serving clients during the move. Source:
- * KIP-113.
+ * Moves replicas between the log directories of this broker. A move copies the log in small steps into a future replica
+ * (the copy), which then replaces the original. The replica keeps serving clients during the move. Source: KIP-113.
  *
  * Invariants: the copy replaces the original only when it has all batches of the original. At that point, every batch
  * that is flushed to disk in the original is also flushed in the copy. If the original was truncated, the copy is
@@ -23,8 +22,7 @@ import type { ReplicationQuota } from './replication-quota.ts'
 export const MOVE_SLICE_BYTES = 256 * KIB
 
 /**
- * The copy can replace the original if the copy is at most this many bytes behind. The remaining bytes are copied
- * immediately before the replacement.
+ * The maximum number of bytes in the final copy step, which runs immediately before the copy replaces the original.
  */
 const MAX_FINAL_COPY_BYTES = MIB
 
@@ -58,7 +56,7 @@ export class ReplicaMoves {
     /** replica.alter.log.dirs.io.max.bytes.per.second */
     readonly quota: ReplicationQuota
     readonly onMoved: (partition: Partition) => void
-    /** Called after an unexpected error, which is a bug. */
+    /** Called after an unexpected error. Such an error indicates a bug. */
     readonly onFatal: (error: unknown) => void
   }) {
     this.#clock = options.clock
@@ -185,7 +183,7 @@ export class ReplicaMoves {
         this.#isActive(move) &&
         move.manager.futures.get(partition.topic, partition.partition) !== futureLog
       ) {
-        this.#moves.delete(partition) // the copy was closed to replace the original, but the replacement failed
+        this.#moves.delete(partition) // the replacement failed after it had closed the copy
       }
       return false
     }
@@ -237,8 +235,8 @@ export class ReplicaMoves {
 }
 
 /**
- * Gives the copy the same log start offset as the original, and truncates batches that the original does not
- * have.
+ * Truncates batches from the copy that the original does not have. Also advances the log start offset of the copy to
+ * that of the original.
  */
 function alignWithOriginal(log: PartitionLog, futureLog: PartitionLog): void {
   if (futureLog.logEndOffset > 0 && futureLog.latestLeaderEpoch >= 0) {

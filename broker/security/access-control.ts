@@ -44,7 +44,9 @@ export class AccessControl {
     return this.#authorizer.decide(requester, operation, resource).isAllowed
   }
 
-  /** Like `allows`, but also writes to the audit log. Logs each denial with the rule that caused it. */
+  /**
+   * Like `allows`, but also passes the decision to the audit listener. Logs each denial with the rule that caused it.
+   */
   check(
     requester: Requester,
     operation: Operation,

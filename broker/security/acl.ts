@@ -112,7 +112,7 @@ export function matchesFilter(filter: AclFilter, acl: Acl): boolean {
 
 /**
  * Compares the resource patterns of a filter and an ACL. A MATCH filter selects every literal, wildcard and prefixed
- * ACL that applies to the resource name in the filter. Source: ResourcePatternFilter.
+ * ACL that matches the filter's resource name. Source: ResourcePatternFilter.
  */
 function matchesPattern({ resourceNameFilter: name, patternTypeFilter: pattern }: AclFilter, acl: Acl) {
   if (pattern !== PATTERN.ANY && pattern !== PATTERN.MATCH && pattern !== acl.patternType) return false

@@ -10,7 +10,9 @@ import { type Asn1, forge } from './forge.ts'
 const KEY_BITS = 2_048
 const AUTHORITY_LIFETIME_MS = 3_650 * DAY_MS
 
-/** Lifetime of a certificate that the CA issues. Clients reject certificates that are valid for more than 825 days. */
+/**
+ * Lifetime of a certificate that the CA issues. Some clients reject certificates that are valid for more than 825 days.
+ */
 const CERTIFICATE_LIFETIME_MS = 820 * DAY_MS
 
 /** A certificate and its private key in PEM format. */

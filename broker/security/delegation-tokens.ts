@@ -1,6 +1,6 @@
 /**
  * Delegation tokens (KIP-48): a client with a token can authenticate as the owner of the token. The HMAC of a token is
- * calculated from its id and the cluster's secret key, so the metadata log does not contain it.
+ * calculated from its id and the cluster's secret key, so the metadata log does not need to store the HMAC.
  */
 import { createHmac } from 'node:crypto'
 import type { DelegationTokenRecord } from '../wire/generated/delegation-token-record.ts'

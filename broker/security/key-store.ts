@@ -9,12 +9,12 @@ import { forge } from './forge.ts'
 /** The magic number at the start of a JKS file. Source: JavaKeyStore of the JDK. */
 const JKS_MAGIC = 0xfeed_feed
 
-/** The JDK adds this text to the password before it computes the checksum of a JKS file. */
+/** The JDK appends this text to the password before it computes the checksum of a JKS file. */
 const JKS_CHECKSUM_TEXT = 'Mighty Aphrodite'
 
 const SHA1_BYTES = 20
 
-/** Maximum number of entries in a JKS file, and of certificates in a chain. */
+/** The limit for the number of entries in a JKS file. It also limits the length of a certificate chain. */
 const MAX_ENTRIES = 10_000
 
 /** Thrown for an unreadable file or a wrong password. The caller puts the file name in front of the message. */

@@ -39,7 +39,7 @@ export function parsePrincipalMapping(text: string): PrincipalMapping {
   }
 }
 
-/** @throws KafkaError INVALID_CONFIG for an invalid regular expression. */
+/** Creates one mapping rule. @throws KafkaError INVALID_CONFIG for an invalid regular expression. */
 function createRule(pattern: string, replacement: string, caseOption: string): Rule {
   let expression: RegExp
   try {

@@ -1,4 +1,4 @@
-/** The interface of payload formats, which decode keys, values and headers to text. */
+/** The interface that every payload format implements. A format decodes keys, values and headers to text. */
 
 /** Identifies where the bytes come from. Schema-based formats use this information to find the schema. */
 export interface PayloadSource {

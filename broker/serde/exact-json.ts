@@ -14,7 +14,7 @@ export type JsonValue =
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 
 /**
- * The prefix of a string that holds an integer that JavaScript would round. Real schemas do not contain this character.
+ * Marks a string as an integer that JavaScript would round. Real schemas do not contain this character.
  */
 const EXACT_NUMBER_PREFIX = '\u0000'
 
@@ -24,7 +24,7 @@ const EXACT_NUMBER_PREFIX = '\u0000'
  */
 export function parseExactJson(text: string): JsonValue {
   try {
-    JSON.parse(text) // validate the original text first, so that syntax errors refer to it
+    JSON.parse(text) // validate the original text first, so that syntax errors have the correct positions
     const markedText = text.replace(TOKENS, (token) =>
       /^[-\d]/.test(token) && String(Number(token)) !== token && isInteger(token)
         ? JSON.stringify(EXACT_NUMBER_PREFIX + token)
@@ -51,7 +51,7 @@ export function sortedJson(value: JsonValue): string {
   return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${sortedJson(item)}`).join(',')}}`
 }
 
-/** True for a string that `parseExactJson` created from a number that JavaScript would round. */
+/** True if the value is a large integer that `parseExactJson` has stored as a string. */
 export function isExactNumber(value: JsonValue): boolean {
   return typeof value === 'string' && value.startsWith(EXACT_NUMBER_PREFIX)
 }

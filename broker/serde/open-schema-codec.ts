@@ -4,8 +4,8 @@ import { openProtobufCodec } from './protobuf/protobuf-codec.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from './schema-codec.ts'
 
 /**
- * Creates the codec for a schema. @throws InvalidSchemaError if the schema is invalid, or PayloadError if `options`
- * names an unknown Protobuf message type.
+ * Creates the codec for a schema. If `options` names an unknown Protobuf message type, `encode` and `describeText`
+ * throw PayloadError. @throws InvalidSchemaError if the schema is invalid.
  */
 export function openSchemaCodec(schema: SchemaText, options: CodecOptions = {}): SchemaCodec {
   switch (schema.type) {

@@ -1,4 +1,6 @@
-/** The types of schema codecs. A codec converts the payloads of one schema to JSON text, and JSON text to payloads. */
+/**
+ * The interface of schema codecs. A codec converts the payloads of one schema to JSON text, and JSON text to payloads.
+ */
 import type { ReferencedSchema, SchemaType } from './schema-source.ts'
 import type { TextSchema } from './text-schema.ts'
 

@@ -1,6 +1,6 @@
 /**
- * The frame is the prefix that Confluent's serializers add to a payload: the magic byte 0 and the id of the schema, or
- * the magic byte 1 and the GUID of the schema. A serializer can also put the frame into a record header instead.
+ * The frame is the prefix that Confluent's serializers add to a payload. It is either the magic byte 0 and the schema
+ * id, or the magic byte 1 and the schema GUID. A serializer can also put the frame into a record header instead.
  */
 
 /** The id of a schema in its registry, or its GUID. */

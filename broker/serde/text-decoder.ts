@@ -53,7 +53,7 @@ export function decodeTextPrefix(bytes: Buffer, maxBytes: number): string | null
   return typeof text === 'string' ? text : null
 }
 
-/** Removes an incomplete multi-byte character at the end of the bytes. */
+/** Removes a multi-byte character at the end of the bytes, because it may be incomplete. */
 function trimPartialCharacter(bytes: Buffer): Buffer {
   for (let bytesFromEnd = 1; bytesFromEnd <= 3 && bytesFromEnd < bytes.length; bytesFromEnd += 1) {
     const byte = bytes[bytes.length - bytesFromEnd] ?? 0

@@ -19,7 +19,7 @@ export function batchSpansOf(records: Buffer, fetchOffset: number): BatchSpan[] 
   return spans
 }
 
-/** Returns the slice of `records` from the first to the last batch that contains acquired offsets. */
+/** Returns the smallest slice of whole batches in `records` that contains all acquired offsets. */
 export function sliceAcquiredBatches(records: Buffer, ranges: readonly AcquiredRange[]): Buffer {
   const first = ranges[0]?.first ?? 0
   const last = ranges.at(-1)?.last ?? -1

@@ -23,7 +23,10 @@ export interface ShareGroupConfig extends InFlightLimits {
   readonly recordLockDurationMs: number
 }
 
-/** Combines the configs of the group and the broker. Assumes that the values have been validated. */
+/**
+ * Returns the effective configs of a share group, from its overrides and the broker configs. The values must already be
+ * validated.
+ */
 export function shareGroupConfigFrom(overrides: ConfigValues, broker: BrokerConfigSources): ShareGroupConfig {
   const groupConfig = (name: string) => resolveGroupConfig(name, overrides, broker)
   const numericBrokerConfig = (name: string) =>

@@ -29,7 +29,7 @@ export class HighWatermarkLookup {
     this.#options = options
   }
 
-  /** The high watermark of a partition. Rejects with KafkaError. */
+  /** Returns the high watermark of a partition. On failure, rejects with KafkaError. */
   async highWatermarkOf(topicName: string, partition: number): Promise<number> {
     const { brokerId, topics, replicas, channels } = this.#options
     const leaderId = topics.get(topicName)?.partitions[partition]?.leaderId

@@ -7,9 +7,10 @@
  * most one member at a time; the delivery count never exceeds the limit; acknowledged and archived records are never
  * acquired again.
  *
- * A state change stays in the range's `pendingTransition` until the share coordinator has stored it, or until it is
- * rolled back. Source: KIP-932. Kafka stores the acquired batches, and splits a batch into single offsets if their
- * states differ. This class stores ranges instead, and merges adjacent ranges with the same state.
+ * A state change stays in the range's `pendingTransition` until the caller commits it or rolls it back. The caller
+ * commits it after the share coordinator has stored it. Source: KIP-932. Kafka stores the acquired batches, and splits
+ * a batch into single offsets if their states differ. This class stores ranges instead, and merges adjacent ranges with
+ * the same state.
  */
 import { assert } from '../base/assert.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -299,7 +300,8 @@ export class InFlightRecords {
   }
 
   /**
-   * Like `#rangesBetween`, but throws a KafkaError unless the member has acquired all offsets from `first` to `last`.
+   * Returns the ranges from `first` to `last`. Throws a KafkaError unless the member has acquired all of these offsets
+   * and none has a pending change.
    */
   #acquiredRangesBetween(first: number, last: number, memberId: string): readonly Range[] {
     if (first > this.endOffset) {

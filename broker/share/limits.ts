@@ -20,8 +20,8 @@ export const MAX_WAITING_CHANGES = 10_000
 export const MAX_RANGES = 50_000
 
 /**
- * Maximum number of consecutive log reads that find only aborted records. After that, the fetch returns no records for
- * the partition.
+ * Maximum number of consecutive log reads that find only aborted records. At this limit, the fetch returns no records
+ * for the partition.
  */
 export const MAX_ABORTED_ONLY_READS = 16
 

@@ -112,7 +112,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     return summary
   }
 
-  /** Deletes outdated records in every partition of `__share_group_state` that this broker leads. */
+  /** Deletes outdated records from the `__share_group_state` partitions that this broker leads. */
   prune(): void {
     for (const shard of this.#shards.loadedShards()) {
       try {

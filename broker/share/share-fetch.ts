@@ -96,8 +96,8 @@ function readableBytesOf(sharePartition: SharePartition, maxBytes: number): numb
   try {
     return sharePartition.readableSizeBytes(maxBytes)
   } catch (error) {
-    // Report unlimited bytes, so that the fetch completes immediately. The actual read fails with the same error, and
-    // the client receives it.
+    // Report unlimited bytes, so that the fetch completes immediately. The actual read then fails with the same error,
+    // which the client receives.
     if (error instanceof KafkaError) return Number.POSITIVE_INFINITY
     throw error
   }

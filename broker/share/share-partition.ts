@@ -105,7 +105,7 @@ export class SharePartition {
     return this.#phase === 'loading'
   }
 
-  /** The error with which all requests fail after the share partition has closed, or null while it is open. */
+  /** The error that closed the share partition, or null while it is open. All later requests fail with this error. */
   get failure(): KafkaError | null {
     return this.#failure
   }
@@ -121,8 +121,8 @@ export class SharePartition {
   }
 
   /**
-   * Size of the records that can be acquired now. The result is at most `maxBytes`, or the size of the first batch if
-   * it is larger.
+   * Returns the size of the records that can be acquired now. The result exceeds `maxBytes` only if the first batch
+   * does.
    */
   readableSizeBytes(maxBytes: number): number {
     const offset = this.#nextOffset()
@@ -155,7 +155,7 @@ export class SharePartition {
     return NO_RECORDS
   }
 
-  /** Applies acknowledgements; resolves when they are stored. Rejects with KafkaError. */
+  /** Applies acknowledgements, and resolves when they are stored. On failure, rejects with KafkaError. */
   async acknowledge(memberId: string, batches: readonly AcknowledgementBatch[]): Promise<void> {
     const { clock, config } = this.#options
     const renewUntilMs = clock.monotonicMs() + config().recordLockDurationMs
@@ -184,7 +184,7 @@ export class SharePartition {
     return this.#options.config().isReadCommitted ? 'readCommitted' : 'readUncommitted'
   }
 
-  /** @throws KafkaError while the share partition is loading or after it has closed. */
+  /** The in-flight records. @throws KafkaError while the share partition is loading or after it has closed. */
   get #activeInFlight(): InFlightRecords {
     if (this.#failure !== null) throw this.#failure
     if (this.#inFlight === null)
@@ -246,7 +246,7 @@ export class SharePartition {
     }).records
   }
 
-  /** With `read_committed`, archives aborted records and removes them from the result. */
+  /** With `read_committed`, archives aborted records and returns the acquired ranges without them. */
   #excludeAbortedRecords(
     records: Buffer,
     fetchOffset: number,
@@ -282,7 +282,7 @@ export class SharePartition {
   }
 
   /**
-   * Stores changes at the share coordinator. Only one request is in flight at a time, which keeps the changes in order.
+   * Stores changes at the share coordinator. Sends only one request at a time, to keep the changes in order.
    * The next request contains all changes that have arrived in the meantime.
    */
   #store(changes: readonly StateBatch[]): Promise<void> {

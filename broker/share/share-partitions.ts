@@ -109,7 +109,7 @@ export class SharePartitions implements LeadershipListener {
         try {
           await this.find({ groupId: session.groupId, topicId, partition })?.release(session.memberId)
         } catch (error) {
-          if (!(error instanceof KafkaError)) throw error // a KafkaError was already logged by the share partition
+          if (!(error instanceof KafkaError)) throw error // a KafkaError is expected, for example after a leader change
         }
       }),
     ) // the number of promises is limited by MAX_SESSION_PARTITIONS

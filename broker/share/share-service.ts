@@ -30,7 +30,7 @@ export interface ShareServiceOptions {
   readonly groupConfig: (groupId: string) => ShareGroupConfig
 }
 
-/** The entry point through which request handlers use this broker's share group components. */
+/** Gives request handlers access to this broker's share group components. */
 export class ShareService {
   /** The share coordinator of this broker. */
   readonly coordinator: ShareCoordinator
@@ -91,7 +91,8 @@ export class ShareService {
   }
 
   /**
-   * Closes a session and releases the records of the member. Rejects with KafkaError SHARE_SESSION_NOT_FOUND.
+   * Closes a session and releases the records of the member. Rejects with KafkaError SHARE_SESSION_NOT_FOUND if the
+   * member has no session.
    */
   async closeSession(member: SessionMember): Promise<void> {
     await this.#partitions.releaseSessionRecords(this.sessions.close(member))

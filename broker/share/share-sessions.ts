@@ -1,5 +1,5 @@
 /**
- * Share sessions store the partitions that each member reads from this broker, so that a request needs to list only the
+ * A share session stores the partitions that one member reads from this broker. A request therefore lists only the
  * added and removed partitions. A session is removed when its connection closes. The session epoch increases with each
  * request, so that the broker can detect lost and repeated requests.
  *

@@ -32,7 +32,7 @@ export function combineStateBatches(
   return mergeBatches(removeBefore(combinedBatches, startOffset))
 }
 
-/** Applies one change to `storedBatches`, which are in order. */
+/** Applies one change. `storedBatches` must be sorted by offset. */
 function applyChange(storedBatches: readonly StateBatch[], change: StateBatch): StateBatch[] {
   const firstIndex = indexOf(storedBatches, change.firstOffset)
   const newBatches: StateBatch[] = []

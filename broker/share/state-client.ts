@@ -50,7 +50,7 @@ const RETRIABLE_ERRORS: ReadonlySet<ErrorName> = new Set([
 
 interface WaitingRequest {
   readonly item: StateRpcItem<unknown>
-  /** Number of offset ranges in this request. It counts towards `MAX_PERSIST_RANGES`. */
+  /** Number of offset ranges in this request. They count towards `MAX_PERSIST_RANGES`. */
   readonly rangeCount: number
   readonly resolve: (value: unknown) => void
   readonly reject: (error: Error) => void
@@ -183,7 +183,7 @@ export class ShareStateClient implements ShareStateStore {
       })
       if (queue.isSending) return
       queue.isSending = true
-      // Waits for the end of the current tick, so that requests from the same tick are sent together.
+      // Send in a microtask, so that requests from the same tick are sent together.
       queueMicrotask(() => void this.#sendQueued(brokerId, rpc, { queue, queueKey }))
     })
   }

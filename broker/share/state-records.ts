@@ -1,7 +1,7 @@
 /**
  * Records of `__share_group_state`. A snapshot contains the complete state of a share partition. An update contains one
- * change that applies on top of the last snapshot and the earlier updates. The key starts with an int16 record type,
- * and the value with an int16 version.
+ * change. Updates are applied in order, on top of the last snapshot. The key starts with an int16 record type, and the
+ * value with an int16 version.
  */
 import { shareSnapshotKey } from '../wire/generated/share-snapshot-key.ts'
 import { shareSnapshotValue } from '../wire/generated/share-snapshot-value.ts'

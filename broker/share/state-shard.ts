@@ -25,7 +25,7 @@ export class StateShard implements CoordinatorShard {
   }
 
   /**
-   * Appends the record, if it is not null. Resolves when all appended records are committed. Rejects with
+   * Appends the record, if it is not null. Resolves when all appended records are committed. On failure, rejects with
    * KafkaError.
    */
   async store(record: ShareStateRecord | null): Promise<void> {

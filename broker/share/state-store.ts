@@ -1,6 +1,5 @@
 /**
- * The interface through which partition leaders and the group coordinator access the stored state of share
- * groups.
+ * Partition leaders and the group coordinator use this interface to access the stored state of share groups.
  */
 import type { Uuid } from '../wire/reader.ts'
 import type { StateBatch } from './state-batches.ts'

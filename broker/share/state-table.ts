@@ -111,7 +111,10 @@ export class StateTable {
     }
   }
 
-  /** @throws KafkaError INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH. */
+  /**
+   * Returns the record that stores a change. @throws KafkaError INVALID_REQUEST, FENCED_LEADER_EPOCH,
+   * FENCED_STATE_EPOCH.
+   */
   createChangeRecord(key: SharePartitionKey, change: StateChange, rule: SnapshotRule): ShareStateRecord {
     const entry = this.#requireEntry(key, 'Write')
     if (change.leaderEpoch !== NO_EPOCH && entry.leaderEpoch > change.leaderEpoch) {
@@ -123,7 +126,10 @@ export class StateTable {
     return this.#createUpdateOrSnapshot(entry, change, rule)
   }
 
-  /** @throws KafkaError FENCED_STATE_EPOCH; COORDINATOR_NOT_AVAILABLE if `MAX_STATES_PER_PARTITION` is reached. */
+  /**
+   * Returns the snapshot record that creates or resets a state. @throws KafkaError FENCED_STATE_EPOCH;
+   * COORDINATOR_NOT_AVAILABLE if `MAX_STATES_PER_PARTITION` is reached.
+   */
   createInitializationRecord(
     key: SharePartitionKey,
     initialState: { readonly stateEpoch: number; readonly startOffset: number },
@@ -158,8 +164,8 @@ export class StateTable {
   }
 
   /**
-   * Returns a new snapshot record for a state. Once it is appended, the earlier records of this state are no longer
-   * needed. Returns null if the state does not exist.
+   * Returns a new snapshot record for a state. The snapshot replaces all earlier records of this state. Returns null if
+   * the state does not exist.
    */
   createSnapshotRecord(key: SharePartitionKey, nowMs: number): ShareStateRecord | null {
     const state = this.#entries.get(coordinatorKeyOf(key))?.state

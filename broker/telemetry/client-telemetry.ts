@@ -83,8 +83,8 @@ interface ClientInstance {
   lastPushAtMs: number
   isTerminating: boolean
   /**
-   * True after a push with an outdated subscription id or an unknown compression type. The client can then
-   * request its subscription before the end of the push interval.
+   * True after a push with an outdated subscription id or an unknown compression type. The client can then request its
+   * subscription again before the end of the push interval.
    */
   canResubscribeEarly: boolean
 }
@@ -110,7 +110,7 @@ export class ClientTelemetry {
   }
 
   /**
-   * Handles GetTelemetrySubscriptions. Assigns a new client instance id if the id is the zero UUID. @throws KafkaError
+   * Handles GetTelemetrySubscriptions. If `clientInstanceId` is the zero UUID, assigns a new id. @throws KafkaError
    * THROTTLING_QUOTA_EXCEEDED if the client repeats the request before the end of the push interval.
    */
   subscribe(clientInstanceId: Uuid, client: TelemetryClient): TelemetrySubscription {

@@ -1,6 +1,6 @@
 /**
- * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. Only a few fields are needed, and they are
- * decoded by hand, because loading a Protobuf library would slow down broker startup.
+ * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. This file decodes the few required fields by
+ * hand, because loading a Protobuf library would slow down broker startup.
  */
 import { readInt64 } from '../base/int64.ts'
 
@@ -10,9 +10,8 @@ const MAX_FIELDS = 50_000
 const METRIC_NAME = /^[\w.-]{1,200}$/
 
 /**
- * Returns the value of each metric. If a metric has several data points, returns their maximum for a Gauge metric and
- * their total for a Sum metric. Skips malformed data without an error, because Kafka does not reject such a push
- * either.
+ * Returns the value of each metric. For a Gauge, this is the maximum of its data points. For a Sum, it is their total.
+ * Skips malformed data without an error, because Kafka does not reject such a push either.
  */
 export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
   const budget = { fields: MAX_FIELDS }

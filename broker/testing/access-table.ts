@@ -1,6 +1,6 @@
 /**
- * A table for authorization tests. For each API that needs a permission, it lists a sample request and the ACLs that
- * Apache Kafka requires.
+ * A table for authorization tests. For each API that requires authorization, it lists a sample request and the
+ * permissions that Apache Kafka requires.
  */
 import {
   type Acl,
@@ -21,7 +21,8 @@ import type { ErrorName } from '../wire/schema/errors.ts'
 export type Permission = readonly [Operation, ResourceType, string]
 
 /**
- * The test case for one API: a request, the ACLs that it requires, and the error that is returned if they are missing.
+ * The test case for one API: a request, the permissions that it requires, and the error that the broker returns without
+ * them.
  */
 export interface AccessCase {
   readonly key: number

@@ -51,7 +51,7 @@ export interface ClusterFixtureOptions {
   readonly security?: NodeSecurity
 }
 
-/** The API version, the target broker and the client identity of a request. */
+/** A request's API version, target broker and client identity. */
 export interface CallOptions {
   readonly version: number
   readonly broker?: number
@@ -69,7 +69,7 @@ export class ClusterFixture {
   readonly disks = new Map<number, MemoryDisk>()
   /** The application log entries that the nodes have written. */
   readonly logs: LogRecord[] = []
-  /** Failed assertions in the nodes. They always mean that there is a bug. */
+  /** Failed assertions in the nodes. Each one indicates a bug. */
   readonly fatalErrors: unknown[] = []
   /**
    * The ids of nodes that have no usable log directory left. Outside tests, the worker thread of such a node would
@@ -183,7 +183,7 @@ export class ClusterFixture {
       readonly configs?: Readonly<Record<string, string>>
       /** One broker per partition, or a list of replicas per partition. */
       readonly assignment?: readonly (number | readonly number[])[]
-      /** The brokers whose metadata must contain the topic before the promise resolves. Default: all. */
+      /** Wait until these brokers have the topic in their metadata. Default: all. */
       readonly knownBy?: readonly number[]
       /** The timeout for the CreateTopics response. */
       readonly timeoutMs?: number

@@ -36,7 +36,7 @@ const NO_PEERS: QuorumPeers = {
 /** Session timeout of the fixture's brokers. */
 export const SESSION_TIMEOUT_MS = 9 * SECOND_MS
 
-/** A controller, with the clock, disk and topic creation settings that it uses. */
+/** A controller with its clock, its disk, and the settings for creating topics. */
 export interface ControllerFixture {
   readonly controller: Controller
   readonly clock: ManualClock

@@ -90,8 +90,9 @@ export class FakeBroker {
   }
 
   /**
-   * Returns the frame of one response, or null if the broker must not respond. Returns `CLOSE_CONNECTION` if the API
-   * has no script or the version is not supported.
+   * Returns the frame of one response, or null if the broker must not respond. Returns `CLOSE_CONNECTION` if the script
+   * returns it, the API has no script, or the version is not supported. ApiVersions is an exception: it needs no
+   * script, and `unsupportedApiVersionsBehavior` applies to it.
    */
   async respond(frame: Buffer): Promise<Uint8Array[] | null | typeof CLOSE_CONNECTION> {
     const reader = new Reader(frame)

@@ -72,7 +72,7 @@ export const GROUP_SETTINGS: BrokerGroupSettings = {
 /** The value or the error of a promise, once it has settled. Tests can read it without `await`. */
 export interface TrackedPromise<Value> {
   value: Value | null
-  /** The Kafka error name, or null unless the promise was rejected. */
+  /** The Kafka error name if the promise was rejected, otherwise null. */
   error: string | null
 }
 

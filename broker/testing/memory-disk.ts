@@ -5,9 +5,9 @@ import type { Random } from '../base/random.ts'
  * An in-memory disk that can simulate a full disk, a process that is killed during a write, and failed reads. Written
  * bytes remain after the process is killed, as in the page cache.
  *
- * After a power failure, the trailing bytes of a file that were not fsynced can be missing or zero, as in a journalling
- * file system. Files that were created, renamed or deleted since the last fsync can be reverted, starting with the
- * latest change. Changes to directories themselves are durable immediately.
+ * After a power failure, the unsynced bytes at the end of a file can be missing or zero, as in a journalling file
+ * system. File creations, renames and deletions since the last fsync can be undone, newest first. Changes to
+ * directories themselves are durable immediately.
  */
 export class MemoryDisk implements Disk {
   readonly #files = new Map<string, FileContent>()
@@ -17,7 +17,7 @@ export class MemoryDisk implements Disk {
    * fit.
    */
   freeBytes = Number.POSITIVE_INFINITY
-  /** Returns true for the paths at which the disk is full. */
+  /** Returns true for the paths whose writes fail with DISK_FULL. */
   isFullAt: (path: string) => boolean = () => false
   /**
    * Number of bytes that can be written before the simulated process is killed. After that, disk operations throw a

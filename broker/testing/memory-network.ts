@@ -16,13 +16,13 @@ const FIRST_FREE_PORT = 40_000
 /** The writer must wait if more than this many bytes are queued. */
 const MAX_QUEUED_BYTES = 64 * 1024
 
-/** The byte with which a reused read buffer is overwritten. */
+/** A delivered chunk is overwritten with this byte, to simulate a reused read buffer. */
 const OVERWRITE_BYTE = 0xee
 
 /** One simulated machine's access to the network. A test can disconnect the machine from all others. */
 export interface NetworkView extends Network {
   /**
-   * Closes all connections of this machine. New connections from and to this machine fail until `reconnect` is called.
+   * Closes all connections of this machine. New connections to or from this machine fail until `reconnect` is called.
    */
   isolate(): void
   reconnect(): void

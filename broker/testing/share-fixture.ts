@@ -78,7 +78,8 @@ export async function loadSharePartition(
   key: { readonly groupId: string; readonly topicId: Uuid },
 ): Promise<void> {
   const member = await ShareMember.join(cluster, { ...key, memberId: 'loader' })
-  // The first fetch makes the leader load the partition. The second fetch ensures that loading has started.
+  // The first fetch triggers the load. The second fetch is an extra round trip, which ensures that the load has
+  // started.
   await member.fetch({ maxRecords: 0 })
   await member.fetch({ maxRecords: 0, maxWaitMs: 0 })
   // Leave the share session open, because the leader unloads the partition when the last session of the group ends.

@@ -1,8 +1,8 @@
 /**
  * Simulated consumers for group coordinator tests. A test decides when each consumer sends its next request.
- * `ConsumerProtocolClient` uses the consumer protocol. `ClassicProtocolClient` uses the classic protocol, revokes all
- * partitions before JoinGroup and can be the group leader. `ownedPartitions` contains the partitions that the consumer
- * currently reads.
+ * `ConsumerProtocolClient` uses the consumer protocol. `ClassicProtocolClient` uses the classic protocol. It revokes
+ * all partitions before JoinGroup, and it can be the group leader. `ownedPartitions` contains the partitions that the
+ * consumer currently reads.
  */
 import type { SeededRandom } from '../base/random.ts'
 import { type ClusterImage } from '../metadata/cluster-image.ts'

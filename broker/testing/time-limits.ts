@@ -16,7 +16,7 @@ const slowdownFactor = Math.min(
   Math.max(1, (os.loadavg()[0] ?? 0) / os.availableParallelism()),
 )
 
-/** Scales a time limit for an idle machine to the current system load. */
+/** Scales a time limit by the system load at startup. */
 export function scaledMs(limitWhenIdleMs: number): number {
   return Math.round(limitWhenIdleMs * slowdownFactor)
 }

@@ -23,7 +23,7 @@ export const FAST_FAILOVER = {
 }
 
 /**
- * Starts a cluster for transaction tests. The transaction log and the offsets topic are replicated to all its brokers.
+ * Starts a cluster for transaction tests. The transaction log and the offsets topic have a replica on every broker.
  */
 export function startForTransactions(
   brokerCount = 1,
@@ -102,7 +102,7 @@ export async function initProducer(
   return coordinatorResponse
 }
 
-/** Sends AddPartitionsToTxn as clients with transaction version 1 do. */
+/** Sends AddPartitionsToTxn, like a client that uses transaction version 1. Returns the error name. */
 export async function addPartitionToTxn(
   fixture: ClusterFixture,
   producer: Producer,

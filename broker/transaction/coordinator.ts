@@ -37,14 +37,13 @@ import {
 export const TRANSACTIONS_TOPIC = '__transaction_state'
 
 /**
- * Maximum length of a transactional id, in characters. The id must fit into the record key, which allows at most 32,767
- * bytes for it.
+ * Maximum length of a transactional id, in characters. The record key has room for an id of at most 32,767 bytes.
  */
 const MAX_TRANSACTIONAL_ID_LENGTH = 8_000
 
 /**
- * Maximum number of concurrent state changes that a request waits for. After that, the request fails with
- * CONCURRENT_TRANSACTIONS.
+ * Maximum number of consecutive state changes that a request waits for. If yet another change is pending, the request
+ * fails with CONCURRENT_TRANSACTIONS.
  */
 const MAX_TRANSITION_WAITS = 100
 
@@ -134,7 +133,8 @@ export class TransactionCoordinator implements LeadershipListener {
 
   /**
    * Assigns a producer id and a new epoch to a transactional id, which fences earlier producers.
-   * Rejects with a KafkaError, for example CONCURRENT_TRANSACTIONS while an earlier transaction is completing.
+   * On failure, rejects with a KafkaError, for example CONCURRENT_TRANSACTIONS while an earlier transaction is
+   * completing.
    */
   async initProducer(request: {
     readonly transactionalId: string
@@ -179,9 +179,9 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /**
-   * Adds partitions to the producer's transaction, and starts the transaction if none is open. Rejects with KafkaError.
-   * If an earlier state change of this transaction is still being written, this method waits for it. Apache Kafka
-   * returns CONCURRENT_TRANSACTIONS instead, which is slower because the client retries only after 20 ms.
+   * Adds partitions to the producer's transaction, and starts the transaction if none is open. On failure, rejects with
+   * KafkaError. If an earlier state change of this transaction is still being written, this method waits for it. Apache
+   * Kafka returns CONCURRENT_TRANSACTIONS instead, which is slower because the client retries only after 20 ms.
    */
   async addPartitions(
     transactionalId: string,
@@ -204,8 +204,8 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /**
-   * Returns the partitions of the producer's open transaction. The result is empty if no transaction is open. Rejects
-   * with KafkaError.
+   * Returns the partitions of the producer's open transaction. The result is empty if no transaction is open. On
+   * failure, rejects with KafkaError.
    */
   async partitionsOf(transactionalId: string, producer: ProducerIdentity): Promise<TransactionPartitions> {
     const shard = this.#shardOf(transactionalId)
@@ -219,7 +219,8 @@ export class TransactionCoordinator implements LeadershipListener {
 
   /**
    * Commits or aborts a transaction. Resolves when the PrepareCommit or PrepareAbort record is replicated, before the
-   * markers are written. Returns the producer id and epoch for the next transaction. Rejects with KafkaError.
+   * markers are written. Returns the producer id and epoch for the next transaction. On failure, rejects with
+   * KafkaError.
    */
   async endTransaction(
     transactionalId: string,
@@ -341,7 +342,7 @@ export class TransactionCoordinator implements LeadershipListener {
 
   /**
    * Stores the PrepareCommit or PrepareAbort state, and starts to write the markers. Resolves when that state is
-   * replicated; rejects with KafkaError.
+   * replicated. On failure, rejects with KafkaError.
    */
   async #prepareAndWriteMarkers(
     shard: TransactionShard,

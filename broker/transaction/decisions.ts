@@ -14,7 +14,8 @@ import {
 } from './transaction.ts'
 
 /**
- * The producer id and epoch for an InitProducerId response. `producerId` is null if a new one must be allocated.
+ * The producer id and epoch for an InitProducerId response. `producerId` is null if the coordinator must allocate a new
+ * id.
  */
 export interface NextIdentity {
   readonly producerId: number | null
@@ -75,7 +76,7 @@ function decideEndTxnWithEpochBump(
     throw invalidStateError(transaction)
   }
   if (!belongsToProducer(transaction, producer)) throw new KafkaError('PRODUCER_FENCED')
-  // If no transaction is open, because the producer added no partitions, an abort is allowed but a commit is not.
+  // A producer that has added no partitions has no open transaction. It can abort, but it cannot commit.
   if (state === 'Ongoing' || !isCommit) return 'end'
   throw invalidStateError(transaction)
 }

@@ -37,7 +37,7 @@ export interface EndedTransaction {
    */
   readonly transactionVersion: number
   readonly partitions: TransactionPartitions
-  /** Aborts when this broker stops coordinating the transaction. */
+  /** This signal fires when this broker stops coordinating the transaction. */
   readonly signal: AbortSignal
 }
 
@@ -77,7 +77,7 @@ export class TransactionMarkers {
 
   /**
    * Resolves when every partition has a marker. Rejects with KafkaError TRANSACTION_COORDINATOR_FENCED when
-   * another broker has become the coordinator, or with the reason of `signal` when it aborts.
+   * another broker has become the coordinator, or with the signal's reason when `transaction.signal` fires.
    */
   async write(transaction: EndedTransaction): Promise<void> {
     const writes = [...transaction.partitions].flatMap(([topic, indexes]) =>

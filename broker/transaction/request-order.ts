@@ -1,7 +1,7 @@
 /**
  * Keeps the requests on a connection in order. If a request needs an asynchronous step before it can append to the log,
- * later requests on the same connection wait for it. If no request is waiting, requests run synchronously.
- * `MAX_IN_FLIGHT_REQUESTS` limits how many requests can wait on one connection.
+ * later requests on the same connection wait for it. A request without such a step runs synchronously, unless an
+ * earlier request is waiting. `MAX_IN_FLIGHT_REQUESTS` limits how many requests can wait on one connection.
  */
 export class RequestOrder {
   readonly #lastRequestByConnection = new WeakMap<object, Promise<void>>()

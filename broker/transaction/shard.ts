@@ -63,7 +63,7 @@ export class TransactionShard implements CoordinatorShard {
   /**
    * Stores a change; resolves when it is committed. Rejects with KafkaError CONCURRENT_TRANSACTIONS if another change
    * of the transactional id is in progress, or if the transaction no longer equals `before`. Also rejects if the append
-   * fails.
+   * or the commit fails.
    */
   async store(
     transactionalId: string,

@@ -66,7 +66,7 @@ export const NONE = -1
 /** The highest possible producer epoch. Only markers use it, to fence the producer. */
 export const MAX_EPOCH = 0x7fff
 
-/** True when the epoch cannot be bumped again for a client. `MAX_EPOCH` itself is reserved for fencing. */
+/** True if no higher epoch is available for a client. `MAX_EPOCH` itself is reserved for fencing. */
 export function isEpochExhausted(producerEpoch: number): boolean {
   return producerEpoch >= MAX_EPOCH - 1
 }
@@ -74,7 +74,7 @@ export function isEpochExhausted(producerEpoch: number): boolean {
 /** The transaction version in which every transaction bumps the producer epoch. */
 export const TRANSACTION_V2 = 2
 
-/** Returns an epoch that is higher than the epoch of any client. Markers with this epoch fence the producer. */
+/** Returns the next producer epoch, but at most `MAX_EPOCH`. Markers with this epoch fence the producer. */
 function fencingEpoch({ producerEpoch }: Transaction): number {
   return Math.min(producerEpoch + 1, MAX_EPOCH)
 }

@@ -1,7 +1,7 @@
 /**
- * Verifies with the coordinator that a partition belongs to a transaction, before the first batch is appended
- * (KIP-890). Without this check, a late batch of a completed transaction would start a transaction that never ends.
- * For clients that use transaction version 2, the request also adds the partition to the transaction.
+ * Before the leader appends the first batch of a transaction, verifies with the coordinator that the partition belongs
+ * to the transaction (KIP-890). Without this check, a late batch of a completed transaction would start a transaction
+ * that never ends. For clients that use transaction version 2, the request also adds the partition to the transaction.
  *
  * At most one AddPartitionsToTxn request is in flight to each coordinator. New verifications are queued for the next
  * request. Source: Kafka's AddPartitionsToTxnManager, and ReplicaManager for the retries.
@@ -49,8 +49,8 @@ export interface PartitionToVerify {
   readonly topic: string
   readonly partition: number
   /**
-   * Starts the verification in the partition's log. Returns null if no verification is needed, because the log already
-   * contains batches of the transaction.
+   * Starts the verification in the partition's log, and returns a guard that the append must present. Returns null if
+   * the log already contains batches of the transaction, so that no verification is needed.
    * @throws KafkaError.
    */
   readonly begin: () => VerificationGuard | null
@@ -81,8 +81,8 @@ export interface VerifierSettings {
   /** add.partitions.to.txn.retry.backoff.ms */
   readonly retryBackoffMs: number
   /**
-   * add.partitions.to.txn.retry.backoff.max.ms: the total time for which the verifier retries before it returns the
-   * error to the client.
+   * add.partitions.to.txn.retry.backoff.max.ms: the maximum total time for retries. After this time, the client
+   * receives the error.
    */
   readonly retryBackoffMaxMs: number
 }

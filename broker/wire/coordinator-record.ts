@@ -29,8 +29,8 @@ export type CoordinatorKey =
 const OFFSET_KEY_VERSION = 1
 const GROUP_KEY_VERSION = 2
 /**
- * The schema version in which values are written. All supported Kafka releases can read this version. It has every
- * field of later versions except the topic id.
+ * The schema version in which values are written. All supported Kafka releases can read this version. Compared with
+ * later versions, it lacks only the topic id.
  */
 const VALUE_VERSION = 3
 const WRITER_CHUNK_BYTES = 512

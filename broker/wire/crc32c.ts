@@ -85,7 +85,9 @@ function sliceTables(): Int32Array {
 type NativeCrc32c = (bytes: Uint8Array) => number
 let cachedNativeCrc32c: NativeCrc32c | null | undefined
 
-/** The native function, or null if the optional package is not available. It is loaded once. */
+/**
+ * Returns the native function, or null if the optional package is not available. Loads the package on the first call.
+ */
 function nativeCrc32c(): NativeCrc32c | null {
   if (cachedNativeCrc32c !== undefined) return cachedNativeCrc32c
   try {

@@ -1,6 +1,6 @@
 /**
- * Creates and reads Envelope requests, with which a broker forwards a request on behalf of a client. A request that
- * does not depend on the client's principal is forwarded without an Envelope.
+ * Creates and reads Envelope requests. A broker uses an Envelope to forward a client's request to the controller. A
+ * request that does not depend on the client's principal is forwarded without an Envelope.
  */
 import type { AnyApiCodec, ApiCodec } from './codec.ts'
 import { defaultPrincipalData } from './generated/default-principal-data.ts'
@@ -30,7 +30,7 @@ interface ForwardedPrincipal {
 
 const NO_ADDRESS = Buffer.alloc(4)
 
-/** Forwards a request, encoded in the newest version of its API. Rejects with KafkaError. */
+/** Forwards a request, encoded in the newest version of its API. On failure, rejects with KafkaError. */
 export async function sendInEnvelope<Req, ReqInput, Res, ResInput>(
   send: SendToController,
   principal: ForwardedPrincipal,

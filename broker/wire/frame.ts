@@ -8,8 +8,8 @@ import { KafkaError } from './kafka-error.ts'
  *
  * If one received chunk contains the whole frame, the frame is a slice of the chunk. Other frames are collected
  * in a buffer. The initial size of the buffer is at most `maxInitialBufferBytes`, and the size doubles whenever the
- * buffer is full. A client therefore cannot reserve memory by declaring a large length. The buffers can come from a
- * pool, because allocating memory for each large frame causes expensive garbage collections.
+ * buffer is full. A client therefore cannot force a large allocation just by declaring a large length. The buffers can
+ * come from a pool, because allocating memory for each large frame causes expensive garbage collections.
  */
 
 /** Size of the length prefix. */
@@ -72,7 +72,7 @@ export class FrameAssembler {
     return this.#body === null ? null : this.#bufferWithSpace(this.#body).subarray(this.#receivedBodyBytes)
   }
 
-  /** Call this method when the stream ends. It releases the buffer of an incomplete frame. */
+  /** Releases the buffer of an incomplete frame. Call this method when the stream ends. */
   end(): void {
     this.#lease?.release()
     this.#lease = null

@@ -5,8 +5,9 @@ import type { Writer } from './writer.ts'
 
 /**
  * Headers of requests and responses. The API version determines the header version. In flexible versions, the
- * header also has tagged fields. There are two exceptions. The client id is never encoded as a compact string.
- * ApiVersions responses always use header version 0, because the client does not know the supported versions yet.
+ * header also has tagged fields. Flexible versions have two exceptions. First, the client id is never encoded as a
+ * compact string. Second, ApiVersions responses always use header version 0, because the client does not know the
+ * supported versions yet.
  */
 
 /** ControlledShutdown version 0 is the only request with header version 0. */

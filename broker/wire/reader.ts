@@ -5,9 +5,9 @@ import { MAX_VARINT_BYTES, unzigzag } from './varint.ts'
 /**
  * Reads protocol values from a received buffer.
  *
- * Every length is compared with the remaining bytes, so a wrong length cannot cause a large allocation. Invalid
- * data throws KafkaError INVALID_REQUEST. Byte fields are slices of the buffer. Copy them if you need them after the
- * request has been handled.
+ * Every length is compared with the remaining bytes, so a wrong length cannot cause a large allocation. For invalid
+ * data, the methods throw KafkaError INVALID_REQUEST. Byte fields are slices of the buffer. Copy them if you need them
+ * after the request has been handled.
  */
 
 /**
@@ -163,7 +163,7 @@ export class Reader {
     return this.compactNullableBytes()
   }
 
-  /** Reads the number of elements of an array. Checks that the remaining bytes can contain these elements. */
+  /** Reads the number of elements of an array. Checks that enough bytes remain for that many elements. */
   arrayLength(minElementBytes = 1): number {
     return this.#checkArrayLength(this.#rejectNullLength(this.int32()), minElementBytes)
   }

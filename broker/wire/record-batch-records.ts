@@ -37,7 +37,9 @@ import {
 
 /** Encodes and decodes the records of a batch. */
 
-/** The input of `encodeBatch`. The default values are those of a producer that is not idempotent. */
+/**
+ * The input of `encodeBatch`. By default, the batch has no producer id, as if a non-idempotent producer had written it.
+ */
 export interface BatchInput {
   readonly records: readonly RecordInput[]
   readonly baseOffset?: number
@@ -151,8 +153,8 @@ export class BatchRecords {
 }
 
 /**
- * Calls `visit` with each record of a batch, in order, until `visit` returns false. All calls receive the same
- * object.
+ * Calls `visit` with each record of a batch, in order, until `visit` returns false. Every call receives the same
+ * `RecordView` object, which is updated for each record.
  * @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_COMPRESSION_TYPE.
  */
 export function forEachRecord(

@@ -62,7 +62,7 @@ export interface BatchHeader {
   /** Position of the batch in the buffer. */
   readonly position: number
   readonly baseOffset: number
-  /** The number of bytes in the batch after this field. */
+  /** The number of bytes in the batch that follow the length field. */
   readonly batchLength: number
   /** Size of the whole batch. */
   readonly sizeBytes: number

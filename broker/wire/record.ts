@@ -297,7 +297,7 @@ export function recordBodySize(record: RecordInput, timestampDelta: Int64, offse
   return size
 }
 
-/** Where `writeRecord` writes a record, and the size and deltas that the caller has already calculated. */
+/** The target position of a record, with its precomputed size and deltas. */
 export interface RecordPlacement {
   readonly position: number
   readonly bodySize: number

@@ -77,7 +77,7 @@ export class Writer {
 
   /**
    * Clamps `value` to the safe integer range and writes it as an int64. A value can leave that range, for example when
-   * 1 is added to an offset that was clamped on reading.
+   * the caller adds 1 to an offset that `Reader` has clamped.
    */
   clampedInt64(value: number): void {
     this.int64(Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, value)))
@@ -264,7 +264,7 @@ export class Writer {
     else for (const chunk of value) this.raw(chunk)
   }
 
-  /** Adds the bytes of the current chunk from `#start` to `#offset` to `#finishedChunks`. */
+  /** Appends the range [`#start`, `#offset`) of the current chunk to `#finishedChunks`. */
   #finishChunk(): void {
     if (this.#offset === this.#start) return
     this.#finishedChunks.push(this.#chunk.subarray(this.#start, this.#offset))

@@ -17,8 +17,7 @@ export interface ChaosPlan {
   /** Time between two kills. The node is restarted after half of this time. */
   readonly killEveryMs: number
   /**
-   * The random seed. It determines which nodes are killed and, in some workloads, when a client of the workload
-   * crashes.
+   * The random seed. It determines which nodes are killed and, in some workloads, when clients crash.
    */
   readonly seed: number
   /** Receives a progress message after each kill and restart. */
@@ -67,8 +66,8 @@ export async function createReplicatedTopic(
 }
 
 /**
- * Kills a random node every `killEveryMs` for the duration of the plan. Resolves after the last killed node has
- * restarted, and returns the number of kills.
+ * Kills a random node every `killEveryMs` for the duration of the plan. Resolves to the number of kills after the last
+ * killed node has restarted.
  */
 export async function killRandomNodes(
   cluster: RunningCluster,

@@ -24,7 +24,7 @@ const PARTITION_COUNT = 6
 const WORKER_COUNT = 3
 const RECORDS_PER_TRANSACTION = 500
 /**
- * Limits the rate at which numbers are produced to the source topic, so that the workers have input until the last
+ * Limits the produce rate of the source topic, so that the workers have input until the last
  * kill.
  */
 const NUMBERS_PER_STEP = 300
@@ -33,7 +33,10 @@ const STEP_MS = 20
  * Maximum time between two simulated worker crashes. A crash blocks the group until the session of the member expires.
  */
 const MAX_CRASH_GAP_MS = 15_000
-/** The session timeout of the workers. It is short, so that the group soon removes a crashed worker. */
+/**
+ * The session timeout of the workers. It is short, so that the coordinator quickly removes a crashed worker from the
+ * group.
+ */
 const SESSION_TIMEOUT_MS = 2_000
 const DELIVERY_TIMEOUT_MS = 120_000
 /** The special ListOffsets timestamp that requests the latest offset. */

@@ -1,8 +1,8 @@
 /**
  * Runs random transactions while nodes are killed. The producers commit, abort, time out and crash. A `read_committed`
  * consumer must read only the committed records, exactly once and in order. A second consumer, which starts after the
- * last kill, must read the same records. The seed determines the actions of the producers, but not the time of the
- * kills.
+ * last kill, must read the same records. The seed determines the actions of the producers, but not their timing
+ * relative to the kills.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { type KafkaClient, KafkaError, type TransactionalProducer } from '#broker'
@@ -37,14 +37,16 @@ const SENTINEL_VALUE = 'end'
 const READ_TIMEOUT_MS = 60_000
 const MAX_DIFFERENCES_SHOWN = 10
 
-/** The errors that a commit returns if the coordinator has already aborted the transaction on timeout. */
+/** A commit fails with one of these errors if the transaction has timed out and the coordinator has aborted it. */
 const ABORTED_COMMIT_ERRORS: ReadonlySet<string> = new Set([
   'PRODUCER_FENCED',
   'INVALID_PRODUCER_EPOCH',
   'INVALID_TXN_STATE',
 ])
 
-/** If the outcome is unknown, the log must contain either all records of the transaction or no record. */
+/**
+ * If the outcome is unknown, a `read_committed` consumer must read either all records of the transaction or none.
+ */
 type Outcome = 'committed' | 'aborted' | 'unknown'
 
 interface SentTransaction {

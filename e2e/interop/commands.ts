@@ -28,7 +28,10 @@ export interface StartedCommand {
   readonly whenExited: Promise<number | null>
 }
 
-/** Maximum length of the output that is kept in memory for checks, per command and stream, in characters. */
+/**
+ * Long output is trimmed to this many trailing characters, per command and stream. The checks read this output from
+ * memory.
+ */
 const MAX_KEPT_CHARACTERS = 10_000_000
 
 /**
@@ -52,8 +55,8 @@ export class Commands {
   }
 
   /**
-   * Runs a command and waits until it exits. Returns its standard output. If the exit code is expected but not 0,
-   * standard error is appended.
+   * Runs a command and waits until it exits. Returns its standard output. If the exit code is not 0 but is listed in
+   * `exitCodes`, the result also includes standard error.
    * @throws CheckFailure for an unexpected exit code.
    */
   async run(command: Command): Promise<string> {
@@ -174,7 +177,10 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** Returns the reason for a failure: `FAILED: reason` from a test program, or `--- FAIL: name` from a Go test. */
+/**
+ * Finds the reason for a failure in the output. Prefers `FAILED: reason` from a test program, then `--- FAIL: name`
+ * from a Go test, then the last error line.
+ */
 function findFailureReason(output: string): string | null {
   const lines = output.split('\n').filter((line) => line.trim() !== '')
   const failureLine = lines.find((line) => line.startsWith('FAILED: '))

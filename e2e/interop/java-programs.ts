@@ -211,7 +211,7 @@ function joinLines(lines: readonly string[]): string {
   return `${lines.join('\n')}\n`
 }
 
-/** Returns the complete lines, without an incomplete last line. */
+/** Splits text into lines. Drops the last line if it has no line break. */
 function splitLines(text: string): readonly string[] {
   return text.split('\n').slice(0, -1)
 }

@@ -15,7 +15,9 @@ import { MONITORED_METRICS, REMOVED_METRICS } from './monitored-metrics.ts'
 import type { Program, RunContext } from './program.ts'
 import { javaCommand } from './toolchains.ts'
 
-/** MBean name properties whose values depend on the node or the traffic. The comparison ignores their values. */
+/**
+ * The comparison ignores the values of these properties in MBean names, because they depend on the node or the traffic.
+ */
 const VARIABLE_KEYS = new Set(['id', 'topic', 'partition', 'version', 'error', 'logDirectory', 'clientId'])
 
 /** The name of an MBean, followed by its attributes. */

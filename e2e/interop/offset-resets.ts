@@ -25,7 +25,7 @@ const FIRST_TIMESTAMP_MS = 1_700_000_000_000
 const RECORDS_PER_PARTITION = 20
 const COMMITTED_OFFSET = 8
 
-/** Every strategy of `kafka-share-groups --reset-offsets`, including times after the last record. */
+/** Test cases for `kafka-share-groups --reset-offsets`, including times after the last record. */
 const SHARE_GROUP_STRATEGIES: readonly ResetStrategy[] = [
   { type: 'earliest' },
   { type: 'latest' },
@@ -34,7 +34,7 @@ const SHARE_GROUP_STRATEGIES: readonly ResetStrategy[] = [
   { type: 'ago', durationMs: 60_000 },
 ]
 
-/** Every strategy of `kafka-consumer-groups --reset-offsets`, including out-of-range offsets. */
+/** Test cases for `kafka-consumer-groups --reset-offsets`, including out-of-range offsets. */
 const CONSUMER_GROUP_STRATEGIES: readonly ResetStrategy[] = [
   ...SHARE_GROUP_STRATEGIES,
   { type: 'offset', offset: 12 },

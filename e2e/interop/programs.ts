@@ -14,8 +14,8 @@ import { securityToolsProgram } from './security/security-tools.ts'
 import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchains.ts'
 
 /**
- * Runs a test program from this folder, with the bootstrap servers as its argument. The test passes if the program
- * exits with code 0.
+ * Returns a function that runs a test program from this folder, with the bootstrap servers as its argument. The test
+ * passes if the program exits with code 0.
  */
 function runWithBootstrap(commandFor: (args: readonly string[]) => Command): Program['run'] {
   return async ({ bootstrap, commands }: RunContext) => void (await commands.run(commandFor([bootstrap])))
@@ -23,7 +23,7 @@ function runWithBootstrap(commandFor: (args: readonly string[]) => Command): Pro
 
 const franzGo = 'github.com/twmb/franz-go'
 
-/** Runs tests from the franz-go package against the cluster. */
+/** Returns a program that runs franz-go's own tests against the cluster. */
 function franzGoTests(title: string, selection: readonly string[], checksDescription: string): Program {
   return {
     name: `franz-go’s own tests: ${title}`,

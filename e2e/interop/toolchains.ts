@@ -1,6 +1,6 @@
 /**
  * Finds the installed toolchains (Java, Go, Python, Rust), downloads the client libraries and builds the test programs.
- * Package versions are pinned. The packages are downloaded by each language's package manager and stored in
+ * The libraries have pinned versions. Each language's package manager downloads them to
  * `.loupe/interop`.
  */
 import { spawnSync } from 'node:child_process'
@@ -166,7 +166,7 @@ export function readPinnedVersion(name: ToolchainName, packageName: string): str
   return version
 }
 
-/** Returns the command for a Java test program or a class in the jars. */
+/** Returns the command that runs a Java test program or a main class from the downloaded jars. */
 export function javaCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
   // The programs are short-lived, so the JVM's C1 compiler is enough.
   const options = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']

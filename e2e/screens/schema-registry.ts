@@ -40,7 +40,7 @@ export async function registerSchema(url: string, subject: string, schema: NewSc
 
 /**
  * Writes subjects directly to the registry's topic, which is faster than registering them over HTTP. The registry does
- * not check these schemas. The topic must exist.
+ * not validate these schemas. The topic must exist.
  */
 export async function writeSubjects(
   bootstrapServers: string,

@@ -14,12 +14,12 @@ export const NAVIGATION_LABELS = [
   'Settings',
 ] as const
 
-/** Closes the first-run page if it is open, and waits until the local cluster and the demo are running. */
+/** Leaves the welcome page if it is open, and waits until the local cluster and the demo are running. */
 export async function waitForLocalCluster(page: Page): Promise<void> {
   const openButton = page.getByRole('button', { name: 'Open local cluster' })
   const topicsLink = page.getByRole('link', { name: 'Topics', exact: true })
   await expect(topicsLink).toBeVisible({ timeout: scaledMs(30_000) })
-  await page.waitForTimeout(300) // the first-run page may still be opening
+  await page.waitForTimeout(300) // the welcome page may still be opening
   if (await openButton.isVisible()) await openButton.click()
   await goTo(page, 'Local cluster')
   // Look only at broker rows: the controller shows its address earlier, but clients cannot connect to it.

@@ -19,7 +19,7 @@ export function skipWithoutPython(context: TestContext): void {
   if (PYTHON === '') context.skip('LOUPE_CONFLUENT_PYTHON is not set')
 }
 
-/** Runs a Java class or a Java source file with the jars in the class path. Returns the output. */
+/** Runs a Java class or a Java source file with the jars in the class path. Returns stdout and stderr together. */
 export function runJava(args: readonly string[]): Promise<string> {
   return runAndCollectOutput('java', ['-cp', CLASSPATH, ...args])
 }

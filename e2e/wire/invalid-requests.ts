@@ -11,7 +11,7 @@ import { defaultOf, includesVersion } from '#broker/wire/testing/schema-arbitrar
 
 const INTEGERS = [-2, -1, 0, 1, 2, 3, 5, 100]
 
-/** 64-bit integers near the limits of a double and of int64. */
+/** 64-bit integers near ±2^53 and ±2^60, where a double loses precision, and the limits of int64. */
 export const LARGE_INTEGERS: readonly Int64[] = [
   ...[53n, 60n].flatMap((exponent) =>
     [-1n, 0n, 1n].flatMap((step) => [2n ** exponent + step, -(2n ** exponent) + step]),

@@ -83,7 +83,10 @@ export class RawClient {
     return correlationId
   }
 
-  /** Waits for the response with `correlationId`. Rejects with `ConnectionClosed`, or after a timeout. */
+  /**
+   * Waits for the response with `correlationId`. Rejects if the connection closes (`ConnectionClosed`) or the wait
+   * times out.
+   */
   async waitForFrame(correlationId: number, timeoutMs = RESPONSE_TIMEOUT_MS): Promise<Buffer> {
     await this.#waitUntil(`response ${correlationId}`, () => this.#frames.has(correlationId), timeoutMs)
     const frame = this.#frames.get(correlationId)

@@ -1,6 +1,6 @@
 /**
- * Allows scripts and workers only from the page's own origin. Inline styles are allowed because Monaco and Mantine set
- * them at run time.
+ * The Content Security Policy of the UI. It allows scripts and workers only from the page's own origin. Inline styles
+ * are allowed because Monaco and Mantine set them at run time.
  */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",

@@ -21,8 +21,7 @@ import { type ServeOptions, serveTransport } from './rpc-server.ts'
 const RPC_PATH = '/rpc'
 
 /**
- * Maximum size of a message from the UI. It is large enough for a request that produces the largest allowed record
- * value, encoded as base64.
+ * Maximum size of a message from the UI. It leaves room for the largest allowed record value, encoded as base64.
  */
 const MAX_MESSAGE_BYTES = 96 * MIB
 

@@ -10,7 +10,10 @@ import { type ServeOptions, serveTransport } from './rpc-server.ts'
 /** The name of the only IPC channel between the preload script and the main process. */
 export const CONNECT_CHANNEL = 'loupe:connect'
 
-/** Serves every window whose main frame shows a trusted URL. Other requests are rejected and logged. */
+/**
+ * Serves every window whose main frame shows a trusted URL. Rejects and logs `MessagePort` requests from all other
+ * frames.
+ */
 export function serveWindows<C extends Contract>(
   options: ServeOptions<C> & { readonly isTrustedUrl: (url: string) => boolean },
 ): void {

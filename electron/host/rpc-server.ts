@@ -168,8 +168,8 @@ function parseInput(definition: MethodDefinition, input: unknown): unknown {
 }
 
 /**
- * Validates the result of a service method. A result that does not match its schema is a bug, so the call fails here
- * before the result can break the UI.
+ * Validates the result of a service method. A result that does not match its schema is a bug. The call then fails, so
+ * that the result cannot break the UI.
  */
 function parseOutput(
   schema: { safeParse: MethodDefinition['input']['safeParse'] },

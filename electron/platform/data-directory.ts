@@ -43,8 +43,8 @@ export function claimDataDirectory(directory: string): () => void {
 }
 
 /**
- * Returns the folder in which the local cluster stores its data. This is normally the subfolder `cluster`. If the data
- * directory has a `cluster.json` and the subfolder has none, it is the data directory itself.
+ * Returns the folder in which the local cluster stores its data. This is normally the subfolder `cluster`. Returns the
+ * data directory itself if it has a `cluster.json` and the subfolder has none.
  */
 export function clusterDirectoryIn(directory: string): string {
   const subfolder = path.join(directory, 'cluster')

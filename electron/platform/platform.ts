@@ -13,7 +13,7 @@ export interface Platform {
   readonly version: string
   /** Null outside Electron. */
   readonly electronVersion: string | null
-  /** Absolute path of the data directory, which exists. */
+  /** Absolute path of the data directory. The directory has already been created. */
   readonly dataDirectory: string
   /** A sentence about a missing feature, for example why there is no window. Null if there is nothing to report. */
   readonly notice: string | null

@@ -1,7 +1,6 @@
 /**
- * Defines `ClusterAccess`, through which services get the Kafka client of a connection and run the read-only and
- * confirmation checks. The connections service implements this interface. This file also converts Kafka errors to
- * messages for the user.
+ * Defines `ClusterAccess`, which gives services the Kafka client of a connection and checks its write protection. The
+ * connections service implements this interface. This file also converts Kafka errors to messages for the user.
  */
 
 import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
@@ -15,7 +14,7 @@ import { commandConfigArgs, shellCommand } from '#contract/shell-command'
 import type { ConnectionId } from '#contract/values'
 import { asSentence } from './sentence.ts'
 
-/** A change that must pass the connection's read-only and confirmation checks. */
+/** A change that is subject to the connection's write protection. */
 export interface GuardedChange {
   readonly connectionId: ConnectionId
   /** The change as text, for example `delete topic`. */
@@ -32,7 +31,10 @@ export interface ClusterAddress {
   readonly access: ClientAccess | null
   /** Null if the connection has no schema registry. */
   readonly schemaRegistry: HttpEndpoint | null
-  /** The folder in which displayed CLI commands expect certificates and client properties (see `securityFolderOf`). */
+  /**
+   * The folder that contains the certificates and client properties. Used in the CLI commands that the UI shows (see
+   * `securityFolderOf`).
+   */
   readonly securityFolder?: string | undefined
   /**
    * The masking rules, or undefined if masking is off. Use `Masker` to apply the rules to every record that is shown or
@@ -90,7 +92,7 @@ export interface LoggedChange<T> extends GuardedChange {
   }
 }
 
-/** Runs the read-only and confirmation checks, makes the change, and writes the result to the activity log. */
+/** Checks the write protection, makes the change, and writes the result to the activity log. */
 export async function makeChange<T>(
   access: ClusterAccess,
   change: LoggedChange<T>,

@@ -62,7 +62,10 @@ const MS_PER_UNIT_SUFFIX: readonly (readonly [string, number])[] = [
   ['.minutes', 60_000],
 ]
 
-/** Returns the value of a synonym. If the config `name` ends in `.ms`, converts the value to milliseconds. */
+/**
+ * Returns the value of a synonym. If `name`, the name of the main config, ends in `.ms`, converts the value to
+ * milliseconds.
+ */
 function convertSynonymValue(
   name: string,
   synonym: { readonly name: string; readonly value: string | null } | null,

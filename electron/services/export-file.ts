@@ -4,7 +4,8 @@ import path from 'node:path'
 import { AppError } from '#contract/errors'
 
 /**
- * Returns the path of an export file, with a timestamp in its name. If `folder` is blank, the Downloads folder is used.
+ * Returns the path of an export file, with a timestamp in its name. If `folder` is blank, uses the Downloads folder, or
+ * the home folder if there is no Downloads folder.
  * @throws AppError with code `invalid-input` if `folder` is not an absolute path.
  */
 export function exportFilePath({

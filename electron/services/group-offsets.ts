@@ -1,5 +1,5 @@
 /**
- * Reads groups and their offsets. These are start offsets for share groups, and committed offsets for all other groups.
+ * Reads groups and their offsets: start offsets for share groups, and committed offsets for all other groups.
  */
 
 import type { CommittedOffset, GroupDescription, KafkaClient, KafkaError, ShareOffset } from '#broker'
@@ -28,7 +28,7 @@ export interface GroupWithOffsets {
 
 type RequestOptions = { readonly signal: AbortSignal; readonly timeoutMs?: number }
 
-/** Returns one entry per group, in the requested order. Offsets are read only for groups that can be described. */
+/** Returns one entry per group, in the requested order. If describing a group fails, its offsets are not read. */
 export async function readGroupsWithOffsets(
   client: KafkaClient,
   groupIds: readonly string[],

@@ -30,8 +30,8 @@ export interface JobSpec {
    */
   readonly run: (context: JobContext) => Promise<string>
   /**
-   * Pauses or resumes the job. The job then includes `isPaused` in its progress reports. Omit this function if the job
-   * cannot be paused.
+   * Pauses or resumes the job. The job must then report its new state through `isPaused` in `report`. Omit this
+   * function if the job cannot be paused.
    */
   readonly setPaused?: (isPaused: boolean) => void
 }

@@ -48,7 +48,8 @@ function detectPartitioner(samples: readonly KeySample[], partitionCount: number
 }
 
 /**
- * Java clients use murmur2. librdkafka and the clients based on it use CRC-32 by default (`consistent_random`).
+ * Returns the partition that the partitioner selects for a key. Java clients use murmur2. librdkafka and the clients
+ * based on it use CRC-32 by default (`consistent_random`).
  */
 function partitionFor(key: string, partitionCount: number, partitioner: KeyPartitioner): number {
   const bytes = Buffer.from(key, 'utf8')

@@ -1,6 +1,6 @@
 /**
- * Masks sensitive parts of a text. Valid JSON stays valid. Values that match no rule do not change. The JSON can be
- * incomplete, as in a preview. Patterns use RE2, so every rule runs in linear time.
+ * Masks sensitive parts of a text. Valid JSON stays valid. Values that match no rule do not change. Truncated JSON, as
+ * in a preview, is also supported. Patterns use RE2, so every rule runs in linear time.
  */
 import { RE2JS } from 're2js'
 import { describeError } from '#broker/base/logger'

@@ -1,10 +1,10 @@
 /** Reads offsets for the UI. A partition without a leader must not delay the others. */
 import { type KafkaClient, KafkaError } from '#broker'
 
-/** How long to wait for the response of a partition leader. After that, its partitions are returned with an error. */
+/** Timeout of a ListOffsets request to a leader. If it expires, each partition of that leader gets an error. */
 export const STATS_TIMEOUT_MS = 3_000
 
-/** Special timestamps of ListOffsets: the log start offset, and the log end offset. */
+/** Special ListOffsets timestamps that request the log start offset and the log end offset. */
 export const EARLIEST = -2
 export const LATEST = -1
 

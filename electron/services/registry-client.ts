@@ -1,4 +1,4 @@
-/** A client for the REST API of Confluent's schema registry, which other registries also implement. */
+/** A client for the Confluent Schema Registry REST API. Other registries implement the same API. */
 
 import { z } from 'zod'
 import { systemRuntime } from '#broker'
@@ -13,7 +13,7 @@ import { asSentence } from './sentence.ts'
 /** Default timeout of one request. */
 const REQUEST_TIMEOUT_MS = 10_000
 
-/** Maximum number of schemas in the cache. Entries do not expire, because the schema of an id never changes. */
+/** Maximum number of schemas in the cache. Entries do not expire, because an id always refers to the same schema. */
 const MAX_CACHED_SCHEMAS = 5_000
 
 /** Maximum number of direct and transitive references of one schema. */
@@ -61,8 +61,8 @@ export class RegistryClient {
 
   /**
    * Sends a request and validates the response. Never retries.
-   * @throws AppError. For an error response, `detail.registryError` holds the error code of the registry. If the
-   * registry does not respond, the code is `not-connected` or `timeout`.
+   * @throws AppError. If the registry returns an error, `AppError.detail.registryError` contains its `error_code`. If
+   * the registry is unreachable, `AppError.code` is `not-connected` or `timeout`.
    */
   async request<Reply extends z.ZodType>(
     responseSchema: Reply,
@@ -154,7 +154,9 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** `timeoutMs` is null if the request failed before its timeout. */
+/**
+ * Creates the error for a request that got no response. `timeoutMs` is null if the request failed before its timeout.
+ */
 function unreachableError(url: string, error: unknown, timeoutMs: number | null): AppError {
   const reason = timeoutMs === null ? describeError(error) : `no response within ${timeoutMs / 1_000} s`
   const advice = /certificate/i.test(reason)

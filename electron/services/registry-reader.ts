@@ -16,7 +16,7 @@ const VERSION_CACHE_TTL_MS = 60_000
 /** How long the list of latest versions is cached. */
 const LATEST_VERSIONS_CACHE_TTL_MS = 30_000
 
-/** Maximum number of schemas in one response of Confluent's registry. */
+/** Confluent's registry returns at most this many schemas per response. */
 const PAGE_SIZE = 1_000
 
 /** Maximum number of subjects that a search covers. */

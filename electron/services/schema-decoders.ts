@@ -12,7 +12,7 @@ import { AppError } from '#contract/errors'
 import type { ClusterAddress } from './cluster-access.ts'
 import { RegistryClient } from './registry-client.ts'
 
-/** Timeout of the requests for a schema. */
+/** Timeout of each registry request. */
 const SCHEMA_TIMEOUT_MS = 3_000
 
 /** Maximum number of registries whose schemas are in memory. The oldest is removed first. */
@@ -28,8 +28,8 @@ const FAILURE_CACHE_TTL_MS = 30_000
 const OUTAGE_BACKOFF_MS = 10_000
 
 /**
- * Maximum number of cached failures. At this limit, no new schema ids are requested, because the payloads are probably
- * binary data without a schema that happens to start with the magic byte.
+ * Maximum number of cached failures. At this limit, no new schemas are requested. So many failures suggest that the
+ * payloads are arbitrary binary data that happens to start with a magic byte.
  */
 const MAX_FAILURES = 50
 

@@ -29,9 +29,9 @@ export type SchemaText = { readonly key: SchemaKey } & (
 const SCHEMA_HEADER_SUFFIX = Buffer.from('_schema_id')
 
 /**
- * Splits a key or value into its schema id and its encoded bytes. Returns null if the payload has no schema id. An id
- * in a header takes precedence, as in Confluent's deserializers, because plain Avro data often starts with 0 or 1,
- * which looks like a magic byte.
+ * Splits a key or value into its schema id and its encoded bytes. Returns null if the payload has no schema id. As in
+ * Confluent's deserializers, an id in a header takes precedence. Plain Avro data often starts with 0 or 1, which looks
+ * like a magic byte.
  */
 export function findSchemaPayload(record: RecordView, part: PayloadPart): SchemaPayload | null {
   const bytes = part === 'key' ? record.key() : record.value()
@@ -47,7 +47,7 @@ function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): Sch
   const header = record.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value ?? null
   const headerFrame = header === null ? null : readSchemaFrame(header)
   if (header === null || headerFrame === null) return null
-  // For Protobuf, the message indexes are in the header too.
+  // For Protobuf, the header also contains the message indexes.
   const messageIndexBytes = header.subarray(headerFrame.sizeBytes)
   return {
     key: headerFrame.key,

@@ -6,8 +6,7 @@ const LEADERS_TIMEOUT_MS = 10_000
 const POLL_INTERVAL_MS = 50
 
 /**
- * Resolves when every partition has a leader, or after the timeout. After the timeout, some partitions might still have
- * no leader.
+ * Resolves when every partition has a leader. On timeout, it also resolves and does not throw.
  */
 export async function waitForLeaders(
   client: KafkaClient,

@@ -37,7 +37,7 @@ export async function* watchValue<T>(
 /** Maximum number of buffered events for a slow subscriber. The oldest events are dropped first. */
 export const MAX_PENDING_EVENTS = 5_000
 
-/** Yields every event until `signal` aborts. */
+/** Yields events in order until `signal` aborts. */
 export async function* watchEvents<T>(
   subscribe: (listener: (event: T) => void) => () => void,
   signal: AbortSignal,

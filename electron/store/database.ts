@@ -42,8 +42,8 @@ export interface DatabaseOptions {
 }
 
 /**
- * Returns true if the error means that the disk is full. It checks the message text, because DuckDB has no error codes,
- * but includes the error message of the operating system.
+ * Returns true if the error means that the disk is full. DuckDB errors have no codes, so this function looks for the
+ * operating system's error text in the message.
  */
 export function isDiskFull(error: unknown): boolean {
   return /no space left|not enough space|quota exceeded/i.test(describeError(error))

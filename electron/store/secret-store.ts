@@ -102,7 +102,7 @@ export class SecretStore {
   }
 }
 
-/** Returns `secrets` merged with `changes`, without empty secrets. */
+/** Merges `changes` into a copy of `secrets`, and removes empty secrets. */
 export function withChanges(secrets: ConnectionSecrets, changes: ConnectionSecrets): ConnectionSecrets {
   const entries = Object.entries({ ...secrets, ...changes }).filter(
     ([, secret]) => secret !== '' && secret !== undefined,

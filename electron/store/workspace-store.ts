@@ -32,8 +32,8 @@ export class WorkspaceStore {
   readonly #directory: string
   readonly #logger: Logger
   /**
-   * The values in the order of their last change. A removed value stays for a while as a `null` tombstone, so that
-   * every window is notified of the removal.
+   * The values in the order of their last change. A removed value becomes a `null` tombstone, so that every window is
+   * notified of the removal. Old tombstones are dropped when the map grows too large.
    */
   readonly #entries = new Map<string, StoredValue>()
   readonly #listeners = new Set<() => void>()

@@ -1,6 +1,6 @@
 /**
  * Runs a query while the app is not running. The services use a temporary data directory, so that they do not lock the
- * real one.
+ * app's data directory.
  */
 import fs from 'node:fs'
 import os from 'node:os'

@@ -1,5 +1,5 @@
 /**
- * The loopback port through which `npm run sql` runs queries in the running app, so that passwords stay in the app.
+ * `npm run sql` sends its queries to the running app through this loopback port, so that passwords stay in the app.
  * Requests need the token that the app generated at startup. The response is one JSON line per `TerminalOutput`.
  */
 import { randomBytes } from 'node:crypto'

@@ -53,7 +53,7 @@ const SCALARS: readonly Sample[] = [
 
 let nameCount = 0
 
-/** Returns a unique full name for a type. Each short name is used in two namespaces. */
+/** Returns a unique full name for a type. The same short name can occur in two namespaces. */
 function nextTypeName(): string {
   nameCount += 1
   return `shop${nameCount % 2}.T${nameCount >> 1}`

@@ -69,8 +69,8 @@ export async function startOffsetsFixture({ brokers = 1 } = {}): Promise<Offsets
 }
 
 /**
- * Returns the committed offsets of a group by partition. If an offset has metadata, the value is a string with both,
- * for example `{ 'orders-0': 12, 'orders-1': '9 metadata' }`.
+ * Returns the committed offsets of a group by partition. If an offset has metadata, the value is a string with the
+ * offset and the metadata, for example `{ 'orders-0': 12, 'orders-1': '9 metadata' }`.
  */
 export async function committedOffsets(
   client: KafkaClient,

@@ -6,8 +6,8 @@ import path from 'node:path'
 export const NO_SSH_SERVER = 'SKIPPED: LOUPE_SSHD is not set to the path of sshd'
 
 /**
- * Generates a key pair in `folder`, and adds an `ssh` wrapper script that uses it to the PATH. The only known host is
- * `bastion`. Returns a function that restores the PATH, or null if `LOUPE_SSHD` is not set.
+ * Generates a key pair and an `ssh` wrapper script in `folder`, and prepends `folder` to the PATH. The only known host
+ * is `bastion`. Returns a function that restores the PATH, or null if `LOUPE_SSHD` is not set.
  */
 export function useSshServer(folder: string): (() => void) | null {
   const { LOUPE_SSHD: sshdPath, PATH: previousPath } = process.env

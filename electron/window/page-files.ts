@@ -1,14 +1,14 @@
 /**
  * Serves the built UI in Electron from `file:` URLs, with the same content security policy as over HTTP. Files outside
- * the UI directory are not served. The UI does not use a custom URL scheme. Electron requires that a scheme is
- * registered before the `ready` event, but this ES module loads asynchronously and can run after that event.
+ * the UI directory are not served. A custom URL scheme is not an option: Electron requires its registration before the
+ * `ready` event, and this ES module can load after that event.
  */
 import path from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { net, protocol } from 'electron'
 import { CONTENT_SECURITY_POLICY } from '../host/content-security-policy.ts'
 
-/** Handles `file:` requests of all windows. Requests for files outside the UI directory receive a 404 response. */
+/** Handles `file:` requests from all windows. Requests for files outside the UI directory receive a 404 response. */
 export function servePageFiles(staticDirectory: string): void {
   protocol.handle('file', async (request) => {
     const address = new URL(request.url)

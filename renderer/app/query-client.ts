@@ -5,8 +5,8 @@ const MAX_RETRIES = 2
 
 /**
  * Creates the TanStack Query client that caches all data from the back end. It retries a failed query if the error is
- * retriable, but never retries a mutation. Timeouts are not retried either: the back end has already retried, and the
- * user is waiting.
+ * retriable, except after a timeout: the back end has already retried, and the user is waiting. It never retries a
+ * mutation.
  */
 export function createQueryClient(): QueryClient {
   return new QueryClient({

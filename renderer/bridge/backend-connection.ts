@@ -1,6 +1,6 @@
 /**
- * Connects the UI to its back end. When the connection closes, it reconnects with exponential backoff. While it
- * reconnects, the store still holds the closed client, so that pages continue to show their data.
+ * Connects the UI to its back end. Reconnects with exponential backoff when the connection closes. Until a reconnect
+ * succeeds, the store keeps the closed client, so that pages continue to show their data.
  */
 import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'

@@ -32,8 +32,8 @@ export interface StreamOptions {
 }
 
 /**
- * A function that opens a stream. Memoize it with `useCallback`, because passing a different function opens a new
- * stream, and clears the buffer if `capacity` is greater than 1.
+ * A function that opens a stream. Memoize it with `useCallback`: when the function changes, the hook opens a new
+ * stream. If `capacity` is greater than 1, the hook also clears the buffer.
  */
 export type OpenStream<T> = (signal: AbortSignal) => AsyncIterable<T>
 

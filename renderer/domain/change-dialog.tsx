@@ -13,8 +13,8 @@ export interface ChangeDialogProps {
   /** The changes to apply. Empty while the user has not changed anything. */
   readonly changes: readonly ClusterChange[]
   /**
-   * A validation error. It prevents the user from applying the changes, and is shown after the first attempt to apply
-   * them.
+   * A validation error. While it is set, the user cannot apply the changes. The dialog shows it only after the user
+   * first tries to confirm.
    */
   readonly problem?: string | null
   readonly children: ReactNode

@@ -1,11 +1,14 @@
 /**
- * Parses the text that the user enters in the filter box of a list. A row must contain every word, and must not contain
- * a word that has the prefix `-`. Quotes group a phrase: `"two words"`. Each list also defines keywords and operators
- * such as `size:>10MB`.
+ * Parses the text that the user enters in the filter box of a list. A row must contain every word of the filter, but
+ * `-word` excludes the rows that contain `word`. Quotes group a phrase: `"two words"`. Each list also defines keywords
+ * and operators such as `size:>10MB`.
  */
 import { parseBytes } from '../lib/format-bytes.ts'
 
-/** The result of parsing one filter token (a word, keyword or operator): either a row predicate or an error message. */
+/**
+ * The result of parsing one filter token (a word, keyword or operator): a row predicate or an error message. An
+ * incomplete token has neither.
+ */
 export interface FilterCondition<Row> {
   readonly test?: (row: Row) => boolean
   /**

@@ -195,8 +195,7 @@ export interface ConditionCountsProps {
 }
 
 /**
- * Shown when no row matches all conditions. Shows how many rows match each condition, with a button to remove the
- * condition.
+ * Shown when no row matches all conditions. Lists each condition with its number of matching rows and a Remove button.
  */
 export function ConditionCounts({ value, onChange, countMatchingRows }: ConditionCountsProps) {
   const words = tokenizeFilter(value)

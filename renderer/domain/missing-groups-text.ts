@@ -12,8 +12,8 @@ export function missingGroupsText(unreachableBrokerIds: readonly number[]): stri
 }
 
 /**
- * Returns text such as `8 groups`. If groups may be missing, returns `≥ 8 groups`, or `no group known` for a count of
- * 0.
+ * Returns text such as `8 groups`. If groups may be missing, returns `≥ 8 groups` (or `no group known` if the count is
+ * 0).
  */
 export function groupCountText(count: number, isPartial: boolean, noun = 'group'): string {
   if (!isPartial) return plural(count, noun)

@@ -69,8 +69,8 @@ function consequenceText(action: ActionWithConfirmation, { role }: LocalNode): s
 }
 
 /**
- * Returns a function that builds the action menu of a node, and the dialog that a menu entry has opened. The caller
- * must render `dialog`.
+ * Returns `menuEntriesOf`, which builds the action menu of a node, and `dialog`, which the caller must render. The
+ * fault entries of the menu open `dialog`.
  */
 export function useNodeActions(): {
   readonly menuEntriesOf: (node: LocalNode) => readonly MenuEntry[]

@@ -21,7 +21,7 @@ interface FaultDialogState {
 const DEFAULT_LATENCY_MS = 200
 
 /**
- * Returns a function that builds the fault menu entries of a node, and the dialog that a menu entry has opened. The
+ * Returns `menuEntriesOf`, which builds the fault menu entries of a node, and `dialog`, which these entries open. The
  * caller must render `dialog`.
  */
 export function useNodeFaults(status: LocalClusterStatus | undefined): {

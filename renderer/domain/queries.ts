@@ -1,6 +1,6 @@
 /**
- * Queries that several features use. Features share the cached results, so they always show the same values. Each query
- * key starts with the connection id, so that all cached data of a connection can be invalidated at once.
+ * Queries that several features use. Features share the cached results, so they always show the same values. The keys
+ * of all queries for a connection start with `connectionKey`, so that they can be invalidated at once.
  */
 import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'

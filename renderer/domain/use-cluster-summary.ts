@@ -15,8 +15,8 @@ const UNFENCED_INTERVAL_MS = 300
 
 /**
  * Returns the brokers of the current connection and refreshes them periodically. In the local cluster, the process
- * supervisor detects immediately that a broker is down. The controller notices only after the session timeout, so this
- * hook marks such brokers as down in the meantime.
+ * supervisor detects immediately that a broker is down. The controller fences the broker only after the session
+ * timeout. Until then, this hook marks the broker as fenced.
  */
 export function useClusterSummary() {
   const client = useClient()

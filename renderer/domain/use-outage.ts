@@ -5,7 +5,7 @@ import { useLocalCluster } from './local-cluster-context.tsx'
 
 /** A period in which the current cluster is unreachable. */
 export interface Outage {
-  /** True if this is the local cluster and no broker runs. The user can then start the cluster. */
+  /** True if this is the local cluster and no broker is running. The user can then start the cluster. */
   readonly isStopped: boolean
   /** Start of the outage in Unix ms; null if the cluster never responded. */
   readonly sinceMs: number | null
@@ -14,7 +14,7 @@ export interface Outage {
   readonly nextCheckMs: number | null
 }
 
-/** Returns true if no broker runs: the cluster was stopped, failed to start, or all its brokers stopped. */
+/** Returns true if no broker is running: the cluster was stopped, failed to start, or all its brokers stopped. */
 export function isStopped({ state, nodes }: Pick<LocalClusterStatus, 'state' | 'nodes'>): boolean {
   const brokers = nodes.filter(({ role }) => role !== 'controller')
   const haveAllStopped =

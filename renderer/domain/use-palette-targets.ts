@@ -19,7 +19,7 @@ export interface PaletteTargetSource<T> {
 
 /**
  * Returns the topics, groups or brokers of all connected clusters for the command palette, starting with the current
- * cluster. Does not connect to any other cluster. Pass the same `source` object on every render.
+ * cluster. Does not connect to disconnected clusters. Pass the same `source` object on every render.
  */
 export function usePaletteTargetsOf<T>(source: PaletteTargetSource<T>): readonly PaletteTarget[] {
   const client = useClient()

@@ -1,6 +1,6 @@
 /**
  * Subsequence matching for names: `ordv2` finds `orders.v2`. Exact matches have the highest score, then prefixes,
- * then matches at the start of a word. No memory is allocated for a name that does not match. A search in 10,000 names
+ * then matches at the start of a word. Match positions are computed only for names that match. A search in 10,000 names
  * takes a few milliseconds.
  */
 export interface FuzzyMatch {

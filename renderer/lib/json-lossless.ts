@@ -1,6 +1,6 @@
 /**
  * Parses and formats JSON without changing values: `12345678901234567890` and `1.0` keep their source text. Key order
- * is preserved, and so are duplicate keys. Numbers are never parsed with JSON.parse.
+ * and duplicate keys are preserved. Numbers are never parsed with JSON.parse.
  */
 export type JsonNode =
   | { readonly type: 'object'; readonly entries: readonly JsonEntry[]; readonly span: Span }

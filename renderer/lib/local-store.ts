@@ -119,7 +119,7 @@ if (typeof window !== 'undefined') {
   })
 }
 
-/** A parser to pass to `readStored`, like the other `as…` functions below. Returns null for a value of another type. */
+/** The `as…` functions are parsers for `readStored`. Each returns null if the value has the wrong type. */
 export function asNumber(value: unknown): number | null {
   return typeof value === 'number' && Number.isFinite(value) ? value : null
 }

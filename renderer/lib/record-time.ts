@@ -1,6 +1,6 @@
 /**
- * The timestamp of a record. Kafka expects milliseconds since 1970 but accepts any 64-bit integer. Values that are not
- * safe integers are strings of decimal digits.
+ * The timestamp of a record. Kafka expects milliseconds since 1970 but accepts any 64-bit integer. Values outside
+ * JavaScript's safe integer range are represented as decimal strings.
  */
 export type RecordTime = number | string
 

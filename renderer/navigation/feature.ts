@@ -9,8 +9,8 @@ export interface FeaturePage {
   readonly title: (params: PageParams) => string
   readonly icon: ReactNode
   /**
-   * True for the detail page of a resource, such as a topic or a group. Such a page opens in a preview tab. The next
-   * detail page replaces the preview tab, unless the user chooses "Keep open".
+   * True for the detail page of a resource, such as a topic or a group. A detail page opens in a preview tab. Opening
+   * another detail page replaces that tab, unless the user has chosen "Keep open".
    */
   readonly isDetailPage?: boolean
 }
@@ -50,7 +50,7 @@ export interface Command {
   readonly run: (() => void) | ResourceChoice
 }
 
-/** Asks the user to pick the resource that an action applies to, such as the topic for “Produce to topic…”. */
+/** Asks the user to select the resource that an action applies to, such as the topic for “Produce to topic…”. */
 export interface ResourceChoice {
   /** The `PaletteTarget.kind` to choose from, such as `Topic`. Only targets of the current connection are offered. */
   readonly kind: string

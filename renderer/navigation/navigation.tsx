@@ -72,8 +72,8 @@ export function useOpenPage(): OpenPage {
 }
 
 /**
- * Like `useOpenPage`. However, if the target has no search parameters and is already open in a tab, that tab keeps its
- * current search parameters.
+ * Like `useOpenPage`, but a page that is already open in a tab keeps its search parameters, unless the target has its
+ * own.
  */
 export function useSwitchToPage(): (target: Target) => void {
   const navigate = useNavigate()
@@ -127,8 +127,8 @@ export interface PageLinkProps extends Omit<ComponentPropsWithRef<'a'>, 'href'> 
 }
 
 /**
- * A link to a page. Ctrl-click, Cmd-click and middle click open the page in a background tab. Inside a table, the link
- * is not in the keyboard tab order.
+ * A link to a page. Ctrl-click, Cmd-click and middle click open the page in a background tab. Inside a table, the Tab
+ * key skips the link.
  */
 export function PageLink({ to, keepsTabState = false, onClick, ...rest }: PageLinkProps) {
   const router = useRouter()

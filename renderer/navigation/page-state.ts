@@ -73,7 +73,7 @@ export function storePageState(path: string, name: string, value: unknown): void
   writeStored(storageKeyOf(path), { ...storedValues, [name]: value })
 }
 
-/** Like `onTabClosed`, but `listener` can still read the state of the tab. */
+/** Calls `listener` when a tab closes, before the state of the tab is removed. */
 export function beforePageStateRemoved(listener: (path: string) => void): void {
   removalListeners.add(listener)
 }

@@ -1,6 +1,6 @@
 /**
- * The URLs of pages, and functions that create links to them. A page that only one feature links to is not listed here;
- * that feature defines its `PageRoute`.
+ * The URLs of pages, and functions that create links to them. If only one feature links to a page, that feature defines
+ * the page's `PageRoute` itself.
  */
 
 /** The URL of a page. */

@@ -20,8 +20,8 @@ export const MAX_TABS = 24
 
 /**
  * Returns the tab list after the user navigates to `tab`. If a tab with the same path is open, its URL is updated.
- * Otherwise the new tab replaces the preview tab (if it is a preview itself), or is inserted after the tab at
- * `afterPath`.
+ * Otherwise the new tab is inserted after the tab at `afterPath`. However, a new preview tab replaces an existing
+ * preview tab.
  */
 export function visitTab(tabs: TabList, tab: OpenTab, afterPath: string | null): TabList {
   const index = tabs.findIndex(({ path }) => path === tab.path)
@@ -44,7 +44,7 @@ export function keepTab(tabs: TabList, path: string): TabList {
 
 export interface CloseTabResult {
   readonly tabs: TabList
-  /** The tab to show next; null if the last tab was closed. */
+  /** The tab to show next; null if no tabs remain. */
   readonly nextTab: OpenTab | null
 }
 

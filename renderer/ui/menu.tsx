@@ -46,8 +46,7 @@ export interface ContextMenuProps {
 }
 
 /**
- * A context menu that opens at the position `at`. To close the menu, pass null for `at` instead of unmounting the
- * component.
+ * A context menu that opens at the position `at`. The menu is closed while `at` is null.
  */
 export function ContextMenu({ at, entries, label, onClose }: ContextMenuProps) {
   if (at === null) return null

@@ -7,8 +7,8 @@ import { Button } from './button.tsx'
 const MAX_FILE_BYTES = 4 * 1024 * 1024
 
 /**
- * A button that lets the user select a text file and reads it. Shows the file name, or the reason why the file cannot
- * be read.
+ * A button that opens a file picker and reads the selected text file. Shows the file name, or the reason why the file
+ * cannot be read.
  */
 export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => void }) {
   const [status, setStatus] = useState('')

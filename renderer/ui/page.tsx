@@ -4,7 +4,7 @@ import { StaleContext } from './stale-context.ts'
 import { useIsOutdated } from './use-is-outdated.ts'
 import './page.css'
 
-/** Data that is older than this is stale. The value is three times the interval at which lists are refreshed. */
+/** Data that is older than this is stale. The value is three times the refresh interval of the lists. */
 const STALE_AFTER_MS = 15_000
 
 export interface PageProps {

@@ -20,8 +20,7 @@ export interface RatioBarProps {
 }
 
 /**
- * A small bar that visualizes the number next to it. The bar is hidden from screen readers, because they read the
- * number.
+ * A small bar that visualizes the number next to it. Screen readers skip the bar and read only the number.
  */
 export function RatioBar({ ratio, color, markerRatio, title }: RatioBarProps) {
   const width = `${Math.min(1, Math.max(0, ratio)) * 100}%`

@@ -49,7 +49,10 @@ interface SaveOptions {
 
 const USER_EVENTS = ['wheel', 'pointerdown', 'keydown'] as const
 
-/** Saves the position when scrolling has stopped and when the page closes. Returns a function that stops saving. */
+/**
+ * Saves the position after scrolling stops, and before the window closes or reloads. Returns a function that stops
+ * saving.
+ */
 function trackScrollPosition(
   scroller: HTMLElement,
   { isRestorePending, onUserInput, save }: SaveOptions,

@@ -73,7 +73,7 @@ export function StatusBarText({ children }: { readonly children: ReactNode }) {
   return element === null ? null : createPortal(children, element)
 }
 
-/** Ref callbacks with which the app shell registers the portal target elements. */
+/** The app shell uses these ref callbacks to register the portal targets. */
 export const slotRefs = {
   inspector: (element: HTMLElement | null) => inspectorElement.set(element),
   status: (element: HTMLElement | null) => statusElement.set(element),

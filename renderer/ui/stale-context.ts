@@ -3,5 +3,5 @@ import { createContext } from 'react'
 /** True if the data is outdated. `StateDot` then shows all states as unknown. */
 export const StaleContext = createContext(false)
 
-/** True while a banner reports that the cluster or Loupe does not respond. */
+/** True while a banner reports that the cluster or Loupe's back end is not responding. */
 export const OutageContext = createContext(false)

@@ -4,7 +4,7 @@ import { PopoverContext } from './popover-context.ts'
 import './field.css'
 
 /**
- * Maximum number of suggestions in the dropdown. There is a limit because rendering thousands of suggestions would
+ * Maximum number of suggestions in the dropdown. Rendering thousands of suggestions would
  * block the UI.
  */
 const MAX_SHOWN_SUGGESTIONS = 50
@@ -22,7 +22,7 @@ export interface SuggestFieldProps {
   readonly autoFocus?: boolean
 }
 
-/** A monospaced text field, for example for a topic name, that shows suggestions while the user types. */
+/** A monospaced text field that shows suggestions, such as topic names, while the user types. */
 export function SuggestField(props: SuggestFieldProps) {
   const { value, onChange, suggestions, label, ariaLabel, help, placeholder, width, autoFocus } = props
   const isInPopover = useContext(PopoverContext)

@@ -16,7 +16,10 @@ export interface VirtualListProps<T> {
 /** Number of rows that are rendered above and below the visible rows. */
 const OVERSCAN_ROWS = 10
 
-/** A list that renders only the visible rows, for logs and long texts. All rows have the same height. Use `DataTable` for tables. */
+/**
+ * A list for logs and long texts. It renders only the visible rows. All rows have the same height. Use `DataTable` for
+ * tables.
+ */
 export function VirtualList<T>(props: VirtualListProps<T>) {
   const { label, items, rowHeight, keyOf, render, isFollowing = false, onFollowChange, className } = props
   const scroller = useRef<HTMLDivElement>(null)

@@ -69,8 +69,8 @@ export interface Demo {
 }
 
 /**
- * The replication factor of the demo topics, if there are enough brokers. Replicas let the demo survive a broker
- * failure.
+ * The replication factor of the demo topics. A cluster with fewer brokers gets one replica per broker. Replicas let the
+ * demo survive a broker failure.
  */
 const MAX_REPLICATION_FACTOR = 3
 

@@ -65,8 +65,8 @@ export const CUSTOMER_COUNT = 400
 const BASE_ORDER_ID = 9_007_199_254_740_993n
 
 /**
- * The first order id of a run is `BASE_ORDER_ID` plus the start time multiplied by this factor, so that a restarted
- * demo uses higher ids than the previous run.
+ * The first order id of a run is `BASE_ORDER_ID + startTimeMs * ORDER_IDS_PER_MS`, so a restarted demo uses higher ids
+ * than the previous run.
  */
 const ORDER_IDS_PER_MS = 1_000n
 
@@ -113,8 +113,8 @@ export class Shop {
   }
 
   /**
-   * Returns an order, its payment and, if the payment was approved, its shipment. For one in forty orders, it also
-   * returns a record for the dead-letter topic.
+   * Returns an order, its payment and, if the payment was approved, its shipment. For about one in forty orders, it
+   * also returns a record for the dead-letter topic.
    */
   purchase(nowMs: number): ShopRecord[] {
     const orderId = this.#nextOrderId++

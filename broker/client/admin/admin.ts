@@ -1,7 +1,8 @@
 /**
  * Administration of a cluster. Every method accepts `CallOptions`. Requests are sent to the current leader,
- * coordinator or controller. If the operation fails for a single topic, partition or group, its result has an `error`.
- * A method rejects only when the whole request fails.
+ * coordinator or controller. If the operation fails for a single topic, partition or group, the result for that item
+ * has an `error`. A method rejects with KafkaError if the whole request fails, or if it has no per-item results and its
+ * operation fails.
  */
 import type { Int64 } from '../../base/int64.ts'
 import type { Acl } from '../../security/acl.ts'
@@ -20,7 +21,7 @@ import type {
 export interface Admin {
   describeCluster(options?: CallOptions): Promise<ClusterDescription>
   /**
-   * Requests the metadata of all topics and all brokers, including fenced brokers, from `broker`. Does not retry, and
+   * Asks `broker` for the metadata of all topics and all brokers, including fenced brokers. Does not retry, and
    * bypasses the metadata cache. Use it for frequent health checks, which must fail fast if the broker is down.
    */
   describePlacement(options: CallOptions & { readonly broker: number | 'any' }): Promise<ClusterPlacement>
@@ -44,12 +45,12 @@ export interface Admin {
   listReassignments(options?: CallOptions): Promise<readonly OngoingReassignment[]>
   /**
    * Returns the node id of the active controller, or null if there is none. In KRaft, this is the leader of
-   * the metadata quorum, which is not necessarily a broker. With ZooKeeper, it is a broker. Rejects with KafkaError.
+   * the metadata quorum, which is not necessarily a broker. With ZooKeeper, it is a broker.
    */
   findController(options?: CallOptions): Promise<number | null>
   /** Describes the metadata quorum and the feature levels. Rejects with UNSUPPORTED_VERSION before Kafka 3.0. */
   describeQuorum(options?: CallOptions): Promise<QuorumDescription>
-  /** Removes the registration of a broker that has been shut down permanently. Rejects with KafkaError. */
+  /** Removes the registration of a broker that has been shut down permanently. */
   unregisterBroker(brokerId: number, options?: CallOptions): Promise<void>
   /** Lists the transactions of all coordinators. */
   listTransactions(options?: CallOptions): Promise<TransactionListing>
@@ -59,8 +60,7 @@ export interface Admin {
     options?: CallOptions,
   ): Promise<readonly PartitionProducers[]>
   /**
-   * Aborts a hanging transaction in one partition. The request bypasses the transaction coordinator. Rejects with
-   * KafkaError.
+   * Aborts a hanging transaction in one partition. The request bypasses the transaction coordinator.
    */
   abortTransaction(transaction: HangingTransaction, options?: CallOptions): Promise<void>
   /** Returns all ACLs. Rejects with SECURITY_DISABLED if the cluster has no authorizer. */
@@ -81,12 +81,12 @@ export interface Admin {
   alterQuota(change: QuotaChange, options?: CallOptions): Promise<void>
   /** Returns the users with SCRAM credentials. Rejects with UNSUPPORTED_VERSION before Kafka 2.7. */
   listScramUsers(options?: CallOptions): Promise<readonly ScramUser[]>
-  /** Sets a password for one mechanism. Creates the user if it does not exist. Rejects with KafkaError. */
+  /** Sets a password for one mechanism. Creates the user if it does not exist. */
   setScramPassword(
     credential: { readonly user: string; readonly mechanism: ScramName; readonly password: string },
     options?: CallOptions,
   ): Promise<void>
-  /** Rejects with RESOURCE_NOT_FOUND if the user has no password for this mechanism. */
+  /** Deletes the user's password for one mechanism. Rejects with RESOURCE_NOT_FOUND if there is none. */
   deleteScramCredential(
     credential: { readonly user: string; readonly mechanism: ScramName },
     options?: CallOptions,
@@ -96,7 +96,7 @@ export interface Admin {
     options?: CallOptions & { readonly validateOnly?: boolean },
   ): Promise<readonly CreatedTopic[]>
   deleteTopics(names: readonly string[], options?: CallOptions): Promise<readonly NamedOutcome[]>
-  /** Increases the partition count of a topic to `totalCount`. Rejects with KafkaError. */
+  /** Increases the partition count of a topic to `totalCount`. */
   createPartitions(name: string, totalCount: number, options?: CallOptions): Promise<void>
   /** Deletes the records before `offset`; -1 deletes all records up to the high watermark. */
   deleteRecords(
@@ -110,7 +110,7 @@ export interface Admin {
   ): Promise<readonly ResourceConfigs[]>
   /**
    * Changes individual configs. Brokers before Kafka 2.3 lack IncrementalAlterConfigs, so the client reads the current
-   * configs, applies the changes, and writes the result with AlterConfigs. Rejects with KafkaError. With
+   * configs, applies the changes, and writes the result with AlterConfigs. With
    * `validateOnly`, the broker checks the changes without making them.
    */
   alterConfigs(
@@ -123,14 +123,15 @@ export interface Admin {
     queries: readonly OffsetQuery[],
     options?: CallOptions & { readonly isolation?: Isolation },
   ): Promise<readonly OffsetResult[]>
-  /** Returns the replica sizes on each broker, for `partitions` or by default for all partitions. */
+  /** Returns the replica sizes on each broker. `partitions` defaults to all partitions. */
   describeLogDirs(
     brokerIds: readonly number[],
     options?: CallOptions & { readonly partitions?: readonly TopicPartition[] },
   ): Promise<readonly BrokerLogDirs[]>
   listGroups(options?: CallOptions): Promise<GroupListing>
   /**
-   * Describes classic, consumer and share groups. Groups of any other type have the error UNSUPPORTED_VERSION.
+   * Describes classic, consumer and share groups. For any other group type, the result has the error
+   * UNSUPPORTED_VERSION.
    */
   describeGroups(groupIds: readonly string[], options?: CallOptions): Promise<readonly GroupDescription[]>
   /** Returns the committed offsets of groups. For share groups, use `listShareGroupOffsets`. */
@@ -169,7 +170,7 @@ export interface Admin {
     options?: CallOptions,
   ): Promise<readonly NamedOutcome[]>
   /**
-   * Removes one member from a classic group. Rejects with the error that the broker returns for this member.
+   * Removes one member from a classic group. If the broker returns an error for this member, rejects with that error.
    * If the consumer is still running, it rejoins the group.
    */
   removeGroupMember(
@@ -192,7 +193,7 @@ export interface ScramUser {
 /** The cluster and its brokers. */
 export interface ClusterDescription {
   readonly clusterId: string | null
-  /** `isFenced` is false if the broker does not report it (before Kafka 4.0). */
+  /** `isFenced` is always false before Kafka 4.0, where brokers do not report fencing. */
   readonly brokers: readonly (BrokerAddress & { readonly isFenced: boolean })[]
   /** Finalized feature levels; empty before Kafka 2.7. */
   readonly features: ReadonlyMap<string, number>
@@ -319,7 +320,9 @@ export interface TopicToCreate {
   readonly assignments?: readonly { readonly partition: number; readonly brokerIds: readonly number[] }[]
 }
 
-/** The result of creating one topic. `topicId` is null on failure and if the broker does not support topic ids. */
+/**
+ * The result of creating one topic. `topicId` is null if the creation failed or the broker does not support topic ids.
+ */
 export interface CreatedTopic {
   readonly name: string
   readonly topicId: string | null
@@ -457,7 +460,7 @@ export interface GroupMemberDescription {
   readonly instanceId: string | null
   readonly clientId: string
   readonly clientHost: string
-  /** Empty during a rebalance, and if the members are not consumers, for example in Kafka Connect. */
+  /** Empty during a rebalance. Also empty if the members are not consumers, for example in Kafka Connect. */
   readonly assignment: GroupAssignment
   /** Null in classic groups. */
   readonly modern: ModernMemberDescription | null
@@ -473,10 +476,11 @@ export type GroupAssignment = readonly { readonly topic: string; readonly partit
 export interface ModernMemberDescription {
   /** -2 if the member is static and has left the group temporarily. */
   readonly memberEpoch: number
-  /** The target assignment. `assignment` contains the current assignment. In share groups, both are equal. */
+  /** The assignment that the member is converging to. In share groups, it equals the current `assignment`. */
   readonly targetAssignment: GroupAssignment
   /**
-   * True if the member uses the classic protocol; false if the broker does not report it (before Kafka 4.0).
+   * True if the member uses the classic protocol. Always false before Kafka 4.0, where brokers do not report the
+   * protocol.
    */
   readonly isClassic: boolean
   readonly subscribedTopics: readonly string[]

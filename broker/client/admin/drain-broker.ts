@@ -76,9 +76,9 @@ export async function drainBroker(
 }
 
 /**
- * Checks whether a broker can be drained now. Rejects with KafkaError:
- * INVALID_REPLICATION_FACTOR if a replica cannot be moved to any other broker, or NOT_ENOUGH_REPLICAS if the broker is
- * down and has the only in-sync replica of a partition.
+ * Resolves if the broker can be drained now. Rejects with INVALID_REPLICATION_FACTOR if a replica cannot be moved to
+ * any other broker. Rejects with NOT_ENOUGH_REPLICAS if the broker is down and has the only in-sync replica of a
+ * partition.
  */
 export async function checkDrain(
   admin: Admin,
@@ -152,10 +152,10 @@ export function replicaCountOf({ topics }: ClusterPlacement, nodeId: number): nu
 }
 
 /**
- * Selects a target broker for each replica on broker `nodeId`. The target must not have a replica of the partition yet.
- * Prefers racks that have no replica of the partition, then the broker with the fewest replicas. Replicas on other
- * brokers do not move. Skips the partitions in `reassigningPartitions`.
- * @throws KafkaError INVALID_REPLICATION_FACTOR if every other broker already has a replica of a partition.
+ * Selects a target broker for each replica on broker `nodeId`. The target is an unfenced broker that has no replica of
+ * the partition. Prefers racks that have no replica of the partition, then the broker with the fewest replicas.
+ * Replicas on other brokers do not move. Skips the partitions in `reassigningPartitions`.
+ * @throws KafkaError INVALID_REPLICATION_FACTOR if every other unfenced broker already has a replica of a partition.
  */
 export function planMoves(
   { brokers, topics }: ClusterPlacement,

@@ -78,7 +78,7 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
   }
 }
 
-/** Returns one result per group, in the requested order, for all group types. */
+/** Describes classic, consumer and share groups. Returns one result per group, in the requested order. */
 export async function describeGroups(
   core: ClientCore,
   groupIds: readonly string[],
@@ -169,8 +169,8 @@ async function describeConsumerGroups(
 }
 
 /**
- * Returns an UNSUPPORTED_VERSION error for each group that appears in ListGroups but has a type that the client cannot
- * describe on this broker.
+ * Returns an UNSUPPORTED_VERSION error for each of `groupIds` that ListGroups reports as a non-classic group. Pass only
+ * the groups that no describe request found.
  */
 async function errorsForUnsupportedGroups(
   core: ClientCore,
@@ -300,7 +300,7 @@ function toGroupAssignment({ topicPartitions }: ConsumerGroupDescribeResponseAss
   return topicPartitions.map(({ topicName, partitions }) => ({ topic: topicName, partitions }))
 }
 
-/** Decodes the assignment of a member; empty if the bytes are not a ConsumerProtocolAssignment. */
+/** Decodes the assignment of a member. Returns an empty list if the bytes are not a ConsumerProtocolAssignment. */
 function decodeMemberAssignment(bytes: Buffer): GroupMemberDescription['assignment'] {
   if (bytes.length === 0) return []
   try {

@@ -10,7 +10,7 @@ import type { OffsetQuery, OffsetResult } from './admin.ts'
 
 /** This timestamp requests the log start offset. */
 export const EARLIEST_TIMESTAMP = -2
-/** This timestamp requests the log end offset. */
+/** This timestamp requests the high watermark, or the last stable offset with `readCommitted`. */
 export const LATEST_TIMESTAMP = -1
 /** This timestamp requests the record with the highest timestamp (Kafka 3.0 and later). */
 const MAX_TIMESTAMP = -3

@@ -16,8 +16,8 @@ const FIRST_VERSION_WITH_SOFTWARE_NAME = 3
 const METADATA_TOPIC = '__cluster_metadata'
 
 /**
- * Returns the quorum leader and the replication progress of all voters and observers. Rejects with KafkaError
- * UNSUPPORTED_VERSION before Kafka 3.0.
+ * Returns the quorum leader and the replication progress of all voters and observers. Rejects with UNSUPPORTED_VERSION
+ * before Kafka 3.0.
  */
 export function describeQuorum(core: ClientCore, scope: CallScope): Promise<QuorumDescription> {
   return withRetries(core.runtime, scope, {
@@ -76,7 +76,7 @@ async function requestQuorum(core: ClientCore, scope: CallScope) {
 }
 
 /**
- * Fetches the feature levels with a new ApiVersions request, because they might have changed since the
+ * Sends a new ApiVersions request, because the feature levels might have changed since the
  * connection was opened.
  */
 async function fetchFeatures(core: ClientCore, scope: CallScope): Promise<FeatureDescription[]> {
@@ -100,8 +100,8 @@ async function fetchFeatures(core: ClientCore, scope: CallScope): Promise<Featur
 }
 
 /**
- * Removes the registration of a broker that has been shut down permanently. Rejects with KafkaError, for example
- * BROKER_ID_NOT_REGISTERED.
+ * Removes the registration of a broker that has been shut down permanently. On failure, rejects with a KafkaError, for
+ * example BROKER_ID_NOT_REGISTERED.
  */
 export function unregisterBroker(core: ClientCore, brokerId: number, scope: CallScope): Promise<void> {
   return withRetries(core.runtime, scope, {

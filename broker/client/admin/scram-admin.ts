@@ -32,7 +32,7 @@ export function listScramUsers(core: ClientCore, scope: CallScope): Promise<Scra
   })
 }
 
-/** Sets a user's password for one SCRAM mechanism. Only a salted hash of the password is sent to the broker. */
+/** Sets a user's password for one SCRAM mechanism. The broker receives a salted hash, never the password. */
 export async function setScramPassword(
   core: ClientCore,
   credential: { readonly user: string; readonly mechanism: ScramName; readonly password: string },
@@ -46,7 +46,9 @@ export async function setScramPassword(
   })
 }
 
-/** Removes a user's password for one SCRAM mechanism (AlterUserScramCredentials). Rejects with KafkaError. */
+/**
+ * Removes a user's password for one SCRAM mechanism (AlterUserScramCredentials). On failure, rejects with KafkaError.
+ */
 export function deleteScramCredential(
   core: ClientCore,
   { user, mechanism }: { readonly user: string; readonly mechanism: ScramName },

@@ -26,7 +26,7 @@ import type {
 const SHARE_PROTOCOL = 'share'
 
 /**
- * Describes groups on one coordinator, and skips those that are not share groups. Rejects with KafkaError
+ * Describes share groups on one coordinator. Skips ids that do not belong to a share group. Rejects with
  * UNSUPPORTED_VERSION before Kafka 4.1.
  */
 export async function describeShareGroups(

@@ -90,7 +90,7 @@ export async function deleteTopics(
   return names.map((name) => ({ name, error: outcomes.get(name) ?? null }))
 }
 
-/** Adds partitions to a topic. Rejects with the KafkaError of the controller. */
+/** Adds partitions to a topic. Rejects with a KafkaError if the controller returns an error. */
 export async function createPartitions(
   core: ClientCore,
   topic: { readonly name: string; readonly totalCount: number },
@@ -180,8 +180,8 @@ function brokerTimeoutMs(core: ClientCore, scope: CallScope): number {
 }
 
 /**
- * Sends `items` to the controller. Retries the items that a node rejected because it is not the controller.
- * Does not retry after a lost response, because the controller might have completed the request, and a retry would then
+ * Sends `items` to the controller. Retries the items that fail with NOT_CONTROLLER, and retries if the controller is
+ * unreachable. Does not retry after a lost response: the controller might have completed the request, so a retry could
  * fail, for example with TOPIC_ALREADY_EXISTS.
  */
 async function sendToController<Item extends { readonly name: string }>(

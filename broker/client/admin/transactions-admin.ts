@@ -127,8 +127,8 @@ export async function describeProducers(
 }
 
 /**
- * Sends an abort marker directly to the partition leader, bypassing the transaction coordinator. Rejects with
- * KafkaError.
+ * Sends an abort marker directly to the partition leader, bypassing the transaction coordinator. On failure, rejects
+ * with KafkaError.
  */
 export async function abortTransaction(
   core: ClientCore,

@@ -1,8 +1,8 @@
 import { type Assignor, compareMembers } from './assignor.ts'
 
 /**
- * For each topic, assigns a range of consecutive partitions to each subscribed member. If the division leaves a
- * remainder of N partitions, the first N members receive one additional partition each.
+ * For each topic, assigns a range of consecutive partitions to each subscribed member. If the partitions do not divide
+ * evenly, the first members each receive one extra partition.
  */
 export const rangeAssignor: Assignor = {
   name: 'range',

@@ -20,8 +20,8 @@ export interface CommittingMember {
 }
 
 /**
- * Commits offsets at the current coordinator. `member` is null if the client is not a member of the group. Returns
- * one result per partition; rejects if no coordinator can be reached.
+ * Sends OffsetCommit to the current group coordinator. `member` is null if the client is not a member of the group.
+ * Returns one result per partition; rejects if no coordinator can be reached.
  */
 export function commitOffsets(
   core: ClientCore,

@@ -59,7 +59,7 @@ export class ConsumerReader {
     this.#recordReader.sendFetches()
   }
 
-  /** Returns at most `limit` fetched records. @throws KafkaError for errors that the caller must handle. */
+  /** Returns at most `limit` fetched records. If there are no records, throws the stored read error, if any. */
   takeRecords(limit: number): ConsumerRecord[] {
     const records: ConsumerRecord[] = []
     const { all } = this.partitions

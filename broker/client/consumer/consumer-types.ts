@@ -14,7 +14,7 @@ export interface ConsumerOptions {
   readonly groupInstanceId?: string
   /**
    * The start position if there is no committed offset, or if the current offset is out of range. Default:
-   * 'latest'. With 'none', `poll` rejects with OFFSET_OUT_OF_RANGE.
+   * 'latest'. With 'none', `poll` rejects with OFFSET_OUT_OF_RANGE in both cases.
    */
   readonly autoOffsetReset?: 'earliest' | 'latest' | 'none'
   /** Time without heartbeats after which the coordinator removes the member; default 45,000 ms. */
@@ -38,7 +38,7 @@ export interface ConsumerOptions {
 
 /**
  * A record with its partition. Key, value and header values are slices of the fetch response. Copy them before you
- * store them; otherwise the whole response stays in memory.
+ * store them, because a slice keeps the whole response in memory.
  */
 export interface ConsumerRecord extends KafkaRecord, TopicPartition {
   /** -1 if unknown. */
@@ -67,7 +67,9 @@ export interface Consumer {
     offsets?: readonly (TopicPartition & { readonly offset: number; readonly metadata?: string })[],
     options?: CallOptions,
   ): Promise<void>
-  /** Offset of the next record that `poll` returns; null if unknown or not assigned. */
+  /**
+   * Offset of the next record that `poll` returns; null if the position is unknown or the partition is not assigned.
+   */
   position(topic: string, partition: number): number | null
   /** @throws KafkaError UNKNOWN_TOPIC_OR_PARTITION if the partition is not assigned. */
   seek(topic: string, partition: number, offset: number): void

@@ -31,8 +31,8 @@ export interface PositionOptions {
 }
 
 /**
- * Sets the position of every partition that has no position. Skips a partition if it is revoked or `seek` is called
- * during the lookup. If a lookup fails, rejects with the first error; positions that were found remain set.
+ * Sets the position of every partition that has no position. Skips a partition if a revocation or a `seek` changes it
+ * during the lookup. If a lookup fails, rejects with the first error, but keeps the positions that it has set.
  */
 export async function findPositions(
   core: ClientCore,

@@ -1,7 +1,7 @@
 /**
  * The membership of a consumer in a classic group. Joins the group, assigns partitions if the member is the leader,
- * sends heartbeats, and leaves the group. If the coordinator changes or restarts, or if the member is removed from the
- * group, the member joins again. This class does not handle records or positions.
+ * sends heartbeats, and leaves the group. The member rejoins during a rebalance, and when the coordinator rejects its
+ * member id or generation. This class does not handle records or positions.
  *
  * Heartbeat, JoinGroup and SyncGroup use a dedicated connection. Heartbeats pause
  * while the member joins. Source: KIP-62, KIP-345, KIP-394.
@@ -57,8 +57,8 @@ export class GroupMembership {
   #failure: KafkaError | null = null
   #cancelHeartbeat: CancelTimer = () => {}
   /**
-   * The partition counts that this member used when it computed the assignment as group leader. Null if it is not the
-   * leader.
+   * The partition counts that this member used when it computed the assignment as group leader. Null if this member is
+   * not the leader.
    */
   #partitionCountsAtAssignment: ReadonlyMap<string, number> | null = null
 
@@ -128,8 +128,8 @@ export class GroupMembership {
   }
 
   /**
-   * If this member is the group leader, triggers a rejoin when the partition count of a topic has changed since the
-   * last assignment.
+   * Requests a rejoin if a topic's partition count has changed since the last assignment. Only the group leader runs
+   * this check.
    */
   async checkPartitionCounts(): Promise<void> {
     const partitionCounts = this.#partitionCountsAtAssignment

@@ -1,7 +1,6 @@
 /**
- * Implements the consumer. All work is triggered by `poll`. The consumer joins the group, finds positions and fetches
- * records in the background, and then wakes the waiting `poll` call. Apart from fetches, at most one background task
- * runs at a time.
+ * Implements the consumer. `poll` starts background work to join the group, find positions and fetch records. That work
+ * wakes the waiting `poll` call. Apart from fetches, at most one background task runs at a time.
  */
 import { ChangeNotifier } from '../../base/change-notifier.ts'
 import { describeError } from '../../base/logger.ts'
@@ -23,7 +22,7 @@ const DEFAULT_REBALANCE_TIMEOUT_MS = 60_000
 const DEFAULT_HEARTBEAT_INTERVAL_MS = 3_000
 const DEFAULT_MAX_POLL_RECORDS = 500
 const DEFAULT_MAX_WAIT_MS = 500
-/** Timeout for the commit before partitions are revoked or the consumer leaves the group. */
+/** Timeout for the final commit, which runs before the consumer revokes its partitions or leaves the group. */
 const FINAL_COMMIT_TIMEOUT_MS = 5_000
 
 /** The implementation of `Consumer`. */
@@ -235,7 +234,10 @@ export class KafkaConsumer implements Consumer {
     return backoffEndMs
   }
 
-  /** Runs the background task. Retries after temporary errors. Any other error makes the next `poll` reject. */
+  /**
+   * Runs the background task. After a temporary error, `poll` restarts the task when the backoff ends. Any other error
+   * makes the next `poll` reject.
+   */
   #runBackgroundTask(task: () => Promise<void>): void {
     const { clock, random } = this.#core.runtime
     this.#backgroundTask = task()

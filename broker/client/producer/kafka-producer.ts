@@ -31,7 +31,7 @@ const DEFAULT_BATCH_BYTES = 64 * KIB
 const DEFAULT_MAX_BUFFERED_BYTES = 32 * MIB
 const DEFAULT_DELIVERY_TIMEOUT_MS = 120_000
 
-/** Records that were accepted between two calls of `flush`. */
+/** Tracks the records that the producer accepted between two `flush` calls. */
 interface FlushGroup {
   unfinishedCount: number
   isSealed: boolean
@@ -48,7 +48,10 @@ export class KafkaProducer implements Producer {
   readonly #batchBytes: number
   readonly #maxBufferedBytes: number
   readonly #stickyPartitionByTopic = new Map<string, number>()
-  /** Records that wait for buffer space, in order. Cancelled and timed-out records are skipped. */
+  /**
+   * Records that are waiting for buffer space, oldest first. Cancelled and timed-out records stay here until
+   * `#addWaitingRecords` drops them.
+   */
   #recordsWaitingForBuffer: PendingRecord[] = []
   readonly #unfinishedRecords = new Set<PendingRecord>()
   #bufferedBytes = 0
@@ -267,8 +270,7 @@ export class KafkaProducer implements Producer {
       return new ProducerBatch({ topic: topic.name, partition, createdAtMs, ordinal: this.#nextOrdinal })
     })
     record.cancelSendTimeout()
-    // The batch of the current sticky partition is full, so the next record without a key selects another
-    // partition.
+    // The previous batch is full, so select a new sticky partition for the next record without a key.
     if (isNewBatch && !wasQueueEmpty) this.#stickyPartitionByTopic.delete(topic.name)
     if (isNewBatch || queue.waitingBatches.at(-1)?.isSealed === true) this.#sender.wake()
   }

@@ -21,9 +21,9 @@ export class PartitionQueue {
   /** Earliest time of the next attempt to send a batch. */
   notBeforeMs = 0
   /**
-   * True after the broker has acknowledged a batch of the current producer id. Until then, only one batch may
-   * be in flight, because the broker accepts any sequence number from a new producer id, and so could not detect
-   * reordered batches.
+   * True after the broker has acknowledged a batch of the current producer id. Until then, only one batch may be in
+   * flight. The broker accepts any first sequence number from a new producer id, so it could not detect reordered
+   * batches.
    */
   hasAcknowledgedBatch = false
   #retryBatches: ProducerBatch[] = []
@@ -60,7 +60,7 @@ export class PartitionQueue {
     return !hasSpace
   }
 
-  /** Removes the first waiting batch for sending, and sets its sequence number. */
+  /** Marks the first waiting batch as in flight, and returns it. Assigns a sequence number if the batch needs one. */
   takeNextBatch(identity: ProducerIdentity | null): ProducerBatch {
     const batch = this.waitingBatches.shift()
     assert(batch !== undefined, 'a batch is waiting')
@@ -74,7 +74,7 @@ export class PartitionQueue {
     return batch
   }
 
-  /** Returns true if earlier batches are unacknowledged or wait for a retry. */
+  /** Returns true if earlier batches are unacknowledged or are waiting for a retry. */
   hasEarlierBatches(batch: ProducerBatch): boolean {
     return [...this.batchesInFlight, ...this.#retryBatches].some(({ ordinal }) => ordinal < batch.ordinal)
   }

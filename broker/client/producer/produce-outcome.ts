@@ -7,7 +7,7 @@ import type { ProducerBatch } from './producer-batch.ts'
 
 /** The next step after a failed attempt to send a batch. */
 export type NextStep = {
-  /** The broker may have appended the batch. */
+  /** True if the broker may have appended the batch. */
   readonly isOutcomeUnknown: boolean
   /**
    * True if the failure left a gap in the sequence numbers, so the producer needs a new producer id.
@@ -20,7 +20,7 @@ export type NextStep = {
 
 /** The state of the partition and the producer when the attempt failed. */
 export interface AttemptState {
-  /** Earlier batches of the partition are unacknowledged or wait for a retry. */
+  /** True if earlier batches of the partition are unacknowledged or are waiting for a retry. */
   readonly hasEarlierBatches: boolean
   readonly isIdempotent: boolean
   readonly isExpired: boolean

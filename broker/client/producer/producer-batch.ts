@@ -17,7 +17,7 @@ export interface PendingRecord {
   readonly sizeBytes: number
   /** True if the size of this record is included in the buffered bytes. */
   isBufferReserved: boolean
-  /** Called when the record was added to a batch. The timeout of `send` then no longer applies. */
+  /** Cancels the timeout of `send`. Called after the record is added to a batch. */
   readonly cancelSendTimeout: () => void
   /** Returns true if the promise of `send` is settled, for example because the call was cancelled or timed out. */
   readonly isSettled: () => boolean
@@ -112,7 +112,10 @@ export class ProducerBatch {
     this.#encodedBytes = null
   }
 
-  /** Encodes the batch and caches the result. @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE. */
+  /**
+   * Encodes the batch and caches the result. @throws KafkaError UNSUPPORTED_COMPRESSION_TYPE if the codec is not
+   * available.
+   */
   encode(compression: CompressionName): Buffer {
     assert(this.isSealed, 'only a sealed batch is encoded')
     assert(this.records.length > 0, 'a batch has records')
@@ -137,8 +140,8 @@ export class ProducerBatch {
   }
 
   /**
-   * Rejects every record with its error in `errorByIndex`, or with `error` if it has none. The keys of `errorByIndex`
-   * are record indexes within the batch.
+   * Fails every record with `error`. `errorByIndex` overrides the error for individual records, by their index in the
+   * batch.
    */
   fail(error: Error, errorByIndex?: ReadonlyMap<number, Error>): void {
     for (const [index, record] of this.records.entries()) record.complete(errorByIndex?.get(index) ?? error)

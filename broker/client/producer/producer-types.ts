@@ -56,7 +56,7 @@ export interface SentRecord {
 export interface SendOptions extends CallOptions {
   /**
    * Reports whether the broker may have written the record. Called with true when the record is sent, and with false
-   * when the attempt has certainly failed. The initial state is false.
+   * when it is certain that the broker did not write it. The initial state is false.
    */
   readonly onWriteStateChange?: (mayBeWritten: boolean) => void
 }
@@ -64,7 +64,7 @@ export interface SendOptions extends CallOptions {
 /** Sends records. Do not change the buffers of a record before `send` resolves or rejects. */
 export interface Producer {
   /**
-   * Resolves when the record is acknowledged. Rejects with KafkaError REQUEST_TIMED_OUT if there is no buffer space
+   * Resolves when the record is acknowledged. Rejects with REQUEST_TIMED_OUT if there is no buffer space
    * or metadata within `timeoutMs` (default 60,000). If delivery fails, rejects with the error of the last attempt. If
    * the caller aborts, the call rejects immediately and the record is not sent again. The broker may still write a
    * record that was already sent.
@@ -102,7 +102,7 @@ export interface TransactionalProducer {
    * offsets cannot be fetched while an earlier transaction is open.
    */
   init(options?: CallOptions): Promise<void>
-  /** Begins a transaction. Rejects with KafkaError. */
+  /** Begins a transaction. On failure, rejects with KafkaError. */
   begin(options?: CallOptions): Promise<void>
   /** Like `Producer.send`. Consumers with `read_committed` see the record after `commit` has resolved. */
   send(record: ProducerRecord, options?: CallOptions): Promise<SentRecord>
@@ -113,8 +113,8 @@ export interface TransactionalProducer {
     options?: CallOptions,
   ): Promise<void>
   /**
-   * Sends all buffered records and commits. If it rejects with a temporary error such as REQUEST_TIMED_OUT,
-   * the result is unknown, and `commit` can be called again.
+   * Sends all buffered records and commits the transaction. If the call rejects with a temporary error such as
+   * REQUEST_TIMED_OUT, the result is unknown, and `commit` can be called again.
    */
   commit(options?: CallOptions): Promise<void>
   /** Aborts the transaction. Drops the records that were not sent yet. */

@@ -3,8 +3,8 @@
  * in order. `wake` schedules `#runOnce`, which sends all batches that are ready and sets a timer for its next run.
  * Depending on the response, each batch is completed, retried or failed.
  *
- * If a batch fails after it was assigned a sequence number, or a broker loses the producer state, the sequence cannot
- * continue. The sender then waits for all batches in flight and requests a new producer id.
+ * The sequence cannot continue if a batch with a sequence number fails, or if a broker loses the producer state. The
+ * sender then waits for all batches in flight and requests a new producer id.
  */
 import type { CancelTimer } from '../../base/clock.ts'
 import { describeError } from '../../base/logger.ts'
@@ -29,8 +29,8 @@ import type { ProducerIdSource } from './producer-id.ts'
  */
 const MAX_LEADER_BACKOFF_MS = 250
 /**
- * Maximum number of Produce requests in flight per broker. Brokers store the metadata of the same number of batches per
- * producer and partition to detect duplicates (KIP-98).
+ * Maximum number of Produce requests in flight per broker. To detect duplicates, a broker remembers only the last five
+ * batches per producer and partition (KIP-98).
  */
 const MAX_IN_FLIGHT_PER_BROKER = 5
 /** Maximum size of the batches in one request. A batch that exceeds this size is sent alone. */
@@ -90,7 +90,7 @@ export class Sender {
     })
   }
 
-  /** Drops cancelled records, including records that wait for a retry. */
+  /** Drops cancelled records, including records that are waiting for a retry. */
   dropCancelledRecords(): void {
     this.#hasCancelledRecords = true
     this.wake()

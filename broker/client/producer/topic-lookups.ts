@@ -22,8 +22,8 @@ export class TopicLookups {
   }
 
   /**
-   * Returns the cached metadata of the record's topic, if it contains the record's partition and no earlier record is
-   * still waiting for a lookup of this topic. Otherwise, returns null.
+   * Returns the cached metadata of the record's topic. Returns null if the cache lacks the record's partition, or if an
+   * earlier record is still waiting for a lookup of this topic.
    */
   cachedTopic(record: { readonly topic: string; readonly partition: number | null }): TopicMetadata | null {
     const topic = this.#core.peekTopic(record.topic)

@@ -26,7 +26,7 @@ import type { ProducerIdSource } from './producer-id.ts'
 import type { TransactionalGroup } from './producer-types.ts'
 
 /**
- * From this level of the feature `transaction.version`, brokers add partitions to the transaction automatically and
+ * If `transaction.version` is at this level or higher, brokers add partitions to the transaction automatically and
  * bump the producer epoch after each transaction.
  */
 const TRANSACTION_V2 = 2
@@ -130,8 +130,8 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   /**
-   * Initializes the producer id if necessary. Returns true if the caller must restart the sequence numbers. Rejects
-   * with KafkaError.
+   * Initializes the producer id if necessary. Returns true if the caller must restart the sequence numbers. On failure,
+   * rejects with KafkaError.
    */
   async init(scope: CallScope): Promise<boolean> {
     const needsInit = this.#needsInit
@@ -139,7 +139,7 @@ export class TransactionSession implements ProducerIdSource {
     return needsInit
   }
 
-  /** Begins a transaction. `init` must have been called first. Rejects with KafkaError. */
+  /** Begins a transaction. `init` must have been called first. On failure, rejects with KafkaError. */
   async begin(scope: CallScope): Promise<void> {
     assert(!this.#isOpen, 'one transaction is open at a time')
     assert(!this.#needsInit, 'the producer id is initialized')
@@ -212,7 +212,8 @@ export class TransactionSession implements ProducerIdSource {
 
   /**
    * Ends the transaction. Call it only when no batch is in flight. Returns true if the epoch has changed; the caller
-   * must then restart the sequence numbers. Rejects with KafkaError; after a temporary error the call can be retried.
+   * must then restart the sequence numbers. On failure, rejects with KafkaError. The caller can retry after a temporary
+   * error.
    */
   async end(isCommit: boolean, scope: CallScope): Promise<boolean> {
     assert(this.#isOpen, 'a transaction is open')
@@ -298,7 +299,8 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   /**
-   * With `transaction.version` below 2, the producer must add a partition to the transaction before it sends a batch.
+   * Sends AddPartitionsToTxn for the pending partitions. With `transaction.version` below 2, a partition must be added
+   * before its first batch is sent.
    */
   async #addPartitions(): Promise<void> {
     const scope = this.#core.scope()

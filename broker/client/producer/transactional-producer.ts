@@ -149,7 +149,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     if (hasNewEpoch) this.#producer.restartSequences()
   }
 
-  /** Returns the error if a call is not allowed in the current state, otherwise null. */
+  /** Returns an error if the current state does not allow the call. Otherwise, returns null. */
   #stateError(call?: 'commit'): KafkaError | null {
     if (this.#session.fatalError !== null) return this.#session.fatalError
     if (this.#session.failure !== null) return this.#session.failure

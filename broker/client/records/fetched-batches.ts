@@ -11,9 +11,9 @@ import { BatchRecords } from '../../wire/record-batch-records.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 
 /**
- * Receives a record and its batch. Return false to stop after this record. Return the string 'again' to stop without
- * consuming it: the next `read` then starts with the same record. The record view is reused between calls. `isAborted`
- * is true only if `markAbortedRecords` is set.
+ * Receives a record and its batch. Return false to stop after this record. Return 'again' to stop without consuming the
+ * record: the next `read` then starts with the same record. The record view is reused between calls. `isAborted` is
+ * always false unless `markAbortedRecords` is set.
  */
 export type RecordVisitor = (record: RecordView, batch: BatchHeader, isAborted: boolean) => boolean | 'again'
 
@@ -25,7 +25,7 @@ export interface UnreadableBatch {
   /** Offset of the first record that cannot be read. */
   readonly offset: number
   readonly lastOffset: number
-  /** True if the records of the batch before `offset` can be read. */
+  /** True if the batch has readable records before `offset`. */
   readonly isPartlyReadable: boolean
 }
 
@@ -52,7 +52,7 @@ export class FetchedBatches {
   #openBatch: OpenBatch | null = null
   #nextOffset: number
 
-  /** @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_FOR_MESSAGE_FORMAT if a batch header is invalid. */
+  /** @throws KafkaError CORRUPT_MESSAGE or UNSUPPORTED_FOR_MESSAGE_FORMAT if a batch header is invalid. */
   constructor(
     partition: FetchedPartition,
     options: {
@@ -91,10 +91,9 @@ export class FetchedBatches {
   }
 
   /**
-   * Passes records below `endOffset` to `visit` until it returns false. If `filter` returns false for a batch, the
-   * whole batch is skipped. Returns false when all batches have been read. @throws KafkaError CORRUPT_MESSAGE for a
-   * batch that cannot be decoded. `nextOffset` is then the first unreadable offset; `skipBatch` continues after the
-   * batch.
+   * Passes records below `endOffset` to `visit` until it returns false. If `filter` rejects a batch, skips that batch
+   * and returns true. Returns false when all batches have been read. @throws KafkaError CORRUPT_MESSAGE for a batch
+   * that cannot be decoded. `nextOffset` is then the first unreadable offset; `skipBatch` continues after the batch.
    */
   read(endOffset: number, visit: RecordVisitor, filter?: BatchFilter): boolean {
     while (this.#nextOffset < endOffset) {

@@ -28,11 +28,11 @@ export class PartitionReader implements TopicPartition {
   /** Monotonic time when the fetches started to fail. Null if the last fetch succeeded. */
   failingSinceMs: number | null = null
   /**
-   * True once the reader has reached the last stable offset while the high watermark is higher. Only set if the
-   * `RecordReader` option `markAbortedRecords` is enabled.
+   * True once the reader has reached the last stable offset and there are more records below the high watermark. Only
+   * set if the `RecordReader` option `markAbortedRecords` is enabled.
    */
   isBeyondStableOffset = false
-  /** Increases with every `seek`, so that responses to fetches that were sent before the seek can be ignored. */
+  /** Increases with every `seek`, so that `RecordReader` can ignore the responses to earlier fetches. */
   seekCount = 0
   /** The latest high watermark, or last stable offset with `readCommitted`. Null before the first fetch. */
   logEndOffset: number | null = null

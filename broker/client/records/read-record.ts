@@ -10,7 +10,7 @@ const DEFAULT_TIMEOUT_MS = 10_000
 const FETCH_WAIT_MS = 500
 /**
  * Maximum time to wait if the requested offset is beyond the end of the partition. Waiting is necessary because the
- * high watermark of a new leader can lag for a short time. After this time, the record is considered not to exist.
+ * high watermark of a new leader can lag for a short time. After this time, `readRecord` returns null.
  */
 const HIGH_WATERMARK_WAIT_MS = 1_000
 
@@ -31,7 +31,7 @@ export interface FoundRecord {
 /**
  * Reads the record at an offset, including records of open and aborted transactions. Returns null if the record was
  * removed by compaction, is a control record or does not exist yet. If the leader changes, retries with the new leader.
- * Rejects with OFFSET_OUT_OF_RANGE, TopicReplacedError or the KafkaError of the last attempt.
+ * On failure, rejects with OFFSET_OUT_OF_RANGE, TopicReplacedError or the KafkaError of the last attempt.
  */
 export async function readRecord(
   source: RecordSource,

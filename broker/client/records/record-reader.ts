@@ -44,12 +44,14 @@ const MIN_FETCH_BYTES = 1
 /** Pause after an offset reset. It prevents a busy loop while the log is being truncated. */
 const OUT_OF_RANGE_PAUSE_MS = 20
 
-/** Pause after a throttled fetch. The broker delays the next fetch for the rest of the throttle time. */
+/**
+ * Pause after a throttled fetch. It can be short, because the broker itself delays the next fetch until the throttle
+ * time ends.
+ */
 const THROTTLED_PAUSE_MS = 50
 
 /**
- * Shortens the retry period for a topic that does not exist: the failure becomes permanent after `maxFailureMs` divided
- * by this value.
+ * If a topic does not exist, the failure becomes permanent sooner: after `maxFailureMs / MISSING_TOPIC_DIVISOR`.
  */
 const MISSING_TOPIC_DIVISOR = 4
 
@@ -77,15 +79,17 @@ export interface RecordReaderOptions {
   readonly isolation: Isolation
   /**
    * If true, and the isolation level is `readUncommitted`, records of aborted transactions are flagged with
-   * `isAborted`. Brokers list these transactions only for `readCommitted`, so the reader uses `readCommitted` up to the
-   * last stable offset.
+   * `isAborted`. Brokers list aborted transactions only in `readCommitted` fetches, so the reader uses `readCommitted`
+   * up to the last stable offset.
    */
   readonly markAbortedRecords?: boolean
   /** Maximum time that the leader waits for records. */
   readonly maxWaitMs: number
   /** Timeout for one fetch, including `maxWaitMs`. */
   readonly fetchTimeoutMs: number
-  /** If all fetches of a partition fail for this time, the failure is permanent. Default: unlimited. */
+  /**
+   * A failure becomes permanent when the fetches of a partition have been failing for this long. Default: unlimited.
+   */
   readonly maxFailureMs?: number
   /**
    * What to do if the fetch offset is out of range, for example because retention deleted the records. With `continue`,
@@ -107,7 +111,7 @@ export interface RecordReaderOptions {
    * requests metadata only after failures.
    */
   readonly refreshIntervalMs?: number
-  /** Receives the metadata of a topic after every metadata request. */
+  /** Called with the metadata of each topic after every successful metadata request. */
   readonly onTopicMetadata?: (topic: TopicMetadata) => void
 }
 
@@ -427,8 +431,8 @@ export class RecordReader {
     this.#needsMetadataRefresh = false
     const topics = [...new Set([...this.#partitions].map(({ topic }) => topic))]
     const startedAtMs = this.#options.runtime.clock.monotonicMs()
-    // The first request can use the cache. Later requests follow a failure, so the cached leader may be
-    // wrong.
+    // The first request can use the cache. Later requests bypass it, because they follow a failure or are periodic
+    // checks for changes.
     const bypassesCache = topics.every((topic) => this.#topics.has(topic))
     this.#source
       .metadata({

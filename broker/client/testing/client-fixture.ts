@@ -67,7 +67,7 @@ export function createTestClient(
   return { client, clock, network, runWithClock: (promise) => runWithClock(clock, promise) }
 }
 
-/** Runs all pending work that does not need a timer. */
+/** Waits a few turns of the event loop, so that pending work can run. Does not advance the clock. */
 export async function runPendingWork(): Promise<void> {
   for (let index = 0; index < 5; index += 1) await nextTurn()
 }

@@ -12,7 +12,7 @@ export interface ClassicContext {
   readonly newMemberId: (prefix: string) => string
   /**
    * Appends a group metadata record with these assignments, and replays the record. Resolves when it is committed.
-   * Rejects with a KafkaError that can be returned to the member.
+   * On failure, rejects with a KafkaError that can be returned to the member.
    */
   readonly store: (group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>) => Promise<void>
   /** Called when a group has no members and no pending member ids. */

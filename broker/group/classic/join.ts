@@ -47,7 +47,7 @@ interface JoinInProgress {
 
 /**
  * Validates the fields of a JoinGroup request that can be checked without looking up the group. @throws KafkaError
- * INVALID_SESSION_TIMEOUT, INVALID_REQUEST.
+ * INVALID_SESSION_TIMEOUT or INVALID_REQUEST if a field is invalid.
  */
 export function checkJoin(request: JoinGroupRequest, context: ClassicContext): void {
   const { minSessionTimeoutMs, maxSessionTimeoutMs } = context.settings()
@@ -86,7 +86,8 @@ export class JoinGroupHandler {
   /**
    * Handles a JoinGroup request. If the member has to wait for a rebalance, resolves when the rebalance is complete.
    * Otherwise resolves immediately.
-   * @throws KafkaError GROUP_MAX_SIZE_REACHED, INCONSISTENT_GROUP_PROTOCOL, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.
+   * Rejects with UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID if the member id is not valid. Other errors, such as
+   * GROUP_MAX_SIZE_REACHED and INCONSISTENT_GROUP_PROTOCOL, are returned in the response.
    */
   async join(group: ClassicGroup, request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
     const join: JoinInProgress = { group, request, client, config: memberConfigFrom(request) }
@@ -222,7 +223,7 @@ export class JoinGroupHandler {
       await this.#context.store(group, group.currentAssignments())
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      // Storing the group failed. The new member id remains in the group until the member rejoins or the session
+      // Storing the group failed. The new member id still remains in the group until the member rejoins or the session
       // expires.
       return joinError(error.errorName, UNKNOWN_MEMBER_ID)
     }

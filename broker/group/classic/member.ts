@@ -12,7 +12,7 @@ import type { PendingResponse } from './pending-response.ts'
  */
 export const UNKNOWN_MEMBER_ID = ''
 
-/** The generation in error responses and in requests of clients that are not members. */
+/** The generation id in error responses, and in requests from clients that are not group members. */
 export const NO_GENERATION = -1
 
 /** An empty assignment or metadata. */
@@ -97,7 +97,7 @@ export class ClassicMember {
     return this.config.protocols.find(({ name }) => name === protocol)?.metadata ?? NO_BYTES
   }
 
-  /** True when `protocols` are the current protocols of the member, in the same order. */
+  /** True if `protocols` matches the member's current protocols in name, metadata and order. */
   hasSameProtocols(protocols: readonly MemberProtocol[]): boolean {
     const currentProtocols = this.config.protocols
     return (

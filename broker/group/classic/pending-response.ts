@@ -1,4 +1,4 @@
-/** The delayed response to a JoinGroup or SyncGroup request, which must wait for the other members of the group. */
+/** A JoinGroup or SyncGroup response that is delayed while the coordinator waits for other members of the group. */
 import { deferred } from '../../base/deferred.ts'
 
 /**

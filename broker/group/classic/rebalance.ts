@@ -1,5 +1,5 @@
 /**
- * Rebalances of classic groups, and all timers of classic groups. Only `prepare` starts a rebalance, and only
+ * Runs the rebalances and all timers of classic groups. Only `prepare` starts a rebalance, and only
  * `#completeJoinPhase` ends the join phase. Source: the classic group code in Kafka's GroupMetadataManager.
  */
 import { assert } from '../../base/assert.ts'
@@ -22,8 +22,8 @@ export class Rebalancer {
   }
 
   /**
-   * Call this after a member has joined. Starts a rebalance, unless a join phase is already in progress. In that case,
-   * ends the join phase if all members have joined.
+   * Starts a rebalance after a member has joined. If the group is already in the join phase, ends that phase if all
+   * members have joined.
    */
   prepareOrComplete(group: ClassicGroup, reason: string): void {
     if (group.canRebalance) this.prepare(group, reason)

@@ -16,7 +16,7 @@ import { ClassicMember, joinError, type MemberConfig, type MemberProtocol, syncE
 /** States of a classic group, as Kafka spells them. */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead'
 
-/** The protocol type of consumers. The coordinator can read their subscriptions. */
+/** The protocol type of consumers. For this type, the coordinator can decode the members' subscriptions. */
 export const CONSUMER_PROTOCOL_TYPE = 'consumer'
 
 const VALID_PREVIOUS_STATES: Readonly<Record<GroupState, readonly GroupState[]>> = {
@@ -34,8 +34,8 @@ export class ClassicGroup {
   /** Member ids by instance id. */
   readonly staticMembers = new Map<string, string>()
   /**
-   * Member ids that were returned with MEMBER_ID_REQUIRED and have not joined yet. Each value cancels the timer that
-   * expires the id.
+   * Member ids that were returned with MEMBER_ID_REQUIRED and that no client has joined with yet. Each value cancels
+   * the timer that expires the id.
    */
   readonly pendingMembers = new Map<string, CancelTimer>()
   /** Members of this generation that have not sent a SyncGroup request. */
@@ -88,7 +88,9 @@ export class ClassicGroup {
     return group
   }
 
-  /** Creates a stable group from a group of another type. The first member is the leader. */
+  /**
+   * Creates a stable group with the given members, to replace a group of another type. The first member is the leader.
+   */
   static createStable(options: {
     readonly groupId: string
     readonly nowMs: number
@@ -187,7 +189,7 @@ export class ClassicGroup {
     )
   }
 
-  /** Adds a member. The first member is the leader until the next generation. */
+  /** Adds a member. It becomes the leader if the group has none. */
   add(member: ClassicMember, protocolType: string | null = this.protocolType): void {
     assert(!this.members.has(member.memberId), 'a member is added once')
     if (this.members.size === 0) this.protocolType = protocolType

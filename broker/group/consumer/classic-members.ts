@@ -1,5 +1,5 @@
 /**
- * Handles members that still use the classic protocol in a consumer group (KIP-848), which happens while a group
+ * Handles members that use the classic protocol in a consumer group (KIP-848). Such members exist while a group
  * migrates between the two protocols. A member sends its subscription with JoinGroup, SyncGroup returns the assignment,
  * and Heartbeat returns REBALANCE_IN_PROGRESS when the member must join again. The group has no leader, and no request
  * waits for other members. Source: KIP-848, Kafka's classicGroupJoinToConsumerGroup and similar methods.
@@ -303,7 +303,7 @@ function subscriptionOf({ protocols }: JoinGroupRequest) {
   return decodeConsumerSubscription(protocols[0]?.metadata ?? Buffer.alloc(0))
 }
 
-/** True if at least one protocol of the request is supported by all classic members. */
+/** True if the protocol type is `consumer` and all classic members support one of the request's protocols. */
 function supportsProtocols(group: ConsumerGroup, { protocolType, protocols }: JoinGroupRequest): boolean {
   if (protocolType !== CONSUMER_PROTOCOL_TYPE) return false
   return protocols.some(({ name }) =>

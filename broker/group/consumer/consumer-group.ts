@@ -121,7 +121,7 @@ export class ConsumerGroup {
   }
 
   /**
-   * Applies one record. When the group's own record is a tombstone, the caller (`ConsumerGroups`) removes the group.
+   * Applies one record. On a `consumerGroup` tombstone, the caller (`ConsumerGroups`) removes the group.
    */
   replay(record: ConsumerRecord): void {
     switch (record.type) {
@@ -218,7 +218,7 @@ export class ConsumerGroup {
     else this.#subscriberCountsByRegex.delete(regex)
   }
 
-  /** Removes the ownership of a member's partitions, except for partitions that already have a new owner. */
+  /** Removes the member as the owner of its partitions. Skips partitions that already have a new owner. */
   #releasePartitions(member: ConsumerMember): void {
     for (const [topicId, partitions] of ownedPartitions(member)) {
       const owners = this.#partitionOwners.get(topicId)

@@ -140,7 +140,8 @@ export class ConsumerGroups implements GroupsOfType {
   checkCommit(groupId: string, committer: Committer): void {
     const group = this.#requireGroup(groupId)
     const { memberId, groupInstanceId, generationId, isTransactional } = committer
-    // A commit without a member epoch comes from an admin client, or from a consumer with manually assigned partitions.
+    // A negative epoch means that the commit comes from an admin client, or from a consumer with manually assigned
+    // partitions.
     if (generationId < 0 && group.members.size === 0) return
     if (isTransactional && generationId === -1 && memberId === '' && groupInstanceId === null) return
     const member = group.members.get(memberId)
@@ -186,8 +187,8 @@ export class ConsumerGroups implements GroupsOfType {
   }
 
   /**
-   * Starts the rebalance timeout of a member that must revoke partitions. Does nothing for members that use the classic
-   * protocol, because they have join and sync timers instead.
+   * Starts the member's rebalance timer if it must revoke partitions, and cancels the timer otherwise. Does nothing for
+   * members that use the classic protocol, because they have join and sync timers instead.
    */
   updateRebalanceTimer(groupId: string, member: ConsumerMember): void {
     const { memberId, memberEpoch, rebalanceTimeoutMs, classic, state } = member
@@ -217,8 +218,8 @@ export class ConsumerGroups implements GroupsOfType {
   }
 
   /**
-   * Removes members. If only classic members remain, converts the group to a classic group. Rejects with
-   * KafkaError.
+   * Removes members. If only classic members remain and a downgrade is allowed, converts the group to a classic group.
+   * Rejects with KafkaError.
    */
   async fence(group: ConsumerGroup, leavingMembers: readonly ConsumerMember[]): Promise<void> {
     if (leavingMembers.length === 0) return

@@ -41,7 +41,8 @@ export class ConsumerRequests {
 
   /**
    * Handles a heartbeat: a client joins the group, leaves it or remains a member. The caller must first validate the
-   * request with `checkHeartbeat`. Rejects with a KafkaError, whose error code the caller puts in the response.
+   * request with `checkHeartbeat`. On failure, rejects with a KafkaError. The caller puts its error code in the
+   * response.
    */
   heartbeat(
     request: ConsumerGroupHeartbeatRequest,

@@ -1,5 +1,5 @@
 /**
- * Decides how a change of one member affects the group epoch, the target assignment and the member's current
+ * Decides how a change to one member affects the group epoch, the target assignment and the member's current
  * assignment. Used for heartbeats of the consumer protocol and JoinGroup requests of the classic protocol.
  * The functions are pure.
  */
@@ -13,11 +13,11 @@ import { type ConsumerMember, currentAssignmentRecord, hasSameAssignment, metada
 import { isReconciledTo, reconcile } from './reconcile.ts'
 import { decideTarget, preferredAssignor, targetRecord } from './target.ts'
 
-/** A change of one member. */
+/** A change to one member. */
 export interface MemberChange {
   /** The member after the change. It has a new member id if it replaces a static member. */
   readonly changedMember: ConsumerMember
-  /** Whether the group epoch must increase, because the subscribed topics have changed. */
+  /** True if the group epoch must increase, for example because the subscribed topics have changed. */
   readonly increasesEpoch: boolean
   readonly hasSubscriptionChanged: boolean
   /** The partitions that the member reports as owned, or null if the request does not contain this field. */

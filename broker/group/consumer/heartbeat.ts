@@ -70,7 +70,7 @@ export function checkHeartbeat(
   }
 }
 
-/** Checks the length of the ids and topic names in the request, because they are persisted. */
+/** Checks the length of the request's ids and topic names, because the coordinator persists them. */
 function checkSizes(request: ConsumerGroupHeartbeatRequest): void {
   const topicNames = request.subscribedTopicNames ?? []
   for (const name of [request.memberId, request.instanceId ?? '', request.rackId ?? '', ...topicNames]) {
@@ -136,7 +136,7 @@ export function decideHeartbeat(
     group,
     {
       changedMember: updatedMember,
-      // The epoch always increases for the first member, even if no topics exist.
+      // The group epoch always increases when the first member joins a new group, even if no topics exist.
       increasesEpoch: group.groupEpoch === 0 || haveTopicNamesChanged || regexChange.increasesEpoch,
       hasSubscriptionChanged: haveTopicNamesChanged || regexChange.hasChanged,
       ownedPartitions,
@@ -248,7 +248,10 @@ export function unknownInstanceError(instanceId: string): KafkaError {
   return new KafkaError('UNKNOWN_MEMBER_ID', `Instance id ${instanceId} is unknown.`)
 }
 
-/** Returns the member with the fields from the request. Fields that the request omits keep their values. */
+/**
+ * Returns a copy of the member, updated with the fields from the request. Fields that the request omits keep their
+ * values.
+ */
 function applyHeartbeat(
   member: ConsumerMember,
   request: ConsumerGroupHeartbeatRequest,

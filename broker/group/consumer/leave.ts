@@ -1,4 +1,4 @@
-/** Removes members that leave or are fenced. The functions are pure and return the records. */
+/** Builds the records for members that leave or are fenced. The functions are pure. */
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import { NO_PARTITIONS } from '../modern/assignment.ts'
 import { unknownMemberError } from '../modern/membership.ts'

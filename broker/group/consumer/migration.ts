@@ -126,7 +126,8 @@ export function toAssignment(
 }
 
 /**
- * Encodes an assignment for a classic member, with the same version as the member's encoded subscription (`metadata`).
+ * Encodes an assignment for a classic member. Uses the version of the member's encoded subscription (`metadata`), up to
+ * `MAX_ASSIGNMENT_VERSION`.
  */
 export function toClassicAssignment(
   assignment: Assignment,
@@ -145,8 +146,9 @@ export function toClassicAssignment(
 }
 
 /**
- * True if the group can become a classic group after the members in `leavingIds` leave: at least one member remains,
- * all remaining members use the classic protocol, and the migration policy and the maximum group size allow it.
+ * True if the group can become a classic group after the members in `leavingIds` leave. The migration policy must allow
+ * a downgrade, and all remaining members must use the classic protocol. The new group must not be empty or exceed the
+ * maximum size.
  */
 export function canDowngrade(
   group: ConsumerGroup,

@@ -29,7 +29,7 @@ export interface ReconcileInput {
   readonly reportedPartitions: Assignment | null
 }
 
-/** True if the member has reached the target epoch. */
+/** True if the member is stable at the target epoch. */
 export function isReconciledTo(member: ConsumerMember, targetEpoch: number): boolean {
   return member.state === 'stable' && member.memberEpoch === targetEpoch
 }

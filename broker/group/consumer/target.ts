@@ -68,7 +68,7 @@ export function targetRecord(groupId: string, memberId: string, assignment: Assi
   }
 }
 
-/** The assignor that the largest number of members select, or null if no member selects an assignor. */
+/** The assignor that the members select most often, or null if no member selects one. */
 export function preferredAssignor(members: Iterable<ConsumerMember>): string | null {
   const votes = new Map<string, number>()
   for (const { serverAssignor } of members) {

@@ -57,7 +57,7 @@ export function decideShareHeartbeat(
   const member = findMemberAndCheckEpoch(group, request)
   const updatedMember = applyHeartbeat(member ?? emptyMember(request.memberId), request, client)
   const records: ShareRecord[] = []
-  // Most heartbeats do not change the group. Copy it only if there is a change.
+  // Copy the group on the first change. Most heartbeats change nothing.
   let draftGroup = group
   const addRecord = (record: ShareRecord) => {
     if (draftGroup === group) draftGroup = group.copy()

@@ -69,7 +69,7 @@ export class ShareGroup {
     return this.#metadataHash
   }
 
-  /** The group epoch of the target assignment. */
+  /** The group epoch for which the target assignment was computed. */
   get assignmentEpoch(): number {
     return this.#assignmentEpoch
   }
@@ -126,7 +126,7 @@ export class ShareGroup {
     return copy
   }
 
-  /** Applies one record. When the group's own record is a tombstone, the caller (`ShareGroups`) removes the group. */
+  /** Applies one record. On a `shareGroup` tombstone, the caller (`ShareGroups`) removes the group. */
   replay(record: ShareRecord): void {
     switch (record.type) {
       case 'shareGroup':

@@ -23,8 +23,8 @@ import { statesRecord } from './states-record.ts'
 const PROTOCOL_TYPE = 'share'
 
 /**
- * The placeholder start offset of a newly initialized share partition. It means that `share.auto.offset.reset`
- * determines the real start offset.
+ * The placeholder start offset of a newly initialized share partition. `share.auto.offset.reset` determines the real
+ * start offset later.
  */
 const OFFSET_FROM_RESET_POLICY = -1
 

@@ -58,7 +58,7 @@ export function assignSharePartitions(
 }
 
 /**
- * Assigns each partition to one member. The number of partitions per member differs by at most one. Used if there are
+ * Assigns each partition to one member. The members' partition counts differ by at most one. Used if there are
  * at least as many partitions as members.
  */
 function assignOneMemberPerPartition(
@@ -90,7 +90,7 @@ function assignOneMemberPerPartition(
 }
 
 /**
- * Assigns one partition to each member. The number of members per partition differs by at most one. Used if there are
+ * Assigns one partition to each member. The partitions' member counts differ by at most one. Used if there are
  * more members than partitions.
  */
 function assignOnePartitionPerMember(

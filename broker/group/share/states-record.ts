@@ -5,8 +5,8 @@ import type { ShareGroup, TopicWithShareState } from './share-group.ts'
 import type { ShareRecord } from './share-records.ts'
 
 /**
- * Returns the group's ShareGroupStatePartitionMetadata record, in which `changes` replaces the lists of initializing
- * and initialized partitions. Omits deleted topics.
+ * Returns the group's ShareGroupStatePartitionMetadata record. Each assignment in `changes` replaces the stored list of
+ * the same name. Deleted topics are omitted from the replaced lists.
  */
 export function statesRecord(
   group: ShareGroup,

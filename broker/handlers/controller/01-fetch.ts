@@ -17,7 +17,7 @@ const ANY_EPOCH = -1
 /**
  * Fetch (key 1) on the controller's listener, v12-v18. It serves only the metadata partition. Voters read up to the end
  * of the leader's log. Brokers are observers and read only committed records. If this controller is not the quorum
- * leader, the response contains the leader id.
+ * leader, it returns an error with the id of the current leader, if known.
  */
 export const controllerFetchHandler = controllerHandler({
   api: fetch,
@@ -104,7 +104,7 @@ function checkEpochAndLeadership(
 }
 
 /**
- * Returns null if the replica can receive records. Otherwise, returns a response that contains one of three things: the
+ * Returns null if the fetch position is valid. Otherwise, returns a response with one of the following: the
  * offset where the replica's log diverges from the leader's log, the id of the snapshot that the replica must load, or
  * the error OFFSET_OUT_OF_RANGE.
  */

@@ -4,7 +4,7 @@ import { KafkaError } from '../../wire/kafka-error.ts'
 import { checkSenderIsVoter } from './quorum-checks.ts'
 import { controllerHandler } from './services.ts'
 
-/** Vote (key 52) on the controller's listener, v0-v2: a candidate requests this voter's vote. */
+/** Vote (key 52) on the controller's listener, v0-v2: a candidate asks this controller for its vote. */
 export const voteHandler = controllerHandler({
   api: vote,
   versions: { min: 0, max: 2 },

@@ -18,7 +18,7 @@ export interface ReadOptions {
   readonly isolation: IsolationLevel
   /** The follower that sent the fetch, or null for a consumer. */
   readonly follower: Pick<FollowerFetch, 'brokerId' | 'brokerEpoch'> | null
-  /** A long poll reads several times. The leader records the fetch offset of a follower only in the first read. */
+  /** True for the first read of a long poll. The leader tracks a follower's fetch offset only in this read. */
   readonly isFirstRead: boolean
   /** The consumer's rack, if the broker may redirect the consumer to a replica in that rack; otherwise null. */
   readonly rack: string | null
@@ -224,7 +224,7 @@ function errorResponse(
 }
 
 /**
- * Groups the results by topic, in the order in which they were read, and stores the sent state in the fetch session. An
+ * Groups the results by topic, in read order. Stores the reported offsets and error codes in the fetch session. An
  * incremental response contains only the partitions that have changed.
  */
 export function buildTopicResponses(

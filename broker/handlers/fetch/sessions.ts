@@ -45,8 +45,8 @@ export interface FetchPlan {
   readonly isIncremental: boolean
   readonly targets: readonly FetchTarget[]
   /**
-   * Moves a partition to the end of the session's read order. If a response is too small for all partitions, the next
-   * response then starts with the other partitions.
+   * Moves a partition to the end of the session's read order. If not all partitions fit in a response, the next
+   * response starts with those that were left out.
    */
   readonly moveToEnd: (target: FetchTarget) => void
 }

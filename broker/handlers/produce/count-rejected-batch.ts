@@ -5,7 +5,10 @@ import { recordErrorsOf } from './record-errors.ts'
 /** Errors that Kafka treats as expected, and does not count in `FailedProduceRequests`. */
 const EXPECTED_ERRORS = /^(NOT_LEADER|UNKNOWN_TOPIC|CORRUPT_MESSAGE|KAFKA_STORAGE)|TOO_LARGE|AUTHORIZATION/
 
-/** Maps error messages to meters. These causes have the same error code, so only the message distinguishes them. */
+/**
+ * Maps error messages to meters. Different rejection reasons share an error code, so only the message distinguishes
+ * them.
+ */
 const METERS_BY_MESSAGE: readonly (readonly [RegExp, TopicMeterName])[] = [
   [/needs a key/, 'NoKeyCompactedTopicRecords'],
   [/magic|message format/, 'InvalidMagicNumberRecords'],

@@ -27,8 +27,8 @@ export type RejectedBatches = ReadonlyMap<Buffer, KafkaError>
 const NO_TOPICS: readonly TopicToValidate[] = []
 
 /**
- * Returns the topics that have schema validation enabled. Avoids allocations if there are none, which is the usual
- * case.
+ * Returns the request's topics that have schema validation enabled and that the client may write to. Avoids allocations
+ * if there are none, which is the usual case.
  */
 export function topicsWithSchemaValidation(
   request: ProduceRequest,
@@ -125,8 +125,8 @@ function groupIndexesBySchema(
 }
 
 function schemaKeyOf(view: RecordView, part: 'key' | 'value', payload: Buffer): SchemaKey | null {
-  // A schema id in a record header takes precedence, because a payload without a schema id prefix can start with bytes
-  // that look like such a prefix.
+  // A schema id in a record header takes precedence. The payload then has no schema id prefix, but its first bytes can
+  // look like one.
   const headerValue = view.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value
   return readSchemaFrame(headerValue ?? payload)?.key ?? null
 }

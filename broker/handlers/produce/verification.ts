@@ -17,7 +17,7 @@ import type { BrokerServices } from '../services.ts'
 
 const FIRST_VERSION_WITH_TOPIC_IDS = 13
 
-/** First version in which the broker adds partitions to the transaction of the client (KIP-890). */
+/** First version in which the broker, not the client, adds partitions to the transaction (KIP-890). */
 const FIRST_VERSION_THAT_ADDS_PARTITIONS = 12
 
 /** First version whose clients support TRANSACTION_ABORTABLE. */

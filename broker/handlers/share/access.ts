@@ -21,7 +21,10 @@ export function splitByReadAccess<PartitionEntry extends { readonly topicId: Uui
   })
 }
 
-/** Applies the acknowledgements of partitions that the client is authorized to read. */
+/**
+ * Applies the acknowledgements for partitions that the client is authorized to read. The other partitions get
+ * TOPIC_AUTHORIZATION_FAILED.
+ */
 export async function acknowledgeReadable(
   context: RequestContext<BrokerServices>,
   request: {

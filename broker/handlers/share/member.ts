@@ -21,7 +21,7 @@ interface RequestTopic {
 
 /**
  * Returns the member that sent the request. @throws KafkaError INVALID_REQUEST if the group id or the member id is
- * missing.
+ * missing, or if the member id is too long.
  */
 export function memberOf(request: {
   readonly groupId: string | null

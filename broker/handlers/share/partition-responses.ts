@@ -23,7 +23,7 @@ export function byTopicId<PartitionResponse>(
   return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }))
 }
 
-/** The value of `currentLeader` if the leader has not changed. */
+/** The value of `currentLeader` if `leaderHint` returns null. */
 export const NO_LEADER_HINT = { leaderId: 0, leaderEpoch: 0 }
 
 /** Returns the current leader of a partition if the error is NOT_LEADER_OR_FOLLOWER. Otherwise, returns null. */

@@ -9,7 +9,7 @@ export interface ParsedSchema {
    */
   readonly text: string
   /**
-   * A key that is equal for schemas that differ only in white space. The registry assigns the same schema id to schemas
+   * Schemas that differ only in white space have the same key. The registry assigns the same schema id to schemas
    * with the same key.
    */
   readonly canonicalKey: string
@@ -43,8 +43,8 @@ export interface SchemaFormat<Schema extends ParsedSchema = ParsedSchema> {
    */
   parse(text: string, references: readonly ReferencedSchema[]): Schema
   /**
-   * Returns the reasons why data that was written with `previous` cannot be read with `next`. Empty if it can
-   * be read.
+   * Returns the reasons why `next` cannot read data that was written with `previous`. Empty if the schemas are
+   * compatible.
    */
   findIncompatibilities(
     previous: Schema,

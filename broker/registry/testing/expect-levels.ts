@@ -12,7 +12,7 @@ export interface SchemaPair<Schema> {
   readonly previous: Schema
   readonly next: Schema
   /**
-   * The expected results. `isBackward` is true if `next` can read data that was written with `previous`. `isForward` is
+   * `isBackward` is true if `next` can read data that was written with `previous`. `isForward` is
    * true if `previous` can read data that was written with `next`.
    */
   readonly isBackward: boolean

@@ -89,7 +89,7 @@ export class SaslAuthentication {
 
   /**
    * Processes a SASL message from the client. Rejects with KafkaError SASL_AUTHENTICATION_FAILED or ILLEGAL_SASL_STATE.
-   * It waits `failureDelayMs` before it rejects, to slow down password guessing.
+   * The rejection is delayed by `failureDelayMs`, to slow down password guessing.
    */
   async authenticate(message: Buffer): Promise<SaslReply> {
     try {

@@ -6,7 +6,7 @@ export interface SaslIdentity {
   readonly username: string
   /** Time at which the credentials expire, in milliseconds since 1970. Null if they do not expire. */
   readonly expiresAtMs: number | null
-  /** True if the client has used a delegation token. */
+  /** True if the client authenticated with a delegation token. */
   readonly isDelegationToken: boolean
 }
 

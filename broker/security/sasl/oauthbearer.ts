@@ -23,8 +23,8 @@ const SEPARATOR = '\u0001'
 const TOKEN_FIELD_PREFIX = 'auth=Bearer '
 
 /**
- * The public keys: the URL of a JWKS endpoint, or the content of a JWKS file. If null, the broker accepts unsigned
- * tokens.
+ * The source of the public keys: the URL of a JWKS endpoint, or the content of a JWKS file. If null, the broker accepts
+ * unsigned tokens.
  */
 export type TokenKeys = { readonly url: string } | { readonly jwks: JSONWebKeySet } | null
 
@@ -121,7 +121,7 @@ function createKeyResolver(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
   }
 }
 
-/** @throws InvalidClaimError if a claim is missing. */
+/** Returns the identity in the claims of a token. @throws InvalidClaimError if a claim is missing. */
 function identityFromClaims(payload: JWTPayload, { subjectClaim }: TokenSettings) {
   const username = payload[subjectClaim]
   if (typeof username !== 'string' || username === '') {

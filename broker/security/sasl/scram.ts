@@ -91,7 +91,8 @@ export function scramMechanism(mechanismName: ScramName, findUser: FindScramUser
 }
 
 /**
- * The state after the client-first and server-first messages. The broker needs it to verify the client-final message.
+ * The state after the client-first and server-first messages. The broker needs this state to verify the client-final
+ * message.
  */
 interface FirstMessages {
   readonly storedUser: StoredScramUser
@@ -163,8 +164,8 @@ class ScramExchange implements SaslExchange {
     const match = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s.exec(text)
     if (match === null) throw authenticationError('Invalid SCRAM client final message format')
     const [, withoutProof = '', binding, finalNonce, proofText = ''] = match
-    // Compare only the end of the nonce, as Kafka does, because librdkafka before 2.6 repeats the client nonce at the
-    // start.
+    // Older versions of librdkafka repeat the client nonce at the start, so compare only the end of the nonce, as Kafka
+    // does.
     const isNonceValid = finalNonce?.endsWith(nonce) === true
     if (!isNonceValid || binding !== channelBinding) throw invalidCredentialsError(this.#mechanismName)
     const { hash } = SCRAM_MECHANISMS[this.#mechanismName]

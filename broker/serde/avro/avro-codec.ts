@@ -29,7 +29,7 @@ export function openAvroCodec(schema: AvroText, reader: AvroText = schema): Sche
     decode: (bytes) => readPayload(readValue, bytes),
     encode: (text) => encodeAvro(type, parseJsonNode(text)),
     describeText: () => avroTextSchema(type),
-    names: () => (reader === schema ? avroNames(type) : null), // with a reader schema, the names are unknown because its default values can add any text
+    names: () => (reader === schema ? avroNames(type) : null), // unknown with a reader schema, because its defaults can add any text to a decoded value
     messages: [],
     ...(reader === schema ? { compileField: compileFieldReader } : {}),
   }

@@ -39,7 +39,7 @@ export class AvroCursor extends RecordCursor {
     return this.bytes[this.skip(1)] !== 0
   }
 
-  /** Skips a length-prefixed value, and returns the position of the first byte after the length prefix. */
+  /** Skips a length-prefixed value. Returns the start position of the value's content. */
   skipLengthPrefixed(): number {
     const length = this.readVarlong()
     if (length < 0) throw new PayloadError('The payload does not match the schema: a length is negative.')

@@ -58,7 +58,7 @@ export interface FixedType extends NamedType {
   readonly logical?: LogicalType
 }
 
-/** An Avro enum. A reader uses `defaultSymbol` for symbols that it does not know. */
+/** An Avro enum. */
 export interface EnumType extends NamedType {
   readonly kind: 'enum'
   readonly symbols: readonly string[]
@@ -66,7 +66,7 @@ export interface EnumType extends NamedType {
   readonly defaultSymbol: string | null
 }
 
-/** A field of an Avro record. `defaultValue` is undefined if the field has no default. */
+/** A field of an Avro record. */
 export interface RecordField {
   readonly name: string
   readonly aliases: readonly string[]
@@ -76,7 +76,7 @@ export interface RecordField {
   readonly doc?: string
 }
 
-/** An Avro record. Its fields are encoded in this order. */
+/** An Avro record. Its fields are encoded in the order of `fields`. */
 export interface RecordType extends NamedType {
   readonly kind: 'record'
   /**

@@ -1,6 +1,6 @@
 /**
- * Validates the default values in an Avro schema. Defaults are JSON values, in which bytes are written as a string with
- * one character per byte.
+ * Validates the default values in an Avro schema. Defaults are JSON values. A default for bytes is a string with one
+ * character per byte.
  */
 import { isExactNumber, type JsonValue } from '../exact-json.ts'
 import type { AvroType } from './avro-type.ts'

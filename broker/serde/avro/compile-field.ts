@@ -19,7 +19,7 @@ import {
 import { compileReader } from './compile-reader.ts'
 import { wrapperPrefixOf } from './union-text.ts'
 
-/** Consumes a whole value. Returns the JSON text at the path, or null if the value does not have this path. */
+/** Consumes a whole value. Returns the JSON text at the path, or null if the path does not exist in the value. */
 export type AvroFieldReader = (cursor: AvroCursor) => string | null
 
 /**
@@ -30,7 +30,10 @@ export function compileField(type: AvroType, path: readonly string[]): AvroField
   return new FieldCompiler().compile(type, path)
 }
 
-/** The remaining steps to the requested value. Null if the current value is not on the path, and is skipped. */
+/**
+ * The remaining steps to the requested value. Null means that the reader skips the current value, because it is not on
+ * the path.
+ */
 type Path = readonly string[] | null
 
 class FieldCompiler {
@@ -99,7 +102,9 @@ class FieldCompiler {
     }
   }
 
-  /** If the map contains a key more than once, the reader returns the last value, as in `JSON.parse`. */
+  /**
+   * Compiles a reader for a map. If a key occurs more than once, the reader uses its last value, as `JSON.parse` does.
+   */
   #compileMap({ values }: MapType, path: Path): AvroFieldReader {
     const [name = null, ...rest] = path ?? []
     const skip = this.compile(values, null)

@@ -112,7 +112,10 @@ function findReaderField({ fields }: RecordType, name: string): RecordField | un
   return fields.find((field) => field.name === name) ?? fields.find(({ aliases }) => aliases.includes(name))
 }
 
-/** Returns a reader for a field that the writer schema lacks. It consumes no bytes and returns the field's default. */
+/**
+ * Returns the read function for a field that the writer schema lacks. The function consumes no bytes and returns the
+ * field's default.
+ */
 function defaultValueReader(field: RecordField): AvroReader {
   let text: string | null = null
   return () => {
@@ -121,7 +124,7 @@ function defaultValueReader(field: RecordField): AvroReader {
   }
 }
 
-/** The JSON text of the default value of a field. @throws PayloadError if it has none. */
+/** Returns a field's default value as JSON text. @throws PayloadError if the field has no default. */
 export function defaultText({ name, type, defaultValue }: RecordField): string {
   if (defaultValue === undefined)
     throw new PayloadError(`The payload has no field ${name}, and the field has no default.`)

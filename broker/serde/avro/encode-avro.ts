@@ -32,8 +32,8 @@ export function encodeAvro(type: AvroType, node: JsonNode): Buffer {
 }
 
 /**
- * Encodes a default value, and returns a cursor at its start. Logical types are ignored, because a default is written
- * as the underlying type.
+ * Encodes a default value, and returns a cursor at its start. Logical types are ignored, because a schema specifies a
+ * default in the underlying type.
  */
 export function encodeDefault(type: AvroType, value: JsonValue): AvroCursor {
   const encoder = new Encoder(false)

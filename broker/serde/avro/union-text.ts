@@ -7,7 +7,7 @@ import { type AvroType, nameOfType, type UnionType } from './avro-type.ts'
 
 type JsonType = 'null' | 'boolean' | 'number' | 'string' | 'array' | 'object'
 
-/** Returns the JSON types that values of an Avro type can be written as. */
+/** Returns the possible JSON types of a decoded value of this Avro type. */
 export function jsonTypesOf(type: AvroType): readonly JsonType[] {
   switch (type.kind) {
     case 'null':

@@ -36,7 +36,7 @@ export function openJsonCodec(schema: SchemaText): SchemaCodec {
   }
 }
 
-/** @throws InvalidSchemaError for an unresolved reference. */
+/** Compiles a schema to a validation function. @throws InvalidSchemaError, for example for an unresolved reference. */
 function compileValidator({ text, references }: SchemaText): Validate {
   const schema: unknown = JSON.parse(text)
   if (typeof schema === 'boolean')

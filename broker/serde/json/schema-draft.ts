@@ -35,7 +35,7 @@ const META_SCHEMA_URL =
   /^https?:\/\/json-schema\.org\/(?:draft\/)?(draft-0[467]|2019-09|2020-12)\/(?:schema|meta\/[a-z-]+)#?$/
 
 /**
- * Ajv does not check the `format` keyword, because a schema can contain regular expressions that are valid in other
+ * Disables the check of the `format` keyword, because a schema can contain regular expressions that are valid in other
  * languages but not in JavaScript.
  */
 const AJV_OPTIONS = { strict: false, validateFormats: false, logger: false } as const
@@ -114,7 +114,7 @@ function createMetaSchemaAjv(draft: SchemaDraft): Ajv {
 }
 
 /**
- * Ajv has no meta-schema for draft 4. This function derives it from draft 7: in draft 4, `exclusiveMaximum` and
+ * Derives the meta-schema of draft 4, which Ajv lacks, from that of draft 7. In draft 4, `exclusiveMaximum` and
  * `exclusiveMinimum` are booleans.
  */
 function draft04MetaSchema(ajv: Ajv): AnySchemaObject {

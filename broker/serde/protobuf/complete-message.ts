@@ -26,8 +26,8 @@ interface FieldInfo {
 }
 
 /**
- * Caches the field properties of each message type. protobufjs recalculates these properties on each access, which
- * would dominate the decoding time.
+ * Caches the field properties of each message type. protobufjs recalculates them on each access, so without the cache
+ * they would take most of the decoding time.
  */
 const fieldsByType = new WeakMap<protobuf.Type, readonly FieldInfo[] | null>()
 

@@ -69,8 +69,8 @@ export function parseProtoFiles(files: readonly ReferencedSchema[]): ProtoFile['
 }
 
 /**
- * Adds the built-in files among `paths` to `root`. Skips the paths for which `isProvided` is true. Returns the
- * remaining paths that are not built in.
+ * Adds the built-in files among `paths` to `root`. Skips the paths for which `isProvided` is true. Returns the paths
+ * that are neither provided nor built in.
  */
 function addBuiltInImports(
   root: protobuf.Root,

@@ -13,7 +13,10 @@ import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobu
 import { isExtension, messagesUsedBy, protobufNames } from './protobuf-names.ts'
 import { protobufTextSchema } from './protobuf-text-schema.ts'
 
-/** @throws InvalidSchemaError; PayloadError for an unknown message. */
+/**
+ * Creates the codec for a Protobuf schema. @throws InvalidSchemaError. The codec's methods throw PayloadError for an
+ * unknown message type.
+ */
 export function openProtobufCodec({ text, references }: SchemaText, options: CodecOptions): SchemaCodec {
   const file = parseProtoFile(text, references)
   const { reader } = options
@@ -48,7 +51,7 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
 /**
  * Returns a codec for payloads that were written without a schema registry. Such a payload is a plain message, with no
  * schema id and no message indexes. If `messageName` is null, the codec uses the first message type. @throws
- * InvalidSchemaError; PayloadError for an unknown message.
+ * InvalidSchemaError, or PayloadError for an unknown message type.
  */
 export function openPlainProtobufCodec(
   files: readonly ReferencedSchema[],
@@ -90,7 +93,7 @@ function fullNameOf({ fullName }: protobuf.Type): string {
   return fullName.replace(/^\./, '')
 }
 
-/** @throws PayloadError. */
+/** Returns the message type with this full name, or the first one if `name` is undefined. @throws PayloadError. */
 function findMessage(file: Pick<ProtoFile, 'types'>, name: string | undefined): protobuf.Type {
   const messages = allMessages(file.types)
   const type = name === undefined ? messages[0] : messages.find((message) => fullNameOf(message) === name)
@@ -170,8 +173,8 @@ function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
 }
 
 /**
- * Returns the JSON node that cannot be encoded. protobufjs does not report the location of an error, so this function
- * tries to encode the fields one by one.
+ * Finds the JSON node that caused an encoding error. protobufjs does not report the location of an error, so this
+ * function tries to encode the fields one by one.
  */
 function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
   if (node.kind !== 'object' || isWellKnown(type)) return node

@@ -57,7 +57,7 @@ function describeField(field: protobuf.Field, definitions: Record<string, TextSc
   const valueSchema = describeType(field, definitions)
   const oneofDescription = partOf === null || partOf.name.startsWith('_') ? null : `One of ${partOf.name}.`
   const description = [comment, oneofDescription, valueSchema.description].filter((text) => text).join(' ')
-  // Only one field of a `oneofDescription` can have a value, so a generated sample message includes only the first field.
+  // Only one field of a `oneof` can have a value, so a generated sample message includes only the first field.
   const isOmittedFromSample = oneofDescription !== null && partOf?.fieldsArray[0] !== field
   const schema =
     field instanceof protobuf.MapField

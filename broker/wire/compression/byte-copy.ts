@@ -31,8 +31,8 @@ export function copyLiteral(
 }
 
 /**
- * Copies a back-reference within `output`: the `length` bytes that begin `distance` bytes before `outputPosition` are
- * written at `outputPosition`. If the ranges overlap, the copied bytes repeat.
+ * Copies a back-reference of `length` bytes within `output`, from `outputPosition - distance` to `outputPosition`. If
+ * the ranges overlap, the copied bytes repeat.
  */
 export function copyMatch(
   output: Uint8Array,

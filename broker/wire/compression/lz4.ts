@@ -31,8 +31,8 @@ const MAX_BLOCK_BYTES_BY_ID: Readonly<Record<number, number>> = {
 }
 
 /**
- * The native decoding path computes the output size of each block only if the frame's maximum block size exceeds this
- * value. Most clients write 64 KiB blocks.
+ * If a frame allows larger blocks than this, `decodeNatively` measures the output size of each block before it decodes
+ * the block. Most clients write 64 KiB blocks.
  */
 const MAX_UNMEASURED_BYTES = 64 * KIB
 
@@ -42,7 +42,7 @@ export function lz4Compress(bytes: Buffer): Buffer {
 }
 
 /**
- * Decompresses LZ4 frames.
+ * Decompresses one LZ4 frame.
  * @throws KafkaError CORRUPT_MESSAGE for malformed input or more than `maxOutputBytes`.
  */
 export function lz4Decompress(bytes: Buffer, maxOutputBytes: number): Buffer {
@@ -107,8 +107,8 @@ function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Bu
     const decodedBlocks = blocks.map(({ start, end, isUncompressed }) => {
       const block = bytes.subarray(start, end)
       if (isUncompressed) return block
-      // The native decoder allocates a buffer of the size that it is given, so compute the exact output size if the
-      // maximum block size is large.
+      // The native decoder allocates the full requested size. If the maximum block size is large, request only the
+      // exact output size.
       const mustMeasure = maxBlockBytes > MAX_UNMEASURED_BYTES
       return decode(
         block,

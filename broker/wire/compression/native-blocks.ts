@@ -3,8 +3,8 @@ import { KIB } from '../../base/units.ts'
 
 /**
  * Native decoders for single lz4 and snappy blocks, from optional packages. With records of 1 KiB, they are 2.8 times
- * (lz4) and 1.4 times (snappy) as fast as the decoders in `lz4.ts` and `snappy.ts`. The TypeScript decoders are the
- * fallback if a package is missing. They are also used to report why a block is malformed, because the native decoders
+ * (lz4) and 1.4 times (snappy) as fast as the decoders in `lz4.ts` and `snappy.ts`. Those TypeScript decoders are the
+ * fallback if a package is missing. They also report why a block is malformed, because the native decoders
  * give no reason.
  */
 

@@ -20,8 +20,8 @@ const XERIAL_VERSION = 1
 /** Default block size of the Java library. */
 const BLOCK_BYTES = 32 * KIB
 /**
- * An upper bound for the ratio of output size to input size; a block that declares a larger output is invalid. In valid
- * data, a three-byte copy produces at most 64 bytes.
+ * An upper bound for the ratio of output size to input size. A block that declares a larger output is invalid, because
+ * even the densest snappy element, a three-byte copy, produces at most 64 bytes.
  */
 const MAX_EXPANSION = 64
 

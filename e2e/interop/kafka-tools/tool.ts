@@ -40,7 +40,10 @@ export type ToolName = keyof typeof CLASSES
  */
 const TOOL_TIMEOUT_MS = 300_000
 
-/** Runs a tool. `text` contains the arguments, separated by spaces. `options` can add more arguments. */
+/**
+ * Runs a tool. `text` contains the arguments, separated by spaces. `options` overrides fields of the command, such as
+ * `input` or `exitCodes`.
+ */
 export type RunTool = (name: ToolName, text: string, options?: Partial<Command>) => Promise<string>
 
 /** Creates the interop test for one tool. */
@@ -64,7 +67,8 @@ export function toolProgram(
 export function toolCommand({ bootstrap }: RunContext, name: ToolName, text: string): Command {
   const args = text.split(' ').filter((arg) => arg !== '')
   const address = ['--bootstrap-server', bootstrap]
-  // kafka-dump-log reads only files. For kafka-cluster, the action must be the first argument.
+  // kafka-dump-log reads files, so it takes no `--bootstrap-server`. For kafka-cluster, the action must be the first
+  // argument.
   if (name === 'kafka-dump-log') return javaCommand(CLASSES[name], args)
   return javaCommand(CLASSES[name], name === 'kafka-cluster' ? [...args, ...address] : [...address, ...args])
 }

@@ -92,8 +92,8 @@ export const topicTools: readonly Program[] = [
       const topics = writeJson(run, { topics: [{ topic: 'orders' }], version: 1 })
       const brokers = run.brokerCount === 1 ? '1' : '2,3'
       const generateArgs = `--generate --topics-to-move-json-file ${topics} --broker-list ${brokers}`
-      // `--generate` cannot place three replicas on two brokers. So it is checked only on a single broker, and the plan
-      // to execute is written by hand.
+      // `--generate` cannot place three replicas on two brokers. So test `--generate` only on the single-broker
+      // cluster, and pass a hand-written plan to `--execute`.
       if (run.brokerCount === 1)
         expectText(await tool('kafka-reassign-partitions', generateArgs), '"replicas":[1]')
       const replicas = run.brokerCount === 1 ? [1] : [3, 2]

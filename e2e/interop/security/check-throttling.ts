@@ -31,7 +31,8 @@ export async function checkThrottling(brokerName: string, bootstrap: string): Pr
     const entity = [{ entityType: 'client-id', entityName: CLIENT_ID }] as const
     for (const key of ['producer_byte_rate', 'consumer_byte_rate'])
       await client.admin.alterQuota({ entity, key, value: RECORD_SIZE_BYTES })
-    // The topic is created after the quotas, so once the topic exists on the broker, the quotas are in effect too.
+    // Create the topic after the quotas. Brokers apply metadata in order, so a broker that knows the topic also
+    // enforces the quotas.
     await client.admin.createTopics([{ name: TOPIC, partitionCount: 1, replicationFactor: 1 }])
     await client.producer().send({ topic: TOPIC, ...record })
     const topicData = [

@@ -1,6 +1,6 @@
 /**
- * Calls each API on Loupe and on Apache Kafka three times: without ACLs, with only the first of the required ACLs, and
- * with all of them. Compares every response field.
+ * Calls each API on Loupe and on Apache Kafka up to three times: without ACLs, with only the first of the required
+ * ACLs, and with all of them. Compares every response field.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createClientRuntime, KafkaClient, type SaslLogin, systemRuntime } from '#broker'
@@ -34,7 +34,10 @@ type ApiCase = Omit<AccessCase, 'deniedError'>
 
 const UNKNOWN_TOKEN = { hmac: Buffer.from('unknown'), renewPeriodMs: 1, expiryTimePeriodMs: 1 }
 
-/** Requests in addition to `ACCESS_CASES`, for APIs that filter their response by permission or need no permission. */
+/**
+ * Requests for the APIs that `ACCESS_CASES` does not cover, such as those that filter their response by permission or
+ * need no permission.
+ */
 const OTHER_REQUESTS: readonly ApiCase[] = [
   {
     key: 16,

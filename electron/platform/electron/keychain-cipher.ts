@@ -1,6 +1,5 @@
 /**
- * Encrypts secrets with the keychain of the operating system. If no keychain is available, a key that is stored in a
- * file is used instead.
+ * Encrypts secrets with the keychain of the operating system. Without a keychain, falls back to a key file.
  */
 import { safeStorage } from 'electron'
 import { createFileCipher } from '../headless/file-cipher.ts'

@@ -12,7 +12,7 @@ const KEY_BYTES = 32
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 
-/** The key file is created on first use. */
+/** Returns a cipher that creates its key file on first use. */
 export function createFileCipher(dataDirectory: string): SecretCipher {
   const keyFile = path.join(dataDirectory, 'secrets.key')
   const readKey = () => {

@@ -63,8 +63,8 @@ function sortAcls(acls: readonly Acl[]): Acl[] {
 }
 
 /**
- * Reads the configs of the authorizer from one broker. Apache Kafka does not report the values of these configs, but
- * it reports whether they are set. A value is null (unknown) if it is hidden, or if the user lacks the DescribeConfigs
+ * Reads the configs of the authorizer from one broker. Apache Kafka reports whether these configs are set, but hides
+ * their values. A returned value is null (unknown) if the broker hides it, or if the user lacks the DescribeConfigs
  * permission on the cluster.
  */
 async function readAuthorizerSettings(

@@ -3,7 +3,10 @@ import { type AccessDecision, Authorizer } from '#broker/security/authorizer'
 import type { AccessCheckRequest, AccessCheckResult, Acl, ListedAcls } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
 
-/** Assumes Kafka's defaults if the cluster does not report `super.users` or `allow.everyone.if.no.acl.found`. */
+/**
+ * Checks one operation against the ACLs. Assumes Kafka's defaults if the cluster does not report `super.users` or
+ * `allow.everyone.if.no.acl.found`.
+ */
 export function decideAccess(
   { acls, superUsers, allowsWithoutAcl }: Pick<ListedAcls, 'acls' | 'superUsers' | 'allowsWithoutAcl'>,
   request: AccessCheckRequest,

@@ -24,13 +24,13 @@ export const ACTIVITY_SCHEMA = `
 /** Maximum number of entries. The oldest entries are deleted first. */
 export const MAX_LOG_ENTRIES = 200_000
 
-/** The table is trimmed to `MAX_LOG_ENTRIES` once per this many inserts. */
+/** Number of inserts after which the table is trimmed to `MAX_LOG_ENTRIES` again. */
 const INSERTS_PER_PRUNE = 1_000
 
 /** Maximum number of entries in the write queue. The oldest entries are dropped first. */
 const MAX_PENDING_ENTRIES = 10_000
 
-/** Maximum length of a text field of an entry. Longer text is truncated. */
+/** Maximum length of the values, the error and the command of an entry. Longer text is truncated. */
 const MAX_VALUE_CHARACTERS = 10_000
 
 interface PendingEntry extends ActivityRecord {
@@ -126,8 +126,8 @@ export class Activity {
   }
 
   /**
-   * If the change reverts an earlier entry, marks that entry as undone. If the reverted entry was itself an undo, the
-   * entry that it had undone is no longer marked as undone.
+   * If the change reverts an earlier entry, marks that entry as undone. If that entry was itself an undo, the original
+   * change applies again, so its mark is removed.
    */
   async #markUndone({ connectionId, change }: PendingEntry, id: number): Promise<void> {
     const [undoneRow] = await this.#database.run(

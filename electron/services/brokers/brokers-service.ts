@@ -109,7 +109,7 @@ const ELECTION_CONFIRMATION_TEXT = 'preferred leaders'
 /** If a broker does not respond within this time, its disk usage is shown as unknown. */
 const LOG_DIRS_TIMEOUT_MS = 4_000
 
-/** The timeout is short, because the UI polls the quorum state. */
+/** Timeout of DescribeQuorum. It is short, because the UI polls the quorum state. */
 const QUORUM_TIMEOUT_MS = 3_000
 
 const NO_REPLICAS = { partitionCount: 0, leaderCount: 0, outOfSyncCount: 0 }

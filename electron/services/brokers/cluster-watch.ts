@@ -1,7 +1,7 @@
 /**
- * Polls the metadata of one cluster while the UI watches it or its events are recorded. Each snapshot is compared with
- * the previous one, and the differences become events. Each poll goes to a single broker, and skips brokers
- * that are down according to the supervisor.
+ * Polls the metadata of one cluster. Polling runs while the UI watches the cluster, or while Loupe records the
+ * cluster's events. Each snapshot is compared with the previous one, and the differences become events. Each poll goes
+ * to a single broker. Brokers that the supervisor reports as down are not polled.
  */
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -21,7 +21,7 @@ import { Outages } from './outages.ts'
 const POLL_INTERVAL_MS = 400
 const POLL_PAUSE_FACTOR = 10
 
-/** Polling is slower while events are only recorded and the UI is not watching. */
+/** Polling is slower while Loupe records events but the UI is not watching. */
 const RECORDING_INTERVAL_MS = 2_000
 const RECORDING_PAUSE_FACTOR = 50
 
@@ -70,8 +70,8 @@ export class ClusterWatch {
   #error: string | null = null
   #nodeStates = new Map<number, WatchedNode>()
   /**
-   * Nodes that were killed or frozen, or that crashed, and therefore could not transfer their partition leadership. A
-   * node is removed from this set when it is running again.
+   * Killed, frozen and crashed nodes. Without a controlled shutdown, they could not transfer their partition
+   * leadership. A node is removed from this set when it is running again.
    */
   readonly #unavailableNodeIds = new Set<number>()
   #pollingAbort: AbortController | null = null
@@ -234,7 +234,7 @@ export class ClusterWatch {
     }
   }
 
-  /** Selects the next running broker for polling, after the current broker failed to respond. */
+  /** Switches polling to the next running broker. Called when the current broker is down or a poll fails. */
   #selectNextBroker(): void {
     const downBrokerIds = this.#downBrokerIds()
     const ids = (this.#snapshot?.brokers ?? [])
@@ -267,7 +267,7 @@ export class ClusterWatch {
       void this.#coordinatorTracker?.awaitNewCoordinators(changes, this.#pollingAbort.signal)
   }
 
-  /** Refreshes the known group coordinators, except shortly after a node has changed state. */
+  /** Periodically looks up the group coordinators again. Does nothing if a node has recently changed state. */
   #refreshCoordinators(signal: AbortSignal): void {
     const nowMs = this.#options.clock.monotonicMs()
     if (

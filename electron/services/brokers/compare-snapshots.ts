@@ -118,8 +118,8 @@ function comparePartition(
 }
 
 /**
- * Decides whether a new leader epoch with the same leader means an election. It does only if the ISR is
- * unchanged, because some Kafka versions also increase the epoch when the ISR shrinks.
+ * Returns true if a new leader epoch with the same leader means an election. Some Kafka versions also increase the
+ * epoch when the ISR shrinks, so the ISR must be unchanged.
  */
 function isElection(previousPartition: MapPartition, currentPartition: MapPartition): boolean {
   return haveSameIds(previousPartition.inSync, currentPartition.inSync)

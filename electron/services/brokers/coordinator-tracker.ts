@@ -37,14 +37,14 @@ export class CoordinatorTracker {
 
   /**
    * Reads the current coordinators. Keeps the cached coordinators if a broker does not respond. After a broker failure,
-   * call this method only when `awaitNewCoordinators` has finished. Otherwise this method stores the new coordinator
-   * first, and the move is never reported.
+   * wait for `awaitNewCoordinators` to finish before you call this method. An earlier call would cache the new
+   * coordinator, and the move would never be reported.
    */
   async refresh(signal: AbortSignal): Promise<void> {
     const requestOptions = { signal, timeoutMs: CHECK_TIMEOUT_MS }
     const admin = this.#admin()
     if (admin === null) return
-    const listing = await admin.listGroups(requestOptions).catch(() => null) // no broker responds
+    const listing = await admin.listGroups(requestOptions).catch(() => null) // null if no broker responds
     if (listing === null || listing.failedBrokers.length > 0) return
     const groupIds = listing.groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId)
     const groups = await admin.describeGroups(groupIds, requestOptions).catch(() => null) // the next refresh tries again

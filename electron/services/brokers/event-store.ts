@@ -1,6 +1,6 @@
 /**
- * Stores the events of the local cluster on disk. Events are written in the background, and write errors are only
- * logged.
+ * Stores the events of the local cluster on disk. Events are written in the background. Write errors are logged, not
+ * thrown.
  */
 import { describeError, type Logger } from '#broker/base/logger'
 import { ClusterEvent, MAX_RETAINED_EVENTS } from '#contract/cluster-map'

@@ -2,8 +2,8 @@
 import { type KafkaClient, KafkaError } from '#broker'
 
 /**
- * The timeout is short, because the request gets no response if the quorum has no leader, and the cluster summary must
- * then wait for the whole timeout.
+ * Timeout for finding the controller. It is short, because the cluster summary waits for the whole timeout if the
+ * quorum has no leader.
  */
 const CONTROLLER_TIMEOUT_MS = 1_000
 

@@ -9,8 +9,8 @@ type Admin = Pick<KafkaClient['admin'], 'describePlacement'>
 type ClusterPlacement = Awaited<ReturnType<Admin['describePlacement']>>
 
 /**
- * Timeout of each attempt. The first timeouts are short, so that another broker is tried soon. The last timeout is long
- * enough for a large, slow cluster.
+ * Timeout of each attempt. The first timeouts are short, to fail over to another broker quickly. The last timeout is
+ * long enough for a large, slow cluster.
  */
 const ATTEMPT_TIMEOUTS_MS = [2_000, 4_000, 15_000] as const
 

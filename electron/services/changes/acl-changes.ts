@@ -9,8 +9,8 @@ import { readOrExplain } from './read-or-explain.ts'
 type AclChange = Extract<ClusterChange, { acl: Acl }>
 
 /**
- * Returns the key under which the change is staged. Creating and deleting the same ACL have the same key, so the change
- * that is staged later replaces the other.
+ * Returns the key under which the change is staged. The creation and the deletion of an ACL share one key, so staging
+ * one replaces the other.
  */
 const targetOf = ({ acl }: AclChange) => `acl/${aclKey(acl)}`
 

@@ -45,8 +45,8 @@ export interface ChangeHandler<Change extends ClusterChange> {
   /** Applies the change. Rejects with the error of the broker or registry. */
   readonly apply: (change: Change, context: ChangeContext) => Promise<void>
   /**
-   * Returns the change that undoes this change. Called after `apply` has succeeded. If omitted, the `undo` from
-   * `describe` is used.
+   * Returns the change that undoes this change. Called after `apply` has succeeded. If a handler has no `findUndo`, the
+   * `undo` from `describe` is used.
    */
   readonly findUndo?: (change: Change, context: ChangeContext) => Promise<ClusterChange | null>
 }

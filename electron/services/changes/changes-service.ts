@@ -1,6 +1,6 @@
 /**
- * The `changes` service: stores staged changes, and applies changes, whether or not they were staged first. The
- * read-only and confirmation checks run once per call. The activity log contains every applied or failed change.
+ * The `changes` service: stages and applies changes. A change does not have to be staged before it is applied. Write
+ * protection is checked once per call, not once per change. The activity log contains every applied or failed change.
  */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
@@ -166,7 +166,7 @@ function toPreview(change: ClusterChange, description: ChangeDescription | undef
   return { target: targetOf(change), ...previewFields }
 }
 
-/** Applies permanent deletions last, and only if all other changes succeeded. */
+/** Applies all changes. Permanent deletions run last, and only if all other changes succeeded. */
 async function applyAll(
   access: ClusterAccess,
   { connectionId, changes }: ApplyInput,

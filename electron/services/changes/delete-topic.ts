@@ -35,8 +35,8 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
 }
 
 /**
- * Estimates the record count of each topic from its start and end offsets. Omits topics with partitions that cannot be
- * read.
+ * Estimates the record count of each topic from its start and end offsets. Omits a topic if any of its offsets cannot
+ * be read.
  */
 async function countRecords(
   client: KafkaClient,

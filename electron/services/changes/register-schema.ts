@@ -91,7 +91,7 @@ async function validateRegistration(
     .some(
       (earlierChange) => earlierChange.type === 'schemaCompatibility' && earlierChange.subject === subject,
     )
-  if (isLevelChanged) return null // an earlier change sets a new compatibility level, which the registry does not have yet
+  if (isLevelChanged) return null // skip the check: the registry would use the old level, which an earlier change replaces
   // Some registries lack the compatibility endpoint. They check the schema only when the change is applied.
   const path = `compatibility/${subjectPath(subject)}/versions?verbose=true`
   const compatibilityResponse = await nullIfNotFound(

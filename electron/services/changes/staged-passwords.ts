@@ -7,7 +7,9 @@ import { setPassword } from './user-changes.ts'
  * UI.
  */
 export class StagedPasswords {
-  /** Passwords by connection id and change key. There is at most one entry for each staged change. */
+  /**
+   * Passwords by connection id and change target (see `targetOf`). There is at most one entry for each staged change.
+   */
   readonly #passwords = new Map<string, string>()
 
   /** Stores the password of a change in memory, and returns a copy of the change without the password. */
@@ -17,7 +19,7 @@ export class StagedPasswords {
     return withoutPassword(change)
   }
 
-  /** Returns the change with its stored password filled in again. */
+  /** Returns a copy of the change that includes its stored password. */
   restore(connectionId: ConnectionId, change: ClusterChange): ClusterChange {
     if (change.type !== 'setPassword') return change
     return {

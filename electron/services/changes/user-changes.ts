@@ -63,7 +63,7 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
   },
   apply: async ({ user }, { client: { admin }, signal }) => {
     const existingUser = (await admin.listScramUsers({ signal })).find(({ name }) => name === user)
-    // Kafka changes only one credential of a user per request.
+    // Kafka rejects a request that alters the same user twice, so send one request per mechanism.
     for (const mechanism of existingUser?.mechanisms ?? [])
       await admin.deleteScramCredential({ user, mechanism }, { signal })
   },

@@ -45,7 +45,10 @@ export async function runStep(
   }
 }
 
-/** Advice for each failed step. TLS and SASL errors already name the setting to change. */
+/**
+ * The advice to show when a step fails. The TLS and SASL steps have none, because their errors already name the setting
+ * to change.
+ */
 const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   resolve: 'Check the spelling. The name may resolve only inside a VPN.',
   connect: 'Check the port, and whether a firewall or VPN blocks the connection.',
@@ -71,7 +74,7 @@ export async function resolveHost(server: string, access: ClientAccess | null): 
   return `${host} is ${addresses.map(({ address }) => address).join(', ')}`
 }
 
-/** Opens a connection and closes it. Returns the closed connection. */
+/** Opens a connection and closes it. Returns the closed connection, so that the caller can read its remote address. */
 export async function openAndClose(
   { runtime, signal }: StepContext,
   server: string,

@@ -89,7 +89,7 @@ function isSameConnection(
 }
 
 /**
- * A name is truncated to this length before a numeric suffix is added, because a connection name can have at most 80
+ * Maximum length of a name before its numeric suffix. It keeps the whole connection name within the limit of 80
  * characters.
  */
 const MAX_BASE_NAME_LENGTH = 72

@@ -1,6 +1,6 @@
 /**
  * The `connections` service. It gives all other services access to clusters: it caches one Kafka client for each
- * connection that is in use, and enforces the read-only and confirmation settings. The services connect to the local
+ * connection that is in use, and enforces write protection. The services connect to the local
  * cluster over TCP, like any other client.
  */
 import { randomUUID } from 'node:crypto'
@@ -289,7 +289,8 @@ export class Connections implements ClusterAccess {
   }
 
   /**
-   * Returns the client settings. If the settings are invalid, marks the connection as failed.
+   * Returns the TLS, SASL and proxy settings of a connection. If the settings are invalid, marks the connection as
+   * failed.
    * @throws AppError with code `invalid-input`.
    */
   #accessOf(id: ConnectionId): ClientAccess | null {

@@ -10,7 +10,9 @@ import { openAndClose, STEP_TIMEOUT_MS, type StepContext } from './connection-st
 /** Node.js error codes that show that the server uses TLS. */
 const TLS_ERROR_CODES = /CERT|UNABLE_TO_VERIFY|HANDSHAKE_FAILURE/
 
-/** Returns advice for the user if the port uses a different security protocol than `access`, or else null. */
+/**
+ * Returns advice for the user if the port's security protocol differs from the one in `access`. Otherwise returns null.
+ */
 export async function detectProtocol(
   { runtime, signal }: StepContext,
   server: string,

@@ -24,7 +24,7 @@ const BROKER_RESOURCE = 4
 
 /**
  * The cluster operations that the UI needs. Each tuple contains the operation's bit in `clusterAuthorizedOperations`,
- * the name, and the effect if the permission is missing.
+ * its name, and the effect of a missing permission.
  */
 const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
   [8, 'Describe', 'the quorum and log directories stay hidden'],
@@ -34,7 +34,7 @@ const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
   [11, 'AlterConfigs', 'broker settings cannot be changed'],
 ]
 
-/** Reports the cluster permissions that the user lacks. */
+/** Checks the user's permissions on the cluster. Returns a warning if any are missing. */
 export async function checkPermissions(
   client: KafkaClient,
   requestOptions: RequestOptions,
@@ -121,7 +121,7 @@ export async function findBrokerAddress(
       const error = errorNameOf(results[0]?.errorCode ?? -1)
       if (error !== 'INVALID_REQUEST') return address
     } catch {
-      // this address does not respond, so the next one is tried
+      // The request failed, so try the next address.
     } finally {
       await client.close()
     }

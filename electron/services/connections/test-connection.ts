@@ -51,8 +51,8 @@ interface TestContext extends StepContext {
 }
 
 /**
- * Yields each step as it finishes. The test ends if a step fails for all servers. @throws AppError with code
- * `invalid-input` if the settings are invalid.
+ * Yields each step as it finishes. If no bootstrap server is reachable, skips the steps that query the cluster. @throws
+ * AppError with code `invalid-input` if the settings are invalid.
  */
 export async function* testConnection(input: TestSettings & StepContext): AsyncGenerator<TestStep> {
   const { runtime, signal, ...settings } = input
@@ -104,8 +104,8 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
 }
 
 /**
- * If the security protocol is wrong, the broker just closes the connection. This function detects that case and
- * replaces the vague error with advice.
+ * Replaces the error of a failed step with advice if the security protocol is wrong. In that case the broker just
+ * closes the connection, so the original error is vague.
  */
 async function withProtocolAdvice(context: TestContext, step: TestStep): Promise<TestStep> {
   if (step.outcome !== 'failed' || context.signal.aborted) return step

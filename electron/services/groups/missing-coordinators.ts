@@ -1,4 +1,4 @@
-/** Finds the brokers whose groups may be missing from the result of listing all groups. */
+/** Finds the brokers whose groups may be missing from the group list. */
 import type { ClusterMetadata } from '#broker'
 
 /** The leader of each partition of this topic is the coordinator of the groups that hash to that partition. */

@@ -15,12 +15,12 @@ const HOUR_S = 3_600
 const RATE_WINDOW_S = 60
 
 /**
- * How far back the samples are searched to find the age of the oldest unread record. For an older record, the reported
- * age is only a lower bound.
+ * How far back Loupe searches the samples to find the age of a partition's oldest unread record. For an older record,
+ * the reported age is only a lower bound.
  */
 const MAX_LAG_AGE_S = 6 * HOUR_S
 
-/** Minimum bucket width. Narrower buckets could contain no sample. */
+/** Minimum width of a bucket, the time interval behind one chart point. A narrower bucket might be empty. */
 const MIN_BUCKET_S = (2 * SAMPLE_INTERVAL_MS) / 1_000
 const MIN_DOWNSAMPLED_BUCKET_S = 120
 
@@ -135,8 +135,7 @@ function toBucketRange(range: TimeRange, clock: Clock): BucketRange {
       ? MIN_DOWNSAMPLED_BUCKET_S
       : MIN_BUCKET_S
   const bucketS = Math.max(minBucketS, Math.ceil((toS - requestedFromS) / range.pointCount))
-  // Align the start to a multiple of the bucket width, so that the points keep their values when the time range
-  // shifts.
+  // Align the start to a multiple of the bucket width, so that the buckets stay the same when the time range shifts.
   return { fromS: Math.floor(requestedFromS / bucketS) * bucketS, toS, bucketS }
 }
 

@@ -52,7 +52,7 @@ const seriesIdFilter = (parameter: string) =>
   `series IN (SELECT TRY_CAST(unnest(string_split(${parameter}, ',')) AS INTEGER))`
 
 /**
- * The samples of one time bucket, aggregated: rates are averages, and `lag` is the last value. Null means that no
+ * The aggregated samples of one time bucket: rates are averages, and `lag` is the last value. Null means that no
  * sample has a value.
  */
 export interface Bucket {
@@ -78,7 +78,7 @@ export interface StoredSpan {
 
 interface SampledInterval {
   readonly timeMs: number
-  /** The length of the interval in which the records of the samples were counted. */
+  /** The length of the interval that the record counts in `samples` cover. */
   readonly seconds: number
   readonly samples: readonly Sample[]
 }
@@ -168,9 +168,9 @@ export class HistoryStore {
   }
 
   /**
-   * Estimates the age of the oldest unread record of each series. Starting at the latest sample, it sums the produced
-   * records backwards in time until the sum reaches the lag. A series is omitted if its lag is unknown, or if it has
-   * lag but only one sample.
+   * Estimates the age of the oldest unread record of each series. Adds up the produced records, from the latest sample
+   * backwards, until the sum reaches the lag. A series is omitted if its lag is unknown, or if it has lag but only one
+   * sample.
    */
   async estimateLagAges(
     connectionId: ConnectionId,
@@ -268,8 +268,8 @@ export class HistoryStore {
 
   /**
    * Starts a new membership span for each group in `changedGroups` (`null` means that the group was deleted), and
-   * extends the current span of every other group. After a pause in sampling (`isAfterPause`), `changedGroups` must
-   * contain all groups, and the old spans end at the last sample before the pause.
+   * extends the current span of every other group. After a pause in sampling (`isAfterPause`), the old spans end at the
+   * last sample before the pause. In that case, `changedGroups` must contain all groups.
    */
   async updateSpans(
     connectionId: ConnectionId,

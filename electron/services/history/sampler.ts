@@ -155,7 +155,10 @@ export class Sampler {
   }
 }
 
-/** Returns the new members of each group whose membership has changed. A deleted group maps to null. */
+/**
+ * Returns the new members of each group whose membership has changed. A group that is missing from the current snapshot
+ * maps to null.
+ */
 function findMembershipChanges(
   previousSnapshot: OffsetsSnapshot | null,
   currentSnapshot: OffsetsSnapshot,

@@ -18,7 +18,10 @@ export const CLUSTER_SERIES: SeriesName = { groupId: '', topic: '', partition: -
 export interface Sample extends SeriesName {
   /** Null for topics, and when no partition has a known lag. */
   readonly lagRecords: number | null
-  /** The number of records consumed (and, below, produced) in the interval; null if there is no previous snapshot. */
+  /**
+   * The numbers of records consumed and produced in the interval; null if unknown, for example without a previous
+   * snapshot.
+   */
   readonly consumedCount: number | null
   readonly producedCount: number | null
 }
@@ -35,7 +38,7 @@ export function samplesBetween(
   const producedByTopic = new Map<string, number>()
   for (const [key, endOffset] of current.endOffsets) {
     const previousOffset = previous?.endOffsets.get(key)
-    // If the end offset has decreased, the topic was re-created, so count from 0.
+    // Count from 0 if the partition is new, or if its end offset has decreased because the topic was re-created.
     const producedCount =
       previous === null
         ? 0

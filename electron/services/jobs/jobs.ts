@@ -97,7 +97,7 @@ export class Jobs implements JobRunner {
     return { id }
   }
 
-  /** Does nothing if the job has finished. */
+  /** Stops a job. Does nothing if the job has finished. */
   cancel(id: string): void {
     this.#runningJobs.get(id)?.abort.abort(new AppError('cancelled', 'The job was stopped.'))
   }

@@ -51,7 +51,7 @@ export interface ClusterHostOptions {
   /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
   readonly isSecured?: boolean
   readonly passwordStore?: PasswordStore
-  /** Called when `setSecured` has changed the setting. */
+  /** Called with the new value when `setSecured` runs, before the cluster restarts. */
   readonly onSecured?: (isSecured: boolean) => void
 }
 
@@ -68,7 +68,7 @@ export class ClusterHost {
   #error: string | null = null
   /** Duration of the last start of the whole cluster. Starting single nodes does not change it. */
   #readyMs: number | null = null
-  /** The last start, stop or reset. These operations run one after another. */
+  /** The last queued operation, such as a start, stop or reset. These operations run one after another. */
   #lastOperation: Promise<unknown> = Promise.resolve()
 
   constructor(options: ClusterHostOptions) {
@@ -108,7 +108,7 @@ export class ClusterHost {
       .map(({ nodeId, isBroker, metricsUrl }) => ({ nodeId, isBroker, metricsUrl, authorization }))
   }
 
-  /** Empty until the first start is complete, and while the cluster is stopped. */
+  /** The bootstrap servers. Empty until the first start is complete, and while the cluster is stopped. */
   get bootstrapServers(): string {
     const cluster = this.#cluster
     if (cluster === null || cluster.readyMs === null || cluster.state === 'stopped') return ''
@@ -333,7 +333,9 @@ export class ClusterHost {
     await this.#startRegistry(cluster)
   }
 
-  /** The cluster is also useful without a registry, so a failure is only logged. */
+  /**
+   * Starts the schema registry. Logs a failure instead of throwing, because the cluster is useful without a registry.
+   */
   async #startRegistry(cluster: LocalCluster): Promise<void> {
     const { startRegistry, logger } = this.#options
     if (this.#registry !== null || startRegistry === undefined) return

@@ -115,8 +115,8 @@ export function createLocalClusterService(
 }
 
 /**
- * Streams log lines. The stream ends when the host opens a new `LocalCluster` instance, because the new instance
- * restarts the sequence numbers.
+ * Streams log lines. The stream ends when the host opens a new `LocalCluster` instance, because its sequence numbers
+ * start again from the beginning.
  */
 async function* readLogs(
   host: ClusterHost,

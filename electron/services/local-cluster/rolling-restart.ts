@@ -52,7 +52,10 @@ export class RollingRestarts {
     return () => void this.#listeners.delete(listener)
   }
 
-  /** @throws AppError with code `cluster-error` during another rolling restart, or while a broker is not running. */
+  /**
+   * @throws AppError with code `cluster-error` if a rolling restart is already in progress, or if any broker is not
+   * running.
+   */
   start(): void {
     if (this.#abortController !== null)
       throw new AppError('cluster-error', 'A rolling restart is already running. Wait for it, or cancel it.')
@@ -83,7 +86,7 @@ export class RollingRestarts {
     )
   }
 
-  /** Cancels the rolling restart after the current broker has restarted. */
+  /** Cancels the rolling restart. A broker that is currently restarting still completes its restart. */
   cancel(): void {
     this.#abortController?.abort()
   }

@@ -1,6 +1,7 @@
 /**
  * Tracks how many records the local cluster has received in the last 30 minutes, and how many demo records were
- * delayed. Each node reads its record counter several times per second, so that short interruptions are visible.
+ * delayed. Each node takes a reading of its record counter several times per second, so that short interruptions are
+ * visible.
  */
 import type { LocalCluster } from '#broker'
 

@@ -76,7 +76,10 @@ export class DecodedRecord extends RecordView {
     return text
   }
 
-  /** Returns false if no record in a decompressed batch needs decoding, so that filters can search the raw bytes. */
+  /**
+   * Returns true if a record in the decompressed batch might need decoding. If it returns false, filters can search the
+   * raw bytes.
+   */
   mayNeedDecoding(bytes: Buffer): boolean {
     return !this.#usesUtf8Formats || (this.#schemas !== null && mayContainSchemaPayloads(bytes))
   }

@@ -15,8 +15,8 @@ const MAX_RECORD_BYTES = 128 * 1024 * 1024
 const DUCKDB_LIMITS = { threads: '1', memory_limit: '1GB' } as const
 
 /**
- * All payloads are stored as text, without changes. Binary payloads are stored as base64, which is indicated in the
- * `keyEncoding` or `valueEncoding` column. The headers are a JSON list.
+ * The columns of the Parquet file. Text payloads are stored unchanged. Binary payloads are stored as base64, and the
+ * `keyEncoding` or `valueEncoding` column says so. The headers are a JSON list.
  */
 const COLUMNS =
   "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR',keyEncoding:'VARCHAR',valueEncoding:'VARCHAR'}"
@@ -36,7 +36,7 @@ export async function* exportParquet(options: Omit<ExportOptions, 'format'>): As
   }
 }
 
-/** Call this before reading records, so that the export fails early if DuckDB is missing. */
+/** Loads DuckDB. Call this before reading records, so that the export fails early if DuckDB is missing. */
 async function loadDuckDb(): Promise<typeof DuckDB> {
   try {
     return await import('@duckdb/node-api')

@@ -34,7 +34,7 @@ export function compileFieldText(path: readonly string[]): FieldTextReader {
       return json === null ? null : jsonScalarText(json, jsonRoot(json))
     } catch (error) {
       if (!(error instanceof PayloadError)) throw error
-      return readFieldFromJson(record, path) // the UI shows an undecodable payload as raw bytes
+      return readFieldFromJson(record, path) // fall back to the raw bytes, as the UI does for an undecodable payload
     }
   }
 }

@@ -123,7 +123,7 @@ function offsetsAt({ source, input, signal, ranges }: LookupContext, timestampMs
   )
 }
 
-/** Returns the boundaries between `bucketCount` buckets. */
+/** Returns the times that divide the span into `bucketCount` equal buckets. */
 function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): readonly number[] {
   const width = (toMs - fromMs) / bucketCount
   return Array.from({ length: bucketCount - 1 }, (_, index) => Math.round(fromMs + width * (index + 1)))
@@ -148,7 +148,8 @@ async function countPerBucket(
 
 /**
  * Returns the first offset at or after each time, for each partition. `timesMs` must be ascending. Each lookup makes
- * the broker read a batch, so a lookup is skipped if the previous result is already at or after the requested time.
+ * the broker read a batch. To save lookups, the previous result is reused if its timestamp is at or after the requested
+ * time.
  */
 async function findOffsets(
   lookup: LookupContext,

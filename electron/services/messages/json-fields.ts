@@ -39,13 +39,13 @@ export interface ByteRange {
 }
 
 /**
- * Called for each top-level field with the byte positions of its key (including quotes) and of the end of its value.
+ * Called for each top-level field. The arguments are byte positions, and the key includes its quotes.
  */
 type FieldVisitor = (keyStart: number, keyEnd: number, valueEnd: number) => void
 
 /**
- * Returns the object as JSON text with only the fields in `names`, which must be ASCII. Returns null if the range is not
- * a valid JSON object, or if the object is nested too deeply.
+ * Returns the object as JSON text with only the fields in `names`. The names must be ASCII. Returns null if the range
+ * is not a valid JSON object, or if the object is nested too deeply.
  */
 export function selectJsonFields(range: ByteRange, names: readonly Buffer[]): string | null {
   const { bytes, end } = range

@@ -1,6 +1,5 @@
 /**
- * Extracts the text around a search match when the match is in the part of a payload that the row preview does not
- * show.
+ * Extracts the text around a search match that lies beyond the end of the payload's preview.
  */
 import type { PayloadPreview, RecordFilter } from '#contract/messages'
 import { compileByteSearch } from './byte-search.ts'

@@ -37,8 +37,8 @@ function longestLiteralRun(text: string, isCaseSensitive: boolean): string {
 }
 
 /**
- * A search term can begin inside a JSON escape sequence, such as `\n` or `\u001f`. The characters of the escape
- * sequence do not occur in the raw payload, so they are stripped from the term.
+ * A search term can begin inside a JSON escape sequence, such as `\n` or `\u001f`. This pattern matches the rest of
+ * such a sequence. The match is stripped from the term, because it does not occur in the raw payload.
  */
 const PARTIAL_ESCAPE = /^(?:[bfnrt]|u?0{0,2}[01]?[\da-f]?)/i
 

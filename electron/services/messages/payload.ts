@@ -21,8 +21,8 @@ const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4
 const BINARY_PREVIEW_BYTES = Math.floor(PREVIEW_CHARACTERS / 3)
 
 /**
- * Returns the short form of a payload that the message grid shows. If the payload has no schema, only its first bytes
- * are decoded.
+ * Returns the short form of a payload that the message grid shows. For plain text or binary data, decodes only the
+ * first bytes.
  */
 export function toPayloadPreview(
   bytes: Buffer | null,
@@ -121,7 +121,10 @@ export function* splitPayload({ kind, text, base64, undecodedReason }: Payload):
   }
 }
 
-/** A truncated preview cannot be parsed, so any text that starts with `{` or `[` counts as JSON. */
+/**
+ * Returns true if the text is probably JSON. A truncated preview cannot be parsed, so any text that starts with `{` or
+ * `[` counts as JSON.
+ */
 function looksLikeJson(text: string): boolean {
   return /^\s*[{[]/.test(text) || (text.length < PREVIEW_CHARACTERS && isJson(text))
 }

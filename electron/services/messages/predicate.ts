@@ -16,8 +16,8 @@ import type { RecordTest } from './record-filter.ts'
 const IMPORT_KEYWORD = /\bimport\b/
 
 /**
- * Compiles an expression such as `value.total > 100`, or statements with a `return`. `value` is the parsed JSON, or the
- * text if the value is not JSON.
+ * Compiles an expression such as `value.total > 100`, or statements with a `return`. In the condition, `value` is the
+ * record value as parsed JSON, or as text if it is not JSON.
  * @throws AppError with code `invalid-input` if the condition is not valid JavaScript.
  */
 export function compilePredicate(source: string): RecordTest {
@@ -94,7 +94,7 @@ function compile(source: string, context: vm.Context): (...args: ConditionArgume
 
 /**
  * Matches each reference to `value` in a condition and captures the accessed field. A field name with characters
- * outside `\w`, such as `größe` or `total$`, counts as a use of the whole value.
+ * outside `\w`, such as `größe` or `total$`, is not captured, so the condition receives the whole value.
  */
 const VALUE_USES = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]))?/g
 

@@ -1,6 +1,6 @@
 /**
- * Compiles the filters of a scan. Most filters test the bytes of a record without decoding them. Some filters can
- * exclude a whole batch, which makes searches fast.
+ * Compiles the filters of a scan. Most filters test the bytes of a record without decoding them. Some filters can rule
+ * out a whole batch at once, which makes searches fast.
  */
 import type { RecordView } from '#broker'
 import type { FilterOperator, FilterTarget, RecordFilter } from '#contract/messages'
@@ -80,7 +80,8 @@ function compileFieldTest(
   const isSearch = operator === 'contains' || operator === 'equals'
   const canContain = compilePayloadSearch(isSearch ? value : '', isCaseSensitive)
   const fieldName = path.findLast((name) => !/^\d+$/.test(name))
-  // Skip batches that lack the field name. This works only for plain names, because JSON can escape special characters.
+  // Skip batches that lack the field name. Do this only if the name has no special characters, because JSON might
+  // escape them.
   const search =
     fieldName !== undefined && /^[\w-]+$/.test(fieldName) ? compileByteSearch(fieldName, true) : null
   return {

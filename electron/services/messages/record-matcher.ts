@@ -1,4 +1,7 @@
-/** Tests records against all conditions of a scan. The JavaScript condition runs last, because it is the slowest. */
+/**
+ * Tests records against all conditions of a scan: first its filters, and then its JavaScript condition, which is the
+ * slowest.
+ */
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'

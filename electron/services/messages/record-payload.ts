@@ -86,7 +86,7 @@ async function describeSchema(
   const { key, isInHeader } = payload
   const unknownSchema = { key, isInHeader, type: null, subject: null, version: null, message: null }
   if ('reason' in decoder) return unknownSchema
-  // The payload is still useful if the subject lookup fails.
+  // Ignore a failed subject lookup, because the payload is useful without a subject.
   const versions = await schemas?.registry.versionsOf(key).catch(() => [])
   const subjectVersion = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
   return {

@@ -35,7 +35,10 @@ const MAX_WINDOW_SIZE = 1_048_576
 /** Reading resumes when the buffer falls below this fraction of its limit. */
 const REFILL_FRACTION = 0.5
 
-/** Maximum number of skipped (undecodable) batches that have not been reported yet. */
+/**
+ * An oldest-first scan pauses a partition with buffered rows once this many skipped (undecodable) batches are waiting
+ * to be reported.
+ */
 const MAX_UNREPORTED_SKIPPED_BATCHES = 1_000
 
 export class PartitionCursor {
@@ -107,7 +110,7 @@ export class PartitionCursor {
     return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unreadEndOffset > this.#fromOffset
   }
 
-  /** True if a live tail has not read all records that existed when it started. */
+  /** True while a live tail is still reading the records that were written before it started. */
   get isReadingBacklog(): boolean {
     return this.isReading && this.error === null && this.reader.offset < this.#backlogEndOffset
   }
@@ -131,7 +134,10 @@ export class PartitionCursor {
       : this.#toOffset - this.#unreadEndOffset
   }
 
-  /** The offsets whose rows have not been returned yet, from which a later scan can resume. Null if none remain. */
+  /**
+   * The offset range whose rows have not been returned yet. A later scan can resume with this range. Null if none
+   * remain.
+   */
   get remainingRange(): ScanRange | null {
     const { partition } = this
     if (this.#direction === 'forward') {
@@ -170,7 +176,7 @@ export class PartitionCursor {
     else this.#windowFirstTimestampMs ??= timestampMs
   }
 
-  /** Adds a row. Returns false if the buffer is full. */
+  /** Adds a row. Returns false if the buffer of an oldest-first scan is now full. */
   addRow(row: RecordPreview): boolean {
     this.matchedRecords += 1
     this.#ordinals.set(row, this.scannedRecords)
@@ -205,8 +211,8 @@ export class PartitionCursor {
     if (batch.offset >= end) return // the unreadable records are outside the range
     const offset = Math.max(batch.offset, this.#fromOffset)
     this.#skippedBatches.add({ offset, lastOffset: Math.min(batch.lastOffset, end - 1), reason })
-    // The batch can begin before the window. Its records before the window cannot be decoded either, so the next window
-    // ends before the batch.
+    // The batch can begin before the window, and those earlier records cannot be decoded either. Extend the window to
+    // the start of the batch, so that the next window does not read the batch again.
     if (this.#windowStartOffset !== null) {
       this.#windowStartOffset = Math.max(this.#fromOffset, Math.min(this.#windowStartOffset, batch.offset))
     }

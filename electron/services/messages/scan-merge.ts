@@ -9,16 +9,16 @@ export interface MergeOptions {
   /** Called for a partition whose buffer is empty. Returns true if the merge must wait for its next row. */
   readonly shouldWaitFor: (cursor: PartitionCursor) => boolean
   /**
-   * True if the scan has filters. A partition may then have no match for a long time. Instead of waiting for its
-   * next match, the merge uses the timestamp of its last scanned record as a bound. This assumes that timestamps
-   * increase with the offsets, as they usually do.
+   * True if the scan has filters. A partition may then have no match for a long time. The merge does not wait for that
+   * match. It returns the rows of other partitions up to the timestamp of this partition's last scanned record. This
+   * assumes that timestamps increase with the offsets, as they usually do.
    */
   readonly isFiltered: boolean
 }
 
 /**
- * Returns the next rows in scan order. Stops when another partition could still produce a row that comes first in scan
- * order. Rows with equal timestamps are sorted by partition.
+ * Returns the next rows in scan order. Stops when a partition with an empty buffer could still return a row that
+ * precedes the next one. Rows with equal timestamps are sorted by partition.
  */
 export function takeMergedRows(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
   const rows: RecordPreview[] = []

@@ -29,7 +29,7 @@ export interface ScanPlan {
   /** The offset ranges to read. For a live tail, they are unbounded. */
   readonly ranges: readonly PlannedRange[]
   readonly unreadable: readonly UnreadablePartition[]
-  /** Ranges that this scan does not read: ranges of unreadable partitions, and ranges after `readLimit`. */
+  /** Ranges that this scan does not read: ranges of unreadable partitions, and ranges that exceed `readLimit`. */
   readonly deferredRanges: readonly ScanRange[]
   /** True if the requested ranges contain more offsets than `readLimit`. */
   readonly isLimited: boolean

@@ -52,7 +52,7 @@ const MAX_BUFFERED_BYTES = 64 * 1024 * 1024
 const MAX_BUFFERED_ROWS = 100_000
 
 /**
- * The buffer of a partition holds up to (row limit / partition count) times this factor. Its capacity is at least
+ * The capacity of a partition's buffer is (row limit / partition count) times this factor, but at least
  * `MIN_PARTITION_BUFFER_ROWS` rows.
  */
 const PARTITION_BUFFER_FACTOR = 4
@@ -161,8 +161,8 @@ export class ScanRun {
   }
 
   /**
-   * Sends the next fetches of a filtered scan early, so that fetching overlaps with filtering. Does nothing and
-   * returns false for an unfiltered scan, which usually needs only one fetch.
+   * Sends the next fetches of a filtered scan early, so that fetching overlaps with filtering. Returns true if the scan
+   * is filtered. An unfiltered scan does not prefetch, because it usually needs only one fetch.
    */
   prefetch(): boolean {
     if (this.#matcher.isFiltering) this.#reader.sendFetches()
@@ -310,8 +310,8 @@ export class ScanRun {
   }
 
   /**
-   * Opens the partitions that were added during a live tail, and the partitions that initially had no leader. All
-   * records of an added partition are new.
+   * Opens the partitions that were added during a live tail, and the partitions that initially had no leader. An added
+   * partition is read from offset 0, because all its records are new.
    */
   #addPartitions({ error, partitions }: TopicMetadata): void {
     if (error !== null) return

@@ -1,5 +1,5 @@
 /**
- * Runs a scan, which reads and filters the records of a topic, and yields its rows and progress. Rows of all partitions
+ * Scans a topic: reads and filters its records, and yields rows and progress events. Rows of all partitions
  * are merged by timestamp. The scan ends when every readable partition has been read to its end offset, when the row
  * limit is reached, or when it is cancelled. At the limit, it returns the remaining ranges, so that another scan can
  * resume without gaps or duplicates. The scan reads only as fast as the caller consumes its events.
@@ -67,7 +67,7 @@ interface ScanState {
   readonly startedAtMs: number
 }
 
-/** Yields rows and progress until all records were read and returned, or until the limit is reached. */
+/** Yields rows and progress until all records have been read and yielded, or until the row limit is reached. */
 async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator<ScanEvent> {
   const { clock, signal, input } = options
   const { run, changeNotifier } = state

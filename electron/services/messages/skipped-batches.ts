@@ -5,7 +5,7 @@
 import type { SkippedBatches } from '#contract/messages'
 
 export interface SkippedBatch {
-  /** The first offset that cannot be read, and the last offset of the batch. */
+  /** `offset` is the first unreadable offset, and `lastOffset` is the last offset of the batch. */
   readonly offset: number
   readonly lastOffset: number
   readonly reason: string

@@ -123,8 +123,8 @@ export function historySamples(
 }
 
 /**
- * Returns an event for each broker that left or joined. If the set of brokers is unchanged, returns one event with the
- * number of leader changes.
+ * Returns an event for each broker that left or joined. If the set of brokers is unchanged but leaders have moved,
+ * returns one event with the number of leader changes.
  */
 export function metadataEvents(before: Metadata, after: Metadata): UntimedEvent[] {
   const brokersOnlyInFirst = (first: Metadata, second: Metadata) =>

@@ -19,7 +19,7 @@ interface RuleEvaluation {
 }
 
 export class AlertChecker {
-  /** The firing and resolved alerts, newest first. The array is replaced instead of being modified. */
+  /** The firing and resolved alerts, newest first. Every change replaces the array. */
   history: Alert[]
   readonly #evaluationByRuleId = new Map<string, RuleEvaluation>()
   #checkedAtMs = 0
@@ -38,7 +38,8 @@ export class AlertChecker {
 
   /** Returns the alerts that fired or resolved in this check, except those of silenced rules. */
   check(rules: readonly AlertRule[], samples: readonly Sample[], nowMs: number): Alert[] {
-    // After a long gap between checks, or if the clock moved backward, restart the `forMs` timers of all rules.
+    // After a long gap between checks, or if the clock moved backward, reset the time for which each rule has been
+    // pending.
     if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_PAUSE_MS)
       this.#evaluationByRuleId.clear()
     this.#checkedAtMs = nowMs

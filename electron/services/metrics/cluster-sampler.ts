@@ -30,8 +30,8 @@ const ROUNDS_PER_SIZE_CHECK = 6
 const ROUNDS_PER_CONFIG_CHECK = 3
 
 /**
- * To reduce the load on large clusters, the interval between Metadata requests grows by one sampling round for each
- * multiple of this partition count.
+ * For every this many partitions, the sampler waits one more round between Metadata requests. This reduces the load on
+ * large clusters.
  */
 const PARTITIONS_PER_ROUND = 10_000
 
@@ -52,7 +52,7 @@ export interface ClusterSources {
   /** @throws AppError with code `not-connected`. */
   readonly client: () => KafkaClient
   readonly endpoints: () => Promise<readonly Endpoint[]>
-  /** Returns the ids of the charts that are pinned to the dashboard and of the metrics that have alert rules. */
+  /** Returns the ids of the pinned dashboard charts and the ids of the metrics that have alert rules. */
   readonly watchedMetricIds: () => readonly string[]
   readonly signal: AbortSignal
 }
@@ -83,8 +83,7 @@ export class ClusterSampler {
   }
 
   /**
-   * The latest value of every series, including series that are not stored because they are not among the `MAX_ITEMS`
-   * largest.
+   * The latest value of every series. In contrast, the store receives only the `MAX_ITEMS` largest series.
    */
   get currentSamples(): Sample[] {
     if (this.#hasSamplingGap) return []

@@ -13,8 +13,8 @@ import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
 
 /**
- * Every hour, a cleanup downsamples and deletes old samples. The first cleanup runs sooner, because the app often runs
- * for less than an hour.
+ * Every hour, a cleanup downsamples and deletes old samples. The first cleanup runs sooner, because the app is often
+ * open for less than an hour.
  */
 const CLEANUP_INTERVAL_MS = 3_600_000
 const FIRST_CLEANUP_DELAY_MS = 300_000

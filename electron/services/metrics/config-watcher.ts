@@ -12,8 +12,8 @@ type ConfigValues = ReadonlyMap<string, string | null>
 
 export class ConfigWatcher {
   /**
-   * The last known configs, keyed by resource label. The value is null if access was denied. Such a resource is not
-   * requested again, because the denials would fill the cluster's audit log.
+   * The last known configs, keyed by resource label. The value is null if access was denied. The watcher does not
+   * describe such a resource again, because the denials would fill the cluster's audit log.
    */
   readonly #configsByLabel = new Map<string, ConfigValues | null>()
   #nextResourceIndex = 0

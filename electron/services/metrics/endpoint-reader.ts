@@ -8,7 +8,7 @@ export interface Endpoint extends MetricsEndpoint {
 }
 
 /**
- * Reads MBeans from one Jolokia or Prometheus endpoint. On failure, the methods reject with an AppError with code
+ * Reads MBeans from one Jolokia or Prometheus endpoint. On failure, the methods reject with an AppError whose code is
  * `broker-error`.
  */
 export interface EndpointReader {

@@ -27,7 +27,7 @@ const DAY_S = 86_400
 const RAW_RETENTION_S = 7 * DAY_S
 const RETENTION_S = 90 * DAY_S
 const SUMMARY_INTERVAL_S = 600
-/** Maximum number of points per series. It stays below 300, because the UI downsamples longer series again. */
+/** Maximum number of points per series. Keep it below 300, or the UI downsamples the series a second time. */
 const MAX_POINTS = 290
 const MAX_SERIES_PER_QUERY = 100
 const MAX_TABLE_ROWS = 50_000
@@ -265,8 +265,8 @@ export class MetricStore {
   }
 
   /**
-   * Returns a subquery for the range [fromS, toS). It uses summaries for the periods whose raw samples were deleted or
-   * are not needed.
+   * Returns a subquery for the range [fromS, toS). It reads summaries instead of `metric_details` if `needsDetails` is
+   * false, and for periods whose raw samples were deleted.
    */
   async #pointsSubquery({
     fromS,
@@ -334,7 +334,7 @@ export class MetricStore {
     return this.#clearCachesOnError(this.#seriesIndex)
   }
 
-  /** Clears the cached promises if a query fails. A cached rejection would otherwise fail all later reads. */
+  /** Clears the cached promises if a query fails. Otherwise, all later reads would get the cached rejection. */
   async #clearCachesOnError<T>(query: Promise<T>): Promise<T> {
     try {
       return await query

@@ -89,7 +89,7 @@ export class MetricsSettings {
     )
   }
 
-  /** @throws AppError with code `invalid-input` if a list has too many entries; file system errors. */
+  /** @throws AppError with code `invalid-input` if a list has too many entries. File system errors propagate. */
   update(id: ConnectionId, change: Partial<ClusterSettings>): void {
     for (const [name, limit] of MAX_LIST_LENGTHS) {
       if ((change[name]?.length ?? 0) > limit)

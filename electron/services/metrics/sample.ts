@@ -13,7 +13,7 @@ export interface Sample {
   readonly value: number
 }
 
-/** Maximum number of topics, groups or APIs whose values are stored per metric and node in one sampling round. */
+/** For each metric and node, a sampling round stores at most this many items (topics, groups or APIs). */
 export const MAX_ITEMS = 100
 
 export function seriesKey({ metric, node, item }: Omit<Sample, 'value'>): string {

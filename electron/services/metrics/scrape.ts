@@ -57,7 +57,7 @@ export function computeSamples(previous: Scrape | undefined, current: Scrape): S
   return [...current.readings.values()].flatMap((reading) => {
     const { source, unit } = definitionOf(reading.metric)
     if (reading.item === source?.ignoredItem) return []
-    // Skip the percentiles of an API that had no requests since the previous scrape, because they are stale.
+    // If an API has had no requests since the previous scrape, its percentiles are stale, so skip them.
     if (source?.itemKey === 'request' && !source.isCounter && !rateOf({ ...reading, metric: 'requests' }))
       return []
     const value = source?.isCounter ? rateOf(reading) : reading.value

@@ -25,12 +25,13 @@ export interface RejectedChange extends TopicPartition {
 type PartitionResult = Omit<OffsetsResult['partitions'][number], 'previousOffset'>
 
 interface ChangedPartition extends PartitionResult {
-  /** True if Kafka has rejected the change, because a member has joined the group. */
+  /** True if Kafka rejected the change because a member had joined the group. */
   readonly isRejectedAsNonEmpty: boolean
 }
 
 /**
- * @throws AppError with code `broker-error` if the group has members, because Kafka then rejects all offset changes.
+ * @throws AppError with code `broker-error` if the group has members, because Kafka allows an offset reset only for an
+ * empty group.
  */
 export function assertGroupIsEmpty({ members }: Pick<GroupPositions, 'members'>, groupId: string): void {
   if (members.length === 0) return
@@ -78,8 +79,8 @@ export function checkPlan(
 }
 
 /**
- * Fails if the group has committed offsets since the reset that is being undone, because the undo would overwrite that
- * progress. Accepts partitions that an earlier, partial undo has already restored.
+ * Checks that a reset can be undone. Fails if the group has committed new offsets since the reset, because the undo
+ * would overwrite them. Accepts partitions that an earlier, partial undo has already restored.
  * @throws AppError with code `broker-error`.
  */
 export function assertNoNewCommits(
@@ -188,7 +189,7 @@ export interface GroupChange {
 const READ_BACK_TIMEOUT_MS = 30_000
 const READ_BACK_INTERVAL_MS = 500
 
-/** Returns null if the offsets cannot be read. */
+/** Reads the group's offsets after a change. Retries until the timeout, and then returns null. */
 async function readBack(
   client: KafkaClient,
   { groupId, changes, clock }: GroupChange,
@@ -247,7 +248,7 @@ async function writeOffsets(client: KafkaClient, change: GroupChange): Promise<r
   ]
 }
 
-/** For a share group, Kafka can delete offsets only per topic, not per partition. */
+/** Alters and deletes the offsets of a share group. Kafka can delete them only per topic, not per partition. */
 async function writeShareGroupOffsets(
   { admin }: KafkaClient,
   { groupId, changes, positions }: GroupChange,

@@ -32,7 +32,7 @@ export interface TargetSource {
 
 /**
  * Returns the reset target of each partition, keyed by `partitionKey`. @throws AppError with code `not-found` or
- * `timeoutController`; KafkaError.
+ * `timeout`; KafkaError.
  */
 export async function findTargets(
   source: TargetSource,
@@ -114,8 +114,8 @@ async function targetsAtTime(
     rowsWithoutMatch.filter((row) => nonEmptyKeys.has(partitionKey(row))),
     0,
   )
-  // If no record has a timestamp, kafka-consumer-groups.sh resets to the log end offset. This would skip all records,
-  // so Loupe leaves the offset unchanged.
+  // If no record in a partition has a timestamp, kafka-consumer-groups.sh resets to the log end offset. That skips all
+  // records, so Loupe leaves the offset unchanged.
   const keysWithoutTimestamps = new Set(
     firstTimestampedRecords.filter(({ error, offset }) => error === null && offset < 0).map(partitionKey),
   )
@@ -189,7 +189,7 @@ async function targetsOfMatches(
   return targets
 }
 
-/** Returns the first record of a partition at or after `from` that matches the conditions, or null. */
+/** Returns the first record of a partition at or after `from` that matches `filters` and `predicate`, or null. */
 export async function findFirstRecord(
   { scan, connectionId, signal }: Omit<TargetSource, 'client' | 'clock' | 'snapshotOffsets'>,
   { topic, partition }: TopicPartition,

@@ -1,4 +1,7 @@
-/** Reads the committed offset and the log start and end offsets of every partition in a group’s topics. */
+/**
+ * Reads a group's position in every partition of its topics: the committed offset, the log start offset and the log end
+ * offset.
+ */
 import { type GroupDescription, type KafkaClient, KafkaError } from '#broker'
 import type { Int64 } from '#broker/base/int64'
 import { COORDINATOR_TIMEOUT_MS, readGroupsWithOffsets } from '../group-offsets.ts'
@@ -87,7 +90,7 @@ export async function readPositions(
   return { isShareGroup: kind === 'share', members, positions }
 }
 
-/** Returns all partitions of the topics. For a deleted topic, returns only its entries in `knownPartitions`. */
+/** Returns all partitions of the topics, plus `knownPartitions`, which can belong to deleted topics. */
 async function listPartitions(
   client: KafkaClient,
   topics: readonly string[],

@@ -63,8 +63,8 @@ export async function readLanes(
 type Lookup = Awaited<ReturnType<typeof createTimeLookup>>
 
 /**
- * The offset at a time: `end` if the time is after the last record, and `unknown` if the leader did not respond in
- * time.
+ * The offset for a timestamp. It is `end` if the timestamp is later than the last record, and `unknown` if the lookup
+ * failed.
  */
 type FoundOffset = number | 'end' | 'unknown'
 

@@ -146,8 +146,9 @@ async function createPlan(
 }
 
 /**
- * Returns the topics for a plan that selects all partitions. Call it before the members leave the group, because an
- * empty group without offsets has no topics. The plan also covers partitions that are added to these topics later.
+ * Returns the topics for a plan that selects all partitions. Call this function before the members leave, because a
+ * group without members and offsets has no topics. The plan also covers partitions that are added to these topics
+ * later.
  */
 function resolveTopics(
   access: ClusterAccess,
@@ -299,8 +300,8 @@ async function removeMember({ access }: Context, input: InputOf<'removeMember'>,
 }
 
 /**
- * Returns the changes for the partitions whose offset differs from the planned offset. If no offset differs, includes
- * all planned partitions, so that the result still lists their offsets.
+ * Returns a change for each partition whose committed offset differs from its planned offset. If no offset differs,
+ * includes all planned partitions, so that the result still lists their offsets.
  */
 function toOffsetChanges(partitions: readonly PlannedOffset[]): readonly OffsetChange[] {
   const plannedPartitions = partitions.filter(({ newOffset }) => newOffset !== null)

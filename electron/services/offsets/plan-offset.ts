@@ -57,6 +57,6 @@ function chooseNote(
   if (requestedOffset > endOffset) return 'log-end'
   if (target.type !== 'time') return null
   if (target.offset === null) return startOffset === endOffset ? null : 'log-end' // an empty log has no older records
-  // Use the `log-start` note if records at the requested time may have been deleted by retention.
+  // Use the `log-start` note if retention may have deleted the records from the requested time.
   return target.isLater && startOffset > 0 && requestedOffset === startOffset ? 'log-start' : null
 }

@@ -73,7 +73,10 @@ function strategyArguments(strategy: ResetStrategy): readonly string[] | null {
   }
 }
 
-/** `kafka-share-groups` supports only `--to-earliest`, `--to-latest` and `--to-datetime`. */
+/**
+ * Returns the CLI options for a share group, or null. `kafka-share-groups` supports only `--to-earliest`, `--to-latest`
+ * and `--to-datetime`.
+ */
 function shareGroupArguments({
   strategy,
   nowMs,

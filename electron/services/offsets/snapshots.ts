@@ -1,6 +1,6 @@
 /**
- * Stores snapshots of group offsets in the embedded database. The snapshots that were saved since the app started are
- * also kept in memory, so that a change can be undone when the database is not available.
+ * Stores snapshots of group offsets in the embedded database. Recent snapshots are also kept in memory, so that a
+ * change can be undone when the database is not available.
  */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'

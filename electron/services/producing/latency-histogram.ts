@@ -1,5 +1,5 @@
 /**
- * Counts durations in buckets. Each bucket is 4 % larger than the previous one. Memory use is constant.
+ * Counts durations in buckets. Each bucket is about 4% wider than the previous one. Memory use is constant.
  */
 
 const BUCKETS_PER_DOUBLING = 16

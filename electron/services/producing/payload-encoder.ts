@@ -13,7 +13,7 @@ import type { SchemaDecoders } from '../schema-decoders.ts'
 
 /**
  * Returns the bytes to produce. Returns null for a null payload, such as a tombstone. @throws AppError with code
- * `invalid-input`. Its `detail` holds the position of the error in the text.
+ * `invalid-input`. `AppError.detail` contains the position of the error in the text.
  */
 export type PayloadEncoder = (input: PayloadInput) => Buffer | null
 

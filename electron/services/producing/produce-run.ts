@@ -89,7 +89,7 @@ export class ProduceRun {
     return this.#options.id
   }
 
-  /** How many records are acknowledged, and how many the run will send in total. */
+  /** `done` is the number of acknowledged records, and `total` is the number of records to send. */
   get progress(): { readonly done: number; readonly total: number } {
     return { done: this.#storedCount, total: this.#input.total }
   }

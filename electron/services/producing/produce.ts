@@ -1,6 +1,6 @@
 /**
- * Produces one record for the UI. The user waits for the result, so the timeouts are short. The error message
- * contains the partition and states whether the record may have been written.
+ * Produces one record for the UI. The user waits for the result, so the timeouts are short. If delivery fails, the
+ * error message names the partition and states whether the record may have been written.
  */
 import { type KafkaClient, KafkaError, type Producer, partitionOfKey, type TopicMetadata } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -125,7 +125,7 @@ const INVALID_RECORD_ERRORS: ReadonlySet<string> = new Set([
 
 /**
  * Returns the partition of the record and checks that it has a leader. Returns null if the record has neither a
- * partition nor a key, so that the producer chooses the partition.
+ * partition nor a key. The producer then chooses the partition.
  */
 async function findPartition(options: ProduceOptions, key: Buffer | null): Promise<number | null> {
   const { clock, signal, input } = options
@@ -158,7 +158,7 @@ export async function readTopic({
   readonly client: Pick<KafkaClient, 'metadata'>
   readonly topic: string
   readonly signal: AbortSignal
-  /** If true, does not use cached metadata. */
+  /** True to bypass the metadata cache. */
   readonly isFresh?: boolean
 }): Promise<TopicMetadata> {
   const { topics } = await client.metadata({

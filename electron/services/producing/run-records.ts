@@ -35,8 +35,8 @@ export function createRecordFactory(
 }
 
 /**
- * Returns a function that creates the bytes of a value or header for each record. `part` is a number that identifies
- * the value or header (see `parseTemplate`). If `part` is null, the placeholders of the template are not replaced.
+ * Returns a function that creates the bytes of a value or header for each record. `part` identifies the template: 1 for
+ * the value, and 2 or more for a header (see `parseTemplate`). If `part` is null, placeholders are not replaced.
  */
 function createPayloadSource(
   input: PayloadInput,

@@ -20,7 +20,10 @@ const MAX_EXAMPLE_CHARACTERS = 100
 
 type FieldEffect = DraftImpact['fields'][number]
 
-/** The differences between one writer schema and the draft, and the functions that decode its records. */
+/**
+ * The differences between one writer schema and the draft, and the functions that decode records with that writer
+ * schema.
+ */
 interface Comparison {
   readonly decode: (bytes: Buffer) => string
   /** Decodes a payload with the draft as the reader schema.  @throws PayloadError. */
@@ -40,7 +43,7 @@ export class ImpactCounter {
   readonly #draft: SchemaText
   readonly #draftFields: readonly ListedField[]
   readonly #decoders: Pick<SchemaDecoders, 'load'>
-  /** Keyed by writer schema id. A string value explains why these records cannot be read. */
+  /** Keyed by writer schema id. A string value is the reason why records with that schema cannot be read. */
   readonly #comparisons = new Map<SchemaKey | null, Comparison | string>()
   readonly #fieldEffects = new Map<string, FieldEffect>()
   #readCount = 0
@@ -89,7 +92,10 @@ export class ImpactCounter {
     this.#firstFailure ??= reason
   }
 
-  /** Compares a writer schema with the draft. Returns an error message if none of its records can be read. */
+  /**
+   * Compares a writer schema with the draft. Returns an error message if the draft cannot read any record with that
+   * writer schema.
+   */
   async #compare(key: SchemaKey | null): Promise<Comparison | string> {
     const draft = this.#draft
     if (key === null)

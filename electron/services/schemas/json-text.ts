@@ -1,4 +1,4 @@
-/** Parses JSON and records the position of each value or of the syntax error. */
+/** A JSON parser that reports the text positions of values and syntax errors. */
 import type { TextPosition } from '#contract/schemas'
 
 /** Maximum nesting depth of objects and arrays. */

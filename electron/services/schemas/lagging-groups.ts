@@ -1,4 +1,4 @@
-/** Finds the consumer groups that have unread records, and estimates the schema versions of these records. */
+/** Finds the consumer groups that have lag, and estimates which schema versions their unread records use. */
 import { type KafkaClient, readRecord } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'

@@ -46,7 +46,7 @@ export function nodeAt({ text, root }: ParsedJsonText, steps: readonly string[])
 
 /**
  * Translates a path from one Avro schema to another. Matches fields by name, because their indexes can differ. Returns
- * null if the schema `to` lacks the field.
+ * null if the target schema lacks a field on the path.
  */
 export function translateAvroPath(
   path: string,
@@ -89,7 +89,7 @@ export interface ProblemTexts {
   readonly registeredJson: ParsedJsonText | null
 }
 
-/** Returns the position of a problem in the draft, or null if the draft lacks the element. */
+/** Returns the position of a problem in the draft, or null if the problem's path does not exist in the draft. */
 export function locateProblem(problem: VersionProblem, texts: ProblemTexts): TextPosition | null {
   const { schemaType, draft, draftJson, registeredJson } = texts
   if (schemaType === 'PROTOBUF') {

@@ -15,8 +15,8 @@ export interface ResolvedSchema {
 }
 
 /**
- * Caches parsed schemas, because registered schemas never change. An entry lives as long as the `RegistryReader` caches
- * its schema.
+ * Caches parsed schemas, because registered schemas never change. An entry can be garbage-collected after
+ * `RegistryReader` evicts its schema.
  */
 const resolvedSchemas = new WeakMap<object, ResolvedSchema>()
 

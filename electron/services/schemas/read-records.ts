@@ -56,8 +56,8 @@ export async function* readImpact(
 }
 
 /**
- * Returns the newest record values of a topic that are JSON or have a registered schema. @throws AppError with code
- * `not-found` if there are none.
+ * Reads the newest records of a topic, and returns the values that are JSON or have a registered schema. @throws
+ * AppError with code `not-found` if there are none.
  */
 export async function readSampleValues(
   decoders: SchemaDecoders | null,

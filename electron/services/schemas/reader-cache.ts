@@ -8,7 +8,7 @@ import { RegistryReader } from '../registry-reader.ts'
 const MAX_REGISTRIES = 16
 
 /**
- * Caches one `RegistryReader` per registry. The returned function throws an AppError with code `unsupported` if the
+ * Caches one `RegistryReader` per registry. The returned function throws an AppError (code `unsupported`) if the
  * connection has no registry.
  */
 export function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegistry'>) => RegistryReader {

@@ -172,7 +172,7 @@ function jsonObject(fields: ReadonlyMap<string, SampledField>): object {
   }
 }
 
-/** If a field contains both integers and doubles, only the double type is needed. */
+/** Removes `integer` if the field also has non-integer numbers, because `number` covers both. */
 function widenIntegers(scalars: ReadonlySet<Scalar>): readonly Scalar[] {
   return [...scalars].filter((scalar) => scalar !== 'integer' || !scalars.has('number'))
 }

@@ -12,7 +12,7 @@ import type { ClusterAddress } from '../cluster-access.ts'
 type Schemas = AppServices['schemas']
 type Method = keyof Schemas
 
-/** The input of a method, with the addresses of its connection. */
+/** The input of a method, plus the broker and registry addresses. */
 export interface SchemaCall<Name extends Method> extends ClusterAddress {
   readonly input: Parameters<Schemas[Name]>[0]
 }

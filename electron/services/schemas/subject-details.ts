@@ -80,8 +80,8 @@ async function readSubject(
 }
 
 /**
- * Returns the effective compatibility level of a subject. Subjects in the default context inherit `defaultLevel`, which
- * saves a request.
+ * Returns the effective compatibility level of a subject. A subject in the default context falls back to
+ * `defaultLevel`, so the global level is not requested again.
  */
 async function readCompatibilityLevel(
   subject: string,

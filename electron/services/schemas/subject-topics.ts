@@ -14,15 +14,14 @@ const MAX_PARALLEL_TOPICS = 8
 /** Timeout for sampling all topics. Topics that are not read in time are skipped. */
 const SAMPLE_TIMEOUT_MS = 3_000
 
-/** The sampled schema ids of all topics are cached for this time, and shared by all subjects. */
+/** How long the sampled schema ids are cached. All subjects share this cache. */
 const SAMPLE_CACHE_TTL_MS = 60_000
 
 export interface SubjectTopics {
   readonly topics: readonly string[]
   /**
-   * With TopicNameStrategy, whether the subject describes the keys or the values. Null for the other strategies. With
-   * those, a topic can mix records of several subjects, and only the schema id shows which records belong to this
-   * subject.
+   * With TopicNameStrategy, the part of the record that the subject describes: key or value. Null for the other
+   * strategies, which let a topic mix several subjects. Only the schema id then shows which records use this subject.
    */
   readonly part: PayloadPart | null
   /** The versions of the subject by schema id and by GUID, including deleted versions. */

@@ -1,6 +1,6 @@
 /** Estimates how many unread records have each schema version, from samples of the records. */
 
-/** Maximum number of records that are sampled for all consumer groups of a subject together. */
+/** Maximum total number of sampled records. All consumer groups of a subject share this limit. */
 const MAX_SAMPLES = 96
 
 /** The offsets from `from` (inclusive) to `to` (exclusive). */
@@ -51,8 +51,8 @@ export function planSamples(ranges: readonly UnreadRange[]): readonly Omit<Sampl
 
 /**
  * Estimates the number of unread records per schema version. Assumes that all records between two samples have the
- * version of the earlier sample. Returns the newest version first. The counts add up to the lag if all samples have a
- * version.
+ * version of the earlier sample. Returns the newest version first. If all samples have a version, the counts add up to
+ * the lag, apart from rounding.
  */
 export function estimateVersions(
   { ranges, lagRecords }: { readonly ranges: readonly UnreadRange[]; readonly lagRecords: number },

@@ -50,8 +50,8 @@ const JsonSchema = z
   .partial()
 
 /**
- * Adds the fields of a JSON Schema. Does not resolve `$ref` or keywords such as `oneOf`. Such fields get the type
- * VARCHAR.
+ * Adds the fields of a JSON Schema. Does not resolve `$ref` or keywords such as `oneOf`. A field that uses them gets
+ * the type VARCHAR.
  */
 function declareJson(shape: Shape | null, schema: unknown, depth: number): void {
   if (shape === null || depth >= MAX_TYPED_DEPTH) return

@@ -1,4 +1,7 @@
-/** A DuckDB instance for SQL queries. It never downloads or loads extensions: JSON, Parquet and ICU are built in. */
+/**
+ * A DuckDB instance for SQL queries. It never installs or loads extensions automatically. JSON, Parquet and ICU are
+ * built in.
+ */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'

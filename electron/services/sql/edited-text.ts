@@ -28,7 +28,7 @@ export function editText(source: EditedText, edits: readonly SqlSpan[]): EditedT
   }
 }
 
-/** Converts a position in UTF-8 bytes, as DuckDB reports it, to a character offset in `text`. */
+/** Converts a UTF-8 byte offset to a character offset in `text`. DuckDB reports positions in bytes. */
 export function byteToCharOffset(text: string, position: number): number {
   return Buffer.from(text).toString('utf8', 0, position).length
 }

@@ -25,7 +25,7 @@ export interface SqlLimits {
   readonly memoryBytes: number
   /** Disk space limit. It applies separately to the records of a topic, to spilled data, and to the result. */
   readonly diskBytes: number
-  /** Maximum total size of all topic snapshots (local copies of records). If it is 0, no snapshots are created. */
+  /** Maximum total size of all topic snapshots (local copies of records). 0 disables snapshots. */
   readonly snapshotBytes: number
   readonly resultRows: number
   /** Time limit for the statement. The timer starts after the topics have been read. */
@@ -41,7 +41,7 @@ export interface EngineSettings {
 }
 
 export interface TopicSource {
-  /** Identifies the local snapshot of the topic. A recreated topic gets a different key. */
+  /** Identifies the local snapshot of the topic. A re-created topic gets a different key. */
   readonly key: string
   readonly address: ClusterAddress
   readonly topic: string

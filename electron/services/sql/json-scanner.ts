@@ -1,6 +1,6 @@
 /**
  * Validates JSON values and infers their types (`Shape`). It reads bytes and creates no objects, so it is fast enough
- * to infer column types from all records instead of a sample. `JSON.parse` would also round numbers.
+ * to infer column types from all records instead of a sample. Unlike `JSON.parse`, it does not round numbers.
  */
 import { DOUBLE_DIGITS, findOrAddField, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 import { shapePattern } from './shape-pattern.ts'
@@ -40,7 +40,8 @@ const MAX_ESCAPE_LENGTH = 12
 export class JsonScanner {
   readonly #shape: Shape
   /**
-   * The fast-path regular expression. It stays correct when it is outdated, because inferred types only become wider.
+   * The fast-path regular expression. An outdated pattern is safe: inferred types only become wider, so a value that
+   * matches still fits them.
    */
   #pattern: RegExp | null = null
   #scanCount = 0
@@ -82,8 +83,8 @@ export class JsonScanner {
   }
 
   /**
-   * Returns true if the whole input is valid JSON. It is called before an inferred type changes, so that invalid input
-   * cannot affect the types. Type changes are rare, so few values are parsed twice.
+   * Returns true if the whole input is valid JSON. The scanner checks this before it changes an inferred type, so that
+   * invalid input cannot affect the types. Type changes are rare, so few values are parsed twice.
    */
   #isValidJson(): boolean {
     if (this.#isValid !== null) return this.#isValid

@@ -93,8 +93,8 @@ export async function loadTopic(options: LoadTopicOptions): Promise<LoadedTable>
 }
 
 /**
- * Chooses between refreshing the snapshot and scanning the topic directly, whichever reads fewer records. `base` is the
- * snapshot to refresh, or null for a direct scan.
+ * Chooses whether to refresh the snapshot or to scan the topic directly. If the snapshot is reusable, picks the
+ * strategy that reads fewer records. `base` is the snapshot to refresh, or null for a direct scan.
  */
 export function chooseReadStrategy(
   source: TopicSource,
@@ -183,7 +183,8 @@ function selectFiles(files: readonly string[]): string {
 interface ReadToFilesOptions extends Pick<ScanPlan, 'ranges' | 'keys'>, Pick<Demand, 'fields' | 'limit'> {
   readonly content: TopicContent
   /**
-   * Adds the column `_value` for values that are not JSON objects, even if the records being read have no such values.
+   * If true, the table gets the `_value` column even if none of these records needs it. That column holds values that
+   * are not JSON objects.
    */
   readonly hasText?: boolean
 }

@@ -1,7 +1,7 @@
 /**
  * Converts lines of JSON to Parquet files. The lines are split into files, called parts. DuckDB converts up to two
- * parts while the next one is being written. Column types are inferred and can change until the last record, so the
- * parts stay on disk and are converted again if a type changes.
+ * parts while the next one is being written. Any later record can change an inferred column type, so the parts stay on
+ * disk. If a type changes, they are converted again.
  */
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
@@ -23,8 +23,8 @@ const MIN_PART_FRACTION = 1 / 8
 const ROW_GROUP_BYTES = 16 * MIB
 const MAX_ROW_GROUP_ROWS = 122_880
 /**
- * Number of parts that are converted in parallel. DuckDB converts a small part on a single thread, which alone cannot
- * keep up with reading from Kafka.
+ * Number of parts that are converted in parallel. DuckDB converts a small part on a single thread, and one thread is
+ * slower than reading from Kafka.
  */
 const PARALLEL_CONVERSIONS = 2
 
@@ -86,7 +86,7 @@ export class ParquetWriter {
     return this.#parts.map(({ file }) => `${file}.parquet`)
   }
 
-  /** Stops the conversions. Call it before the session closes. */
+  /** Stops the conversions. Call this method before the DuckDB session closes. */
   async close(): Promise<void> {
     this.#closeController.abort()
     await Promise.all(this.#conversions)

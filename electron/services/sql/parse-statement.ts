@@ -15,7 +15,7 @@ import {
   usedValueFields,
 } from './syntax-tree.ts'
 
-/** A table reference. The positions refer to the text after `bindParameters`. */
+/** A table reference. `start` and `end` are positions in the text that `bindParameters` returns. */
 export interface TableReference {
   /** The parts of the qualified table name, for example `['kafka', 'topics']`. */
   readonly names: readonly string[]
@@ -36,7 +36,7 @@ export interface Demand {
   readonly limit?: number | undefined
   /** The lower-case names of the value fields that the statement might use. Null for all fields. */
   readonly fields: readonly string[] | null
-  /** The character offset of the last condition or the LIMIT in the original statement. */
+  /** The position of the last condition in the original statement. Without conditions, the position of the LIMIT. */
   readonly textOffset?: number | undefined
 }
 
@@ -235,7 +235,7 @@ async function evaluateOperands(
       values.push(...row)
     }
   } catch {
-    return [] // Running the statement reports the invalid operand and its position.
+    return [] // DuckDB reports the invalid operand and its position when the statement runs.
   }
   return [{ ...condition, values }]
 }

@@ -21,8 +21,8 @@ const MIN_RECORDS_FOR_SAMPLES = 10_000
  */
 const MAX_LATE_MINUTES = 5
 /**
- * Number of timestamps to sample at the start, middle and end of an offset range that the plan could skip. The range is
- * skipped only if all samples are later than the upper bound on `_timestamp`.
+ * Before the plan skips an offset range, it samples this many timestamps at the start, the middle and the end of the
+ * range. The range is skipped only if all samples are later than the upper bound on `_timestamp`.
  */
 const TIMESTAMP_SAMPLE_COUNT = 100
 
@@ -76,8 +76,9 @@ export async function planScan(
 }
 
 /**
- * Removes the offsets after `untilMs` from the plan. Record timestamps can be out of order, and Kafka cannot look up
- * the last record before a time. The plan skips later offsets only if samples show no out-of-order timestamps.
+ * Ends each range `MAX_LATE_MINUTES` after `untilMs`. Record timestamps can be out of order, and Kafka cannot look up
+ * the last record before a time. Therefore, later offsets are skipped only if all their sampled timestamps are after
+ * `untilMs`.
  */
 async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: number): Promise<ScanPlan> {
   if (!Number.isSafeInteger(untilMs) || countOffsets(plan.ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
@@ -113,7 +114,7 @@ async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: nu
 
 async function skipOtherPartitions(access: TopicAccess, plan: ScanPlan): Promise<ScanPlan> {
   const { log, ranges, keys } = plan
-  if (access.formats.key !== 'auto') return plan // the partitioner needs the bytes of the key
+  if (access.formats.key !== 'auto') return plan // the partitioner hashes the key's bytes, which can differ from its decoded text
   if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
   if (keys.some((key) => key.includes(MASK))) return plan // different keys can look the same after masking
   const samples = await sampleKeys(access, log)

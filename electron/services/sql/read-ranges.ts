@@ -22,8 +22,8 @@ export interface ReadRangesOptions {
   readonly maxRecords?: number | undefined
   readonly signal: AbortSignal
   /**
-   * Called for each record. If the callback returns a promise, it is called again with the same record after the
-   * promise resolves.
+   * Called for each record. If it returns a promise, the read waits for the promise and then passes the same record
+   * again.
    */
   readonly visit: (record: RecordView, partition: number) => Promise<unknown> | null
 }

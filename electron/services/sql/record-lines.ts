@@ -23,7 +23,7 @@ export interface LineOptions {
   readonly content: TopicContent
   readonly schemas: SchemaDecoders | null
   readonly formats: PayloadFormats
-  /** Masks records before DuckDB receives them, so no expression can reveal a hidden value. */
+  /** Masks records before DuckDB receives them, so that no SQL expression can reveal a hidden value. */
   readonly masker: Masker | null
   /** The record keys to include, or null for all keys. */
   readonly keys: readonly string[] | null

@@ -24,7 +24,8 @@ interface Resolver extends CallContext, Pick<TableContext, 'services' | 'connect
 }
 
 /**
- * Returns the tables, keyed by the name of the temporary view that replaces them, and the text edits for the statement.
+ * Returns the tables by view name, and the text edits that replace each table name with a temporary view or a file
+ * path.
  * @throws AppError with code `invalid-input` for an unknown table.
  */
 export async function resolveTables(

@@ -9,13 +9,13 @@ import { DOUBLE_DIGITS, Kind, type Shape } from './shape.ts'
 const MAX_PATTERN_LENGTH = 16_000
 const CHARACTERS = String.raw`[^"\\\x00-\x1f]*`
 const TEXT = String.raw`"${CHARACTERS}(?:\\["\\/bfnrt]${CHARACTERS})*"`
-/** All days from 1900 to 2099, except for February 29. */
+/** Matches all dates from 1900 to 2099, except for February 29. */
 const DAY = String.raw`(?:19|20)\d\d-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])`
 const TIME = String.raw`[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,6})?Z?`
 
 /**
- * Returns the pattern for a shape. It does not match unusual values, such as long numbers or reordered fields. Returns
- * null if the pattern would be too long.
+ * Returns the pattern for a shape, or null if the shape has no objects or the pattern would be too long. The pattern
+ * does not match unusual values, such as long numbers or reordered fields.
  */
 export function shapePattern(shape: Shape): RegExp | null {
   const source = objectPattern(shape)

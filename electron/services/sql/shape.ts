@@ -71,8 +71,8 @@ export function itemsOf(shape: Shape): Shape {
 }
 
 /**
- * Finds or adds a field. Returns null if the object has too many fields, or if a STRUCT does not allow the name, for
- * example because it is empty or differs from another name only in case.
+ * Finds or adds a field. Returns null if the object has too many fields or the name is invalid in a STRUCT. For
+ * example, a name must not be empty or differ from another name only in case.
  */
 export function findOrAddField(shape: Shape, name: string): Shape | null {
   const { fields } = shape

@@ -60,7 +60,9 @@ export class SnapshotStore {
     return { ...snapshot, files }
   }
 
-  /** Deletes snapshots so that the total size is at most `maxBytes`. The most recently used snapshots have priority. */
+  /**
+   * Deletes snapshots so that the total size is at most `maxBytes`. Prefers to keep the most recently used snapshots.
+   */
   shrinkTo(maxBytes: number): void {
     let totalBytes = 0
     for (const folder of listPaths(this.#folder).sort(

@@ -27,7 +27,7 @@ const PROGRESS_INTERVAL_MS = 100
 const MAX_WAITING_RUNS = 32
 /** The read speed is measured only when a query reads at least this many records. */
 const MIN_MEASURED_RECORDS = 10_000
-/** The read speed that duration estimates assume until the real speed has been measured. */
+/** Duration estimates assume this read speed until the real speed has been measured. */
 const ASSUMED_RECORDS_PER_MS = 300
 const ASSUMED_BYTES_PER_MS = 30_000
 const LIST_FUNCTIONS_SQL = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')

@@ -130,8 +130,8 @@ export class SqlService {
         files: await listFiles(filesFolder, DATA_FILE),
       }),
       functions: async (_, context) => (await this.#engine()).functions(null, context),
-      // Hide the error of a run that did not use the current masking rules, because the message of a failed cast
-      // contains the value.
+      // While masking is on, hide the errors of runs that used other masking rules or none. An error message, such as
+      // that of a failed cast, can contain a record value.
       history: async () =>
         this.#history.runs.map((run) =>
           run.error === null || this.#isRunVisible(run)
@@ -161,7 +161,7 @@ export class SqlService {
 
   /**
    * Returns the stored result of a run. Throws if masking is on and the run did not use the current rules. A stored
-   * result cannot be masked afterwards, because the statement can rename and change values.
+   * result cannot be masked afterwards, because the statement can rename fields and change values.
    */
   #resultOf(runId: string) {
     const result = this.#history.resultOf(runId)
@@ -325,7 +325,7 @@ export class SqlService {
         'invalid-input',
         'This result can contain masked values. Turn masking off and run the query again.',
       )
-    await services().topics.get({ connectionId, name: topic }, context) // Throws for a mistyped name, so that no topic is auto-created.
+    await services().topics.get({ connectionId, name: topic }, context) // Throws if the topic does not exist, so that a typo cannot auto-create one.
     const engine = await this.#engine()
     const { id } = jobs.start({
       connectionId,

@@ -118,7 +118,7 @@ export function usedValueFields(root: SyntaxNode): string[] | null {
   return [...fields]
 }
 
-/** Returns the conditions of the WHERE clause on `_key`, `_offset` and the other record metadata columns. */
+/** Returns the WHERE conditions that test a record metadata column, such as `_key` or `_offset`. */
 export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Condition<SyntaxNode>[] {
   const select = allNodes(root).find((node) => pushdownTables(node.from_table).includes(table))
   if (!select?.where_clause || select.sample || table.column_name_alias?.length) return []
@@ -154,8 +154,8 @@ export function findPushdownConditions(root: SyntaxNode, table: SyntaxNode): Con
 }
 
 /**
- * A LIMIT clause that may be pushed down, so that the scan reads only `count` records. The caller must first check that
- * all `functions` are scalar functions.
+ * A LIMIT clause that may be pushed down, so that the scan reads only `count` records. `functions` lists the functions
+ * in the select list. Pushdown is safe only if they are all scalar, which the caller must check.
  */
 export interface Limit {
   readonly count: number

@@ -7,7 +7,8 @@ import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
 import { emptyShape, type Shape, sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 
 /**
- * Describes the record values that were read: their inferred field types, and how many of them are not JSON objects.
+ * Describes the record values that were read: the inferred field types, and the number of values that are not JSON
+ * objects.
  */
 export interface TopicContent {
   readonly shape: Shape

@@ -5,7 +5,10 @@ type EntryType = ChangelogEntry['entries'][number]['type']
 
 const ENTRY_TYPES: ReadonlySet<string> = new Set<EntryType>(['Added', 'Improved', 'Fixed', 'Removed'])
 
-/** Returns the versions in file order. Lines that are neither headings nor list items are skipped. */
+/**
+ * Returns the versions in file order. An indented line continues the previous entry. Any other line that is not a
+ * heading or a list item is skipped.
+ */
 export function parseChangelog(text: string): ChangelogEntry[] {
   const versions: { version: string; entries: { type: EntryType; text: string }[] }[] = []
   let type: EntryType = 'Added'

@@ -14,7 +14,7 @@ export interface GroupLag {
   readonly lagRecords: number | null
 }
 
-/** Returns the highest lag of each topic. `isPartial` is true if some groups could not be read. */
+/** For each topic, returns the group with the highest lag. `isPartial` is true if some groups could not be read. */
 export async function readTopicLags(
   client: KafkaClient,
   signal: AbortSignal,

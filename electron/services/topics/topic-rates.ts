@@ -52,7 +52,8 @@ export async function readTopicRates(
     offsetsAt(nowMs - HOUR_MS, allPartitions),
     offsetsAt(LATEST, allPartitions),
   ])
-  // Most topics of a large cluster are idle, so skip their intermediate offset lookups.
+  // Most topics of a large cluster are idle, so look up the offsets within the hour only for partitions that have new
+  // records.
   const activePartitions = allPartitions.filter(({ topic, partition }) => {
     const key = partitionKey({ topic, partition })
     return offsetOrEnd(hourAgoOffsets.get(key), endOffsets.get(key)) !== endOffsets.get(key)

@@ -190,8 +190,8 @@ function countRecords(
 /**
  * Returns the topics with transactions. In these topics, some offsets are transaction markers instead of records.
  * Only recent transactions are detected, because leaders keep producer state for one day by default
- * (`producer.id.expiration.ms`). To be safe, the result also includes topics for which DescribeProducers fails.
- * DescribeProducers always fails on brokers older than Kafka 2.8.
+ * (`producer.id.expiration.ms`). To be safe, the result also includes topics for which DescribeProducers fails, as it
+ * does on brokers older than Kafka 2.8.
  */
 function topicsWithTransactions(
   partitions: Awaited<ReturnType<KafkaClient['admin']['describeProducers']>>,
@@ -210,7 +210,7 @@ function topicsWithTransactions(
   )
 }
 
-/** Returns the size of the leader replicas of each topic. */
+/** For each topic, returns the total size of its leader replicas. */
 function leaderSizes(
   topics: readonly TopicMetadata[],
   logDirs: Awaited<ReturnType<KafkaClient['admin']['describeLogDirs']>>,

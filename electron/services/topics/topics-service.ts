@@ -177,7 +177,7 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
   const partitionsWithLeader = topic.partitions.filter(({ leaderId }) => leaderId >= 0)
   const offsetQueries = (timestampMs: number) =>
     partitionsWithLeader.map(({ partition }) => ({ topic: name, partition, timestampMs }))
-  // Only the metadata is required. The other values are null if a broker does not respond in time.
+  // Only the metadata is required. Offsets, sizes and the cleanup policy are null if their requests time out.
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [starts, ends, logDirs, configs] = await Promise.all([
     client.admin.listOffsets(offsetQueries(EARLIEST), options),

@@ -144,9 +144,9 @@ function isUnknownToCoordinators({
 }
 
 /**
- * Returns the keys of the candidate transactions that are really hanging. A transaction can be missing from
- * ListTransactions just because it ended between the two requests, so this function sends DescribeProducers again to
- * check that the transaction is still open.
+ * Returns the keys of the candidate transactions that are really hanging. A transaction can end between the
+ * DescribeProducers and ListTransactions requests, and then only appears to hang. A second DescribeProducers request
+ * checks that it is still open.
  */
 async function findHangingTransactions(
   client: KafkaClient,

@@ -20,8 +20,8 @@ export function CommandPalette({ isOpen, onClose, shellActions }: CommandPalette
       size={600}
       yOffset="10vh"
       classNames={{ content: 'palette', body: 'palette-body' }}
-      // The opening animation is disabled: the input has no focus while it runs, so the user's first keystrokes would
-      // be lost.
+      // The opening animation is disabled: the input has no focus during the animation, so the user's first keystrokes
+      // would be lost.
       transitionProps={{ duration: 0 }}
     >
       <Modal.Overlay />

@@ -4,7 +4,7 @@ import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../dom
 import { useBrokerCount } from '../../domain/use-cluster-summary.ts'
 import { StateDot } from '../../ui/badge.tsx'
 
-/** Shows the current page's summary on the left, and the connection and its protection mode on the right. */
+/** Shows the current page's summary on the left, and the connection and its write protection mode on the right. */
 export function StatusBar({ summaryRef }: { readonly summaryRef: (element: HTMLElement | null) => void }) {
   const { state, profile, guard } = useConnection()
   const brokers = useBrokerCount()

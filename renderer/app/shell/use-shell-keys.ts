@@ -80,7 +80,7 @@ export function useShellKeys(handlers: ShellKeyHandlers): void {
   }, [router, openPage])
 }
 
-/** Returns the action for a shortcut without Ctrl, Alt or Cmd. Returns null while the user types in a text field. */
+/** Returns the action for a shortcut without Ctrl, Alt or Cmd. Returns null if a text field has focus. */
 function actionForUnmodifiedKey(event: KeyboardEvent, handlers: ShellKeyHandlers): (() => void) | null {
   if (isTyping(event) || event.ctrlKey || event.metaKey || event.altKey) return null
   if (event.key === '?') return handlers.openHelp

@@ -59,8 +59,8 @@ export function toRawConfigValue(name: string, text: string): string {
 }
 
 /**
- * Returns the hint to show below the input field: `= 172800000 ms` for `2 d`, and `2 d` for `172800000`. Null if no
- * conversion applies.
+ * Returns the hint to show below the input field. For example, the input `2 d` has the hint `= 172800000 ms`, and the
+ * input `172800000` has the hint `2 d`. Returns null if no conversion applies.
  */
 export function conversionHint(name: string, text: string): string | null {
   const value = toRawConfigValue(name, text)

@@ -126,7 +126,7 @@ export function pathText(path: readonly string[]): string {
   return RESERVED_NAMES.has(path[0] ?? '') ? `value.${text}` : text
 }
 
-/** Returns the symbol or word of the comparison; empty for a text search. */
+/** Returns the symbol or word of the comparison; empty for a plain text search. */
 export function comparisonText({ target, operator, isNegated }: Omit<ConditionDraft, 'value'>): string {
   if (operator === 'contains' && target.type === 'any') return isNegated ? '≠' : ''
   const word = Object.entries(COMPARISONS_BY_WORD).find(([, comparison]) =>

@@ -38,7 +38,7 @@ export function SuggestionList({ id, input, texts }: SuggestionListProps) {
       role="listbox"
       aria-label="Suggestions"
       className="suggestions"
-      // Keep the focus in the field, because losing it would close the list.
+      // Keep the focus in the field, because the list closes when the field loses focus.
       onMouseDown={(event) => event.preventDefault()}
     >
       {groups.map(({ title, suggestions: groupSuggestions }) => (

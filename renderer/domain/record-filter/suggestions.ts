@@ -48,7 +48,10 @@ export function suggest(
   return groups.filter(({ suggestions }) => suggestions.length > 0)
 }
 
-/** Returns the search text. Removes quotation marks that only prevent the text from being parsed as a condition. */
+/**
+ * Returns the search text. The user can quote text that looks like a condition, such as `"a = b"`. Only in that case
+ * are the quotation marks removed.
+ */
 function extractSearchText(inputText: string): string {
   const unquotedText = /^"(.+)"$/s.exec(inputText)?.[1]
   return unquotedText !== undefined && parseCondition(unquotedText) !== null ? unquotedText : inputText

@@ -43,7 +43,7 @@ export interface FilterInput {
   readonly inputRef: React.RefObject<HTMLInputElement | null>
 }
 
-/** The text in the input, and the index of the condition that it replaces. Both survive a reload. */
+/** The text in the input, and the index of the condition that is being edited. Both survive a reload. */
 const InputState = z.object({ text: z.string(), editingIndex: z.number().nullable() })
 type InputState = z.infer<typeof InputState>
 

@@ -41,8 +41,8 @@ export interface AclListProps {
 }
 
 /**
- * Shows a form that checks a permission, and below it the ACLs. They are shown either as a matrix or as a list ordered
- * by principal or resource.
+ * Shows the permission check form above the ACLs. The ACLs appear either as a matrix or as a list ordered by principal
+ * or resource.
  */
 export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListProps) {
   const acls = listing?.acls

@@ -21,7 +21,10 @@ export interface AddDialogProps {
 
 const SINGLE_ACL = 'single'
 
-/** A dialog that creates either a single ACL or, from a template, all ACLs that a type of client needs. */
+/**
+ * A dialog that creates a single ACL or the ACLs of a template. A template lists all ACLs that one type of client
+ * needs.
+ */
 export function AddDialog({ existingAcls, principals, onClose }: AddDialogProps) {
   const [kind, setKind] = useState<Template['id'] | typeof SINGLE_ACL>(TEMPLATES[0].id)
   const [principal, setPrincipal] = useState('')

@@ -34,7 +34,7 @@ export function parseCheckForm(draft: PermissionCheckForm): AccessCheckRequest |
   return parseResult.success ? parseResult.data : null
 }
 
-/** Returns form values that check the access that this ACL allows or denies. */
+/** Fills in the permission check form with the principal, host, operation and resource of an ACL. */
 export function checkFormFromAcl({
   principal,
   host,

@@ -7,8 +7,8 @@ export interface Reversal {
 }
 
 /**
- * Returns the change that deletes the matching Deny or Allow ACL, or adds the missing Allow ACL. Returns null if the
- * access is allowed by `super.users` or `allow.everyone.if.no.acl.found`.
+ * Returns a change that deletes the matching Deny or Allow ACL. If no ACL matches, the change adds an Allow ACL.
+ * Returns null if the access is allowed by `super.users` or `allow.everyone.if.no.acl.found`.
  */
 export function findReversal(question: AccessCheckRequest, answer: AccessCheckResult): Reversal | null {
   if (answer.decidedBy === 'super-user') return null

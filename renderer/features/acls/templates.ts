@@ -107,8 +107,8 @@ export const TEMPLATES: readonly [Template, ...Template[]] = [
 ]
 
 /**
- * Returns a rule for each operation and each name. Names are separated by commas or spaces. A trailing `*` makes the
- * name a prefix.
+ * Returns a rule for each combination of operation and name. Names are separated by commas or spaces. A trailing `*`
+ * makes the name a prefix.
  */
 export function createRules(
   operations: readonly Rule['operation'][],

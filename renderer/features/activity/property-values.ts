@@ -10,8 +10,8 @@ export interface PropertyValues {
 }
 
 /**
- * Extracts the property name and its old and new value from `before` and `after`, which have the form
- * `retention.ms=60000`.
+ * Parses `before` and `after`, which have the form `retention.ms=60000`. Returns the property name, the old value and
+ * the new value.
  */
 export function parsePropertyValues({
   before,

@@ -15,7 +15,10 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusBarText } from '../../ui/slots.tsx'
 import { quorumProblem } from './quorum-problem.ts'
 
-/** A replica is shown as `Behind` if it has not caught up with the leader for longer than this. */
+/**
+ * A lagging replica is shown as `Behind` if it last caught up with the leader more than this long before its last
+ * fetch.
+ */
 const BEHIND_AFTER_MS = 10_000
 
 /** Shows the leader of the metadata quorum, the lag of each voter and observer, and the feature levels. */

@@ -12,7 +12,7 @@ export interface ChangeLineProps {
   readonly note: string
   readonly tone: 'notice' | 'bad' | null
   readonly isMuted?: boolean
-  /** An input that replaces the old and new values during editing. */
+  /** An input field. While the user edits the change, it is shown instead of the old and new values. */
   readonly editor?: ReactNode
   /** Actions on the right. */
   readonly children?: ReactNode

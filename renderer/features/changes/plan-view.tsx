@@ -72,7 +72,7 @@ export function PlanView() {
 
 /**
  * Applies the selected changes. Asks for confirmation first if the protection mode of the connection requires it, or if
- * one of the changes is a deletion.
+ * one of the changes deletes data permanently.
  */
 function useApplyPlan(readyLines: readonly PlanLine[]) {
   const { name, guard } = useConnection()

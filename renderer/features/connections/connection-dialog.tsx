@@ -151,7 +151,9 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   )
 }
 
-/** The fields for the environment and for the protection mode, which controls whether changes need a confirmation. */
+/**
+ * The fields for the environment and for the write protection mode, which controls whether changes need a confirmation.
+ */
 function SafetyFields({ draft, onChange }: Pick<SecurityFieldsProps, 'draft' | 'onChange'>) {
   return (
     <div className="form-columns">

@@ -69,7 +69,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
 }
 
 /**
- * Lists the addresses that Loupe uses instead of the advertised ones. The user adds these overrides in the result of
+ * Lists the addresses that Loupe uses instead of the advertised ones. The user adds an override from a failed step of
  * the connection test.
  */
 function AddressOverrideList({ draft, onChange }: SecurityFieldsProps) {

@@ -30,9 +30,9 @@ export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
 ])
 
 /**
- * Returns at least one row for each step, even before it has run, so that rows do not move during the test. Each broker
- * has its own row. If there are several bootstrap servers, a step has one row for the first successful server and one
- * row for each problem.
+ * Returns at least one row for each step, including steps that have not run yet, so that rows do not move during the
+ * test. Each broker has its own row. If there are several bootstrap servers, a step has one row for the first
+ * successful server and one row for each problem.
  */
 export function buildTestRows(steps: readonly TestStep[], plan: TestPlan): readonly TestRow[] {
   const stepNames = [...STEP_LABELS.keys()]

@@ -5,7 +5,10 @@ import { createObjectCache } from '../../lib/object-cache.ts'
 /** A row of the group list. The statistics load later than the group id and the state. */
 export interface GroupRow {
   readonly group: GroupListing
-  /** The member count, topics and lag of the group. Usually loaded only for visible rows; undefined until then. */
+  /**
+   * The member count, topics and lag of the group. Undefined until it has loaded, which usually happens only for
+   * visible rows.
+   */
   readonly summary: GroupSummary | undefined
   /** The statistics from the latest history sample. Undefined until Loupe has sampled the group. */
   readonly sampledStats: GroupStats | undefined

@@ -148,8 +148,8 @@ export function stateExplanation(state: string, kind: GroupListing['kind']): str
 }
 
 /**
- * Returns the reason why a group cannot be deleted, or null if it can. Also returns null if the state is unknown; the
- * broker then accepts or rejects the request.
+ * Returns the reason why a group cannot be deleted, or null if it can. Also returns null if both the state and the
+ * member count are unknown, so that the broker decides.
  */
 export function deletionProblem(state: string, memberCount: number | null): string | null {
   if (memberCount === 0) return null

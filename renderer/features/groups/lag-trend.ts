@@ -8,8 +8,8 @@ import { formatRate } from '../../lib/format-bytes.ts'
 const STEADY_RATIO = 0.05
 
 /**
- * A group counts as caught up if it is at most this many seconds behind. Consumers commit at intervals, so they always
- * have some lag.
+ * A group is keeping up if it is reading and is at most this many seconds behind. Consumers commit at intervals, so
+ * they always have some lag.
  */
 const COMMIT_INTERVAL_SECONDS = 10
 

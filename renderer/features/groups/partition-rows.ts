@@ -106,8 +106,8 @@ export function partitionKey({ topic, partition }: Pick<GroupPartition, 'topic' 
 }
 
 /**
- * Returns the age of the oldest unread record, as of the latest sample. Returns 0 if the current lag is 0, because the
- * sampled age is then out of date.
+ * Returns the age of the oldest unread record, as of the latest sample. If the current lag is 0, ignores the outdated
+ * sample and returns an age of 0.
  */
 function ageOf(partition: GroupPartition, ages: ReadonlyMap<string, LagAge>): LagAge | null {
   if (partition.lagRecords === 0) return { seconds: 0, isMinimum: false }

@@ -19,7 +19,7 @@ export interface WhatIfButtonProps {
 const OUTAGE_SECONDS = 2 * 3_600
 
 /**
- * Opens a popover that estimates how long the group would need to clear its lag if it had more consumers, or after an
+ * Opens a popover that estimates the group's time to catch up. The scenarios are a different number of members and an
  * outage.
  */
 export function WhatIfButton(props: WhatIfButtonProps) {

@@ -1,4 +1,4 @@
-/** Estimates how long a group needs to catch up if it has a different number of members, or after an outage. */
+/** Estimates how long a group needs to catch up. A scenario can change the number of members and add an outage. */
 
 export interface CatchUpInput {
   readonly lagRecords: number

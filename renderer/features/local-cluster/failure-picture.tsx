@@ -52,7 +52,7 @@ function leaderlessDurationMs(
 
 /**
  * A chart with one horizontal lane for each partition that lost its leader. The colour of the lane identifies the
- * leader. The red area is the time without a leader. The timeline shows the same information as text.
+ * leader. The red area is the time without a leader. The timeline below the chart shows the same information as text.
  */
 export function FailurePicture(props: FailurePictureProps) {
   const { failure, timeline, highlightedId, onHighlight, nowMs, traffic } = props

@@ -1,6 +1,6 @@
 /**
- * Finds the latest node failure in the events of the local cluster, and the partitions that lost their leader as a
- * result.
+ * Finds the latest node failure in the events of the local cluster. Also finds the partitions that lost their leader in
+ * that failure.
  */
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 import { formatDuration } from '../../lib/format-duration.ts'

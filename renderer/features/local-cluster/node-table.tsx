@@ -15,7 +15,7 @@ import { nodeStatusBadge } from './node-status.ts'
 
 export interface NodeTableProps {
   readonly nodes: readonly LocalNode[]
-  /** The number of partitions that each broker leads, both at present and before the latest failure. */
+  /** The number of partitions that each broker leads now, and the number that it led before the latest failure. */
   readonly leaders: { readonly now: LeaderCounts; readonly before: LeaderCounts } | null
   readonly busyNodeId: number | null
   readonly onAction: (nodeId: number, action: NodeAction) => void

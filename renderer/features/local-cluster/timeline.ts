@@ -150,7 +150,7 @@ function leaderParts(changes: readonly ClusterEventDetail[]): readonly EntryPart
   return parts
 }
 
-/** Describes how many leaders were elected on each broker, for example `8 on 1 and 6 on 2`. */
+/** Describes how many leaders were elected on each broker, for example `8 on 1 and 6 on 2` (1 and 2 are broker ids). */
 function countsByBroker(elections: readonly Change<'leader'>[]): TextWithBrokers {
   const counts = new Map<number, number>()
   for (const { to } of elections) counts.set(to, (counts.get(to) ?? 0) + 1)

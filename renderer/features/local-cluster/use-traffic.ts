@@ -7,12 +7,12 @@ import type { Failure } from './failure.ts'
 /** Length of the baseline period before the failure. */
 export const BASELINE_DURATION_MS = 6_000
 
-/** The queried period after the failure grows in steps of this size while partitions have no leader. */
+/** While partitions have no leader, the end of the queried time range advances in steps of this size. */
 const AFTER_STEP_MS = 30_000
 
 const REFETCH_INTERVAL_MS = 1_000
 
-/** Nodes report their record counts at most this late. */
+/** Maximum delay before a node reports its record counts. */
 const MAX_REPORT_DELAY_MS = 3_000
 
 /**

@@ -31,7 +31,7 @@ export interface ExportDialogProps {
 }
 
 /**
- * Exports all records in the selected offset range that match the filter. The export continues even if the user closes
+ * Exports all matching records in the selected offset range. The export continues even if the user closes
  * the dialog or the page.
  */
 export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportDialogProps) {

@@ -50,7 +50,7 @@ export function MessagesTab(props: MessagesTabProps) {
   } | null>(null)
   const openProducePanel = useCallback(() => setSearch({ produce: true }), [setSearch])
   const { editAsNew, dialog } = useCopyToDraft(topic, openProducePanel)
-  // Do not focus the Produce panel while the dialog that confirms replacing the draft is open.
+  // Do not focus the Produce panel while a dialog is asking whether to replace the draft.
   const producePanelRef = useFocusOnOpen(produce && dialog === false)
   const grid = useRef<DataTableHandle>(null)
   const columns = useFieldColumns(topic)
@@ -103,8 +103,8 @@ export function MessagesTab(props: MessagesTabProps) {
                 if (scan.input?.from.type !== 'live') refresh()
               }}
               onFollowRun={(id) => {
-                // Start a live tail of the records that the bulk produce run writes, unless that would overwrite the
-                // user's filter.
+                // Start a live tail of this bulk produce run. If the user has set a filter, do nothing, because the
+                // tail would replace it.
                 if (!isFiltered(view))
                   change({ ...DEFAULT_VIEW, conditions: [bulkRunCondition(id)], isLive: true })
               }}
@@ -237,7 +237,7 @@ function useCreateFilterActions(
   )
 }
 
-/** Stops the scan when the user presses Ctrl or Cmd and the period key, anywhere on the page. */
+/** Stops the scan when the user presses `Ctrl+.` or `Cmd+.` anywhere on the page. */
 function useStopShortcut({ scan }: MessageBrowserState): void {
   const { stop } = scan
   useEffect(() => {

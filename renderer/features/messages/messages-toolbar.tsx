@@ -99,8 +99,8 @@ function ExportButton({ messages }: { readonly messages: MessageBrowserState }) 
 }
 
 /**
- * Samples the JSON fields of the loaded records for filter suggestions. Falls back to the previous samples if the
- * current filter matches nothing.
+ * Returns a function that samples the JSON fields of the loaded records for filter suggestions. The function reuses the
+ * previous samples if the current filter matches nothing.
  */
 function useSamples({ scan }: MessageBrowserState): () => Samples {
   const previousSamples = useRef<Samples | null>(null)
@@ -114,7 +114,7 @@ function useSamples({ scan }: MessageBrowserState): () => Samples {
 }
 
 /**
- * Estimates how many bytes a search of the selected range reads and how long it takes, based on the average size of the
+ * Estimates the size and duration of a search of the selected range. The size is based on the average size of the
  * records read so far.
  */
 function useSearchCost({ view, scan, histogram }: MessageBrowserState): SearchCost {

@@ -65,7 +65,7 @@ export function RecordGrid(props: RecordGridProps) {
     <div
       className={cx('record-grid', (isFilterInvalid || isOutdated) && 'record-grid--earlier')}
       onKeyDownCapture={onKeyDown}
-      // Hold back new rows of a live tail. Otherwise they would move the clicked row before the click ends.
+      // Freeze the rows of a live tail. Otherwise new rows would move the clicked row before the click ends.
       onPointerDownCapture={(event) => isInTableBody(event.target) && freeze()}
     >
       <DataTable

@@ -4,7 +4,7 @@ import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'
 
-/** The estimated cost of a search in the whole range. Unknown values are null. */
+/** The estimated cost of searching the whole range. Unknown values are null. */
 export interface SearchCost {
   readonly records: number | null
   readonly bytes: number | null

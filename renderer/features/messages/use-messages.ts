@@ -140,8 +140,8 @@ function useRefreshWhenRecordsArrive(
 }
 
 /**
- * Applies the range and partitions from a deep link, and removes these parameters from the URL. Returns true while the
- * link has not been applied yet.
+ * Applies the range and partitions from a deep link, and removes these parameters from the URL. Returns true until the
+ * link has been applied.
  */
 function useDeepLink(setView: (view: MessagesView) => void): boolean {
   const [link, setLink] = useSearchState(MessagesLink)

@@ -56,7 +56,10 @@ export function isFiltered({ conditions, predicate }: MessagesView): boolean {
   return conditions.length > 0 || predicate !== ''
 }
 
-/** A string URL parameter. The router parses values that look like numbers or booleans, so convert those back. */
+/**
+ * A string URL parameter. The router parses values that look like numbers or booleans, so this schema converts them
+ * back to strings.
+ */
 const stringParam = z
   .union([z.string(), z.number().transform(String), z.boolean().transform(String)])
   .optional()
@@ -71,7 +74,7 @@ export const MessagesLink = z.object({
 })
 export type MessagesLink = z.output<typeof MessagesLink>
 
-/** Converts link parameters to browser settings. Returns null if the link has no parameters. */
+/** Converts link parameters to a view. Returns null if the link has no parameters. */
 export function linkToView({ since, parts }: MessagesLink): MessagesView | null {
   if (since === undefined && parts === undefined) return null
   return {

@@ -10,8 +10,7 @@ export interface ChartContext {
   /** The charts reload whenever this value changes. */
   readonly refreshedAtMs: number
   /**
-   * The charts can overlay an earlier period for comparison. This is the time shift to that period, or 0 if comparison
-   * is off.
+   * The time shift to the period that the charts overlay for comparison, or 0 if comparison is off.
    */
   readonly compareMs: number
   readonly timeZone: TimeZone

@@ -68,7 +68,7 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
 
 /**
  * Splits a series into a grey line for zero values and a coloured line for non-zero values. As a result, an error chart
- * shows no red line for a healthy cluster, and zero still looks different from missing data.
+ * draws a healthy period in grey instead of red, and zero still looks different from missing data.
  */
 function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
   const { values } = line

@@ -13,7 +13,7 @@ export interface Chart {
   readonly queries: readonly (MetricQuery & { readonly label?: string })[]
   /** True if every value above zero is a problem. */
   readonly isProblem?: boolean
-  /** The selected topic, group or API. Empty for all. */
+  /** The selected topic, group or API. An empty string selects all. */
   readonly item: string
 }
 

@@ -32,8 +32,8 @@ export function chartToCsv({ timesMs, series }: TimeSeries, unit: MetricUnit): s
 }
 
 /**
- * Returns a Grafana dashboard with one row for each of Loupe's dashboards. Charts without a Prometheus series are
- * omitted.
+ * Returns a Grafana dashboard with one row for each of Loupe's dashboards. A chart is omitted if any of its queries has
+ * no PromQL equivalent.
  */
 export async function grafanaDashboard(client: AppClient): Promise<string> {
   const panels: object[] = []

@@ -8,7 +8,7 @@ const ROW_HEIGHT = 24
 
 export interface MBeanTreeProps {
   readonly names: readonly string[]
-  /** If true, all folders are initially expanded. If false, only the domains are. */
+  /** If true, all folders are initially expanded. If false, only the MBean domains are expanded. */
   readonly isExpanded: boolean
   /** The keys of the folders whose expanded state differs from the default. */
   readonly toggled: string[]

@@ -20,7 +20,7 @@ import { useMetricsQuery } from './queries.ts'
 const BrowserState = z.object({
   node: z.string(),
   text: z.string(),
-  /** The keys of the tree nodes whose expansion differs from the default. */
+  /** The keys of the tree nodes whose expanded state differs from the default. */
   toggled: z.array(z.string()),
   selected: z.string().nullable(),
 })

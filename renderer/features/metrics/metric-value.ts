@@ -22,7 +22,7 @@ export function formatValue(value: number, unit: MetricUnit): string {
   return suffix === '' || suffix === '/s' ? number + suffix : `${number}\u00a0${suffix}`
 }
 
-/** Returns the upper bound of the value axis: `maximum` rounded up to a round number in the displayed unit. */
+/** Returns the upper bound of the value axis: the next round number at or above `maximum`, in the displayed unit. */
 export function axisTop(maximum: number, unit: MetricUnit): number {
   const factor = unit.startsWith('bytes') && maximum >= 1 ? 1_024 ** Math.floor(Math.log2(maximum) / 10) : 1
   return roundUpAxisMax(maximum / factor) * factor

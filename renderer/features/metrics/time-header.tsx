@@ -125,8 +125,8 @@ interface EventGroup {
 }
 
 /**
- * Positions event labels in order of priority: failures, recoveries, then other events. If there is no room for an
- * event's label, the event is merged into the nearest label.
+ * Positions event labels in order of priority: failures, recoveries, then other events. An event whose label does not
+ * fit is added to the nearest label.
  */
 function groupEvents({ events, range }: ChartContext, widthPx: number): readonly EventGroup[] {
   const groups: EventGroup[] = []

@@ -19,7 +19,7 @@ export interface ChartData extends TimeSeries {
   readonly currentValues: readonly (number | null)[]
   readonly range: TimeRange
   /**
-   * Number of series without their own colour, including the series that the query did not return because of its limit.
+   * Number of series without their own colour. Includes the series that a query omitted because of its series limit.
    */
   readonly otherCount: number
 }

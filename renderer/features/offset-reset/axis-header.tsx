@@ -106,7 +106,7 @@ function Marker({
   )
 }
 
-/** Returns the marker's label: the time, with the date if it is not on the last day of the axis. */
+/** Returns the marker's label: the time of day. Adds the date, unless it is the last day of the axis. */
 function markerText(
   timeMs: number,
   { strategy, axis, timeZone }: Pick<AxisHeaderProps, 'strategy' | 'axis'> & { readonly timeZone: TimeZone },

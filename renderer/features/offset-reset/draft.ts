@@ -46,7 +46,7 @@ export const ResetDraft = z.object({
     isCaseSensitive: z.boolean(),
     predicate: z.string(),
   }),
-  /** Additional topics to reset, which the group does not consume yet. */
+  /** Topics that the user has added to the reset. The group does not consume them yet. */
   topics: z.array(z.string()),
   /** The partitions to reset. Null selects all partitions. */
   selected: z.array(z.object({ topic: z.string(), partition: PartitionIndex })).nullable(),

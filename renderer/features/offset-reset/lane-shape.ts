@@ -5,7 +5,7 @@ import { positionOf } from './time-axis.ts'
 
 type LanesOutput = Awaited<ReturnType<AppClient['offsets']['lanes']>>
 
-/** The timeline of one partition: its offsets at evenly spaced times. */
+/** A lane is the timeline of one partition: its offsets at evenly spaced times. */
 export interface Lane extends TimeWindow {
   readonly startOffset: number
   readonly endOffset: number

@@ -10,8 +10,7 @@ import { positionOf, type TimeAxis } from './time-axis.ts'
 const MARKER_MARGIN_PX = 3
 const BRACKET_PX = 4
 /**
- * Space between the end of the axis and the bracket that indicates the log end, so that an offset marker does not hide
- * the bracket.
+ * Space between the end of the axis and the log end bracket. Without it, an offset marker could hide the bracket.
  */
 const END_GAP_PX = 5.5
 const GRIP_WIDTH_PX = 8
@@ -120,7 +119,9 @@ function bracketPath(xPx: number, heightPx: number, armPx: number): string {
   return `M${xPx + armPx} 4.5H${xPx}V${heightPx - 4.5}H${xPx + armPx}`
 }
 
-/** Returns the highest record rate among the given partitions. All lanes of a topic use it as their vertical scale. */
+/**
+ * Returns the highest record rate among the given partitions. It sets the vertical scale for all partitions of a topic.
+ */
 export function maxRateOf(lanes: readonly Lane[]): number {
   return lanes.reduce((maxRate, lane) => Math.max(maxRate, ...recordRates(lane)), 0)
 }

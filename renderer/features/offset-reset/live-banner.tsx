@@ -14,7 +14,7 @@ export interface LiveBannerProps {
   readonly isNewGroup: boolean
 }
 
-/** A banner that shows whether the group's offsets can be reset at the moment, or the result of the last reset. */
+/** Shows whether the group's offsets can be reset now. After a reset, shows its result instead. */
 export function LiveBanner({ members, reset, isNewGroup }: LiveBannerProps) {
   const { timeZone } = useSettings().settings
   const { applied, membersToWaitFor, problem } = reset

@@ -14,8 +14,8 @@ export interface MarkerLabelsProps {
 }
 
 /**
- * Minimum distances in px between the markers of the committed and the new offset. From `MIN_LABELS_PX`, their labels
- * are shown. From `MIN_EFFECT_PX`, the duration between them is shown too.
+ * Minimum distances in px between the markers of the committed and the new offset. The labels need `MIN_LABELS_PX`. The
+ * text with the time between the markers needs `MIN_EFFECT_PX`.
  */
 const MIN_LABELS_PX = 118
 const MIN_EFFECT_PX = 270

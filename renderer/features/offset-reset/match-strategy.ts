@@ -40,7 +40,10 @@ export function matchProblem(match: MatchConditions, context: MatchContext): str
   return results.find((result) => typeof result === 'string') ?? null
 }
 
-/** Returns the lower time bound of the filters, where the search starts. Null if no filter sets one. */
+/**
+ * Returns the earliest timestamp that the filters allow, or null if no filter sets a lower time bound. The search
+ * starts at this timestamp.
+ */
 function earliestMatchMs(filters: readonly RecordFilter[]): number | null {
   const times = filters
     .filter(

@@ -6,8 +6,8 @@ export interface OffsetInputProps {
   readonly value: number | null
   readonly tabIndex: number
   /**
-   * Called with the entered offset, or with null if the field was cleared. After a null, the reset strategy determines
-   * the offset again.
+   * Called with the entered offset. If the user clears the field, it is called with null, and the reset strategy
+   * determines the offset again.
    */
   readonly onCommit: (offset: number | null) => void
 }

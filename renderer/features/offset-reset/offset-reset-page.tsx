@@ -100,8 +100,8 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
 }
 
 /**
- * Returns the reset settings (the draft) of this tab, and their setter. Changing the draft keeps the tab open when the
- * user navigates elsewhere.
+ * Returns the reset settings (the draft) of this tab, and their setter. Once the draft has changed, the tab stays open
+ * when the user navigates elsewhere.
  */
 function useDraft(groupId: string): readonly [ResetDraft, (draft: ResetDraft) => void] {
   const { path, search } = useCurrentPage()

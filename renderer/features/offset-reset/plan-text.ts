@@ -6,7 +6,7 @@ import { type PartitionId, partitionKey } from './draft.ts'
 /** Maximum number of names in a sentence. The remaining names are shown as a count. */
 const MAX_NAMES = 3
 
-/** Joins names into a short list, for example `t0, t1, t2 and 6 more`. */
+/** Joins names and abbreviates a long list, for example `t0, t1, t2 and 6 more`. */
 export function listNames(names: readonly string[]): string {
   if (names.length <= MAX_NAMES) {
     const lastName = names.at(-1) ?? ''

@@ -68,7 +68,7 @@ export function PlanView(props: PlanViewProps) {
     () =>
       planRows(partitions, {
         isSelected,
-        // In a short window, unchanged topics collapse to one line.
+        // If the window is not tall, topics without selected partitions are collapsed by default.
         isFolded: (topic, selectedCount) => foldedTopics[topic] ?? (!isTallWindow && selectedCount === 0),
       }),
     [partitions, isSelected, foldedTopics, isTallWindow],

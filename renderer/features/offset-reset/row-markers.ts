@@ -32,7 +32,10 @@ export function markersOf(lane: Lane, input: MarkerInput): LaneMarkers {
   return { committedMs, newMs, commonTimeMs }
 }
 
-/** Moves an offset by a time step. The offset changes by at least 1, even if no records were written in that time. */
+/**
+ * Moves an offset by a time step. The offset changes by at least 1, even if no records were written in that time, but
+ * it stays within the log.
+ */
 export function stepOffset(lane: Lane, offset: number, stepMs: number): number {
   const offsetAfterStep = offsetAt(lane, timeAtOffset(lane, offset) + stepMs)
   const nextOffset =

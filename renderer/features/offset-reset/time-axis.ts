@@ -25,11 +25,11 @@ const MIN_USED_FRACTION = 0.3
 
 /**
  * Maximum fraction of the time window that may lie before the oldest record. The initial window can exceed this limit,
- * because the timestamp of that record is not known yet.
+ * because it is chosen before that record's timestamp has loaded.
  */
 const MAX_EMPTY_FRACTION = 0.1
 
-/** Minimum time span that `fitWindow` fits the window to. */
+/** `fitWindow` treats the markers as spanning at least this much time. */
 const MIN_SPAN_MS = MINUTE_MS
 
 /** Converts a timestamp to its distance in px from the start of the axis. Times outside the axis are clamped. */

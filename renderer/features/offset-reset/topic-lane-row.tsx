@@ -7,7 +7,7 @@ export interface TopicLaneRowProps {
   readonly row: TopicRow
   readonly isApplied: boolean
   /**
-   * Position in px of the marker that sets one time for all partitions. Null if they are not reset to a
+   * Position in px of the marker that sets one time for all partitions. Null if the partitions are not reset to a
    * common time.
    */
   readonly commonTimePx: number | null

@@ -51,8 +51,8 @@ export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): 
 }
 
 /**
- * Returns the label of the clients that joined the group at `timeMs`, or null if none did. Allows a difference of less
- * than one second, because the selected time is rounded.
+ * Returns the label of the clients that joined the group at `timeMs`, or null if none did. The join time can differ
+ * from `timeMs` by less than one second, because `timeMs` is rounded.
  */
 export function clientsJoinedAt(
   { segments, membershipChangeTimesMs }: ResetHistory,

@@ -18,8 +18,7 @@ const MINUTE_MS = 60_000
 /** Number of minutes that an arrow key moves a marker while Shift is held. */
 const LARGE_STEP_MINUTES = 10
 /**
- * The marker for all partitions snaps to a change of the group's membership if it is at most this many
- * pixels away.
+ * Within this distance, the marker for all partitions snaps to the time of a group membership change.
  */
 const SNAP_PX = 6
 

@@ -23,8 +23,7 @@ const MIN_REQUEST_INTERVAL_MS = 150
 const PLAN_REFRESH_INTERVAL_MS = 5_000
 
 /**
- * A request that changes nothing. Until the user has entered a value for the strategy, it is used to load the group's
- * current offsets.
+ * A plan request that changes no offset. It loads the group's current offsets while the strategy still lacks a value.
  */
 const NO_CHANGE: Pick<PlanInput, 'strategy' | 'selected' | 'moved'> = {
   strategy: { type: 'latest' },

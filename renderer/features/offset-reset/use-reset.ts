@@ -83,8 +83,8 @@ export function useReset(input: ResetInput): Reset {
   const confirmPlan = async (when: 'now' | 'when-empty') => {
     if (query.input === null || query.plan === undefined) return null
     const plan = await queryClient.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
-    // Check for changed commits only before an immediate reset. Before a scheduled reset, members are still committing,
-    // and the plan is computed again later.
+    // Only an immediate reset checks whether the committed offsets have changed. While a scheduled reset waits, the
+    // members keep committing, so its plan is computed again when it runs.
     if (when === 'now') assertSameCommits(query.plan.partitions, plan.partitions)
     const mutations = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
       newOffset === null || newOffset === committedOffset
@@ -196,7 +196,7 @@ interface ScheduledResetStatus {
 
 /**
  * Tracks a reset that waits for the group to become empty. `onApplied` must return false if the page cannot show the
- * result yet; it is then called again later.
+ * result yet. The hook then calls `onApplied` again later.
  */
 function useScheduledReset(
   groupId: string,

@@ -45,11 +45,11 @@ export interface ClusterFacts {
   readonly map: ClusterMap | undefined
   /** The nodes of the local cluster; empty for other clusters. */
   readonly nodes: readonly LocalNode[]
-  /** The controllers that are down. Empty while a majority of the controllers is running. */
+  /** The controllers that are down, if the quorum has lost its majority. Otherwise empty. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupStats[]
   readonly lagHistories: ReadonlyMap<string, LagHistory>
-  /** When the first of the currently out-of-sync replicas left the ISR, or null if unknown. */
+  /** The earliest time at which a replica that is still out of sync left the ISR. Null if unknown. */
   readonly outOfSyncSinceMs: number | null
 }
 
@@ -259,7 +259,7 @@ export function joinNames(names: readonly (string | number)[]): string {
   return `${leadingNames.join(', ')} and ${isTruncated ? `${names.length - leadingNames.length} more` : names.at(-1)}`
 }
 
-/** Formats an estimated duration with a single unit: `6 m` instead of `6 m 12 s`. */
+/** Rounds an estimated duration to whole seconds, minutes or hours, and formats it: `6 m` instead of `6 m 12 s`. */
 export function roughDuration(seconds: number): string {
   const unit = seconds < 60 ? 1 : seconds < 3_600 ? 60 : 3_600
   return formatDuration(Math.max(1, Math.round(seconds / unit)) * unit * 1_000)

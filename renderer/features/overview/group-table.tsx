@@ -24,7 +24,10 @@ export interface GroupTableProps {
   readonly maxRows: number
 }
 
-/** The consumer groups with the highest lag, with their delay and the time until the lag is zero. */
+/**
+ * Lists the consumer groups with the highest lag. Each row shows the age of the oldest unread record and the time until
+ * the lag is zero.
+ */
 export function GroupTable({ stats, error, groups, unreachableBrokerIds, maxRows }: GroupTableProps) {
   const connectionId = useConnectionId()
   const missingGroupsNote = missingGroupsText(unreachableBrokerIds)

@@ -6,7 +6,8 @@ import type { TimeRange } from '../../ui/charts/time-series.ts'
 const NO_LAG_FRACTION = 0.05
 
 /**
- * Members that are missing for less than this time are ignored, because a rebalance or a late sample can be the cause.
+ * Minimum time that members must be missing. A shorter drop in the member count can be caused by a rebalance or a late
+ * sample.
  */
 const MIN_ABSENCE_MS = 30_000
 

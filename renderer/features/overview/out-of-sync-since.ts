@@ -1,7 +1,7 @@
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 
 /**
- * Returns when the first of the currently out-of-sync replicas left the ISR. Ignores replicas on brokers that
+ * Returns the earliest time at which a replica that is still out of sync left the ISR. Ignores replicas on brokers that
  * are down. Returns null if `events` does not contain such an ISR change.
  */
 export function outOfSyncSince(map: ClusterMap, events: readonly ClusterEvent[]): number | null {

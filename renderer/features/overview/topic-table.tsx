@@ -93,7 +93,8 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
 }
 
 /**
- * Returns the names of the busiest topics. The order changes at most once a minute, so that rows do not keep moving.
+ * Returns the names of the busiest topics. Sorts them only once a minute, so that rows do not keep moving. Also sorts
+ * when the topic list or the number of loaded statistics changes.
  */
 function useBusiestTopics({ topics, byName }: TopicTableProps): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([])

@@ -38,7 +38,10 @@ export const subjectQueries = {
       refetchInterval: VERSIONS_INTERVAL_MS,
     }),
   versions: schemaQueries.versions,
-  /** The fields of version `to` and the changes since version `from`. Registered versions never change. */
+  /**
+   * The fields of version `to` and the changes since version `from`. The result never becomes stale, because registered
+   * versions do not change.
+   */
   compare: (
     client: AppClient,
     id: ConnectionId,

@@ -1,4 +1,4 @@
-/** Labels of schema types, compatibility levels and differences. */
+/** Labels for schema types, compatibility levels and field changes. */
 import type { CompatibilityLevel, FieldChange, SchemaType } from '#contract/schemas'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 

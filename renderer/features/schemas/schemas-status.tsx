@@ -15,7 +15,7 @@ export interface SchemasStatusBarProps {
   readonly error: unknown
 }
 
-/** Shows the number of subjects, the registry and the age of the data in the status bar. */
+/** The status bar text: the number of subjects, the registry URL and the age of the data. */
 export function SchemasStatusBar({ shownCount, totalCount, url, updatedAtMs, error }: SchemasStatusBarProps) {
   if (updatedAtMs === 0) return null
   return (

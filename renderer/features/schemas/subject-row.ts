@@ -1,6 +1,6 @@
 import type { SchemaType, SubjectDetails } from '#contract/schemas'
 
-/** A row of the subject list. The details are loaded after the names. */
+/** A row of the subject list. `details` is undefined until it has loaded. */
 export interface SubjectRow {
   readonly subject: string
   readonly details: SubjectDetails | undefined
@@ -17,7 +17,10 @@ export interface SubjectSearch {
   readonly matches: readonly { readonly subject: string; readonly match: string }[]
 }
 
-/** Returns the rows whose name contains all words of the text, or whose fields or id match. */
+/**
+ * Filters the rows by schema type and text. A row matches the text if its subject name contains every word, or if
+ * `matches` lists its subject.
+ */
 export function matchingRows(
   rows: readonly SubjectRow[],
   { text, type, matches }: SubjectSearch,

@@ -28,7 +28,7 @@ export interface SubjectActions {
   readonly dialogs: ReactNode
 }
 
-/** Provides the menus and dialogs for subjects. `onDeleted` is called after a deletion on the subject page. */
+/** Provides the menus and dialogs for subjects. Calls `onDeleted` after a subject or version was deleted. */
 export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): SubjectActions {
   const [dialogState, setDialogState] = useState<DialogState | null>(null)
   const connectionId = useConnectionId()

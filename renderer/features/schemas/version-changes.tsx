@@ -13,7 +13,7 @@ export interface VersionChangesProps {
   readonly to: number
 }
 
-/** Shows a short summary of the changes since the previous schema version. */
+/** Summarizes the changes from schema version `from` to version `to`. */
 export function VersionChanges({ subject, from, to }: VersionChangesProps) {
   const client = useClient()
   const connectionId = useConnectionId()

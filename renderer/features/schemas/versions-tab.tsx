@@ -45,8 +45,8 @@ export function VersionsTab(props: VersionsTabProps) {
       minSize={200}
       maxSize={520}
       side={
-        // The `key` prop changes when the versions have loaded. React then remounts the table, which applies
-        // `initialActiveKey`.
+        // The `key` prop changes when the versions have loaded. React then remounts the table, so that
+        // `initialActiveKey` takes effect.
         <DataTable
           key={String(props.versions === undefined)}
           label="Versions"

@@ -5,7 +5,7 @@ import { formatBytes } from '../../lib/format-bytes.ts'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Properties } from '../../ui/page.tsx'
 
-/** Shows the version of Loupe, its environment and the changelog. */
+/** Shows the version of Loupe, its runtime environment and the changelog. */
 export function About() {
   const client = useClient()
   const info = useQuery({

@@ -92,7 +92,7 @@ export function suggest(
   const tableMatch = /\b(?:from|join|describe|summarize)\s+((?:"[^"]*"|[\w.])*("[^"]*)?)$/i.exec(
     textBeforeCaret,
   )
-  // If the user typed an opening quote, the editor added the closing quote, so the suggestion replaces that quote too.
+  // When the user types an opening quote, the editor adds the closing quote. The suggestion must replace both quotes.
   if (tableMatch !== null)
     return {
       start: caret - (tableMatch[1]?.length ?? 0),

@@ -6,7 +6,7 @@ import { HAS_RECORDS } from '../../domain/use-masking.ts'
 
 const COLUMNS_STALE_TIME_MS = 60_000
 /**
- * If no fields are found in a topic, it might have no records yet, so its columns are loaded again. The delay grows by
+ * A topic without fields may have no records yet, so the query for its columns is retried. The retry delay grows by
  * this amount with each attempt.
  */
 const COLUMNS_RETRY_MS = 1_000

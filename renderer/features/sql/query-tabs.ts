@@ -22,7 +22,7 @@ const QueryState = z.object({
   parameters: z.record(z.string(), z.string()),
   /** Which records of each topic the query reads. Null until the user chooses. */
   scope: SqlScope.nullable(),
-  /** The run ids of the latest execution, one per statement. */
+  /** The ids of the latest runs, one per statement. */
   runIds: z.array(z.string()),
 })
 export type QueryState = z.infer<typeof QueryState>

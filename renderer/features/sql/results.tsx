@@ -31,14 +31,14 @@ import { useSqlMutation } from './use-sql-mutation.ts'
 
 const VIEWS = ['Grid', 'Chart', 'Both', 'JSON'].map((label) => ({ value: label, label }))
 /**
- * The maximum number of result pages to load, which limits the memory use of the UI. Exports still include all rows.
+ * Maximum number of result pages to load. The limit keeps the UI's memory use low. Exports still include all rows.
  */
 const MAX_PAGES = 20
 const ROWS_CACHE_TTL_MS = 30_000
 
 interface ResultsProps {
   readonly runIds: readonly string[]
-  /** True if the user has started a newer query, which has not finished or has failed. */
+  /** True if the user has started a newer query that has not returned a result. */
   readonly isOutdated: boolean
   readonly onQuery: (text: string) => void
 }

@@ -18,8 +18,8 @@ const DRAFTS_FOLDER = '~drafts'
 const MAX_DRAFT_LABEL_LENGTH = 200
 
 /**
- * Lists the tables and the saved queries. A cluster can have many topics, so the component is memoized to avoid
- * rendering on every keystroke in the editor.
+ * Lists the tables and the saved queries. The list of topics can be long, so the component is memoized. Otherwise it
+ * would render on every keystroke in the editor.
  */
 export const SidePanel = memo(function SidePanel(actions: TableActions) {
   const [tab, setTab] = usePageState('side', 'tables', asText)

@@ -26,8 +26,8 @@ const controllers = new Map<string, AbortController>()
 onTabClosed((path) => controllers.get(path)?.abort())
 
 /**
- * Returns the progress of the current run. Progress changes often, so it is stored separately from `RunState`, and only
- * `ScanBanner` re-renders.
+ * Returns the progress of the current run. It is stored separately from `RunState`, so that its frequent updates
+ * re-render only `ScanBanner`.
  */
 export function useProgress(): SqlProgress {
   return usePageState('progress', INITIAL_PROGRESS)[0]
@@ -72,8 +72,8 @@ export function useQueryRunner(path: string) {
     try {
       for (span of spans) {
         const statement = buildStatement(connectionId, span.text, parameters)
-        // If the scan estimate fails, continue: running the statement fails with the same error, and that error is
-        // added to the history.
+        // Ignore an error from the scan estimate. The run then fails with the same error, and the history records that
+        // failure.
         const scans =
           scope === null
             ? await queryClient.fetchQuery(sqlQueries.explain(client, statement)).catch(() => [])
@@ -98,7 +98,7 @@ export function useQueryRunner(path: string) {
       controllers.get(path)?.abort()
       setState({ type: 'stopped' })
     },
-    /** Clears the error or the scope prompt after an edit. */
+    /** Clears the error, or the prompt that asks which records to read. Call it after an edit. */
     dismiss: () => {
       if (!controllers.has(path)) setState(IDLE)
     },

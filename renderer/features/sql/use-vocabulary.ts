@@ -7,8 +7,8 @@ import { findReferencedTables, quoteIfNeeded, type Vocabulary } from './completi
 import { sqlQueries } from './queries.ts'
 
 /**
- * Loads the table, column and function names for code completion. Connects to a cluster other than the current one only
- * if the statement refers to that connection.
+ * Loads the table, column and function names for code completion. Queries another connection only if the statement
+ * names it.
  */
 export function useVocabulary(text: string): () => Vocabulary {
   const client = useClient()

@@ -197,7 +197,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   },
 ]
 
-/** Columns that can be sorted only after the statistics of all topics are loaded. */
+/** Sorting by one of these columns requires the statistics of all topics. */
 export const STATS_COLUMNS: ReadonlySet<string> = new Set([
   'minisr',
   'cleanup',

@@ -4,7 +4,9 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { brokerQueries, topicQueries } from '../../domain/queries.ts'
 
-/** Returns a function that invalidates all cached topic and broker queries. Call it after a change. */
+/**
+ * Returns a function that invalidates all cached topic and broker queries. Call that function after changing a topic.
+ */
 function useRefresh(): () => Promise<unknown> {
   const queryClient = useQueryClient()
   const connectionId = useConnectionId()
@@ -36,7 +38,7 @@ export function deleteConfirmationText(names: readonly string[]): string {
   return names.length === 1 ? (names[0] ?? '') : `${names.length} topics`
 }
 
-/** Deletes topics in batches and calls `onBatch` after each batch to show the progress. */
+/** Returns a mutation that deletes topics in batches. It reports the outcomes of each batch to `onBatch`. */
 export function useDeleteTopics() {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -65,7 +67,8 @@ export function useDeleteTopics() {
 }
 
 /**
- * Deletes all records of a topic. The result has one entry per partition; `error` is null if the deletion succeeded.
+ * Returns a mutation that deletes all records of a topic. The result has one entry per partition; `error` is null if
+ * the deletion succeeded.
  */
 export function useDeleteAllRecords() {
   const client = useClient()

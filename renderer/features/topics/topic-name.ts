@@ -10,8 +10,8 @@ export interface NameCheck {
 const VALID: NameCheck = { problem: null, notice: null }
 
 /**
- * Checks a topic name against Kafka's rules and the existing topics. An empty name is not reported, because the user
- * has not typed anything yet.
+ * Checks a topic name against Kafka's rules and the existing topics. An empty name counts as valid here, because the
+ * user has not typed anything yet.
  */
 export function checkTopicName(name: string, existingNames: readonly string[]): NameCheck {
   if (name === '') return VALID

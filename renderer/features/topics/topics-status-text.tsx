@@ -16,7 +16,7 @@ export interface TopicsStatusTextProps {
   readonly statsError: unknown
 }
 
-/** Shows in the status bar how many topics are listed. */
+/** Shows the number of listed topics in the status bar. */
 export function TopicsStatusText(props: TopicsStatusTextProps) {
   const {
     shownCount,

@@ -20,8 +20,8 @@ const TIME_STEPS_MS = [
 
 const MAX_TIME_TICKS = 6
 /**
- * Minimum distance between a label and the end of the axis, as a fraction of the axis length. A label that is closer to
- * the end would be clipped.
+ * Minimum distance between a label and the end of the axis, as a fraction of the axis length. A closer label would be
+ * clipped.
  */
 const TICK_MARGIN_RATIO = 0.05
 
@@ -56,7 +56,9 @@ export function maximumOf(series: readonly Series[]): number {
   return max
 }
 
-/** Rounds a value up to 1, 2, 2.5, 5 or 10 times a power of ten. The result is at least 1. */
+/**
+ * Rounds a value up to 1, 2, 2.5, 5 or 10 times a power of ten, and then up to an integer. The result is at least 1.
+ */
 export function roundUpAxisMax(value: number): number {
   if (value <= 1) return 1
   const power = 10 ** Math.floor(Math.log10(value))

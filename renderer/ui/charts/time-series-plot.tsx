@@ -21,7 +21,10 @@ export interface TimeSeriesPlotProps {
   readonly gapMs: number
   readonly unit: string
   readonly timeZone: TimeZone
-  /** Set for stacked plots that share a time axis. The plot then hides its own time axis and uses this value axis. */
+  /**
+   * The value axis of a plot that shares its time axis with plots above or below it. If set, the plot hides its own
+   * time axis.
+   */
   readonly stackedAxis?: {
     readonly bottom: number
     readonly top: number
@@ -122,7 +125,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
   )
 }
 
-/** Draws a dot for each sample between two gaps, because no line connects such a sample. */
+/** Draws a dot for each sample that has no neighbouring value, because a line needs two points. */
 function isolatedSampleDots(rows: readonly PlotRow[], seriesIndex: number, color: string | undefined) {
   const hasValue = (index: number) => typeof rows[index]?.values[seriesIndex] === 'number'
   const isIsolated = (index: number) => hasValue(index) && !hasValue(index - 1) && !hasValue(index + 1)

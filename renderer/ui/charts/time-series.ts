@@ -63,8 +63,8 @@ function sumAt(series: readonly Series[], index: number): number | null {
 
 /**
  * Returns the rows for the chart. If there are more than `MAX_SAMPLES_DRAWN` samples, they are divided into periods
- * of equal length. Only the minimum, the maximum and the first null of every series are drawn for each period. If two
- * samples are more than `gapMs` apart, a row of nulls is inserted to leave a gap in the lines.
+ * of equal length. For each period, only the samples with the minimum, the maximum or the first null value of a series
+ * are kept. If two samples are more than `gapMs` apart, a row of nulls is inserted to leave a gap in the lines.
  */
 export function plotRows(data: TimeSeries, gapMs: number): readonly PlotRow[] {
   const { timesMs, series } = data
@@ -104,7 +104,7 @@ function selectDrawnIndexes({ timesMs, series }: TimeSeries): ReadonlySet<number
   return drawnIndexes
 }
 
-/** Returns the indexes of the minimum, the maximum and the first unknown value in [start, end). */
+/** Returns the indexes of the minimum, the maximum and the first null value in [start, end). */
 function extremeIndexes(values: readonly (number | null)[], start: number, end: number): readonly number[] {
   let minIndex = -1
   let maxIndex = -1

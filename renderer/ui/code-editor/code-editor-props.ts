@@ -62,7 +62,7 @@ export interface CodeEditorProps {
   readonly earlierValue?: string | undefined
   /** Highlighted parts of the text, such as template expressions. */
   readonly highlights?: readonly TextRange[]
-  /** A JSON schema. The editor uses it to complete names and values, and shows descriptions on hover. */
+  /** A JSON schema for the text. The editor uses it to complete names and values, and shows descriptions on hover. */
   readonly textSchema?: string | undefined
   /**
    * Returns completion suggestions for the cursor position in a line. Called when the user types `{` or presses

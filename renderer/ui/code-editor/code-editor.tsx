@@ -6,7 +6,7 @@ import './code-editor.css'
 const LazyMonacoEditor = lazy(() => import('./monaco-editor.tsx'))
 
 /**
- * The Monaco editor. It is loaded lazily, and a placeholder of the same height is shown until then. The Tab
+ * The Monaco editor. It loads lazily and shows a placeholder of the same height while it loads. The Tab
  * key moves the focus to the next element.
  */
 export function CodeEditor(props: CodeEditorProps) {

@@ -2,7 +2,7 @@
 
 /** Consecutive lines that exist only in the earlier text. */
 export interface RemovedLines {
-  /** The removed lines came after this line of the current text. 0 means the start of the text. */
+  /** The number of the line in the current text that precedes the removed lines. 0 means the start of the text. */
   readonly afterLine: number
   readonly lines: readonly string[]
 }

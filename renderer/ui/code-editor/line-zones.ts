@@ -48,7 +48,7 @@ export class LineZones {
 function removedZone({ afterLine, lines }: RemovedLines): monaco.editor.IViewZone {
   return {
     afterLineNumber: afterLine,
-    suppressMouseDown: true, // lets Monaco handle the click, so it focuses the editor and moves the cursor
+    suppressMouseDown: true, // Monaco handles the click: it focuses the editor and moves the cursor
     heightInLines: lines.length,
     domNode: createDiv('code-removed', lines.join('\n')),
     marginDomNode: createDiv('code-removed-margin', lines.map(() => '-').join('\n')),

@@ -29,14 +29,14 @@ function MonacoEditor(props: CodeEditorProps) {
   const annotations = useRef<Annotations | null>(null)
   const latestProps = useRef(props)
   const lineEndings = useRef(new LineEndings(props.value))
-  /** Values passed to `onChange` that the parent has not yet passed back as `value`. */
+  /** Recent values passed to `onChange`. When the parent passes one back as `value`, the older ones are removed. */
   const reportedTexts = useRef<string[]>([])
   useEffect(() => {
     latestProps.current = props
     const currentEditor = editor.current
     if (currentEditor === null) return
     // The parent passes the text from `onChange` back as `value`, possibly after the user has typed more. Replace the
-    // editor's content only for external changes.
+    // editor's content only if `value` did not come from `onChange`.
     const reportedIndex = reportedTexts.current.lastIndexOf(props.value)
     if (reportedIndex >= 0) reportedTexts.current.splice(0, reportedIndex)
     else if (lineEndings.current.restore(currentEditor.getValue()) !== props.value) {

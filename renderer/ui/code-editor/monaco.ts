@@ -1,5 +1,5 @@
 /**
- * Monaco with all editor features, JSON, Protobuf and SQL, but without the other languages. `code-editor.tsx` imports this
+ * Monaco with all editor features, but only three languages: JSON, Protobuf and SQL. `code-editor.tsx` imports this
  * file lazily, so that the main bundle does not contain Monaco.
  */
 import * as monaco from 'monaco-editor/editor/editor.api'
@@ -29,7 +29,7 @@ export function loadMonaco(): typeof monaco {
     })
     applyTextSchemas()
     registerCompletion(monaco)
-    // Monaco uses Ctrl+K as a chord prefix. Unbind it, so that the key opens Loupe's command palette.
+    // Monaco uses Ctrl+K as a chord prefix. Unbind it, so that Ctrl+K opens Loupe's command palette.
     monaco.editor.addKeybindingRule({
       keybinding: monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyK,
       command: null,

@@ -61,8 +61,8 @@ export function isColumnVisible<Row>(column: Column<Row>, layout: ColumnLayout):
 }
 
 /**
- * The `grid-template-columns` of the table, and its minimum width. In a narrower container, the table scrolls
- * horizontally.
+ * Returns the `grid-template-columns` and the minimum width of the table. If its container is narrower than that, the
+ * table scrolls horizontally.
  */
 export function gridTemplate<Row>(
   columns: readonly Column<Row>[],

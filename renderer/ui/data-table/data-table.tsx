@@ -1,6 +1,6 @@
 /**
- * The table component that every page uses: virtualized and sortable, with keyboard navigation, row menus, and columns
- * that the user can resize and hide. The grid element keeps the focus and reports the active row through
+ * The table component that every page uses. It is virtualized and sortable, and has keyboard navigation and row menus.
+ * The user can resize and hide columns. The grid element keeps the focus and reports the active row through
  * aria-activedescendant, because rows are added and removed while scrolling.
  */
 import {
@@ -63,8 +63,8 @@ export interface DataTableProps<Row> {
   /** Called when the active row changes. `row` is null if no row is active. */
   readonly onActiveChange?: (row: Row | null) => void
   /**
-   * Returns the context menu of a row. `clickedCell` is the cell and position that the user clicked. It is null if the
-   * menu was opened with the keyboard.
+   * Returns the context menu of a row. `clickedCell` is null if the user did not click a data cell, for example if the
+   * keyboard opened the menu.
    */
   readonly rowMenu?: (row: Row, clickedCell: CellPoint | null) => readonly MenuEntry[]
   readonly selection?: Selection
@@ -254,7 +254,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   )
 }
 
-/** Prevents a double click, which opens the row, from selecting text. */
+/** Prevents text selection on a double click, because a double click opens the row. */
 function preventTextSelection(event: MouseEvent): void {
   if (event.detail > 1) event.preventDefault()
 }

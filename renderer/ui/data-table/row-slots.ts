@@ -5,8 +5,8 @@ export type RowSlots = ReadonlyMap<string, number>
  * Returns a function that assigns a slot (a React key) to each rendered row. A row keeps its slot while it is rendered.
  *
  * If `shouldReuse` is true, new rows reuse the DOM elements of removed rows, and no element moves in the document. This
- * is much faster than creating elements. If it is false, the DOM order matches the row order, as screen readers and
- * text selection require.
+ * is much faster than creating elements. If `shouldReuse` is false, the DOM order matches the row order, as screen
+ * readers and text selection require.
  */
 export function createRowSlots(): (rowKeys: readonly string[], shouldReuse: boolean) => RowSlots {
   let previousSlots: RowSlots = new Map()

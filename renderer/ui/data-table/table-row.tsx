@@ -75,6 +75,6 @@ function Row<Row>(props: TableRowProps<Row>) {
   )
 }
 
-/** One row; renders again only when its props change. */
+/** One row. It re-renders only when its props change. */
 // memo() removes the type parameter of the component. The cast restores it, and is safe because the props are the same.
 export const TableRow = memo(Row) as typeof Row

@@ -110,7 +110,7 @@ function headingsByRowIndex<Row>(
 
 const VISIBLE_ROWS_DELAY_MS = 150
 
-/** Calls `onVisibleRows` with the visible rows and a few rows around them when scrolling has stopped. */
+/** After scrolling stops, calls `onVisibleRows` with the visible rows and a few rows around them. */
 export function useVisibleRows<Row>(
   onVisibleRows: ((rows: readonly Row[]) => void) | undefined,
   renderedRange: { readonly rows: readonly Row[]; readonly from: number; readonly to: number },

@@ -95,7 +95,7 @@ export function isHomogeneous(members: ReadonlyMap<string, AssignorMember>): boo
   return true
 }
 
-/** The subscribers of each topic in the order of `memberIds`, with the topics in a fixed order. */
+/** Returns the subscribers of each topic, in the order of `memberIds`. The topics are sorted by id. */
 export function subscribersByTopic(input: AssignorInput, memberIds: readonly string[]): Map<Uuid, string[]> {
   const subscriberIdsByTopic = new Map<Uuid, string[]>()
   for (const memberId of memberIds) {

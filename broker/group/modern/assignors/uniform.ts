@@ -1,8 +1,8 @@
 /**
  * The uniform assignor balances the number of partitions per member and moves as few partitions as possible. If all
- * members subscribe to the same topics, their partition counts differ by at most one. Otherwise, the assignor moves a
- * partition whenever another subscriber of its topic has at least two partitions fewer than its owner, until no such
- * move is possible. Racks have no effect, as in Kafka 4. Source: KIP-848, Kafka's UniformAssignor.
+ * members subscribe to the same topics, their partition counts differ by at most one. Otherwise, the assignor keeps
+ * moving partitions to subscribers that have at least two partitions fewer than the current owner. Racks have no
+ * effect, as in Kafka 4. Source: KIP-848, Kafka's UniformAssignor.
  *
  * If several members are equally suitable for a partition, Kafka may select a different member.
  */
@@ -86,8 +86,8 @@ function assignHeterogeneous(input: AssignorInput): Map<string, Assignment> {
 }
 
 /**
- * Moves a partition of a topic from the member with the most partitions to the member with the fewest, if that improves
- * the balance. Returns true if a partition was moved.
+ * Moves one partition of a topic from its most loaded owner to its least loaded subscriber, if that improves the
+ * balance. Returns true if a partition was moved.
  */
 function movePartition(draft: AssignmentDraft, topicId: Uuid, subscribers: readonly string[]): boolean {
   const toMemberId = findLeastLoaded(draft, subscribers)

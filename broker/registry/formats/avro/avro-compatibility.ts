@@ -1,6 +1,6 @@
 /**
  * Decides whether a reader's schema can read data written with a writer's schema. It follows the rules of "Schema
- * Resolution" in the Avro specification. The kinds of differences and their paths match Avro's `SchemaCompatibility`.
+ * Resolution" in the Avro specification. The incompatibility types and their paths match Avro's `SchemaCompatibility`.
  */
 
 import {

@@ -8,7 +8,9 @@ export interface AvroName {
   readonly node: JsonNode
 }
 
-/** Returns the names in the order in which a parser reads them. Type references include primitive types. */
+/**
+ * Returns the names in the order in which a parser reads them. A primitive type name also counts as a type reference.
+ */
 export function* avroOutline(node: JsonNode | undefined, namespace = ''): Generator<AvroName> {
   if (node?.kind === 'string') yield { role: 'use', fullName: qualify(node.value, namespace), node }
   if (node?.kind === 'array') for (const branch of node.items) yield* avroOutline(branch, namespace)

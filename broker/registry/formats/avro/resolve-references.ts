@@ -31,7 +31,7 @@ export function resolveReferences(schema: string, references: readonly Reference
 }
 
 /**
- * Returns the text of a type definition with an explicit namespace. Without it, the definition would inherit the
+ * Returns the text of a type definition with an explicit namespace. Otherwise, the definition would inherit the
  * namespace of the schema into which it is inlined.
  */
 function withNamespace(text: string, node: JsonNode, fullName: string): string {

@@ -1,6 +1,6 @@
 /**
- * Decides which pairs of schemas are compatible. A pair is compatible if the rules report no incompatibility for it,
- * and all subschema pairs that the rules pass to `include` are compatible.
+ * Decides which pairs of schemas are compatible. A pair is compatible if the rules report no incompatibility for it.
+ * Every subschema pair that the rules pass to `include` must be compatible too.
  *
  * References can make the graph of pairs cyclic. Therefore each pair counts as compatible until the rules find an
  * incompatibility. When a pair becomes incompatible, the pairs that depend on it are compared again. An incompatible
@@ -125,8 +125,9 @@ export class CompatibilityVerdicts {
   }
 
   /**
-   * Maps all unions with the same members to a single representative node. Generated schemas can repeat a union of
-   * references in every type. Without this mapping, each combination of these unions would be compared separately.
+   * Maps all unions with the same members to a single representative node. A generated schema can repeat the same union
+   * in every type. Without this mapping, every copy in the old schema would be compared with every copy in the new
+   * schema.
    */
   #representativeOf(node: SchemaNode): SchemaNode {
     const target = followReferences(node)

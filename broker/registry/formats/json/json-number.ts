@@ -14,7 +14,7 @@ export function numberText(value: string | number): string {
   return typeof value === 'number' ? String(value) : value.slice(1)
 }
 
-/** Returns a negative number when `a` is less than `b`, and 0 when they are equal. */
+/** Returns -1 if `a` is less than `b`, 1 if it is greater, and 0 if they are equal. */
 export function compareNumbers(a: string | number, b: string | number): number {
   const [textA, textB] = [numberText(a), numberText(b)]
   const [numberA, numberB] = [Number(textA), Number(textB)]

@@ -51,7 +51,7 @@ const GROUP_OF_TYPE: ReadonlyMap<string, KeywordGroup> = new Map([
   ['string', 'string'],
 ])
 
-/** Returns the keyword groups that the schema uses although `types` contains no matching type. */
+/** Returns each group whose keywords appear in the schema but whose type is not in `types`. */
 export function untypedGroups(
   schema: JsonObject,
   types: readonly string[],

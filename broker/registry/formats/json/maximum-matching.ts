@@ -1,6 +1,6 @@
 /** Bipartite matching: pairs each member of one union with a compatible member of another union. */
 
-/** Maximum number of compared member pairs. In larger unions, only members with identical JSON are matched. */
+/** If two unions form more member pairs than this, only members with identical JSON are matched. */
 const MAX_MEMBER_PAIRS = 100_000
 
 /**

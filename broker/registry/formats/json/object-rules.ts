@@ -172,7 +172,7 @@ function compareDependencies(context: RuleContext, { next, previousShape, nextSh
 
 interface ContentModel {
   readonly isOpen: boolean
-  /** Returns the schema that applies to a property that is not listed in `properties`, or null when there is none. */
+  /** Returns the schema for a property that `properties` does not list, or null if no schema applies. */
   schemaFor(name: string): SchemaNode | null
 }
 

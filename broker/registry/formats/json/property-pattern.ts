@@ -29,8 +29,8 @@ function compileRe2(pattern: string): RE2JS | null {
 }
 
 /**
- * Tries the `u` flag first, for Unicode classes. Then retries without the flag, because Unicode mode rejects
- * unnecessary escapes.
+ * Compiles with the `u` flag, which enables Unicode classes. If that fails, retries without the flag, because Unicode
+ * mode rejects unnecessary escapes.
  */
 function compileJavaScript(pattern: string): RegExp | null {
   for (const flags of ['u', '']) {

@@ -63,7 +63,7 @@ export class SchemaDocuments {
     }
   }
 
-  /** Returns the schema to which `reference` refers. @throws InvalidSchemaError. */
+  /** Returns the target of a `$ref` value. @throws InvalidSchemaError. */
   resolve(reference: string, from: SchemaLocation): SchemaLocation {
     const target = this.#resolvePointer(reference, from) ?? this.#findByUri(absoluteUri(reference, from.base))
     if (target === undefined || !(isJsonObject(target.json) || typeof target.json === 'boolean')) {

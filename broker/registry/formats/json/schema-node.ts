@@ -36,7 +36,7 @@ export interface CombinedShape {
   readonly members: readonly SchemaNode[]
   /**
    * True for an implicit `allOf` that the loader created from the keywords of one schema (draft 2019-09 or later). If
-   * such an `allOf` is a member of another union, it is flattened into that union.
+   * such an `allOf` is a member of another combined schema, it is flattened into that schema.
    */
   readonly isImplicit?: boolean
 }

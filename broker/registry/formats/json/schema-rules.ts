@@ -2,7 +2,7 @@
  * The compatibility rules of Confluent's registry (`SchemaDiff`). As in Confluent's registry, the rules ignore
  * `format`, `contains`, `propertyNames`, `if`, and changed schemas in `patternProperties`.
  *
- * Unlike Confluent's registry, these rules follow references to references, and compare numbers exactly.
+ * Unlike Confluent's registry, these rules follow chains of references, and compare numbers exactly.
  */
 import { compareArrays } from './array-rules.ts'
 import type { RuleContext } from './compatibility-rules.ts'
@@ -68,8 +68,8 @@ function compareKinds(context: RuleContext, previous: SchemaNode, next: SchemaNo
 }
 
 /**
- * True if exactly one of the schemas is a union, and one of its members is compatible with the other schema. Only the
- * members from `candidateMembers` are checked.
+ * True if exactly one of the schemas is combined (`allOf`, `anyOf` or `oneOf`), and one of its members is compatible
+ * with the other schema. Only the members from `candidateMembers` are checked.
  */
 function isMemberCompatible(context: RuleContext, previous: SchemaNode, next: SchemaNode): boolean {
   const [previousShape, nextShape] = [previous.shape, next.shape]
@@ -83,8 +83,8 @@ function isMemberCompatible(context: RuleContext, previous: SchemaNode, next: Sc
 }
 
 /**
- * Returns the members of a union that uses one of `criteria` or has only one member. For such a union, a single
- * compatible member is enough. Returns an empty list for other unions.
+ * Returns the members of a combined schema if one compatible member is enough: the schema uses one of `criteria`, or
+ * has only one member. Otherwise returns an empty list.
  */
 function candidateMembers(
   shape: CombinedShape,

@@ -1,7 +1,7 @@
 /**
- * Converts `.proto` files to serialized file descriptors, and back. Confluent's serializer for Python registers descriptors,
- * and its deserializer requests them with `format=serialized`. The conversion omits services and extensions, because
- * Kafka records do not contain them.
+ * Converts `.proto` files to serialized file descriptors, and back. Confluent's Python serializer registers
+ * descriptors, and the Python deserializer requests them with `format=serialized`. The conversion omits services and
+ * extensions, because Kafka records do not contain them.
  */
 
 import protobuf from 'protobufjs'

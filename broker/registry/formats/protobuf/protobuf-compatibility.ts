@@ -30,7 +30,7 @@ const ENCODING: Readonly<Record<string, string>> = {
 
 type Label = 'optional' | 'required' | 'repeated' | null
 
-/** Returns the changes from `previous` to `next` that are incompatible. The list is empty if there are none. */
+/** Returns the incompatible changes from `previous` to `next`. The list is empty if there are none. */
 export function findChangesThatLoseData(previous: ProtoFile, next: ProtoFile): readonly Incompatibility[] {
   const packageChange =
     previous.packageName === next.packageName
@@ -187,7 +187,7 @@ function checkRemovedField(
   ]
 }
 
-/** Reports fields that the old schema allows to be set together, but that are in the same oneof in the new schema. */
+/** Reports fields that share a oneof in the new schema, although old data can set several of them at once. */
 function compareOneofs(
   previous: protobuf.Type,
   next: protobuf.Type,

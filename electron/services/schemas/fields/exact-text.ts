@@ -2,7 +2,7 @@ import type { JsonValue } from '#broker/serde/exact-json'
 
 /**
  * Serializes a result of `parseExactJson` to JSON. That parser represents large integers as strings that start with
- * `\u0000`; they are written as numbers again.
+ * `\u0000`. This function writes them as numbers.
  */
 export function jsonText(value: JsonValue): string {
   return JSON.stringify(value).replaceAll(/"\\u0000(-?\d+)"/g, '$1')

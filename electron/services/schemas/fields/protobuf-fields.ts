@@ -5,8 +5,8 @@ import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 /**
- * The field paths of the first message have no prefix, because records usually contain this message. Each other
- * top-level message that no earlier message references is listed with its name as the prefix.
+ * The field paths of the first message have no prefix, because records usually contain this message. Any other
+ * top-level message is listed with its name as the prefix, unless an earlier message references it.
  */
 export function listProtobufFields(
   text: string,

@@ -18,7 +18,8 @@ function findAtSteps(value: JsonValue | undefined, steps: readonly string[]): Js
   if (typeof value !== 'object' || value === null) return undefined
   const members = value as { readonly [key: string]: JsonValue } // arrays are handled above
   if (Object.hasOwn(members, step)) return findAtSteps(members[step], rest)
-  // Search one level deeper: a union value can be wrapped in its type name, and a map holds the fields in its values.
+  // Search the nested objects. The field can be inside a union wrapper such as `{"TypeName": ...}`, or inside a map
+  // value.
   return findInFirstMatch(
     Object.values(members).filter((inner) => typeof inner === 'object' && inner !== null),
     steps,

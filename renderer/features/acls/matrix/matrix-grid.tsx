@@ -11,7 +11,9 @@ import {
 import { grantReason } from '../../../domain/resource-access.tsx'
 import type { PermissionCheckForm } from '../permission-check.ts'
 
-/** The operations that a cell shows as a letter. If only other operations apply, the cell shows a dot. */
+/**
+ * The operations that a cell shows as a letter. If the ACLs allow or deny only other operations, the cell shows a dot.
+ */
 const OPERATIONS_WITH_LETTER: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
 const STEP_BY_ARROW_KEY: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [-1, 0],

@@ -15,7 +15,7 @@ const LABELS = { user: 'User', 'client-id': 'Client id', ip: 'IP address' } as c
 
 export interface QuotaDialogProps {
   readonly quotas: readonly EntityQuotas[]
-  /** The entity whose quotas are edited, or null to add quotas for an entity that the user enters. */
+  /** The entity whose quotas are edited, or null if the dialog adds quotas and asks for the entity. */
   readonly editedEntity: QuotaEntity | null
   readonly onClose: () => void
 }

@@ -79,7 +79,10 @@ function readQuotedPairs(text: string): ConfigEntries {
   ])
 }
 
-/** Reads YAML or JSON and flattens nested keys. Ignores all documents after the first, such as Spring profiles. */
+/**
+ * Reads YAML or JSON and flattens nested keys. Reads only the first valid document, so Spring profiles in later
+ * documents are ignored.
+ */
 function readYaml(text: string): ConfigEntries {
   let value: unknown
   try {

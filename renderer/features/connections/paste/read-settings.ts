@@ -110,7 +110,7 @@ function readServers(text: string): string | null {
 }
 
 /**
- * Azure Event Hubs uses SASL PLAIN with the user name `$ConnectionString`, and the connection string as the password.
+ * Azure Event Hubs uses SASL PLAIN. The user name is `$ConnectionString`, and the password is the connection string.
  */
 function eventHubEntries(connectionString: string, host: string): ConfigEntries {
   return [
@@ -152,7 +152,9 @@ const secretReader =
     return undefined
   }
 
-/** Appends PEM text, because clients configure the key and the certificate separately. */
+/**
+ * Appends PEM text to `clientKey`, which holds both the key and the certificate. Clients configure the two separately.
+ */
 const readClientKeyPem: SettingReader = (value, { secrets }) => {
   secrets.clientKey = `${secrets.clientKey ?? ''}${value}\n`
   return undefined

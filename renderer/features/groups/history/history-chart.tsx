@@ -143,7 +143,7 @@ function axisMaximumOf(points: readonly LinePoint[]): number | null {
     : roundUpAxisMax(values.reduce((maximum, value) => Math.max(maximum, value), 0))
 }
 
-/** Ticks beyond this fraction of the axis get no label, because it would overlap the label "now". */
+/** Ticks beyond this fraction of the axis get no label, to avoid overlapping the label "now". */
 const MAX_TICK_FRACTION = 0.94
 
 function TimeAxisTicks({ range }: { readonly range: TimeRange }) {

@@ -22,7 +22,7 @@ const SNAP_PX = 6
 const LARGE_STEP = 10
 
 /**
- * An overlay on the charts. Shows the values at the pointer, or at the time that the user selects with the arrow keys.
+ * An overlay on the charts. Shows the values at the time that the user selects with the pointer or the arrow keys.
  */
 export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorProps) {
   const { timeZone } = useSettings().settings

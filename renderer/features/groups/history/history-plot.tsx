@@ -42,7 +42,7 @@ export function HistoryPlot({ className, range, top, unit = '', changesMs, child
   )
 }
 
-/** Formats thousands with `k`, because there is no space for more than four characters. */
+/** Formats thousands with `k`, because an axis label has room for only four characters. */
 function axisText(value: number): string {
   return value >= 1_000 && value < 10_000 ? `${value / 1_000}k` : formatCompact(value)
 }

@@ -1,4 +1,4 @@
-/** Finds the substrings of record keys and values that match the filter conditions, so that they can be highlighted. */
+/** Finds the filter matches to highlight in record keys and values. */
 import { escapedTextPattern } from '#contract/escaped-text'
 import type { Condition } from '../../../domain/record-filter/condition.ts'
 
@@ -59,8 +59,8 @@ function regexSourcesOf({ operator, value }: Condition, isCaseSensitive: boolean
 }
 
 /**
- * Returns true if the pattern has at most one quantifier. A pattern with more quantifiers can cause catastrophic
- * backtracking, which would freeze the UI.
+ * Returns true if the pattern has at most one `*`, `+` or `{` quantifier. A pattern with more quantifiers can cause
+ * catastrophic backtracking, which would freeze the UI.
  */
 function isSafePattern(pattern: string): boolean {
   return (pattern.match(/[*+{]/g) ?? []).length <= 1

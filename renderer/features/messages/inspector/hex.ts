@@ -19,7 +19,10 @@ export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
   return bytes
 }
 
-/** Decodes only `length` bytes from the byte offset `start`, because decoding several megabytes would block the UI. */
+/**
+ * Decodes `length` bytes, starting at the byte offset `start`. Decoding a whole payload of several megabytes would
+ * block the UI.
+ */
 export function decodeBase64Range(base64: string, start: number, length: number): Uint8Array<ArrayBuffer> {
   const groupStart = Math.floor(start / 3) // base64 encodes 3 bytes as 4 characters
   const groupEnd = Math.ceil((start + length) / 3)

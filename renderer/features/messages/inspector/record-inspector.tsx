@@ -49,8 +49,8 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
 }
 
 /**
- * Above this size, the full value is loaded only on request, because rendering a value uses several times as much
- * memory as the value itself.
+ * Above this size, the full value is loaded only on request, because rendering needs several times the size of the
+ * value in memory.
  */
 const MAX_AUTO_LOAD_BYTES = MAX_VALUE_BYTES
 

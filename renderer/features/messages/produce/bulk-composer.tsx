@@ -30,8 +30,8 @@ import { type RunControl, useBulkRun } from './use-run.ts'
 import { ValueEditor } from './value-editor.tsx'
 
 /**
- * The Produce panel in bulk mode. A run produces many records from one template. The
- * panel shows a summary before the run starts, and charts while the run is active.
+ * The Produce panel in bulk mode. A run produces many records from one template. The panel shows a summary before the
+ * run starts, and charts after it has started.
  */
 export function BulkComposer(props: ComposerProps & { readonly modeSwitch: ReactNode }) {
   const { topic, onClose, onFollowRun } = props

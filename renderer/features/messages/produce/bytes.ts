@@ -2,7 +2,7 @@
 
 const encoder = new TextEncoder()
 
-/** Returns the size of a text in UTF-8, in bytes. */
+/** Returns the UTF-8 byte length of `text`. */
 export function utf8Size(text: string): number {
   return encoder.encode(text).length
 }

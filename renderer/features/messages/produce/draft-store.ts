@@ -15,8 +15,8 @@ import { EMPTY_DRAFT, hasContent, hasSameContent, type ProduceDraft } from './dr
 const MAX_DRAFTS = 50
 
 /**
- * Maximum size of a persisted draft in characters. The limit exists because each change rewrites all drafts. Larger
- * drafts are kept only in memory.
+ * Maximum size of a persisted draft, in characters. Larger drafts are kept only in memory, because each write to
+ * storage rewrites all drafts.
  */
 const MAX_STORED_CHARACTERS = 500_000
 
@@ -58,7 +58,7 @@ type Drafts = ReadonlyMap<string, ProduceDraft>
 
 const drafts = createStore<Drafts>(readDrafts())
 
-/** The version of each draft that was sent last, by `draftKey`. */
+/** The last sent version of each draft, by `draftKey`. */
 const sentDrafts = new Map<string, ProduceDraft>()
 
 export interface DraftState {

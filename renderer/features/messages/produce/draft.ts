@@ -84,7 +84,7 @@ export const EMPTY_DRAFT: ProduceDraft = {
 }
 
 /**
- * Maximum size of a copied key, value or header that is opened in the editor. Editing a larger one would block the UI.
+ * The editor opens a copied key, value or header only up to this size. Editing a larger one would block the UI.
  */
 export const MAX_EDITED_BYTES = 512 * 1024
 
@@ -183,8 +183,8 @@ function draftSchemaOf({ schema, protoSchema }: Payload): DraftSchema | null {
 }
 
 /**
- * Returns the draft in another mode. A switch between text and hex converts the content, unless the new mode already
- * has content.
+ * Returns a copy of the draft with the given mode. A switch between text and hex converts the content, unless the new
+ * mode already has content.
  */
 export function withMode(draft: PayloadDraft, mode: PayloadMode): PayloadDraft {
   if (mode === 'hex' && draft.hex === '' && draft.text !== '') {

@@ -9,7 +9,10 @@ export function looksLikeJson(text: string): boolean {
   return /^\s*[{[]/.test(text)
 }
 
-/** Returns the syntax error of a text that starts like JSON. Returns null for valid JSON and for other texts. */
+/**
+ * Returns the syntax error of a text that starts like JSON. Returns null if the text is valid, does not start like
+ * JSON, or is too long to check.
+ */
 export function jsonProblem(text: string): JsonProblem | null {
   if (!looksLikeJson(text) || text.length > MAX_CHECKED_CHARACTERS) return null
   const parseResult = parseJson(text)

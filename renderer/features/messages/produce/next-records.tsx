@@ -75,7 +75,10 @@ interface ExpressionColumn {
   readonly isTime: boolean
 }
 
-/** Returns one column per template expression, named after its JSON field. */
+/**
+ * Returns one column per valid placeholder except `{{key}}`, up to `MAX_COLUMNS`. Each column is named after the JSON
+ * field that contains the placeholder.
+ */
 function columnsOf(template: string): readonly ExpressionColumn[] {
   return parseTemplate(template)
     .filter(({ problem, start, end }) => problem === null && template.slice(start, end) !== '{{key}}')

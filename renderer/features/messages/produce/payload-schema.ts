@@ -91,7 +91,7 @@ function latestSchemaQuery(
   }
 }
 
-/** Returns the subject name strategy that produces this subject. */
+/** Infers the subject name strategy from the name of a subject. */
 export function subjectNameStrategyOf(subject: string, topic: string, part: SchemaPart): string {
   if (subject === defaultSubject(topic, part)) return 'TopicNameStrategy'
   return subject.startsWith(`${topic}-`) ? 'TopicRecordNameStrategy' : 'RecordNameStrategy'

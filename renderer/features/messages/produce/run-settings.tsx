@@ -7,7 +7,7 @@ import type { BulkSettings } from './draft.ts'
 
 export interface RunSettingsProps {
   readonly settings: BulkSettings
-  /** While a run is active, only its rate and total can change. */
+  /** True while a run is active. Only the rate and the total can then be changed. */
   readonly isRunning: boolean
   readonly onChange: (settings: BulkSettings) => void
 }

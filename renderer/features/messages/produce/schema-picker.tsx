@@ -49,8 +49,8 @@ export function SchemaPicker(props: SchemaPickerProps) {
 
 const NO_SUBJECT = ''
 /**
- * The option value for the `.proto` files. It cannot collide with a subject, because subject names contain no control
- * characters.
+ * The option value for the `.proto` files. It starts with a tab, so it cannot collide with a subject: subject names
+ * contain no control characters.
  */
 const PROTO_FILES_OPTION = '\tfiles'
 

@@ -7,7 +7,7 @@ export interface SentListProps {
   readonly entries: readonly SentEntry[]
   /** Explains why sending is disabled, or null if sending is allowed. */
   readonly disabledReason: string | null
-  /** Shows the record in the grid. */
+  /** Shows the record in the record table. */
   readonly onShow: (entry: SentEntry) => void
   readonly onSendAgain: (entry: SentEntry) => void
   /** Restores a rejected record in the editor. */
@@ -15,7 +15,7 @@ export interface SentListProps {
   readonly onClear: () => void
 }
 
-/** The messages that were sent from this Produce panel, newest first. */
+/** Lists the records that were sent from this Produce panel, newest first. */
 export function SentList(props: SentListProps) {
   const { entries, onClear } = props
   return (

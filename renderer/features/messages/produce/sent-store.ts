@@ -36,7 +36,8 @@ const MAX_TOPICS = 50
 const MAX_RETAINED_BYTES = 64 * 1024 * 1024
 
 /**
- * Maximum total size of the persisted entries in characters. The limit exists because each change rewrites all of them.
+ * Maximum total size of the persisted entries, in characters. The size is limited because each change rewrites all
+ * entries.
  */
 const MAX_STORED_CHARACTERS = 500_000
 

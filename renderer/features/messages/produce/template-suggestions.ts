@@ -4,8 +4,8 @@ import { nowMs } from '../../../lib/now.ts'
 import type { Suggestions } from '../../../ui/code-editor/code-editor-props.ts'
 
 /**
- * Returns a suggestion for each placeholder, and the text range that it replaces. If there is no unclosed `{{` before
- * the caret, the suggestions include the braces.
+ * Returns one suggestion per placeholder, and the text range that an accepted suggestion replaces. If there is no
+ * unclosed `{{` before the caret, the suggestions include the braces.
  */
 export function templateSuggestions(
   line: string,

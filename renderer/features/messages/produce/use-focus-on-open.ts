@@ -3,8 +3,8 @@ import { useCurrentPage } from '../../../navigation/navigation.tsx'
 import { usePageState } from '../../../navigation/page-state.ts'
 
 /**
- * Moves the focus into the Produce panel when the user opens it. The focus does not move when the user returns to a
- * tab whose panel is open. Returns the ref for the panel.
+ * Moves the focus into the Produce panel when the user opens it. The focus does not move when the user returns to a tab
+ * in which the panel was already open. Returns the ref for the panel.
  */
 export function useFocusOnOpen(isOpen: boolean): RefObject<HTMLElement | null> {
   const panel = useRef<HTMLElement>(null)

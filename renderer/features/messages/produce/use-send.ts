@@ -38,8 +38,8 @@ export interface Sender {
 }
 
 /**
- * Sends records after asking for any required confirmation, and adds each result to the list of sent records. Closing
- * the Produce panel does not cancel the request.
+ * Sends records and adds each result to the list of sent records. Asks for confirmation first if the connection
+ * requires it. Closing the Produce panel does not cancel the request.
  */
 export function useSend(topic: string, sentList: SentList): Sender {
   const connectionId = useConnectionId()

@@ -121,7 +121,10 @@ function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isL
   )
 }
 
-/** Returns the help text of a field: the absolute time that the input resolves to, or examples if it is empty. */
+/**
+ * Returns the help text of a field: the absolute time that the input resolves to, a note for an offset, or examples if
+ * the From field is empty.
+ */
 function timeHelp(
   bound: ReturnType<typeof parseStart> | ReturnType<typeof parseEnd>,
   timeZone: 'local' | 'utc',

@@ -29,7 +29,9 @@ export const RANGE_PRESETS: readonly RangePreset[] = [
 
 const TIME_HELP = 'Enter yesterday, 2 h ago, 14:30, 2026-03-01 09:15, or an offset such as offset 1200.'
 
-/** Larger offsets are valid in Kafka, but a JavaScript number cannot represent them exactly. */
+/**
+ * Offsets above `Number.MAX_SAFE_INTEGER` are valid in Kafka, but a JavaScript number cannot represent them exactly.
+ */
 const INVALID_OFFSET_MESSAGE = `Enter an offset from 0 to ${Number.MAX_SAFE_INTEGER}.`
 
 /** Parses the start position. Returns an error message if the text is invalid. */

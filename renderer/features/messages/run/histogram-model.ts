@@ -65,7 +65,7 @@ export function timeRangeOf(
 /** Distance from the start of one bar to the start of the next, in SVG units. */
 export const BAR_STEP = 5
 const BAR_WIDTH = 4
-/** Record bars are drawn above this y position, and match bars below it. */
+/** The bars for all records are drawn above this y position. The bars for filter matches are drawn below it. */
 const BASELINE_Y = 17
 const MAX_HEIGHT = 16
 const MAX_MATCH_HEIGHT = 9

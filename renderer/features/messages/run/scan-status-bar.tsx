@@ -62,7 +62,7 @@ export function ScanStatusBar(props: ScanStatusBarProps) {
   )
 }
 
-/** The button that continues a scan that was stopped or has reached its limit. */
+/** Continues a scan after the user has stopped it or it has reached its limit. */
 function ReadMoreButton({ scan, isFiltered, histogram }: ScanStatusBarProps) {
   const { model, input } = scan
   const remainingCount = histogram === null ? null : Math.max(0, histogram.recordCount - model.scannedRecords)

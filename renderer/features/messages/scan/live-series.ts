@@ -15,14 +15,14 @@ const MAX_SAMPLES = 181
 const RATE_WINDOW_MS = 4_000
 
 /**
- * This initial period of a live tail is excluded from the rate, because the tail first reads a backlog of existing
+ * The rate ignores this much time at the start of a live tail, because the tail first reads a backlog of existing
  * records.
  */
 const WARM_UP_MS = 1_000
 
 /**
- * Adds a sample. It replaces the last sample until `SAMPLE_INTERVAL_MS` has passed since the second-to-last sample.
- * `elapsedMs` is the time since the live tail started.
+ * Appends a sample. If it is less than `SAMPLE_INTERVAL_MS` newer than the second-to-last sample, replaces the last
+ * sample instead. `elapsedMs` is the time since the live tail started.
  */
 export function addSample(
   samples: readonly LiveSample[],

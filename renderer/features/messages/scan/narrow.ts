@@ -74,7 +74,10 @@ export function continueWithAddedFilters(
   }
 }
 
-/** Continues a live tail from its last offsets after the conditions change, so that no record is missed. */
+/**
+ * Returns the state from which a live tail can continue with new filters, or null if it must restart. The tail
+ * continues from its last offsets, so it misses no record.
+ */
 export function continueLiveTail(
   model: ScanModel,
   previousInput: ScanInput,

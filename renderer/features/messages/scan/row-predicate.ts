@@ -24,8 +24,8 @@ export function compileRowPredicate(filter: RecordFilter): RowPredicate {
 interface FilterInput {
   readonly texts: readonly string[]
   /**
-   * True if `texts` contains everything that the filter must compare. False if the preview is truncated or lacks that
-   * data.
+   * True if `texts` contains everything that the filter must compare. False if the preview is truncated or omits data,
+   * such as headers.
    */
   readonly isComplete: boolean
 }

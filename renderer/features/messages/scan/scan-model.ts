@@ -106,8 +106,8 @@ export function applyEvents(
 }
 
 /**
- * Returns the initial model for resuming a scan. It drops the rows received since the last progress event, and
- * subtracts the records in `rest` from the counters, because the next run reads both again.
+ * Returns the initial model for resuming a scan. Drops the rows received since the last progress event, and subtracts
+ * `restScannedRecords` from the scanned count. The next run reads those records again.
  */
 export function modelForResuming(model: ScanModel): ScanModel {
   const rows = model.rows.slice(0, model.confirmedRowCount)

@@ -76,7 +76,7 @@ export function requiredKey({ conditions }: MessagesView): string | null {
 }
 
 /**
- * Returns the partitions to read, or a description of the problem. A `partition = …` or `key = …` condition restricts
+ * Returns the partitions to read, or an error message. A `partition = …` or `key = …` condition restricts
  * the scan to one partition.
  */
 function partitionsToRead(view: MessagesView, context: RequestContext): readonly number[] | string {

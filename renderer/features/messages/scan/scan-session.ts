@@ -42,7 +42,7 @@ const IDLE: ScanSnapshot = {
 export interface ScanRequest {
   /** Identifies the scan request. A request with a different `key` replaces the current scan. */
   readonly key: string
-  /** Like `key`, but the same for scans that differ only in their filter conditions. */
+  /** Identifies the request without its filter. Scans that differ only in their filter have the same `rangeKey`. */
   readonly rangeKey: string
   readonly input: ScanInput
 }
@@ -60,8 +60,8 @@ export class ScanSession {
   #gate = new Gate()
 
   /**
-   * Starts a scan, unless the current scan has the same key. If only the conditions have changed, the loaded rows that
-   * satisfy them are shown immediately.
+   * Starts a scan, unless the current scan has the same key. If only the filter has changed, the loaded rows that match
+   * it are shown immediately.
    */
   ensureStarted(client: AppClient, { key, rangeKey, input }: ScanRequest): void {
     if (key === this.#key) return

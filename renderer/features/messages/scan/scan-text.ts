@@ -52,7 +52,7 @@ export function failedPartitionsText(
 
 /**
  * Returns a message with the partition and offset of the first skipped batch. If several batches were skipped, the
- * message adds their count and their partitions.
+ * message also gives their count and their partitions.
  */
 export function skippedBatchesText(skippedPartitions: readonly SkippedPartition[]): string {
   const [firstSkipped] = skippedPartitions

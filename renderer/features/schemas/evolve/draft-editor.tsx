@@ -26,7 +26,7 @@ const NO_DIFF = 0
 const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)
 
 /**
- * The editor for a new schema version. It marks errors, and highlights the changes compared with a registered version.
+ * The editor for a new schema version. It marks errors, and highlights the differences from a registered version.
  */
 export function DraftEditor({ ref, versions, draftState }: DraftEditorProps) {
   const { draft, nextVersion, latestVersion, setText } = draftState

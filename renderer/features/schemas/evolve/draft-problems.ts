@@ -27,8 +27,8 @@ export function draftProblems(draftState: DraftState): readonly TextProblem[] {
 }
 
 /**
- * Returns the range of a compatibility problem in the current editor text. Null if the user has edited that range, or
- * if the problem has no position in the draft because it refers only to a registered version.
+ * Returns the range of a compatibility problem in the current editor text. Returns null if the user has edited that
+ * range since the check. Also returns null if the problem refers only to a registered version.
  */
 export function rangeOfProblem(
   draftState: DraftState,

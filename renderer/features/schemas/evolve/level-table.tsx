@@ -8,8 +8,8 @@ import type { VerdictProps } from './verdict.tsx'
 import { incompatibleVersionsText, violationSummary } from './verdict-text.ts'
 
 /**
- * Shows whether the edited schema satisfies each compatibility level. Clicking a reason moves the cursor to its line in
- * the editor.
+ * Shows whether the edited schema satisfies each compatibility level. Clicking a violation moves the editor's cursor to
+ * the line that causes it.
  */
 export function LevelTable({ draftState, goTo }: VerdictProps) {
   const { check, latestVersion, level } = draftState

@@ -31,8 +31,8 @@ export interface DraftState {
   /** The effective compatibility level. */
   readonly level: CompatibilityLevel
   /**
-   * The result of the last compatibility check. It can be the result for an earlier text of the draft. Undefined until
-   * the first result.
+   * The result of the last compatibility check. The draft may have changed since that check. Undefined until the first
+   * check completes.
    */
   readonly check: CheckedDraft | undefined
   /** True if `check` is the result for the current text of `draft`. */
@@ -79,7 +79,7 @@ export function useDraftState(options: {
     }),
     enabled: isCheckEnabled,
   })
-  // The last result stays visible while the next draft is checked, and while the registry does not respond.
+  // The last result stays visible while the next draft is checked, and while the registry is unreachable.
   const [lastCheck, setLastCheck] = useState<CheckedDraft>()
   if (check.data !== undefined && check.data !== lastCheck) setLastCheck(check.data)
   if (draft === null || versions === undefined) return null

@@ -39,7 +39,7 @@ export function verdictOf(draftState: DraftState): Verdict {
   return { tone: 'good', title: `${version} can be registered`, text: LEVEL_EXPLANATIONS[level] }
 }
 
-/** Returns the problems of the effective compatibility level, one for each position and reason. */
+/** Returns the violations of the effective compatibility level. Omits duplicates with the same position and message. */
 export function problemsAtEffectiveLevel({ check, level }: DraftState): readonly CompatibilityProblem[] {
   if (check?.result.type !== 'valid') return []
   const problems = check.result.levels.find((levelCheck) => levelCheck.level === level)?.problems ?? []
@@ -52,8 +52,8 @@ export function problemsAtEffectiveLevel({ check, level }: DraftState): readonly
 }
 
 /**
- * Returns the most important part of a message, for a narrow column: `customerId has no default` for
- * `The field customerId has no default, and the data does not contain it.`
+ * Shortens a message for a narrow column. For example, `The field customerId has no default, and the data does not
+ * contain it.` becomes `customerId has no default`.
  */
 export function shortReason(message: string): string {
   return message
@@ -65,7 +65,8 @@ export function shortReason(message: string): string {
 export function violationSummary({ problems, problemCount }: CompatibilityLevelCheck): string {
   const reasons = new Set(problems.map(({ message }) => shortReason(message)))
   const [first = ''] = reasons
-  // Several versions often have the same problem.
+  // Count distinct reasons if the list is complete, because the draft often has the same conflict with several
+  // versions.
   const moreCount = problemCount > problems.length ? problemCount - 1 : reasons.size - 1
   return moreCount > 0 ? `${first} (+${moreCount})` : first
 }

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
 /**
- * Maximum depth to which references, unions and required objects are expanded. It prevents infinite recursion in
+ * Maximum depth for expanding references, unions and required objects. The limit prevents infinite recursion in
  * recursive types.
  */
 const MAX_DEPTH = 6
@@ -30,7 +30,7 @@ const Keywords = z
 
 /** The type of a field, or one branch of its union type. */
 export interface FieldType extends z.infer<typeof Keywords> {
-  /** A JSON Schema type, `enum`, or `any` if the form has no control for the type. */
+  /** A JSON Schema type or `enum`. The value `any` means that the form has no control for the type. */
   readonly kind: string
 }
 

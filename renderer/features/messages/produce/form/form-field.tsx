@@ -25,7 +25,7 @@ export interface FormFieldProps extends ValueProps {
   readonly schema: unknown
   /** The field's parsed value, or undefined if the JSON document does not contain the field. */
   readonly node: JsonNode | undefined
-  /** Removes the field. It is undefined for a required field, which cannot be removed. */
+  /** Removes the field. Required fields do not have this callback. */
   readonly onRemove?: (() => void) | undefined
 }
 
