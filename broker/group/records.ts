@@ -39,7 +39,7 @@ const RECORD_TYPES: RecordTypes<ConsumerOrShareRecord> = { ...consumerRecordType
 /** Any record of `__consumer_offsets`. A null value is a tombstone. */
 export type CoordinatorRecord = ClassicRecord | ConsumerOrShareRecord
 
-/** A record of a classic group or a committed offset. */
+/** A GroupMetadata record or an OffsetCommit record. */
 export type ClassicRecord =
   | { readonly type: 'group'; readonly group: string; readonly value: StoredGroup | null }
   | {

@@ -151,8 +151,8 @@ async function addOrVerifyOffsetsPartition(
 }
 
 /**
- * Converts an error from the transaction coordinator to an error for the TxnOffsetCommit response. Otherwise, clients
- * would attribute errors such as NOT_COORDINATOR to the group coordinator.
+ * Converts an error from the transaction coordinator to an error for the TxnOffsetCommit response. Without this
+ * mapping, a client would treat NOT_COORDINATOR from the transaction coordinator as an error of the group coordinator.
  */
 function toGroupCoordinatorError(error: KafkaError, version: number): KafkaError {
   if (error.errorName === 'TRANSACTION_ABORTABLE' && version < FIRST_VERSION_WITH_TRANSACTION_ABORTABLE) {

@@ -19,8 +19,8 @@ type RequestedTopics =
   | null
 
 /**
- * DescribeShareGroupOffsets (key 90), v0-v1: returns the start offsets of share groups, and their lag: the number of
- * records that are not yet processed.
+ * DescribeShareGroupOffsets (key 90), v0-v1: returns the start offsets and lag of share groups. The lag is the number
+ * of unprocessed records.
  *
  * The lag is -1 if the group has not fetched from the partition yet, or if the partition's leader does not respond. If
  * the group does not exist, the broker returns no offsets and no error. Source: KIP-932, KIP-1226.

@@ -98,9 +98,9 @@ export class PartitionReader implements TopicPartition {
   }
 
   /**
-   * Passes buffered records to `visit` until it returns false or no records are left. Also returns after each batch
-   * that `filter` rejects, so that the caller can check its deadline. @throws KafkaError CORRUPT_MESSAGE for a batch
-   * that cannot be decoded. Call `skipBatch` to continue after that batch.
+   * Passes buffered records to `visit` until it returns false or no records are left. `read` also stops after each
+   * batch that `filter` rejects, so that the caller can check its deadline. @throws KafkaError CORRUPT_MESSAGE for a
+   * batch that cannot be decoded. Call `skipBatch` to continue after that batch.
    */
   read(visit: RecordVisitor, filter?: BatchFilter): void {
     for (;;) {

@@ -3,7 +3,7 @@ import type { Logger } from '../../base/logger.ts'
 import type { BrokerGroupSettings } from '../../config/broker-settings.ts'
 import type { ClassicGroup } from './state-machine.ts'
 
-/** The shard functions that classic groups use. */
+/** The services that a classic group needs from its coordinator shard. */
 export interface ClassicContext {
   readonly clock: Clock
   readonly logger: Logger

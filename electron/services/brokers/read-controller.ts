@@ -18,7 +18,7 @@ export async function readControllerId(
   try {
     return await admin.findController({ timeoutMs: CONTROLLER_TIMEOUT_MS, signal })
   } catch (error) {
-    // There is no need to rethrow an abort error, because the other requests for the cluster summary also fail with it.
+    // Ignore an abort here. The other cluster summary requests throw the same abort error.
     if (signal.aborted || error instanceof KafkaError) return null
     throw error
   }

@@ -146,9 +146,9 @@ async function createPlan(
 }
 
 /**
- * Returns the topics for a plan that selects all partitions. Call this function before the members leave, because a
- * group without members and offsets has no topics. The plan also covers partitions that are added to these topics
- * later.
+ * Returns the topics for a plan that selects all partitions. Call this before waiting for the group to become empty. An
+ * empty group with no committed offsets has no known topics. The plan also covers partitions that are added to these
+ * topics later.
  */
 function resolveTopics(
   access: ClusterAccess,

@@ -1,5 +1,5 @@
 /**
- * Adds the fields of a registered schema to the column types that are inferred from records (`Shape`). Decimal, map and
+ * Merges a registered schema into a `Shape`, which holds the column types inferred from the records. Decimal, map and
  * int64 types cannot be inferred from the decoded JSON alone.
  */
 import protobuf from 'protobufjs'

@@ -130,8 +130,8 @@ export class ScanSession {
   }
 
   /**
-   * Resumes a scan with new filters. If no offset ranges are left to read, or the scan has a read limit, only filters
-   * the loaded rows.
+   * Resumes a scan with new filters. If no offset ranges are left to read, or the scan has a read limit, this method
+   * filters the loaded rows and reads nothing more.
    */
   #continueWithNewFilters(client: AppClient, input: ScanInput, { model, ranges }: Continuation): void {
     const isFinished = ranges.length === 0
