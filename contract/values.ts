@@ -40,6 +40,9 @@ export const Int64 = z.union([
 ])
 export type Int64 = z.infer<typeof Int64>
 
+/** The last millisecond of the year 9999. A larger record timestamp is probably in microseconds or nanoseconds. */
+export const MAX_DATE_MS = 253_402_300_799_999
+
 /**
  * The timestamp of a record; -1 for none. Kafka expects milliseconds since the epoch but accepts any value:
  * microseconds and nanoseconds are common.

@@ -5,6 +5,7 @@
 import type { OffsetRange } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Histogram, RangeInput, ScanInput } from '#contract/messages'
+import { MAX_DATE_MS } from '#contract/values'
 import { planScan, type ScanPlanClient } from './scan-ranges.ts'
 
 /** Maximum number of parallel requests to each leader. */
@@ -20,12 +21,6 @@ const LOOKUP_TIMEOUT_MS = 8_000
 
 /** The special ListOffsets timestamp that selects the record with the highest timestamp (KIP-734). */
 const MAX_TIMESTAMP = -3
-
-/**
- * The last millisecond of the year 9999. Some producers send microseconds or nanoseconds, which exceed this value and do
- * not fit on a time axis.
- */
-const MAX_DATE_MS = 253_402_300_799_999
 
 /** If the records fill less than this fraction of the buckets, the time range is narrowed. */
 const MIN_FILLED_FRACTION = 0.25

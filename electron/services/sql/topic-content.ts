@@ -4,6 +4,7 @@
  */
 import type { SqlColumn } from '#contract/sql'
 import { quoteIdentifier, quoteStringLiteral } from '#contract/sql-text'
+import { MAX_DATE_MS } from '#contract/values'
 import { emptyShape, type Shape, sqlTypeOf, structTypeOf, typeConflictWarnings } from './shape.ts'
 
 /**
@@ -19,8 +20,6 @@ export interface TopicContent {
   firstFailure: string | null
 }
 
-/** The last millisecond of the year 9999. A larger timestamp is probably not in milliseconds, so it becomes NULL. */
-const MAX_TIMESTAMP_MS = 253_402_300_799_999
 const MAX_TYPE_CONFLICT_WARNINGS = 10
 
 /** The columns that every topic has. */
@@ -31,7 +30,8 @@ export const RECORD_COLUMNS = [
   {
     name: '_timestamp',
     type: 'TIMESTAMP',
-    source: `CASE WHEN t BETWEEN 0 AND ${MAX_TIMESTAMP_MS} THEN epoch_ms(t) END`,
+    // A larger timestamp is probably not in milliseconds, so it becomes NULL.
+    source: `CASE WHEN t BETWEEN 0 AND ${MAX_DATE_MS} THEN epoch_ms(t) END`,
   },
   { name: '_headers', type: 'MAP(VARCHAR, VARCHAR)', source: 'coalesce(h, MAP {})' },
 ] as const
