@@ -84,6 +84,40 @@ test('marks the record count of a transactional topic as inexact, and reads time
     await expect(page.getByText('records at most')).toBeVisible()
     await expect(page.getByRole('slider', { name: /^Records over time/ })).toBeVisible()
     await saveScreenshots(page, 'transactional-topic')
+    await goTo(page, 'Overview')
+    const overviewRow = page.getByRole('table', { name: 'Topics by rate' }).getByRole('row', { name: topic })
+    await expect(overviewRow).toContainText('≈ 3')
+  })
+})
+
+test('marks the records of a deleted topic after the topic is created again', async ({ loupe: { page } }) => {
+  await goTo(page, 'Local cluster')
+  await withKafkaClient(await readBrokerAddress(page), async (client) => {
+    const topic = 'e2e.recreated'
+    const recreateTopic = async (value: string) => {
+      await client.admin.deleteTopics([topic])
+      await createTopic(client, { name: topic, values: [Buffer.from(value)] })
+    }
+    const grid = recordGrid(page, topic)
+    const note = page.getByRole('alert').filter({ hasText: 'This topic was deleted and created again.' })
+    await createTopic(client, { name: topic, values: [Buffer.from('first topic')] })
+    await goToRoute(page, `#/c/local/topics/${topic}`)
+    await expect(grid).toContainText('first topic')
+    await recreateTopic('second topic')
+    await expect(note).toContainText('The listed record is from the deleted topic.')
+    await note.getByRole('button', { name: 'Read the new topic' }).click()
+    await expect(grid).toContainText('second topic')
+    await expect(note).toBeHidden()
+
+    await page.getByRole('button', { name: 'Live', exact: true }).click()
+    await expect(page.getByText('up to date')).toBeVisible()
+    await recreateTopic('third topic')
+    await expect(grid).toContainText('third topic', { timeout: scaledMs(20_000) })
+    await expect(note).toContainText('1 of the listed records is from the deleted topic.')
+    await saveScreenshots(page, 'recreated-topic')
+    await note.getByRole('button', { name: 'Read the new topic' }).click()
+    await expect(grid).not.toContainText('second topic')
+    await expect(grid).toContainText('third topic')
   })
 })
 

@@ -66,6 +66,13 @@ export const topicQueries = {
       queryFn: ({ signal }) => client.topics.get({ connectionId: id, name }, { signal }),
       refetchInterval: DETAIL_INTERVAL_MS,
     }),
+  /** The statistics of one topic. They need six Kafka requests, so use this query only for values that rarely change. */
+  slowStats: (client: AppClient, id: ConnectionId, name: string) =>
+    queryOptions({
+      queryKey: [...topicQueries.all(id), 'slow-stats', name],
+      queryFn: ({ signal }) => client.topics.stats({ connectionId: id, names: [name] }, { signal }),
+      refetchInterval: SLOW_REFRESH_INTERVAL_MS,
+    }),
   configs: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
       queryKey: [...topicQueries.all(id), 'configs', name],

@@ -85,10 +85,12 @@ export class PartitionReader implements TopicPartition {
   }
 
   /**
-   * Like `seek`, but also clears the topic id. Use it after the topic was deleted and re-created with the same name.
+   * Like `seek`, but also clears the topic id and the known end of the log. Use it after the topic was deleted and
+   * re-created with the same name.
    */
   seekInRecreatedTopic(position: ReadPosition): void {
     this.topicId = null
+    this.logEndOffset = null
     this.seek(position)
   }
 

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { KafkaError } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { SeededRandom } from '#broker/base/random'
+import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { ScanInput } from '#contract/messages'
 import { createFakeClient, DEFAULT_SCAN_INPUT, type FakePartition } from '../../testing/scan-fixture.ts'
 import { scan } from './scan.ts'
@@ -133,4 +134,39 @@ it('a live tail reads only new records from a partition that initially had no le
   expect(recordValues).toEqual(['0@0', '1@3', '1@4'])
   expect(errors[0]).toEqual(expect.any(String))
   expect(errors.at(-1)).toBeNull()
+})
+
+it('a live tail that is far behind reports the current end offset', async () => {
+  const timestamps: number[] = []
+  const fakeClient = createFakeClient([{ timestamps }])
+  const appendRecords = (count: number) => {
+    for (let index = 0; index < count; index += 1) timestamps.push(timestamps.length)
+  }
+  // One response contains all records, so the tail does not need another fetch for a long time.
+  const fetchBatches: typeof fakeClient.fetchBatches = async (query) => {
+    await nextEventLoopTurn()
+    const responses = await fakeClient.fetchBatches(query)
+    const baseOffset = query.partitions[0]?.fetchOffset ?? 0
+    const records = timestamps
+      .slice(baseOffset)
+      .map((timestampMs) => ({ key: null, value: null, timestampMs }))
+    if (records.length === 0) return responses
+    return responses.map((response) => ({ ...response, records: encodeBatch({ records, baseOffset }) }))
+  }
+  const client = { ...fakeClient, fetchBatches }
+  const clock = new ManualClock()
+  const ranges = [{ partition: 0, from: 0, to: Number.MAX_SAFE_INTEGER }]
+  const input: ScanInput = { ...DEFAULT_SCAN_INPUT, from: { type: 'live' }, ranges, limit: 2_000 }
+  appendRecords(40_000)
+  let rowCount = 0
+  let lastReportedEndOffset = 0
+  for await (const event of scan({ client, input, clock, random, signal: new AbortController().signal })) {
+    if (event.type === 'progress') lastReportedEndOffset = event.partitions[0]?.toOffset ?? 0
+    if (event.type !== 'records') continue
+    rowCount += event.records.length
+    if (rowCount === 20_000) break
+    if (rowCount <= 10_000) appendRecords(1_000)
+    clock.advance(300)
+  }
+  expect(lastReportedEndOffset).toBe(50_000)
 })

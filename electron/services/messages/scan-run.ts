@@ -22,6 +22,7 @@ import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract
 import { type Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { DecodedRecord } from './decoded-record.ts'
+import { EndOffsetPoller } from './end-offset-poller.ts'
 import { maskRow } from './mask-records.ts'
 import { compileExcerpts, type ExcerptAdder } from './match-excerpt.ts'
 import { RecordMatcher } from './record-matcher.ts'
@@ -104,6 +105,8 @@ export class ScanRun {
   readonly #client: ScanSource
   readonly #startMs: number
   readonly #closeController = new AbortController()
+  /** Null unless the scan is a live tail. */
+  readonly #endOffsetPoller: EndOffsetPoller | null
   #roundRobinIndex = 0
 
   constructor(options: ScanRunOptions, plan: ScanPlan) {
@@ -143,6 +146,10 @@ export class ScanRun {
         ? { refreshIntervalMs: LIVE_REFRESH_MS, onTopicMetadata: (topic) => this.#addPartitions(topic) }
         : {}),
     })
+    const { signal } = this.#closeController
+    this.#endOffsetPoller = isLive
+      ? new EndOffsetPoller({ client: options.client, clock, isolation: input.isolation, signal })
+      : null
     for (const range of plan.ranges) this.#openCursor(range)
   }
 
@@ -189,6 +196,7 @@ export class ScanRun {
       hasMore ||= cursor.needsMoreRows && cursor.reader.hasBufferedBatches
     }
     this.#reader.sendFetches()
+    this.#endOffsetPoller?.pollIfDue(cursors.map(({ reader }) => reader))
     return hasMore
   }
 

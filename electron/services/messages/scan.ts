@@ -81,6 +81,7 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
     const hasReadAll = !run.isReading // check this before `takeMergedRows`, so that the last rows are not missed
     const nowMs = clock.monotonicMs()
     let isDone = false
+    let hasMoreRows = false
     if (hasReadAll || nowMs >= rowsSentAtMs + ROWS_INTERVAL_MS) {
       const rows = takeMergedRows(run.cursors, {
         ...mergeOptions,
@@ -90,17 +91,14 @@ async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator
       if (rows.length > 0) yield { type: 'records', records: rows }
       if (rows.length > 0 && rows.length < MAX_ROWS_PER_EVENT) rowsSentAtMs = nowMs
       isDone = remainingRows <= 0 || (hasReadAll && rows.length === 0)
-      if (!isDone && rows.length === MAX_ROWS_PER_EVENT) {
-        await nextTurn()
-        continue
-      }
+      hasMoreRows = rows.length === MAX_ROWS_PER_EVENT
     }
     if (isDone || nowMs >= progressSentAtMs + PROGRESS_INTERVAL_MS) {
       progressSentAtMs = nowMs
       yield createProgressEvent(state, options)
     }
     if (isDone) return
-    if (hasMore || hasReadAll) await nextTurn()
+    if (hasMore || hasMoreRows || hasReadAll) await nextTurn()
     else {
       const rowsDueMs = rowsSentAtMs + ROWS_INTERVAL_MS
       const nextEventDueMs = Math.min(

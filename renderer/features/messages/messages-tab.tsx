@@ -22,6 +22,7 @@ import { Composer } from './produce/composer.tsx'
 import { useCopyToDraft } from './produce/use-copy-to-draft.tsx'
 import { useFocusOnOpen } from './produce/use-focus-on-open.ts'
 import { RecordGrid } from './record-grid.tsx'
+import { RecreatedTopicNote } from './recreated-topic-note.tsx'
 import { ScanStatusBar } from './run/scan-status-bar.tsx'
 import { storeScanSpeed } from './run/search-speed.ts'
 import { ScanNotes } from './scan-notes.tsx'
@@ -213,6 +214,7 @@ function Records({
         onRemoveCondition={(index) => change({ conditions: view.conditions.toSpliced(index, 1) })}
         onRetry={refresh}
       />
+      <RecreatedTopicNote topic={topic} rows={scan.model.rows} onRefresh={refresh} />
       <ScanNotes scan={scan} partitionCount={partitionCount} onRetry={refresh} />
     </div>
   )

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
 import { Ellipsis, Send } from 'lucide-react'
-import { useMemo } from 'react'
 import { z } from 'zod'
 import { AppError } from '#contract/errors'
 import type { TopicDetail } from '#contract/topics'
@@ -12,7 +11,6 @@ import { AtLeast } from '../../domain/record-count.tsx'
 import { ResourceAccess } from '../../domain/resource-access.tsx'
 import { useTopicSubjects } from '../../domain/topic-schemas.tsx'
 import { useMaskingKey } from '../../domain/use-masking.ts'
-import { useTopicStats } from '../../domain/use-topic-stats.ts'
 import { Bytes, Count } from '../../domain/values.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../../navigation/routes.ts'
@@ -183,10 +181,7 @@ function TopicSummaryLine({
 }) {
   const connectionId = useConnectionId()
   const subjects = useTopicSubjects(name)
-  const names = useMemo(() => [name], [name])
-  const stats = useTopicStats({ visibleNames: names, allNames: names, needsAllRows: false }).byName.get(
-    name,
-  )?.stats
+  const stats = useQuery(topicQueries.slowStats(useClient(), connectionId, name)).data?.[0]
   if (detail === undefined) return <Skeleton width={140} />
   const hasOffsetGaps =
     detail.cleanupPolicy?.includes('compact') === true || stats?.isRecordCountExact === false

@@ -1,0 +1,59 @@
+/**
+ * Keeps the end offsets of a live tail up to date, so that it reports its real lag. Every fetch response contains the
+ * end offset, but a tail that is behind does not fetch a partition until it has read the buffered records.
+ */
+import { KafkaError, type PartitionReader } from '#broker'
+import type { Clock } from '#broker/base/clock'
+import type { ScanInput } from '#contract/messages'
+import { LATEST, STATS_TIMEOUT_MS } from '../read-offsets.ts'
+import type { ScanPlanClient } from './scan-ranges.ts'
+
+/** Minimum time between two ListOffsets requests. */
+const POLL_INTERVAL_MS = 1_000
+
+interface EndOffsetPollerOptions {
+  readonly client: ScanPlanClient
+  readonly clock: Clock
+  readonly isolation: ScanInput['isolation']
+  readonly signal: AbortSignal
+}
+
+export class EndOffsetPoller {
+  readonly #options: EndOffsetPollerOptions
+  /** Monotonic time of the next request. It is infinite while a request is in flight. */
+  #nextPollAtMs: number
+
+  constructor(options: EndOffsetPollerOptions) {
+    this.#options = options
+    this.#nextPollAtMs = options.clock.monotonicMs() + POLL_INTERVAL_MS
+  }
+
+  /** Updates the end offsets of the partitions that have buffered records. A tail without lag sends no requests. */
+  pollIfDue(readers: readonly PartitionReader[]): void {
+    if (this.#options.clock.monotonicMs() < this.#nextPollAtMs) return
+    const laggingReaders = readers.filter((reader) => reader.hasBufferedBatches && !reader.isFetching)
+    if (laggingReaders.length > 0) void this.#poll(laggingReaders)
+  }
+
+  async #poll(readers: readonly PartitionReader[]): Promise<void> {
+    const { client, clock, isolation, signal } = this.#options
+    const seekCounts = readers.map(({ seekCount }) => seekCount)
+    this.#nextPollAtMs = Number.POSITIVE_INFINITY
+    try {
+      const results = await client.admin.listOffsets(
+        readers.map(({ topic, partition }) => ({ topic, partition, timestampMs: LATEST })),
+        { isolation, signal, timeoutMs: STATS_TIMEOUT_MS },
+      )
+      for (const [index, reader] of readers.entries()) {
+        const result = results[index]
+        if (result?.error === null && reader.seekCount === seekCounts[index])
+          reader.logEndOffset = Math.max(reader.logEndOffset ?? 0, result.offset)
+      }
+    } catch (error) {
+      // Ignore Kafka errors here. If a partition is unreadable, its next fetch reports the error.
+      if (!signal.aborted && !(error instanceof KafkaError)) throw error
+    } finally {
+      this.#nextPollAtMs = clock.monotonicMs() + POLL_INTERVAL_MS
+    }
+  }
+}
