@@ -14,6 +14,8 @@ const projects = [
   ...(chromium.path === null ? [] : ['--project=chromium']),
   ...(electron.path === null ? [] : ['--project=electron']),
 ]
+// Without a `--project` argument, Playwright would run all projects.
+if (projects.length === 0) process.exit(0)
 const playwrightArgs = args.some((arg) => arg.startsWith('--project')) ? args : [...projects, ...args]
 const { isOk } = await runStep('end to end', ['playwright', 'test', '--reporter=list', ...playwrightArgs], {
   ...(chromium.path === null ? {} : { LOUPE_CHROMIUM: chromium.path }),

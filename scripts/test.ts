@@ -71,8 +71,9 @@ else {
   const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.path, LOUPE_XVFB: electron.xvfbPath }
   await runEndToEndTests('electron', env)
   if (process.platform === 'linux') {
-    await runStep('package', ['node', 'scripts/package.ts'], env)
-    await runEndToEndTests('packaged', env)
+    const { isOk } = await runStep('package', ['node', 'scripts/package.ts'], env)
+    if (isOk) await runEndToEndTests('packaged', env)
+    else counts = addCounts(counts, { passed: 0, failed: 1, skipped: 0 })
   } else skip('the packaged app', 'this test runs on Linux only')
 }
 

@@ -406,8 +406,8 @@ export class Segment {
 
   #loadMaxTimestamp(): void {
     if (this.#isMaxTimestampLoaded) return
-    this.#isMaxTimestampLoaded = true
     const lastEntry = this.#timeIndex.lastEntry()
+    this.#isMaxTimestampLoaded = true // after the read, so that a failed read is retried
     // Unload the index: retention reads the maximum timestamp of every closed segment, which would keep all their
     // indexes in memory.
     this.#timeIndex.file.unload()

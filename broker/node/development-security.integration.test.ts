@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -37,6 +38,30 @@ it('accepts the admin user’s password when the app and the command line use th
     expect(cluster.options.client?.password, source).toBe(password)
     expect(filesContaining(password)).toEqual([])
   }
+})
+
+it('replaces the broker and admin certificates when it creates a new CA', async () => {
+  const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-certificates-'))
+  onTestFinished(() => fs.rmSync(dataDir, { recursive: true, force: true }))
+  const pemPath = (name: string) => path.join(dataDir, 'security', `${name}.pem`)
+  const readCertificate = (name: string) => new X509Certificate(fs.readFileSync(pemPath(name)))
+  const createSecurityFiles = () =>
+    openLocalCluster({
+      dataDir,
+      brokers: 1,
+      combined: true,
+      port: 0,
+      isPortStrict: true,
+      ephemeral: false,
+      profile: 'kafka',
+      security: 'ssl',
+    }).dispose()
+
+  await createSecurityFiles()
+  fs.rmSync(pemPath('ca'))
+  await createSecurityFiles()
+  for (const name of ['broker', 'admin'])
+    expect(readCertificate(name).verify(readCertificate('ca').publicKey), name).toBe(true)
 })
 
 /** Starts the cluster, connects with SCRAM, and stops the cluster. Returns the password. */

@@ -55,10 +55,12 @@ export function prepareSecurity(options: {
   files.loadOrCreateCertificate(
     'broker',
     (nowMs) => createCertificate(authority, { commonName: 'broker', hosts, nowMs }),
-    advertisedHosts,
+    { issuer: authority, hosts: advertisedHosts },
   )
-  const adminCertificate = files.loadOrCreateCertificate('admin', (nowMs) =>
-    createCertificate(authority, { commonName: ADMIN_USER, hosts: [], nowMs }),
+  const adminCertificate = files.loadOrCreateCertificate(
+    'admin',
+    (nowMs) => createCertificate(authority, { commonName: ADMIN_USER, hosts: [], nowMs }),
+    { issuer: authority },
   )
   const password = passwords.admin
   files.write('truststore.p12', toTrustStore(authority.certificate, password))
@@ -109,9 +111,17 @@ function createInternalCertificate() {
   return { pem: key + certificate, authority: authority.certificate }
 }
 
-/** Returns true if the certificate does not expire soon and is valid for all of `hosts`. */
-function isUsable(certificate: X509Certificate, hosts: readonly string[]): boolean {
+interface CertificateRequirements {
+  /** The CA that must have signed the certificate. Omit it for the CA itself. */
+  readonly issuer?: Certificate
+  /** The hosts for which the certificate must be valid. */
+  readonly hosts?: readonly string[]
+}
+
+/** Returns true if the certificate meets the requirements and does not expire soon. */
+function isUsable(certificate: X509Certificate, { issuer, hosts = [] }: CertificateRequirements): boolean {
   return (
+    (issuer === undefined || certificate.verify(new X509Certificate(issuer.certificate).publicKey)) &&
     Date.parse(certificate.validTo) - Date.now() > RENEWAL_MARGIN_MS &&
     hosts.every((host) => (isIpAddress(host) ? certificate.checkIP(host) : certificate.checkHost(host)))
   )
@@ -161,12 +171,12 @@ class SecretFiles {
   loadOrCreateCertificate(
     name: string,
     create: (nowMs: number) => Certificate,
-    hosts: readonly string[] = [],
+    requirements: CertificateRequirements = {},
   ): Certificate {
     const nowMs = Date.now()
     const storedPem = this.#readIfExists(`${name}.pem`)
     const key = this.#readIfExists(`${name}.key`)
-    if (storedPem !== null && key !== null && isUsable(new X509Certificate(storedPem), hosts)) {
+    if (storedPem !== null && key !== null && isUsable(new X509Certificate(storedPem), requirements)) {
       return { key, certificate: new X509Certificate(storedPem).toString() }
     }
     const newCertificate = create(nowMs)

@@ -1,5 +1,6 @@
 /** Tests the REST API of the schema registry against a real cluster. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { setImmediate as nextEventLoopTurn } from 'node:timers/promises'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { silentLogger } from '../base/logger.ts'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../index.ts'
 import { openRegistry, type RunningRegistry } from './open-registry.ts'
@@ -368,6 +369,18 @@ describe('two registries on the same cluster', () => {
       .poll(() => callApi('GET', '/subjects?subjectPrefix=parallel-', undefined, otherRegistry))
       .toHaveLength(12)
     await otherRegistry.stop()
+  })
+
+  it('delay all requests until the stored schemas are loaded', async () => {
+    const subjects = await callApi('GET', '/subjects')
+    const newRegistry = await openTestRegistry()
+    onTestFinished(() => newRegistry.stop())
+    const responses: Promise<unknown>[] = []
+    for (let index = 0; index < 100; index += 1) {
+      responses.push(callApi('GET', '/subjects', undefined, newRegistry))
+      await nextEventLoopTurn()
+    }
+    expect(await Promise.all(responses)).toEqual(responses.map(() => subjects))
   })
 
   it("store schemas in Confluent's format, and reload them after a restart", async () => {

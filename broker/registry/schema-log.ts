@@ -54,6 +54,8 @@ export class SchemaLog {
   #lastWrite: Promise<unknown> = Promise.resolve()
   /** The background task that consumes the topic. It is null until the topic exists. */
   #readLoop: Promise<void> | null = null
+  /** True after the records that existed at startup have been applied. */
+  #isLoaded = false
 
   constructor(options: SchemaLogOptions) {
     this.#options = options
@@ -62,17 +64,18 @@ export class SchemaLog {
   }
 
   /**
-   * Starts the read loop and waits until it reaches the end of `_schemas`. Does nothing if the loop has already
-   * started, or if the topic does not exist yet (the first write creates it). Rejects with KafkaError.
+   * Starts the read loop and waits until it reaches the end of `_schemas`. Does nothing after it has succeeded once, or
+   * if the topic does not exist yet (the first write creates it). Rejects with KafkaError.
    */
   async load(): Promise<void> {
-    if (this.#readLoop !== null) return
+    if (this.#isLoaded) return
     const { topics } = await this.#client.metadata({ topics: [SCHEMAS_TOPIC], fresh: true })
     const error = topics.get(SCHEMAS_TOPIC)?.error ?? null
     if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return
     if (error !== null) throw error
     this.#readLoop ??= this.#runReadLoop()
     await this.refresh()
+    this.#isLoaded = true
   }
 
   async stop(): Promise<void> {

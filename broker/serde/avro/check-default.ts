@@ -5,6 +5,7 @@
 import { isExactNumber, type JsonValue } from '../exact-json.ts'
 import type { AvroType } from './avro-type.ts'
 
+const MIN_INT = -2_147_483_648
 const MAX_INT = 2_147_483_647
 
 /**
@@ -19,7 +20,7 @@ export function findDefaultProblem(type: AvroType, value: JsonValue): string | n
     case 'boolean':
       return typeof value === 'boolean' ? null : describeMismatch('boolean')
     case 'int':
-      return Number.isInteger(value) && Math.abs(Number(value)) <= MAX_INT + 1
+      return Number.isInteger(value) && Number(value) >= MIN_INT && Number(value) <= MAX_INT
         ? null
         : describeMismatch('int')
     case 'long':

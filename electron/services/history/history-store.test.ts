@@ -126,6 +126,12 @@ describe('the history of a group', () => {
     )
     expect(groupTotal).toMatchObject({ lagRecords: 0, consumedCount: 0, producedCount: 1_000 })
   })
+
+  it('does not count the whole log as produced after a partition was unreadable', () => {
+    const unreadableSnapshot = { ...snapshotAt(0, 0), endOffsets: new Map([['orders/0', null]]) }
+    const [clusterSample] = samplesBetween(unreadableSnapshot, snapshotAt(1, 0))
+    expect(clusterSample?.producedCount).toBe(0)
+  })
 })
 
 describe('membership spans', () => {

@@ -32,11 +32,11 @@ export interface GroupSample {
   readonly partitions: readonly GroupPartitionSample[]
 }
 
-/** The state of a cluster at one time. Groups and partitions that could not be read are omitted. */
+/** The state of a cluster at one time. Groups that could not be read are omitted. */
 export interface OffsetsSnapshot {
   readonly timeMs: number
-  /** Keyed by `partitionKey`. */
-  readonly endOffsets: ReadonlyMap<string, number>
+  /** Keyed by `partitionKey`. The value is null if the partition could not be read. */
+  readonly endOffsets: ReadonlyMap<string, number | null>
   readonly groups: readonly GroupSample[]
 }
 
@@ -63,7 +63,7 @@ export async function readOffsetsSnapshot(
   const endOffsets = await readEndOffsets(client, partitions, signal)
   return {
     timeMs: nowMs(),
-    endOffsets,
+    endOffsets: new Map(partitions.map(partitionKey).map((key) => [key, endOffsets.get(key) ?? null])),
     groups: groups
       .filter(({ error }) => error === null)
       .map(({ group, offsets }) => ({

@@ -38,6 +38,7 @@ export function samplesBetween(
   const producedByTopic = new Map<string, number>()
   for (const [key, endOffset] of current.endOffsets) {
     const previousOffset = previous?.endOffsets.get(key)
+    if (endOffset === null || previousOffset === null) continue
     // Count from 0 if the partition is new, or if its end offset has decreased because the topic was re-created.
     const producedCount =
       previous === null

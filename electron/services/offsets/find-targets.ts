@@ -135,9 +135,9 @@ async function fetchCommittedOffsets({ client, signal }: TargetSource, groupId: 
     signal,
     timeoutMs: COORDINATOR_TIMEOUT_MS,
   })
+  if (group?.error) throw group.error
   if (group === undefined || group.partitions.length === 0)
     throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
-  if (group.error !== null) throw group.error
   return group.partitions
 }
 

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest'
+import { findDefaultProblem } from './check-default.ts'
+
+it.each([
+  [-2_147_483_649, false],
+  [-2_147_483_648, true],
+  [2_147_483_647, true],
+  [2_147_483_648, false],
+])('checks the range of an `int` default: %s is valid = %s', (value, isValid) => {
+  expect(findDefaultProblem({ kind: 'int' }, value) === null).toBe(isValid)
+})
